@@ -57,7 +57,7 @@ package struct UserData: Sendable {
         )
       }
       let least = thrifty(.rights)
-      return least.isTooLarge() && cluster.boardPath != nil ? thrifty(.board) : least
+      return least.isTooLarge() && cluster.bundlePath != nil ? thrifty(.board) : least
     }
   }
 

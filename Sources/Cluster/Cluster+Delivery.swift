@@ -54,14 +54,14 @@ extension Cluster {
 
   /// Where the nodes find the files of monitoring if their user-data has no room for them: a path of parameters in Systems Manager; nil
   /// where there is room, or where they may read none.
-  package var boardPath: String? {
+  package var bundlePath: String? {
     isSecured && hasMetrics && callsAWS && makesRoles ? "/kafka-cloud-init/\(name)/board" : nil
   }
 
   /// The files that a node can fetch once it is up, each by the parameter that has it.
   package func laterFiles(on node: ClusterNode) -> [(parameter: String, place: String)] {
-    guard let boardPath else { return [] }
-    return files(on: [node]).compactMap { file in file.copy.map { ("\(boardPath)/\($0)", file.path) } }
+    guard let bundlePath else { return [] }
+    return files(on: [node]).compactMap { file in file.copy.map { ("\(bundlePath)/\($0)", file.path) } }
   }
 
   /// The files that some nodes need beside their compose files.

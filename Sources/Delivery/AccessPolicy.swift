@@ -109,7 +109,7 @@ package struct AccessPolicy {
       + (cluster.hostedZone.map { zone in
         cluster.madeZone == nil ? [record(in: zone)] : [Self.finding, record(in: place.madeZone)]
       } ?? [])
-      + (cluster.hasLifecycleHook ? [hook] : []) + authority + board
+      + (cluster.hasLifecycleHook ? [hook] : []) + authority + bundle
       + (cluster.alarmReceiver == nil ? [] : [numbers]) + images
       + (cluster.operatingSystem.hasSystemsManagerAgent ? [sessions] : [])
   }
@@ -229,8 +229,8 @@ package struct AccessPolicy {
   }
 
   /// Reading the files of monitoring that the user-data may have no room for.
-  private var board: [Node] {
-    cluster.boardPath.map { path in
+  private var bundle: [Node] {
+    cluster.bundlePath.map { path in
       [["Effect": "Allow", "Action": "ssm:GetParameter", "Resource": .string(arn("ssm", "parameter\(path)/*"))]]
     } ?? []
   }

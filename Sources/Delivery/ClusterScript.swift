@@ -57,7 +57,7 @@ package enum ClusterScript {
       + (ClusterReadme.namesFollow(cluster) ? [] : ["names"])
       + ["connect", "status", "shell"] + (hasUI ? ["ui"] : []) + ["replace", "restore", "roll", "move", "delete"]
       + (cluster.isSecured ? ["renew"] : [])
-      + (cluster.security?.parameter == nil ? [] : ["shared-authority"]) + (cluster.boardPath == nil ? [] : ["board"])
+      + (cluster.security?.parameter == nil ? [] : ["shared-authority"]) + (cluster.bundlePath == nil ? [] : ["bundle"])
       + onNode + ["ask-node", "main"]
   }
 
@@ -135,7 +135,7 @@ package enum ClusterScript {
         [("AUTHORITY_PARAMETER", $0.parameter ?? ""), ("CLIENT_MECHANISM", $0.mechanism.rawValue)]
           + ($0.parameter == nil ? [] : [("AUTHORITY_KEY", cluster.authorityKey ?? "alias/aws/ssm")])
       } ?? [])
-      + (cluster.boardPath.map { [("BOARD_PATH", $0)] } ?? [])
+      + (cluster.bundlePath.map { [("BUNDLE_PATH", $0)] } ?? [])
       + (form(of: cluster) == .cloudformation ? [("PARAMETERS", parameters(of: cluster))] : [])
       + settingsByHand(of: cluster)
   }

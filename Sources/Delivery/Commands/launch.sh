@@ -29,6 +29,6 @@ apply() {
   need_zones
   if [ "${AUTHORITY_PARAMETER-}" ]; then need_authority; fi
   note "$ACCOUNT $REGION"
-  if [ "${BOARD_PATH-}" ]; then keep_board; fi
+  if [ "${BUNDLE_PATH-}" ]; then upload_bundle; fi
   deploy
 }

@@ -5,7 +5,7 @@
 run_authority() {
   take_lock
   need_authority
-  if [ "${BOARD_PATH-}" ]; then keep_board; fi
+  if [ "${BUNDLE_PATH-}" ]; then upload_bundle; fi
   make_authority
 }
 

@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 /// Where a secured cluster keeps the files of monitoring for which its user-data has no room.
-@Suite(.waiting) struct BoardParameterTests {
+@Suite(.waiting) struct BundleTests {
   @Test(.enabled(if: hasAWS, missingAWS))
   func `launch keeps the files where the nodes may read them, and delete takes them away`() throws {
     let scratch = try Scratch()
