@@ -11,6 +11,7 @@ extension Schema {
     Key("owner", .text(.owner), example: "1000:1000"),
     Key("options", .text(.mountOptions), default: "defaults,noatime,nofail", example: "defaults,nofail"),
     Key("claim", .boolean, example: "true"),
+    Key("format", .choice(of: FormatPolicy.self), default: "if-unused", example: "never"),
     Key("volume", .mapping(volume(size: 100))),
   ])
 
@@ -39,6 +40,8 @@ extension Profile {
     package let options: Sourced<String>
     /// Whether a booting instance claims it by its tags; nil leaves the choice to the program.
     package let claim: Sourced<Bool>?
+    /// When a node may format it.
+    package let format: Sourced<FormatPolicy>
     /// The EBS volume.
     package let volume: Volume
   }
@@ -53,6 +56,7 @@ extension Reader {
       owner: owner(in: object),
       options: mountOptions("options", in: object),
       claim: boolean("claim", in: object),
+      format: choiceOrDefault("format", in: object, as: FormatPolicy.self),
       volume: volume("volume", in: object)
     )
   }

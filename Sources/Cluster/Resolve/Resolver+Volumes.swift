@@ -17,6 +17,8 @@ extension Cluster {
     package let owner: Release.Owner
     /// Whether a booting instance claims it by its tags; otherwise it is made with the instance.
     package let isClaimed: Sourced<Bool>
+    /// When a node may format it.
+    package let format: FormatPolicy
     /// The EBS volume.
     package let volume: Volume
   }
@@ -35,6 +37,7 @@ extension Resolver {
       options: asked.options.value,
       owner: ignoredOwner == nil ? asked.owner?.value ?? release.owner : release.owner,
       isClaimed: Sourced(isClaimed, at: asked.claim?.mark ?? profile.delivery.forms.first?.mark),
+      format: asked.format.value,
       volume: asked.volume
     )
   }
