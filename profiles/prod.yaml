@@ -4,16 +4,16 @@ cluster: prod
 release: 5.3.1
 nodes:
   count: 3
-  host: kafka-{id}.example.internal # what clients and peers resolve
+  host: kafka-{id}.example.internal # clients and other brokers must resolve these names
   zones: [ap-northeast-2a, ap-northeast-2b, ap-northeast-2c]
 services: [zookeeper, broker, schema-registry, rest-proxy, ksql-server, kafka-manager]
 broker:
-  num.partitions: 3 # so many consumers of a group share a topic that was made without a number
-  offsets.retention.minutes: 43200 # a group that stops for up to 30 days goes on where it was
-  replica.lag.time.max.ms: 30000 # a copy that pauses for some seconds still counts as in sync
-  zookeeper.session.timeout.ms: 18000 # a broker that pauses for some seconds stays in the cluster
+  num.partitions: 3 # default partition count of new topics
+  offsets.retention.minutes: 43200 # keep the offsets of an idle consumer group for 30 days
+  replica.lag.time.max.ms: 30000 # a replica stays in sync through a short pause
+  zookeeper.session.timeout.ms: 18000 # a broker stays in the cluster through a short pause
 data:
   device: /dev/sdf
   mount: /data
-  owner: 12345 # whom the files belong to, and whom broker and ZooKeeper run as: not root
-delivery: [launch-template] # without this line it is a CloudFormation stack
+  owner: 12345 # uid that owns the data and runs the broker and ZooKeeper, instead of root
+delivery: [launch-template] # user-data to paste; without this key you get a CloudFormation stack
