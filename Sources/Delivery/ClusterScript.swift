@@ -4,6 +4,7 @@ package import Cluster
 import Findings
 import Services
 import Text
+package import YAML
 
 /// `cluster.sh`, the commands for everything after rendering: below a head of settings the same for every cluster of a form of
 /// delivery.
@@ -20,7 +21,7 @@ package enum ClusterScript {
   }
 
   /// The script of a cluster, which may have been launched before there were these commands.
-  package static func text(of cluster: Cluster, isOlder: Bool) -> String {
+  package static func text(of cluster: Cluster, isOlder: Bool, nodes: [Int: Mapping] = [:]) -> String {
     let commands = parts(of: cluster).map(text).joined(separator: "\n")
     // Only what its commands read.
     let variables = variables(in: commands)
