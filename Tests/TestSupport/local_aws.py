@@ -1,45 +1,43 @@
-"""An AWS API on this machine, and an AWS CLI that talks to it: local_aws.py FOLDER
+"""A local AWS API (moto) and a resident AWS CLI that calls it: local_aws.py DIRECTORY
 
-Prints the API's port and serves until standard input ends. FOLDER is there for as long, with a command `aws`, which hands
-its arguments to this process: a CLI that has read its models needs a fifth of what it takes a new one to answer.
+Prints the API's port and serves until standard input closes. Until then DIRECTORY holds an `aws` command
+(../LocalAWS/aws.c) that passes each call to the resident CLI, which answers without the second that a new one needs to start.
+
+An AWS_ACCESS_KEY_ID of twelve digits selects the account with that number, which starts empty but for its default VPC.
+Any other key selects account 123456789012.
 """
-import copy
+import functools
 import gc
 import json
 import logging
-import marshal
 import os
+import pathlib
+import re
 import shutil
 import signal
 import socket
 import subprocess
 import sys
+import types
 
-folder = sys.argv[1]
-# Nothing here lives for long but what stays to the end, and each process would look through all of that.
-gc.disable()
-
-# The module `socket` takes longer to load than all the rest.
-CLIENT = """#!{python} -SIE
-import _socket, marshal, os, sys
-server = _socket.socket(_socket.AF_UNIX)
-server.connect({path!r})
-request = marshal.dumps([sys.argv[1:], os.getcwd(), dict(os.environ)])
-descriptors = b"".join(number.to_bytes(4, sys.byteorder) for number in range(3))
-server.sendmsg([len(request).to_bytes(8, "big")], [(_socket.SOL_SOCKET, _socket.SCM_RIGHTS, descriptors)])
-server.sendall(request)
-sys.exit(server.recv(1)[0])
-"""
+directory = sys.argv[1]
+# Most objects are service models that live until exit; a full collection would scan them all.
+gc.set_threshold(50_000, 1_000, 1_000)
 
 
 def serve_api():
-    """Runs in a process of its own, since one with threads can't be divided."""
-    # It would read thousands otherwise, and write them all for whoever looks for one.
-    os.environ["MOTO_AMIS_PATH"] = f"{folder}/images.json"
+    """Runs in its own process, because a process with threads cannot fork safely."""
+    # moto would otherwise load thousands of images and list them all for each query.
+    os.environ["MOTO_AMIS_PATH"] = f"{directory}/images.json"
+    os.environ["MOTO_DISABLE_GLOBAL_CORS"] = "true"
     with open(os.environ["MOTO_AMIS_PATH"], "w") as images:
         json.dump([{"ami_id": "ami-0123456789abcdef0", "architecture": "x86_64", "root_device_type": "ebs"}], images)
     from moto.server import ThreadedMotoServer
+    from werkzeug.serving import WSGIRequestHandler
 
+    WSGIRequestHandler.log_request = lambda *_: None
+    select_account_by_key()
+    cache_routing()
     keep_user_data()
     keep_retained()
     keep_policies()
@@ -49,8 +47,30 @@ def serve_api():
     sys.stdin.read()
 
 
+def select_account_by_key():
+    from moto.core.responses import BaseResponse
+
+    default = BaseResponse.get_current_account
+
+    def account(self):
+        key = re.search(r"Credential=(\d{12})/", self.headers.get("Authorization", ""))
+        return key[1] if key else default(self)
+
+    BaseResponse.get_current_account = account
+
+
+def cache_routing():
+    """moto lists its own directory and inspects a class with hundreds of methods for every request."""
+    from moto import backends
+    from moto.core import responses
+
+    modules = list(backends.list_of_moto_modules())
+    backends.list_of_moto_modules = lambda: modules
+    responses.method_names_from_class = functools.cache(responses.method_names_from_class)
+
+
 def keep_user_data():
-    """An Auto Scaling group launches nothing from a template's later versions, whose user-data moto leaves unread."""
+    """Parse the user-data of later launch template versions; moto does not, and Auto Scaling then launches nothing."""
     from moto.ec2.models.launch_templates import LaunchTemplateVersion
     from moto.ec2.utils import parse_user_data
 
@@ -65,7 +85,7 @@ def keep_user_data():
 
 
 def keep_retained():
-    """A stack that is deleted leaves what has the policy RetainExceptOnCreate, as with Retain, which alone moto knows."""
+    """Treat DeletionPolicy RetainExceptOnCreate as Retain when a stack is deleted; moto knows only Retain."""
     from moto.cloudformation.parsing import ResourceMap
 
     delete = ResourceMap.delete
@@ -80,7 +100,7 @@ def keep_retained():
 
 
 def keep_policies():
-    """A key of a stack has its policy as text, like any other; moto can't describe the key otherwise."""
+    """Store the policy of a stack's KMS key as text; moto cannot describe the key otherwise."""
     from moto.kms.models import Key
 
     make = Key.create_from_cloudformation_json.__func__
@@ -93,48 +113,75 @@ def keep_policies():
 
 
 def command_line():
-    """The AWS CLI with the models of the services that the tests ask; None where this Python hasn't got it."""
+    """The AWS CLI, changed to reuse what it builds for a call; None if this Python lacks it."""
     try:
-        from awscli.clidriver import ServiceOperation, create_clidriver
-        from botocore.client import ClientCreator
+        import botocore.waiter
+        from awscli import clidriver
     except ImportError:
         return None
-    # Each command would make a class of its own with all that a service can do.
-    classes, make = {}, ClientCreator._create_client_class
-    ClientCreator._create_client_class = lambda self, name, model: classes.get(name) or classes.setdefault(
-        name, make(self, name, model))
-    # What an operation's arguments are it learns anew, since they register what is to happen when it is called.
-    call = ServiceOperation.__call__
-    ServiceOperation.__call__ = lambda self, *rest: setattr(self, "_arg_table", None) or call(self, *rest)
-    driver = create_clidriver()
-    commands = driver._get_command_table()
-    for service in ("ec2", "autoscaling", "iam", "cloudformation", "route53", "ssm"):
-        driver.session.get_service_model(service)
-        driver.session.get_paginator_model(service)
-        commands[service]._get_command_table()
-        driver.session.create_client(service, region_name="us-east-1", endpoint_url="http://127.0.0.1:1")
+    sys.argv[0] = "aws"
+    driver = clidriver.create_clidriver()
+    # The local API changes state at once, so a waiter that has to wait will fail however long it sleeps.
+    botocore.waiter.time = types.SimpleNamespace(sleep=lambda _: None)
+    reuse_parsers(driver, clidriver)
+    reuse_clients(driver.session)
     return driver
 
 
-def received(connection, count):
-    data = b""
-    while len(data) < count:
-        part = connection.recv(count - len(data))
-        if not part:
-            raise ConnectionResetError
-        data += part
-    return data
+def reuse_parsers(driver, clidriver):
+    parser = driver._create_parser(driver._get_command_table())
+    driver._create_parser = lambda _: parser
+    clidriver.ServiceCommand._create_parser = functools.cache(clidriver.ServiceCommand._create_parser)
+    # This event registers the handler of file:// arguments, which must run only once for each.
+    initialize = driver._emit_session_event
+
+    def initialize_once(arguments):
+        initialize(arguments)
+        driver._emit_session_event = lambda _: None
+
+    driver._emit_session_event = initialize_once
+    call = clidriver.ServiceOperation.__call__
+
+    def call_and_restore(self, *rest):
+        """Options such as --cli-input-json and --no-paginate change the operation's argument table."""
+        table = [(name, argument, argument.required) for name, argument in self.arg_table.items()]
+        try:
+            return call(self, *rest)
+        finally:
+            for name, argument, required in table:
+                self.arg_table[name] = argument
+                if argument.required != required:
+                    argument.required = required
+
+    clidriver.ServiceOperation.__call__ = call_and_restore
+
+
+def reuse_clients(session):
+    create, clients = session.create_client, {}
+
+    def client(*arguments, **options):
+        settings = sorted(item for item in os.environ.items() if item[0].startswith("AWS_"))
+        key = repr((arguments, options, settings, session.get_config_variable("region")))
+        if key not in clients:
+            session._credentials = None
+            clients[key] = create(*arguments, **options)
+        return clients[key]
+
+    session.create_client = client
 
 
 def answer(connection, driver):
-    size, descriptors, _, _ = socket.recv_fds(connection, 8, 3)
+    _, descriptors, _, _ = socket.recv_fds(connection, 1, 3)
     for number, descriptor in enumerate(descriptors):
         os.dup2(descriptor, number)
         os.close(descriptor)
-    arguments, directory, environment = marshal.loads(received(connection, int.from_bytes(size, "big")))
+    with connection.makefile("rb") as request:
+        cwd, count, *texts = os.fsdecode(request.read()).split("\0")[:-1]
+    arguments, environment = texts[: int(count)], dict(text.split("=", 1) for text in texts[int(count) :])
     sys.stdout, sys.stderr = (open(number, "w", closefd=False) for number in (1, 2))
-    os.chdir(directory)
-    os.environ.clear()
+    os.chdir(cwd)
+    for name in os.environ.keys() - environment.keys():
+        del os.environ[name]
     os.environ.update(environment)
     try:
         status = driver.main(arguments)
@@ -146,33 +193,41 @@ def answer(connection, driver):
 
 
 def listener():
-    path = f"{folder}/aws.socket"
+    path = f"{directory}/aws.socket"
     server = socket.socket(socket.AF_UNIX)
     server.bind(path)
     server.listen(64)
-    with open(f"{folder}/aws", "w") as client:
-        client.write(CLIENT.format(python=sys.executable, path=path))
-    os.chmod(f"{folder}/aws", 0o755)
+    source = pathlib.Path(__file__).parents[1] / "LocalAWS/aws.c"
+    compiler = shutil.which("cc") or "clang"
+    subprocess.run([compiler, f"-DSOCKET={json.dumps(path)}", "-o", f"{directory}/aws", source], check=True)
     return server
+
+
+def bypass_version_manager():
+    """A pyenv shim takes ten times as long to start as the Python behind it."""
+    python = pathlib.Path(directory, "python3")
+    python.write_text(f'#!/bin/sh\nexec "{sys.executable}" "$@"\n')
+    python.chmod(0o755)
 
 
 def serve_command_line(server, driver):
     nothing = os.open(os.devnull, os.O_RDWR)
-    session = driver.session
-    events, settings = session._events, session._session_instance_vars
+    variables = driver.session._session_instance_vars
+    initial = dict(variables)
     while True:
         connection, _ = server.accept()
-        # What a command registers and sets is for itself.
-        session._events, session._session_instance_vars = copy.copy(events), dict(settings)
+        # --region applies to one call only.
+        variables.clear()
+        variables.update(initial)
         logging.getLogger("awscli").handlers.clear()
         with connection:
             try:
                 connection.sendall(bytes([answer(connection, driver)]))
-            except (EOFError, OSError):
-                pass  # who asked is gone
+            except (EOFError, OSError, ValueError):
+                pass  # The caller was killed, perhaps in the middle of its request.
         for number in range(3):
             os.dup2(nothing, number)
-        # What is left in their buffers goes there too, and not into the next answer.
+        # Flush what is left to /dev/null, not into the next answer.
         sys.stdout = sys.stderr = None
 
 
@@ -180,16 +235,15 @@ if len(sys.argv) == 3:
     serve_api()
     sys.exit()
 child = None
-os.mkdir(folder)
+os.mkdir(directory)
+bypass_version_manager()
 if driver := command_line():
-    signal.signal(signal.SIGCHLD, signal.SIG_IGN)
     server = listener()
     child = os.fork()
     if child == 0:
         serve_command_line(server, driver)
     server.close()
-    signal.signal(signal.SIGCHLD, signal.SIG_DFL)
-subprocess.run([sys.executable, __file__, folder, "api"], stdin=sys.stdin)
+subprocess.run([sys.executable, __file__, directory, "api"], stdin=sys.stdin)
 if child:
     os.kill(child, signal.SIGKILL)
-shutil.rmtree(folder)
+shutil.rmtree(directory)
