@@ -13,43 +13,42 @@ extension Cluster: ClusterContext {
     placement(of: service).map { ($0.on, nodes[$0.firstIndex].host, $0.facts.port) }
   }
 
-  /// A service of a node with what its variables, ports and names follow from.
+  /// The context from which a service's variables, ports and names are derived on one node.
   package func context(of placed: PlacedService, on node: ClusterNode) -> ServiceContext {
     ServiceContext(facts: placed.facts, node: node, cluster: self)
   }
 
-  /// How the services of a node, and the boot's questions, reach the cluster.
+  /// How a node's services and health checks connect to Kafka.
   package var clientSettings: ClientSettings {
     ClientSettings(securityProtocol: clientListener.securityProtocol.value, port: clientListener.port.value)
   }
 
-  /// What Kafka's tools on a node are given behind `--bootstrap-server`.
+  /// The value of `--bootstrap-server` for Kafka's tools on a node.
   package var bootstrapOfTools: String { clientSettings.bootstrap }
 
-  /// Where a service that speaks HTTP is on a host.
+  /// The base URL of an HTTP service on a host.
   package func url(of placed: PlacedService, on host: String) -> String? {
     placed.facts.port.map { "\(placed.facts.service.scheme(in: self))://\(host):\($0)\(placed.root)" }
   }
 
-  /// Whether a port is the brokers' own, as clients are given another listener.
+  /// Whether the port belongs to an inter-broker listener that clients don't need.
   package func isOfBrokers(_ opening: Opening) -> Bool {
     clientListeners.contains { $0.port.value == opening.port && isOfBrokers($0) }
   }
 
-  /// Whether clients have another listener than this one, by which the brokers meet.
+  /// Whether this is the inter-broker listener and clients have another one.
   package func isOfBrokers(_ listener: Listener) -> Bool {
     listener.name.value == interBrokerListener.name.value && clientListeners.count > 1
   }
 
-  /// The listener that clients elsewhere are told of.
+  /// The listener recommended to clients on other machines.
   package var listenerOfClients: Listener {
     clientListeners.first { !isOfBrokers($0) } ?? clientListeners.first ?? interBrokerListener
   }
 
-  /// Every port of the cluster that something outside its own node connects to.
+  /// Every port that is reached from outside its node.
   package var openings: [Opening] { Opening.all(of: services.map(\.facts), in: self) }
 
-  /// The ports of one node.
   package func openings(on node: ClusterNode) -> [Opening] {
     Opening.all(of: services(on: node).map(\.facts), in: self)
   }

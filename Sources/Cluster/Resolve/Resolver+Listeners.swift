@@ -4,9 +4,9 @@ import Catalog
 import Profile
 import Services
 
-/// Listeners, and the ports of all services.
+/// Resolves the listeners, and checks the ports of all services.
 extension Resolver {
-  /// The listeners, with what each tells clients on each node.
+  /// The listeners, each with the host that it advertises on each node.
   func listeners(of nodes: [ClusterNode]) -> [Listener] {
     profile.listeners.map { listener in
       let advertise = listener.advertise
@@ -19,7 +19,7 @@ extension Resolver {
     }
   }
 
-  /// The same as broker properties are about them, with the controllers'.
+  /// The listeners that broker properties can refer to, including those of the controllers.
   var listenersOfProperties: [BrokerPropertyCheck.Listener] {
     let isSecured = profile.security != nil
     let own = profile.listeners.first {
@@ -44,13 +44,13 @@ extension Resolver {
     if let taken = listeners.first(where: { controllers.contains($0.name.value) }) {
       diagnostics.error(
         .controllerListener,
-        "listener `\(taken.name.value)` has the name of the controllers' listener",
+        "the listener name `\(taken.name.value)` is reserved for the controllers",
         at: taken.name.mark,
         help: "choose another name"
       )
     }
-    checkUnique(listeners.map(\.name), .duplicateListener) { "listener `\($0)` stands here twice" }
-    checkUnique(listeners.map(\.port), .duplicatePort) { "port \($0) stands here twice" }
+    checkUnique(listeners.map(\.name), .duplicateListener) { "duplicate listener name `\($0)`" }
+    checkUnique(listeners.map(\.port), .duplicatePort) { "duplicate listener port \($0)" }
     if !listeners.isEmpty && listeners.allSatisfy({ $0.advertise.value == .localhost }) {
       diagnostics.error(
         .noReachableListener,
@@ -60,13 +60,13 @@ extension Resolver {
       )
     }
     for listener in listeners {
-      // Kafka since 2.0 refuses an advertised address that another broker has registered (KafkaServer.createBrokerInfo).
+      // Since 2.0, Kafka rejects an advertised address that another broker has registered (KafkaServer.createBrokerInfo).
       if listener.advertise.value == .localhost, profile.nodes.count > 1 {
         diagnostics.error(
           .sharedAdvertisedName,
           "every broker would advertise `localhost` on listener `\(listener.name.value)`",
           at: listener.advertise.mark,
-          help: "remove the listener, or let it advertise `host`: Kafka accepts an address from one broker only"
+          help: "remove the listener, or set `advertise: host`; Kafka requires a different address for each broker"
         )
       }
       checkPublicListener(listener)
@@ -77,18 +77,18 @@ extension Resolver {
             .sharedAdvertisedName,
             "every broker would advertise `\(name)` on listener `\(listener.name.value)`",
             at: listener.advertise.mark,
-            help: "write {id} into the name: clients must reach each broker by its own name"
+            help: "add {id} to the name; clients must reach each broker by its own name"
           )
         }
       }
     }
   }
 
-  /// A word for `advertise` that isn't known would become a host name that no client resolves.
+  /// Catches a misspelt `advertise` keyword, which would become a host name that no client can resolve.
   ///
-  /// A name of one label is a host's only within its own domain, so it must be one of the cluster's.
+  /// A single-label name resolves only within its own domain, so it should be one of the cluster's hosts.
   mutating func isHost(_ name: String, of listener: Profile.Listener) -> Bool {
-    // What has a dot or a broker id in it was meant as a host's name; of a service's `checkName` tells.
+    // A name with a dot or `{id}` is meant as a host name. `checkName` reports the names of services.
     if Service.named(name.lowercased()) != nil { return true }
     if name.includes(".") || name.includes("{id}") { return true }
     let hosts =
@@ -102,38 +102,38 @@ extension Resolver {
     guard let meant = diagnostics.nearest(to: name, in: words, at: listener.advertise.mark) else {
       diagnostics.warning(
         .unknownAdvertise,
-        "listener `\(listener.name.value)` would advertise \(quoted(name)), which only hosts of the same domain can resolve",
+        "listener `\(listener.name.value)` would advertise \(quoted(name)), which only hosts in the same domain can resolve",
         at: listener.advertise.mark,
-        help: "write the whole host name, or see that every client resolves this one"
+        help: "use the fully qualified host name, or make sure that every client can resolve this one"
       )
       return true
     }
     diagnostics.error(
       .unknownAdvertise,
-      "listener `\(listener.name.value)` would advertise \(quoted(name)), which is no host of the cluster",
+      "listener `\(listener.name.value)` would advertise \(quoted(name)), which is not a host of this cluster",
       at: listener.advertise.mark,
-      help: "did you mean `\(meant)`? It can be "
-        + listed(words.map { "`\($0)`" } + ["a host name with a dot in it"], "or")
+      help: "did you mean `\(meant)`? Valid values are "
+        + listed(words.map { "`\($0)`" } + ["host names that contain a dot"])
     )
     return false
   }
 
-  /// Whoever finds the address may read and write what a listener without keys and passwords serves.
+  /// Anyone who can reach a plaintext listener can read and write.
   mutating func checkPublicListener(_ listener: Profile.Listener) {
     guard case .instanceMetadata(let category) = listener.advertise.value, category.begins(with: "public-"),
       listener.securityProtocol.value == .plaintext
     else { return }
     diagnostics.warning(
       .publicPlaintext,
-      "listener `\(listener.name.value)` is \(listener.securityProtocol.value.rawValue) on a public address: everybody who reaches port "
-        + "\(listener.port.value) can read, write and delete",
+      "listener `\(listener.name.value)` is \(listener.securityProtocol.value.rawValue) on a public address: anyone who can reach port "
+        + "\(listener.port.value) can read, write and delete data",
       at: listener.advertise.mark,
       help:
-        "let only known addresses in by the security group, or advertise `host` and connect by a VPN"
+        "restrict the security group to known addresses, or set `advertise: host` and connect through a VPN"
     )
   }
 
-  /// A port of the instance can be published once.
+  /// Each port of an instance can be published only once.
   mutating func checkPorts(_ services: [PlacedService]) {
     var owners = [22: "sshd"]
     for listener in controllerListeners { owners[listener.port] = Service.controller.name }
@@ -147,7 +147,7 @@ extension Resolver {
       guard let owner = owners[listener.port.value] else { continue }
       diagnostics.error(
         .portInUse,
-        "port \(listener.port.value) of listener `\(listener.name.value)` is the port of `\(owner)`",
+        "port \(listener.port.value) of listener `\(listener.name.value)` is already used by `\(owner)`",
         at: listener.port.mark,
         help: "choose another port"
       )
@@ -156,7 +156,6 @@ extension Resolver {
 }
 
 extension Profile.Listener.Advertise {
-  /// What it is on a node.
   fileprivate func host(on node: ClusterNode) -> AdvertisedHost {
     switch self {
     case .host: .name(node.host)
