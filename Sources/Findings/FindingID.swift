@@ -1,7 +1,7 @@
 extension Diagnostic {
-  /// The id of one kind of finding, which docs/findings.md explains.
+  /// Identifies a kind of diagnostic; docs/findings.md explains each id.
   ///
-  /// Programs rely on ids, so none changes its name or its meaning.
+  /// Scripts rely on ids, so never rename one or change its meaning.
   package enum ID: String, CaseIterable, Sendable {
     case aclOperation = "acl-operation"
     case aclPrefix = "acl-prefix"
@@ -88,6 +88,7 @@ extension Diagnostic {
     case dataMountedForWriting = "data-mounted-for-writing"
     case dataMoved = "data-moved"
     case dataOnRootVolume = "data-on-root-volume"
+    case defaultDelivery = "default-delivery"
     case deliveryChanged = "delivery-changed"
     case differentServices = "different-services"
     case dockerSettings = "docker-settings"
@@ -104,6 +105,7 @@ extension Diagnostic {
     case duplicateService = "duplicate-service"
     case duplicateSubnet = "duplicate-subnet"
     case dynamicReference = "dynamic-reference"
+    case emptyReplacement = "empty-replacement"
     case encryptionChanged = "encryption-changed"
     case endOfSupport = "end-of-support"
     case ensembleChanged = "ensemble-changed"
@@ -303,6 +305,7 @@ extension Diagnostic {
     case upgradeVariable = "upgrade-variable"
     case upstreamGone = "upstream-gone"
     case usage
+    case userDataCompressed = "user-data-compressed"
     case userDataOverLimit = "user-data-over-limit"
     case userDataTooLarge = "user-data-too-large"
     case userNameTaken = "user-name-taken"

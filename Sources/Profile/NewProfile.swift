@@ -2,50 +2,37 @@ package import Catalog
 import Text
 package import YAML
 
-/// The values of a first profile, from the options or answers of `init`.
+/// The profile that `init` writes.
 package struct NewProfile: Sendable {
-  /// The cluster's name.
   package var cluster: String
-  /// The id that keeps it apart from others of its name.
   package var clusterID: String
-  /// The release.
   package var release: String
-  /// How many brokers there are.
   package var brokers: Int
-  /// The pattern of the nodes' host names.
+  /// The pattern of the host names, with `{id}` for the broker id.
   package var host: String
-  /// The Availability Zones, taken in turn.
   package var zones: [String] = []
-  /// A fixed private address for each node, for nodes without DNS; otherwise none.
+  /// One fixed private address per node, for clusters without DNS.
   package var addresses: [String] = []
-  /// The instance type; nil for the program's own choice.
   package var instanceType: String?
-  /// The size of each data volume in GiB; nil for the program's own choice.
+  /// In GiB.
   package var volumeSize: String?
-  /// The name of the key pair for SSH.
   package var keyName: String?
-  /// The ids of security groups that are there.
   package var securityGroups: [String] = []
-  /// The forms of delivery.
   package var delivery: [DeliveryForm] = []
-  /// The id of the VPC, for the security group that is made.
+  /// Whether all brokers share one launch template and one Auto Scaling group.
+  package var isForOneGroup = false
   package var vpc: String?
-  /// The subnets, one for each zone in its order.
+  /// One per zone, in the order of `zones`.
   package var subnets: [String] = []
-  /// The address ranges of clients.
+  /// CIDR blocks.
   package var clients: [String] = []
-  /// The address ranges of those who see to the cluster.
+  /// CIDR blocks.
   package var administrators: [String] = []
-  /// Who gets a mail when something is wrong.
   package var email: String?
-  /// Whether the cluster has `security`.
   package var isSecured = false
-  /// The applications that use a secured cluster, each by a user of its own.
   package var users: [String] = []
-  /// The hosted zone in which the nodes write their names.
   package var hostedZone: String?
 
-  /// Takes what every cluster needs.
   package init(cluster: String, clusterID: String, release: String, brokers: Int, host: String) {
     self.cluster = cluster
     self.clusterID = clusterID
@@ -54,7 +41,7 @@ package struct NewProfile: Sendable {
     self.host = host
   }
 
-  /// The profile: each key behind a line that says what it is for, as far as its name doesn't.
+  /// The profile as YAML, with a comment above each key that needs one.
   package var yamlBytes: [UInt8] {
     var bytes: [UInt8] = []
     for (comment, entry) in parts {
@@ -64,11 +51,14 @@ package struct NewProfile: Sendable {
     return bytes
   }
 
-  /// Whether a hosted zone is made for the host names: a stack makes one for names in the cluster's own domain.
-  private var makesNames: Bool {
+  /// Whether CloudFormation or Terraform creates the hosted zone, which they do for names below `CLUSTER.internal`.
+  private var createsHostedZone: Bool {
     !delivery.isEmpty && delivery.allSatisfy(\.keepsState) && addresses.isEmpty && securityGroups.isEmpty
       && host.ends(with: ".\(cluster).internal")
   }
+
+  /// Whether a replacement instance can only keep its host name through a hosted zone that the user supplies.
+  package var needsHostedZone: Bool { isForOneGroup && !createsHostedZone }
 
   private typealias Part = (comment: String?, entry: Mapping.Entry)
 
@@ -76,16 +66,25 @@ package struct NewProfile: Sendable {
     var parts: [Part] = [
       (nil, .init(key: "cluster", value: .string(cluster))),
       (
-        "Tells this cluster from others with the same name; it must never change.",
+        "Distinguishes this cluster from others with the same name. Never change it.",
         .init(key: "cluster_id", value: .string(clusterID))
       ),
       (nil, .init(key: "release", value: .plain(release))),
       (
-        (makesNames
-          ? "`cluster.sh launch` makes these names in your VPC" : "Clients and brokers must resolve these names")
-          + (brokers > 1 && addresses.isEmpty ? "; {id} is the broker's id." : "."), .init(key: "nodes", value: nodes)
+        (createsHostedZone
+          ? "`cluster.sh launch` creates these host names in your VPC"
+          : "Clients and brokers must resolve these host names")
+          + (brokers > 1 && addresses.isEmpty ? "; {id} is the broker id." : "."), .init(key: "nodes", value: nodes)
       ),
     ]
+    if isForOneGroup {
+      parts.append(
+        (
+          "An instance attaches a free data volume in its zone, and reads its broker id from the volume's tag.",
+          .init(key: "identity", value: "volume")
+        )
+      )
+    }
     if brokers == 1, !isSecured {
       let listener: Node = ["name": "PLAINTEXT", "port": 9092]
       parts.append((nil, .init(key: "listeners", value: Node(.sequence([listener.inFlow]), isFlow: true))))
@@ -99,7 +98,7 @@ package struct NewProfile: Sendable {
     if let instance { parts.append((nil, .init(key: "instance", value: instance))) }
     if let volumeSize {
       let data: Node = ["volume": ["size": .plain(volumeSize)]]
-      parts.append(("In GiB; it can grow later.", .init(key: "data", value: data.inFlow)))
+      parts.append(("Size in GiB. You can increase it later.", .init(key: "data", value: data.inFlow)))
     }
     let subnets = Mapping(zip(zones, self.subnets).map { .init(key: $0, value: .string($1)) })
     let network = entries([
@@ -112,10 +111,10 @@ package struct NewProfile: Sendable {
       parts.append(
         (
           !isOpened
-            ? "Where the nodes are."
+            ? "Where the instances run."
             : securityGroups.isEmpty
-              ? "Where the nodes are, and who may connect."
-              : "Where the nodes are, and who connects; your security groups must let them in.",
+              ? "Where the instances run, and who may connect."
+              : "Where the instances run, and who connects. Your security groups must allow them.",
           .init(key: "network", value: network)
         )
       )
@@ -124,8 +123,8 @@ package struct NewProfile: Sendable {
       parts.append(
         (
           users.isEmpty
-            ? "TLS, passwords and ACLs; without this key everybody who reaches the ports may do everything."
-            : "Each application has a user, and the topics and groups whose names begin with its own and a hyphen.",
+            ? "TLS, passwords and ACLs. Without this key, anyone who can reach the ports has full access."
+            : "One user per application, with access to the topics and consumer groups prefixed with its name.",
           .init(key: "security", value: security)
         )
       )
@@ -133,18 +132,21 @@ package struct NewProfile: Sendable {
     if let hostedZone {
       parts.append(
         (
-          "Each node writes its name there when it boots.",
+          "Each node updates its DNS record in this hosted zone at boot.",
           .init(key: "route53", value: (["zone_id": .string(hostedZone)] as Node).inFlow)
         )
       )
     }
     if let email { parts.append((nil, .init(key: "alarms", value: (["email": .string(email)] as Node).inFlow))) }
-    parts.append(
-      (
-        "AWS makes a snapshot of each data volume every day, and `plan` says what that costs.",
-        .init(key: "backup", value: (["days": 7] as Node).inFlow)
+    // Pasting user-data does not create the snapshot policy, so the key would promise backups that never happen.
+    if !isForOneGroup || delivery != [.launchTemplate] {
+      parts.append(
+        (
+          "`cluster.sh launch` sets up daily snapshots of the data volumes; `plan` shows the cost.",
+          .init(key: "backup", value: (["days": 7] as Node).inFlow)
+        )
       )
-    )
+    }
     if let delivery = list(delivery.map(\.rawValue)) { parts.append((nil, .init(key: "delivery", value: delivery))) }
     return parts
   }
@@ -156,52 +158,55 @@ package struct NewProfile: Sendable {
       let topics: Node = [
         "topic": prefix, "prefix": true, "operations": ["Create", "DescribeConfigs", "Read", "Write"],
       ]
-      let rights = [topics, ["group": prefix, "prefix": true], ["transactional_id": prefix, "prefix": true]]
-      return .init(key: name, value: Node(.sequence(rights.map(\.inFlow))))
+      let acls = [topics, ["group": prefix, "prefix": true], ["transactional_id": prefix, "prefix": true]]
+      return .init(key: name, value: Node(.sequence(acls.map(\.inFlow))))
     }
     return ["users": Node(.mapping(Mapping(users)))]
   }
 
-  /// What operators of many years set in a new cluster.
+  /// Better broker defaults.
   ///
-  /// It stands in the profile, since a cluster that runs keeps what it has.
+  /// They are written into the profile instead of built in, so that existing clusters keep their settings.
   private var broker: Part {
     var reasons =
-      "A topic has 3 partitions unless it says otherwise; Kafka remembers for 30 days where an application stopped reading."
-    let properties = Release.named(release).map(Self.brokerProperties(of:)) ?? Self.brokerProperties
+      "3 partitions per new topic; keep consumer offsets for 30 days; close idle connections before EC2 drops them."
+    var properties = Release.named(release).map(Self.brokerProperties(of:)) ?? Self.brokerProperties
     if properties.entries.count > Self.brokerProperties.entries.count {
-      reasons += "\n# A broker that pauses for some seconds stays in the cluster, and its copies in sync."
+      reasons += "\n# A broker stays in the cluster, and its replicas in sync, through a short pause."
     }
+    // Nitro v6 instances drop connections that are idle for 350 s, and Kafka's default is 600 s (EC2 API reference,
+    // ConnectionTrackingSpecificationRequest). Not in `brokerProperties`: older profiles that set it must still override a compose file.
+    properties["connections.max.idle.ms"] = 300_000
     return (reasons, .init(key: "broker", value: Node(.mapping(properties), isFlow: true)))
   }
 
   private static let brokerProperties: Mapping = ["num.partitions": 3, "offsets.retention.minutes": 43_200]
 
-  /// The broker properties that a new profile has for a release.
+  /// The properties of a new profile that an upstream compose file overrides.
   package static func brokerProperties(of release: Release) -> Mapping {
     var properties = brokerProperties
     if release.number < Version(5, 5, 0) {
-      // Kafka's own choice from 2.5 on (KIP-537).
+      // Kafka's defaults since 2.5 (KIP-537).
       properties["replica.lag.time.max.ms"] = 30_000
       properties["zookeeper.session.timeout.ms"] = 18_000
     }
     return properties
   }
 
-  /// What has the services that write for others wait for all copies in sync, as Kafka's clients do by themselves from 3.0 on (KIP-679).
+  /// Sets acks=all for REST Proxy and ksqlDB, which is the producer default only since Kafka 3.0 (KIP-679).
   ///
-  /// A secured cluster has neither of the two at first.
+  /// A new secured cluster runs neither service.
   private var services: Part? {
     guard let release = Release.named(release), release.number < Version(7, 0, 0) else { return nil }
     func settings(_ variable: String) -> Node { (["environment": [variable: "all"]] as Node).inFlow }
     let ksql = release.number < Version(5, 5, 0) ? "ksql-server" : "ksqldb-server"
     let services = Mapping([
       .init(key: "rest-proxy", value: settings("KAFKA_REST_PRODUCER_ACKS")),
-      // Without `PRODUCER_` it also holds for INSERT (getProducerClientConfigProps of github.com/confluentinc/ksql).
+      // Without `PRODUCER_`, it also applies to INSERT (getProducerClientConfigProps of github.com/confluentinc/ksql).
       .init(key: ksql, value: settings("KSQL_KSQL_STREAMS_ACKS")),
     ])
     return (
-      "What these two have taken is on all brokers in sync, and outlives one of them.",
+      "acks=all, so that records written through these services survive the loss of a broker.",
       .init(key: "services", value: Node(.mapping(services)))
     )
   }

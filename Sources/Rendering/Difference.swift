@@ -1,24 +1,24 @@
 import Change
 import Text
 
-/// A part of a text that differs between two versions, with the lines round it.
+/// A run of changed lines with their context, as in a unified diff.
 struct Hunk {
-  /// What becomes of a line.
   enum Mark: String {
     case kept = " "
     case removed = "-"
     case added = "+"
   }
 
-  /// The keys above its first change by its indentation, as `services: broker: environment`; empty where it has none.
+  /// The YAML or JSON keys that enclose the first change, such as `services: broker: environment`. May be empty.
   let keys: String
-  /// The number of that line.
+  /// The line number of the first change.
   let line: Int
-  /// Its lines, without their line feeds.
+  /// Without line feeds.
   let lines: [(mark: Mark, text: ArraySlice<UInt8>)]
 
-  /// The keys and the lines that change, without indentation, by which the same change is known elsewhere; once more with
-  /// `{id}` for the broker's id.
+  /// Fingerprints that identify the same change in other files.
+  ///
+  /// The first is the keys and changed lines without indentation. For a broker's file, a second has `{id}` for its id.
   func changes(of broker: Int?) -> [[[UInt8]]] {
     let changed = lines.filter { $0.mark != .kept }.map { mark, text in
       Array(mark.rawValue.utf8) + text.drop { $0 == UInt8(ascii: " ") }
@@ -28,7 +28,7 @@ struct Hunk {
   }
 }
 
-/// The parts in which two versions of a text differ, with up to three lines round each change.
+/// The differences between two versions of a text, with up to three lines of context.
 func hunks(from old: [UInt8], to new: [UInt8]) -> [Hunk] {
   let lines = script(from: split(old), to: split(new))
   let context = 3
@@ -53,12 +53,12 @@ func hunks(from old: [UInt8], to new: [UInt8]) -> [Hunk] {
 
 private typealias Line = (mark: Hunk.Mark, text: ArraySlice<UInt8>)
 
-/// The lines, without the empty one behind the last line feed.
+/// The lines, without the empty one after the final line feed.
 private func split(_ bytes: [UInt8]) -> [ArraySlice<UInt8>] {
   FileChange.text(bytes).lines.dropLast()
 }
 
-/// Every line of both versions, marked with what becomes of it.
+/// The edit script: every line of both versions, marked as kept, removed or added.
 private func script(from before: [ArraySlice<UInt8>], to after: [ArraySlice<UInt8>]) -> [Line] {
   var removals = Set<Int>()
   var insertions = Set<Int>()
@@ -87,7 +87,7 @@ private func script(from before: [ArraySlice<UInt8>], to after: [ArraySlice<UInt
   return script
 }
 
-/// The keys of YAML or JSON round a line.
+/// The YAML or JSON keys that enclose a line, found by indentation.
 private func keys(above index: Int, in lines: [Line]) -> String {
   func indentation(_ line: Line) -> Int { line.text.prefix { $0 == UInt8(ascii: " ") }.count }
   var keys: [String] = []
@@ -102,7 +102,7 @@ private func keys(above index: Int, in lines: [Line]) -> String {
 }
 
 extension [UInt8] {
-  /// The text with something else in the place of a number that stands by itself.
+  /// Replaces a number, except where it is part of a longer number.
   fileprivate func putting(_ replacement: String, forNumber number: [UInt8]) -> [UInt8] {
     var result: [UInt8] = []
     var rest = self[...]

@@ -1,6 +1,6 @@
 import Text
 
-/// The paths of a kind of file: `{id}` stands for a broker's id, `{name}` for the name of a cluster.
+/// A path in which `{id}` matches a broker id and `{name}` a cluster name.
 struct PathPattern: ExpressibleByStringLiteral, Sendable {
   private let text: [UInt8]
 
@@ -8,10 +8,9 @@ struct PathPattern: ExpressibleByStringLiteral, Sendable {
 
   init(stringLiteral text: String) { self.init(text) }
 
-  /// Whether a path is one of them.
   func matches(_ path: String) -> Bool { id(in: path) != nil }
 
-  /// The id in a path that is one of them, 0 where the pattern has none; nil for any other path.
+  /// The broker id in a matching path, or 0 if the pattern has no `{id}`. Nil if the path does not match.
   func id(in path: String) -> Int? { Self.match(text[...], Array(path.utf8)[...], id: 0) }
 
   private static func match(_ pattern: ArraySlice<UInt8>, _ path: ArraySlice<UInt8>, id: Int) -> Int? {
@@ -32,7 +31,7 @@ struct PathPattern: ExpressibleByStringLiteral, Sendable {
 }
 
 extension ArraySlice<UInt8> {
-  /// What follows a text that the bytes begin with; nil when they begin otherwise.
+  /// The bytes after a prefix; nil if they don't start with it.
   fileprivate func rest(after text: String) -> ArraySlice<UInt8>? {
     starts(with: text.utf8) ? dropFirst(text.utf8.count) : nil
   }

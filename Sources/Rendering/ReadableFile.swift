@@ -4,17 +4,16 @@ import Findings
 import Text
 import YAML
 
-/// A text in a file of the output, which may be packed there and hold others.
+/// A generated file, or a file embedded in its user-data, in decoded form.
 struct ReadablePart {
-  /// The path that it gets on an instance; nil for the file itself.
+  /// The path on the instance; nil for the generated file itself.
   let path: String?
-  /// What a person reads of it.
   let text: [UInt8]
 }
 
-/// What a person reads of a file of the output: packed text unpacked, and the files in a user-data each by itself.
+/// A generated file prepared for comparison: gzip and base64 are decoded, and embedded files are split out.
 struct ReadableFile {
-  /// A template for a tool, without the user-data in it; nil for any other file.
+  /// The tree of a launch template, Terraform module or CloudFormation template, without its user-data.
   private var template: Node?
   private let isJSON: Bool
   private let others: [ReadablePart]
@@ -29,8 +28,8 @@ struct ReadableFile {
       others = partsOfUserData(text)
     } else if isTemplate, let tree = tree(text) {
       var parts: [ReadablePart] = []
-      template = tree.withoutUserData(&parts)
-      // The keys of each user-data's own are in its file.
+      template = tree.withoutSharedUserData.withoutUserData(in: tree, &parts)
+      // The user-data's own keys are shown by its own file.
       others = parts.filter { $0.path != nil }
     } else if path == ClusterScript.path {
       others = [ReadablePart(path: nil, text: ClusterScript.settings(in: text))]
@@ -39,45 +38,44 @@ struct ReadableFile {
     }
   }
 
-  /// Its parts, each of another path.
   var parts: [ReadablePart] {
     (template.map { [ReadablePart(path: nil, text: isJSON ? $0.jsonBytes : $0.yamlBytes)] } ?? []) + others
   }
 
-  /// Leaves out what a template says of one broker as another version says it of another, and gives the keys of that.
-  mutating func leaveOutLikes(of other: ReadableFile) -> [String] {
+  /// Removes template entries that the other version lacks but has for another broker, and returns their keys.
+  mutating func removeRepeatedEntries(of other: ReadableFile) -> [String] {
     guard let old = other.template, let new = template else { return [] }
     var names: [String] = []
-    template = new.withoutLikes(of: old, &names)
+    template = new.withoutRepeatedEntries(of: old, &names)
     return names
   }
 }
 
 extension Node {
-  /// The tree without keys that another lacks and whose values differ from those of a neighbour there in one number alone.
-  fileprivate func withoutLikes(of other: Node, _ names: inout [String]) -> Node {
+  /// Drops each entry that `other` lacks, if `other` has a sibling that differs from it in one number only.
+  fileprivate func withoutRepeatedEntries(of other: Node, _ names: inout [String]) -> Node {
     guard var mapping, let others = other.mapping else { return self }
     mapping.entries = mapping.entries.compactMap { entry in
       var entry = entry
       if let old = others[entry.key] {
-        entry.value = entry.value.withoutLikes(of: old, &names)
+        entry.value = entry.value.withoutRepeatedEntries(of: old, &names)
         return entry
       }
-      let isLike = others.entries.contains { other in
+      let isRepeated = others.entries.contains { other in
         differInOneNumber(Array(entry.key.utf8), Array(other.key.utf8))
           && differInOneNumber(
             ([entry.key: entry.value] as Node).jsonBytes,
             ([other.key: other.value] as Node).jsonBytes
           )
       }
-      if isLike { names.append(entry.key) }
-      return isLike ? nil : entry
+      if isRepeated { names.append(entry.key) }
+      return isRepeated ? nil : entry
     }
     return Node(.mapping(mapping))
   }
 }
 
-/// Whether two texts are the same but for a number, which the one has wherever the other has another.
+/// Whether two texts are equal except that one number is consistently replaced by another.
 func differInOneNumber(_ one: [UInt8], _ other: [UInt8]) -> Bool {
   var pair: (one: ArraySlice<UInt8>, other: ArraySlice<UInt8>)?
   var (rest, others) = (one[...], other[...])
@@ -106,11 +104,20 @@ private func tree(_ text: [UInt8]) -> Node? {
   return Node.parse(Source(name: "", bytes: text), into: &ignored)
 }
 
-/// A text that is whole in base64, in gzip, or in both; any other as it is.
+/// Decodes a text that is entirely base64, gzip or both; returns any other unchanged.
 private func unpacked(_ bytes: [UInt8]) -> [UInt8] {
   if let text = gunzipped(bytes) { return text }
-  // Words are base64 too.
+  // Short words are valid base64 too.
   guard bytes.count > 100, let inner = decodedBase64(bytes) else { return bytes }
+  return gunzipped(inner) ?? inner
+}
+
+/// Decodes an entry of `write_files` by its `encoding`: b64, base64, gz+b64, gzip+base64 and so on (cloud-init's cc_write_files.py).
+private func decoded(_ content: String, encoding: String?) -> [UInt8] {
+  let bytes = Array(content.utf8)
+  // YAML folds the line breaks of a long plain scalar into spaces.
+  guard encoding?.ends(with: "64") == true, let inner = decodedBase64(bytes.filter { $0 != UInt8(ascii: " ") })
+  else { return bytes }
   return gunzipped(inner) ?? inner
 }
 
@@ -122,7 +129,7 @@ private func partsOfUserData(_ text: [UInt8]) -> [ReadablePart] {
       return item
     }
     file["content"] = nil
-    parts.append(ReadablePart(path: path.text, text: unpacked(Array(content.text.utf8))))
+    parts.append(ReadablePart(path: path.text, text: decoded(content.text, encoding: file["encoding"]?.scalar?.text)))
     return Node(.mapping(file))
   }
   if !files.isEmpty { document["write_files"] = Node(.sequence(files)) }
@@ -130,20 +137,41 @@ private func partsOfUserData(_ text: [UInt8]) -> [ReadablePart] {
 }
 
 extension Node {
-  /// The tree without the user-data in it, whose parts are added to others.
-  fileprivate func withoutUserData(_ parts: inout [ReadablePart]) -> Node {
-    switch content {
-    case .scalar(let scalar):
-      let text = unpacked(Array(scalar.text.utf8))
-      guard text.starts(with: userDataHeader) else { return self }
+  /// Replaces each user-data with a placeholder, and appends its files to `parts`.
+  fileprivate func withoutUserData(in template: Node, _ parts: inout [ReadablePart]) -> Node {
+    if let text = decodedText(in: template), text.starts(with: userDataHeader) {
       parts += partsOfUserData(text)
       return .string("user-data")
-    case .sequence(let items): return Node(.sequence(items.map { $0.withoutUserData(&parts) }))
+    }
+    switch content {
+    case .scalar: return self
+    case .sequence(let items): return Node(.sequence(items.map { $0.withoutUserData(in: template, &parts) }))
     case .mapping(var mapping):
       for index in mapping.entries.indices {
-        mapping.entries[index].value = mapping.entries[index].value.withoutUserData(&parts)
+        mapping.entries[index].value = mapping.entries[index].value.withoutUserData(in: template, &parts)
       }
       return Node(.mapping(mapping))
     }
+  }
+
+  /// A CloudFormation template without the mapping that holds the common end of all user-data.
+  fileprivate var withoutSharedUserData: Node {
+    guard var template = mapping, var mappings = template["Mappings"]?.mapping else { return self }
+    mappings["UserData"] = nil
+    template["Mappings"] = mappings.entries.isEmpty ? nil : Node(.mapping(mappings))
+    return Node(.mapping(template))
+  }
+
+  /// The decoded text of a scalar, or of the CloudFormation functions that assemble user-data from pieces.
+  private func decodedText(in template: Node) -> [UInt8]? {
+    if let scalar { return unpacked(Array(scalar.text.utf8)) }
+    if let argument = mapping?["Fn::Base64"] { return argument.decodedText(in: template) }
+    if let pieces = mapping?["Fn::Join"]?.sequence?.last?.sequence {
+      let texts = pieces.compactMap { $0.decodedText(in: template) }
+      return texts.count == pieces.count ? texts.flatMap(\.self) : nil
+    }
+    guard let keys = mapping?["Fn::FindInMap"]?.sequence else { return nil }
+    let value = keys.reduce(template.mapping?["Mappings"]) { $0?.mapping?[$1.scalar?.text ?? ""] }
+    return value?.scalar.map { unpacked(Array($0.text.utf8)) }
   }
 }

@@ -8,13 +8,12 @@ import Verification
   import Glibc
 #endif
 
-/// The question for the Availability Zones of the region for which the AWS CLI is set up, which it answers while others are asked.
+/// Looks up the Availability Zones of the AWS CLI's region in the background, while `init` prompts for other values.
 struct AccountZones {
   private var programs: Programs?
 
-  /// Asks.
   init() {
-    // It would look for the role of an instance, and nobody answers at that address on a laptop.
+    // Otherwise the CLI waits for the instance metadata service, which does not exist on a laptop.
     unsafe setenv("AWS_EC2_METADATA_DISABLED", "true", 1)
     programs = Programs(
       starting: .aws,
@@ -25,9 +24,9 @@ struct AccountZones {
     )
   }
 
-  /// The zones in their order; none if the CLI isn't there, isn't signed in, or takes two seconds more.
+  /// The sorted zones. Empty if the CLI is missing, is not signed in, or needs more than two further seconds.
   mutating func answer() -> [String] {
-    guard let reply = programs?.reply(patience: 2), reply.status == 0 else { return [] }
+    guard let reply = programs?.reply(timeout: 2), reply.status == 0 else { return [] }
     return String(decoding: reply.output, as: UTF8.self).split(at: "\n").map(String.init)
       .filter { Region.ofZone($0) != nil }.sorted()
   }

@@ -6,18 +6,18 @@ import Verification
   import Glibc
 #endif
 
-/// Tries to connect to each address with its port, for at most so many seconds, and says how it went in the same order.
+/// Tries a TCP connection to each endpoint, and returns the results in the same order.
 ///
-/// Nothing is sent; what is open is closed again.
-func connections(to endpoints: [Endpoint], patience: Int) -> [Connection] {
-  // A process may have 1,024 open files where nobody says otherwise.
+/// Nothing is sent. `timeout` is in seconds.
+func connections(to endpoints: [Endpoint], timeout: Int) -> [Connection] {
+  // Stay well below the default limit of 1,024 open files.
   let atOnce = 256
   return stride(from: 0, to: endpoints.count, by: atOnce).flatMap {
-    tried(endpoints[$0..<min($0 + atOnce, endpoints.count)], until: uptime() + patience * 1000)
+    tryConnections(endpoints[$0..<min($0 + atOnce, endpoints.count)], until: uptime() + timeout * 1000)
   }
 }
 
-private func tried(_ endpoints: ArraySlice<Endpoint>, until deadline: Int) -> [Connection] {
+private func tryConnections(_ endpoints: ArraySlice<Endpoint>, until deadline: Int) -> [Connection] {
   let attempts = endpoints.map(begin)
   var results = attempts.map(\.result)
   while true {
@@ -40,12 +40,12 @@ private func tried(_ endpoints: ArraySlice<Endpoint>, until deadline: Int) -> [C
   return results.map { $0 ?? .silent }
 }
 
-/// Sends a request of Kafka's protocol, and gives the answer behind its length; nil when none comes in so many seconds.
-func answer(of endpoint: Endpoint, to request: [UInt8], patience: Int) -> [UInt8]? {
+/// Sends a Kafka protocol request and returns the response without its length prefix, or nil after `timeout` seconds.
+func response(from endpoint: Endpoint, to request: [UInt8], timeout: Int) -> [UInt8]? {
   let (socket, result) = begin(endpoint)
   guard socket >= 0 else { return nil }
   defer { close(socket) }
-  let deadline = uptime() + patience * 1000
+  let deadline = uptime() + timeout * 1000
   func wait(for event: Int32) -> Bool {
     var events = [pollfd(fd: socket, events: Int16(event), revents: 0)]
     return unsafe poll(&events, 1, Int32(max(0, deadline - uptime()))) == 1
@@ -64,9 +64,9 @@ func answer(of endpoint: Endpoint, to request: [UInt8], patience: Int) -> [UInt8
   return Array(answer.dropFirst(4))
 }
 
-/// Begins a connection; the result is nil while it isn't known.
+/// Starts a non-blocking connection. The result is nil while the connection is in progress.
 private func begin(_ endpoint: Endpoint) -> (socket: Int32, result: Connection?) {
-  guard let port = UInt16(exactly: endpoint.port) else { return (-1, .failed("no such port")) }
+  guard let port = UInt16(exactly: endpoint.port) else { return (-1, .failed("invalid port")) }
   var four = sockaddr_in()
   var six = sockaddr_in6()
   let isSix = unsafe inet_pton(AF_INET6, endpoint.host, &six.sin6_addr) == 1
@@ -88,7 +88,7 @@ private func begin(_ endpoint: Endpoint) -> (socket: Int32, result: Connection?)
   return (socket, code == EINPROGRESS ? nil : result(code))
 }
 
-/// Connects to an address of either family; gives the system's error number.
+/// Connects to an IPv4 or IPv6 address. Returns 0 or `errno`.
 private func connect<Address>(_ socket: Int32, _ address: inout Address) -> Int32 {
   unsafe withUnsafePointer(to: &address) { pointer in
     unsafe pointer.withMemoryRebound(to: sockaddr.self, capacity: 1) { address in
@@ -102,7 +102,6 @@ private func connect<Address>(_ socket: Int32, _ address: inout Address) -> Int3
   }
 }
 
-/// What an error number of the system says of a connection.
 private func result(_ code: Int32) -> Connection {
   switch code {
   case 0: .open

@@ -5,24 +5,22 @@ import Profile
 import Text
 import YAML
 
-/// The kind of file that a command or a profile names.
+/// The kind of file that a command line or profile is expected to name.
 ///
-/// The name may be of any file of the machine, a file of passwords among them, and findings end up in the logs of
-/// builds. So nothing is printed of a file that isn't recognised as what it should be.
+/// A path can point at any file, including one with passwords, and diagnostics end up in CI logs. So no content is
+/// printed from a file that is not recognised as the expected kind.
 struct FileContent {
-  /// The id of the finding that a file isn't one.
+  /// The diagnostic for a file of another kind.
   let id: Diagnostic.ID
-  /// The words for such a file in a message.
   let noun: String
-  /// What to name instead.
+  /// Completes the help text "specify …".
   let description: String
-  /// The lines to begin one with.
+  /// Example lines, shown for an empty file.
   let beginning: [String]
   private let keys: [String]
-  /// The beginning of keys that a user may add.
+  /// The prefix of user-defined keys.
   private let extensionPrefix: String?
 
-  /// A profile.
   static let profile = FileContent(
     id: .notAProfile,
     noun: "profile",
@@ -34,7 +32,7 @@ struct FileContent {
     extensionPrefix: nil
   )
 
-  /// A compose file, with the keys of the Compose specification.
+  /// The keys are those of the Compose specification.
   static let composeFile = FileContent(
     id: .notAComposeFile,
     noun: "compose file",
@@ -44,34 +42,32 @@ struct FileContent {
     extensionPrefix: "x-"
   )
 
-  /// Whether a path looks like such a file by its name.
-  ///
-  /// Standard input has no name, and counts as one.
+  /// Whether the file name suggests YAML. Standard input and pipes have no name, and are accepted.
   func isNamed(_ path: String) -> Bool {
     path == "-" || path.ends(with: ".yaml") || path.ends(with: ".yml")
       || path.begins(with: "/dev/") || path.begins(with: "/proc/self/fd/")
   }
 
-  /// Why a file can't be it, in words that show nothing of it; nil when it may be, whatever else is wrong with it.
+  /// Why the file is not of this kind, without quoting its content. Nil if it may be, even with errors.
   func fault(of source: Source, document: Node?, findings: [Diagnostic]) -> String? {
     guard let document else {
       if looksRight(source.bytes) { return nil }
       if findings.contains(where: { $0.id == .yamlEmpty }) { return "it is empty" }
-      return "it is not YAML from line \(findings.first { $0.severity == .error }?.mark?.line ?? 1) on"
+      return "it has invalid YAML at line \(findings.first { $0.severity == .error }?.mark?.line ?? 1)"
     }
     guard let names = document.mapping?.entries.map(\.key) else {
-      return "it holds \(document.sequence == nil ? "one value" : "a list"), and no keys"
+      return "it contains \(document.sequence == nil ? "a single value" : "a list") instead of keys"
     }
     if names.isEmpty { return nil }
     if id == Self.profile.id, Self.hasComposeServices(document) { return Self.isComposeFile }
-    if !names.contains(where: keys.contains) { return "it has none of the keys of one" }
-    return names.allSatisfy(isKey) ? nil : "it has keys that no \(noun) has"
+    if !names.contains(where: keys.contains) { return "it has none of the expected keys" }
+    return names.allSatisfy(isKey) ? nil : "it has unexpected keys"
   }
 
-  /// What is said of a compose file that is given for a profile.
+  /// The reason given when a compose file is passed as a profile.
   static let isComposeFile = "it is a compose file"
 
-  /// Whether a file that is named as a profile has services, and nothing that only a profile has.
+  /// Whether a file passed as a profile has `services` and no key that only profiles have.
   func isComposeFile(_ document: Node?) -> Bool {
     guard id == Self.profile.id, let names = document?.mapping?.entries.map(\.key),
       names.contains(where: { $0 == "services" })
@@ -81,14 +77,14 @@ struct FileContent {
     return names.allSatisfy { $0.begins(with: "x-") || Self.composeFile.keys.contains($0) }
   }
 
-  /// Keys of a compose file's services that a profile's have not (the Compose specification).
+  /// Service keys that the Compose specification has and profiles don't.
   private static let composeKeys: Set<String> = [
     "build", "cap_add", "container_name", "deploy", "entrypoint", "env_file", "expose", "extra_hosts", "healthcheck",
     "hostname",
     "labels", "links", "logging", "networks", "privileged", "restart", "secrets", "ulimits", "working_dir",
   ]
 
-  /// Whether the services are those of a compose file, in whose variables are passwords.
+  /// Whether the services look like those of a compose file, whose variables may hold passwords.
   private static func hasComposeServices(_ document: Node) -> Bool {
     document.mapping?["services"]?.mapping?.entries.contains { service in
       service.value.mapping?.entries.contains { setting in
@@ -99,17 +95,17 @@ struct FileContent {
     } == true
   }
 
-  /// Whether a key is one of them, or a slip of the pen for one.
+  /// Whether the name is a known key or a likely misspelling of one.
   private func isKey(_ name: String) -> Bool {
     keys.contains(name) || extensionPrefix.map { name.begins(with: $0) } == true
       || nearest(to: name, in: keys) != nil
   }
 
-  /// Whether every line at the margin begins with such a key: the text is meant as one, although it is no YAML.
+  /// Whether every unindented line starts with a known key, so the file is of this kind despite its syntax errors.
   private func looksRight(_ bytes: [UInt8]) -> Bool {
     var hasKey = false
     for line in bytes.split(separator: UInt8(ascii: "\n")) {
-      // Blanks, tabs, comments, items, and the ends of what is in brackets.
+      // Skip indented lines, comments, list items and closing brackets.
       guard let first = line.first, !" \t\r#-]}".utf8.contains(first) else { continue }
       let name = line.prefix { $0 != UInt8(ascii: ":") }
       guard name.count < line.count, isKey(String(decoding: name, as: UTF8.self)) else { return false }

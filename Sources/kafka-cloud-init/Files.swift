@@ -8,16 +8,13 @@ import Text
 
 /// A file that could not be read or written.
 struct FileError: Error {
-  /// What was tried, as the verb after "can't".
+  /// The verb that follows "can't" in the message.
   let action: String
-  /// The path, as it was given.
   let path: String
-  /// The system's error number.
   let code: Int32
-  /// The reason in words.
   let reason: String
 
-  /// Makes an error of the system's last one, in the system's words when there are no better ones.
+  /// The code defaults to `errno`, and the reason to its `strerror` text.
   init(_ action: String, _ path: String, code: Int32 = errno, because reason: String? = nil) {
     self.action = action
     self.path = path
@@ -26,32 +23,31 @@ struct FileError: Error {
   }
 }
 
-/// The largest file that is read: far above any profile or compose file.
+/// In bytes; far above the size of any profile or compose file.
 private let largestFile = 16 << 20
 
-/// What a file may be besides a regular one, to be read.
+/// Which kinds of file `readFile` accepts.
 enum ReadableKind {
-  /// Nothing: what a profile names, and what stands in the output folder, could be anything.
+  /// Regular files only.
   case regular
-  /// Also behind a symbolic link.
+  /// Also symbolic links to regular files.
   case linked
-  /// Also a pipe that the shell made, as for `<(command)`, since whoever wrote the command line knows what feeds it.
+  /// Also pipes from the shell, such as `<(command)`. Only for paths given on the command line.
   case piped
 }
 
-/// The bytes of a file, or of standard input for `-`.
+/// Reads a file, or standard input for `-`.
 ///
-/// Nothing is opened that isn't what was asked for: a FIFO would be waited for without end, and some devices do things
-/// when they are opened.
+/// The file type is checked before opening: a FIFO would block forever, and opening some devices has side effects.
 func readFile(_ path: String, _ kind: ReadableKind) throws(FileError) -> [UInt8] {
   if path == "-" { return try readAll(STDIN_FILENO, path) }
   var status = stat()
   guard unsafe (kind == .regular ? lstat : stat)(path, &status) == 0 else { throw FileError("read", path) }
-  let isPipe = kind == .piped && status.st_mode & S_IFMT == S_IFIFO && isShellsOwn(path)
+  let isPipe = kind == .piped && status.st_mode & S_IFMT == S_IFIFO && isOpenDescriptor(path)
   if !isPipe { try requireRegular(status, path) }
-  // It may have become another file meanwhile.
-  let careful = O_NONBLOCK | O_NOCTTY | (kind == .regular ? O_NOFOLLOW : 0)
-  let descriptor = unsafe open(path, O_RDONLY | O_CLOEXEC | (isPipe ? 0 : careful))
+  // The file may have been replaced since the check.
+  let safeFlags = O_NONBLOCK | O_NOCTTY | (kind == .regular ? O_NOFOLLOW : 0)
+  let descriptor = unsafe open(path, O_RDONLY | O_CLOEXEC | (isPipe ? 0 : safeFlags))
   guard descriptor >= 0 else { throw FileError("read", path) }
   defer { close(descriptor) }
   guard unsafe fstat(descriptor, &status) == 0 else { throw FileError("read", path) }
@@ -59,8 +55,8 @@ func readFile(_ path: String, _ kind: ReadableKind) throws(FileError) -> [UInt8]
   return try readAll(descriptor, path)
 }
 
-/// Whether a path is one of those by which a shell names what is open already.
-private func isShellsOwn(_ path: String) -> Bool {
+/// Whether the path names a file descriptor that is already open.
+private func isOpenDescriptor(_ path: String) -> Bool {
   path == "/dev/stdin" || path.begins(with: "/dev/fd/") || path.begins(with: "/proc/self/fd/")
 }
 
@@ -68,7 +64,6 @@ private func requireRegular(_ status: stat, _ path: String) throws(FileError) {
   let found: String
   switch status.st_mode & S_IFMT {
   case S_IFREG:
-    // What claims to be larger isn't begun with.
     if status.st_size > largestFile { throw FileError("read", path, code: EFBIG) }
     return
   case S_IFDIR: throw FileError("read", path, code: EISDIR)
@@ -95,7 +90,6 @@ private func readAll(_ descriptor: Int32, _ path: String) throws(FileError) -> [
   }
 }
 
-/// Writes all the bytes to an open file.
 private func writeAll(_ bytes: [UInt8], to descriptor: Int32, path: String) throws(FileError) {
   var start = 0
   while start < bytes.count {
@@ -110,17 +104,16 @@ private func writeAll(_ bytes: [UInt8], to descriptor: Int32, path: String) thro
   }
 }
 
-/// Writes to standard output.
 func writeOutput(_ bytes: [UInt8]) throws(FileError) {
   try writeAll(bytes, to: STDOUT_FILENO, path: "standard output")
 }
 
-/// Writes to standard error; there is nowhere to report a failure to.
+/// Ignores failures, because there is nowhere left to report them.
 func writeErrors(_ text: String) {
   try? writeAll(Array(text.utf8), to: STDERR_FILENO, path: "standard error")
 }
 
-/// Writes a new file, which can be run if it is a program.
+/// Creates a file. Fails if it already exists.
 func writeFile(_ bytes: [UInt8], to path: String, isExecutable: Bool = false) throws(FileError) {
   let descriptor = unsafe open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, isExecutable ? 0o777 : 0o666)
   guard descriptor >= 0 else { throw FileError("write", path) }
@@ -131,48 +124,46 @@ func writeFile(_ bytes: [UInt8], to path: String, isExecutable: Bool = false) th
   if let failure { throw failure }
 }
 
-/// Makes a folder with the folders it is in, as far as they aren't there.
+/// Creates a directory and any missing parents.
 ///
-/// - Returns: the folders that it made, outermost first.
+/// - Returns: the directories created, outermost first.
 @discardableResult
-func makeFolder(_ path: String) throws(FileError) -> [String] {
+func makeDirectory(_ path: String) throws(FileError) -> [String] {
   if unsafe mkdir(path, 0o777) == 0 { return [path] }
   if errno == EEXIST {
     var status = stat()
     if unsafe stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFDIR { return [] }
-    throw FileError("make the folder", path, code: ENOTDIR)
+    throw FileError("create directory", path, code: ENOTDIR)
   }
   guard errno == ENOENT, let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")), slash > path.startIndex else {
-    throw FileError("make the folder", path)
+    throw FileError("create directory", path)
   }
-  let outer = try makeFolder(String(path[..<slash]))
+  let outer = try makeDirectory(String(path[..<slash]))
   if unsafe mkdir(path, 0o777) == 0 { return outer + [path] }
   if errno == EEXIST { return outer }
-  let error = FileError("make the folder", path)
-  for folder in outer.reversed() { unsafe rmdir(folder) }
+  let error = FileError("create directory", path)
+  for directory in outer.reversed() { unsafe rmdir(directory) }
   throw error
 }
 
-/// What kind of thing is at a path.
 enum FileKind {
-  /// A folder.
-  case folder
-  /// Anything else, a symbolic link among it.
+  case directory
+  /// Anything else, including a symbolic link.
   case other
 }
 
-/// What is at a path, without following a symbolic link; nil when there is nothing.
+/// The type of the file at a path, without following symbolic links. Nil if nothing is there.
 func kind(at path: String) -> FileKind? {
   var status = stat()
   guard unsafe lstat(path, &status) == 0 else { return nil }
-  return status.st_mode & S_IFMT == S_IFDIR ? .folder : .other
+  return status.st_mode & S_IFMT == S_IFDIR ? .directory : .other
 }
 
-/// The names in a folder, in order; none when it isn't there.
-func names(in folder: String) throws(FileError) -> [String] {
-  guard let stream = unsafe opendir(folder) else {
+/// The sorted entries of a directory; empty if it does not exist.
+func names(in directory: String) throws(FileError) -> [String] {
+  guard let stream = unsafe opendir(directory) else {
     if errno == ENOENT { return [] }
-    throw FileError("read the folder", folder)
+    throw FileError("read directory", directory)
   }
   defer { unsafe closedir(stream) }
   var names: [String] = []
@@ -184,23 +175,23 @@ func names(in folder: String) throws(FileError) -> [String] {
     if name != "." && name != ".." { names.append(name) }
     errno = 0
   }
-  if errno != 0 { throw FileError("read the folder", folder) }
+  if errno != 0 { throw FileError("read directory", directory) }
   return names.sorted()
 }
 
-/// The paths of all files below a folder, relative to it, in order.
-func files(below folder: String) throws(FileError) -> [String] {
+/// The sorted relative paths of all files below a directory.
+func files(below directory: String) throws(FileError) -> [String] {
   var files: [String] = []
-  for name in try names(in: folder) {
-    let path = "\(folder)/\(name)"
-    files += kind(at: path) == .folder ? try kafka_cloud_init.files(below: path).map { "\(name)/\($0)" } : [name]
+  for name in try names(in: directory) {
+    let path = "\(directory)/\(name)"
+    files += kind(at: path) == .directory ? try kafka_cloud_init.files(below: path).map { "\(name)/\($0)" } : [name]
   }
   return files
 }
 
-/// Removes a file, or a folder with all that is in it, as far as it can.
+/// Removes a file or directory tree, ignoring errors.
 func remove(_ path: String) {
-  if kind(at: path) == .folder {
+  if kind(at: path) == .directory {
     for name in (try? names(in: path)) ?? [] { remove("\(path)/\(name)") }
     unsafe rmdir(path)
   } else {

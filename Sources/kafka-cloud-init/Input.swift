@@ -6,47 +6,44 @@ import Rendering
 import Text
 import YAML
 
-/// The names by which profiles of this folder can be called.
+/// The names of the profiles in `profiles/`.
 func profileNames() -> [String] {
   ((try? names(in: "profiles")) ?? []).filter { $0.ends(with: ".yaml") }.map { String(Substring($0.utf8.dropLast(5))) }
     .sorted()
 }
 
-/// What the commands read: profiles with what they extend and what `--set` changes, and upstream compose files.
+/// Reads profiles, with `extends` and `--set` applied, and upstream compose files.
 struct Input {
-  /// How many profiles may stand above one in a row of `extends`.
-  private static let deepest = 15
+  /// The longest allowed chain of `extends`.
+  private static let maxExtendsDepth = 15
 
   private let overrides: [Override]
-  /// What is wrong with the values of `--set`.
+  /// Errors in the values of `--set`.
   let diagnostics: Diagnostics
-  /// Whether a file could not be read; which, the diagnostics say.
   private(set) var isUnreadable = false
-  /// What the profile extends, with the places that name it.
+  /// The profiles that the current one extends, each with the location of its `extends` key.
   private var bases: [(tree: Node, mark: SourceMark?)] = []
 
-  /// How many values may be set, each of which makes the profile's tree anew.
-  private static let mostOverrides = 1_000
+  /// Limited because each override copies the profile's tree.
+  private static let maxOverrides = 1_000
 
-  /// Takes the values of `--set`, and the forms of `--delivery`.
   init(overrides: [String] = [], delivery: [DeliveryForm]? = nil) {
     var diagnostics = Diagnostics()
-    if overrides.count > Self.mostOverrides {
+    if overrides.count > Self.maxOverrides {
       diagnostics.error(
         .tooManyOverrides,
-        "`--set` is given \(overrides.count) times, and \(Self.mostOverrides) times is the limit",
+        "`--set` is given \(overrides.count) times; the limit is \(Self.maxOverrides)",
         at: nil,
-        help: "write the values into a profile that extends this one"
+        help: "move the values to a profile that extends this one"
       )
     }
-    let values = overrides.prefix(Self.mostOverrides).compactMap { Override($0, into: &diagnostics) }
+    let values = overrides.prefix(Self.maxOverrides).compactMap { Override($0, into: &diagnostics) }
     self.overrides =
       values.filter(\.isName) + values.filter { !$0.isName }
       + [delivery.map(Override.init(delivery:))].compactMap(\.self)
     self.diagnostics = diagnostics
   }
 
-  /// A profile, with what it extends below it and what `--set` changes.
   mutating func profile(_ profile: String) -> Pipeline.Document {
     var found = Diagnostics()
     bases = []
@@ -55,34 +52,33 @@ struct Input {
     if let base = bases.first(where: { document?.sharesHosts(with: $0.tree) ?? false }) {
       found.warning(
         .sharedHosts,
-        "the cluster has the host names of the profile that it extends, so clients could reach the wrong cluster",
+        "this cluster has the same host names as the profile that it extends, so clients could reach the wrong cluster",
         at: base.mark,
-        help: "write another `host` under `nodes`"
+        help: "set a different `nodes.host`"
       )
     }
     return Pipeline.Document(document, findings: found)
   }
 
-  /// A compose file.
   mutating func composeFile(_ path: String) -> Pipeline.Document {
     var found = Diagnostics()
     let document = parse(path, as: .composeFile, at: nil, into: &found)
     return Pipeline.Document(document, findings: found)
   }
 
-  /// The tree of a profile that is named by its path, or by NAME for profiles/NAME.yaml.
+  /// Reads a profile given by its path, or as NAME for profiles/NAME.yaml.
   private mutating func document(of profile: String, into diagnostics: inout Diagnostics) -> Node? {
     let isPath = profile == "-" || profile.includes("/") || profile.ends(with: ".yaml") || profile.ends(with: ".yml")
     let path = isPath ? profile : "profiles/\(profile).yaml"
     if !isPath && kind(at: path) == nil {
       diagnostics.error(
         .noSuchProfile,
-        "there is no file `\(path)`",
+        "profile `\(path)` not found",
         at: nil,
         help: ["\(profile).yaml", "profiles/\(profile).yml", "\(profile).yml"].first { kind(at: $0) != nil }
-          .map { "`\($0)` is there: name it by its path, `\($0.includes("/") ? "" : "./")\($0)`" }
+          .map { "`\($0)` exists; pass it by its path: `\($0.includes("/") ? "" : "./")\($0)`" }
           ?? nearest(to: profile, in: profileNames()).map { "did you mean `\($0)`?" }
-          ?? "`kafka-cloud-init init` writes a first one; a file elsewhere is named by its path"
+          ?? "create it with `kafka-cloud-init init`, or pass the path of a profile"
       )
       isUnreadable = true
       return nil
@@ -90,7 +86,7 @@ struct Input {
     return document(path, extendedBy: [], at: nil, into: &diagnostics)
   }
 
-  /// The tree of a file; `mark` is the place that names it, if a profile does.
+  /// Parses a file. `mark` is the `extends` key that names it, or nil for a path from the command line.
   private mutating func parse(
     _ path: String,
     as kind: FileContent,
@@ -116,10 +112,10 @@ struct Input {
     if let fault {
       diagnostics.error(
         kind.id,
-        "`\(path)` is no \(kind.noun): \(fault)",
+        "`\(path)` is not a \(kind.noun): \(fault)",
         at: mark,
         help: fault == FileContent.isComposeFile && mark == nil
-          ? "name a profile, and this file behind `--upstream`" : "name \(kind.description)"
+          ? "specify a profile, and pass this file with `--upstream`" : "specify \(kind.description)"
       )
       return nil
     }
@@ -128,9 +124,9 @@ struct Input {
         Diagnostic(
           .error,
           .yamlEmpty,
-          "there is nothing in this \(kind.noun)",
+          "this \(kind.noun) is empty",
           at: SourceMark(source: source, line: 1, column: 1),
-          help: "begin with these lines, or let `kafka-cloud-init init` ask for what matters",
+          help: "start with these lines, or run `kafka-cloud-init init`",
           example: kind.beginning
         )
       )
@@ -140,7 +136,7 @@ struct Input {
     return document
   }
 
-  /// A profile's tree, laid over the one it extends.
+  /// Reads a profile and merges it over the one that it extends.
   private mutating func document(
     _ path: String,
     extendedBy upper: [String],
@@ -155,18 +151,18 @@ struct Input {
         .wrongType,
         "`extends` must be the path of another profile",
         at: lower.mark,
-        help: "write it as seen from this file's folder, such as `extends: base.yaml`"
+        help: "use a path relative to this file's directory, such as `extends: base.yaml`"
       )
       return nil
     }
-    let folder = path.utf8.lastIndex(of: UInt8(ascii: "/")).map { path[..<path.utf8.index(after: $0)] } ?? ""
-    let lowerPath = name.begins(with: "/") ? name : folder + name
-    if upper.count == Self.deepest {
+    let directory = path.utf8.lastIndex(of: UInt8(ascii: "/")).map { path[..<path.utf8.index(after: $0)] } ?? ""
+    let lowerPath = name.begins(with: "/") ? name : directory + name
+    if upper.count == Self.maxExtendsDepth {
       diagnostics.error(
         .extendsTooDeep,
-        "`extends` leads through more than \(Self.deepest + 1) files",
+        "the chain of `extends` is longer than \(Self.maxExtendsDepth + 1) files",
         at: lower.mark,
-        help: "see whether a file extends itself by another path"
+        help: "check whether a file extends itself through a different path"
       )
       return nil
     }
@@ -182,9 +178,9 @@ struct Input {
     guard kind(at: lowerPath) != nil else {
       diagnostics.error(
         .noSuchProfile,
-        "there is no file `\(lowerPath)` to extend",
+        "profile `\(lowerPath)` in `extends` not found",
         at: lower.mark,
-        help: "write the path as seen from this file's folder"
+        help: "use a path relative to this file's directory"
       )
       return nil
     }
@@ -195,7 +191,7 @@ struct Input {
 }
 
 extension [UInt8] {
-  /// The text in UTF-8 if it is in UTF-16 with a byte order mark, as PowerShell's `>` and some editors write it.
+  /// Converts UTF-16 with a byte order mark, which PowerShell's `>` and some editors write, to UTF-8.
   fileprivate var inUTF8: [UInt8] {
     guard let low = [[0xFF, 0xFE], [0xFE, 0xFF]].firstIndex(where: starts), count.isMultiple(of: 2) else { return self }
     let units = stride(from: 2, to: count, by: 2).map { UInt16(self[$0 + low]) | UInt16(self[$0 + 1 - low]) << 8 }
@@ -204,7 +200,7 @@ extension [UInt8] {
 }
 
 extension Diagnostic {
-  /// The finding that a file could not be read or written; `mark` is the place that names it.
+  /// `mark` is the location that names the file.
   init(_ error: FileError, at mark: SourceMark?) {
     self.init(.error, .inputOutput, "can't \(error.action) \(error.path): \(error.reason)", at: mark)
   }

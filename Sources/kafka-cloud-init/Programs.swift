@@ -6,32 +6,30 @@ import Verification
   import Glibc
 #endif
 
-/// Milliseconds since some moment, which no change of the clock moves.
+/// A monotonic clock, in milliseconds.
 func uptime() -> Int {
   var time = timespec()
   unsafe clock_gettime(CLOCK_MONOTONIC, &time)
   return time.tv_sec * 1000 + time.tv_nsec / 1_000_000
 }
 
-/// Waits for so many milliseconds.
 func pause(_ milliseconds: Int) { _ = poll(nil, 0, Int32(milliseconds)) }
 
-/// Programs of the system's that run side by side, without a shell between.
+/// Runs external programs concurrently, without a shell.
 struct Programs {
-  /// How many run at once.
-  private static let most = 16
+  private static let maxConcurrent = 16
   private var running: [RunningProgram] = []
   private var replies: [Reply?]
 
-  /// Runs each command, for at most so many seconds, and gives what they replied in the same order.
+  /// Runs each command for at most `timeout` seconds, and returns the replies in the same order.
   ///
-  /// - Throws: the first that can't be started, when those before it have ended.
-  static func replies(to commands: [(tool: Tool, arguments: [String])], patience: Int) throws(FileError) -> [Reply] {
+  /// - Throws: if a command can't be started, after those already running have exited.
+  static func replies(to commands: [(tool: Tool, arguments: [String])], timeout: Int) throws(FileError) -> [Reply] {
     var programs = Programs(replies: Array(repeating: nil, count: commands.count))
     var failure: FileError?
     for (place, command) in commands.enumerated() where failure == nil {
-      while programs.running.count == most { programs.listen() }
-      do throws(FileError) { try programs.start(command.tool, command.arguments, place, patience) } catch {
+      while programs.running.count == maxConcurrent { programs.listen() }
+      do throws(FileError) { try programs.start(command.tool, command.arguments, place, timeout) } catch {
         failure = error
       }
     }
@@ -40,22 +38,22 @@ struct Programs {
     return programs.replies.compactMap(\.self)
   }
 
-  /// Starts a command, whose reply can be asked for later; nil if it can't be started.
+  /// Starts a command in the background. Nil if it can't be started.
   init?(starting tool: Tool, _ arguments: [String]) {
     self.init(replies: [nil])
     do throws(FileError) { try start(tool, arguments, 0, 0) } catch { return nil }
   }
 
-  /// The reply of a command that was started, for which this waits for at most so many seconds.
-  mutating func reply(patience: Int) -> Reply? {
-    if !running.isEmpty { running[0].deadline = uptime() + patience * 1000 }
+  /// Waits at most `timeout` seconds for the command that was started in the background.
+  mutating func reply(timeout: Int) -> Reply? {
+    if !running.isEmpty { running[0].deadline = uptime() + timeout * 1000 }
     while !running.isEmpty { listen() }
     return replies.first ?? nil
   }
 
   private init(replies: [Reply?]) { self.replies = replies }
 
-  private mutating func start(_ tool: Tool, _ arguments: [String], _ place: Int, _ patience: Int) throws(FileError) {
+  private mutating func start(_ tool: Tool, _ arguments: [String], _ place: Int, _ timeout: Int) throws(FileError) {
     var ends: [(read: Int32, write: Int32)] = []
     defer { for end in ends { close(end.write) } }
     for _ in 0..<2 {
@@ -65,7 +63,7 @@ struct Programs {
         for end in ends { close(end.read) }
         throw error
       }
-      // No other program may hold them open.
+      // Other child processes must not inherit the pipe.
       for end in pair { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
       ends.append((pair[0], pair[1]))
     }
@@ -78,19 +76,19 @@ struct Programs {
       throw FileError("run", tool.name)
     }
     running.append(
-      RunningProgram(place: place, process: id, deadline: uptime() + patience * 1000, pipes: ends.map(\.read))
+      RunningProgram(place: place, process: id, deadline: uptime() + timeout * 1000, pipes: ends.map(\.read))
     )
   }
 
-  /// Waits until one of them writes, ends or has had its time, and takes what there is.
+  /// Waits until a program writes, exits or times out, and collects its output.
   private mutating func listen() {
     var events = running.flatMap { $0.pipes.compactMap(\.self) }.map {
       pollfd(fd: $0, events: Int16(POLLIN), revents: 0)
     }
-    let patience = running.map(\.deadline).min().map { max(0, $0 - uptime()) } ?? 0
-    // One that has closed its outputs ends at once, but no event tells of it.
+    let timeout = running.map(\.deadline).min().map { max(0, $0 - uptime()) } ?? 0
+    // A program that has closed its outputs is about to exit, but poll(2) can't report that.
     let hasClosed = running.contains { $0.pipes.allSatisfy { $0 == nil } }
-    _ = unsafe poll(&events, nfds_t(events.count), Int32(hasClosed ? min(patience, 5) : patience))
+    _ = unsafe poll(&events, nfds_t(events.count), Int32(hasClosed ? min(timeout, 5) : timeout))
     let ready = Set(events.filter { $0.revents != 0 }.map(\.fd))
     for index in running.indices {
       for (stream, pipe) in running[index].pipes.enumerated() {
@@ -106,17 +104,16 @@ struct Programs {
   }
 }
 
-/// A program that runs, with what it wrote so far.
 private struct RunningProgram {
-  /// The most bytes that are kept of what one writes to an output; the rest is read and dropped.
-  private static let mostBytes = 64 << 20
+  /// Output beyond this many bytes per stream is read and discarded.
+  private static let maxBytes = 64 << 20
 
-  /// Its place among the commands.
+  /// The index of its command.
   let place: Int
   let process: pid_t
-  /// When it has had its time, as `uptime` counts.
+  /// In the milliseconds of `uptime`.
   var deadline: Int
-  /// The ends of the pipes for standard output and standard error; nil when it has closed them.
+  /// The read ends for standard output and standard error; nil once closed.
   var pipes: [Int32?]
   private var written: [[UInt8]] = [[], []]
 
@@ -131,14 +128,14 @@ private struct RunningProgram {
     var chunk = [UInt8](repeating: 0, count: 1 << 16)
     let count = unsafe chunk.withUnsafeMutableBytes { unsafe readSome(pipe, $0.baseAddress, $0.count) }
     if count > 0 {
-      written[stream] += chunk[..<min(count, Self.mostBytes - written[stream].count)]
+      written[stream] += chunk[..<min(count, Self.maxBytes - written[stream].count)]
     } else if count == 0 || errno != EINTR {
       close(pipe)
       pipes[stream] = nil
     }
   }
 
-  /// The program's reply if it has ended; a program that took too long is stopped.
+  /// The reply, or nil while the program is running. Kills a program that has timed out.
   func end() -> Reply? {
     var status: Int32 = 0
     let isLate = uptime() >= deadline
@@ -151,22 +148,21 @@ private struct RunningProgram {
       repeat { ended = unsafe waitpid(process, &status, 0) } while ended < 0 && errno == EINTR
     }
     for pipe in pipes.compactMap(\.self) { close(pipe) }
-    // As WIFEXITED and WEXITSTATUS of <sys/wait.h>, which are macros.
+    // WIFEXITED and WEXITSTATUS of <sys/wait.h> are macros, which Swift can't import.
     let signal = status & 0x7F
     let code = signal == 0 ? (status >> 8) & 0xFF : signal + 128
     return Reply(status: wasStopped ? nil : code, output: written[0], errors: written[1])
   }
 }
 
-/// read(2), beside a method of that name.
+/// read(2), which the method `read` would shadow.
 private let readSome: @Sendable (Int32, UnsafeMutableRawPointer?, Int) -> Int = { unsafe read($0, $1, $2) }
 
-/// Why a program didn't start.
 private struct SpawnError: Error {
   let code: Int32
 }
 
-/// Starts a program that `PATH` leads to, with nothing to read.
+/// Starts a program found in `PATH`, with /dev/null as standard input.
 private func spawn(_ name: String, _ arguments: [String], output: Int32, errors: Int32) -> Result<pid_t, SpawnError> {
   #if canImport(Darwin)
     var actions: posix_spawn_file_actions_t?
@@ -184,7 +180,7 @@ private func spawn(_ name: String, _ arguments: [String], output: Int32, errors:
   unsafe posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0)
   unsafe posix_spawn_file_actions_adddup2(&actions, output, STDOUT_FILENO)
   unsafe posix_spawn_file_actions_adddup2(&actions, errors, STDERR_FILENO)
-  // This program ignores it, and what is ignored is inherited.
+  // This process ignores SIGPIPE, and children would inherit that.
   var signals = sigset_t()
   unsafe sigemptyset(&signals)
   unsafe sigaddset(&signals, SIGPIPE)

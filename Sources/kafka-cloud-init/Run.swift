@@ -9,17 +9,13 @@ import Rendering
 import Text
 import YAML
 
-/// What a command works with: the clusters that the command line names, and what is found wrong.
+/// The state of one command: the clusters named on the command line, and the diagnostics so far.
 struct Run {
-  /// The command's arguments.
   let invocation: Invocation
-  /// What was found wrong so far.
   var diagnostics: Diagnostics
-  /// The clusters of the profiles, on their way to files.
   private let pipeline: Pipeline
-  /// What earlier runs left in the folders of clusters.
   private let earlier: EarlierOutputs
-  /// How it ends because of what was read, if that decides it.
+  /// Set when the input alone decides the exit status.
   private let failure: ExitStatus?
 
   /// Reads every profile of the command line, and the upstream compose file.
@@ -35,7 +31,7 @@ struct Run {
       upstream: invocation.value(of: .upstream).map { input.composeFile($0) },
       precedent: { name in
         let output = earlier[name]
-        // One node's user-data is for a launch template of the reader's own, unless there is something else.
+        // Printed user-data is meant for the user's own launch template, unless the cluster was already rendered otherwise.
         return invocation.has(.stdout) && output.deployment == nil ? nil : output.precedent
       },
       into: &diagnostics
@@ -44,24 +40,23 @@ struct Run {
     self.diagnostics = diagnostics
   }
 
-  /// The clusters of the profiles without errors.
+  /// The clusters whose profiles have no errors.
   var clusters: [Cluster] { pipeline.clusters }
 
-  /// Whether anything is wrong so far.
   var hasErrors: Bool { diagnostics.hasErrors }
 
-  /// The form of the user-data that is asked for.
   var encoding: Encoding { invocation.value(of: .encoding) ?? .plain }
 
-  /// The output folder.
   var outputPath: String { earlier.path }
 
-  /// The folder of a cluster in the output folder.
-  func folder(of cluster: Cluster) -> String { earlier.folder(of: cluster.name) }
+  func directory(of cluster: Cluster) -> String { earlier.directory(of: cluster.name) }
 
-  /// The files of the node that `--node` names, or of the only node.
+  /// The node that `--node` selects, or the only node, as `render` would write it.
   mutating func renderedNode() -> (launch: RenderedLaunch, node: RenderedNode)? {
-    guard let id = chosenNode()?.id, let rendering = rendering() else { return nil }
+    guard let id = chosenNode()?.id, let fresh = rendering() else { return nil }
+    // Earlier output can affect the files. Whether the change is safe is for `render` and `diff` to report.
+    var ignored = Diagnostics()
+    let rendering = hasEarlierOutput(fresh.cluster) ? renderings(into: &ignored).first ?? fresh : fresh
     for launch in rendering.launches {
       if let node = launch.nodes.first(where: { $0.node.id == id }) { return (launch, node) }
     }
@@ -72,9 +67,9 @@ struct Run {
     guard clusters.count == 1 else {
       diagnostics.error(
         .whichNode,
-        "`--stdout` prints one node, and there are \(clusters.count) profiles",
+        "`--stdout` prints one node, but \(clusters.count) profiles were given",
         at: nil,
-        help: "name only the profile of that node"
+        help: "specify only one profile"
       )
       return nil
     }
@@ -82,84 +77,92 @@ struct Run {
     let ids = nodes.count > 10 ? "\(nodes[0].id) to \(nodes[nodes.count - 1].id)" : listed(nodes.map { "\($0.id)" })
     if let wanted = invocation.value(of: .node) {
       if let node = nodes.first(where: { "\($0.id)" == wanted }) { return node }
-      diagnostics.error(.unknownNode, "there is no node `\(wanted)`", at: nil, help: "the nodes are \(ids)")
+      diagnostics.error(.unknownNode, "unknown node `\(wanted)`", at: nil, help: "valid ids: \(ids)")
     } else if nodes.count == 1 {
       return nodes[0]
     } else {
-      diagnostics.error(.whichNode, "there are \(nodes.count) nodes", at: nil, help: "add `--node`: \(ids)")
+      diagnostics.error(
+        .whichNode,
+        "the cluster has \(nodes.count) nodes",
+        at: nil,
+        help: "select one with `--node`: \(ids)"
+      )
     }
     return nil
   }
 
-  /// Renders the clusters, each against what earlier runs left in its folder; one whose files can't be made is left out.
+  /// Renders each cluster against its earlier output. Omits clusters that can't be rendered.
   mutating func renderings() -> [Rendering] {
-    let renderings = pipeline.renderings(
-      by: Version.number,
-      encoding: encoding,
-      earlier: { [earlier] in earlier[$0.name] },
-      into: &diagnostics
-    )
+    var found = diagnostics
+    let renderings = renderings(into: &found)
+    diagnostics = found
     for rendering in renderings { checkForeignFiles(rendering) }
     return renderings
   }
 
-  /// Reports files of the operator's own that the program would write over, or that its Terraform module breaks.
+  private func renderings(into diagnostics: inout Diagnostics) -> [Rendering] {
+    pipeline.renderings(by: Version.number, encoding: encoding, earlier: { earlier[$0.name] }, into: &diagnostics)
+  }
+
+  private func hasEarlierOutput(_ cluster: Cluster) -> Bool { earlier[cluster.name].deployment != nil }
+
+  /// Reports user files that `render` would overwrite, or that the Terraform module would break.
   private mutating func checkForeignFiles(_ rendering: Rendering) {
-    let folder = folder(of: rendering.cluster)
-    if kind(at: folder) == nil { return }
-    for name in (try? names(in: "\(folder)/terraform")) ?? [] where name.ends(with: ".tf") {
-      let path = "\(folder)/terraform/\(name)"
+    let directory = directory(of: rendering.cluster)
+    if kind(at: directory) == nil { return }
+    for name in (try? names(in: "\(directory)/terraform")) ?? [] where name.ends(with: ".tf") {
+      let path = "\(directory)/terraform/\(name)"
       guard let bytes = try? readFile(path, .regular) else { continue }
       rendering.checkTerraform(Source(name: path, bytes: bytes), into: &diagnostics)
     }
     for file in rendering.files where !rendering.written.contains(file.path) {
-      let path = "\(folder)/\(file.path)"
+      let path = "\(directory)/\(file.path)"
       guard kind(at: path) == .other, let old = try? readFile(path, .regular), old != file.bytes else { continue }
       diagnostics.error(
         .foreignFile,
-        "\(path) isn't the program's, which would write a file of this name",
+        "\(path) was not generated by kafka-cloud-init, and would be overwritten",
         at: nil,
-        help: "give your file another name, or keep it in another folder"
+        help: "rename your file, or move it to another directory"
       )
     }
   }
 
-  /// Renders the first cluster, compared with nothing.
+  /// Renders the first cluster without comparing it with earlier output.
   mutating func rendering() -> Rendering? {
     pipeline.renderings(by: Version.number, encoding: encoding, into: &diagnostics).first
   }
 
-  /// How the files of a cluster's folder would change, with those that would go.
+  /// The files that `render` would add, change or remove.
   ///
-  /// A file that can't be read throws, unless `takesUnreadableForNone`: then a finding has told of it.
-  func changes(of rendering: Rendering, takesUnreadableForNone: Bool = false) throws(FileError) -> [FileChange] {
-    let folder = folder(of: rendering.cluster)
+  /// Throws for an unreadable file, unless `ignoringUnreadable` is set because a diagnostic already reports it.
+  func changes(of rendering: Rendering, ignoringUnreadable: Bool = false) throws(FileError) -> [FileChange] {
+    let directory = directory(of: rendering.cluster)
     var changes: [FileChange] = []
     func compare(_ path: String, with new: [UInt8]?) throws(FileError) {
-      let place = "\(folder)/\(path)"
+      let place = "\(directory)/\(path)"
       var old: [UInt8]?
       do throws(FileError) {
         if kind(at: place) != nil { old = try readFile(place, .regular) }
       } catch {
-        if !takesUnreadableForNone { throw error }
+        if !ignoringUnreadable { throw error }
       }
       changes += [FileChange(path, from: old, to: new)].compactMap(\.self)
     }
     let files = rendering.files
     for file in files { try compare(file.path, with: file.bytes) }
     let paths = Set(files.map(\.path))
-    for path in try kafka_cloud_init.files(below: folder)
+    for path in try kafka_cloud_init.files(below: directory)
     where !paths.contains(path) && rendering.written.contains(path) {
       try compare(path, with: nil)
     }
     return changes
   }
 
-  /// The steps that changed files need on the nodes of their cluster.
+  /// The steps that apply the changed files to the running nodes.
   func plan(of changes: [FileChange], _ rendering: Rendering) -> ChangePlan {
     ChangePlan(
       of: changes,
-      in: folder(of: rendering.cluster),
+      in: directory(of: rendering.cluster),
       rendering.cluster,
       nodes: rendering.changes,
       order: rendering.order,
@@ -167,53 +170,50 @@ struct Run {
     )
   }
 
-  /// Reports what was found, and gives the exit code that follows.
+  /// Prints the diagnostics and returns the exit status.
   func finish() -> ExitStatus {
     report(diagnostics.all, color: invocation.value(of: .color) ?? .auto)
     return status
   }
 
-  /// The exit code that follows from what was found.
   var status: ExitStatus {
-    failure ?? (hasErrors ? .found : .done)
+    failure ?? (hasErrors ? .failure : .success)
   }
 }
 
 extension WrittenFiles {
-  /// Takes them from what is in a folder; while that can't be read, nobody knows whose its files are.
-  init(in folder: String) throws(FileError) {
-    let record = "\(folder)/\(ClusterRecord.path)"
-    let names = kind(at: folder) == nil ? [] : try kafka_cloud_init.names(in: folder)
+  /// Throws if the directory can't be read, because generated files could not be told from the user's.
+  init(in directory: String) throws(FileError) {
+    let record = "\(directory)/\(ClusterRecord.path)"
+    let names = kind(at: directory) == nil ? [] : try kafka_cloud_init.names(in: directory)
     self.init(record: kind(at: record) == nil ? nil : try readFile(record, .regular), names: names) { path in
-      try? readFile("\(folder)/\(path)", .regular)
+      try? readFile("\(directory)/\(path)", .regular)
     }
   }
 }
 
-/// What earlier runs left in an output folder, each cluster's read when it is asked for, and once.
+/// Reads each cluster's earlier output on first use, and caches it.
 private final class EarlierOutputs {
-  /// The output folder, which may be given with a slash at its end.
+  /// May end with a slash.
   let path: String
   private var known: [String: EarlierOutput] = [:]
 
   init(in path: String) { self.path = path }
 
-  /// The folder of a cluster.
-  func folder(of cluster: String) -> String { path.ends(with: "/") ? path + cluster : "\(path)/\(cluster)" }
+  func directory(of cluster: String) -> String { path.ends(with: "/") ? path + cluster : "\(path)/\(cluster)" }
 
   subscript(cluster: String) -> EarlierOutput {
     if let output = known[cluster] { return output }
-    let output = EarlierOutput(folder: folder(of: cluster))
+    let output = EarlierOutput(directory: directory(of: cluster))
     known[cluster] = output
     return output
   }
 }
 
 extension EarlierOutput {
-  /// Reads what an earlier run left in a cluster's folder.
-  init(folder: String) {
-    self.init(folder: folder, names: (try? kafka_cloud_init.names(in: folder)) ?? []) { path in
-      let path = "\(folder)/\(path)"
+  init(directory: String) {
+    self.init(folder: directory, names: (try? kafka_cloud_init.names(in: directory)) ?? []) { path in
+      let path = "\(directory)/\(path)"
       if kind(at: path) == nil { return nil }
       do throws(FileError) {
         return .success(try readFile(path, .regular))

@@ -7,14 +7,13 @@ import Findings
   import Glibc
 #endif
 
-// A reader that goes away, such as `head`, shows as a failed write and not as the end of this process.
+// When a reader such as `head` closes the pipe, fail the write instead of dying from the signal.
 _ = signal(SIGPIPE, SIG_IGN)
 exit(run(Array(CommandLine.arguments.dropFirst())).rawValue)
 
-/// Runs the program.
 private func run(_ arguments: [String]) -> ExitStatus {
   let program = Program.kafkaCloudInit
-  // No command of the table: the words behind it are a command line, and not yet a right one.
+  // `complete` bypasses the parser, because its arguments are an unfinished command line.
   if arguments.first == "complete" {
     return (try? CompletionCommand.complete(Array(arguments.dropFirst()))) ?? .inputOrOutput
   }
@@ -22,7 +21,7 @@ private func run(_ arguments: [String]) -> ExitStatus {
   do throws(UsageError) {
     request = try program.parse(arguments)
   } catch {
-    report([program.diagnostic(for: error, help: howToBegin(after: error))], color: .auto)
+    report([program.diagnostic(for: error, help: gettingStartedHelp(after: error))], color: .auto)
     return .usage
   }
   var color = ColorChoice.auto
@@ -34,7 +33,7 @@ private func run(_ arguments: [String]) -> ExitStatus {
       color = invocation.value(of: .color) ?? .auto
       return try Subcommand.all[invocation.place].run(invocation)
     }
-    return .done
+    return .success
   } catch {
     // If a reader such as `head` closed standard output, there is nothing to report.
     if error.code != EPIPE { report([Diagnostic(error, at: nil)], color: color) }
@@ -42,16 +41,16 @@ private func run(_ arguments: [String]) -> ExitStatus {
   }
 }
 
-/// The help for a command line without a command or a profile; nil for other mistakes.
-private func howToBegin(after error: UsageError) -> String? {
+/// The help for a missing command or profile; nil for other usage errors.
+private func gettingStartedHelp(after error: UsageError) -> String? {
   let program = Program.kafkaCloudInit.name
   switch error.problem {
   case .missingCommand, .missingOperand(.profile), .missingOperand(.profiles): break
   default: return nil
   }
   let names = profileNames()
-  guard let name = names.first else { return "begin with `\(program) init`, which writes the first profile" }
+  guard let name = names.first else { return "run `\(program) init` to create a profile" }
   let command = error.command?.name ?? "plan"
-  return "write `\(program) \(command) \(name)`" + (names.count > 1 ? ", or another of profiles/" : "")
-    + (error.command == nil ? "; `\(program) --help` has every command" : "")
+  return "try `\(program) \(command) \(name)`" + (names.count > 1 ? ", or another name from profiles/" : "")
+    + (error.command == nil ? "; `\(program) --help` lists all commands" : "")
 }

@@ -140,8 +140,8 @@ struct BoundTests {
     #expect(
       outcome.errors.hasPrefix(
         """
-        kafka-cloud-init: error: `--set` is given 1001 times, and 1000 times is the limit [too-many-overrides]
-          help: write the values into a profile that extends this one
+        kafka-cloud-init: error: `--set` is given 1001 times; the limit is 1000 [too-many-overrides]
+          help: move the values to a profile that extends this one
 
         """
       )

@@ -18,7 +18,7 @@ import Testing
   }
 
   @Test(.enabled(if: isInstalled("jq"), "needs jq"))
-  func `says the same as JSON`() throws {
+  func `--json prints the same facts`() throws {
     let scratch = try Scratch()
     #expect(try scratch.run(["plan", "prod", "--json"]).status == 0)
     let filter = "[.cluster, .user_data_limit, (.nodes | length), (.nodes[].id), .nodes[2].advertised_listeners[0]]"
@@ -28,7 +28,7 @@ import Testing
 }
 
 @Suite(.waiting) struct CheckTests {
-  @Test func `a good profile gives only the warning about its release`() throws {
+  @Test func `a valid profile prints only the warning about its release`() throws {
     let scratch = try Scratch()
     let outcome = try scratch.run(["check", "dev"])
     #expect(outcome.status == 0)
@@ -38,7 +38,17 @@ import Testing
     #expect(try scratch.names("") == ["profiles"])
   }
 
-  @Test func `a bad profile gives exit code 1, with the line, a caret and help`() throws {
+  @Test func `a profile without warnings also ends with no errors`() throws {
+    let outcome = try Scratch().run(["check", "kraft-prod", "--set", "cluster=orders"])
+    #expect(outcome.output == "orders: no errors\n" && !outcome.errors.contains("warning"))
+  }
+
+  @Test func `findings explains an id of an earlier release by its successor`() throws {
+    let outcome = try Scratch().run(["findings", "node-named-twice"])
+    #expect(outcome.status == 0 && outcome.output.hasPrefix("duplicate-id\n"))
+  }
+
+  @Test func `an invalid profile exits with status 1, and prints the line, a caret and help`() throws {
     let outcome = try Scratch().run(["check", "-"], input: Data("cluster: prod\nrelese: 5.3.1\n".utf8))
     #expect(outcome.status == 1)
     #expect(
@@ -55,7 +65,7 @@ import Testing
   }
 
   @Test(.enabled(if: isInstalled("jq"), "needs jq"))
-  func `--json gives the findings of all profiles to programs`() throws {
+  func `--json prints the diagnostics of all profiles`() throws {
     let scratch = try Scratch()
     try scratch.write("cluster: prod\nrelese: 5.3.1\n", to: "bad.yaml")
     #expect(try scratch.run(["check", "dev", "bad.yaml", "--json"]).status == 1)
@@ -73,7 +83,7 @@ import Testing
     #expect(read.output == "did you mean `prod`?\n74\n")
   }
 
-  @Test func `what an upstream file made is judged with that file`() throws {
+  @Test func `output rendered from an upstream file is checked against that file`() throws {
     let scratch = try Scratch()
     let profile = "cluster: c\nrelease: 8.3.0\nnodes: {count: 1, host: k.example}\nservices: {broker: , connect: }\n"
     try scratch.write(profile, to: "c.yaml")
@@ -93,17 +103,17 @@ import Testing
     #expect(try scratch.run(["plan", "c.yaml", "--upstream", "up.yml"]).status == 0)
   }
 
-  @Test func `a value that can't be set is bad usage, whatever the command`() throws {
+  @Test func `a malformed --set is a usage error in every command`() throws {
     let scratch = try Scratch()
     for arguments in [["check", "dev"], ["diff", "dev"], ["plan", "dev"], ["compose", "dev", "--node", "1"]] {
       let outcome = try scratch.run(arguments + ["--set", "foo"])
       #expect(outcome.status == 64 && outcome.errors.contains("`--set foo` is not PATH=VALUE"))
     }
-    // What the profile makes of a value is the profile's fault.
+    // A well-formed override with an unknown key is an error in the profile.
     #expect(try scratch.run(["check", "dev", "--set", "foo=1"]).status == 1)
   }
 
-  @Test func `finds what only shows in the files of a node`() throws {
+  @Test func `an invalid upstream compose file fails the render`() throws {
     let scratch = try Scratch()
     try scratch.write("services: [a]\n", to: "up.yml")
     #expect(try scratch.run(["render", "dev", "--upstream", "up.yml"]).status == 1)
@@ -122,7 +132,7 @@ import Testing
 }
 
 @Suite(.waiting) struct CatalogTests {
-  @Test func `lists each line with its facts`() throws {
+  @Test func `lists each release line with its details`() throws {
     let outcome = try Scratch().run(["catalog"])
     #expect(outcome.status == 0)
     #expect(outcome.output.hasPrefix("8.3.0: Kafka 4.3, Java Temurin 25; KRaft mode; supported until "))
@@ -137,7 +147,7 @@ import Testing
   }
 
   @Test(.enabled(if: isInstalled("jq"), "needs jq"))
-  func `lists it as JSON`() throws {
+  func `--json lists the releases`() throws {
     let filter = ".[] | select(.release == \"5.3.1\") | [.release, .kafka, .checkout.ref, .checkout.commit]"
     let read = try Scratch().shell("\"$PROGRAM\" catalog --json | jq --compact-output '\(filter)'")
     #expect(read.output == "[\"5.3.1\",\"2.3.1\",\"5.3.1-post\",\"22c78d174b0974e79910890866965fffd55caa52\"]\n")
@@ -149,7 +159,7 @@ import Testing
     "render", "plan", "check", "compose", "diff", "verify", "catalog", "schema", "findings", "completion",
   ]
 
-  @Test func `the program's help names every command`() throws {
+  @Test func `the top-level help lists every command`() throws {
     let outcome = try Scratch().run(["--help"])
     #expect(outcome.status == 0)
     #expect(outcome.errors.isEmpty)
@@ -157,7 +167,7 @@ import Testing
   }
 
   @Test(arguments: commands)
-  func `every command has help, wherever --help stands`(command: String) throws {
+  func `every command has help, wherever --help appears`(command: String) throws {
     let scratch = try Scratch()
     let outcome = try scratch.run([command, "--help"])
     #expect(outcome.status == 0)
@@ -168,7 +178,7 @@ import Testing
   }
 
   @Test(arguments: commands)
-  func `every option in a command's help is one that it takes`(command: String) throws {
+  func `every option in a command's help is accepted`(command: String) throws {
     let scratch = try Scratch()
     let help = try scratch.run([command, "--help"]).output
     for option in help.matches(of: /\n +(?:-[a-z], )?(--[a-z-]+)/) where !["--help", "--version"].contains(option.1) {
@@ -178,36 +188,36 @@ import Testing
   }
 
   @Test(arguments: [[], ["render"], ["plan"]])
-  func `who has no profile yet is told how to begin`(arguments: [String]) throws {
+  func `without any profile, the help suggests init`(arguments: [String]) throws {
     let scratch = try Scratch()
     #expect(try scratch.shell("rm -r profiles").status == 0)
     let outcome = try scratch.run(arguments)
     #expect(outcome.status == 64)
     #expect(
-      outcome.errors.hasSuffix("\n  help: begin with `kafka-cloud-init init`, which writes the first profile\n"),
+      outcome.errors.hasSuffix("\n  help: run `kafka-cloud-init init` to create a profile\n"),
       "\(outcome.errors)"
     )
   }
 
-  @Test func `who names no command or profile is shown one of this folder`() throws {
+  @Test func `without a command or profile, the help suggests an existing profile`() throws {
     let scratch = try Scratch()
     #expect(
       try scratch.run([]).errors == """
         kafka-cloud-init: error: a command is missing [usage]
-          help: write `kafka-cloud-init plan dev`, or another of profiles/; `kafka-cloud-init --help` has every command
+          help: try `kafka-cloud-init plan asg`, or another name from profiles/; `kafka-cloud-init --help` lists all commands
 
         """
     )
     #expect(
       try scratch.run(["render"]).errors == """
         kafka-cloud-init: error: operand PROFILE is missing [usage]
-          help: write `kafka-cloud-init render dev`, or another of profiles/
+          help: try `kafka-cloud-init render asg`, or another name from profiles/
 
         """
     )
   }
 
-  @Test func `--version prints the version and the commit that the build knew, and ends well`() throws {
+  @Test func `--version prints the version and the commit`() throws {
     let outcome = try Scratch().run(["--version"])
     #expect(outcome.status == 0)
     let match = try #require(
@@ -237,7 +247,10 @@ import Testing
     (["verify", "dev", "--wait", "15"], "`15` is not a value of `--wait`, which is a time"),
     (["completion", "tcsh"], "`tcsh` is not a value of `SHELL`, which is bash, zsh or fish"),
   ])
-  func `bad usage gives exit code 64, one line and a line of help`(arguments: [String], message: String) throws {
+  func `a usage error exits with status 64, and prints one line and one line of help`(
+    arguments: [String],
+    message: String
+  ) throws {
     let outcome = try Scratch().run(arguments)
     #expect(outcome.status == 64)
     #expect(outcome.bytes.isEmpty)

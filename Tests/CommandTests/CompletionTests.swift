@@ -14,7 +14,10 @@ import Testing
     ("gone ", []),
     (
       "render ",
-      ["a folder/", "dev", "kraft-dev", "kraft-prod", "other.yaml", "prod", "profiles/", "x$(touch ran)`touch ran`"]
+      [
+        "a folder/", "asg", "dev", "kraft-dev", "kraft-prod", "other.yaml", "prod", "profiles/",
+        "x$(touch ran)`touch ran`",
+      ]
     ),
     ("render dev p", ["prod", "profiles/"]), ("render profiles/d", ["profiles/dev.yaml"]),
     ("render --s", ["--set", "--stdout"]), ("render --stdout --set a=1 --s", ["--set"]), ("render -- --c", []),

@@ -11,14 +11,14 @@ import Testing
   }
 
   @Test(arguments: [["diff", "prod"], ["render", "prod", "--check"]])
-  func `the same files give no output and exit code 0`(command: [String]) throws {
+  func `unchanged files print nothing and exit with status 0`(command: [String]) throws {
     let outcome = try rendered().run(command)
     #expect(outcome.status == 0)
     #expect(outcome.bytes.isEmpty)
   }
 
   @Test(arguments: [["diff", "kraft-prod"], ["render", "kraft-prod", "--check"]])
-  func `a change of one broker property is one screen, which ends with what to do`(command: [String]) throws {
+  func `changing one broker property fills one screen, which ends with the next step`(command: [String]) throws {
     let scratch = try rendered("kraft-prod")
     let before = try scratch.tree("output")
     let outcome = try scratch.run(command + ["--set", "broker.log.retention.hours=24"])
@@ -26,7 +26,7 @@ import Testing
     #expect(try scratch.tree("output") == before)
     #expect(
       outcome.output == """
-        output/kraft-prod/broker-1/docker-compose.yml, likewise brokers 2 and 3
+        output/kraft-prod/broker-1/docker-compose.yml (same for brokers 2 and 3)
         @@ services: controller: environment @@
                KAFKA_MIN_INSYNC_REPLICAS: 2
                KAFKA_NUM_PARTITIONS: 3
@@ -44,7 +44,7 @@ import Testing
              ports: ['29092:29092', '9092:9092']
              volumes:
 
-        output/kraft-prod, also written anew: broker-ID/user-data.yaml, broker-ID/launch-template.json and index.html (brokers 1, 2 \
+        output/kraft-prod, also updated: broker-ID/user-data.yaml, broker-ID/launch-template.json and index.html (brokers 1, 2 \
         and 3)
 
         output/kraft-prod
@@ -55,18 +55,18 @@ import Testing
     )
   }
 
-  @Test func `packed text is compared unpacked`() throws {
+  @Test func `encoded user-data is compared decoded`() throws {
     let scratch = try rendered("prod", ["--encoding", "gzip+base64"])
     let outcome = try scratch.run([
       "render", "prod", "--check", "--encoding", "gzip+base64", "--set", "cloud_config.timezone=Asia/Seoul",
     ])
     #expect(outcome.status == 1)
-    #expect(outcome.output.contains("output/prod/broker-1/user-data.yaml, likewise brokers 2 and 3\n"))
+    #expect(outcome.output.contains("output/prod/broker-1/user-data.yaml (same for brokers 2 and 3)\n"))
     #expect(outcome.output.components(separatedBy: "\n+timezone: Asia/Seoul\n").count == 2, "\(outcome.output)")
-    #expect(outcome.output.contains("also written anew: "))
+    #expect(outcome.output.contains("also updated: "))
   }
 
-  @Test func `a packed file that alone is another shows what is in it`() throws {
+  @Test func `a change in only the encoded file is shown decoded`() throws {
     let scratch = try rendered("dev", ["--encoding", "base64"])
     let packed = "output/dev/broker-1/user-data.base64"
     let script =
@@ -77,7 +77,39 @@ import Testing
     #expect(outcome.output.contains(change), "\(outcome.output)")
   }
 
-  @Test func `what one broker alone has is shown with its place`() throws {
+  /// A line with this many base64 characters in a row is not a hash or a path.
+  private func hasBase64(_ text: String) -> Bool { text.contains(#/[A-Za-z0-9+/]{100}/#) }
+
+  @Test(arguments: ["cloudformation", "terraform", "launch-template"], ["plain", "gzip+base64"])
+  func `a change in user-data is never shown as base64`(delivery: String, encoding: String) throws {
+    let options = ["--delivery", delivery, "--encoding", encoding]
+    let scratch = try rendered("kraft-prod", options)
+    let change = ["--set", "cloud_config.timezone=Asia/Seoul", "--set", "route53.zone_id=Z0123456789"]
+    let output = try scratch.run(["render", "kraft-prod", "--check"] + options + change).output
+    #expect(output.contains("\n+timezone: Asia/Seoul\n") && !hasBase64(output), "\(output.prefix(3_000))")
+  }
+
+  @Test func `gzip in a template is decoded when no other file shows the change`() throws {
+    let delivery = ["--delivery", "cloudformation", "--set", "security={}"]
+    let scratch = try rendered("kraft-prod", delivery)
+    let file = "cloud_config.write_files=[{path: /etc/motd, content: hello}]"
+    #expect(try scratch.run(["render", "kraft-prod", "-o", "other", "--set", file] + delivery).status == 0)
+    #expect(try scratch.shell("cp other/kraft-prod/cloudformation.yaml output/kraft-prod").status == 0)
+    let output = try scratch.run(["diff", "kraft-prod"] + delivery).output
+    #expect(output.contains("/cloudformation.yaml, /etc/motd\n") && !hasBase64(output), "\(output.prefix(3_000))")
+  }
+
+  @Test(arguments: [("gz+b64", "gzip -n |"), ("b64", "")])
+  func `an encoded entry of write_files is shown decoded, however short`(encoding: String, filter: String) throws {
+    func override(_ text: String) throws -> [String] {
+      let content = try Scratch().shell("echo \(text) | \(filter) base64 | tr -d '\\n'").output
+      return ["--set", "cloud_config.write_files=[{path: /etc/motd, encoding: \(encoding), content: '\(content)'}]"]
+    }
+    let output = try rendered("kraft-dev", override("before")).run(["diff", "kraft-dev"] + override("after")).output
+    #expect(output.contains(", /etc/motd\n@@ line 1 @@\n-before\n+after\n"), "\(output)")
+  }
+
+  @Test func `a change to one broker is shown with its path and keys`() throws {
     let scratch = try rendered()
     #expect(try scratch.shell("sed -i 's/Xmx512m/Xmx1g/' output/prod/broker-2/docker-compose.yml").status == 0)
     let outcome = try scratch.run(["diff", "prod"])
@@ -85,7 +117,7 @@ import Testing
     #expect(outcome.output.contains(place), "\(outcome.output)")
   }
 
-  @Test func `a broker that shares only a part of a change is shown with all of its own`() throws {
+  @Test func `a broker that shares only part of a change is shown in full`() throws {
     let scratch = try rendered()
     let script =
       "sed -i s/Xmx512m/Xmx1g/ output/prod/broker-[123]/docker-compose.yml; "
@@ -96,10 +128,10 @@ import Testing
       outcome.contains("output/prod/broker-1/docker-compose.yml\n")
         && outcome.contains("\n-      KAFKA_HEAP_OPTS: -Xms1g ")
     )
-    #expect(outcome.contains("\noutput/prod/broker-2/docker-compose.yml, likewise broker 3\n"), "\(outcome)")
+    #expect(outcome.contains("\noutput/prod/broker-2/docker-compose.yml (same for broker 3)\n"), "\(outcome)")
   }
 
-  @Test func `new files and those that go are named, and not printed`() throws {
+  @Test func `added and removed files are listed, not printed`() throws {
     let scratch = try Scratch()
     let outcome = try scratch.run(["diff", "dev"])
     #expect(outcome.status == 1)
@@ -107,13 +139,13 @@ import Testing
     #expect(outcome.output.utf8.count < 250, "\(outcome.output)")
     #expect(!scratch.exists("output"))
     let less = try rendered().run(["diff", "prod", "--set", "nodes.count=1"])
-    #expect(less.output.contains(#/\noutput/prod, gone: .* \(brokers 2 and 3\)\n/#), "\(less.output)")
+    #expect(less.output.contains(#/\noutput/prod, removed: .* \(brokers 2 and 3\)\n/#), "\(less.output)")
   }
 
   @Test(arguments: [
     ("\u{0}\n", "␀"), ("\u{1B}[2J\n", "␛[2J"), ("\u{9B}2J\n", "\u{FFFD}2J"), ("e\u{301}\n", "e\u{301}"),
   ])
-  func `a difference in bytes alone is shown, and no terminal obeys it`(end: String, shown: String) throws {
+  func `control characters are shown, and never sent to the terminal`(end: String, shown: String) throws {
     let scratch = try rendered("dev")
     let path = "output/dev/README.md"
     try scratch.write(try scratch.read(path) + end, to: path)
@@ -123,14 +155,14 @@ import Testing
   }
 
   @Test(arguments: [("always", true), ("auto", false), ("never", false)])
-  func `colours are for terminals, or for whoever asks`(when: String, isColoured: Bool) throws {
+  func `colours are used only on a terminal or with --color always`(when: String, isColoured: Bool) throws {
     let outcome = try rendered().run(["diff", "prod", "--set", "broker.log.retention.hours=24", "--color", when])
     #expect(outcome.output.contains("\u{1B}[32m+") == isColoured)
     #expect(outcome.output.contains("\u{1B}") == isColoured)
   }
 
   @Test(.enabled(if: isInstalled("jq"), "needs jq"), arguments: ["diff", "render"])
-  func `a program gets the plan by node, with the steps and the files`(command: String) throws {
+  func `--json prints the action for each node, the steps and the files`(command: String) throws {
     let outcome = try rendered("kraft-prod").shell(
       "\"$PROGRAM\" \(command) kraft-prod --json --set broker.log.retention.hours=24 | jq -c "
         + "'.[] | [.folder, .refused, .nodes[1], (.steps | length), .files[1]]'"
@@ -144,7 +176,7 @@ import Testing
     )
   }
 
-  @Test func `a refused change has no plan`() throws {
+  @Test func `a rejected change has no plan`() throws {
     let outcome = try rendered().run(["diff", "prod", "--json", "--set", "data.mount=/srv/kafka"])
     #expect(outcome.status == 1)
     #expect(
@@ -153,14 +185,14 @@ import Testing
     )
   }
 
-  @Test func `files that aren't the program's make no difference`() throws {
+  @Test func `the user's own files are ignored`() throws {
     let scratch = try rendered()
     try scratch.write("mine", to: "output/prod/broker-1/notes.txt")
     try scratch.write("mine", to: "output/prod/broker-x/user-data.yaml")
     #expect(try scratch.run(["diff", "prod"]).status == 0)
   }
 
-  @Test func `an error in one node prints no half of a diff`() throws {
+  @Test func `an error prints no partial diff`() throws {
     let scratch = try Scratch()
     let outcome = try scratch.run(["diff", "prod", "--upstream", "profiles/dev.yaml"])
     #expect(outcome.status == 1)
@@ -168,7 +200,7 @@ import Testing
     #expect(outcome.errors.contains("error: "))
   }
 
-  @Test func `a folder in a file's place is named`() throws {
+  @Test func `a directory in place of a file is reported`() throws {
     let scratch = try Scratch()
     try scratch.write("", to: "output/dev/README.md/x")
     let outcome = try scratch.run(["diff", "dev"])

@@ -58,8 +58,8 @@ import Testing
     try scratch.write("extends: ../a/a.yaml\n", to: "b/b.yaml")
     let outcome = try scratch.run(["check", "a/a.yaml"])
     #expect(outcome.status == 1)
-    #expect(outcome.errors.contains(" error: `extends` leads through more than 16 files [extends-too-deep]\n"))
-    #expect(outcome.errors.contains("  help: see whether a file extends itself by another path\n"))
+    #expect(outcome.errors.contains(" error: the chain of `extends` is longer than 16 files [extends-too-deep]\n"))
+    #expect(outcome.errors.contains("  help: check whether a file extends itself through a different path\n"))
   }
 
   @Test(arguments: [(16, 0), (17, 1)])
@@ -69,7 +69,7 @@ import Testing
     for number in 1..<files { try scratch.write("extends: p\(number + 1).yaml\n", to: "p\(number).yaml") }
     let outcome = try scratch.run(["check", "./p1.yaml"])
     #expect(outcome.status == status)
-    #expect(outcome.errors.contains("leads through more than 16 files") == (status == 1))
+    #expect(outcome.errors.contains("is longer than 16 files") == (status == 1))
   }
 
   @Test func `a missing base is an error at the line that names it`() throws {
@@ -79,10 +79,10 @@ import Testing
     #expect(outcome.status == 1)
     #expect(
       outcome.errors == """
-        profiles/a.yaml:1:10: error: there is no file `profiles/gone.yaml` to extend [no-such-profile]
+        profiles/a.yaml:1:10: error: profile `profiles/gone.yaml` in `extends` not found [no-such-profile]
           extends: gone.yaml
                    ^~~~~~~~~
-          help: write the path as seen from this file's folder
+          help: use a path relative to this file's directory
 
         """
     )
@@ -112,7 +112,7 @@ import Testing
     #expect(!outcome.output.contains("Je3ajQS5VIzSpM8QauVubQ"))
     #expect(
       outcome.errors.hasPrefix(
-        "staging.yaml:1:10: warning: the cluster has the host names of the profile that it extends, so clients could reach the wrong cluster [shared-hosts]\n"
+        "staging.yaml:1:10: warning: this cluster has the same host names as the profile that it extends, so clients could reach the wrong cluster [shared-hosts]\n"
       ),
       "\(outcome.errors)"
     )

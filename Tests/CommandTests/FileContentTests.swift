@@ -59,7 +59,7 @@ import Testing
     try scratch.write("services:\n  db:\n    environment:\n      - PASSWORD=hunter2\n", to: "profiles/compose.yml")
     let outcome = try check("compose.yml", in: scratch)
     #expect(
-      outcome.errors.contains("error: `profiles/compose.yml` is no profile: it is a compose file [not-a-profile]\n")
+      outcome.errors.contains("error: `profiles/compose.yml` is not a profile: it is a compose file [not-a-profile]\n")
     )
     #expect(!outcome.errors.contains("hunter2"), "\(outcome.errors)")
   }
@@ -68,7 +68,7 @@ import Testing
     let scratch = try Scratch()
     try scratch.write("cluster: orders\n", to: "orders.yaml")
     let errors = try scratch.run(["plan", "orders"]).errors
-    #expect(errors.contains("help: `orders.yaml` is there: name it by its path, `./orders.yaml`\n"), "\(errors)")
+    #expect(errors.contains("help: `orders.yaml` exists; pass it by its path: `./orders.yaml`\n"), "\(errors)")
   }
 
   @Test func `a file as large as no profile is refused before it is read`() throws {
@@ -129,17 +129,18 @@ import Testing
   private static let secret = "wJalrXUtnFEMI"
 
   @Test(arguments: [
-    ("[default]\naws_access_key_id = \(secret)\naws_secret_access_key = \(secret)\n", "it is not YAML from line 2 on"),
-    ("aws_secret_access_key: \(secret)\n", "it has none of the keys of one"),
-    ("apiVersion: v1\nkind: Secret\ndata: {password: \(secret)}\n", "it has keys that no profile has"),
-    ("{\"auths\": {\"docker.io\": {\"auth\": \"\(secret)\"}}}\n", "it has none of the keys of one"),
-    ("- \(secret)\n", "it holds a list, and no keys"), ("\(secret)\n", "it holds one value, and no keys"),
-    ("PASSWORD=\(secret)\n", "it holds one value, and no keys"),
-    ("machine a\n  password: \(secret)\n", "it is not YAML from line 2 on"),
-    ("-----BEGIN KEY-----\n\(secret): \(secret): \(secret)\n", "it is not YAML from line 2 on"),
-    ("password: \(secret)\npassword: \(secret)\n", "it is not YAML from line 2 on"),
-    ("cluster: a\n--- \n\(secret): b\n", "it is not YAML from line 2 on"),
-    ("", "it is empty"), ("# \(secret)\n", "it is empty"), ("\u{0}\(secret)", "it is not YAML from line 1 on"),
+    ("[default]\naws_access_key_id = \(secret)\naws_secret_access_key = \(secret)\n", "it has invalid YAML at line 2"),
+    ("aws_secret_access_key: \(secret)\n", "it has none of the expected keys"),
+    ("apiVersion: v1\nkind: Secret\ndata: {password: \(secret)}\n", "it has unexpected keys"),
+    ("{\"auths\": {\"docker.io\": {\"auth\": \"\(secret)\"}}}\n", "it has none of the expected keys"),
+    ("- \(secret)\n", "it contains a list instead of keys"),
+    ("\(secret)\n", "it contains a single value instead of keys"),
+    ("PASSWORD=\(secret)\n", "it contains a single value instead of keys"),
+    ("machine a\n  password: \(secret)\n", "it has invalid YAML at line 2"),
+    ("-----BEGIN KEY-----\n\(secret): \(secret): \(secret)\n", "it has invalid YAML at line 2"),
+    ("password: \(secret)\npassword: \(secret)\n", "it has invalid YAML at line 2"),
+    ("cluster: a\n--- \n\(secret): b\n", "it has invalid YAML at line 2"),
+    ("", "it is empty"), ("# \(secret)\n", "it is empty"), ("\u{0}\(secret)", "it has invalid YAML at line 1"),
   ])
   func `a base that is no profile is refused at its line, and nothing of it is shown`(text: String, why: String) throws
   {
@@ -150,10 +151,10 @@ import Testing
       #expect(outcome.status == 1)
       #expect(
         outcome.errors == """
-          profiles/a.yaml:2:10: error: `profiles/\(name)` is no profile: \(why) [not-a-profile]
+          profiles/a.yaml:2:10: error: `profiles/\(name)` is not a profile: \(why) [not-a-profile]
             extends: \(name)
                      ^\(String(repeating: "~", count: name.count - 1))
-            help: name a file of keys and values such as `cluster`, `release` and `nodes`
+            help: specify a file of keys and values such as `cluster`, `release` and `nodes`
 
           """
       )
@@ -197,8 +198,8 @@ import Testing
     #expect(outcome.status == 1)
     #expect(
       outcome.errors == """
-        kafka-cloud-init: error: `.aws/credentials` is no profile: it is not YAML from line 2 on [not-a-profile]
-          help: name a file of keys and values such as `cluster`, `release` and `nodes`
+        kafka-cloud-init: error: `.aws/credentials` is not a profile: it has invalid YAML at line 2 [not-a-profile]
+          help: specify a file of keys and values such as `cluster`, `release` and `nodes`
 
         """
     )
@@ -221,8 +222,8 @@ import Testing
     try scratch.write("version: '2'\nservices:\n  broker: {image: 'confluentinc/cp-server:7.4.0'}\n", to: "up.yml")
     #expect(
       try scratch.run(["render", "up.yml"]).errors == """
-        kafka-cloud-init: error: `up.yml` is no profile: it is a compose file [not-a-profile]
-          help: name a profile, and this file behind `--upstream`
+        kafka-cloud-init: error: `up.yml` is not a profile: it is a compose file [not-a-profile]
+          help: specify a profile, and pass this file with `--upstream`
 
         """
     )
@@ -235,11 +236,11 @@ import Testing
     #expect(outcome.status == 1)
     #expect(
       outcome.errors.contains(
-        "`.aws/credentials` is no compose file: it has none of the keys of one [not-a-compose-file]\n"
+        "`.aws/credentials` is not a compose file: it has none of the expected keys [not-a-compose-file]\n"
       )
     )
     #expect(
-      outcome.errors.contains("  help: name a file with `services`, such as a docker-compose.yml of cp-all-in-one\n")
+      outcome.errors.contains("  help: specify a file with `services`, such as a docker-compose.yml of cp-all-in-one\n")
     )
     #expect(!outcome.errors.contains(Self.secret))
   }

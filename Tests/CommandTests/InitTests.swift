@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// A first profile, written from options or from answers.
+/// `init`, with options and with prompts.
 @Suite(.waiting) struct InitTests {
   private let scratch: Scratch
 
@@ -14,7 +14,7 @@ import Testing
     "--vpc", "vpc-0123456789abcdef0", "--security-groups", "sg-0123456789abcdef0", "--clients", "10.0.0.0/16",
   ]
 
-  @Test func `a name is enough, and says what to do next`() throws {
+  @Test func `a name is enough, and the next command is printed`() throws {
     let outcome = try scratch.run(["init", "orders", "--cluster-id", Self.id])
     #expect(
       outcome.output == """
@@ -26,32 +26,37 @@ import Testing
     #expect(
       try scratch.read("profiles/orders.yaml") == """
         cluster: orders
-        # Tells this cluster from others with the same name; it must never change.
+        # Distinguishes this cluster from others with the same name. Never change it.
         cluster_id: \(Self.id)
         release: 8.3.0
-        # Clients and brokers must resolve these names; {id} is the broker's id.
+        # Clients and brokers must resolve these host names; {id} is the broker id.
         nodes:
           count: 3
           host: kafka-{id}.orders.internal
-        # A topic has 3 partitions unless it says otherwise; Kafka remembers for 30 days where an application stopped reading.
-        broker: {num.partitions: 3, offsets.retention.minutes: 43200}
-        # AWS makes a snapshot of each data volume every day, and `plan` says what that costs.
+        # 3 partitions per new topic; keep consumer offsets for 30 days; close idle connections before EC2 drops them.
+        broker: {num.partitions: 3, offsets.retention.minutes: 43200, connections.max.idle.ms: 300000}
+        # `cluster.sh launch` sets up daily snapshots of the data volumes; `plan` shows the cost.
         backup: {days: 7}
 
         """
     )
   }
 
-  @Test func `a release that gives a pause too little time gets more`() throws {
+  @Test func `releases before 5.5 get longer timeouts`() throws {
     #expect(try scratch.run(["init", "orders", "--release", "5.4.0"]).status == 0)
-    let properties = "43200, replica.lag.time.max.ms: 30000, zookeeper.session.timeout.ms: 18000}"
+    let properties =
+      "43200, replica.lag.time.max.ms: 30000, zookeeper.session.timeout.ms: 18000, connections.max.idle.ms: 300000}"
     #expect(try scratch.read("profiles/orders.yaml").contains(properties))
     #expect(try scratch.run(["init", "later", "--release", "5.5.0"]).status == 0)
-    #expect(try scratch.read("profiles/later.yaml").contains("offsets.retention.minutes: 43200}"))
+    #expect(
+      try scratch.read("profiles/later.yaml").contains(
+        "offsets.retention.minutes: 43200, connections.max.idle.ms: 300000}"
+      )
+    )
   }
 
   @Test(arguments: [("5.3.1", "ksql-server"), ("6.2.1", "ksqldb-server")])
-  func `what REST Proxy and ksqlDB have taken outlives a broker`(_ release: String, _ ksql: String) throws {
+  func `REST Proxy and ksqlDB get acks=all before release 7`(_ release: String, _ ksql: String) throws {
     #expect(try scratch.run(["init", "orders", "--release", release]).status == 0)
     #expect(
       try scratch.read("profiles/orders.yaml").contains(
@@ -66,7 +71,7 @@ import Testing
     #expect(try scratch.run(["render", "orders"]).status == 0)
     let file = try scratch.read("output/orders/broker-3/docker-compose.yml")
     #expect(file.contains("KAFKA_REST_PRODUCER_ACKS: all") && file.contains("KSQL_KSQL_STREAMS_ACKS: all"))
-    // Others ask all brokers by themselves, and a secured cluster has neither service.
+    // Later releases default to acks=all, and a secured cluster runs neither service.
     #expect(try scratch.run(["init", "later", "--release", "7.0.0"]).status == 0)
     #expect(try scratch.run(["init", "secured", "--release", release, "--secure"]).status == 0)
     for name in ["later", "secured"] { #expect(!(try scratch.read("profiles/\(name).yaml")).contains("services")) }
@@ -78,7 +83,7 @@ import Testing
     ["--address", "10.0.1.11,10.0.1.12,10.0.1.13", "--zones", "us-east-1a"],
     ["--instance-type", "m6i.xlarge", "--volume-size", "500", "--key-name", "ops", "--administrators", "10.1.0.0/16"],
   ])
-  func `what it writes renders as it is, in at most 25 lines`(_ options: [String]) throws {
+  func `the profile renders unchanged, and has at most 25 lines`(_ options: [String]) throws {
     let written = try scratch.run(["init", "new"] + options)
     #expect(written.status == 0, "\(written.errors)")
     #expect(try scratch.read("profiles/new.yaml").split(separator: "\n").count <= 25)
@@ -87,18 +92,18 @@ import Testing
   }
 
   @Test(.enabled(if: works("script --version"), "needs script of util-linux"))
-  func `who ends the answers, or pasted commands behind init, gets no profile`() throws {
+  func `no profile is written if input ends or is a pasted command`() throws {
     for answers in ["", "5\n", "5\n\nkafka-cloud-init plan orders\n\n\n\n\n\n\n\n\n\n"] {
       try scratch.write(answers, to: "answers")
       let outcome = try scratch.shell("script -qec \"$PROGRAM init orders\" /dev/null < answers")
       #expect(outcome.status == 1, "\(outcome.output)")
-      #expect(outcome.output.contains("error: a question has no answer, so nothing is written [no-answer]"))
+      #expect(outcome.output.contains("error: a prompt was not answered, so no profile was written [no-answer]"))
       #expect(!scratch.exists("profiles/orders.yaml"))
     }
   }
 
   @Test(arguments: ["launch-template", "autoscaling", "terraform", "cloudformation"], [1, 2, 5])
-  func `a secured cluster renders at once in every form`(_ form: String, _ brokers: Int) throws {
+  func `a secured cluster renders in every output format`(_ form: String, _ brokers: Int) throws {
     let options = Self.groups + ["--delivery", form, "--brokers", "\(brokers)", "--secure"]
     #expect(try scratch.run(["init", "new"] + options).status == 0)
     #expect(try scratch.read("profiles/new.yaml").split(separator: "\n").count <= 25)
@@ -106,13 +111,36 @@ import Testing
     #expect(rendered.status == 0, "\(rendered.errors)")
     #expect(
       rendered.output.hasSuffix(
-        "  next: ./output/new/cluster.sh launch; output/new/index.html has the steps after it\n"
+        " ./output/new/cluster.sh launch; output/new/README.md has the steps\n"
       )
     )
     #expect(try scratch.run(["render", "new"]).output.hasSuffix("  nothing changes\n"))
   }
 
-  @Test func `every cluster gets an id of its own, none of which begins with a dash`() throws {
+  @Test(arguments: [[], ["--secure"], ["--release", "5.3.1"]])
+  func `--asg needs no subnets or security groups, and renders one launch template`(_ options: [String]) throws {
+    let zones = ["--zones", "us-east-1a,us-east-1b,us-east-1c", "--hosted-zone", "Z0123456789"]
+    #expect(try scratch.run(["init", "orders", "--asg"] + zones + options).status == 0)
+    let profile = try scratch.read("profiles/orders.yaml")
+    for line in ["identity: volume", "route53: {zone_id: Z0123456789}", "delivery: [launch-template]"] {
+      #expect(profile.contains("\n\(line)\n"), "\(profile)")
+    }
+    #expect(!profile.contains("backup"))
+    let rendered = try scratch.run(["render", "orders"])
+    #expect(rendered.status == 0 && !rendered.errors.contains("note:"), "\(rendered.errors)")
+    #expect(rendered.output.contains("next: paste output/orders/brokers/user-data."))
+    #expect(try scratch.tree("output").keys.filter { $0.hasSuffix("launch-template.json") }.count == 1)
+  }
+
+  @Test func `--asg with a stack needs no hosted zone, because the stack creates one`() throws {
+    #expect(
+      try scratch.run(["init", "orders", "--asg", "--zones", "us-east-1a", "--delivery", "cloudformation"]).status == 0
+    )
+    #expect(try scratch.run(["render", "orders"]).status == 0)
+    #expect(try scratch.read("output/orders/cloudformation.yaml").contains("AWS::Route53::HostedZone"))
+  }
+
+  @Test func `cluster ids are unique and never start with a dash`() throws {
     let ids = try (0..<70).map { number in
       #expect(try scratch.run(["init", "c\(number)"]).status == 0)
       let text = try scratch.read("profiles/c\(number).yaml")
@@ -121,60 +149,72 @@ import Testing
     #expect(Set(ids).count == ids.count)
   }
 
-  @Test func `no file is written over`() throws {
+  @Test func `an existing profile is not overwritten`() throws {
     try scratch.write("kept\n", to: "profiles/orders.yaml")
     let outcome = try scratch.run(["init", "orders"])
     #expect(outcome.status == 1)
     #expect(
       outcome.errors == """
-        kafka-cloud-init: error: profiles/orders.yaml exists already [profile-exists]
-          help: edit the file, or choose another name. If the cluster was never launched, you can remove profiles/orders.yaml and output/orders and begin again
+        kafka-cloud-init: error: profiles/orders.yaml already exists [profile-exists]
+          help: edit the file, or choose another name. If the cluster was never launched, you can remove profiles/orders.yaml and output/orders and start again
 
         """
     )
     #expect(try scratch.read("profiles/orders.yaml") == "kept\n")
   }
 
-  @Test func `a name that no cluster can have is refused before any question`() throws {
+  @Test func `an invalid cluster name is rejected before any prompt`() throws {
     let outcome = try scratch.run(["init", "Our Orders", "--brokers", "3"])
     #expect(outcome.status == 1)
     #expect(
       outcome.errors == """
-        kafka-cloud-init: error: `Our Orders` is no cluster name [bad-cluster-name]
+        kafka-cloud-init: error: invalid cluster name `Our Orders` [bad-cluster-name]
           help: use up to 40 lower-case letters, digits and hyphens, beginning with a letter
 
         """
     )
   }
 
-  @Test func `a path says where the file goes and what the cluster is called`() throws {
+  @Test func `a path sets the file and the cluster name`() throws {
     #expect(try scratch.run(["init", "a folder/pay.yml"]).output.contains("render 'a folder/pay.yml'\n"))
     #expect(try scratch.read("a folder/pay.yml").hasPrefix("cluster: pay\n"))
   }
 
   @Test(arguments: [
-    ([], "operand NAME is missing", "name the cluster: `init orders`"),
-    (["x", "--brokers", "many"], "`many` is no number from 1 to 1000", "give `--brokers NUMBER`"),
-    (["x", "--brokers", "5000"], "`5000` is no number from 1 to 1000", "give `--brokers NUMBER`"),
+    ([], "missing argument NAME", "name the cluster: `init orders`"),
+    (["x", "--brokers", "many"], "invalid number of brokers `many`: expected 1 to 1000", "specify `--brokers NUMBER`"),
+    (["x", "--brokers", "5000"], "invalid number of brokers `5000`: expected 1 to 1000", "specify `--brokers NUMBER`"),
     (
       ["x", "--delivery", "terraform", "--subnets", "subnet-0123456789abcdef0"],
-      "this delivery needs Availability Zones", "give `--zones ZONES`"
+      "Auto Scaling groups need Availability Zones", "specify `--zones ZONES`"
     ),
     (
       ["x", "--delivery", "autoscaling", "--zones", "us-east-1a"],
-      "this delivery needs subnets", "give `--subnets IDS`"
+      "`--delivery autoscaling` needs subnets", "specify `--subnets IDS`"
     ),
     (
       ["x", "--delivery", "autoscaling", "--zones", "us-east-1a", "--subnets", "subnet-0123456789abcdef0"],
-      "this delivery needs existing security groups", "give `--security-groups IDS`"
+      "`--delivery autoscaling` needs existing security groups", "specify `--security-groups IDS`"
     ),
     (
-      ["x", "--brokers", "2", "--address", "10.0.0.1"], "`--address` gives 1, and `--brokers` asks for 2",
-      "give `--brokers NUMBER`"
+      ["x", "--asg", "--zones", "us-east-1a"],
+      "`--asg` needs a Route 53 hosted zone, in which a replacement updates its broker's DNS record",
+      "specify `--hosted-zone ID`; docs/paste.md shows how to create one"
+    ),
+    (
+      ["x", "--asg", "--hosted-zone", "Z0123456789"], "Auto Scaling groups need Availability Zones",
+      "specify `--zones ZONES`"
+    ),
+    (
+      ["x", "--brokers", "2", "--address", "10.0.0.1"], "`--address` lists 1, but `--brokers` is 2",
+      "specify `--brokers NUMBER`"
     ),
   ])
-  func `options that don't go together say which to give`(_ options: [String], _ message: String, _ help: String) throws
-  {
+  func `missing or conflicting options are usage errors that name the option`(
+    _ options: [String],
+    _ message: String,
+    _ help: String
+  ) throws {
     let outcome = try scratch.run(["init"] + options)
     #expect(outcome.status == 64)
     #expect(
@@ -189,20 +229,20 @@ import Testing
     (["--cluster-id", "x: y"], "`cluster_id`"), (["--volume-size", "1 # TiB\nrelease: 1"], "`data.volume.size`"),
     (["--key-name", "a\u{301}\n"], "`instance.key_name`"), (["--vpc", "'"], "`network.vpc`"),
   ])
-  func `a value that a profile can't have is reported, shown, and nothing is written`(
+  func `an invalid value is reported with the profile, and nothing is written`(
     _ options: [String],
     _ key: String
   ) throws {
     let outcome = try scratch.run(["init", "x"] + options)
     #expect(outcome.status == 1)
     #expect(
-      outcome.errors.contains(key) && outcome.errors.contains("is not written; it would be:"),
+      outcome.errors.contains(key) && outcome.errors.contains("was not written. It would have contained:"),
       "\(outcome.errors)"
     )
     #expect(!FileManager.default.fileExists(atPath: scratch.url.appending(path: "profiles/x.yaml").path))
   }
 
-  /// What `init` says on a terminal to answers, where the AWS CLI says something, or isn't there.
+  /// Runs `init` on a terminal with these answers, and a fake AWS CLI whose body is `aws`.
   private func answering(_ answers: [String], _ options: String = "orders", aws: String = "exit 255") throws -> Outcome
   {
     try scratch.write(answers.joined(separator: "\n") + "\n", to: "answers")
@@ -213,7 +253,7 @@ import Testing
   }
 
   @Test(.enabled(if: works("script --version"), "needs script of util-linux"))
-  func `on a terminal it asks, again where an answer is none, and takes what stands in brackets`() throws {
+  func `prompts repeat after an invalid answer, and Enter accepts the default`() throws {
     let outcome = try answering(
       [
         "Our Orders", "orders", "many", "5000", "2", "", "", "us-east-1", "us-east-1a, us-east-1b us-east-1c",
@@ -223,9 +263,9 @@ import Testing
     )
     #expect(outcome.status == 0, "\(outcome.output)")
     for question in [
-      "Name of the cluster [orders]: ", "  use up to 40 lower-case letters", "One can't become three later [3]: ",
-      "  write a number from 1 to 1000", "  two are no safer than one", "Availability Zones, taken in turn, such as",
-      "  this one is needed", "a zone has a letter too: `us-east-1a`", "  write yes or no", "  write one address",
+      "Name of the cluster [orders]: ", "  use up to 40 lower-case letters", "One broker can't grow to three [3]: ",
+      "  enter a number from 1 to 1000", "  two brokers are no safer than one", "Availability Zones, such as",
+      "  a value is required", "a zone has a letter too: `us-east-1a`", "  enter yes or no", "  write one address",
     ] {
       #expect(outcome.output.contains(question), "\(question)")
     }
@@ -237,17 +277,17 @@ import Testing
   }
 
   @Test(.enabled(if: works("script --version"), "needs script of util-linux"))
-  func `who is signed in to AWS answers nothing, and no machine is asked for its role`() throws {
+  func `the default zones come from the AWS CLI, with instance metadata disabled`() throws {
     let outcome = try answering(["", "", "", ""], aws: "printf 'us-east-1d\\nus-east-1b\\nus-east-1a\\nus-east-1c\\n'")
     #expect(outcome.status == 0, "\(outcome.output)")
-    #expect(outcome.output.contains("Availability Zones, taken in turn [us-east-1a,us-east-1b,us-east-1c]: "))
+    #expect(outcome.output.contains("Availability Zones [us-east-1a,us-east-1b,us-east-1c]: "))
     #expect(try scratch.read("profiles/orders.yaml").contains("zones: [us-east-1a, us-east-1b, us-east-1c]\n"))
     let calls = try scratch.read("calls").split(separator: "\n")
     #expect(calls.count == 1 && calls[0].hasPrefix("true ec2 describe-availability-zones "), "\(calls)")
   }
 
   @Test(.enabled(if: works("script --version"), "needs script of util-linux"))
-  func `a CLI that hangs or fails is waited for two seconds at most, without a word`() throws {
+  func `a hanging AWS CLI is abandoned silently`() throws {
     let start = Date.now
     let outcome = try answering(["", "eu-west-1a", "", ""], aws: "echo trouble >&2; exec sleep 60")
     #expect(outcome.status == 0 && !outcome.output.contains("trouble"), "\(outcome.output)")
@@ -255,14 +295,14 @@ import Testing
   }
 
   @Test(.enabled(if: works("script --version"), "needs script of util-linux"))
-  func `with zones it asks nothing`() throws {
+  func `--zones suppresses the prompts`() throws {
     let outcome = try answering([], "orders --zones us-east-1a,us-east-1b")
     #expect(outcome.status == 0 && !outcome.output.contains("]: "), "\(outcome.output)")
     #expect(!scratch.exists("calls"))
     #expect(try scratch.read("profiles/orders.yaml").hasSuffix("\ndelivery: [cloudformation]\n"))
   }
 
-  @Test func `one broker has the port that three have`() throws {
+  @Test func `a single broker listens on 9092, as three do`() throws {
     #expect(try scratch.run(["init", "orders", "--brokers", "1", "--zones", "us-east-1a"]).status == 0)
     let plan = try scratch.run(["plan", "orders"]).output
     #expect(

@@ -4,15 +4,15 @@ import Testing
 
 @Suite(.waiting) struct InputAndOutputErrorTests {
   @Test(arguments: [
-    ("prd", "there is no file `profiles/prd.yaml`", "did you mean `prod`?"),
+    ("prd", "profile `profiles/prd.yaml` not found", "did you mean `prod`?"),
     (
-      "staging", "there is no file `profiles/staging.yaml`",
-      "`kafka-cloud-init init` writes a first one; a file elsewhere is named by its path"
+      "staging", "profile `profiles/staging.yaml` not found",
+      "create it with `kafka-cloud-init init`, or pass the path of a profile"
     ),
     ("gone.yaml", "can't read gone.yaml: No such file or directory", nil),
     (
-      "profiles", "there is no file `profiles/profiles.yaml`",
-      "`kafka-cloud-init init` writes a first one; a file elsewhere is named by its path"
+      "profiles", "profile `profiles/profiles.yaml` not found",
+      "create it with `kafka-cloud-init init`, or pass the path of a profile"
     ),
     ("profiles/", "can't read profiles/: Is a directory", nil),
     ("profiles/dev.yaml/x", "can't read profiles/dev.yaml/x: Not a directory", nil),

@@ -163,7 +163,7 @@ import Testing
 
   @Test(arguments: ["check", "render", "diff"])
   func `a new cluster with the name of a shipped profile is warned of its namesakes`(command: String) throws {
-    #expect(try Scratch().run([command, "kraft-prod"]).errors == Self.warning)
+    #expect(try Scratch().run([command, "kraft-prod", "--set", "data.claim=true"]).errors == Self.warning)
   }
 
   @Test func `with an id, with a name of its own or when it runs it isn't`() throws {
@@ -173,13 +173,13 @@ import Testing
     )
     #expect(try scratch.run(["check", "kraft-prod", "--set", "cluster_id=\(id)"]).errors == "")
     #expect(try scratch.run(["check", "kraft-prod", "--set", "cluster=orders"]).errors == "")
-    #expect(try scratch.run(["render", "kraft-prod"]).errors == Self.warning)
+    #expect(try scratch.run(["render", "kraft-prod"]).errors.hasPrefix(Self.warning))
     #expect(try scratch.run(["check", "kraft-prod"]).errors == "")
   }
 
   @Test func `the names are those of the profiles that are shipped`() throws {
     let names = try FileManager.default.contentsOfDirectory(atPath: Scratch.checkout.appending(path: "profiles").path)
-    #expect(Set(names) == ["dev.yaml", "prod.yaml", "kraft-dev.yaml", "kraft-prod.yaml"])
+    #expect(Set(names) == ["asg.yaml", "dev.yaml", "prod.yaml", "kraft-dev.yaml", "kraft-prod.yaml"])
     for name in names {
       let profile = String(name.dropLast(5))
       #expect(try Scratch().run(["check", profile]).errors.contains("a profile called `\(profile)`"))

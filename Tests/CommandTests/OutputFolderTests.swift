@@ -107,8 +107,8 @@ import Testing
   // MARK: Things in the way
 
   @Test(arguments: [
-    ("output", "file", "make the folder output: Not a directory"),
-    ("output", "link", "make the folder output: Not a directory"),
+    ("output", "file", "create directory output: Not a directory"),
+    ("output", "link", "create directory output: Not a directory"),
     ("output/prod", "file", "replace output/prod: Not a directory"),
     ("output/prod", "link", "replace output/prod: No such file or directory"),
     ("output/prod/README.md", "folder", "replace output/prod/README.md: Is a directory"),
@@ -141,7 +141,7 @@ import Testing
     )
     #expect(outcome.output.hasSuffix("\n74\ndev\n"))
     #expect(
-      outcome.errors.hasSuffix("error: can't make the folder output/.dev.new: Read-only file system [input-output]\n")
+      outcome.errors.hasSuffix("error: can't create directory output/.dev.new: Read-only file system [input-output]\n")
     )
   }
 
@@ -151,7 +151,7 @@ import Testing
     let inject = "strace -o /dev/null -e inject=mkdir:error=EACCES:when=3"
     let outcome = try scratch.shell("\(inject) \"$PROGRAM\" render dev --output \(folder)")
     #expect(outcome.status == 74)
-    #expect(outcome.errors.contains("error: can't make the folder \(folder)"))
+    #expect(outcome.errors.contains("error: can't create directory \(folder)"))
     #expect(outcome.errors.contains(": Permission denied [input-output]\n"))
     #expect(try scratch.names("") == ["profiles"])
   }

@@ -50,7 +50,7 @@ import Testing
     try scratch.write(text, to: "profiles/new.yaml")
     let outcome = try scratch.run(["check", "new"])
     #expect(outcome.status == 1)
-    #expect(outcome.errors.contains("profiles/new.yaml:1:1: error: there is nothing in this profile [yaml-empty]\n"))
+    #expect(outcome.errors.contains("profiles/new.yaml:1:1: error: this profile is empty [yaml-empty]\n"))
     let help = try #require(outcome.errors.split(separator: "help: ").last)
     // The lines are a profile.
     let lines = help.split(separator: "\n").dropFirst().map { String($0.dropFirst(4)) }

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 @Suite(.waiting) struct RenderTests {
-  @Test func `renders every file of each node, and says how large the user-data is`() throws {
+  @Test func `writes the files of each node, and prints the next step`() throws {
     let scratch = try Scratch()
     let outcome = try scratch.run(["render", "dev", "prod"])
     #expect(outcome.status == 0)
@@ -42,17 +42,21 @@ import Testing
     let lines = outcome.output.split(separator: "\n")
     try #require(lines.count == 4)
     #expect(lines[0] == "output/dev: 1 node")
-    #expect(lines[1] == "  next: ./output/dev/cluster.sh launch; output/dev/index.html has the steps after it")
+    #expect(
+      lines[1]
+        == "  next: paste output/dev/broker-1/user-data.yaml into a launch template, or run ./output/dev/cluster.sh launch; "
+        + "output/dev/README.md has the steps"
+    )
     #expect(lines[2] == "output/prod: 3 nodes")
   }
 
   @Test(arguments: ["new", "new/and/deeper", "new/", ".", "./new", "profiles/../new"])
-  func `writes into the folder of --output, and makes it`(folder: String) throws {
+  func `creates the --output directory and writes into it`(directory: String) throws {
     let scratch = try Scratch()
-    let outcome = try scratch.run(["render", "dev", "--output", folder])
+    let outcome = try scratch.run(["render", "dev", "--output", directory])
     #expect(outcome.status == 0)
     #expect(
-      try scratch.names("\(folder)/dev") == [
+      try scratch.names("\(directory)/dev") == [
         "README.md", "broker-1", "cluster.json", "cluster.sh", "index.html", "topology.svg",
       ]
     )
@@ -60,17 +64,17 @@ import Testing
     #expect(!scratch.exists("output"))
   }
 
-  @Test func `a port that the environment opens is the instance's own in README and plan`() throws {
+  @Test func `a port opened by a variable is listed as localhost only`() throws {
     let scratch = try Scratch()
     let set = "services={broker: {environment: {KAFKA_JMX_PORT: 9101}}}"
     #expect(try scratch.run(["render", "kraft-dev", "--set", set]).status == 0)
     let readme = String(decoding: try scratch.data("output/kraft-dev/README.md"), as: UTF8.self)
-    #expect(readme.contains("\n| 9101 | broker, KAFKA_JMX_PORT | the instance alone |\n"))
+    #expect(readme.contains("\n| 9101 | broker, KAFKA_JMX_PORT | localhost only |\n"))
     let plan = try scratch.run(["plan", "kraft-dev", "--set", set]).output
     #expect(plan.contains("\n  ports      also 9101 on 127.0.0.1 (broker, KAFKA_JMX_PORT)\n"))
   }
 
-  @Test func `writes into an absolute folder`() throws {
+  @Test func `--output accepts an absolute path`() throws {
     let scratch = try Scratch()
     #expect(try scratch.run(["render", "dev", "-o", "\(scratch.url.path)/there"]).status == 0)
     #expect(
@@ -81,7 +85,7 @@ import Testing
   }
 
   @Test(arguments: [1, 2, 3])
-  func `--stdout prints what the files have, and writes none`(node: Int) throws {
+  func `--stdout prints the same user-data as the file, and writes nothing`(node: Int) throws {
     let scratch = try Scratch()
     let outcome = try scratch.run(["render", "prod", "--node", "\(node)", "--stdout"])
     #expect(outcome.status == 0)
@@ -98,21 +102,21 @@ import Testing
   }
 
   @Test(arguments: [
-    (["render", "prod", "--stdout"], "there are 3 nodes [which-node]", "add `--node`: 1, 2 and 3"),
-    (["render", "prod", "--stdout", "--node", "4"], "there is no node `4` [unknown-node]", "the nodes are 1, 2 and 3"),
-    (["render", "prod", "--stdout", "--node", "x"], "there is no node `x` [unknown-node]", "the nodes are 1, 2 and 3"),
-    (["compose", "dev", "--node", "01"], "there is no node `01` [unknown-node]", "the nodes are 1"),
+    (["render", "prod", "--stdout"], "the cluster has 3 nodes [which-node]", "select one with `--node`: 1, 2 and 3"),
+    (["render", "prod", "--stdout", "--node", "4"], "unknown node `4` [unknown-node]", "valid ids: 1, 2 and 3"),
+    (["render", "prod", "--stdout", "--node", "x"], "unknown node `x` [unknown-node]", "valid ids: 1, 2 and 3"),
+    (["compose", "dev", "--node", "01"], "unknown node `01` [unknown-node]", "valid ids: 1"),
     (
       ["render", "prod", "dev", "--stdout", "--node", "1"],
-      "`--stdout` prints one node, and there are 2 profiles [which-node]",
-      "name only the profile of that node"
+      "`--stdout` prints one node, but 2 profiles were given [which-node]",
+      "specify only one profile"
     ),
     (
       ["render", "dev", "--stdout", "--set", "nodes.count=99", "--set", "nodes.host=k{id}.example.com"],
-      "there are 99 nodes [which-node]", "add `--node`: 1 to 99"
+      "the cluster has 99 nodes [which-node]", "select one with `--node`: 1 to 99"
     ),
   ])
-  func `says which nodes there are when the one meant isn't clear`(
+  func `lists the valid ids when the node is missing or unknown`(
     arguments: [String],
     message: String,
     help: String
@@ -134,16 +138,16 @@ import Testing
   ) throws {
     let scratch = try Scratch()
     #expect(try scratch.run(["render", "prod", "--encoding", encoding]).status == 0)
-    let folder = "output/prod/broker-2"
-    let plain = try scratch.data("\(folder)/user-data.yaml")
-    #expect(try scratch.shell("< \(folder)/user-data.\(fileExtension) \(decode)").bytes == plain)
+    let directory = "output/prod/broker-2"
+    let plain = try scratch.data("\(directory)/user-data.yaml")
+    #expect(try scratch.shell("< \(directory)/user-data.\(fileExtension) \(decode)").bytes == plain)
     let printed = try scratch.run(["render", "prod", "--stdout", "--node=2", "--encoding=\(encoding)"])
-    #expect(printed.bytes == (try scratch.data("\(folder)/user-data.\(fileExtension)")))
+    #expect(printed.bytes == (try scratch.data("\(directory)/user-data.\(fileExtension)")))
     #expect(try scratch.read("output/prod/README.md").contains("`broker-2/user-data.\(fileExtension)`"))
     if encoding.contains("base64") { #expect(!printed.output.contains("\n")) }
   }
 
-  @Test func `gzip carries no name and no time`() throws {
+  @Test func `the gzip header has no file name or timestamp`() throws {
     let header = Array(try Scratch().run(["render", "dev", "--stdout", "--encoding", "gzip"]).bytes.prefix(8))
     #expect(header == [0x1F, 0x8B, 8, 0, 0, 0, 0, 0])
   }
@@ -158,7 +162,7 @@ import Testing
     #expect(tree == (try named.tree("output")))
   }
 
-  @Test func `starts from an upstream compose file, and keeps what it doesn't own`() throws {
+  @Test func `keeps the unmanaged settings of an upstream compose file`() throws {
     let scratch = try Scratch()
     let own = try scratch.run(["compose", "dev", "--node", "1"]).output
     try scratch.write(
@@ -171,7 +175,7 @@ import Testing
     #expect(try scratch.run(["compose", "dev", "--node", "1", "--upstream", "up.yml"]).output.contains("tty: true"))
   }
 
-  @Test func `--set changes a value, and the file stays as it is`() throws {
+  @Test func `--set overrides a value without changing the profile`() throws {
     let scratch = try Scratch()
     let before = try scratch.data("profiles/prod.yaml")
     let arguments = ["render", "prod", "--set", "cluster=other", "--set", "nodes.count=1"]
@@ -184,7 +188,7 @@ import Testing
     #expect(try scratch.data("profiles/prod.yaml") == before)
   }
 
-  @Test func `the form of delivery can be given on the command line, and files of another go`() throws {
+  @Test func `--delivery overrides the profile, and files of the previous format are removed`() throws {
     let scratch = try Scratch()
     try scratch.write(
       try scratch.read("profiles/prod.yaml").replacing("cluster: prod", with: "cluster: a"),
@@ -205,7 +209,7 @@ import Testing
     )
   }
 
-  // MARK: What is wrong
+  // MARK: Errors
 
   @Test func `errors in two profiles are reported in one run, and nothing is written`() throws {
     let scratch = try Scratch()
@@ -233,9 +237,9 @@ import Testing
     try scratch.write("cluster: a\nrelease: 5.3.1\n", to: "profiles/bad.yaml")
     let outcome = try scratch.run(["render", "gone", "bad", "away"])
     #expect(outcome.status == 74)
-    #expect(outcome.errors.contains("error: there is no file `profiles/gone.yaml` [no-such-profile]\n"))
+    #expect(outcome.errors.contains("error: profile `profiles/gone.yaml` not found [no-such-profile]\n"))
     #expect(outcome.errors.contains("profiles/bad.yaml:1:1: error: `nodes` is missing [missing-key]\n"))
-    #expect(outcome.errors.contains("error: there is no file `profiles/away.yaml` [no-such-profile]\n"))
+    #expect(outcome.errors.contains("error: profile `profiles/away.yaml` not found [no-such-profile]\n"))
     #expect(!scratch.exists("output"))
   }
 
@@ -245,7 +249,7 @@ import Testing
     #expect(!scratch.exists("output"))
   }
 
-  @Test func `two profiles of one cluster are refused, since one would replace the other`() throws {
+  @Test func `two profiles with the same cluster name are rejected`() throws {
     let scratch = try Scratch()
     try scratch.write(try scratch.read("profiles/dev.yaml"), to: "profiles/again.yaml")
     let outcome = try scratch.run(["render", "dev", "again"])
@@ -259,7 +263,7 @@ import Testing
   }
 
   @Test(arguments: ["terrafrom", "terraform]", "cloudformation,terrafrom"])
-  func `a form on the command line that isn't known is bad usage`(forms: String) throws {
+  func `an unknown --delivery value is a usage error`(forms: String) throws {
     let scratch = try Scratch()
     let outcome = try scratch.run(["render", "prod", "--delivery", forms])
     #expect(outcome.status == 64)
@@ -275,7 +279,7 @@ import Testing
     #expect(!scratch.exists("output"))
   }
 
-  @Test func `what a form on the command line lacks is said where it stands there`() throws {
+  @Test func `an error caused by --delivery points at the option's value`() throws {
     let scratch = try Scratch()
     let outcome = try scratch.run(["render", "dev", "--delivery", "launch-template,autoscaling"])
     #expect(outcome.status == 1)

@@ -3,9 +3,7 @@ import Catalog
 import Rendering
 import YAML
 
-/// Prints the releases known.
 enum CatalogCommand {
-  /// Its place in the table.
   static let command = Command("catalog", "List the known releases of Confluent Platform", options: [.json])
 
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {
@@ -14,6 +12,6 @@ enum CatalogCommand {
     } else {
       try printOutput(ReleaseLine.all.map(\.text).joined(separator: "\n"))
     }
-    return .done
+    return .success
   }
 }

@@ -8,7 +8,6 @@ import Text
 
 /// Prints completion scripts, and the manual page for the build.
 enum CompletionCommand {
-  /// Its place in the table.
   static let command = Command(
     "completion",
     operand: Operand("SHELL", .choice(Kind.Words { Shell.allCases.map(\.rawValue) }), "The shell"),
@@ -17,9 +16,9 @@ enum CompletionCommand {
     options: [.manualPage],
     rules: [.replacesOperand(.manualPage)],
     examples: [
-      Example("completion bash > /etc/bash_completion.d/kafka-cloud-init", "For every user of bash"),
-      Example("completion zsh > \"${fpath[1]}/_kafka-cloud-init\"", "For zsh, in the first folder of fpath"),
-      Example("completion fish | source", "For fish, from ~/.config/fish/config.fish"),
+      Example("completion bash > /etc/bash_completion.d/kafka-cloud-init", "Install for all bash users"),
+      Example("completion zsh > \"${fpath[1]}/_kafka-cloud-init\"", "Install for zsh, in the first directory of fpath"),
+      Example("completion fish | source", "Load in fish; add this line to ~/.config/fish/config.fish"),
     ]
   )
 
@@ -29,12 +28,12 @@ enum CompletionCommand {
     } else if let shell = invocation.operands.first.flatMap(Shell.init) {
       try printOutput(Program.kafkaCloudInit.completionScript(for: shell))
     }
-    return .done
+    return .success
   }
 
-  /// Prints what can stand in the place of the last word of a command line; the completion scripts ask for it.
+  /// Prints the candidates for the last word of a command line. The completion scripts call this.
   static func complete(_ words: [String]) throws(FileError) -> ExitStatus {
-    // bash breaks words at `=`, and replaces only what stands behind the last.
+    // bash splits words at `=`, and replaces only the part after the last one.
     var whole: [String] = []
     var isBroken = false
     for word in words {
@@ -55,7 +54,7 @@ enum CompletionCommand {
         try printOutput(summary.isEmpty ? "\(shown)\n" : "\(shown)\t\(summary)\n")
       }
     }
-    return .done
+    return .success
   }
 
   private static func values(for completion: Completion) -> [String] {
@@ -77,16 +76,16 @@ enum CompletionCommand {
     }
   }
 
-  /// The folders, each with a slash behind it, and the accepted files in the folder that a text names, if need be from `~` on.
+  /// The subdirectories (with a trailing slash) and accepted files in the directory that `text` names. Expands `~`.
   private static func paths(beginningWith text: String, accepts: (String) -> Bool) -> [String] {
     let end = text.utf8.lastIndex(of: UInt8(ascii: "/")).map(text.utf8.index(after:)) ?? text.startIndex
-    let folder = String(text[..<end])
+    let directory = String(text[..<end])
     let home = variable("HOME")
-    let place = folder.rest(after: "~/").map { "\(home)/\($0)" } ?? (folder.isEmpty ? "./" : folder)
+    let place = directory.rest(after: "~/").map { "\(home)/\($0)" } ?? (directory.isEmpty ? "./" : directory)
     return ((try? names(in: place)) ?? []).compactMap { name in
       if name.begins(with: ".") && !text[end...].begins(with: ".") { return nil }
-      if kind(at: "\(place)\(name)/") == .folder { return "\(folder)\(name)/" }
-      return accepts(name) ? folder + name : nil
+      if kind(at: "\(place)\(name)/") == .directory { return "\(directory)\(name)/" }
+      return accepts(name) ? directory + name : nil
     }
   }
 }

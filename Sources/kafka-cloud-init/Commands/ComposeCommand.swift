@@ -1,16 +1,14 @@
 import Arguments
 import Compose
 
-/// Prints a node's compose file.
 enum ComposeCommand {
-  /// Its place in the table.
   static let command = Command(
     "compose",
     operand: .profile,
     "Print the compose file of a node",
-    options: [.node, .upstream, .set],
+    options: [.node, .output, .upstream, .set],
     rules: [.required(.node)],
-    examples: [Example("compose prod --node 2", "What the second broker runs")]
+    examples: [Example("compose prod --node 2", "Print the compose file of broker 2")]
   )
 
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {

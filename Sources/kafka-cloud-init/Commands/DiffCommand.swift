@@ -3,16 +3,14 @@ import Change
 import Rendering
 import YAML
 
-/// Prints how the output folder differs from what a render would write, and what that means for the nodes.
 enum DiffCommand {
-  /// Its place in the table.
   static let command = Command(
     "diff",
     operand: .profile,
-    "Show what render would change, and what that means for the nodes",
+    "Show what render would change, and how it affects the nodes",
     details: """
-      Shows each change once, with packed text unpacked. Then it says what each node needs: no action, a restart or a new instance, \
-      with the commands.
+      Shows each change once, with gzip and base64 decoded. Then lists what each node needs (no action, a restart or a new \
+      instance), and the commands to run.
       """,
     options: [.output, .delivery, .upstream, .set, .json]
   )
@@ -34,9 +32,9 @@ enum DiffCommand {
         documents.append(plan.json)
         continue
       }
-      // A change that is refused is shown all the same, and has no plan.
+      // A rejected change is still shown, but has no plan.
       let summary = plan.text(colour: colour.isOnOutput)
-      let difference = FolderDifference(of: files, in: plan.folder).text(colour: colour.isOnOutput)
+      let difference = DirectoryDifference(of: files, in: plan.folder).text(colour: colour.isOnOutput)
       text += difference + (summary.isEmpty || difference.isEmpty ? "" : "\n") + summary
     }
     let status = run.finish()
@@ -45,6 +43,6 @@ enum DiffCommand {
     } else {
       try printOutput(text)
     }
-    return isSame ? status : .found
+    return isSame ? status : .failure
   }
 }

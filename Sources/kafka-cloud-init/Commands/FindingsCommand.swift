@@ -4,32 +4,34 @@ import Findings
 import Text
 import YAML
 
-/// Prints what findings mean.
+/// Explains diagnostic ids.
 enum FindingsCommand {
-  /// Its place in the table.
   static let command = Command(
     "findings",
     operand: Operand(
       "ID",
-      .choice(Kind.Words { Diagnostic.ID.allCases.map(\.rawValue) }),
+      .choice(Kind.Words { Diagnostic.ID.allCases.map(\.rawValue) + formerIDs.keys }),
       count: .optional,
-      "The finding; all findings without it"
+      "The diagnostic id; omit it to list all"
     ),
     "Explain errors and warnings",
-    details: "The id stands in brackets at the end of an error's first line, and in `check --json`.",
+    details: "The id is shown in brackets at the end of a diagnostic's first line, and in `check --json`.",
     options: [.json],
-    examples: [Example("findings zone-changed", "What `zone-changed` means")]
+    examples: [Example("findings zone-changed", "Explain `zone-changed`")]
   )
 
+  /// Ids that an earlier release reported, and their successors.
+  private static let formerIDs: [String: Diagnostic.ID] = ["node-named-twice": .duplicateID]
+
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {
-    let id = invocation.operands.first
+    let id = invocation.operands.first.map { formerIDs[$0]?.rawValue ?? $0 }
     let explanations = Explanation.all.filter { id == nil || $0.id == id }
     if invocation.has(.json) {
       try writeOutput(Node(.sequence(explanations.map(\.json))).jsonBytes)
     } else {
       try printOutput(explanations.map(\.text).joined(separator: "\n"))
     }
-    return .done
+    return .success
   }
 }
 
@@ -39,7 +41,6 @@ private struct Explanation {
   let meaning: String
   let remedy: String
 
-  /// Every row, in the order of the page.
   static var all: [Explanation] {
     unsafe String(cString: findings_page()).split(at: "\n").compactMap { line in
       guard let row = line.rest(after: "| `") else { return nil }

@@ -3,18 +3,26 @@ import Catalog
 
 /// The options of `init`.
 extension Option {
-  static let brokers = Option("brokers", value: Value("NUMBER"), "Number of brokers, one on each node; 3 by default")
+  static let brokers = Option("brokers", value: Value("NUMBER"), "Number of brokers, one per instance; 3 by default")
   static let release = Option(
     "release",
     value: Value("VERSION", .suggestion(Kind.Words { Release.all.map(\.version) })),
-    "Release of Confluent Platform; the newest by default"
+    "Confluent Platform version; the newest by default"
   )
-  static let host = Option("host", value: Value("PATTERN"), "Host names of the nodes, with `{id}` for the broker's id")
-  static let zones = Option("zones", value: Value("ZONES"), "Availability Zones, with commas between, taken in turn")
+  static let host = Option("host", value: Value("PATTERN"), "Host names of the nodes, with `{id}` for the broker id")
+  static let zones = Option(
+    "zones",
+    value: Value("ZONES"),
+    "Availability Zones, comma-separated; brokers are assigned round-robin"
+  )
   static let address = Option(
     "address",
     value: Value("ADDRESSES"),
-    "Fixed private addresses, one for each broker, for nodes without DNS"
+    "Fixed private IP addresses, one per broker, for nodes without DNS"
+  )
+  static let asg = Option(
+    "asg",
+    "One launch template for one Auto Scaling group; a replacement keeps its predecessor's volume, id and host name"
   )
   static let instanceType = Option(
     "instance-type",
@@ -23,26 +31,26 @@ extension Option {
   )
   static let volumeSize = Option("volume-size", value: Value("GIB"), "Size of each data volume in GiB")
   static let vpc = Option("vpc", value: Value("ID"), "VPC for the new security group")
-  static let subnets = Option("subnets", value: Value("IDS"), "Subnets, one for each zone in its order")
+  static let subnets = Option("subnets", value: Value("IDS"), "Subnet ids, one per zone, in the order of `--zones`")
   static let securityGroups = Option("security-groups", value: Value("IDS"), "Ids of existing security groups")
-  static let clients = Option("clients", value: Value("RANGES"), "Address ranges of clients")
+  static let clients = Option("clients", value: Value("RANGES"), "CIDR blocks that clients connect from")
   static let administrators = Option(
     "administrators",
     value: Value("RANGES"),
-    "Address ranges that reach the web UI and SSH"
+    "CIDR blocks that may reach the web UI and SSH"
   )
   static let email = Option(
     "email",
     value: Value("ADDRESS"),
-    "Who gets a mail if a broker is down or a disk fills"
+    "Email address to notify when a broker is down or a disk fills up"
   )
   static let secure = Option("secure", "Secure the cluster with TLS, passwords and ACLs")
   static let users = Option(
     "users",
     value: Value("NAMES"),
-    "Names of applications, each with a user, and topics that begin with its name; secures the cluster"
+    "Application names. Each gets a user and the topics prefixed with its name; implies `--secure`"
   )
   static let hostedZone = Option("hosted-zone", value: Value("ID"), "Route 53 hosted zone for the host names")
   static let keyName = Option("key-name", value: Value("NAME"), "Key pair for SSH")
-  static let clusterID = Option("cluster-id", value: Value("ID"), "The cluster's id, instead of a new one")
+  static let clusterID = Option("cluster-id", value: Value("ID"), "Cluster id; random by default")
 }

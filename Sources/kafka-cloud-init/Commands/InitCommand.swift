@@ -7,9 +7,8 @@ import Rendering
 import Text
 import YAML
 
-/// Writes a first profile, from options or, on a terminal, from answers.
+/// Creates a profile from options or, on a terminal, from prompts.
 enum InitCommand {
-  /// Its place in the table.
   static let command = Command(
     "init",
     operand: Operand(
@@ -17,20 +16,24 @@ enum InitCommand {
       count: .optional,
       "The cluster's name, for `profiles/NAME.yaml`, or the path of the new file"
     ),
-    "Write a first profile",
+    "Create a profile",
     details: """
-      On a terminal without `--zones`, `init` asks what matters; an empty answer takes the value in brackets. Where the AWS CLI is \
-      signed in, these are the zones of your region. `init` never overwrites a file.
+      On a terminal without `--zones`, `init` prompts for the main settings; press Enter to accept the default in brackets. \
+      If the AWS CLI is signed in, the default zones are those of your region. `init` never overwrites a file.
       """,
     options: [
-      .brokers, .release, .host, .zones, .address, .instanceType, .volumeSize, .delivery, .vpc, .subnets,
+      .brokers, .release, .host, .zones, .address, .instanceType, .volumeSize, .delivery, .asg, .vpc, .subnets,
       .securityGroups, .clients, .administrators, .secure, .users, .email, .hostedZone, .keyName,
       .clusterID,
     ],
-    rules: [.excludes(.address, .hostedZone)],
+    rules: [.excludes(.address, .hostedZone), .excludes(.address, .asg)],
     examples: [
-      Example("init orders", "Ask, and write `profiles/orders.yaml`"),
-      Example("init orders --zones us-east-1a,us-east-1b,us-east-1c", "Three brokers, without questions"),
+      Example("init orders", "Prompt for settings, and write `profiles/orders.yaml`"),
+      Example("init orders --zones us-east-1a,us-east-1b,us-east-1c", "Three brokers, without prompts"),
+      Example(
+        "init orders --asg --zones us-east-1a,us-east-1b,us-east-1c --hosted-zone Z0123456789ABCDEFGHIJ",
+        "Three brokers for your own Auto Scaling group"
+      ),
     ]
   )
 
@@ -40,7 +43,7 @@ enum InitCommand {
     guard let name = questions.name() else {
       if questions.isUnanswered { return refuseUnanswered(color) }
       report(
-        [Diagnostic(.error, .usage, "operand NAME is missing", at: nil, help: "name the cluster: `init orders`")],
+        [Diagnostic(.error, .usage, "missing argument NAME", at: nil, help: "name the cluster: `init orders`")],
         color: color
       )
       return .usage
@@ -51,17 +54,17 @@ enum InitCommand {
     let cluster = [".yaml", ".yml"].contains { file.ends(with: $0) } ? String(file.before(".y")) : file
     if kind(at: path) != nil {
       let help =
-        "edit the file, or choose another name. If the cluster was never launched, you can remove \(path) and output/\(cluster) and begin again"
-      report([Diagnostic(.error, .profileExists, "\(path) exists already", at: nil, help: help)], color: color)
-      return .found
+        "edit the file, or choose another name. If the cluster was never launched, you can remove \(path) and output/\(cluster) and start again"
+      report([Diagnostic(.error, .profileExists, "\(path) already exists", at: nil, help: help)], color: color)
+      return .failure
     }
-    // A name that can't be would spoil every answer that follows from it.
+    // Check the name first, because the defaults of later prompts are derived from it.
     if let help = questions.problem({ $0.cluster = cluster }) {
       report(
-        [Diagnostic(.error, .badClusterName, "\(quoted(cluster)) is no cluster name", at: nil, help: help)],
+        [Diagnostic(.error, .badClusterName, "invalid cluster name \(quoted(cluster))", at: nil, help: help)],
         color: color
       )
-      return .found
+      return .failure
     }
     let answered = questions.profile(of: cluster)
     if questions.isUnanswered { return refuseUnanswered(color) }
@@ -74,29 +77,29 @@ enum InitCommand {
     let pipeline = Pipeline(profiles: [Pipeline.Document(Source(name: path, bytes: bytes))], into: &found)
     report(found.all, color: color)
     if found.hasErrors {
-      writeErrors("\(path) is not written; it would be:\n\n\(String(decoding: bytes, as: UTF8.self))")
-      return .found
+      writeErrors("\(path) was not written. It would have contained:\n\n\(String(decoding: bytes, as: UTF8.self))")
+      return .failure
     }
     if let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")), slash > path.startIndex {
-      try makeFolder(String(path[..<slash]))
+      try makeDirectory(String(path[..<slash]))
     }
     try writeFile(bytes, to: path)
     let operand = isPath ? path.shellWordIfNeeded : name
-    let made = pipeline.clusters.first
+    let resolved = pipeline.clusters.first
     let brokers = "\(profile.brokers) \(profile.brokers == 1 ? "broker" : "brokers")"
-    let kafka = "Kafka \(made?.release.kafkaVersion ?? "") (Confluent Platform \(profile.release))"
-    let cost = made?.monthlyCost.map { ", about \($0) USD a month" } ?? ""
+    let kafka = "Kafka \(resolved?.release.kafkaVersion ?? "") (Confluent Platform \(profile.release))"
+    let cost = resolved?.monthlyCost.map { ", about \($0) USD a month" } ?? ""
     try printOutput("\(path): \(brokers) of \(kafka)\(cost)\n  next: kafka-cloud-init render \(operand)\n")
-    return .done
+    return .success
   }
 }
 
 private func refuseUnanswered(_ color: ColorChoice) -> ExitStatus {
   let help =
-    "answer every question; an empty answer takes what stands in brackets. Run commands that stood behind `init` again"
+    "answer every prompt, or press Enter for its default. If you pasted more commands after `init`, run them again"
   report(
-    [Diagnostic(.error, .noAnswer, "a question has no answer, so nothing is written", at: nil, help: help)],
+    [Diagnostic(.error, .noAnswer, "a prompt was not answered, so no profile was written", at: nil, help: help)],
     color: color
   )
-  return .found
+  return .failure
 }

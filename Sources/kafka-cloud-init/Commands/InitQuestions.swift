@@ -14,23 +14,21 @@ import YAML
   import Glibc
 #endif
 
-/// What the options and the answers say of a first profile.
+/// Collects the values of a new profile from options and prompts.
 struct InitQuestions {
   private let invocation: Invocation
-  /// Whether somebody is there to answer.
   private var isAsking: Bool
-  /// Whether the answers ended before the questions.
+  /// Whether input ended before the last prompt.
   private(set) var isUnanswered = false
-  /// What is wrong with the options.
   private(set) var findings: [Diagnostic] = []
 
-  /// Makes them for a command line; a terminal is asked for what that doesn't say.
+  /// Prompts only if standard input and standard error are terminals.
   init(_ invocation: Invocation) {
     self.invocation = invocation
     isAsking = isatty(STDIN_FILENO) == 1 && isatty(STDERR_FILENO) == 1
   }
 
-  /// The name or path given, or answered; nil for none.
+  /// The cluster name or profile path, from the operand or a prompt.
   mutating func name() -> String? {
     if let name = invocation.operands.first { return name }
     while isAsking {
@@ -41,15 +39,16 @@ struct InitQuestions {
     return nil
   }
 
-  /// The profile; nil where an option is wrong or missing.
+  /// Nil if an option is invalid or missing.
   mutating func profile(of cluster: String) -> NewProfile? {
     var known = isAsking && !isComplete ? AccountZones() : nil
     let brokers = number()
     let addresses = items(.address)
+    let isForOneGroup = invocation.has(.asg)
     let forms =
       invocation.values(of: .delivery)
-      // A stack makes the data volumes in their zones.
-      ?? (isAsking || invocation.has(.zones) ? [.cloudformation] : [.launchTemplate])
+      // A stack needs zones to create the data volumes in.
+      ?? (!isForOneGroup && (isAsking || invocation.has(.zones)) ? [.cloudformation] : [.launchTemplate])
     var profile = NewProfile(
       cluster: cluster,
       clusterID: invocation.value(of: .clusterID) ?? Self.randomID(),
@@ -59,41 +58,44 @@ struct InitQuestions {
         ?? (addresses.isEmpty ? "kafka\(brokers == 1 ? "" : "-{id}").\(cluster).internal" : "kafka-{id}")
     )
     profile.addresses = addresses
-    profile.delivery = forms == [.launchTemplate] && !invocation.has(.delivery) ? [] : forms
-    profile.hostedZone = items(.hostedZone).first
-    let hasGroups = forms.contains(where: \.hasGroups)
+    profile.delivery = forms == [.launchTemplate] && !invocation.has(.delivery) && !isForOneGroup ? [] : forms
+    profile.isForOneGroup = isForOneGroup
+    let hasGroups = isForOneGroup || forms.contains(where: \.hasGroups)
     let own = (isAsking ? known?.answer() : nil)?.prefix(min(profile.brokers, 3)).joined(separator: ",") ?? ""
     profile.zones = items(
       .zones,
-      "Availability Zones, taken in turn\(own.isEmpty ? ", such as eu-west-1a,eu-west-1b,eu-west-1c" : "")",
+      "Availability Zones\(own.isEmpty ? ", such as eu-west-1a,eu-west-1b,eu-west-1c" : "")",
       own,
       least: hasGroups ? 1 : 0
     ) { $0.zones = $1 }
     let zones = profile.zones
-    let takesGroups = forms.contains(.autoscaling)
+    let needsNetwork = forms.contains(.autoscaling)
     profile.subnets = items(
       .subnets,
-      takesGroups ? "Their subnets, in the same order" : nil,
+      needsNetwork ? "Their subnets, in the same order" : nil,
       least: zones.count
     ) { ($0.zones, $0.subnets) = (zones, $1) }
     profile.vpc = items(.vpc).first
     profile.securityGroups = items(
       .securityGroups,
-      takesGroups ? "Ids of existing security groups" : nil,
+      needsNetwork ? "Ids of existing security groups" : nil,
       least: 1
     ) { $0.securityGroups = $1 }
+    let zonePrompt = profile.needsHostedZone ? "Id of the Route 53 hosted zone for the host names" : nil
+    profile.hostedZone = items(.hostedZone, zonePrompt, least: 1) { $0.hostedZone = $1[0] }.first
     profile.clients = items(.clients)
     profile.administrators = items(.administrators)
     profile.isSecured = isSecured() || invocation.has(.users)
     if profile.isSecured {
-      let question = "Applications, each of which gets a user and topics of its own; Enter for one user of all topics"
+      let question =
+        "Application names, each for a user with its own topics (Enter for one user with access to all topics)"
       profile.users = items(.users, isComplete ? nil : question) { ($0.isSecured, $0.users) = (true, $1) }
     }
     let asksForEmail = forms.allSatisfy(\.keepsState) && !isComplete
     profile.email =
       items(
         .email,
-        asksForEmail ? "Who gets a mail if a broker is down or a disk fills; Enter for nobody" : nil
+        asksForEmail ? "Email address for alarms, such as a broker down or a full disk (Enter for none)" : nil
       ) { ($0.zones, $0.delivery, $0.email) = (["us-east-1a"], [.cloudformation], $1[0]) }.first
     profile.instanceType = invocation.value(of: .instanceType)
     profile.volumeSize = invocation.value(of: .volumeSize)
@@ -102,53 +104,68 @@ struct InitQuestions {
     return findings.isEmpty ? profile : nil
   }
 
-  /// Whether the command line has all that a cluster can't do without, so that nothing else is asked.
+  /// With `--zones`, optional settings are not prompted for.
   private var isComplete: Bool { invocation.has(.zones) }
 
-  /// Checks options against each other, so that messages name options and not keys of the profile.
+  /// Checks the options here, so that errors name options instead of profile keys.
   private mutating func check(_ profile: NewProfile, hasGroups: Bool) {
     if hasGroups && profile.zones.isEmpty {
-      fail("this delivery needs Availability Zones", .zones)
+      fail("Auto Scaling groups need Availability Zones", .zones)
     }
     if !profile.subnets.isEmpty && profile.subnets.count != profile.zones.count {
-      fail("`--subnets` gives \(profile.subnets.count), and `--zones` \(profile.zones.count)", .subnets)
+      fail("`--subnets` lists \(profile.subnets.count), but `--zones` lists \(profile.zones.count)", .subnets)
     }
     if profile.delivery.contains(.autoscaling) {
-      if profile.subnets.isEmpty { fail("this delivery needs subnets", .subnets) }
-      if profile.securityGroups.isEmpty { fail("this delivery needs existing security groups", .securityGroups) }
+      if profile.subnets.isEmpty { fail("`--delivery autoscaling` needs subnets", .subnets) }
+      if profile.securityGroups.isEmpty {
+        fail("`--delivery autoscaling` needs existing security groups", .securityGroups)
+      }
+    }
+    if profile.needsHostedZone && profile.hostedZone == nil {
+      let message = "`--asg` needs a Route 53 hosted zone, in which a replacement updates its broker's DNS record"
+      fail(message, .hostedZone, more: "; docs/paste.md shows how to create one")
     }
     if let asked = invocation.value(of: .brokers), !profile.addresses.isEmpty, Int(asked) != profile.brokers {
-      fail("`--address` gives \(profile.brokers), and `--brokers` asks for \(asked)", .brokers)
+      fail("`--address` lists \(profile.brokers), but `--brokers` is \(asked)", .brokers)
     }
   }
 
-  private mutating func fail(_ message: String, _ option: Option) {
+  private mutating func fail(_ message: String, _ option: Option, more: String = "") {
     findings.append(
-      Diagnostic(.error, .usage, message, at: nil, help: "give `--\(option.name) \(option.value?.name ?? "")`")
+      Diagnostic(
+        .error,
+        .usage,
+        message,
+        at: nil,
+        help: "specify `--\(option.name) \(option.value?.name ?? "")`\(more)"
+      )
     )
   }
 
-  // MARK: One question each
+  // MARK: Prompts
 
   private mutating func number() -> Int {
     func number(in text: String) -> Int? { Int(text).flatMap { Schema.brokerCounts.contains($0) ? $0 : nil } }
     if let text = invocation.value(of: .brokers) {
       if let number = number(in: text) { return number }
-      fail("`\(text)` is no number from 1 to \(Schema.brokerCounts.upperBound)", .brokers)
+      fail("invalid number of brokers `\(text)`: expected 1 to \(Schema.brokerCounts.upperBound)", .brokers)
       return 1
     }
     var isWarned = false
     while isAsking, !isComplete {
-      let text = answer("How many brokers: 1 to try Kafka, 3 to lose nothing. One can't become three later", "3")
+      let text = answer(
+        "Number of brokers: 1 to try Kafka, 3 to survive a failure. One broker can't grow to three",
+        "3"
+      )
       if number(in: text) == 2, !isWarned {
         writeErrors(
-          "  two are no safer than one, since the first has the only controller. To have two all the same, write it again\n"
+          "  two brokers are no safer than one, because the first runs the only controller. Enter 2 again to confirm\n"
         )
         isWarned = true
       } else if let number = number(in: text) {
         return number
       } else {
-        refuse(text, "write a number from 1 to \(Schema.brokerCounts.upperBound)")
+        refuse(text, "enter a number from 1 to \(Schema.brokerCounts.upperBound)")
       }
     }
     return 3
@@ -157,11 +174,11 @@ struct InitQuestions {
   private mutating func isSecured() -> Bool {
     if invocation.has(.secure) { return true }
     while isAsking, !isComplete {
-      let text = answer("Secure it with TLS and passwords: yes or no", "no")
+      let text = answer("Secure the cluster with TLS and passwords: yes or no", "no")
       switch text.lowercased() {
       case "yes", "y": return true
       case "no", "n": return false
-      default: refuse(text, "write yes or no")
+      default: refuse(text, "enter yes or no")
       }
     }
     return false
@@ -176,12 +193,12 @@ struct InitQuestions {
   ) -> [String] {
     if let text = invocation.value(of: option) { return Self.words(text) }
     while isAsking, let question {
-      let said = answer(question, fallback)
-      let items = said.lowercased() == "none" ? [] : Self.words(said)
+      let reply = answer(question, fallback)
+      let items = reply.lowercased() == "none" ? [] : Self.words(reply)
       if items.count < least || option == .subnets && items.count > least {
-        refuse(said, least == 1 ? "this one is needed" : "write \(least), one for each zone")
+        refuse(reply, least == 1 ? "a value is required" : "enter \(least), one for each zone")
       } else if let problem = items.isEmpty ? nil : problem({ set(&$0, items) }) {
-        refuse(said, problem)
+        refuse(reply, problem)
       } else {
         return items
       }
@@ -189,7 +206,7 @@ struct InitQuestions {
     return []
   }
 
-  /// What is wrong with an answer: the first error about a profile that has this answer and no other mistake.
+  /// Validates one answer by applying it to an otherwise valid profile. Returns the help of the first error.
   func problem(_ set: (inout NewProfile) -> Void) -> String? {
     var profile = NewProfile(
       cluster: "new",
@@ -205,9 +222,9 @@ struct InitQuestions {
     return found.all.first { $0.severity == .error }.map { $0.help ?? $0.message }
   }
 
-  /// Says what is wrong with an answer, before the question is asked again.
+  /// Explains why an answer is rejected, before the prompt is repeated.
   ///
-  /// A command is no answer: it was pasted behind `init`, and so was what follows, which is dropped.
+  /// An answer that looks like a shell command was pasted after `init`, so the remaining input is discarded.
   private mutating func refuse(_ answer: String, _ problem: String) {
     let words = Self.words(answer)
     let commands = ["#", "$", "aws", "cd", "export", "git", "kafka-cloud-init", "make", "sudo"]
@@ -234,10 +251,9 @@ struct InitQuestions {
     return answer.isEmpty ? fallback : answer
   }
 
-  /// 16 random bytes in base64 for URLs, as `kafka-storage random-uuid` prints them: none begins with a dash
-  /// (Uuid.randomUuid of github.com/apache/kafka).
+  /// 16 random bytes in URL-safe base64, not starting with a dash (Uuid.randomUuid of github.com/apache/kafka).
   ///
-  /// That tool prints none of these, which tells the Terraform module that the cluster is new.
+  /// The id is never one that `kafka-storage random-uuid` could print. The Terraform module recognises new clusters by that.
   private static func randomID() -> String {
     var generator = SystemRandomNumberGenerator()
     while true {

@@ -2,21 +2,19 @@ import Arguments
 import Rendering
 import YAML
 
-/// Prints a cluster at a glance.
 enum PlanCommand {
-  /// Its place in the table.
   static let command = Command(
     "plan",
     operand: .profile,
-    "Show the cluster at a glance",
+    "Summarize the cluster",
     details:
-      "Shows where clients connect, the ports, how much data fits and what the cluster costs, and of every node its zone, services, heaps and user-data size.",
-    options: [.rate, .svg, .upstream, .set, .json],
+      "Shows the bootstrap servers, ports, storage capacity and monthly cost, and each node's zone, services, heap sizes and user-data size.",
+    options: [.output, .rate, .svg, .upstream, .set, .json],
     rules: [.excludes(.svg, .json)],
     examples: [
-      Example("plan prod", "What the cluster of `profiles/prod.yaml` will be"),
-      Example("plan prod --rate 2m", "When the disks will be full if producers send 2 MB a second"),
-      Example("plan prod --svg > prod.svg", "The same as a picture, for a browser or a document"),
+      Example("plan prod", "Summarize `profiles/prod.yaml`"),
+      Example("plan prod --rate 2m", "Estimate when the disks fill up if producers send 2 MB per second"),
+      Example("plan prod --svg > prod.svg", "Draw the cluster as a diagram"),
     ]
   )
 
@@ -34,10 +32,9 @@ enum PlanCommand {
 }
 
 extension Option {
-  /// How much comes in.
   fileprivate static let rate = Option(
     "rate",
     value: Value("BYTES", .amount),
-    "Say when the disks are full if producers send so much a second, such as `500k` or `2m`"
+    "Estimate when the disks fill up at this many bytes per second, such as `500k` or `2m`"
   )
 }

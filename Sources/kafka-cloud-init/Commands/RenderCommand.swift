@@ -1,6 +1,7 @@
 import Services
 import Arguments
 import Bootstrap
+import Catalog
 import Change
 import Delivery
 import Cluster
@@ -11,27 +12,23 @@ import YAML
 
 /// Writes the files of clusters, or prints one node's user-data.
 enum RenderCommand {
-  /// Its place in the table.
   static let command = Command(
     "render",
     operand: .profiles,
-    "Write the files of every node",
+    "Write the user-data and other files of every node",
     details: """
-      For each node of a profile, writes the user-data to paste into an EC2 launch template, its compose file and its \
-      launch template to `DIR/CLUSTER/`. The same profile always gives the same bytes. If that folder has \
-      files already, `render` says what each node needs. A change that would destroy the \
-      cluster is refused; to start a new cluster, move that folder away.
+      Writes each node's user-data (to paste into an EC2 launch template), compose file and launch template to \
+      `DIR/CLUSTER/`. The same profile always produces the same bytes. If that directory contains earlier output, \
+      `render` lists what each node needs, and rejects a change that would destroy the cluster. To start a new \
+      cluster instead, move the directory away.
       """,
     options: [.output, .node, .stdout, .encoding, .delivery, .upstream, .set, .check, .json],
-    rules: [
-      .needs(.node, .stdout), .excludes(.stdout, .output), .excludes(.stdout, .check),
-      .excludes(.stdout, .json),
-    ],
+    rules: [.needs(.node, .stdout), .excludes(.stdout, .check), .excludes(.stdout, .json)],
     examples: [
-      Example("render dev prod", "The files of two clusters, in `output/dev` and `output/prod`"),
-      Example("render prod --node 2 --stdout", "The user-data of one node, to look at or to pipe"),
-      Example("render prod --delivery terraform", "A Terraform module of a new cluster"),
-      Example("render prod --check", "In CI: fail when the files on disk are not what the profile gives"),
+      Example("render dev prod", "Write two clusters to `output/dev` and `output/prod`"),
+      Example("render prod --node 2 --stdout", "Print the user-data of broker 2"),
+      Example("render prod --delivery terraform", "Write a Terraform module for a new cluster"),
+      Example("render prod --check", "In CI: fail if the files on disk are out of date"),
     ]
   )
 
@@ -40,16 +37,16 @@ enum RenderCommand {
     if invocation.has(.stdout) { return try renderOne(invocation) }
     var run = Run(invocation)
     if run.hasErrors { return run.finish() }
-    let output = try OutputFolder(run.outputPath)
+    let output = try OutputDirectory(run.outputPath)
     let renderings = run.renderings()
     if run.hasErrors { return run.finish() }
-    // Every folder is made before any takes its place, so that an error in the last leaves the first as it was.
-    var replacements: [FolderReplacement] = []
+    // Stage every directory before committing any, so that an error in the last leaves the first unchanged.
+    var replacements: [DirectoryReplacement] = []
     var summary = ""
     var plans: [ChangePlan] = []
     for rendering in renderings {
-      let place = run.folder(of: rendering.cluster)
-      let replacement = try FolderReplacement(of: place)
+      let place = run.directory(of: rendering.cluster)
+      let replacement = try DirectoryReplacement(of: place)
       replacements.append(replacement)
       try replacement.begin()
       var changes: [FileChange] = []
@@ -61,52 +58,72 @@ enum RenderCommand {
       }
       let plan = run.plan(of: changes, rendering)
       let colour = (invocation.value(of: .color) ?? .auto).isOnOutput
-      summary += line(rendering, folder: place)
+      summary += line(rendering, directory: place)
       if changes.isEmpty {
         summary += "  nothing changes\n"
       } else if plan.isOfNewCluster {
-        summary +=
-          "  \(paint("next:", colour ? .note : nil)) \("\(place)/\(ClusterScript.path)".command) launch; \(place)/index.html has the steps after it\n"
+        summary += "  \(paint("next:", colour ? .note : nil)) \(nextStep(for: rendering, in: place))\n"
       } else {
         summary += plan.text(colour: colour)
       }
       plans.append(plan)
+      if changes.contains(where: { $0.path.ends(with: "/user-data.yaml") }) {
+        run.diagnostics.addDeliveryNotes(for: rendering.cluster)
+      }
     }
     for replacement in replacements { try replacement.commit() }
     withExtendedLifetime(output) {}
     let status = run.finish()
-    if status == .done && invocation.has(.json) {
+    if status == .success && invocation.has(.json) {
       try writeOutput(Node(.sequence(plans.map(\.json))).jsonBytes)
-    } else if status == .done {
+    } else if status == .success {
       try printOutput(summary)
     }
     return status
   }
 
-  /// The bytes that user-data can still grow by before it matters.
-  private static let room = 500
+  /// The summary shows the size once fewer bytes than this are left below EC2's limit.
+  private static let sizeMargin = 500
 
-  private static func line(_ rendering: Rendering, folder: String) -> String {
+  private static func line(_ rendering: Rendering, directory: String) -> String {
     let nodes = rendering.cluster.nodes.count
     let sizes = rendering.launches.map { $0.document.count > UserData.limit ? $0.launched.count : $0.document.count }
     let size = sizes.max() ?? 0
-    let isTight = size > UserData.limit - room
-    return "\(folder): \(nodes) \(nodes == 1 ? "node" : "nodes")"
-      + "\(isTight ? "; user-data up to \(size) of the \(UserData.limit) bytes that EC2 takes" : "")\n"
+    let isTight = size > UserData.limit - sizeMargin
+    return "\(directory): \(nodes) \(nodes == 1 ? "node" : "nodes")"
+      + "\(isTight ? "; user-data up to \(size) of the \(UserData.limit) bytes that EC2 allows" : "")\n"
+  }
+
+  private static func nextStep(for rendering: Rendering, in directory: String) -> String {
+    let launch = "\("\(directory)/\(ClusterScript.path)".command) launch"
+    let steps = "\(directory)/README.md has the steps"
+    guard rendering.cluster.forms.first?.value == .launchTemplate, let first = rendering.launches.first else {
+      return "\(launch); \(steps)"
+    }
+    let file = "\(directory)/\(first.launch.folder)/user-data.\(first.form.fileExtension)"
+    let others = rendering.launches.count > 1 ? " (one for each broker)" : ""
+    return "paste \(file) into a launch template\(others), or run \(launch); \(steps)"
   }
 
   private static func renderOne(_ invocation: Invocation) throws(FileError) -> ExitStatus {
     var run = Run(invocation)
     guard !run.hasErrors, let (launch, _) = run.renderedNode() else { return run.finish() }
-    if !run.encoding.isCompressed && launch.document.count > UserData.limit {
-      run.diagnostics.warning(
-        .userDataOverLimit,
-        "the user-data has \(launch.document.count) bytes, and EC2 takes \(UserData.limit)",
+    if let cluster = run.clusters.first { run.diagnostics.addDeliveryNotes(for: cluster) }
+    let requested: Encoding? = invocation.value(of: .encoding)
+    let encoding = requested ?? launch.form
+    let excess = "the user-data is \(launch.document.count) bytes, and EC2's limit is \(UserData.limit)"
+    if requested == nil && encoding.isCompressed {
+      run.diagnostics.note(
+        .userDataCompressed,
+        "\(excess), so it is printed as gzip+base64",
         at: nil,
-        help: "use `--encoding gzip+base64`"
+        help:
+          "in the EC2 console, select \"User data has already been base64 encoded\". To read it, use `--encoding plain`"
       )
+    } else if !encoding.isCompressed && launch.document.count > UserData.limit {
+      run.diagnostics.warning(.userDataOverLimit, excess, at: nil, help: "use `--encoding gzip+base64`")
     }
-    try writeOutput(launch.encoded(run.encoding))
+    try writeOutput(launch.encoded(encoding))
     return run.finish()
   }
 }

@@ -2,14 +2,12 @@ import Arguments
 import Profile
 import YAML
 
-/// Prints the JSON Schema of profiles.
 enum SchemaCommand {
-  /// Its place in the table.
   static let command = Command(
     "schema",
     "Print the JSON Schema of profiles",
     details: """
-      An editor with this schema offers keys and values, and marks mistakes. Name a copy of the schema in the first line of a \
+      With this schema, an editor completes keys and values and highlights errors. Save it, and reference it in the first line of a \
       profile, as in `# yaml-language-server: $schema=profile.schema.json`.
       """,
     options: [.reference]
@@ -21,11 +19,10 @@ enum SchemaCommand {
     } else {
       try writeOutput(Schema.json.jsonBytes)
     }
-    return .done
+    return .success
   }
 }
 
 extension Option {
-  /// Asks for the table that is in docs/.
-  static let reference = Option("reference", "Print the table of the documentation", isHidden: true)
+  static let reference = Option("reference", "Print the key reference table from the docs", isHidden: true)
 }

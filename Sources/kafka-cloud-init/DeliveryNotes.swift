@@ -1,0 +1,31 @@
+import Catalog
+import Cluster
+import Findings
+import Text
+
+extension Diagnostics {
+  /// Adds the notes to read before using newly rendered user-data.
+  mutating func addDeliveryNotes(for cluster: Cluster) {
+    let forms = cluster.forms.map(\.value.rawValue).joined(separator: ", ")
+    if cluster.forms.allSatisfy({ $0.mark == nil }) {
+      note(
+        .defaultDelivery,
+        "the profile of `\(cluster.name)` has no `delivery` key, so it gets `delivery: [\(forms)]`",
+        at: nil,
+        help: cluster.isMadeByHand
+          ? "add that line to the profile to keep this output format"
+          : "add that line to the profile. For user-data to paste into your own launch template, "
+            + "use `delivery: [launch-template]` instead"
+      )
+    }
+    // With groups in `delivery`, the warning `blank-replacement` covers this.
+    if !cluster.claimsVolumes && !cluster.hasGroups {
+      note(
+        .emptyReplacement,
+        "if an Auto Scaling group replaces an instance of `\(cluster.name)`, the new one starts with an empty data volume",
+        at: nil,
+        help: "to keep the data, set `data: {claim: true}` and `route53` in the profile; see docs/paste.md"
+      )
+    }
+  }
+}

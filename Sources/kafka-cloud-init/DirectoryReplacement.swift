@@ -1,0 +1,180 @@
+import Change
+import Rendering
+import Text
+
+#if os(Linux)
+  import CLinux
+#endif
+
+#if canImport(Darwin)
+  import Darwin
+#else
+  import Glibc
+#endif
+
+/// The output directory, locked so that only one run changes it at a time.
+///
+/// Other runs wait. The kernel releases the lock however the process exits.
+struct OutputDirectory: ~Copyable {
+  let path: String
+  private let created: [String]
+  private let descriptor: Int32
+
+  /// Creates the directory if it does not exist.
+  init(_ path: String) throws(FileError) {
+    self.path = path
+    created = try makeDirectory(path)
+    descriptor = unsafe open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+    // Some network file systems can't lock directories; continue without the lock there.
+    _ = flock(descriptor, LOCK_EX)
+  }
+
+  deinit {
+    // Remove the directories that this run created and left empty.
+    for directory in created.reversed() { unsafe rmdir(directory) }
+    close(descriptor)
+  }
+}
+
+/// Replaces a directory atomically with a new version.
+///
+/// The new version is staged beside the old one. A failed run removes it; after a crash, the next run does. The user's
+/// own files in the directory are present at every moment.
+final class DirectoryReplacement {
+  private let directory: String
+  private let staging: String
+  /// The generated files in the old version.
+  private let written: WrittenFiles
+  private var paths: Set<String> = []
+  private var isBegun = false
+  private var isChanged = false
+
+  init(of path: String) throws(FileError) {
+    let directory = try resolved(path)
+    self.directory = directory
+    let slash =
+      directory.utf8.lastIndex(of: UInt8(ascii: "/")).map { directory.utf8.index(after: $0) } ?? directory.startIndex
+    staging = "\(directory[..<slash]).\(directory[slash...]).new"
+    written = try WrittenFiles(in: directory)
+  }
+
+  deinit { if isBegun { clear() } }
+
+  /// Removes the staging directory. The manifest goes last, because it tells generated files from the user's.
+  private func clear() {
+    for name in (try? names(in: staging)) ?? [] where !name.isSame(as: ClusterRecord.path) {
+      remove("\(staging)/\(name)")
+    }
+    remove(staging)
+  }
+
+  /// Recovers from an earlier crash, and creates the staging directory.
+  func begin() throws(FileError) {
+    if kind(at: directory) != nil { try restoreUserFiles(except: try WrittenFiles(in: staging), replacing: false) }
+    clear()
+    if unsafe mkdir(staging, 0o777) != 0 { throw FileError("create directory", staging) }
+    isBegun = true
+  }
+
+  /// The path is relative to the directory.
+  func add(_ path: String, _ bytes: [UInt8], isExecutable: Bool = false) throws(FileError) {
+    if let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")) {
+      let parent = path[..<slash]
+      if kind(at: "\(directory)/\(parent)") == .other {
+        throw FileError("replace", "\(directory)/\(parent)", code: ENOTDIR)
+      }
+      try makeDirectory("\(staging)/\(parent)")
+    }
+    try writeFile(bytes, to: "\(staging)/\(path)", isExecutable: isExecutable)
+    paths.insert(path)
+    switch kind(at: "\(directory)/\(path)") {
+    case .directory: throw FileError("replace", "\(directory)/\(path)", code: EISDIR)
+    case .other where !isChanged:
+      // A checkout or an archive may have dropped the executable bit.
+      let canRun = unsafe access("\(directory)/\(path)", X_OK) == 0
+      isChanged = (try? readFile("\(directory)/\(path)", .regular)) != bytes || isExecutable && !canRun
+    case .other: break
+    case nil: isChanged = true
+    }
+  }
+
+  /// Swaps in the new version. Touches nothing if it equals the old one.
+  func commit() throws(FileError) {
+    let old = try files(below: directory)
+    guard isChanged || old.contains(where: { written.contains($0) && !paths.contains($0) }) else { return }
+    if kind(at: directory) == nil {
+      if unsafe rename(staging, directory) != 0 { throw FileError("write", directory) }
+    } else if link(old), exchange(staging, directory) == 0 {
+      try restoreUserFiles(except: written, replacing: true)
+    } else {
+      try moveFiles(over: old)
+    }
+  }
+
+  /// Gives the staging directory the old one's owner and mode, and hard links to the user's files.
+  private func link(_ old: [String]) -> Bool {
+    var status = stat()
+    guard unsafe stat(directory, &status) == 0 else { return false }
+    _ = unsafe chown(staging, status.st_uid, status.st_gid)
+    _ = unsafe chmod(staging, status.st_mode & 0o7777)
+    for path in old where !written.contains(path) && !paths.contains(path) {
+      if let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")) {
+        _ = try? makeDirectory("\(staging)/\(path[..<slash])")
+      }
+      if unsafe linkat(AT_FDCWD, "\(directory)/\(path)", AT_FDCWD, "\(staging)/\(path)", 0) != 0 { return false }
+    }
+    return true
+  }
+
+  /// Moves the user's files from the staging directory back to the real one.
+  ///
+  /// With `replacing` they replace their hard links, so that directories keep their owner, mode and recent changes.
+  private func restoreUserFiles(except written: WrittenFiles, in parent: String = "", replacing: Bool) throws(FileError)
+  {
+    for name in try names(in: "\(staging)/\(parent)") where !written.contains(parent + name) {
+      let path = parent + name
+      let inside = kind(at: "\(staging)/\(path)") == .directory ? try files(below: "\(staging)/\(path)") : nil
+      if let inside, inside.contains(where: { written.contains(path + "/" + $0) }) {
+        try restoreUserFiles(except: written, in: path + "/", replacing: replacing)
+      } else if kind(at: "\(directory)/\(path)") == nil {
+        // A crash can leave generated directories that are still empty.
+        if replacing || inside?.isEmpty != true { unsafe rename("\(staging)/\(path)", "\(directory)/\(path)") }
+      } else if replacing {
+        _ = exchange("\(staging)/\(path)", "\(directory)/\(path)")
+      }
+    }
+  }
+
+  /// The fallback for file systems without atomic exchange or hard links: replaces the files one by one.
+  private func moveFiles(over old: [String]) throws(FileError) {
+    for path in paths.sorted() {
+      if let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")) { try makeDirectory("\(directory)/\(path[..<slash])") }
+      if unsafe rename("\(staging)/\(path)", "\(directory)/\(path)") != 0 {
+        throw FileError("replace", "\(directory)/\(path)")
+      }
+    }
+    for path in old where written.contains(path) && !paths.contains(path) {
+      remove("\(directory)/\(path)")
+      if let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")) { unsafe rmdir("\(directory)/\(path[..<slash])") }
+    }
+  }
+}
+
+/// Follows a symbolic link to its directory; returns any other path unchanged.
+private func resolved(_ path: String) throws(FileError) -> String {
+  if kind(at: path) != .other { return path }
+  guard let target = unsafe realpath(path, nil) else { throw FileError("replace", path) }
+  defer { unsafe free(target) }
+  let directory = unsafe String(cString: target)
+  if kind(at: directory) != .directory { throw FileError("replace", path, code: ENOTDIR) }
+  return directory
+}
+
+/// Swaps two paths atomically.
+private func exchange(_ first: String, _ second: String) -> Int32 {
+  #if canImport(Darwin)
+    unsafe renamex_np(first, second, UInt32(RENAME_SWAP))
+  #else
+    unsafe renameat2(AT_FDCWD, first, AT_FDCWD, second, UInt32(RENAME_EXCHANGE))
+  #endif
+}

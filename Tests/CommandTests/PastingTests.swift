@@ -1,0 +1,80 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// What `render` prints for someone who pastes the user-data.
+@Suite(.waiting) struct PastingTests {
+  private let scratch: Scratch
+
+  private static let three = """
+    cluster: shop
+    release: 8.3.0
+    nodes: {count: 3, host: 'kafka-{id}.shop.internal', zones: [us-east-1a, us-east-1b, us-east-1c]}
+
+    """
+
+  private static let emptyReplacement = "the new one starts with an empty data volume"
+
+  init() throws {
+    scratch = try Scratch()
+    try scratch.write(Self.three, to: "profiles/shop.yaml")
+  }
+
+  @Test func `--stdout prints gzip+base64 when the plain text exceeds the EC2 limit`() throws {
+    let printed = try scratch.run(["render", "asg", "--node", "1", "--stdout"])
+    #expect(printed.status == 0 && printed.errors.contains("so it is printed as gzip+base64"), "\(printed.errors)")
+    #expect(try #require(Data(base64Encoded: printed.bytes)).count <= 16_384)
+    #expect(try scratch.run(["render", "asg"]).status == 0)
+    #expect(try printed.bytes == scratch.data("output/asg/brokers/user-data.gz.base64"))
+  }
+
+  @Test func `--encoding plain prints oversized user-data with a warning`() throws {
+    let printed = try scratch.run(["render", "asg", "--node", "1", "--stdout", "--encoding", "plain"])
+    #expect(printed.output.hasPrefix("#cloud-config\n") && printed.errors.contains("[user-data-over-limit]"))
+  }
+
+  @Test func `--stdout, compose and plan find the earlier render in --output`() throws {
+    // A mapping under `services` keeps the services of the earlier render, and a missing `delivery` keeps its format.
+    let first = ["render", "shop", "-o", "there", "--set", "services=[broker]", "--delivery", "terraform"]
+    #expect(try scratch.run(first).status == 0)
+    try scratch.write(Self.three + "services: {broker: {heap: 2g}}\n", to: "profiles/shop.yaml")
+    let compose = try scratch.run(["compose", "shop", "--node", "2", "-o", "there"])
+    let userData = try scratch.run(["render", "shop", "--node", "2", "--stdout", "--encoding", "plain", "-o", "there"])
+    let plan = try scratch.run(["plan", "shop", "-o", "there"])
+    #expect(plan.status == 0 && !plan.output.contains("schema-registry"))
+    #expect(try scratch.run(["render", "shop", "-o", "there"]).status == 0)
+    #expect(try compose.output == scratch.read("there/shop/broker-2/docker-compose.yml"))
+    #expect(try userData.output == scratch.read("there/shop/broker-2/user-data.yaml"))
+    #expect(try scratch.run(["compose", "shop", "--node", "2"]).output.contains("schema-registry"))
+  }
+
+  @Test func `render notes once that a replacement starts empty, and names the key`() throws {
+    let errors = try scratch.run(["render", "kraft-prod"]).errors
+    #expect(errors.components(separatedBy: Self.emptyReplacement).count == 2, "\(errors)")
+    #expect(errors.contains("`data: {claim: true}`"))
+    #expect(try scratch.run(["render", "kraft-prod"]).errors == "")
+    #expect(try scratch.run(["render", "kraft-dev", "--stdout"]).errors.contains(Self.emptyReplacement))
+  }
+
+  @Test(arguments: [["asg"], ["shop"], ["kraft-prod", "--set", "data.claim=true"]])
+  func `user-data that claims its volume gets no such note`(arguments: [String]) throws {
+    let outcome = try scratch.run(["render"] + arguments)
+    #expect(outcome.status == 0 && !outcome.errors.contains(Self.emptyReplacement), "\(outcome.errors)")
+  }
+
+  @Test(arguments: [
+    (["shop"], "cloudformation"), (["kraft-dev"], "launch-template"),
+    (["shop", "--stdout", "--node", "1"], "launch-template"), (["shop", "--delivery", "terraform"], nil),
+    (["asg"], nil),
+  ])
+  func `a profile without delivery gets a note with its output format`(arguments: [String], format: String?) throws {
+    let errors = try scratch.run(["render"] + arguments).errors
+    #expect(errors.firstMatch(of: /so it gets `delivery: \[(.*)\]`/).map { String($0.1) } == format)
+  }
+
+  @Test func `clients of kraft-dev are given port 9092, which advertises the host name`() throws {
+    #expect(try scratch.run(["render", "kraft-dev"]).status == 0)
+    #expect(try scratch.read("output/kraft-dev/README.md").contains("\n    kafka.example.com:9092\n"))
+    #expect(try scratch.read("output/kraft-dev/broker-1/docker-compose.yml").contains("://kafka.example.com:9092"))
+  }
+}
