@@ -4,66 +4,63 @@ import Findings
 import Services
 import Text
 
-/// What to know of the instances' rights, and of a module that lives on.
+/// The sections on IAM permissions and on Terraform.
 extension ClusterReadme {
-  /// What the instances' rights are; nothing where they have none.
-  static func rights(_ cluster: Cluster) -> String {
+  /// Empty if the instances need no role.
+  static func permissions(_ cluster: Cluster) -> String {
     if !cluster.makesRoles {
       guard cluster.needsRights, let profile = cluster.instanceProfile?.value else { return "" }
       let paths = cluster.launches.map {
         "[`\(AccessPolicy.path(of: $0, in: cluster))`](\(AccessPolicy.path(of: $0, in: cluster)))"
       }
       return """
-        The role of instance profile \(profile.markdownCode) is yours. It needs what \(listed(paths)) allow\(paths.count == 1 ? "s" : ""), with \
-        your account's id in the place of \(AccessPolicy.account); without it no node comes up.
+        You manage the role of instance profile \(profile.markdownCode). It needs the permissions in \(listed(paths)), with \
+        `\(AccessPolicy.account)` replaced by your AWS account id. Without them, no node starts.
         """
     }
     let isShared = cluster.hasVolumeIdentity
-    let rights = [
+    let actions = [
       cluster.claimsVolumes
-        ? isShared ? "attach any free data volume of this cluster to itself" : "attach its own data volume to itself"
-        : nil,
-      cluster.hostedZone == nil
-        ? nil : isShared ? "write the address of any of the host names" : "write the address of its own host name",
+        ? isShared ? "attach any free data volume of this cluster" : "attach its own data volume" : nil,
+      cluster.hostedZone == nil ? nil : isShared ? "update the DNS record of any broker" : "update its own DNS record",
       cluster.hasLifecycleHook
-        ? "answer the lifecycle hook for \(isShared ? "any instance of the group" : "its own group")" : nil,
-      cluster.security?.parameter == nil ? nil : "read the cluster's authority",
+        ? "complete the lifecycle hook for \(isShared ? "any instance of the group" : "its own group")" : nil,
+      cluster.security?.parameter == nil ? nil : "read the cluster's certificate authority",
+      cluster.bundlePath == nil ? nil : "read the cluster's bundle from Parameter Store",
       cluster.privateImages.isEmpty ? nil : "pull the cluster's images from Amazon ECR",
-      cluster.alarmReceiver == nil ? nil : "send numbers to the namespace `\(cluster.stackName)` of CloudWatch",
-      cluster.operatingSystem.hasSystemsManagerAgent
-        ? "let those whom you allow open a session on it (Systems Manager)" : nil,
+      cluster.alarmReceiver == nil ? nil : "publish metrics to the CloudWatch namespace `\(cluster.stackName)`",
+      cluster.operatingSystem.hasSystemsManagerAgent ? "accept Systems Manager sessions" : nil,
     ].compactMap(\.self)
-    let rest =
+    let volumes =
       cluster.claimsVolumes
-      ? " It sees all volumes of the region, which EC2 can't narrow. If your account encrypts EBS volumes with a KMS key of its own, the role also "
-        + "needs `kms:CreateGrant` on that key\(cluster.hasGroups ? ", and its policy has to let in `AWSServiceRoleForAutoScaling`" : "")."
+      ? " It can list all volumes in the region, because EC2 can't restrict that. If your account encrypts EBS volumes with a customer managed KMS key, "
+        + "the role also needs `kms:CreateGrant` on that key\(cluster.hasGroups ? ", and the key policy must allow `AWSServiceRoleForAutoScaling`" : "")."
       : ""
     let shared =
-      " One instance could take the volume that waits for another, or its name. `identity: fixed` gives each broker a role of its own."
+      " An instance could therefore take another broker's free volume or host name. `identity: fixed` gives each broker its own role."
     return
-      "\(isShared ? "All instances have one role, by which each" : "Each broker has a role, by which its instance") may "
-      + "\(listed(rights)).\(rest)\(isShared ? shared : "") With `instance.profile` in the profile the role is yours."
+      "\(isShared ? "All instances share one role, which lets each of them" : "Each broker has a role, which lets its instance") "
+      + "\(listed(actions)).\(isShared ? shared : "")\(volumes) To use your own role, set `instance.profile` in the profile."
   }
 
-  /// What to know of the module beyond the first apply.
   static func terraform(_ cluster: Cluster) -> String {
     let volumes = """
-      Terraform destroys no data volume: a plan that would fails (`prevent_destroy`). The volume of a broker that leaves the profile leaves the \
-      state, and stays in EC2. Before that broker comes back, import it by `terraform -chdir=FOLDER/terraform import \
-      \(Terraform.inModule(Terraform.volumeAddress(cluster.nodes[0].id))) VOLUME`, with the broker's id, or there are two.
+      Terraform never destroys a data volume: such a plan fails (`prevent_destroy`). If you remove a broker from the profile, its volume is \
+      removed from the state and remains in EC2. Before you add that broker again, import the volume, or Terraform creates a second one. For \
+      broker \(cluster.nodes[0].id): `terraform -chdir=DIRECTORY/terraform import \(Terraform.inModule(Terraform.volumeAddress(cluster.nodes[0].id))) VOLUME`.
 
 
       """
     return """
-      \(cluster.claimsVolumes ? volumes : "")Keep the state elsewhere, by a `backend` in a file of your own beside `main.tf.json`. \
-      `terraform/\(Terraform.moduleName)` is the module, whole in its folder and without a provider, for a configuration of your own:
+      \(cluster.claimsVolumes ? volumes : "")To store the state remotely, add a `backend` in your own file next to `main.tf.json`. \
+      `terraform/\(Terraform.moduleName)` is a self-contained module without a provider, which you can use in your own configuration:
 
       ```hcl
       module "kafka" {
         source = "./\(cluster.name)/terraform/\(Terraform.moduleName)"
       }
       ```
-      \(cluster.security?.parameter == nil ? "" : "\nRun `./cluster.sh authority` while you apply that, since the nodes wait for the authority.")
+      \(cluster.security?.parameter == nil ? "" : "\nRun `./cluster.sh authority` during the apply, because the nodes wait for the certificate authority.")
       """
   }
 }

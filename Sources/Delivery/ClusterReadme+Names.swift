@@ -4,27 +4,23 @@ import Findings
 import Services
 import Text
 
-/// How the nodes get the names by which clients and the other nodes find them.
+/// The section on host names and DNS.
 extension ClusterReadme {
-  /// What the README says of names.
   static func names(of cluster: Cluster) -> String {
     if let zone = cluster.madeZone {
-      return
-        "A private hosted zone for `\(zone)` is made with the rest. Each node writes its record there when it boots."
+      return "The launch creates a private hosted zone for `\(zone)`. Each node updates its DNS record there at boot."
     }
-    if let zone = cluster.hostedZone {
-      return "Each node writes its record in hosted zone \(zone) when it boots."
-    }
-    let whom = isSingle(cluster) || cluster.nodes[0].address != nil ? "clients" : "clients and for the other nodes"
-    let records = "Each host name has to lead to its instance's private address, for \(whom)."
-    if namesFollow(cluster) { return "\(records) The addresses never change, so make the records once." }
+    if let zone = cluster.hostedZone { return "Each node updates its DNS record in hosted zone \(zone) at boot." }
+    let users = isSingle(cluster) || cluster.nodes[0].address != nil ? "Clients" : "Clients and the other nodes"
+    let records = "\(users) must resolve each host name to its instance's private IP address."
+    if namesFollow(cluster) { return "\(records) The addresses never change, so create the DNS records once." }
     return """
-      \(records) If the VPC has a private hosted zone for `\(domain(of: cluster) ?? "")`, `./cluster.sh launch` writes them there; else it asks \
-      whether to make one, or prints the records for your own DNS. With `route53` in the profile the nodes do it themselves.
+      \(records) If the VPC has a private hosted zone for `\(domain(of: cluster) ?? "")`, `./cluster.sh launch` writes the DNS records there. \
+      Otherwise it offers to create one, or prints the records for your own DNS. With `route53` in the profile, the nodes update their own records.
       """
   }
 
-  /// The domain that all host names are in, or the name of the only one; nil where they have none in common.
+  /// The longest domain that all host names share, or the host name of a single node. Nil if they share none.
   static func domain(of cluster: Cluster) -> String? {
     let names = cluster.nodes.map { Array($0.host.split(at: ".").reversed()) }
     if names.count == 1 { return cluster.nodes[0].host }
@@ -33,7 +29,7 @@ extension ClusterReadme {
     return common.isEmpty ? nil : common.reversed().map { String($0) }.joined(separator: ".")
   }
 
-  /// Whether a node's name leads to whatever instance takes its place.
+  /// Whether a host name resolves to a replacement instance without manual changes.
   static func namesFollow(_ cluster: Cluster) -> Bool {
     cluster.hostedZone != nil || cluster.nodes.allSatisfy { $0.address != nil }
   }

@@ -4,103 +4,102 @@ import Cluster
 import Services
 import Text
 
-/// What a secured cluster asks of the operator, and how a client comes in.
+/// The sections on secured clusters.
 extension ClusterReadme {
-  /// How the authority is made that signs the nodes' certificates, where that is the operator's to do.
+  /// How to create the certificate authority (CA), if the user supplies it as a file.
   static func authority(of cluster: Cluster) -> String {
     guard let file = cluster.security?.file else { return "" }
-    // What the boot steps read: key, certificate, what the users' passwords follow from, and the password by which the nodes
-    // know each other in ZooKeeper.
+    // The boot reads the key, the certificate, the secret from which user passwords are derived, and the nodes'
+    // ZooKeeper password.
     let ofZooKeeper = cluster.mode == .zookeeper ? "\n        echo ZOOKEEPER_PASSWORD=$(openssl rand -hex 16)" : ""
     return """
-      The cluster's authority signs the certificates of each node. Make it once:
+      A certificate authority (CA) signs each node's certificates. Create it once:
 
           { openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 3650 \\
               -subj '/CN=\(cluster.name)' -keyout /dev/stdout -config <(printf '%s\\n' '[req]' distinguished_name=req \\
                 x509_extensions=ca '[ca]' basicConstraints=critical,CA:TRUE keyUsage=critical,keyCertSign,cRLSign)
               echo PASSWORD_SECRET=$(openssl rand -base64 24)\(ofZooKeeper)
-          } | (umask 077; mkdir -p FOLDER/\(secrets); echo '*' > FOLDER/\(secrets)/.gitignore; cat > FOLDER/\(secrets)/authority.pem)
+          } | (umask 077; mkdir -p DIRECTORY/\(secrets); echo '*' > DIRECTORY/\(secrets)/.gitignore; cat > DIRECTORY/\(secrets)/authority.pem)
 
-      Every instance needs it as `\(file)`, for root alone: from its machine image, or copied there after the launch, for which \
-      the node waits.
+      Every instance needs this file as `\(file)`, readable only by root. Put it in the AMI, or copy it after the launch; \
+      the node waits for it.
 
 
       """
   }
 
-  /// The README's words on the authority that `cluster.sh launch` makes for a cluster of several nodes.
+  /// Describes the CA that `cluster.sh launch` creates for a cluster of several nodes.
   static func sharedAuthority(of cluster: Cluster) -> String {
     guard let parameter = cluster.security?.parameter else { return "" }
-    let key = cluster.authorityAlias == nil ? "" : ", encrypted with a KMS key of its own"
+    let key = cluster.authorityAlias == nil ? "" : ", encrypted with a dedicated KMS key"
     return """
 
-      It also makes the cluster's authority, which signs the certificates of all nodes: the parameter `\(parameter)` of Systems \
-      Manager\(key). Whoever can read it can be anybody in the cluster: the nodes, and those whom your account lets decrypt with every key.
+      It also creates the certificate authority (CA) that signs all nodes' certificates, in the Systems Manager parameter \
+      `\(parameter)`\(key). Anyone who can read that parameter can impersonate any user or node. That includes the nodes, and every \
+      principal in your account that may decrypt with all KMS keys.
 
       """
   }
 
-  /// What comes up when the cluster has run for a while.
-  static func later(_ security: Security, _ cluster: Cluster) -> String {
+  static func maintenance(_ security: Security, _ cluster: Cluster) -> String {
     let node = cluster.nodes.first(where: cluster.makesUsers) ?? cluster.nodes[0]
     return """
-      Another user, or another right: write it into `security.users` in the profile, render, and run `./cluster.sh roll`\
-      \(security.mechanism == .plain ? ", since brokers read the passwords when they start" : ". No broker restarts for it").
+      To add a user or an ACL, add it to `security.users` in the profile, render, and run `./cluster.sh roll`. \
+      \(security.mechanism == .plain ? "Brokers restart, because they read the passwords at startup" : "No broker restarts").
 
       \(removing(security, on: node))
 
-      Each node renews its own certificates, which are good for a year. \
-      \(cluster.hasUserCertificates ? "Those of users are good for 90 days, and the nodes make another each month: let a job fetch it. " : "")\
-      The authority is good for ten, and \
-      `sudo kafka-node status` warns in the last. Then, or if somebody may have seen its key or a node's, this takes another in three \
-      steps, and says after each what clients need before the next:
+      Each node renews its own certificates, which are valid for one year. \
+      \(cluster.hasUserCertificates ? "User certificates are valid for 90 days and are reissued monthly, so schedule a job to fetch them. " : "")\
+      The CA is valid for ten years, and `sudo kafka-node status` warns during the last one. Replace the CA then, or whenever its key or a \
+      node's key may have leaked. This command does so in three stages, and prints what clients need before each next stage:
 
           ./cluster.sh renew --authority
 
       """
   }
 
-  /// How a right or a user is taken away, and a password changed.
+  /// How to remove users and ACLs, and how to change a password.
   private static func removing(_ security: Security, on node: ClusterNode) -> String {
     let user = security.mechanism == .scramSHA512 ? security.users.first?.name : nil
     let password = user.map { user in
       """
 
 
-      If somebody has seen a password, this gives the user another one. Clients need it to connect again, and those with the old one are out \
-      within the hour:
+      If a password has leaked, generate a new one. Clients need it to reconnect, and those with the old password are disconnected \
+      within an hour:
 
           ./cluster.sh shell \(node.id) sudo kafka-node users --password \(user)
       """
     }
     return """
-      What leaves the profile stays in force, since a client may still need it\
-      \(security.mechanism == .plain ? ", but for the passwords, which the brokers forget when they start" : ""). \
-      This takes it away:
+      Users and ACLs that you remove from the profile stay active, because a client may still need them\
+      \(security.mechanism == .plain ? " (except passwords, which brokers drop at their next restart)" : ""). \
+      To delete them:
 
           ./cluster.sh shell \(node.id) sudo kafka-node users --remove\(password ?? "")
       """
   }
 
-  /// Those of PKCS12 that every Java reads.
+  /// The PKCS12 algorithms that every Java version can read.
   static let algorithms = "-keypbe PBE-SHA1-3DES -certpbe PBE-SHA1-3DES -macalg sha1"
 
-  /// How a client comes to the services that let it in by HTTPS with its user's certificate.
+  /// How a client reaches the HTTPS services with its user's certificate.
   ///
-  /// The names are those of `SchemaRegistryClientConfig` of github.com/confluentinc/schema-registry.
+  /// The property names are from `SchemaRegistryClientConfig` of github.com/confluentinc/schema-registry.
   static func byCertificate(of user: String, _ cluster: Cluster) -> String {
     cluster.services.compactMap { placed in
       let service = placed.facts.service
       guard let port = service.certificatePort(in: cluster), let path = service.statusPath else { return nil }
       return """
 
-        \(service.title) is there by HTTPS for whoever has the certificate of a user. In the folder that `connect` fills:
+        \(service.title) accepts HTTPS requests with a user's certificate. In the directory that `connect` creates, run:
 
             curl --cacert ca.pem --cert \(user).pem https://\(cluster.nodes[placed.firstIndex].host):\(port)/\(path)
 
-        Serializers in Python, Go and JavaScript take the same files. Those in Java, from release 5.4 on, take `ca.jks` as \
-        `schema.registry.ssl.truststore.location`, and as `schema.registry.ssl.keystore.location`, with its password and the type `PKCS12`, \
-        what this makes:
+        Python, Go and JavaScript serializers use the same files. For Java serializers (release 5.4 or later), set \
+        `schema.registry.ssl.truststore.location` to `ca.jks`. Set `schema.registry.ssl.keystore.location`, with its password and type \
+        `PKCS12`, to the file that this command creates:
 
             openssl pkcs12 -export -in \(user).pem -out \(user).p12 \(algorithms)
 
@@ -108,7 +107,6 @@ extension ClusterReadme {
     }.joined()
   }
 
-  /// Clients that can't read `client.properties` as it is.
-  static let earlierClients =
-    "Clients in Java before Kafka 2.7 take `ca.jks` as `ssl.truststore.location`, with the type `JKS`, instead of the certificates in `client.properties`."
+  static let olderClients =
+    "Java clients older than Kafka 2.7 can't read the certificates in `client.properties`. Set `ssl.truststore.location` to `ca.jks`, with type `JKS`."
 }

@@ -4,45 +4,50 @@ import Findings
 import Services
 import Text
 
-/// How applications come to a cluster that runs.
+/// The sections on connecting applications.
 extension ClusterReadme {
-  /// The folder of a cluster's that has what is secret; git ignores it.
+  /// The subdirectory for passwords and keys, which git ignores.
   static let secrets = "secrets"
 
-  /// A first record, and the servers that applications are given.
   static func connect(_ cluster: Cluster) -> String {
     let listener = cluster.listenerOfClients
     let isOpen = !listener.securityProtocol.value.hasKeys
-    let place =
+    let condition = isOpen ? ", without TLS or a password" : ""
+    let servers =
       listener.isPublic
-      ? "Applications everywhere connect to the public address of a node, port \(listener.port.value)."
-      : """
-      Applications in the VPC connect to these servers\(isOpen ? ", without TLS or password" : ""):
+      ? "Applications connect to the public address of any broker, on port \(listener.port.value)\(condition)."
+      : listener.advertises("local-")
+        ? "Applications in the VPC connect to the private IP address of any broker, on port \(listener.port.value)\(condition)."
+        : """
+        Applications in the VPC use these bootstrap servers\(condition):
 
-          \(cluster.bootstrapServers(listener, most: 3))
-      """
+            \(cluster.bootstrapServers(listener, most: 3))
+        """
     return """
       ## 2. Connect
 
           ./cluster.sh connect
 
-      This writes a first record on a broker, and reads it.\(isOpen ? "" : " \(settings(for: cluster))") \(place)
+      This writes a test record on a broker and reads it back.\(isOpen ? "" : " \(settings(for: cluster))") \(servers)
+
+      By default, brokers don't create topics automatically. To create one:
+
+          ./cluster.sh shell \(cluster.nodes[0].id) sudo kafka-node tool kafka-topics --create --topic events
 
       """
   }
 
-  /// Where a user's settings are.
   private static func settings(for cluster: Cluster) -> String {
     guard let user = cluster.security?.users.first?.name else {
-      return "`security.users` in the profile is empty, so no application can come in yet."
+      return "`security.users` in the profile is empty, so no application can connect yet."
     }
     return """
-      The folder `FOLDER/\(secrets)/\(user)`, which git ignores, then has the settings of user `\(user)`: `client.properties` for Java, \
-      `kcat.conf` for all others. `./cluster.sh connect USER` gets those of another.
+      It saves the settings of user `\(user)` in `DIRECTORY/\(secrets)/\(user)`, which git ignores: `client.properties` for Java, and \
+      `kcat.conf` for kcat and other librdkafka clients. For another user, run `./cluster.sh connect USER`.
       """
   }
 
-  /// A first request to the services that clients talk to by HTTP.
+  /// An example request for each service with an HTTP API.
   static func examples(_ cluster: Cluster) -> String {
     let requests = cluster.services.compactMap { placed -> String? in
       guard let request = placed.facts.service.firstRequest,

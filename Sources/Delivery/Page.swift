@@ -3,22 +3,20 @@ package import Cluster
 import Text
 import YAML
 
-/// The page of a cluster: its README, with the picture in it and a button beside each command and file that copies it.
+/// A cluster's HTML page: its README with the diagram inline, and a copy button for each command and user-data.
 ///
-/// It is one file without network: it opens from a folder, and a policy in it keeps every request from leaving.
+/// The page is one self-contained file. Its Content-Security-Policy blocks all network requests.
 package struct Page {
-  /// What is pasted for a launch.
+  /// The user-data of one launch template.
   package struct Pasted: Sendable {
-    /// Its path in the cluster's folder.
+    /// Relative to the cluster's directory.
     package let path: String
-    /// The text; nil where it is to be sent as a file: bytes that aren't text, or more texts than a page can carry.
+    /// Nil if it can't be copied from the page: it is binary, or the cluster has too many launch templates.
     package let text: String?
-    /// What the size is held against: the bytes that EC2 gets.
+    /// The bytes that count towards EC2's limit.
     package let size: Int
-    /// Whether the console must be told that it is base64 already.
     package let isBase64: Bool
 
-    /// Makes one of its parts.
     package init(path: String, text: String?, size: Int, isBase64: Bool) {
       self.path = path
       self.text = text
@@ -33,17 +31,16 @@ package struct Page {
   private let readme: String
   private let picture: Element
 
-  /// The page of a cluster; `pasted` is one for each launch, `limit` the most bytes that EC2 takes of each, and `readme` the
-  /// README's text.
+  /// `limit` is EC2's size limit for user-data, in bytes.
   package init(of cluster: Cluster, picture: TopologyPicture, pasted: [Pasted], limit: Int, readme: String) {
     self.cluster = cluster
-    self.pasted = pasted
+    self.pasted = cluster.isMadeByHand ? pasted : []
     self.limit = limit
     self.readme = readme
-    self.picture = Element(.div, [("class", "picture")], [picture.element])
+    self.picture = Element(.div, [("class", "picture"), ("tabindex", "0")], [picture.element])
   }
 
-  /// The file: an HTML document in UTF-8.
+  /// An HTML document in UTF-8.
   package var bytes: [UInt8] {
     var bytes = Array("<!doctype html>\n".utf8)
     Element(.html, [("lang", "en")], [head, body]).append(to: &bytes)
@@ -67,7 +64,7 @@ package struct Page {
   private static let policy = "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'"
 
   private var body: Element {
-    let sections = ReadmePage(readme, picture: picture, files: cluster.delivers(.cloudformation) ? nil : files).sections
+    let sections = ReadmePage(readme, picture: picture, files: files).sections
       .enumerated().map { index, section in
         Element(.section, [], [Element(index == 0 ? .h1 : .h2, [], section.title)] + section.content)
       }
@@ -76,22 +73,22 @@ package struct Page {
       [],
       [
         Element(.main, [], sections),
-        Element(.p, [("id", "said"), ("role", "status"), ("aria-live", "polite")], [Element]()),
+        Element(.p, [("id", "status"), ("role", "status"), ("aria-live", "polite")], [Element]()),
         Element(.script, [("type", "application/json"), ("id", "files")], [.raw(texts)]),
         Element(.script, [], [.raw(Self.script)]),
       ]
     )
   }
 
-  /// The files to paste: a button for each that copies it.
+  /// A copy button for each user-data.
   private var files: Element {
     let items = pasted.enumerated().map { index, file in
       let name = Element(.code, [], file.path)
       let size =
         "\(file.size) of \(limit) bytes"
-        + (file.isBase64 ? "; in the console, tick that it is base64 encoded already" : "")
+        + (file.isBase64 ? "; select \"User data has already been base64 encoded\"" : "")
       guard file.text != nil else {
-        return Element(.li, [], [.element(name), .text(", \(size): to be sent as a file")])
+        return Element(.li, [], [.element(name), .text(", \(size): upload it as a file")])
       }
       let button = Element(.button, [("type", "button"), ("data-file", "\(index)")], "Copy \(file.path)")
       return Element(.li, [], [.element(button), .text(" \(size)")])
@@ -99,7 +96,7 @@ package struct Page {
     return Element(.ul, [("class", "files")], items)
   }
 
-  /// The texts as JSON in which no `<` is, so that nothing in them ends the script.
+  /// The user-data as JSON, with `<` escaped so that no text can close the script element.
   private var texts: String {
     var bytes: [UInt8] = []
     Node(.sequence(pasted.map { file in file.text.map(Node.string) ?? .null })).appendJSON(to: &bytes)
@@ -108,7 +105,8 @@ package struct Page {
 
   private static let script = """
     const files = JSON.parse(document.getElementById('files').textContent);
-    const said = document.getElementById('said');
+    const notice = document.getElementById('status');
+    let timer;
     async function copy(text, name) {
       try {
         await navigator.clipboard.writeText(text);
@@ -120,8 +118,9 @@ package struct Page {
         document.execCommand('copy');
         area.remove();
       }
-      said.textContent = 'Copied ' + name;
-      setTimeout(() => said.textContent = '', 2000);
+      notice.textContent = 'Copied ' + name;
+      clearTimeout(timer);
+      timer = setTimeout(() => notice.textContent = '', 2000);
     }
     for (const button of document.querySelectorAll('button[data-file]')) {
       button.onclick = () => copy(files[button.dataset.file], button.textContent.slice(5));
@@ -136,7 +135,9 @@ package struct Page {
     :root { color-scheme: light dark }
     body { font: 16px/1.5 system-ui, sans-serif; max-width: 62rem; margin: 2rem auto; padding: 0 1rem }
     pre { overflow: auto; padding: .6rem; border: 1px solid #8886; border-radius: 4px; font-size: 14px; margin: 0 }
-    .picture svg { max-width: 100%; height: auto }
+    .picture { overflow-x: auto }
+    .picture svg { height: auto }
+    @media (min-width: 50rem) { .picture svg { max-width: 100% } }
     details { margin: .5rem 0 }
     summary { cursor: pointer }
     .files { list-style: none; padding: 0 }
@@ -144,11 +145,19 @@ package struct Page {
     .command { display: flex; align-items: flex-start; gap: .4rem; margin: .8rem 0 }
     .command button { order: 1 }
     .command pre { flex: 1; min-width: 0 }
-    @media (max-width: 40rem) { .command { display: block } }
     button { font: inherit; font-size: 14px; padding: .1rem .6rem; cursor: pointer }
     table { border-collapse: collapse; display: block; overflow: auto }
-    td code { overflow-wrap: anywhere }
+    p code, li code { overflow-wrap: break-word }
+    td code { white-space: nowrap }
     th, td { border: 1px solid #8886; padding: .2rem .6rem; text-align: left }
-    #said { position: fixed; bottom: 0; right: 1rem; background: Canvas; padding: 0 .6rem }
+    #status { position: fixed; bottom: 0; right: 1rem; background: Canvas; padding: 0 .6rem }
+    @media (max-width: 40rem) {
+      .command { display: block }
+      section > table :is(tr, td) { display: block; border: 0 }
+      section > table tr:first-child { display: none }
+      section > table td { padding: 0 }
+      section > table td:first-child { font-weight: 600; margin-top: .6rem }
+      section > table td code { white-space: normal }
+    }
     """
 }

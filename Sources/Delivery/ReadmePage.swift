@@ -1,24 +1,20 @@
 import Text
 
-/// The README of a cluster as HTML: the Markdown that `ClusterReadme` writes, and no more of that language.
+/// Converts a cluster's README to HTML. Supports only the Markdown that `ClusterReadme` writes.
 struct ReadmePage {
-  /// A section: what stands below a heading of the second level.
   struct Section {
-    /// The heading.
     let title: String
-    /// What is below it.
     var content: [Element]
   }
 
-  /// The sections in their order; what stands above the first one has the title of the whole.
+  /// One section per heading, starting with the document's title.
   private(set) var sections: [Section] = []
 
   private var lines: ArraySlice<Substring>
 
-  /// What the page has in the place of the README's picture, and below one of its folds.
+  /// The inline diagram that replaces the README's image, and the copy buttons for the paste instructions.
   private let (picture, files): (Element?, Element?)
 
-  /// Reads a README, and puts into it what only a page can have: the picture itself, and buttons that copy files.
   init(_ markdown: String, picture: Element? = nil, files: Element? = nil) {
     self.picture = picture
     self.files = files
@@ -37,14 +33,14 @@ struct ReadmePage {
     if let title = line.rest(after: "### ") { return Element(.h3, [], Line.parts(of: title)) }
     if line.begins(with: "    ") { return code(from: line) }
     if line.begins(with: "![") { return picture }
-    if let title = line.rest(after: "<details><summary>") { return fold(String(title.before("</summary>"))) }
+    if let title = line.rest(after: "<details><summary>") { return details(String(title.before("</summary>"))) }
     if line.begins(with: "```") { return fence() }
     if line.begins(with: "| ") { return table(from: line) }
     if line.begins(with: "1. ") { return steps(from: line) }
     return Element(.p, [], Line.parts(of: line))
   }
 
-  /// The lines that begin as one does, without their beginning.
+  /// Consumes the consecutive lines that have a prefix, and returns them without it.
   private mutating func rows(from line: Substring, _ beginning: String) -> [Substring] {
     var rows = [line.rest(after: beginning) ?? line]
     while let row = lines.first?.rest(after: beginning) {
@@ -58,7 +54,7 @@ struct ReadmePage {
     Self.code(rows(from: line, "    "))
   }
 
-  /// What stands between two lines of three backquotes.
+  /// A fenced code block.
   private mutating func fence() -> Element {
     var rows: [Substring] = []
     while let row = lines.popFirst(), !row.begins(with: "```") { rows.append(row) }
@@ -100,22 +96,22 @@ struct ReadmePage {
     )
   }
 
-  /// What stands up to the end of a fold, whose own heading is its summary.
-  private mutating func fold(_ title: String) -> Element {
+  /// A `<details>` element.
+  private mutating func details(_ title: String) -> Element {
     var blocks = [Element(.summary, [], title)]
     while let line = lines.popFirst(), !line.begins(with: "</details>") {
       if !line.isEmpty, let block = block(from: line) { blocks.append(block) }
     }
-    if title.isSame(as: ClusterReadme.byHand), let files { blocks.append(files) }
+    if title.isSame(as: ClusterReadme.pasteTitle), let files { blocks.append(files) }
     return Element(.details, [], blocks)
   }
 }
 
-/// Reads what a line of that Markdown has in it: text, code in backquotes, words between `*` or `**`, and links.
+/// Parses inline Markdown: text, code spans, `*emphasis*`, `**strong**` and links.
 private struct Line {
   private let bytes: [UInt8]
   private var parts: [Element.Content] = []
-  /// The bytes before this place are in the parts.
+  /// The offset up to which `parts` is complete.
   private var taken = 0
 
   private init(_ text: Substring) {
@@ -130,7 +126,7 @@ private struct Line {
   }
 
   private mutating func read() {
-    // The part that is a `[`, which may begin the label of a link.
+    // The index of the last `[`, which may start a link.
     var label: Int?
     var place = 0
     while place < bytes.count {
@@ -158,23 +154,23 @@ private struct Line {
     takeText(to: place)
   }
 
-  /// Takes an element that a row of one byte begins and as long a row ends, or else the line; gives the place behind it.
+  /// Consumes a span delimited by equal runs of one byte, or by the end of the line. Returns the offset after it.
   private mutating func take(_ name: Element.Name, at start: Int) -> Int {
     takeText(to: start)
     let mark = bytes[start]
     let length = bytes[start...].prefix { $0 == mark }.count
     let end = place(of: mark, times: length, from: start + length)
     let inside = start + length..<end
-    // A blank keeps backquotes apart from those round them.
-    let isApart = name == .code && length > 1
-    parts.append(.element(Element(name, [], text(isApart ? inside.dropFirst().dropLast() : inside))))
+    // A code span with several backticks is padded with one space on each side.
+    let isPadded = name == .code && length > 1
+    parts.append(.element(Element(name, [], text(isPadded ? inside.dropFirst().dropLast() : inside))))
     taken = min(end + length, bytes.count)
     return taken
   }
 
   private func has(_ byte: UInt8, at place: Int) -> Bool { place < bytes.count && bytes[place] == byte }
 
-  /// The first place, from one on, of a row of a byte; the end where there is none.
+  /// The offset of the next run of `count` such bytes, or the end of the line.
   private func place(of byte: UInt8, times count: Int, from start: Int) -> Int {
     var row = 0
     for place in start..<bytes.count {

@@ -4,61 +4,48 @@ import Findings
 import Services
 import Text
 
-/// What a cluster looks like: its zones with their nodes, who connects where, the quorum and what AWS has for it.
-///
-/// Every part is a fact of the cluster; `TopologyPicture` draws it.
+/// The content of a cluster's diagram, which `TopologyPicture` draws.
 struct Topology {
-  /// Nodes of a zone that are alike but for their id, host and address.
+  /// Nodes in one zone that differ only in id, host name and address.
   struct Box {
-    /// The first of them.
     let node: ClusterNode
-    /// The ids of the others.
+    /// The ids of the other nodes that this box represents.
     let others: [Int]
-    /// What runs there, with the ports that others reach; whether it votes in the quorum.
+    /// Each service with its published ports, and whether it is a member of the quorum.
     let services: [(name: String, ports: [String], isVoter: Bool)]
-    /// The data volume.
     let volume: String
   }
 
-  /// A zone, or what has none.
   struct Zone {
-    /// Its name.
     let name: String
-    /// What is in it.
     let boxes: [Box]
   }
 
-  /// A way in.
-  struct Door {
-    /// Who comes, and from where.
+  /// A kind of user, and the ports that it connects to.
+  struct Audience {
     let who: String
-    /// What is there, and its port.
-    let doors: [(what: String, port: Int)]
+    let ports: [(what: String, port: Int)]
   }
 
-  /// The cluster's name and release, for the head.
   let title: String
-  /// The zones in the order of the nodes.
+  /// In the order of the nodes.
   let zones: [Zone]
-  /// Who connects to what.
-  let doors: [Door]
-  /// How the cluster keeps its metadata, in a sentence.
+  let audiences: [Audience]
+  /// A sentence on the quorum.
   let quorum: String
-  /// How many copies topics have, in a sentence.
-  let copies: String
-  /// What AWS has for it beside the instances.
+  /// A sentence on replication.
+  let replication: String
+  /// The AWS resources other than instances.
   let parts: [String]
 
-  /// The picture of a cluster.
   init(of cluster: Cluster) {
     title =
       "\(cluster.name): \(cluster.nodes.count == 1 ? "one broker" : "\(cluster.nodes.count) brokers") of Confluent Platform \(cluster.release.version)"
     zones = Self.zones(of: cluster)
-    doors = Self.doors(of: cluster)
+    audiences = Self.audiences(of: cluster)
     quorum = Self.quorum(of: cluster)
-    copies =
-      "Topics have \(cluster.defaultReplicationFactor == 1 ? "one copy" : "\(cluster.defaultReplicationFactor) copies") unless made otherwise; "
-      + "with acks=all a write succeeds once \(cluster.minInSyncReplicas == 1 ? "one broker has" : "\(cluster.minInSyncReplicas) brokers have") it"
+    replication =
+      "Default replication factor \(cluster.defaultReplicationFactor), min.insync.replicas \(cluster.minInSyncReplicas)"
     parts = Self.parts(of: cluster)
   }
 
@@ -73,8 +60,8 @@ struct Topology {
     return names.map { Zone(name: $0, boxes: boxes(of: nodes[$0] ?? [], in: cluster)) }
   }
 
-  /// The most nodes of a zone that are drawn one by one.
-  private static let mostOfZone = 2
+  /// A zone with more nodes than this has its similar nodes merged into one box.
+  private static let maxSeparateNodes = 2
 
   private static func boxes(of nodes: [ClusterNode], in cluster: Cluster) -> [Box] {
     var alike: [(shape: String, nodes: [ClusterNode])] = []
@@ -82,7 +69,7 @@ struct Topology {
       let services = cluster.services(on: node).map(\.facts.service.name).joined(separator: " ")
       let votes = cluster.quorum.contains { $0.id == node.id }
       let shape = "\(services) \(votes) \(node.instanceType.value)"
-      if nodes.count > mostOfZone, let index = alike.firstIndex(where: { $0.shape == shape }) {
+      if nodes.count > maxSeparateNodes, let index = alike.firstIndex(where: { $0.shape == shape }) {
         alike[index].nodes.append(node)
       } else {
         alike.append((shape, [node]))
@@ -98,7 +85,7 @@ struct Topology {
     let services = cluster.services(on: node).map { placed in
       let service = placed.facts.service
       let ports = service.publishedPorts(cluster.context(of: placed, on: node)).map { port in
-        port.isLocal ? ":\(port.port) for the node alone" : ":\(port.port)"
+        port.isLocal ? ":\(port.port) (localhost)" : ":\(port.port)"
       }
       let keepsMetadata = service.placement == .quorum || isKeptByBrokers && service == .broker
       return (name: service.name, ports: ports, isVoter: votes && keepsMetadata)
@@ -112,22 +99,27 @@ struct Topology {
     )
   }
 
-  private static func doors(of cluster: Cluster) -> [Door] {
+  private static func audiences(of cluster: Cluster) -> [Audience] {
     let openings = cluster.openings
     let network = cluster.network
-    func door(_ who: String, _ otherwise: String, _ ranges: [String], _ openings: [Opening]) -> Door? {
+    func audience(_ who: String, _ otherwise: String, _ ranges: [String], _ openings: [Opening]) -> Audience? {
       if openings.isEmpty { return nil }
       let from =
         !ranges.isEmpty
         ? " from \(ranges.joined(separator: ", "))"
-        : cluster.makesSecurityGroup ? otherwise : " whom your security groups let in"
-      return Door(who: who + from, doors: openings.map { ($0.what, $0.port) })
+        : cluster.makesSecurityGroup ? otherwise : " allowed by your security groups"
+      return Audience(who: who + from, ports: openings.map { ($0.what, $0.port) })
     }
     return [
-      door("Clients", " in the VPC", network.clients, openings.filter { $0.forClients && !cluster.isOfBrokers($0) }),
-      door(
+      audience(
+        "Clients",
+        " in the VPC",
+        network.clients,
+        openings.filter { $0.forClients && !cluster.isOfBrokers($0) }
+      ),
+      audience(
         "Administrators",
-        ", by cluster.sh ui",
+        ", through cluster.sh ui",
         network.administrators,
         openings.filter(\.forAdministrators)
       ),
@@ -138,12 +130,12 @@ struct Topology {
     let keepers = cluster.mode == .kraft ? "controllers" : "ZooKeeper servers"
     if cluster.quorum.count == 1 {
       return
-        "The only \(cluster.mode == .kraft ? "controller" : "ZooKeeper server") is on broker \(cluster.quorum[0].id)'s node"
+        "The only \(cluster.mode == .kraft ? "controller" : "ZooKeeper server") runs with broker \(cluster.quorum[0].id)"
     }
     let ids = cluster.quorum.map { "\($0.id)" }
     let spare = (cluster.quorum.count - 1) / 2
     return
-      "\(cluster.quorum.count) \(keepers), on the nodes of brokers \(listed(ids)); \(spare == 1 ? "one" : "\(spare)") of them may be down"
+      "\(cluster.quorum.count) \(keepers) run with brokers \(listed(ids)); \(spare == 1 ? "one" : "\(spare)") may be down"
   }
 
   private static func parts(of cluster: Cluster) -> [String] {
@@ -152,15 +144,15 @@ struct Topology {
     if cluster.hasGroups {
       parts.append(
         count == 1
-          ? "one Auto Scaling group; an instance's volume tells which broker it is"
+          ? "one Auto Scaling group; each instance gets its broker id from its volume"
           : "\(count) Auto Scaling groups of one instance each"
       )
     }
     parts.append(count == 1 ? "one launch template" : "\(count) launch templates")
     parts.append(
-      "\(cluster.nodes.count == 1 ? "one data volume" : "\(cluster.nodes.count) data volumes")\(cluster.claimsVolumes ? ", claimed by their tags at boot" : ", made with the instances and kept")"
+      "\(cluster.nodes.count == 1 ? "one data volume" : "\(cluster.nodes.count) data volumes")\(cluster.claimsVolumes ? ", claimed by their tags at boot" : ", created with the instances and kept")"
     )
-    if cluster.makesRoles { parts.append(count == 1 ? "an instance role" : "an instance role for each") }
+    if cluster.makesRoles { parts.append(count == 1 ? "an instance role" : "one instance role per broker") }
     if let zone = cluster.hostedZone { parts.append("Route 53 records in \(zone), written at boot") }
     if cluster.hasLifecycleHook { parts.append("a lifecycle hook that waits for replicas") }
     return parts

@@ -3,15 +3,13 @@ import Findings
 package import Cluster
 package import Text
 
-/// The picture of a cluster as SVG, for light and for dark pages, with texts that can be selected.
+/// A cluster's diagram as SVG, with light and dark styles and selectable text.
 package struct TopologyPicture: Sendable {
-  /// The picture.
   package let element: Element
 
-  /// The picture of a cluster.
   package init(of cluster: Cluster) { element = Drawing(topology: Topology(of: cluster)).element }
 
-  /// The file: an SVG document in UTF-8.
+  /// An SVG document in UTF-8.
   package var bytes: [UInt8] {
     var bytes = Array("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n".utf8)
     element.append(to: &bytes)
@@ -19,13 +17,12 @@ package struct TopologyPicture: Sendable {
   }
 }
 
-/// Where everything of a topology is in its picture.
+/// Lays out a topology.
 private struct Drawing {
   let topology: Topology
   private let metrics = Metrics()
-  /// How wide a zone is.
   private let columnWidth: Int
-  /// What each node's box says, in lines that fit it, by the node's id.
+  /// The wrapped lines of each box, by node id.
   private let lines: [Int: [Line]]
 
   init(topology: Topology) {
@@ -35,7 +32,7 @@ private struct Drawing {
     let texts = boxes.flatMap { $0.lines.map(\.text) + [$0.box.volume, Self.alike($0.box.others)] }
     let widest = (topology.zones.map(\.name) + texts).map { metrics.width(of: $0) }.max() ?? 0
     let column = min(max(widest, 180), metrics.widest) + 4 * metrics.padding
-    // One or two are as wide as what stands above them.
+    // One or two zones stretch to the minimum width of the diagram.
     let count = topology.zones.count
     let width = max(column, (metrics.leastWidth - (count - 1) * metrics.margin) / count)
     columnWidth = width
@@ -53,8 +50,8 @@ private struct Drawing {
 
   /// Sizes in pixels.
   ///
-  /// No font is assumed, so texts are measured as the widest usual ones would be. What is wider than its place goes on in the
-  /// next line, and a word without a place to end a line is squeezed.
+  /// The viewer's font is unknown, so text is measured as in a wide common font. Text that does not fit is wrapped, and
+  /// a word that can't be wrapped is compressed.
   private struct Metrics {
     let line = 18
     let margin = 16
@@ -62,13 +59,13 @@ private struct Drawing {
     let widest = 340
     let leastWidth = 420
 
-    /// How wide a text is at most, in 13 pixels of a usual sans serif, or as a title.
+    /// An upper bound for the width of 13 px sans-serif text, or of a title.
     func width(of text: some StringProtocol, isTitle: Bool = false) -> Int {
       let units = text.unicodeScalars.reduce(0) { $0 + ($1.value < 0x1100 ? 1 : 2) }
       return Int(Double(units) * (isTitle ? 9.6 : 7.4)) + 1
     }
 
-    /// The lines of a text, which end behind blanks and, in a host name, behind dots.
+    /// Wraps text at spaces and, within long host names, after dots.
     func wrapped(_ text: String, within width: Int, isTitle: Bool = false) -> [String] {
       if self.width(of: text, isTitle: isTitle) <= width { return [text] }
       var lines = [""]
@@ -90,12 +87,15 @@ private struct Drawing {
     }
   }
 
+  /// A star, explained in the legend. Filled and empty circles would read as up and down.
+  private static let quorumMark = "\u{2605}"
+
   private struct Line {
     let text: String
     let style: String
   }
 
-  /// What a node's box says, whatever its width.
+  /// The lines of a box before wrapping.
   private static func lines(of box: Topology.Box) -> [Line] {
     let node = box.node
     var lines = [Line(text: "broker \(node.id)", style: "strong"), Line(text: node.host, style: "plain")]
@@ -103,7 +103,7 @@ private struct Drawing {
       Line(text: [node.instanceType.value, node.address].compactMap(\.self).joined(separator: ", "), style: "weak")
     )
     for service in box.services {
-      let words = [service.isVoter ? "\u{25CF}" : "\u{25CB}", service.name] + service.ports
+      let words = [service.name] + service.ports + (service.isVoter ? [quorumMark] : [])
       lines.append(Line(text: words.joined(separator: " "), style: "plain"))
     }
     return lines
@@ -127,11 +127,11 @@ private struct Drawing {
       drawn.append(text(row, x: margin, y: y, within: inner, "title"))
     }
     y += line / 2 + padding
-    for door in topology.doors {
-      let who = metrics.wrapped(door.who, within: inner - 2 * padding)
-      let rows = who + door.doors.map { "\u{2193} \($0.what) :\($0.port)" }
+    for audience in topology.audiences {
+      let who = metrics.wrapped(audience.who, within: inner - 2 * padding)
+      let rows = who + audience.ports.map { "\u{2193} \($0.what) :\($0.port)" }
       let height = rows.count * line + padding
-      drawn.append(rectangle(x: margin, y: y, width: inner, height: height, "door"))
+      drawn.append(rectangle(x: margin, y: y, width: inner, height: height, "audience"))
       for (index, row) in rows.enumerated() {
         drawn.append(
           text(
@@ -153,7 +153,8 @@ private struct Drawing {
       drawn.append(self.zone(zone, x: margin + index * (column + margin), y: y, width: column, height: tallest))
     }
     y += tallest + padding
-    let rows = ["\u{25CF} \(topology.quorum)", topology.copies] + topology.parts.map { "AWS: \($0)" }
+    let rows =
+      ["\(Self.quorumMark) Quorum member", topology.quorum, topology.replication] + topology.parts.map { "AWS: \($0)" }
     for row in rows.flatMap({ metrics.wrapped($0, within: inner) }) {
       y += line
       drawn.append(text(row, x: margin, y: y, within: inner, "weak"))
@@ -161,7 +162,7 @@ private struct Drawing {
     let height = y + margin
     let described = [
       Element(.title, [], topology.title),
-      Element(.desc, [], "Zones with their nodes, who connects to what, and the quorum"),
+      Element(.desc, [], "Availability Zones, nodes, open ports and the quorum"),
       Element(.style, [], [.raw(Self.style)]),
       rectangle(x: 0, y: 0, width: width, height: height, "page"),
     ]
@@ -217,13 +218,13 @@ private struct Drawing {
     return Element(.g, [], drawn)
   }
 
-  /// `and 32 more like it, 4 to 97`.
+  /// For example `and 32 similar brokers, 4 to 97`.
   private static func alike(_ ids: [Int]) -> String {
     guard let first = ids.first, let last = ids.last else { return "" }
-    if ids.count == 1 { return "and broker \(first), like it" }
+    if ids.count == 1 { return "and broker \(first), similar" }
     return ids.count < 4
-      ? "and brokers \(listed(ids.map { "\($0)" })), like it"
-      : "and \(ids.count) more like it, brokers \(first) to \(last)"
+      ? "and brokers \(listed(ids.map { "\($0)" })), similar"
+      : "and \(ids.count) similar brokers, \(first) to \(last)"
   }
 
   private func rectangle(x: Int, y: Int, width: Int, height: Int, _ style: String) -> Element {
@@ -252,7 +253,7 @@ private struct Drawing {
     .strong { font-weight: 600 }
     .weak { fill: #57606a }
     .page { fill: #ffffff }
-    .door { fill: #eaf5ec; stroke: #4b8f5c }
+    .audience { fill: #eaf5ec; stroke: #4b8f5c }
     .zone { fill: #f6f8fa; stroke: #c3cad2 }
     .node { fill: #ffffff; stroke: #57606a }
     .volume { fill: #fff4d6; stroke: #b08800 }
@@ -260,7 +261,7 @@ private struct Drawing {
       text { fill: #e6edf3 }
       .weak { fill: #9aa4af }
       .page { fill: #0d1117 }
-      .door { fill: #12261a; stroke: #57ab6a }
+      .audience { fill: #12261a; stroke: #57ab6a }
       .zone { fill: #151b23; stroke: #3d444d }
       .node { fill: #0d1117; stroke: #9aa4af }
       .volume { fill: #2b2410; stroke: #d4a72c }

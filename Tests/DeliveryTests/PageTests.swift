@@ -5,7 +5,7 @@ import Testing
 @testable import Delivery
 import Text
 
-/// The page of a cluster, in a real browser.
+/// A cluster's HTML page, in a real browser.
 @Suite(.waiting) struct PageTests {
   static let hasBrowser = isInstalled("chromium") && isInstalled("chromedriver")
 
@@ -16,13 +16,15 @@ import Text
     let outside: [String]
     let firstCommandEnds: Double
     let fits: Bool
+    let diagramScale: Double
+    let brokenWords: [String]
     let words: Int
     let nameless: [String]
     let requests: [String]
     let errors: [String]
   }
 
-  /// What a browser makes of the page of a profile's cluster, and the README beside it.
+  /// Renders a profile, and returns what the browser saw and the README.
   private func seen(_ profile: String, _ arguments: [String] = []) throws -> (page: Seen, readme: String) {
     let scratch = try Scratch()
     try scratch.write(profile, to: "profiles/c.yaml")
@@ -47,7 +49,7 @@ import Text
     """
 
   @Test(.enabled(if: hasBrowser, "needs chromium and chromedriver"))
-  func `every button gives its file to the byte, by key, and no request leaves`() throws {
+  func `every button copies its exact text by keyboard, and the page makes no network request`() throws {
     let (page, readme) = try seen(Self.hostile)
     #expect(page.title == "Kafka cluster shop")
     #expect(page.buttons == ["broker-1/user-data.yaml": "same"])
@@ -59,12 +61,12 @@ import Text
   }
 
   @Test(.enabled(if: hasBrowser, "needs chromium and chromedriver"))
-  func `user-data in base64 is what is copied where that is what EC2 gets`() throws {
+  func `the button copies base64 when that is what EC2 needs`() throws {
     let page = try seen(Self.hostile, ["--encoding", "gzip+base64"]).page
     #expect(page.buttons == ["broker-1/user-data.gz.base64": "same"])
   }
 
-  @Test func `the name of an instance profile is a name in Markdown too`() throws {
+  @Test func `an instance profile name is escaped in Markdown`() throws {
     let scratch = try Scratch()
     try scratch.write(profile("shop", "delivery: [terraform]\ninstance: {profile: a_b}"), to: "profiles/c.yaml")
     let outcome = try scratch.run(["render", "c"])
@@ -72,17 +74,17 @@ import Text
     #expect(try scratch.read("output/shop/index.html").contains("instance profile <code>a_b</code>"))
   }
 
-  @Test func `bytes that no clipboard takes have no button`() throws {
+  @Test func `binary user-data has no copy button`() throws {
     let scratch = try Scratch()
     _ = try scratch.run(["render", "kraft-dev", "--encoding", "gzip"])
     let page = try scratch.read("output/kraft-dev/index.html")
     #expect(
-      page.contains("bytes: to be sent as a file") && !page.contains("<button type=\"button\" data-file")
+      page.contains("bytes: upload it as a file") && !page.contains("<button type=\"button\" data-file")
     )
   }
 
   @Test(.enabled(if: hasBrowser, "needs chromium and chromedriver"), arguments: ["1280,720", "390,700"])
-  func `the first command is on the first screen, the picture fits, and what is read first is short`(size: String)
+  func `the first command is on the first screen, no word breaks, and the diagram stays legible`(size: String)
     throws
   {
     let scratch = try Scratch()
@@ -93,6 +95,7 @@ import Text
     let page = try JSONDecoder().decode(Seen.self, from: result.bytes)
     #expect(page.commands.first == "./output/prod/cluster.sh launch")
     #expect(page.firstCommandEnds < 500 && page.fits)
+    #expect(page.diagramScale > 0.8 && page.brokenWords == [])
     #expect(page.words < 600)
   }
 
@@ -124,7 +127,7 @@ import Text
       "<table><tr><th>a</th><th>b</th></tr>\n<tr><td>1</td><td><code>2</code></td></tr>\n</table>\n"
     ),
   ])
-  func `the README's own forms become HTML`(_ markdown: String, _ html: String) throws {
+  func `the README's Markdown converts to HTML`(_ markdown: String, _ html: String) throws {
     let section = try #require(ReadmePage("# t\n\n\(markdown)\n").sections.first)
     var bytes: [UInt8] = []
     for element in section.content { element.append(to: &bytes) }

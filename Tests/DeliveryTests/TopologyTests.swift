@@ -5,9 +5,9 @@ import Testing
 @testable import Delivery
 import Text
 
-/// The picture of a cluster.
+/// The diagram of a cluster.
 @Suite(.waiting) struct TopologyTests {
-  /// The texts of a cluster's picture, in their order.
+  /// The diagram's texts, in order.
   private func texts(_ profile: String) throws -> [String] {
     let scratch = try Scratch()
     try scratch.write(profile, to: "profiles/c.yaml")
@@ -28,41 +28,41 @@ import Text
     """
   }
 
-  @Test func `a node is drawn with what runs on it, its ports, its volume and its vote`() throws {
+  @Test func `a node is drawn with its services, ports and volume, and a legend explains the quorum mark`() throws {
     let drawn = try texts(Self.cluster(3, "services: [controller, broker, schema-registry]"))
     let first = try #require(drawn.firstIndex(of: "broker 1"))
     #expect(
       drawn[first...].prefix(7) == [
-        "broker 1", "kafka-1.internal", "m5.xlarge", "\u{25CF} controller :9093", "\u{25CB} broker :29092 :9092",
-        "\u{25CB} schema-registry :8081", "gp3 100 GiB, xfs at /data",
+        "broker 1", "kafka-1.internal", "m5.xlarge", "controller :9093 \u{2605}", "broker :29092 :9092",
+        "schema-registry :8081", "gp3 100 GiB, xfs at /data",
       ]
     )
-    #expect(drawn.contains("\u{25CF} 3 controllers, on the nodes of brokers 1, 2 and 3; one of them may be down"))
+    #expect(drawn.contains("3 controllers run with brokers 1, 2 and 3; one may be down"))
+    #expect(drawn.contains("\u{2605} Quorum member"))
   }
 
-  @Test func `plan prints the picture that render writes`() throws {
+  @Test func `plan --svg prints the diagram that render writes`() throws {
     let scratch = try Scratch()
     try scratch.write(Self.cluster(3), to: "profiles/c.yaml")
     #expect(try scratch.run(["render", "c"]).status == 0)
     #expect(try scratch.run(["plan", "c", "--svg"]).output == scratch.read("output/shop/topology.svg"))
   }
 
-  @Test func `a port that the node keeps to itself says so`() throws {
+  @Test func `a port bound to localhost is labelled`() throws {
     let drawn = try texts("cluster: shop\nrelease: 5.3.1\nnodes: {count: 1, host: kafka.internal}\n")
-    #expect(drawn.contains("\u{25CB} broker :29092 :9092 for the node alone") && drawn.contains("any zone"))
-    #expect(drawn.contains("\u{25CF} zookeeper :2181 for the node alone"))
+    #expect(drawn.contains("broker :29092 :9092 (localhost)") && drawn.contains("any zone"))
+    #expect(drawn.contains("zookeeper :2181 (localhost) \u{2605}"))
   }
 
-  @Test func `who may connect is said with the ranges of the profile, and without as the operator's own groups`() throws
-  {
+  @Test func `clients and administrators are shown with their CIDR blocks or security groups`() throws {
     let ranges = try texts(Self.cluster(3, "network: {clients: [10.0.0.0/16], administrators: [10.9.0.0/16]}"))
     #expect(ranges.contains("Clients from 10.0.0.0/16") && ranges.contains("Administrators from 10.9.0.0/16"))
     #expect(ranges.contains("\u{2193} Kafka, listener PLAINTEXT_HOST :9092"))
     #expect(!ranges.contains("\u{2193} Kafka, listener PLAINTEXT :29092"))
     let own = try texts(Self.cluster(3).replacing("m5.xlarge", with: "m5.xlarge, security_groups: [sg-01234567]"))
-    #expect(own.contains("Clients whom your security groups let in"))
+    #expect(own.contains("Clients allowed by your security groups"))
     let made = try texts(Self.cluster(3, Self.groups))
-    #expect(made.contains("Clients in the VPC") && made.contains("Administrators, by cluster.sh ui"))
+    #expect(made.contains("Clients in the VPC") && made.contains("Administrators, through cluster.sh ui"))
   }
 
   private static let groups = """
@@ -70,7 +70,7 @@ import Text
     network: {vpc: vpc-01234567, subnets: {us-east-1a: subnet-01234567, us-east-1b: subnet-01234568, us-east-1c: subnet-01234569}}
     """
 
-  @Test func `what is too long for its place goes on in the next line`() throws {
+  @Test func `long text wraps`() throws {
     let host = "kafka.\(String(repeating: "a", count: 30)).\(String(repeating: "b", count: 30)).internal"
     let scratch = try Scratch()
     try scratch.write("cluster: shop\nrelease: 8.3.0\nnodes: {count: 1, host: \(host)}\n", to: "profiles/c.yaml")
@@ -78,22 +78,25 @@ import Text
     #expect(picture.contains(">kafka.\(String(repeating: "a", count: 30)).</text>") && !picture.contains("textLength"))
   }
 
-  @Test func `a hundred nodes are a few boxes that leave none out`() throws {
+  @Test func `a hundred nodes are merged into a few boxes that count all of them`() throws {
     let drawn = try texts(Self.cluster(100, "services: [controller, broker]"))
     #expect(drawn.count < 60)
-    let more = drawn.compactMap { $0.wholeMatch(of: /and (\d+) more like it, .*/).flatMap { Int($0.1) } }.reduce(0, +)
-    let single = drawn.count { $0.hasPrefix("broker ") } + drawn.count { $0.hasPrefix("and broker ") }
+    let more = drawn.compactMap { $0.wholeMatch(of: /and (\d+) similar brokers, .*/).flatMap { Int($0.1) } }.reduce(
+      0,
+      +
+    )
+    let single = drawn.count { $0.wholeMatch(of: /broker \d+/) != nil } + drawn.count { $0.hasPrefix("and broker ") }
     #expect(more + single == 100)
   }
 
-  @Test func `what AWS has for it is that of the delivery`() throws {
+  @Test func `the AWS resources match the output format`() throws {
     let drawn = try texts(Self.cluster(3, "route53: {zone_id: Z0123456789}\n\(Self.groups)")).filter {
       $0.hasPrefix("AWS: ")
     }
     #expect(
       drawn == [
         "AWS: 3 Auto Scaling groups of one instance each", "AWS: 3 launch templates",
-        "AWS: 3 data volumes, claimed by their tags at boot", "AWS: an instance role for each",
+        "AWS: 3 data volumes, claimed by their tags at boot", "AWS: one instance role per broker",
         "AWS: Route 53 records in Z0123456789, written at boot", "AWS: a lifecycle hook that waits for replicas",
       ]
     )
@@ -102,7 +105,7 @@ import Text
   @Test(arguments: [
     ("a & <b> \"c\"", "a &amp; &lt;b&gt; &quot;c&quot;"), ("a\u{1}\u{7F}b\r", "a\u{FFFD}\u{FFFD}b&#13;"),
   ])
-  func `no text is taken for markup`(_ text: String, _ written: String) {
+  func `markup in text is escaped`(_ text: String, _ written: String) {
     var bytes: [UInt8] = []
     bytes.append(markup: text)
     #expect(bytes == Array(written.utf8))

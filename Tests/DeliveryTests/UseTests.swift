@@ -2,9 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-/// How a cluster's README gets somebody in, and a first record through.
+/// The generated README of a cluster.
 @Suite(.waiting) struct UseTests {
-  /// The README of a profile's cluster.
   private func readme(_ profile: String) throws -> String {
     let scratch = try Scratch()
     try scratch.write(profile, to: "profiles/c.yaml")
@@ -21,47 +20,106 @@ import Testing
 
     """
 
-  @Test func `four steps lead to a first record, and the rest is folded away`() throws {
+  @Test func `the README has four short steps, and the rest is collapsed`() throws {
     for more in ["", "delivery: [terraform]\n", "delivery: [cloudformation]\nidentity: volume\n", "security: {}\n"] {
       let text = try readme(Self.three + more)
       let titles = text.split(separator: "\n").filter { $0.hasPrefix("#") }
       #expect(
         titles == [
-          "# Cluster shop", "## 1. Launch", "## 2. Connect", "## 3. Look", "## 4. Later",
+          "# Cluster shop", "## 1. Launch", "## 2. Connect", "## 3. Check", "## 4. Operate",
         ]
       )
-      let path = text.prefix(upTo: try #require(text.range(of: "<details>")?.lowerBound))
-      #expect(path.split(whereSeparator: \.isWhitespace).count < 600)
+      let visible = text.replacing(#/<details>.*?</details>/#.dotMatchesNewlines(), with: "")
+      #expect(visible.split(whereSeparator: \.isWhitespace).count < 600)
     }
   }
 
-  @Test func `clients are told of one listener, which isn't the brokers' own`() throws {
+  @Test func `clients are given one listener, which is not the inter-broker one`() throws {
     let three = try readme(Self.three)
     let servers = "kafka-1.internal:9092,kafka-2.internal:9092,kafka-3.internal:9092"
-    #expect(three.contains("connect to these servers, without TLS or password:\n\n    \(servers)\n"))
-    #expect(three.contains("| 29092 | Kafka, listener PLAINTEXT | nodes; clients may, and need not |"))
+    #expect(three.contains("use these bootstrap servers, without TLS or a password:\n\n    \(servers)\n"))
+    #expect(three.contains("| 29092 | Kafka, listener PLAINTEXT | nodes (optional for clients) |"))
     #expect(
-      try readme(Self.three + "security: {}\n").contains("connect to these servers:\n\n    kafka-1.internal:9094,")
+      try readme(Self.three + "security: {}\n").contains("use these bootstrap servers:\n\n    kafka-1.internal:9094,")
     )
-    #expect(try readme(Self.one).contains("without TLS or password:\n\n    kafka.internal:29092\n"))
+    #expect(try readme(Self.one).contains("without TLS or a password:\n\n    kafka.internal:29092\n"))
   }
 
   @Test func `a secured cluster without users has a README too`() throws {
     let text = try readme(Self.three + "security: {users: {}}\n")
-    #expect(text.contains(" `security.users` in the profile is empty, so no application can come in yet."))
+    #expect(text.contains(" `security.users` in the profile is empty, so no application can connect yet."))
     #expect(text.contains("\n    ./output/shop/cluster.sh shell 1 sudo kafka-node users --remove\n"))
   }
 
-  @Test func `whoever pastes into the console is told all tags`() throws {
+  @Test func `the paste steps list all tags`() throws {
     let text = try readme(Self.three + "delivery: [launch-template]\ncluster_id: 4L6g3nShT-eMCtK--X86sw\n")
     #expect(
       text.contains(
-        "the tags `Name`, `kafka-cluster` = `shop`, `kafka-cluster-id` = `4L6g3nShT-eMCtK--X86sw` and `kafka-broker-id` = the broker's id"
+        "with `kafka-cluster` = `shop`, `kafka-cluster-id` = `4L6g3nShT-eMCtK--X86sw` and `kafka-broker-id` = the broker id"
       )
     )
   }
 
-  @Test func `a right is taken away by a command, and so is a password that somebody has seen`() throws {
+  /// The bold title of each numbered step.
+  private func steps(in text: String) -> [Substring] { text.matches(of: #/\n\d+\. \*\*(.+?)\.\*\*/#).map(\.1) }
+
+  @Test func `the steps for an Auto Scaling group create it, and keep the tags off the root volume`() throws {
+    let text = try readme(
+      Self.three + "delivery: [launch-template]\nidentity: volume\nroute53: {zone_id: Z0123456789}\n"
+    )
+    #expect(
+      steps(in: text) == [
+        "Security group", "IAM", "DNS", "Data volumes", "Launch template", "Tags", "User-data", "Auto Scaling",
+      ]
+    )
+    #expect(text.contains("Create the group `shop-brokers` with minimum, desired and maximum capacity 3"))
+    #expect(text.contains("tag instances only (not volumes) with `kafka-cluster` = `shop`."))
+    #expect(text.contains("replace `ACCOUNT` with your AWS account id") && !text.contains("empty data volume"))
+    let perBroker = try readme(Self.three + "delivery: [launch-template]\ndata: {claim: true}\n")
+    #expect(
+      perBroker.contains(
+        "one group per broker (`shop-broker-1` and so on) with minimum, desired and maximum capacity 1"
+      )
+    )
+  }
+
+  @Test func `the steps for plain instances include DNS, and warn that a replacement starts empty`() throws {
+    let text = try readme(Self.three + "delivery: [launch-template]\n")
+    #expect(
+      steps(in: text) == [
+        "Security group", "IAM", "Launch template", "Data volume", "Tags", "User-data", "Instances", "DNS",
+      ]
+    )
+    #expect(
+      text.contains("a replacement starts with an empty data volume.** To keep the data, set `data: {claim: true}`")
+    )
+  }
+
+  @Test(arguments: ["terraform", "cloudformation", "launch-template"], ["fixed", "volume"])
+  func `the README refers only to files that exist`(delivery: String, identity: String) throws {
+    let scratch = try Scratch()
+    try scratch.write(
+      Self.three + "delivery: [\(delivery)]\nidentity: \(identity)\ndata: {claim: true}\n",
+      to: "c.yaml"
+    )
+    #expect(try scratch.run(["render", "c.yaml"]).status == 0)
+    let paths = try scratch.read("output/shop/README.md").matches(
+      of: #/`((?:iam|autoscaling|terraform|broker[^`/]*)(?:/[^`]*)?)`/#
+    )
+    #expect(!paths.isEmpty)
+    for path in paths { #expect(scratch.exists("output/shop/\(path.1.replacing("-ID", with: "-1"))"), "\(path.1)") }
+  }
+
+  @Test func `a listener that advertises the private IP address needs no host name`() throws {
+    let text = try readme(Self.one + "listeners: [{name: PLAINTEXT, port: 9092, advertise: local-ipv4}]\n")
+    #expect(text.contains("connect to the private IP address of any broker, on port 9092"))
+  }
+
+  @Test func `the README shows how to create a topic`() throws {
+    #expect(try readme(Self.one).contains(" shell 1 sudo kafka-node tool kafka-topics --create --topic "))
+  }
+
+  @Test func `the README shows how to remove ACLs and change a leaked password`() throws {
     let text = try readme(Self.three + "security: {}\n")
     #expect(text.contains("\n    ./output/shop/cluster.sh shell 1 sudo kafka-node users --remove\n"))
     #expect(text.contains("\n    ./output/shop/cluster.sh shell 1 sudo kafka-node users --password client\n"))
@@ -74,7 +132,7 @@ import Testing
     #expect(text.contains("| 8085 | schema-registry, by TLS with a certificate | clients, nodes |"))
   }
 
-  @Test(arguments: ["bash", "zsh"]) func `every command is one in either shell`(_ shell: String) throws {
+  @Test(arguments: ["bash", "zsh"]) func `every command is valid in bash and zsh`(_ shell: String) throws {
     let scratch = try Scratch()
     for profile in [Self.one, Self.three, Self.three + "security: {}\n"] {
       let commands = try readme(profile).split(separator: "\n").filter { $0.hasPrefix("    ") }
@@ -84,7 +142,7 @@ import Testing
     }
   }
 
-  @Test func `the commands for a secured cluster's authority are what openssl and a shell take`() throws {
+  @Test func `the command that creates the CA works`() throws {
     let security = "security: {authority_file: /etc/authority.pem}\n"
     let text = try readme(Self.one.replacing("5.3.1", with: "8.3.0") + security)
     let scratch = try Scratch()

@@ -1,4 +1,4 @@
-"""Opens the page of a cluster in a real browser, presses its buttons by key, and prints what came of it as JSON: page.py FOLDER [WIDTH,HEIGHT]."""
+"""Opens a cluster's page in a browser, presses its buttons by keyboard, and prints the results as JSON: page.py DIRECTORY [WIDTH,HEIGHT]."""
 import json
 import pathlib
 import re
@@ -7,7 +7,7 @@ import sys
 import time
 import urllib.request
 
-folder = pathlib.Path(sys.argv[1]).resolve()
+directory = pathlib.Path(sys.argv[1]).resolve()
 driver = subprocess.Popen(["chromedriver", "--port=0"], stdout=subprocess.PIPE, text=True)
 port = next(found[1] for line in driver.stdout if (found := re.search(r"successfully on port (\d+)", line)))
 
@@ -28,37 +28,51 @@ try:
     def run(script, *arguments, kind="sync"):
         return ask("POST", f"{session}/execute/{kind}", {"script": script, "args": list(arguments)})
 
-    # Only a test reads the clipboard; the page writes it without being asked for leave.
+    # Reading the clipboard needs a permission. The page only writes it, which needs none.
     ask("POST", session + "/goog/cdp/execute", {"cmd": "Browser.grantPermissions", "params": {"permissions": ["clipboardReadWrite"]}})
-    ask("POST", session + "/url", {"url": (folder / "index.html").as_uri()})
-    # A window of a browser has a least width, a page as it is shown on a telephone hasn't.
+    ask("POST", session + "/url", {"url": (directory / "index.html").as_uri()})
+    # A browser window has a minimum width, so emulate the device instead.
     width, height = map(int, size.split(","))
     ask("POST", session + "/goog/cdp/execute", {"cmd": "Emulation.setDeviceMetricsOverride", "params": {
         "width": width, "height": height, "deviceScaleFactor": 1, "mobile": width < 600}})
     result = {"title": run("return document.title"), "buttons": {}}
 
+    # The page clears its notice after two seconds, which can pass between two commands on a busy machine. So record each notice as it appears.
+    run("""
+        const notice = document.getElementById('status');
+        new MutationObserver(() => window.lastNotice = notice.textContent || window.lastNotice).observe(notice, {childList: true})""")
+
     def press(button):
-        """The clipboard after a button was reached by focus and pressed by Enter."""
-        run("document.getElementById('said').textContent = ''; arguments[0].focus()", button)
+        """Focuses a button, presses Enter, and returns the clipboard."""
+        run("window.lastNotice = ''; arguments[0].focus()", button)
         enter = [{"type": "keyDown", "value": "\ue007"}, {"type": "keyUp", "value": "\ue007"}]
         ask("POST", session + "/actions", {"actions": [{"type": "key", "id": "keys", "actions": enter}]})
-        until = time.monotonic() + 10
-        while not run("return document.getElementById('said').textContent") and time.monotonic() < until:
+        until = time.monotonic() + 60
+        while not run("return window.lastNotice") and time.monotonic() < until:
             time.sleep(0.02)
         return run("const done = arguments[0]; navigator.clipboard.readText().then(done)", kind="async")
 
     result["firstCommandEnds"] = run("return document.querySelector('pre').getBoundingClientRect().bottom")
-    result["fits"] = run("return document.documentElement.scrollWidth <= innerWidth && document.querySelector('svg').clientWidth <= innerWidth")
+    result["fits"] = run("return document.documentElement.scrollWidth <= innerWidth && innerWidth == arguments[0]", width)
+    result["diagramScale"] = run("const svg = document.querySelector('svg'); return svg.clientWidth / svg.viewBox.baseVal.width")
+    result["brokenWords"] = run(r"""
+        return [...document.querySelectorAll('section > table code, section > p code')].flatMap(code =>
+          [...code.textContent.matchAll(/[^\s-]+/g)].filter(word => {
+            const range = new Range();
+            range.setStart(code.firstChild, word.index);
+            range.setEnd(code.firstChild, word.index + word[0].length);
+            return new Set([...range.getClientRects()].filter(box => box.width).map(box => box.top)).size > 1;
+          }).map(word => word[0]))""")
     result["words"] = run("return document.querySelector('main').innerText.split(/\\s+/).length")
-    # What is in a fold can be pressed once that is open.
+    # Buttons in collapsed sections can only be pressed once those are open.
     run("for (const fold of document.querySelectorAll('details')) fold.open = true")
     for button in run("return [...document.querySelectorAll('button[data-file]')]"):
         name = run("return arguments[0].textContent", button).removeprefix("Copy ")
         text = press(button)
-        said = run("return document.getElementById('said').textContent")
-        result["buttons"][name] = "same" if text.encode() == (folder / name).read_bytes() and said == f"Copied {name}" else text[:200]
+        notice = run("return window.lastNotice")
+        result["buttons"][name] = "same" if text.encode() == (directory / name).read_bytes() and notice == f"Copied {name}" else text[:200]
     result["commands"] = [press(button) for button in run("return [...document.querySelectorAll('button[data-command]')]")]
-    # What reaches out of the picture, or has no name for whom doesn't see it.
+    # Text that overflows the diagram, and controls without an accessible name.
     result["outside"] = run("""
         const box = document.querySelector('svg').getBoundingClientRect();
         return [...document.querySelectorAll('svg text')].filter(text => {
@@ -74,5 +88,5 @@ try:
     ask("DELETE", session)
     print(json.dumps(result))
 finally:
-    # The test blocks all signals, which is inherited, but for this one.
+    # The test blocks all other signals, and child processes inherit that.
     driver.kill()
