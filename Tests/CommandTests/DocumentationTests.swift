@@ -2,30 +2,113 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What the documents show is what the program takes.
+/// Runs the examples of README.md and docs/.
+///
+/// A block that is indented or fenced as `sh` is run by bash. A `yaml` block is rendered as a profile, merged over the cluster of `init`
+/// if it is a fragment. `yaml compose` is an upstream compose file, and `yaml PATH` is an excerpt of that file. Use `text` for the rest.
 @Suite(.waiting) struct DocumentationTests {
-  private static func text(_ path: String) throws -> String {
-    try String(contentsOf: Scratch.checkout.appending(path: path), encoding: .utf8)
+  private static let initOrders = ["init", "orders", "--zones", "us-east-1a,us-east-1b,us-east-1c"]
+
+  private static func pages(with language: String) -> [String] {
+    MarkdownPage.paths.filter { (try? MarkdownPage($0))?.blocks.contains { $0.language == language } ?? true }
   }
 
-  @Test(arguments: ["README.md", "docs/profile.md", "docs/secure.md", "docs/watch.md"])
-  func `every profile in a document passes check`(path: String) throws {
-    let profiles = try Self.text(path).matches(of: #/```yaml\n(.*?)```/#.dotMatchesNewlines()).map { String($0.1) }
-    #expect(!profiles.isEmpty)
-    for profile in profiles {
+  @Test(arguments: pages(with: "yaml")) func `every YAML block renders`(path: String) throws {
+    for block in try MarkdownPage(path).blocks where block.language == "yaml" {
+      if let file = block.argument, file != "compose" {
+        try expectExcerpt(block.text, of: file)
+        continue
+      }
       let scratch = try Scratch()
-      try scratch.write(profile, to: "profiles/shown.yaml")
-      let outcome = try scratch.run(["check", "shown"])
-      #expect(outcome.status == 0, "\(profile)\(outcome.errors)")
+      #expect(try scratch.run(Self.initOrders).status == 0)
+      let isComplete = block.text.contains(#/(?m)^(release|extends):/#)
+      try scratch.write(isComplete ? block.text : "extends: orders.yaml\n\(block.text)", to: "profiles/shown.yaml")
+      try scratch.write(block.text, to: "compose.yaml")
+      let outcome = try scratch.run(
+        ["render"] + (block.argument == nil ? ["shown"] : ["orders", "--upstream", "compose.yaml"])
+      )
+      #expect(outcome.status == 0, "\(block.text)\(outcome.errors)")
     }
   }
 
-  /// Completion offers the keys of the table that profiles are read by, save those with a name of the operator's.
-  @Test func `the reference of the profile has every key, and none besides`() throws {
+  /// Each line must be the start of a line of the file, in the file's order.
+  private func expectExcerpt(_ excerpt: String, of path: String) throws {
+    var lines = try MarkdownPage.read(path).split(separator: "\n")[...]
+    for line in excerpt.split(separator: "\n") {
+      let index = try #require(lines.firstIndex { $0.hasPrefix(line) }, "\(path) has no further line `\(line)`")
+      lines = lines[(index + 1)...]
+    }
+  }
+
+  @Test(.enabled(if: LocalAWS.shared != nil, "needs the AWS CLI and moto"), arguments: pages(with: "sh"))
+  func `every command runs`(path: String) throws {
+    // PasteRecipeTests runs the other sections of that page without stand-ins.
+    let commands = try MarkdownPage(path).blocks
+      .filter { $0.language == "sh" && (path != "docs/paste.md" || $0.section == "Check the cluster") }
+      .map(\.text).joined()
+    let placeholders = Set(commands.matches(of: #/\$([A-Z][A-Z_]+)/#).map(\.1)).map { ": \"${\($0):=example}\"" }
+    let scratch = try Scratch()
+    let outcome = try #require(LocalAWS.shared).shell(
+      """
+      CHECKOUT='\(Scratch.checkout.path)' HOME=$PWD
+      . "$CHECKOUT/Tests/Documentation/stand-ins.sh"
+      kafka-cloud-init \(Self.initOrders.joined(separator: " "))
+      kafka-cloud-init render orders
+      \(placeholders.joined(separator: "\n"))
+      \(commands)
+      """,
+      in: scratch
+    )
+    let problems = (try? scratch.read("problems")) ?? ""
+    #expect(outcome.status == 0 && problems.isEmpty, "\(problems)\(outcome.errors.suffix(1_000))")
+  }
+
+  @Test(arguments: MarkdownPage.paths)
+  func `a page has a title, and every code block a language`(path: String) throws {
+    let page = try MarkdownPage(path)
+    #expect(page.text.hasPrefix("# "))
+    let languages = ["sh", "yaml", "text", "json", "hcl", "python", "properties", "swift"]
+    #expect(page.blocks.filter { !languages.contains($0.language) }.map(\.text) == [])
+  }
+
+  @Test(arguments: MarkdownPage.paths) func `every relative link resolves to a file and heading`(path: String) throws {
+    let page = Scratch.checkout.appending(path: path)
+    for link in try MarkdownPage.read(path).matches(of: #/\]\(([^):#]*)(?:#([^)]*))?\)/#) {
+      let target = link.1.isEmpty ? page : page.deletingLastPathComponent().appending(path: link.1)
+      #expect(FileManager.default.fileExists(atPath: target.path), "\(link.0)")
+      guard let anchor = link.2, let text = try? String(contentsOf: target, encoding: .utf8) else { continue }
+      // GitHub's anchors: lower case, hyphens for spaces, and no other punctuation.
+      let anchors = text.split(separator: "\n").filter { $0.hasPrefix("#") }.map { heading in
+        heading.drop { $0 == "#" }.dropFirst().lowercased().replacing(" ", with: "-")
+          .filter { $0.isLetter || $0.isNumber || "-_".contains($0) }
+      }
+      #expect(anchors.contains(String(anchor)), "\(link.0)")
+    }
+  }
+
+  @Test func `the README starts with the make commands, and shows fifteen lines of real user-data`() throws {
+    let readme = try MarkdownPage("README.md")
+    let firstScreen = readme.text.split(separator: "\n", omittingEmptySubsequences: false).prefix(24).joined()
+    for words in ["launch template", "Auto Scaling", "make render", "make test"] {
+      #expect(firstScreen.contains(words))
+    }
+    let excerpt = try #require(readme.blocks.first { $0.argument == "output/prod/broker-1/user-data.yaml" })
+    #expect(excerpt.text.split(separator: "\n").count == 15)
+  }
+
+  @Test func `the README quotes the price that init prints`() throws {
+    let price = try #require(try Scratch().run(Self.initOrders).output.firstMatch(of: /about \d+ USD a month/))
+    #expect(try MarkdownPage.read("README.md").contains(price.0), "\(price.0)")
+  }
+
+  /// Completion offers every key of the schema, except those that the user names.
+  @Test func `the profile reference lists exactly the keys of the schema`() throws {
     let offered = try Scratch().run(["complete", "render", "--set", ""]).output.split(separator: "\n")
       .filter { !$0.hasPrefix("broker.") }.map { String($0.dropLast()) }
-    let documented = try Self.text("docs/profile.md").matches(of: #/^\| `([^`]+)` \|/#.anchorsMatchLineEndings())
-      .map { String($0.1).replacing("[]", with: "[0]") }
+    let documented = try MarkdownPage.read("docs/profile.md").matches(
+      of: #/^\| `([^`]+)` \|/#.anchorsMatchLineEndings()
+    )
+    .map { String($0.1).replacing("[]", with: "[0]") }
     #expect(documented.count > 40)
     for key in documented where !key.contains("*") && key != "extends" {
       #expect(offered.contains(key), "there is no key \(key)")
@@ -34,57 +117,5 @@ import Testing
       let isThere = documented.contains { $0 == key || $0.hasPrefix("\(key).") }
       #expect(isThere, "docs/profile.md lacks \(key)")
     }
-  }
-
-  private static let pages =
-    ["README.md"]
-    + [
-      "connect", "secure", "watch", "change", "replace", "grow", "upgrade", "backup", "delete",
-      "boot-stops", "boot",
-    ]
-    .map { "docs/\($0).md" }
-
-  @Test(arguments: pages.dropFirst() + ["docs/profile.md", "docs/findings.md"])
-  func `a page says in its first line whom it is for`(path: String) throws {
-    let lines = try Self.text(path).split(separator: "\n")
-    #expect(lines[0].hasPrefix("# ") && lines[1].hasPrefix("For who"))
-  }
-
-  /// What the commands of a page run with: ours is the program, and what others would do is taken for done.
-  private static let surroundings = """
-    for name in cd tar apt curl kcat docker aws xargs; do eval "$name() { cat > /dev/null; }"; done < /dev/null
-    kafka-cloud-init() {
-      # There is no cluster to wait for, and where there is a difference the command says so by its exit code.
-      case $1 in
-        verify | diff) "$PROGRAM" "${@/15m/0s}" < /dev/null || [ $? = 1 ] ;;
-        *) "$PROGRAM" "$@" < /dev/null ;;
-      esac
-    }
-    VOLUME=vol-0123456789abcdef0
-    ./output/orders/cluster.sh() { bash output/orders/cluster.sh "$1" --help | grep -q "^  $1"; }
-    make() { grep -q "^$1:" "$MAKEFILE"; }
-    sudo() {
-      case "$1 ${2-}" in
-        "kafka-node boot" | "kafka-node status" | "kafka-node stop" | "kafka-node compose" | "kafka-node tool" | "xfs_growfs /data") ;;
-        "kafka-node "*) grep -qF " step_$2() " output/orders/broker-1/user-data.yaml ;;
-        *) [ "$(type -t "$1")" = function ] || [ "$1" = systemctl ] ;;
-      esac
-    }
-    """
-
-  @Test(arguments: pages) func `every command in a document runs`(path: String) throws {
-    let scratch = try Scratch()
-    let text = try Self.text(path).replacing(#/```.*?```/#.dotMatchesNewlines(), with: "")
-    let commands = text.split(separator: "\n").filter { $0.hasPrefix("    ") }.map { $0.drop { $0 == " " } }
-    #expect(!commands.isEmpty)
-    let first = text.contains("    kafka-cloud-init init orders") ? "" : "kafka-cloud-init init orders\n"
-    let render = "kafka-cloud-init render orders\n"
-    try scratch.write(
-      "\(Self.surroundings)\n\(first)\(first.isEmpty ? "" : render)\(commands.joined(separator: "\n"))\n",
-      to: "commands"
-    )
-    let makefile = Scratch.checkout.appending(path: "Makefile").path
-    let outcome = try scratch.shell("bash -eu commands < /dev/null", environment: ["MAKEFILE": makefile])
-    #expect(outcome.status == 0, "\(outcome.errors.suffix(1_000))")
   }
 }

@@ -1,0 +1,57 @@
+import Foundation
+import TestSupport
+
+/// The code blocks of a page of the documentation.
+struct MarkdownPage {
+  struct Block {
+    /// The first word after the opening fence; `sh` for an indented block.
+    let language: String
+    /// The second word after the opening fence, if any.
+    let argument: String?
+    /// The last second-level heading above the block.
+    let section: String
+    let text: String
+  }
+
+  /// README.md and every page below docs/.
+  static let paths =
+    ["README.md"]
+    + ((try? FileManager.default.subpathsOfDirectory(atPath: Scratch.checkout.appending(path: "docs").path)) ?? [])
+    .filter { $0.hasSuffix(".md") }.sorted().map { "docs/\($0)" }
+
+  let text: String
+  private(set) var blocks: [Block] = []
+
+  init(_ path: String) throws {
+    text = try Self.read(path)
+    var lines = text.split(separator: "\n", omittingEmptySubsequences: false)[...]
+    var (section, followsBlankLine) = ("", true)
+    while let line = lines.popFirst() {
+      let indentation = line.prefix { $0 == " " }.count
+      let content = line.dropFirst(indentation)
+      func joined(_ lines: some Sequence<Substring>) -> String {
+        lines.map { "\($0.dropFirst(indentation))\n" }.joined()
+      }
+      if line.hasPrefix("## ") {
+        section = String(line.dropFirst(3))
+      } else if content.hasPrefix("```") {
+        let info = content.dropFirst(3).split(separator: " ").map(String.init)
+        let body = lines.prefix { !$0.drop { $0 == " " }.hasPrefix("```") }
+        lines = lines.dropFirst(body.count + 1)
+        blocks.append(
+          Block(language: info.first ?? "", argument: info.dropFirst().first, section: section, text: joined(body))
+        )
+      } else if indentation >= 4 && followsBlankLine {
+        let body = lines.prefix { $0.hasPrefix(line.prefix(indentation)) }
+        lines = lines.dropFirst(body.count)
+        blocks.append(Block(language: "sh", argument: nil, section: section, text: joined([line] + body)))
+      }
+      followsBlankLine = content.isEmpty
+    }
+  }
+
+  /// Reads a file of the checkout.
+  static func read(_ path: String) throws -> String {
+    try String(contentsOf: Scratch.checkout.appending(path: path), encoding: .utf8)
+  }
+}
