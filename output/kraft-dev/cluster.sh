@@ -14,7 +14,7 @@ IDENTITY='fixed'
 CLAIMS=''
 RELEASE='8.3.0'
 COST='78'
-BOOTSTRAP_SERVERS='kafka.example.com:29092'
+BOOTSTRAP_SERVERS='kafka.example.com:9092'
 CLIENT_USERS=''
 CLIENT_PROTOCOL='PLAINTEXT'
 SSH_USER='ec2-user'
@@ -23,7 +23,7 @@ UI='kafka-ui 1 8080 http://localhost:8080 admin KAFKA_UI_PASSWORD'
 MOUNT='/data'
 PARTS='templates security_group volumes instances backup'
 SECURITY_GROUPS=''
-RULES='vpc 29092 8081 8082
+RULES='vpc 29092 9092 8081 8082
 here 22'
 DEVICE='/dev/sdf'
 VOLUME='--volume-type gp3 --iops 3000 --throughput 125 --size 100'
@@ -342,7 +342,7 @@ apply() {
   need_zones
   if [ "${AUTHORITY_PARAMETER-}" ]; then need_authority; fi
   note "$ACCOUNT $REGION"
-  if [ "${BOARD_PATH-}" ]; then keep_board; fi
+  if [ "${BUNDLE_PATH-}" ]; then upload_bundle; fi
   deploy
 }
 
@@ -1462,7 +1462,7 @@ run_delete() {
     [ "$answer" = "$CLUSTER" ] || fail "nothing is deleted, since that isn't the name $CLUSTER. Without a terminal say --yes"
   fi
   remove
-  if [ "${BOARD_PATH-}" ]; then remove_board; fi
+  if [ "${BUNDLE_PATH-}" ]; then delete_bundle; fi
   left=$(instances | awk '{print $2}')
   [ -z "$left" ] || fail "these instances still run, and nothing knows them any more. See why, and end them in the EC2 console:" $left
   if [ "$(snapshots || true)" ]; then say "its snapshots stay, and are billed: docs/delete.md says how to delete them"; fi

@@ -345,7 +345,7 @@ apply() {
   need_zones
   if [ "${AUTHORITY_PARAMETER-}" ]; then need_authority; fi
   note "$ACCOUNT $REGION"
-  if [ "${BOARD_PATH-}" ]; then keep_board; fi
+  if [ "${BUNDLE_PATH-}" ]; then upload_bundle; fi
   deploy
 }
 
@@ -1465,7 +1465,7 @@ run_delete() {
     [ "$answer" = "$CLUSTER" ] || fail "nothing is deleted, since that isn't the name $CLUSTER. Without a terminal say --yes"
   fi
   remove
-  if [ "${BOARD_PATH-}" ]; then remove_board; fi
+  if [ "${BUNDLE_PATH-}" ]; then delete_bundle; fi
   left=$(instances | awk '{print $2}')
   [ -z "$left" ] || fail "these instances still run, and nothing knows them any more. See why, and end them in the EC2 console:" $left
   if [ "$(snapshots || true)" ]; then say "its snapshots stay, and are billed: docs/delete.md says how to delete them"; fi

@@ -1,0 +1,81 @@
+services:
+  controller:
+    image: confluentinc/cp-kafka:8.3.0
+    container_name: controller
+    # The image has this variable, empty, with which Kafka doesn't start.
+    command: [env, -u, KAFKA_ADVERTISED_LISTENERS, /etc/confluent/docker/run]
+    environment:
+      KAFKA_NODE_ID: 10002
+      KAFKA_PROCESS_ROLES: controller
+      CLUSTER_ID: H7YVEJ1OyosJKNAu6jKxIg
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 10001@kafka-1.example.internal:9093,10002@kafka-2.example.internal:9093,10003@kafka-3.example.internal:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_LISTENERS: CONTROLLER://:9093
+      KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: CONTROLLER:PLAINTEXT
+      KAFKA_DEFAULT_REPLICATION_FACTOR: 3
+      KAFKA_MIN_INSYNC_REPLICAS: 2
+      KAFKA_NUM_PARTITIONS: 3
+      KAFKA_OFFSETS_RETENTION_MINUTES: 43200
+      KAFKA_HEAP_OPTS: -Xmx512m -XX:+ExitOnOutOfMemoryError
+    ports: ['9093:9093']
+    volumes:
+    - /data/controller-data:/var/lib/kafka/data
+    extra_hosts:
+    - kafka-2.example.internal:host-gateway
+    restart: unless-stopped
+  broker:
+    image: confluentinc/cp-kafka:8.3.0
+    container_name: broker
+    # For other containers.
+    networks: {default: {aliases: [kafka-2.example.internal]}}
+    environment:
+      KAFKA_NODE_ID: 2
+      KAFKA_PROCESS_ROLES: broker
+      CLUSTER_ID: H7YVEJ1OyosJKNAu6jKxIg
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 10001@kafka-1.example.internal:9093,10002@kafka-2.example.internal:9093,10003@kafka-3.example.internal:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_BROKER_RACK: ap-northeast-2b
+      # Clients use PLAINTEXT_HOST.
+      KAFKA_LISTENERS: PLAINTEXT://0.0.0.0:29092,PLAINTEXT_HOST://0.0.0.0:9092
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-2.example.internal:29092,PLAINTEXT_HOST://kafka-2.example.internal:9092
+      KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,PLAINTEXT_HOST:PLAINTEXT,CONTROLLER:PLAINTEXT
+      KAFKA_AUTO_CREATE_TOPICS_ENABLE: 'false'
+      KAFKA_DEFAULT_REPLICATION_FACTOR: 3
+      KAFKA_MIN_INSYNC_REPLICAS: 2
+      KAFKA_NUM_PARTITIONS: 3
+      KAFKA_OFFSETS_RETENTION_MINUTES: 43200
+      KAFKA_HEAP_OPTS: -Xms1024m -Xmx1024m -XX:+ExitOnOutOfMemoryError
+    ports: ['29092:29092', '9092:9092']
+    volumes:
+    - /data/kafka-data:/var/lib/kafka/data
+    # By this name the broker finds its controller.
+    extra_hosts:
+    - kafka-2.example.internal:host-gateway
+    restart: unless-stopped
+    stop_grace_period: 6m
+    ulimits: {nofile: 100000}
+    depends_on: [controller]
+  schema-registry:
+    image: confluentinc/cp-schema-registry:8.3.0
+    container_name: schema-registry
+    depends_on: [broker]
+    environment:
+      SCHEMA_REGISTRY_HOST_NAME: kafka-2.example.internal
+      SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS: PLAINTEXT://broker:29092
+      SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR: 3
+      SCHEMA_REGISTRY_HEAP_OPTS: -Xmx512m
+    ports: ['8081:8081']
+    restart: unless-stopped
+  rest-proxy:
+    image: confluentinc/cp-kafka-rest:8.3.0
+    container_name: rest-proxy
+    depends_on: [broker]
+    environment:
+      KAFKA_REST_HOST_NAME: kafka-2.example.internal
+      KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
+      KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
+      KAFKA_REST_ID: rest-proxy-2
+      # Not KAFKA_REST_.
+      KAFKAREST_HEAP_OPTS: -Xmx256m
+    ports: ['8082:8082']
+    restart: unless-stopped
