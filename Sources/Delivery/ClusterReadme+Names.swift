@@ -20,7 +20,7 @@ extension ClusterReadme {
       """
   }
 
-  /// The longest domain that all host names share, or the host name of a single node. Nil if they share none.
+  /// The longest domain that all host names share, or the host name of a single node; nil if they share none.
   static func domain(of cluster: Cluster) -> String? {
     let names = cluster.nodes.map { Array($0.host.split(at: ".").reversed()) }
     if names.count == 1 { return cluster.nodes[0].host }

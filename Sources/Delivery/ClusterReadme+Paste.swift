@@ -136,7 +136,7 @@ extension ClusterReadme {
       + "`\(cluster.data.device)` and **Delete on termination: No**."
   }
 
-  /// The template's volume tags also go on the root volume, which must not look like a data volume to claim.
+  /// The template's volume tags also apply to the root volume, which must not look like a data volume to claim.
   private static func tagsStep(_ cluster: Cluster) -> String {
     "**Tags.** In the template, tag \(cluster.claimsVolumes ? "instances only (not volumes)" : "instances and volumes") "
       + "with \(tags(cluster, withBrokerID: !cluster.hasVolumeIdentity))."

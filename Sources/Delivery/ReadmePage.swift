@@ -1,6 +1,8 @@
 import Text
 
-/// Converts a cluster's README to HTML. Supports only the Markdown that `ClusterReadme` writes.
+/// Converts a cluster's README to HTML.
+///
+/// Supports only the Markdown that `ClusterReadme` writes.
 struct ReadmePage {
   struct Section {
     let title: String
@@ -154,7 +156,9 @@ private struct Line {
     takeText(to: place)
   }
 
-  /// Consumes a span delimited by equal runs of one byte, or by the end of the line. Returns the offset after it.
+  /// Consumes a span delimited by equal runs of one byte, or by the end of the line.
+  ///
+  /// Returns the offset after it.
   private mutating func take(_ name: Element.Name, at start: Int) -> Int {
     takeText(to: start)
     let mark = bytes[start]

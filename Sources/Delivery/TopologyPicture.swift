@@ -87,7 +87,9 @@ private struct Drawing {
     }
   }
 
-  /// A star, explained in the legend. Filled and empty circles would read as up and down.
+  /// A star, explained in the legend.
+  ///
+  /// Filled and empty circles would read as up and down.
   private static let quorumMark = "\u{2605}"
 
   private struct Line {

@@ -9,7 +9,7 @@ struct Hunk {
     case added = "+"
   }
 
-  /// The YAML or JSON keys that enclose the first change, such as `services: broker: environment`. May be empty.
+  /// The YAML or JSON keys that enclose the first change, such as `services: broker: environment`; may be empty.
   let keys: String
   /// The line number of the first change.
   let line: Int

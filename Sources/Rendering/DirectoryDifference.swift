@@ -18,7 +18,9 @@ package struct DirectoryDifference {
 
   private let directory: String
   private var sections: [Section] = []
-  /// The file that shows each change, by the change's fingerprint. File names omit the broker's directory.
+  /// The file that shows each change, by the change's fingerprint.
+  ///
+  /// File names omit the broker's directory.
   private var shown: [[[UInt8]]: String] = [:]
   /// The index of the section that shows a set of changes, by file name and fingerprints.
   private var files: [String: [[[[UInt8]]]: Int]] = [:]

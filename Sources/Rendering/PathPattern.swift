@@ -10,7 +10,7 @@ struct PathPattern: ExpressibleByStringLiteral, Sendable {
 
   func matches(_ path: String) -> Bool { id(in: path) != nil }
 
-  /// The broker id in a matching path, or 0 if the pattern has no `{id}`. Nil if the path does not match.
+  /// The broker id in a matching path, or 0 if the pattern has no `{id}`; nil if the path does not match.
   func id(in path: String) -> Int? { Self.match(text[...], Array(path.utf8)[...], id: 0) }
 
   private static func match(_ pattern: ArraySlice<UInt8>, _ path: ArraySlice<UInt8>, id: Int) -> Int? {

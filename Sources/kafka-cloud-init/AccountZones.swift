@@ -24,7 +24,7 @@ struct AccountZones {
     )
   }
 
-  /// The sorted zones. Empty if the CLI is missing, is not signed in, or needs more than two further seconds.
+  /// The sorted zones; empty if the CLI is missing, is not signed in, or needs more than two further seconds.
   mutating func answer() -> [String] {
     guard let reply = programs?.reply(timeout: 2), reply.status == 0 else { return [] }
     return String(decoding: reply.output, as: UTF8.self).split(at: "\n").map(String.init)

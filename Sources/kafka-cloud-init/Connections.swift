@@ -64,7 +64,9 @@ func response(from endpoint: Endpoint, to request: [UInt8], timeout: Int) -> [UI
   return Array(answer.dropFirst(4))
 }
 
-/// Starts a non-blocking connection. The result is nil while the connection is in progress.
+/// Starts a non-blocking connection.
+///
+/// The result is nil while the connection is in progress.
 private func begin(_ endpoint: Endpoint) -> (socket: Int32, result: Connection?) {
   guard let port = UInt16(exactly: endpoint.port) else { return (-1, .failed("invalid port")) }
   var four = sockaddr_in()
@@ -88,7 +90,9 @@ private func begin(_ endpoint: Endpoint) -> (socket: Int32, result: Connection?)
   return (socket, code == EINPROGRESS ? nil : result(code))
 }
 
-/// Connects to an IPv4 or IPv6 address. Returns 0 or `errno`.
+/// Connects to an IPv4 or IPv6 address.
+///
+/// Returns 0 or `errno`.
 private func connect<Address>(_ socket: Int32, _ address: inout Address) -> Int32 {
   unsafe withUnsafePointer(to: &address) { pointer in
     unsafe pointer.withMemoryRebound(to: sockaddr.self, capacity: 1) { address in

@@ -60,7 +60,9 @@ final class DirectoryReplacement {
 
   deinit { if isBegun { clear() } }
 
-  /// Removes the staging directory. The manifest goes last, because it tells generated files from the user's.
+  /// Removes the staging directory.
+  ///
+  /// The manifest goes last, because it tells generated files from the user's.
   private func clear() {
     for name in (try? names(in: staging)) ?? [] where !name.isSame(as: ClusterRecord.path) {
       remove("\(staging)/\(name)")
@@ -98,7 +100,9 @@ final class DirectoryReplacement {
     }
   }
 
-  /// Swaps in the new version. Touches nothing if it equals the old one.
+  /// Swaps in the new version.
+  ///
+  /// Touches nothing if it equals the old one.
   func commit() throws(FileError) {
     let old = try files(below: directory)
     guard isChanged || old.contains(where: { written.contains($0) && !paths.contains($0) }) else { return }

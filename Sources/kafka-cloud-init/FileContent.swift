@@ -42,13 +42,15 @@ struct FileContent {
     extensionPrefix: "x-"
   )
 
-  /// Whether the file name suggests YAML. Standard input and pipes have no name, and are accepted.
+  /// Whether the file name suggests YAML.
+  ///
+  /// Standard input and pipes have no name, and are accepted.
   func isNamed(_ path: String) -> Bool {
     path == "-" || path.ends(with: ".yaml") || path.ends(with: ".yml")
       || path.begins(with: "/dev/") || path.begins(with: "/proc/self/fd/")
   }
 
-  /// Why the file is not of this kind, without quoting its content. Nil if it may be, even with errors.
+  /// Why the file is not of this kind, without quoting its content; nil if it may be, even with errors.
   func fault(of source: Source, document: Node?, findings: [Diagnostic]) -> String? {
     guard let document else {
       if looksRight(source.bytes) { return nil }

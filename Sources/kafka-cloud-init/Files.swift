@@ -113,7 +113,9 @@ func writeErrors(_ text: String) {
   try? writeAll(Array(text.utf8), to: STDERR_FILENO, path: "standard error")
 }
 
-/// Creates a file. Fails if it already exists.
+/// Creates a file.
+///
+/// Fails if it already exists.
 func writeFile(_ bytes: [UInt8], to path: String, isExecutable: Bool = false) throws(FileError) {
   let descriptor = unsafe open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, isExecutable ? 0o777 : 0o666)
   guard descriptor >= 0 else { throw FileError("write", path) }
@@ -152,7 +154,7 @@ enum FileKind {
   case other
 }
 
-/// The type of the file at a path, without following symbolic links. Nil if nothing is there.
+/// The type of the file at a path, without following symbolic links; nil if nothing is there.
 func kind(at path: String) -> FileKind? {
   var status = stat()
   guard unsafe lstat(path, &status) == 0 else { return nil }

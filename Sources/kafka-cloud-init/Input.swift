@@ -86,7 +86,9 @@ struct Input {
     return document(path, extendedBy: [], at: nil, into: &diagnostics)
   }
 
-  /// Parses a file. `mark` is the `extends` key that names it, or nil for a path from the command line.
+  /// Parses a file.
+  ///
+  /// `mark` is the `extends` key that names it, or nil for a path from the command line.
   private mutating func parse(
     _ path: String,
     as kind: FileContent,

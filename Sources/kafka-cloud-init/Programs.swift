@@ -38,7 +38,7 @@ struct Programs {
     return programs.replies.compactMap(\.self)
   }
 
-  /// Starts a command in the background. Nil if it can't be started.
+  /// Starts a command in the background; nil if it can't be started.
   init?(starting tool: Tool, _ arguments: [String]) {
     self.init(replies: [nil])
     do throws(FileError) { try start(tool, arguments, 0, 0) } catch { return nil }
@@ -135,7 +135,9 @@ private struct RunningProgram {
     }
   }
 
-  /// The reply, or nil while the program is running. Kills a program that has timed out.
+  /// The reply, or nil while the program is running.
+  ///
+  /// Kills a program that has timed out.
   func end() -> Reply? {
     var status: Int32 = 0
     let isLate = uptime() >= deadline

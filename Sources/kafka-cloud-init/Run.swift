@@ -91,7 +91,9 @@ struct Run {
     return nil
   }
 
-  /// Renders each cluster against its earlier output. Omits clusters that can't be rendered.
+  /// Renders each cluster against its earlier output.
+  ///
+  /// Omits clusters that can't be rendered.
   mutating func renderings() -> [Rendering] {
     var found = diagnostics
     let renderings = renderings(into: &found)

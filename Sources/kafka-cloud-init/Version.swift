@@ -1,7 +1,9 @@
 import CVersion
 
 enum Version {
-  /// The next tag without its `v`. It must match the first entry of CHANGELOG.md.
+  /// The next tag without its `v`.
+  ///
+  /// It must match the first entry of CHANGELOG.md.
   static let number = "0.3.0"
   /// The release date, shown in the manual page.
   static let date = "2026-12-22"

@@ -31,7 +31,9 @@ enum CompletionCommand {
     return .success
   }
 
-  /// Prints the candidates for the last word of a command line. The completion scripts call this.
+  /// Prints the candidates for the last word of a command line.
+  ///
+  /// The completion scripts call this.
   static func complete(_ words: [String]) throws(FileError) -> ExitStatus {
     // bash splits words at `=`, and replaces only the part after the last one.
     var whole: [String] = []
@@ -76,7 +78,9 @@ enum CompletionCommand {
     }
   }
 
-  /// The subdirectories (with a trailing slash) and accepted files in the directory that `text` names. Expands `~`.
+  /// The subdirectories (with a trailing slash) and accepted files in the directory that `text` names.
+  ///
+  /// Expands `~`.
   private static func paths(beginningWith text: String, accepts: (String) -> Bool) -> [String] {
     let end = text.utf8.lastIndex(of: UInt8(ascii: "/")).map(text.utf8.index(after:)) ?? text.startIndex
     let directory = String(text[..<end])

@@ -206,7 +206,9 @@ struct InitQuestions {
     return []
   }
 
-  /// Validates one answer by applying it to an otherwise valid profile. Returns the help of the first error.
+  /// Validates one answer by applying it to an otherwise valid profile.
+  ///
+  /// Returns the help of the first error.
   func problem(_ set: (inout NewProfile) -> Void) -> String? {
     var profile = NewProfile(
       cluster: "new",
