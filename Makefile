@@ -1,14 +1,14 @@
-# What people type, and what CI calls. Each target does the set-up it needs.
+# Each target installs what it needs. CONTRIBUTING.md says when to run which.
 
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := build
 
-# The plain build is there in a minute, and is all that rendering and tests need.
+# The debug build takes a minute, and is enough for rendering and for the tests.
 plain := .build/debug/kafka-cloud-init
-# What people install is optimised, which takes the compiler three times as long.
+# The release build takes three times as long.
 program := .build/release/kafka-cloud-init
-# On Linux the optimised program is one static file that runs on any distribution of the architecture.
+# A static executable runs on any Linux distribution of the same architecture.
 static := $(if $(filter Linux,$(shell uname -s)),-Xswiftc -static-executable)
 
 profiles := $(basename $(notdir $(wildcard profiles/*.yaml)))
@@ -16,47 +16,61 @@ profiles := $(basename $(notdir $(wildcard profiles/*.yaml)))
 PREFIX ?= /usr/local
 share = $(DESTDIR)$(PREFIX)/share
 
-.PHONY: render test boot-test release-test metrics-test dist goldens plain build install lint format schema bench clean check-output
+.PHONY: render test test-all boot-test release-test metrics-test aws-test plain test-build build install dist lint format schema \
+  goldens tables bench clean
 
 render: plain ## render the shipped profiles into output/
 	$(plain) render $(profiles)
 
-test: ## run all tests
+# The linters use the core that the build leaves idle while it links or compiles a single module.
+test: ## run the linters and all tests except those in Tests/slow-suites.txt
 	Scripts/install-packages test
 	Scripts/install-prometheus
-	$(MAKE) lint check-output
-	Scripts/run-tests
+	$(MAKE) --no-print-directory --jobs=2 lint test-build
+	$(plain) render $(profiles) --check
+	Scripts/run-tests --skip-build --fast
 
-# SCENARIOS: names, or `fast` for those that CI runs; all when not given.
-boot-test: plain ## boot the profiles in virtual machines (root, minutes; SCENARIOS="reboot power-cut" or fast)
+test-all: test ## run `make test`, then the slow suites
+	Scripts/run-tests --skip-build --slow
+
+# SCENARIOS: scenario names, or `fast` for those that CI runs. The default is all of them.
+boot-test: plain ## boot the profiles in virtual machines (needs root; SCENARIOS="reboot power-cut" or fast)
 	Scripts/install-packages boot-test
-	Tests/Boot/run $(SCENARIOS)
+	Tests/Boot/run $(SCENARIOS) | tee .build/boot-test.log
 
-# RELEASES: versions; the newest of every line when not given, and then whole clusters, and what `make dist` packs and a bare machine too.
-release-test: plain ## start Kafka of every release line under Docker, and try what dist packs (root, minutes)
+# RELEASES: versions. The default is the newest of every release line, followed by whole clusters and the distribution tests.
+release-test: plain ## start Kafka of every release line under Docker, and test the packages (needs root)
 	Scripts/install-packages release-test
 	Tests/Boot/releases $(RELEASES)
 	$(if $(RELEASES),,Tests/Boot/clusters)
 	$(if $(RELEASES),,Tests/Distribution/run)
 
-# CASES: releases with who keeps their metadata, such as 8.3.0=kraft; the four that differ most when not given.
-metrics-test: plain ## watch real Kafka with Prometheus, and see each alert fire and end (root, half an hour)
+# CASES: releases with their metadata mode, such as 8.3.0=kraft. The default is the four that differ most.
+metrics-test: plain ## monitor real Kafka with Prometheus, and check that each alert fires and resolves (needs root; 30 minutes)
 	Scripts/install-packages metrics-test
 	Scripts/install-prometheus
 	Tests/Boot/metrics $(CASES)
 
-plain: ## build the program without optimisation
+aws-test: plain ## test on real AWS in your account (costs money and asks first; AWS_REGION, INSTANCE_TYPE)
+	Tests/AWS/run
+
+plain: ## build the debug executable
 	Scripts/install-packages build
 	Scripts/write-commit
 	swift build --product kafka-cloud-init
 
-build: ## build the optimised program and its manual page
+test-build: ## build the debug executable and the tests
+	Scripts/install-packages build
+	Scripts/write-commit
+	swift build --build-tests
+
+build: ## build the release executable and its manual page
 	Scripts/install-packages build
 	Scripts/write-commit
 	swift build -c release $(static) --product kafka-cloud-init
 	$(program) completion --manual-page > .build/kafka-cloud-init.1
 
-install: build ## install the program, its manual, its completion scripts and docs/ below PREFIX (/usr/local)
+install: build ## install the program, its manual page, its completion scripts and docs/ under PREFIX (/usr/local)
 	install -D $(program) $(DESTDIR)$(PREFIX)/bin/kafka-cloud-init
 	install -D -m 644 .build/kafka-cloud-init.1 $(share)/man/man1/kafka-cloud-init.1
 	install -D -m 644 -t $(share)/doc/kafka-cloud-init/docs docs/*.md
@@ -65,37 +79,33 @@ install: build ## install the program, its manual, its completion scripts and do
 	$(program) completion zsh > $(share)/zsh/site-functions/_kafka-cloud-init
 	$(program) completion fish > $(share)/fish/vendor_completions.d/kafka-cloud-init.fish
 
-dist: build ## pack the program into dist/: tar.gz, .deb and SHA256SUMS for machines of this architecture
+dist: build ## write a tar.gz, a .deb and SHA256SUMS for this architecture to dist/
 	Scripts/make-dist
 
-# ScriptTests checks the boot steps, as whole scripts.
-lint: ## check format, shell and Python
+lint: ## check the Swift format, the shell scripts and the Python scripts
 	Scripts/install-python-tools
-	swift format lint --strict --recursive Sources Tests Package.swift
-	git ls-files '*.sh' ':!Tests/Released' ':!Sources/Bootstrap/Steps' Scripts Tests/Distribution .ci/run | xargs shellcheck
-	PATH="$$PATH:.build/python/bin"; ! command -v ruff > /dev/null || ruff check Benchmarks Scripts Tests
+	Scripts/lint | tee .build/lint.log
 
 format: ## format the Swift sources
 	swift format --in-place --recursive Sources Tests Package.swift
 
-schema: plain ## renew docs/profile.schema.json
+schema: plain ## regenerate docs/profile.schema.json
 	$(plain) schema > docs/profile.schema.json
 
-check-output: plain ## hold the committed output to what the program writes
-	$(plain) render $(profiles) --check
-
-goldens: ## take what findings and boot steps say, and what the profiles in Tests/Goldens, the jars of Kafka and the facts of EC2 give, for right
-	Scripts/install-packages build
-	Scripts/write-commit
-	swift build --build-tests
+# findings.txt collects the diagnostics that the tests of four modules compare; the two skipped suites compare none, and start other
+# programs. The table in docs/findings.md is then made from findings.txt.
+goldens: test-build ## regenerate Tests/Goldens and the tables in docs/findings.md and docs/boot.md
 	rm -f Tests/Goldens/findings.txt
-	RENEW_GOLDENS=1 swift test --skip-build --filter \
-	  "GoldenTests|BrokerPropertyTableTests|InstanceTypeTests|StepTableTests|^(Profile|Cluster|Compose|Change)Tests\."
-	RENEW_GOLDENS=1 swift test --skip-build --filter FindingTableTests
+	RENEW_GOLDENS=1 Scripts/run-tests --skip-build --skip 'DockerComposeTests|ReleaseParserTests' \
+	  --filter 'GoldenTests|StepTableTests|^(Profile|Cluster|Compose|Change)Tests\.'
+	RENEW_GOLDENS=1 Scripts/run-tests --skip-build --filter FindingTableTests
 
-bench: build ## print the benchmark's figures
+tables: test-build ## regenerate the tables of broker properties and instance types from Kafka's jars and moto's data
+	RENEW_GOLDENS=1 Scripts/run-tests --skip-build --filter 'BrokerPropertyTableTests|InstanceTypeTests'
+
+bench: build ## run the benchmark
 	Scripts/install-packages bench
 	Benchmarks/run $(program)
 
-clean: ## remove what builds made
+clean: ## remove all build products
 	rm -rf .build

@@ -19,7 +19,7 @@ jobs:
     steps:
       - run: apt-get update -q && apt-get install -q -y --no-install-recommends git make
       - uses: actions/checkout@v4
-      # The folder is another user's within the container, which git refuses otherwise.
+      # In the container the workspace belongs to another user, which git rejects by default.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: make dist
       - run: mv dist/SHA256SUMS dist/SHA256SUMS-${{ matrix.architecture }}

@@ -2,15 +2,56 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The workflows that build what is attached to a tag, which no test can run.
+/// The CI configuration.
 @Suite(.waiting) struct WorkflowTests {
   @Test(.enabled(if: LocalAWS.has("check-jsonschema"), "needs check-jsonschema: Scripts/install-python-tools"))
-  func `each workflow is one by the published schema`() throws {
-    let folder = Scratch.checkout.appending(path: ".github/workflows")
+  func `each GitHub workflow matches the published schema`() throws {
+    let directory = Scratch.checkout.appending(path: ".github/workflows")
     let outcome = try Scratch().shell(
-      "cd '\(folder.path)' && check-jsonschema --builtin-schema vendor.github-workflows *.yaml",
+      "cd '\(directory.path)' && check-jsonschema --builtin-schema vendor.github-workflows *.yaml",
       environment: LocalAWS.environment
     )
     #expect(outcome.status == 0, "\(outcome.output)\(outcome.errors)")
+  }
+
+  @Test(arguments: [
+    (#"✔ Test "nothing is skipped" passed after 0.1 seconds."#, true, true),
+    (#"➜ Test "a disk is formatted" skipped: "needs root and overlayfs: ""#, false, true),
+    (#"➜ Suite DiskTests skipped: "needs root and overlayfs: ""#, false, true),
+    (#"➜ Test "terraform needs root" skipped: "needs jq""#, false, false),
+    (#"➜ Test "terraform is disabled" skipped."#, false, false),
+    ("skipped  late-volume            no Kafka client on this machine", false, false),
+    ("skipped  mypy is not installed", false, false),
+  ])
+  func `a skipped test fails CI unless its reason is on the list`(
+    line: String,
+    passes: Bool,
+    passesOnGitHub: Bool
+  ) throws {
+    let scratch = try Scratch()
+    try scratch.write("\(line)\n", to: "test.log")
+    let script = Scratch.checkout.appending(path: "Scripts/check-skips").path
+    let list = Scratch.checkout.appending(path: ".github/allowed-skips.txt").path
+    #expect(try scratch.execute([script, "test.log"]).status == (passes ? 0 : 1))
+    #expect(try scratch.execute([script, "--allow", list, "test.log"]).status == (passesOnGitHub ? 0 : 1))
+  }
+
+  @Test func `a missing log fails CI`() throws {
+    let script = Scratch.checkout.appending(path: "Scripts/check-skips").path
+    #expect(try Scratch().execute([script, "test.log"]).status != 0)
+  }
+
+  /// A renamed suite would otherwise move to `make test` unnoticed.
+  @Test func `every suite on the list of slow suites exists`() throws {
+    let outcome = try Scratch().shell(
+      """
+      cd "$CHECKOUT/Tests"
+      sed 's/ *#.*//; /^$/d' slow-suites.txt | while IFS=. read -r target suite; do
+        grep -rqw "struct $suite" "$target" || echo "$target.$suite"
+      done
+      """,
+      environment: ["CHECKOUT": Scratch.checkout.path]
+    )
+    #expect(outcome == Outcome(status: 0, bytes: Data(), errors: ""))
   }
 }

@@ -3,10 +3,10 @@ import Foundation
 import Synchronization
 import Testing
 
-/// What a finding says, as it stands in `Tests/Goldens/findings.txt`.
+/// The text of a diagnostic, as recorded in `Tests/Goldens/findings.txt`.
 ///
-/// Tests name findings by id and place. Their texts are read in that file, where a change shows as a difference:
-/// `make goldens` writes it anew from what the tests have seen.
+/// Tests expect diagnostics by id and location only. Wording is reviewed in the diff of that file, which `make goldens`
+/// regenerates from the diagnostics that the tests compare.
 package struct FindingText {
   let message: String
   let help: String?
@@ -20,7 +20,7 @@ package struct FindingText {
     head = "\(finding.id.rawValue): \(finding.severity)"
   }
 
-  /// Its lines in the file: the message behind id and severity, then what to do, then the notes.
+  /// The entry in the file: id, severity and message, then the help, then the notes.
   private var lines: String {
     let more = [help, notes.isEmpty ? nil : "\(Self.note)\(notes.joined(separator: " | "))"].compactMap(\.self)
     return (["\(head): \(message)"] + more.map { "  \($0)" }).map { $0.replacing("\n", with: "\\n") }.joined(
@@ -46,21 +46,27 @@ package struct FindingText {
     return entry.isEmpty ? entries : entries.union([entry])
   }
 
-  /// Whether the file has it.
+  /// Whether the file has this text.
   ///
-  /// While goldens are renewed, the file takes what is asked for.
+  /// During `make goldens`, the text is added instead.
   var isKnown: Bool {
     let text = lines
     return Self.known.withLock { known in
       if !Self.isWritten { return known.contains(text) }
-      if known.insert(text).inserted {
-        try? Data((known.sorted().joined(separator: "\n") + "\n").utf8).write(to: Self.url)
-      }
-      return true
+      known.insert(text)
+      return Self.savesAtExit
     }
   }
 
-  /// What the program says by the id of the finding: what is wrong, and what to do, where it says that.
+  /// Saving after each new text would sort and write the whole file more than a thousand times.
+  private static let savesAtExit = atexit { FindingText.save() } == 0
+
+  private static func save() {
+    let text = known.withLock { $0.sorted().joined(separator: "\n") + "\n" }
+    try? Data(text.utf8).write(to: url)
+  }
+
+  /// Every recorded message and its help, by diagnostic id.
   package static var all: [String: [(message: String, help: String?)]] {
     var all: [String: [(message: String, help: String?)]] = [:]
     for entry in known.withLock({ $0 }).sorted() {
