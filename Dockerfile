@@ -1,4 +1,4 @@
-# The program alone, as an image that is the program: docker run --rm -v "$PWD:/work" kafka-cloud-init render dev
+# An image that contains only the program: docker run --rm -v "$PWD:/work" kafka-cloud-init render dev
 ARG SWIFT=6.3
 FROM swift:${SWIFT}-bookworm AS build
 RUN apt-get update -q \

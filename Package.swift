@@ -2,7 +2,7 @@
 
 import PackageDescription
 
-/// Settings of every target of ours; each feature is explained in the Swift Evolution proposal named beside it.
+/// Settings of every Swift target, each with the Swift Evolution proposal that explains it.
 let settings: [SwiftSetting] = [
   .enableUpcomingFeature("ExistentialAny"),  // SE-0335
   .enableUpcomingFeature("InternalImportsByDefault"),  // SE-0409
@@ -12,16 +12,16 @@ let settings: [SwiftSetting] = [
   .enableUpcomingFeature("ImmutableWeakCaptures"),  // SE-0481
   .strictMemorySafety(),  // SE-0458
   .treatAllWarnings(as: .error),  // SE-0443
-  // Types by their accessors: to look each up by its mangled name takes a short run a fifteenth of its instructions.
+  // Looking types up by mangled name costs about 7% of the instructions of a short run.
   .unsafeFlags(
     ["-Xfrontend", "-disable-concrete-type-metadata-mangled-name-accessors"],
     .when(configuration: .release)
   ),
 ]
 
-/// The pipeline in its order: a stage sees those before it and none below.
+/// The stages in order. Each may import only earlier ones.
 ///
-/// What a profile says reaches the stages below the cluster as the cluster's own decisions, so none of them sees Profile.
+/// Stages after Cluster do not import Profile: they use the decisions that Cluster made from it.
 let text: [Target.Dependency] = ["Text", "Findings"]
 let facts: [Target.Dependency] = text + ["YAML", "Catalog"]
 let cluster: [Target.Dependency] = facts + ["Services", "Cluster"]
@@ -63,7 +63,6 @@ let package = Package(
       dependencies: rendering + ["Profile", "Verification", "Arguments", "CLinux", "CVersion", "CTexts"]
     ),
 
-    // What several test targets share.
     .testTarget(
       name: "TestSupport",
       dependencies: rendering + ["CLinux", "Profile"],
@@ -101,7 +100,7 @@ for target in package.targets where target.type != .system && !targetsOfC.contai
   target.swiftSettings = settings
 }
 
-// All stages search and read text through these, and tests would spend most of their time in them.
+// Every stage processes text with these modules. Unoptimized, they would dominate the time of the tests.
 for target in package.targets where ["Text", "YAML"].contains(target.name) {
   target.swiftSettings?.append(.unsafeFlags(["-O"], .when(configuration: .debug)))
 }

@@ -1,12 +1,11 @@
-/* What the program can't do less than: emits the user-data and the compose files of a cluster through libyaml, and writes
- * what isn't YAML as ready bytes.
+/* A lower bound for the program's work: emits a cluster's user-data and compose files through libyaml, and copies all
+ * other files.
  *
  *   baseline PROFILE SCRIPT SOURCE TARGET FILE...
  *
- * Parses PROFILE, packs SCRIPT, reads each FILE below SOURCE and writes it below TARGET: YAML from its events, every other
- * file as it is. The boot script is gzip in every user-data, so it is compressed here too, once; whatever else the program
- * compresses, encodes or hashes counts against it, since it is ready here. Where TARGET is `-`, nothing is packed or
- * written, so that whoever measures can take away what reading the files takes: that is no part of the work. */
+ * Parses PROFILE, compresses SCRIPT once, and writes each FILE under SOURCE to TARGET: YAML from its events, other files
+ * unchanged. Anything else that the program compresses, encodes or hashes is free here. If TARGET is `-`, nothing is
+ * compressed or written, so that the cost of reading the files can be subtracted. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -66,7 +65,7 @@ static void write_file(const char *path, const unsigned char *bytes, size_t size
   if (!file || fwrite(bytes, 1, size, file) != size || fclose(file)) fail(path);
 }
 
-/* As the program packs it (Sources/Bootstrap/Gzip.swift). */
+/* Uses the same settings as Sources/Bootstrap/Gzip.swift. */
 static void pack(const struct file *script) {
   static unsigned char packed[LARGEST_FILE];
   z_stream stream = {.next_in = script->ready, .avail_in = (uInt)script->size, .next_out = packed, .avail_out = sizeof packed};
@@ -75,7 +74,7 @@ static void pack(const struct file *script) {
   deflateEnd(&stream);
 }
 
-/* A program that emits makes its events first, so each is made anew. */
+/* Copies the event, because a real generator also has to allocate each event that it emits. */
 static void make(const yaml_event_t *from, yaml_event_t *to) {
   switch (from->type) {
   case YAML_STREAM_START_EVENT: yaml_stream_start_event_initialize(to, YAML_UTF8_ENCODING); break;

@@ -1,5 +1,5 @@
-/* Runs a command and prints its wall time and CPU time in milliseconds and its peak memory in KiB. It is small itself,
- * since a process begins with the peak memory of the one that it was forked from. */
+/* Runs a command and prints its wall time and CPU time in milliseconds and its peak memory in KiB. It is written in C
+ * because a child inherits the peak memory of its parent. */
 #include <fcntl.h>
 #include <stdio.h>
 #include <sys/resource.h>

@@ -1,18 +1,20 @@
 import Foundation
 
-/// An AWS API on this machine (moto), for the tools of AWS to talk to; it ends with the tests.
+/// A local AWS API (moto) for the AWS CLI and Terraform, which exits with the tests.
+///
+/// Tests share account 123456789012. For an empty account, export an `AWS_ACCESS_KEY_ID` of twelve digits: its number.
 package final class LocalAWS: Sendable {
-  /// What Scripts/install-python-tools installs.
+  /// Where Scripts/install-python-tools installs commands.
   private static let tools = Scratch.checkout.appending(path: ".build/python/bin").path
 
-  /// Where commands are looked for: what is installed on the machine, then what the script installed.
+  /// A `PATH` that prefers the machine's own tools.
   package static let path = "\(ProcessInfo.processInfo.environment["PATH"] ?? ""):\(tools)"
 
-  /// The folder with Terraform's providers, where there is one.
+  /// The directory of an offline mirror of Terraform's AWS provider, if there is one.
   package static let providers: String? = {
     let find = """
-      for folder in "${TF_PLUGIN_MIRROR-}" /usr/local/share/terraform/plugins /opt/*; do
-        if [ -d "$folder/registry.terraform.io/hashicorp/aws" ]; then echo "$folder"; exit; fi
+      for mirror in "${TF_PLUGIN_MIRROR-}" /usr/local/share/terraform/plugins /opt/*; do
+        if [ -d "$mirror/registry.terraform.io/hashicorp/aws" ]; then echo "$mirror"; exit; fi
       done
       exit 1
       """
@@ -20,34 +22,34 @@ package final class LocalAWS: Sendable {
     return outcome.output.trimmingCharacters(in: .newlines)
   }()
 
-  /// Whether a command is there.
+  /// Whether a command is found in `path`.
   package static func has(_ command: String) -> Bool {
     (try? Scratch().shell("type \(command)", environment: environment))?.status == 0
   }
 
-  /// What the tools run with.
+  /// The base environment of the tools.
   package static let environment = [
     "PATH": path, "HOME": ProcessInfo.processInfo.environment["HOME"] ?? "/",
     "TF_PLUGIN_MIRROR": ProcessInfo.processInfo.environment["TF_PLUGIN_MIRROR"] ?? "",
   ]
 
-  /// The one that the tests share; nil where the AWS CLI or moto is missing.
+  /// The shared server, or nil if the AWS CLI or moto is not installed.
   package static let shared = try? LocalAWS()
 
   private let port: String
-  /// Its `aws`, where that can answer many times; the CLI of the machine where it can't.
-  private let folder: String
-  /// The server ends when this is closed.
+  /// Holds the fast `aws` command of local_aws.py. Without one, the machine's own CLI is used.
+  private let directory: String
+  /// The server exits when this is closed.
   private let input: Pipe
 
   private init() throws {
     struct Missing: Error {}
     guard Self.has("aws") else { throw Missing() }
-    folder = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString).path
+    directory = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString).path
     let script = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "local_aws.py").path
     let started = try Self.server(
       """
-      tool=$(type -P moto_server) && exec "$(dirname "$tool")/python3" \(script) \(folder)
+      tool=$(type -P moto_server) && exec "$(dirname "$tool")/python3" \(script) \(directory)
       """,
       environment: Self.environment.merging(Self.account) { $1 }
     ) { Int($0) != nil }
@@ -55,7 +57,7 @@ package final class LocalAWS: Sendable {
     (port, input) = started
   }
 
-  /// Starts a script that serves until its standard input ends, and gives what it says of itself on a line.
+  /// Starts a server that runs until its standard input closes, and returns the line by which it reports that it is ready.
   private static func server(
     _ script: String,
     environment: [String: String],
@@ -90,29 +92,29 @@ package final class LocalAWS: Sendable {
     Self.account.merging(["AWS_ENDPOINT_URL": "http://127.0.0.1:\(port)"]) { $1 }
   }
 
-  /// Terraform's provider, which stays: it takes longer to start, several times a command, than it takes to answer.
+  /// A resident AWS provider, or nil if none is installed.
   ///
-  /// What Terraform is told to find it by, and the server; nil where there is none.
+  /// Terraform would otherwise start it several times for each command. `attachment` is the value of `TF_REATTACH_PROVIDERS`.
   private static let provider: (attachment: String, input: Pipe)? = {
     guard let shared, let providers else { return nil }
     let started = try? server(
       """
       providers=("\(providers)"/registry.terraform.io/hashicorp/aws/5.*/*/terraform-provider-aws*)
-      # The test blocks all signals, which is inherited, but for one.
+      # The provider inherits the test's signal mask, which blocks everything except SIGKILL.
       "${providers[-1]}" -debug < /dev/null & provider=$!
       cat > /dev/null
       kill -KILL $provider
       """,
-      // It makes its whole schema anew for every command.
+      // The provider rebuilds its whole schema for every command, so garbage collection is expensive.
       environment: environment.merging(shared.endpoint) { $1 }.merging(["GOGC": "off", "GOMEMLIMIT": "3GiB"]) { $1 }
     ) { $0.contains("TF_REATTACH_PROVIDERS='") }
     guard let started, let start = started.line.firstIndex(of: "'") else { return nil }
     return (String(started.line[start...].dropFirst().dropLast()), started.input)
   }()
 
-  /// Runs a script of bash in which the tools of AWS talk to this API.
+  /// Runs a bash script in which the AWS CLI and Terraform call this API.
   ///
-  /// `terraform` has its provider at hand, and needs no `init`; `terraform_alone` begins as it does for an operator.
+  /// `terraform` uses the resident provider and needs no `init`. `terraform_alone` starts its own, as it does for a user.
   package func shell(_ script: String, in scratch: Scratch, withTerraform: Bool = false) throws -> Outcome {
     let terraform = """
       echo "provider_installation { filesystem_mirror { path = \\"$PROVIDERS\\" } }" > terraformrc
@@ -123,10 +125,10 @@ package final class LocalAWS: Sendable {
     return try scratch.shell(
       "set -eo pipefail\n\(withTerraform ? terraform : "")\n\(script)",
       environment: Self.environment.merging(endpoint) { $1 }.merging([
-        "PATH": "\(folder):\(Self.path)", "LOCAL_AWS": folder,
+        "PATH": "\(directory):\(Self.path)", "LOCAL_AWS": directory,
         "CHECKPOINT_DISABLE": "1", "TF_IN_AUTOMATION": "1", "TF_INPUT": "0", "PROVIDERS": Self.providers ?? "",
         "PROVIDER": withTerraform ? Self.provider?.attachment ?? "" : "", "GOGC": "off",
-        // Several threads of Terraform's take more of the processors for the same than one.
+        // Terraform uses less CPU time with one thread.
         "GOMAXPROCS": "1",
       ]) { $1 }
     )

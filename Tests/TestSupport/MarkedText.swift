@@ -1,16 +1,16 @@
 package import Findings
 
-/// A text of a test in which `«` and `»` stand round the places of findings, and `‹` and `›` round those of their notes.
+/// Test input in which `«…»` marks the location of a diagnostic, and `‹…›` the location of a note.
 package struct MarkedText {
   /// The text without the marks, under the name `t.yaml`.
   package let source: Source
   /// The text without the marks.
   package var text: String { String(decoding: source.bytes, as: UTF8.self) }
-  /// The places of findings, or of the values that a test is about.
+  /// The locations marked with `«…»`.
   package let places: [Place]
   private let notePlaces: [Place]
 
-  /// Reads a text with marks, none of them across lines or inside another of its kind.
+  /// Marks must not span lines or nest within a mark of the same kind.
   package init(_ text: String) {
     var bare = ""
     var line = 1
@@ -42,8 +42,9 @@ package struct MarkedText {
     notePlaces = places["‹"] ?? []
   }
 
-  /// The findings expected: the first at the first place of the text, and so on, and their notes likewise; where there
-  /// are more findings than places, those left over at the last.
+  /// Assigns the marked locations to the expected diagnostics and their notes, in order.
+  ///
+  /// Surplus diagnostics get the last location.
   package func findings(_ expected: [Finding]) -> [Finding] {
     var noteIndex = 0
     return expected.enumerated().map { index, finding in
@@ -58,7 +59,7 @@ package struct MarkedText {
   }
 }
 
-/// Where something stands in `t.yaml`.
+/// A location in `t.yaml`.
 package struct Place: Equatable, Comparable, CustomStringConvertible {
   let line: Int
   let column: Int
@@ -71,27 +72,21 @@ package struct Place: Equatable, Comparable, CustomStringConvertible {
   }
 }
 
-/// A finding by what a test says of it: how bad it is, its id, and its places.
+/// A diagnostic as tests compare it: by severity, id and locations.
 ///
-/// What it says stands in `Tests/Goldens/findings.txt`.
+/// Its text is checked against `Tests/Goldens/findings.txt`.
 package struct Finding: Equatable, CustomStringConvertible {
-  /// How bad it is.
   package let severity: Diagnostic.Severity
-  /// The diagnostic's id.
   package let id: String
   var place: Place?
-  /// Where its notes stand; nil for one about another file.
+  /// The location of each note; nil for a note about another file.
   var notes: [Place?]
-  /// What it says, which isn't compared; none of what a test expects.
+  /// Nil for an expected diagnostic.
   private var text: FindingText?
-  /// The sentence behind the id.
   package var message: String { text?.message ?? "" }
-  /// What to do.
   package var help: String? { text?.help }
-  /// The texts of its notes.
   package var noteTexts: [String] { text?.notes ?? [] }
 
-  /// Takes the finding from a diagnostic.
   init(_ finding: Diagnostic) {
     severity = finding.severity
     id = finding.id.rawValue
@@ -106,32 +101,32 @@ package struct Finding: Equatable, CustomStringConvertible {
     self.notes = Array(repeating: nil, count: notes)
   }
 
-  /// Whether a finding is the one that is expected, and says what is known of it.
+  /// Also requires each text to be in `Tests/Goldens/findings.txt`.
   package static func == (first: Finding, second: Finding) -> Bool {
     (first.severity, first.id, first.place) == (second.severity, second.id, second.place) && first.notes == second.notes
       && (first.text?.isKnown ?? true) && (second.text?.isKnown ?? true)
   }
 
-  /// The finding without its notes, for tests in which these are about another file.
+  /// For tests in which the notes refer to another file.
   package var withoutNotes: Finding {
     var finding = self
     finding.notes = []
     return finding
   }
 
-  /// An error that is expected, with so many notes.
+  /// An expected error with this number of notes.
   package static func error(_ id: String, notes: Int = 0) -> Finding { Finding(.error, id, notes: notes) }
 
-  /// A warning that is expected, with so many notes.
+  /// An expected warning with this number of notes.
   package static func warning(_ id: String, notes: Int = 0) -> Finding { Finding(.warning, id, notes: notes) }
 
-  /// A note that is expected.
+  /// An expected note.
   package static func note(_ id: String) -> Finding { Finding(.note, id, notes: 0) }
 
   package var description: String {
     let notes = notes.map { " [\($0?.description ?? "no place")]" }.joined()
     let text = text.map { text in
-      let known = text.isKnown ? "" : " [not in Tests/Goldens/findings.txt, which `make goldens` renews]"
+      let known = text.isKnown ? "" : " [not in Tests/Goldens/findings.txt; run `make goldens`]"
       return ": \(text.message)\(text.help.map { " (\($0))" } ?? "")\(known)"
     }
     return "\(place?.description ?? "no place") \(severity) \(id)\(notes)\(text ?? "")"
@@ -139,12 +134,11 @@ package struct Finding: Equatable, CustomStringConvertible {
 }
 
 extension SourceMark {
-  /// The place, which a test can compare.
   package var place: Place { Place(line: line, column: column, length: length) }
 }
 
 extension Diagnostics {
-  /// The findings in the order of their places.
+  /// The diagnostics, sorted by location.
   package var findings: [Finding] {
     all.map { Finding($0) }.enumerated().sorted { first, second in
       switch (first.element.place, second.element.place) {

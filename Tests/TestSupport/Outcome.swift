@@ -4,16 +4,15 @@ package import Foundation
   import CLinux
 #endif
 
-/// How a process ended, and what it wrote.
+/// The exit status and output of a process.
 package struct Outcome: Equatable {
-  /// The exit code, or the number of the signal that ended it.
+  /// The exit status, or the number of the signal that killed the process.
   package let status: Int32
   /// Standard output.
   package let bytes: Data
   /// Standard error.
   package let errors: String
 
-  /// Makes an outcome to compare with.
   package init(status: Int32, bytes: Data, errors: String) {
     self.status = status
     self.bytes = bytes
@@ -25,18 +24,18 @@ package struct Outcome: Equatable {
 }
 
 extension Outcome {
-  /// Runs a program, given by its path, to its end; `merging` what it writes to standard error into its output.
+  /// Runs the program at a path and waits for it. With `merging`, standard error goes to standard output.
   ///
-  /// Foundation's `Process` asks only now and then whether a child has ended, which takes longer than most of ours run, and
-  /// hands it the blocked signals of Swift's threads: a time-out within would never come.
+  /// Foundation's `Process` polls for the child's exit, which takes longer than most of these programs run. It also passes on
+  /// the signal mask of Swift's threads, so `timeout` would not work in the child.
   package init(
     of command: [String],
     environment: [String: String],
-    in folder: String,
+    in directory: String,
     input: Data = Data(),
     merging: Bool = false
   ) throws {
-    // Files, so that no pipe can fill up.
+    // Files instead of pipes, which could fill up.
     let files = try (0..<3).map { _ in try TemporaryFile() }
     try files[0].write(input)
 
@@ -48,7 +47,7 @@ extension Outcome {
       unsafe posix_spawn_file_actions_destroy(&actions)
       unsafe posix_spawnattr_destroy(&attributes)
     }
-    unsafe posix_spawn_file_actions_addchdir_np(&actions, folder)
+    unsafe posix_spawn_file_actions_addchdir_np(&actions, directory)
     for (stream, file) in [files[0], files[1], merging ? files[1] : files[2]].enumerated() {
       unsafe posix_spawn_file_actions_adddup2(&actions, file.descriptor, Int32(stream))
     }
@@ -74,14 +73,13 @@ extension Outcome {
     var status: Int32 = 0
     while unsafe waitpid(child, &status, 0) == -1 && errno == EINTR {}
     self.init(
-      // As WIFSIGNALED, WTERMSIG and WEXITSTATUS have it, which are macros.
+      // WIFSIGNALED, WTERMSIG and WEXITSTATUS are macros, which Swift does not import.
       status: status & 0x7f == 0 ? status >> 8 & 0xff : status & 0x7f,
       bytes: try files[1].read(),
       errors: String(decoding: try files[2].read(), as: UTF8.self)
     )
   }
 
-  /// A file without a name.
   @safe private final class TemporaryFile {
     private let file: UnsafeMutablePointer<FILE>
     var descriptor: Int32 { unsafe fileno(file) }

@@ -7,7 +7,7 @@ package import Profile
 package import Rendering
 package import YAML
 
-/// A profile of its bytes, with its tree and what is found about it.
+/// Parses and reads a profile.
 package func read(_ source: Source) -> (document: Node?, profile: Profile?, diagnostics: Diagnostics) {
   var diagnostics = Diagnostics()
   let document = Node.parse(source, into: &diagnostics)
@@ -15,14 +15,14 @@ package func read(_ source: Source) -> (document: Node?, profile: Profile?, diag
   return (document, profile, diagnostics)
 }
 
-/// The cluster of a profile's bytes, with what is found about it.
+/// Resolves a profile to a cluster.
 package func decide(_ source: Source) -> (cluster: Cluster?, diagnostics: Diagnostics) {
   var diagnostics = Diagnostics()
   let cluster = Node.parse(source, into: &diagnostics).flatMap { Cluster.resolve($0, into: &diagnostics) }
   return (cluster, diagnostics)
 }
 
-/// The compose file of a cluster's node, made of the release's own or an upstream one, with what is found about it.
+/// Builds a node's compose file from the release's file or from `upstream`.
 package func compose(
   _ node: ClusterNode,
   in cluster: Cluster,
@@ -34,7 +34,7 @@ package func compose(
   return (ComposeFile.edited(base, for: node, in: cluster, into: &diagnostics), diagnostics)
 }
 
-/// The rendering of a profile's bytes, with what is found about it.
+/// Runs every stage on a profile.
 package func render(
   _ source: Source,
   upstream: Source? = nil,

@@ -21,10 +21,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Answers what Kafka's or ZooKeeper's own parser says of properties files, one after the other. A line of standard input is
- * component, tab, file, tab, class path; the line of standard output that answers it begins with "accepted", with the
- * properties that Kafka doesn't know, or with "refused". The component "definitions" has no file, and is answered by how
- * Kafka defines its broker properties, with tabs between them.
+ * Checks properties files with Kafka's or ZooKeeper's own parser. Each input line has a component, a file and a class path,
+ * separated by tabs. Each output line is "accepted" followed by the properties that Kafka does not know, or "refused". The
+ * component "definitions" has no file; its output is Kafka's broker property definitions, separated by tabs.
  */
 public class ReleaseParser {
     private static final Map<String, ClassLoader> loaders = new HashMap<>();
@@ -89,8 +88,8 @@ public class ReleaseParser {
     }
 
     /**
-     * Each property with its type and the values that Kafka takes, and a row for each pair of properties of which one bounds the other: `small default <= large
-     * default`, with the highest value of the large one that bounds nothing behind `unless`.
+     * Lists each property with its type and valid values. If one property limits another, adds the row `small default <= large default`,
+     * followed by `unless` and the highest value of the large one that disables the limit.
      */
     private static String definitions(ClassLoader loader) throws Exception {
         Broker broker = new Broker(loader);
@@ -112,13 +111,13 @@ public class ReleaseParser {
         return String.join("\t", rows);
     }
 
-    /** A version's KafkaConfig, which is asked by settings beside those that every broker needs. */
+    /** Probes one version's KafkaConfig with settings added to a minimal valid configuration. */
     private static class Broker {
         final Map<String, Object> keys = new TreeMap<>();
         private final Method read;
         private final Properties standard;
         private final Map<Map<String, Long>, String> answers = new HashMap<>();
-        /** Where a property's range ends, which relations between properties lie within. */
+        /** The ends of each property's range; relations are searched only between them. */
         private final Set<Long> edges = new TreeSet<>();
 
         Broker(ClassLoader loader) throws Exception {
@@ -156,12 +155,12 @@ public class ReleaseParser {
             }
         }
 
-        /** Why a broker with these values doesn't start; null when it does. */
+        /** Why Kafka rejects these values, or null if it accepts them. */
         private String refusal(Map<String, Long> values) throws Exception {
             if (answers.containsKey(values)) {
                 return answers.get(values);
             }
-            // A property's own rule answers faster than all of them.
+            // The property's own validator is faster than building a whole KafkaConfig.
             for (Map.Entry<String, Long> entry : values.entrySet()) {
                 Object key = keys.get(entry.getKey());
                 Object validator = field(key.getClass(), key, "validator");
@@ -185,7 +184,7 @@ public class ReleaseParser {
             return (least == null || least.longValue() <= value) && (most == null || value <= most.longValue());
         }
 
-        /** The first other property that a refusal names. */
+        /** The first other property that an error message mentions. */
         private String other(String refusal, String name) {
             for (String word : refusal.split("[^a-z0-9.]+")) {
                 if (!word.equals(name) && keys.containsKey(word)) {
@@ -195,7 +194,7 @@ public class ReleaseParser {
             return null;
         }
 
-        /** Whether Kafka takes a value, perhaps beside another one of another property. */
+        /** Whether Kafka accepts a value, if necessary together with a changed value of another property. */
         private boolean takes(String name, long value) throws Exception {
             String refusal = refusal(Map.of(name, value));
             return refusal == null || other(refusal, name) != null;
@@ -205,7 +204,7 @@ public class ReleaseParser {
             boolean holds(long value) throws Exception;
         }
 
-        /** Values round which rules change, in their order. */
+        /** Sorted values near which validity may change. */
         private TreeSet<Long> points(String name) throws Exception {
             boolean isLong = type(name).equals("long");
             boolean isShort = type(name).equals("short");
@@ -214,7 +213,7 @@ public class ReleaseParser {
             if (standard(name) != null) {
                 points.add(standard(name));
             }
-            // A range that Kafka tells spares most of the search.
+            // A range that Kafka declares saves most of the search.
             Object validator = field(keys.get(name).getClass(), keys.get(name), "validator");
             if (validator != null && validator.getClass().getSimpleName().equals("Range")) {
                 Number least = (Number) field(validator.getClass(), validator, "min");
@@ -225,7 +224,7 @@ public class ReleaseParser {
             return points;
         }
 
-        /** The last value from one point on for which a test gives what it gives there, when it gives something else at another point. */
+        /** Binary search between two points with different results, for the last value with the first point's result. */
         private static long last(Test test, long from, long to) throws Exception {
             boolean holds = test.holds(from);
             while (Math.abs(to - from) != 1) {
@@ -239,7 +238,7 @@ public class ReleaseParser {
             return from;
         }
 
-        /** The ranges of values that Kafka takes whatever else is set, with `|` between them; nothing when it takes all. */
+        /** The ranges that Kafka accepts regardless of other settings, separated by `|`; empty if it accepts every value. */
         String ranges(String name) throws Exception {
             Test test = value -> takes(name, value);
             edges.clear();
@@ -264,7 +263,7 @@ public class ReleaseParser {
             return ranges.equals(List.of("...")) ? "" : " " + String.join("|", ranges);
         }
 
-        /** Finds the properties that a property may not be above or below. */
+        /** Finds the properties that are an upper or lower limit for this one. */
         void relate(String name, Set<String> rows) throws Exception {
             if (standard(name) == null) {
                 return;

@@ -1,31 +1,31 @@
 package import Foundation
 package import Synchronization
 
-/// The releases' own configuration parsers, of the jars that `kafka-runtime` beside the package has: one process answers
-/// all tests, because starting Java takes longer than its answers.
+/// The configuration parsers of real Kafka and ZooKeeper releases, from the jars in `../shared/kafka-runtime`.
+///
+/// One process serves all tests, because Java takes longer to start than to answer.
 package enum ReleaseParser {
-  /// The folder with the jars; nil where it, or what it needs, is missing.
+  /// The directory of the jars, or nil if it, Java, Python or zstd is missing.
   package static let runtime: URL? = {
     let package = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
       .deletingLastPathComponent()
-    let folder = package.appending(path: "../shared/kafka-runtime").standardizedFileURL
+    let directory = package.appending(path: "../shared/kafka-runtime").standardizedFileURL
     let hasAll =
-      FileManager.default.fileExists(atPath: folder.appending(path: "runtime.py").path)
+      FileManager.default.fileExists(atPath: directory.appending(path: "runtime.py").path)
       && isInstalled("java") && isInstalled("python3") && isInstalled("zstd")
-    return hasAll ? folder : nil
+    return hasAll ? directory : nil
   }()
 
-  /// The process that the tests share; it ends with them.
+  /// The shared process, which exits with the tests.
   package static let shared = Mutex(Conversation())
 
-  /// Questions and answers, a line each.
+  /// Exchanges one line of JSON for one line of text.
   package struct Conversation: ~Copyable {
     private var pipes: (questions: FileHandle, answers: FileHandle)?
 
-    /// What the parser of a service says of an environment: `accepted`, with the names that it doesn't know, or `refused`
-    /// and why.
+    /// Returns `accepted` and the unknown property names, or `refused` and the reason.
     ///
-    /// The image's own variables stand beneath it; nil takes one of them away.
+    /// `environment` overrides the image's variables; nil unsets one.
     package mutating func answer(to environment: [String: String?], of component: String, release: String) throws
       -> String
     {
@@ -60,14 +60,13 @@ package enum ReleaseParser {
 }
 
 extension Mutex<ReleaseParser.Conversation> {
-  /// See there.
   package func answer(to environment: [String: String?], of component: String, release: String = "5.3.1") throws
     -> String
   {
     try withLock { try $0.answer(to: environment, of: component, release: release) }
   }
 
-  /// The rows of the table of broker properties, as Kafka's own KafkaConfig of every version defines them.
+  /// The rows of the table of broker properties, as KafkaConfig defines them in each Kafka version.
   package func brokerProperties() throws -> [String] {
     try answer(to: [:], of: "definitions").split(separator: "\t").map(String.init)
   }

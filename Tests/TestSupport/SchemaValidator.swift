@@ -3,7 +3,7 @@ import Foundation
 import Synchronization
 package import YAML
 
-/// Python's jsonschema with docs/profile.schema.json: one process for all tests of a run.
+/// Validates against docs/profile.schema.json with Python's jsonschema, in one process for all tests.
 package final class SchemaValidator: Sendable {
   private struct Streams {
     let input: FileHandle
@@ -12,13 +12,13 @@ package final class SchemaValidator: Sendable {
 
   private let streams: Mutex<Streams>
 
-  /// The one for all; nil where Python has no jsonschema.
+  /// The shared validator, or nil if jsonschema is not installed.
   package static let shared = SchemaValidator()
 
   private static let checkout = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
     .deletingLastPathComponent()
 
-  /// Reads a length and as many bytes of JSON, and answers with a line: empty, or what is wrong.
+  /// Reads a length and that many bytes of JSON. Prints the first error, or an empty line.
   private static let program = """
     import json, jsonschema, sys
     validator = jsonschema.Draft202012Validator(json.load(open("docs/profile.schema.json")))
@@ -40,7 +40,7 @@ package final class SchemaValidator: Sendable {
       process.standardOutput = output
       process.standardError = FileHandle.nullDevice
       guard (try? process.run()) != nil,
-        // It says that it is there, or ends without a word.
+        // It prints an empty line once jsonschema is imported.
         (try? output.fileHandleForReading.read(upToCount: 1)) == Data([UInt8(ascii: "\n")])
       else { continue }
       streams = Mutex(Streams(input: input.fileHandleForWriting, output: output.fileHandleForReading))
@@ -49,7 +49,7 @@ package final class SchemaValidator: Sendable {
     return nil
   }
 
-  /// What is wrong with a profile; empty when nothing is.
+  /// The first schema error of a profile, or an empty string.
   package func fault(of profile: Node) throws -> String {
     var json: [UInt8] = []
     profile.appendJSON(to: &json)
@@ -61,27 +61,27 @@ package final class SchemaValidator: Sendable {
     }
   }
 
-  /// How the verdict on a profile differs from the program's, as far as a schema can tell; nil when it doesn't.
+  /// Describes how the schema and the program disagree about a profile, or returns nil if they agree.
   package func disagreement(about profile: Node, found diagnostics: Diagnostics) throws -> String? {
     let fault = try fault(of: profile)
     let errors = diagnostics.all.filter { $0.severity == .error }
-    if errors.isEmpty { return fault.isEmpty ? nil : "the schema refuses what the program takes: \(fault)" }
+    if errors.isEmpty { return fault.isEmpty ? nil : "the schema rejects what the program accepts: \(fault)" }
     let passesOn = profile.mapping?["cloud_config"] != nil
-    if fault.isEmpty, let error = errors.first(where: { Self.isTold($0) && !(passesOn && $0.id == .unknownKey) }) {
-      return "the schema takes what the program refuses: \(error.message)"
+    if fault.isEmpty, let error = errors.first(where: { Self.isDetectable($0) && !(passesOn && $0.id == .unknownKey) })
+    {
+      return "the schema accepts what the program rejects: \(error.message)"
     }
     return nil
   }
 
-  /// Whether a schema can tell such a mistake: one of structure, type, enumeration or range, or of a text's form where a
-  /// regular expression says all of the rule.
-  private static func isTold(_ error: Diagnostic) -> Bool {
-    // What cloud-init reads is checked by its schema.
+  /// Whether a schema can detect the error: one of structure, type, enumeration, range or pattern.
+  private static func isDetectable(_ error: Diagnostic) -> Bool {
+    // cloud-init's own schema covers this section.
     if error.message.contains("cloud_config") { return false }
     switch error.id {
     case .wrongType:
-      // JSON has one type of number, and YAML 1.2 no words for booleans but two.
-      return !error.message.contains("YAML readers take")
+      // JSON does not distinguish 1 from 1.0, and YAML 1.2 reads `yes` and `no` as strings.
+      return error.message.firstMatch(of: /YAML .* a boolean/) == nil
         && error.message.firstMatch(of: /not `[0-9]+(e[0-9]+|\.0+)`/) == nil
     case .unknownKey, .missingKey, .missingValue, .unknownValue, .outOfRange, .noNodes, .noListeners,
       .noServices, .tooManyItems, .badMemory, .badClusterName, .badClusterID, .badZone, .badAddress,

@@ -1,6 +1,6 @@
 package import Foundation
 
-/// A folder with the shipped profiles in `profiles`, in which the real program runs; it is removed at the end of the test.
+/// A temporary directory with a copy of `profiles`, for running the real program. It is removed when the test ends.
 package final class Scratch {
   package let url: URL
 
@@ -31,10 +31,10 @@ package final class Scratch {
     try? FileManager.default.removeItem(at: url)
   }
 
-  /// Writes a file, with the folders that lead to it.
+  /// Writes a file and creates its parent directories.
   package func write(_ text: String, to path: String) throws { try write(Data(text.utf8), to: path) }
 
-  /// Writes a file, with the folders that lead to it.
+  /// Writes a file and creates its parent directories.
   package func write(_ data: Data, to path: String) throws {
     let file = url.appending(path: path)
     try FileManager.default.createDirectory(at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
@@ -50,22 +50,22 @@ package final class Scratch {
     _ arguments: [String],
     input: Data = Data(),
     environment: [String: String] = [:],
-    in folder: String = ""
+    in directory: String = ""
   ) throws -> Outcome {
-    try execute([Self.program] + arguments, input: input, environment: environment, in: folder)
+    try execute([Self.program] + arguments, input: input, environment: environment, in: directory)
   }
 
-  /// Runs a script of bash, in which `$PROGRAM` is the program.
+  /// Runs a bash script in which `$PROGRAM` is the program.
   package func shell(_ script: String, environment: [String: String] = [:]) throws -> Outcome {
     try execute(["/bin/bash", "-c", script], environment: environment)
   }
 
-  /// Runs a command, given by its path.
+  /// Runs the executable at a path.
   package func execute(
     _ command: [String],
     input: Data = Data(),
     environment: [String: String] = [:],
-    in folder: String = ""
+    in directory: String = ""
   ) throws -> Outcome {
     let common = [
       "PATH": ProcessInfo.processInfo.environment["PATH"] ?? "",
@@ -77,17 +77,17 @@ package final class Scratch {
     return try Outcome(
       of: command,
       environment: common.merging(environment) { $1 },
-      in: url.appending(path: folder).path,
+      in: url.appending(path: directory).path,
       input: input
     )
   }
 
-  // MARK: What is there
+  // MARK: Contents
 
-  /// Everything below a folder by its path in it: a file's content, a link's target, or "folder".
-  package func tree(_ folder: String) throws -> [String: Data] {
+  /// Maps each relative path under a directory to the file's content, the link's target, or "folder".
+  package func tree(_ directory: String) throws -> [String: Data] {
     var tree: [String: Data] = [:]
-    let root = url.appending(path: folder).path
+    let root = url.appending(path: directory).path
     for path in try FileManager.default.subpathsOfDirectory(atPath: root) {
       let full = "\(root)/\(path)"
       switch try FileManager.default.attributesOfItem(atPath: full)[.type] as? FileAttributeType {
@@ -101,9 +101,9 @@ package final class Scratch {
     return tree
   }
 
-  /// The names in a folder, hidden ones too, in order.
-  package func names(_ folder: String) throws -> [String] {
-    try FileManager.default.contentsOfDirectory(atPath: url.appending(path: folder).path).sorted()
+  /// The sorted names in a directory, including hidden ones.
+  package func names(_ directory: String) throws -> [String] {
+    try FileManager.default.contentsOfDirectory(atPath: url.appending(path: directory).path).sorted()
   }
 
   package func exists(_ path: String) -> Bool {
@@ -111,22 +111,22 @@ package final class Scratch {
   }
 }
 
-/// Whether a command ends well.
+/// Whether a shell command exits with status 0.
 package func works(_ command: String) -> Bool {
   (try? Scratch().shell(command))?.status == 0
 }
 
-/// The machine's own Python has the modules of cloud-init, which is a Debian package.
+/// cloud-init is a Debian package, so only the system's Python has its modules.
 package let hasCloudInit = works("type cloud-init && /usr/bin/python3 -c 'import cloudinit.user_data, yaml'")
 
-/// Whether strace can make a system call fail or be a process's last, which takes the right to trace.
+/// Whether strace can inject errors and signals, which needs permission to use ptrace.
 package let canInject = works("strace -f --seccomp-bpf -o /dev/null -e inject=getcwd:error=EIO true")
 
-/// Whether a file system can be mounted in a name space of its own, which takes root.
+/// Whether a file system can be mounted in a private mount namespace, which needs root.
 package let canMount = works("unshare --mount mount -t tmpfs tmpfs /mnt")
 
 extension String {
-  /// The text as a double-quoted scalar of YAML, in ASCII.
+  /// The text as a double-quoted YAML scalar, in ASCII.
   package var quoted: String {
     "\""
       + unicodeScalars.map { character in

@@ -1,11 +1,9 @@
 package import Foundation
 
-/// A folder that is removed at the end of the test.
+/// An empty directory that is removed when the test ends.
 package final class TemporaryFolder {
-  /// Where it is.
   package let url: URL
 
-  /// Makes it, with a name of its own.
   package init() throws {
     url = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString, directoryHint: .isDirectory)
     try FileManager.default.createDirectory(at: url, withIntermediateDirectories: true)
@@ -15,7 +13,7 @@ package final class TemporaryFolder {
     try? FileManager.default.removeItem(at: url)
   }
 
-  /// Writes a file, with the folders that lead to it.
+  /// Writes a file and creates its parent directories.
   package func write(_ text: String, to path: String, isExecutable: Bool = false) throws {
     let file = url.appending(path: path)
     try FileManager.default.createDirectory(at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
@@ -25,7 +23,6 @@ package final class TemporaryFolder {
     }
   }
 
-  /// Reads a file.
   package func read(_ path: String) throws -> String {
     String(decoding: try Data(contentsOf: url.appending(path: path)), as: UTF8.self)
   }
@@ -37,16 +34,16 @@ package func isInstalled(_ command: String) -> Bool {
     .contains { FileManager.default.isExecutableFile(atPath: "\($0)/\(command)") }
 }
 
-/// Runs a command in a folder, which is its home; programs in its `bin` are found first.
-package func run(_ command: [String], in folder: TemporaryFolder) throws -> Outcome {
+/// Runs a command with the directory as `HOME` and working directory, and its `bin` first in `PATH`.
+package func run(_ command: [String], in directory: TemporaryFolder) throws -> Outcome {
   try Outcome(
     of: ["/usr/bin/env"] + command,
     environment: [
-      "PATH": "\(folder.url.path)/bin:\(ProcessInfo.processInfo.environment["PATH"] ?? "")",
-      "HOME": folder.url.path,
+      "PATH": "\(directory.url.path)/bin:\(ProcessInfo.processInfo.environment["PATH"] ?? "")",
+      "HOME": directory.url.path,
       "LC_ALL": "C.UTF-8",
       "TERM": "dumb",
     ],
-    in: folder.url.path
+    in: directory.url.path
   )
 }

@@ -1,9 +1,9 @@
 import Foundation
 package import Testing
 
-/// Runs tests that wait for other programs on threads of their own.
+/// Runs tests that wait for child processes on a separate thread pool.
 ///
-/// Swift has one thread for each processor, and a test that blocks its thread leaves the processor idle.
+/// Swift's own pool has one thread per core, so a blocked test would leave a core idle.
 package struct Waiting: SuiteTrait, TestTrait, TestScoping {
   package var isRecursive: Bool { true }
 
@@ -30,6 +30,6 @@ package struct Waiting: SuiteTrait, TestTrait, TestScoping {
 }
 
 extension Trait where Self == Waiting {
-  /// The suite's tests wait for other programs.
+  /// Marks a suite whose tests wait for child processes.
   package static var waiting: Self { Self() }
 }

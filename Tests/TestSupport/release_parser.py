@@ -1,9 +1,8 @@
-"""Answers what the real parser of a release says of a container's environment, one after the other.
+"""Checks container environments with the real configuration parser of a release: release_parser.py RUNTIME
 
-release_parser.py RUNTIME: a line of standard input is {"release": …, "component": "kafka" or "zookeeper", "environment": {…}};
-the line of standard output that answers it is `accepted …` or `refused: why`. RUNTIME is the folder kafka-runtime, whose
-check-config does the same for one environment; here one Java virtual machine serves all. The component "definitions" is
-answered by the table of broker properties: a definition with the versions of Kafka that have it, tab, the next one.
+Each input line is {"release": …, "component": "kafka" or "zookeeper", "environment": {…}};
+each output line is `accepted …` or `refused: REASON`. RUNTIME is the kafka-runtime directory. One JVM serves all requests.
+For the component "definitions", the output is the table of broker properties, with tabs between its rows.
 """
 import functools
 import json
@@ -18,10 +17,10 @@ sys.path.insert(0, sys.argv[1])
 import runtime  # noqa: E402
 
 answers = os.fdopen(os.dup(1), "w", encoding="utf-8")
-os.dup2(2, 1)  # what unpacking the jars prints is no answer
+os.dup2(2, 1)  # keep the output of unpacking the jars out of the answers
 
 
-# What `entrypoint` leaves out of the names of zookeeper.properties.template of github.com/confluentinc/kafka-images.
+# The properties that `entrypoint` lacks, from zookeeper.properties.template in github.com/confluentinc/kafka-images.
 TLS = {"SERVER_CNXN_FACTORY": "serverCnxnFactory", "AUTH_PROVIDER_X509": "authProvider.x509", "SSL_QUORUM": "sslQuorum",
        "SSL_QUORUM_HOSTNAME_VERIFICATION": "ssl.quorum.hostnameVerification"}
 for part, name in ("SSL_", "ssl."), ("SSL_QUORUM_", "ssl.quorum."):
@@ -32,7 +31,7 @@ for part, name in ("SSL_", "ssl."), ("SSL_QUORUM_", "ssl.quorum."):
 
 @functools.cache
 def printed(rules, environment):
-    """What the image's script makes of an environment: many releases have the same rules."""
+    """Runs the image's entrypoint on an environment. Cached, because many releases share their rules."""
     with tempfile.NamedTemporaryFile("w") as settings:
         settings.write("".join(f"{name}={value}\n" for name, value in rules))
         settings.flush()
@@ -40,8 +39,8 @@ def printed(rules, environment):
                               env={"PATH": os.environ["PATH"], **dict(environment), "STAND_IN": settings.name})
 
 
-def properties(release, component, settings, folder):
-    """The properties file that the release's start rules make of a compose file's environment over the image's own."""
+def properties(release, component, settings, directory):
+    """Writes the properties file that the release's image would generate from these variables and its own."""
     own = dict(variable.split("=", 1) for variable in runtime.environment(release, component))
     environment = {name: value for name, value in (own | settings).items() if value is not None}
     rules = dict(runtime.rules(release), RELEASE="", COMPONENT=component)
@@ -49,22 +48,22 @@ def properties(release, component, settings, folder):
     if answer.returncode:
         raise ValueError(answer.stderr.strip())
     text = answer.stdout
-    if component == "zookeeper":  # its parser looks for the folders and for myid
+    if component == "zookeeper":  # its parser needs the data directories and myid to exist
         known = {name for name in environment if name in {f"ZOOKEEPER_{key}" for key in TLS}}
         text += "".join(f"{TLS[name[10:]]}={environment[name]}\n" for name in sorted(known))
         if unknown := [name for name in environment if "SSL" in name and name not in known]:
             raise ValueError(f"the image has no property for {' '.join(unknown)}")
         for name in ("data", "log"):
-            (folder / name).mkdir()
-            text = text.replace(f"=/var/lib/zookeeper/{name}", f"={folder}/{name}")
-        (folder / "data" / "myid").write_text(environment.get("ZOOKEEPER_SERVER_ID", "1"))
-    file = folder / "properties"
+            (directory / name).mkdir()
+            text = text.replace(f"=/var/lib/zookeeper/{name}", f"={directory}/{name}")
+        (directory / "data" / "myid").write_text(environment.get("ZOOKEEPER_SERVER_ID", "1"))
+    file = directory / "properties"
     file.write_text(text, encoding="utf-8")
     return file
 
 
 def table(ask):
-    """A row for each definition and the versions in a row that have it; no last one where the newest has. The row of a relation begins with its versions."""
+    """Yields each definition with its range of Kafka versions, left open if the newest has it. In a relation's row the range comes first."""
     rows, previous = {}, None
     for kafka in runtime.KAFKA.values():
         version = kafka.rpartition(".")[0]
@@ -99,13 +98,13 @@ with tempfile.TemporaryDirectory() as scratch:
     for number, line in enumerate(sys.stdin):
         question = json.loads(line)
         release, component = question["release"], question["component"]
-        folder = pathlib.Path(scratch, str(number))
-        folder.mkdir()
+        directory = pathlib.Path(scratch, str(number))
+        directory.mkdir()
         try:
             if component == "definitions":
                 answer = "\t".join(table(ask))
             else:
-                file = properties(release, component, question["environment"], folder)
+                file = properties(release, component, question["environment"], directory)
                 answer = ask(component, file, runtime.kafka_of(release))
         except ValueError as refused:
             answer = "refused: " + " ".join(str(refused).split())
