@@ -124,6 +124,7 @@ def command_line():
     # The local API changes state at once, so a waiter that has to wait will fail however long it sleeps.
     botocore.waiter.time = types.SimpleNamespace(sleep=lambda _: None)
     reuse_parsers(driver, clidriver)
+    reuse_arguments(driver.session._events, clidriver.ServiceOperation)
     reuse_clients(driver.session)
     return driver
 
@@ -140,20 +141,39 @@ def reuse_parsers(driver, clidriver):
         driver._emit_session_event = lambda _: None
 
     driver._emit_session_event = initialize_once
-    call = clidriver.ServiceOperation.__call__
+
+
+def reuse_arguments(events, operation):
+    call, create, running = operation.__call__, operation._create_argument_table, None
+
+    def create_scoped(self):
+        """Building a table registers handlers for all operations, which is harmless only if the CLI exits after this one."""
+        register = events.register
+
+        def register_scoped(name, handler, *rest, **options):
+            register(name, lambda **event: handler(**event) if running is self else None, *rest, **options)
+
+        events.register = register_scoped
+        try:
+            return create(self)
+        finally:
+            del events.register
 
     def call_and_restore(self, *rest):
         """Options such as --cli-input-json and --no-paginate change the operation's argument table."""
+        nonlocal running
+        running = self
         table = [(name, argument, argument.required) for name, argument in self.arg_table.items()]
         try:
             return call(self, *rest)
         finally:
+            running = None
             for name, argument, required in table:
                 self.arg_table[name] = argument
                 if argument.required != required:
                     argument.required = required
 
-    clidriver.ServiceOperation.__call__ = call_and_restore
+    operation.__call__, operation._create_argument_table = call_and_restore, create_scoped
 
 
 def reuse_clients(session):
