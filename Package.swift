@@ -19,7 +19,7 @@ let settings: [SwiftSetting] = [
   ),
 ]
 
-/// The stages in order. Each may import only earlier ones.
+/// The stages in order, each of which may import only earlier ones.
 ///
 /// Stages after Cluster do not import Profile: they use the decisions that Cluster made from it.
 let text: [Target.Dependency] = ["Text", "Findings"]

@@ -37,7 +37,7 @@ package final class LocalAWS: Sendable {
   package static let shared = try? LocalAWS()
 
   private let port: String
-  /// Holds the fast `aws` command of local_aws.py. Without one, the machine's own CLI is used.
+  /// Holds the fast `aws` command of local_aws.py, if that could load the AWS CLI.
   private let directory: String
   /// The server exits when this is closed.
   private let input: Pipe
