@@ -5,7 +5,7 @@ import Text
 extension Schema {
   /// The table of that page.
   package static var reference: String {
-    let heading = "| key | says | default |\n"
+    let heading = "| key | description | default |\n"
     let parts = unsafe String(cString: profile_page()).split(at: heading, maxSplits: 1)
     return heading + parts[parts.count - 1].before("\n\n") + "\n"
   }

@@ -56,7 +56,7 @@ import YAML
       let key = entry.key
       let text = key.standard?.scalar.map { Int($0.text) == nil ? "`\($0.text)` |" : "\($0.text) |" }
       let said = String(row[2])
-      #expect(said == (key.need == nil ? text ?? said : "needed |") && (key.need == nil) == (said != "needed |"))
+      #expect(said == (key.need == nil ? text ?? said : "required |") && (key.need == nil) == (said != "required |"))
     }
   }
 
