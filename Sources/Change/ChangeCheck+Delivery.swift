@@ -247,6 +247,14 @@ extension ChangeCheck {
         notes: [Diagnostic.Note("it is set here", at: mark)]
       )
     }
+    if volume.encrypted.value, let old = kept.first(where: { $0.kmsKey != volume.kmsKey?.value }) {
+      diagnostics.error(
+        .encryptionChanged,
+        "the KMS key of existing data volumes can't change",
+        at: volume.kmsKey?.mark ?? cluster.mark,
+        help: old.kmsKey.map { "write `data: {volume: {kms_key: \($0)}}`" } ?? "remove `data.volume.kms_key`"
+      )
+    }
     let performance = [
       volume.type.value.rawValue, volume.iops.map { "\($0.value)" }, volume.throughput.map { "\($0.value)" },
     ]

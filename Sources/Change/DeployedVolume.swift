@@ -13,6 +13,8 @@ package struct DeployedVolume: Sendable {
   let isEncrypted: (value: Bool, mark: SourceMark?)?
   /// Its type, IOPS and throughput, where no tool changes them on a volume that is there.
   let performance: [String?]?
+  /// The KMS key that the profile named; nil for the account's default key.
+  package var kmsKey: String?
 
   /// Makes one of the values of the file.
   package init(brokerID: Int, zone: Node?, size: Node?, encrypted: Node?, performance: [Node?]? = nil) {
@@ -33,5 +35,6 @@ package struct DeployedVolume: Sendable {
       encrypted: volume["Encrypted"],
       performance: [volume["VolumeType"], volume["Iops"], volume["Throughput"]]
     )
+    kmsKey = volume["KmsKeyId"]?.scalar?.text
   }
 }

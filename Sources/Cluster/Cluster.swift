@@ -14,6 +14,8 @@ package struct Cluster: Sendable {
   package let mark: SourceMark?
   /// The id that the profile gives it, which its volumes are known by; nil when they are known by its name alone.
   package let givenID: Sourced<String>?
+  /// The id of the AWS account that it must run in; nil for any.
+  package let account: String?
   /// Its Confluent Platform release.
   package let release: Release
   /// Where the profile names the release.
@@ -177,7 +179,7 @@ extension Cluster {
   package func runs(_ service: Service, on node: ClusterNode) -> Bool { placement(of: service)?.runs(on: node) == true }
 
   /// The names of the profiles that come with the program.
-  package static let shippedNames: Set<String> = ["dev", "prod", "kraft-dev", "kraft-prod"]
+  package static let shippedNames: Set<String> = ["asg", "dev", "prod", "kraft-dev", "kraft-prod"]
 
   /// Whether KRaft controllers run in containers of their own, and not within the brokers.
   package var hasIsolatedControllers: Bool { placement(of: .controller) != nil }

@@ -60,6 +60,7 @@ extension DeliveryCheck {
       )
     }
     checkInterBrokerListener()
+    checkIdleTimeout()
     if let isPublic = cluster.listeners.first(where: \.isPublic), cluster.hasGroups,
       cluster.nodes.contains(where: { $0.address != nil })
     {
@@ -70,6 +71,24 @@ extension DeliveryCheck {
         help: "remove the nodes' `address`, or advertise another name"
       )
     }
+  }
+
+  /// Kafka closes an idle connection after 10 minutes by default. If EC2 has dropped it by then, neither side is told.
+  private mutating func checkIdleTimeout() {
+    guard let type = cluster.nodes.map(\.instanceType).first(where: { InstanceType.isNitroV6($0.value) }) else {
+      return
+    }
+    let limit = InstanceType.nitroV6IdleSeconds
+    let property = profile.broker.first { $0.name.value == "connections.max.idle.ms" }
+    if let milliseconds = property.flatMap({ Int($0.value.value) }), (1..<limit * 1000).contains(milliseconds) {
+      return
+    }
+    diagnostics.warning(
+      .idleTimeout,
+      "EC2 silently drops connections to \(type.value) instances after \(limit) idle seconds, so a client's next request can time out",
+      at: property?.value.mark ?? type.mark,
+      help: "let the brokers close idle connections earlier: `broker: {connections.max.idle.ms: 300000}`"
+    )
   }
 
   /// A rule for a security group itself lets in private addresses alone (Amazon VPC user guide, "Security group referencing").

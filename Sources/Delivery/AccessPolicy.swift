@@ -104,7 +104,7 @@ package struct AccessPolicy {
   }
 
   private var statements: [Node] {
-    (cluster.claimsVolumes ? claiming : [])
+    (cluster.claimsVolumes ? claiming + volumeKey : [])
       + (place.stack.map { [signal(to: $0)] } ?? [])
       + (cluster.hostedZone.map { zone in
         cluster.madeZone == nil ? [record(in: zone)] : [Self.finding, record(in: place.madeZone)]
@@ -140,6 +140,8 @@ package struct AccessPolicy {
     let volume = condition(tags + [(Tag.brokerKey, ids.count == 1 ? ids[0] : Node(.sequence(ids)))])
     // An instance isn't known to be any broker where that is up to its volume.
     let instance = ids.count == 1 ? volume : condition(tags)
+    // A node detaches its volume only to retry an attachment that is stuck.
+    let actions: Node = ["ec2:AttachVolume", "ec2:DetachVolume"]
     var seeing = Mapping()
     seeing["Effect"] = "Allow"
     seeing["Action"] = ["ec2:DescribeTags", "ec2:DescribeVolumes"]
@@ -149,17 +151,31 @@ package struct AccessPolicy {
     return [
       Node(.mapping(seeing)),
       [
-        "Effect": "Allow", "Action": "ec2:AttachVolume", "Resource": .string(arn("ec2", "volume/*")),
+        "Effect": "Allow", "Action": actions, "Resource": .string(arn("ec2", "volume/*")),
         "Condition": ["StringEquals": volume],
       ],
       [
-        "Effect": "Allow", "Action": "ec2:AttachVolume", "Resource": .string(arn("ec2", "instance/*")),
+        "Effect": "Allow", "Action": actions, "Resource": .string(arn("ec2", "instance/*")),
         "Condition": [
           "StringEquals": instance,
           // The instance that asks is the one that the volume goes to, as in AWS's own AWSEC2VssSnapshotPolicy.
           "ArnEquals": ["ec2:SourceInstanceARN": .string(arn("ec2", "instance/${ec2:InstanceID}"))],
         ],
       ],
+    ]
+  }
+
+  /// Attaching an encrypted volume needs its customer managed key (Amazon EBS user guide, "Requirements for Amazon EBS encryption").
+  private var volumeKey: [Node] {
+    guard let key = cluster.data.volume.customerKey else { return [] }
+    return [
+      [
+        "Effect": "Allow",
+        "Action": [
+          "kms:CreateGrant", "kms:Decrypt", "kms:DescribeKey", "kms:GenerateDataKeyWithoutPlaintext", "kms:ReEncrypt*",
+        ],
+        "Resource": .string(key), "Condition": ["StringLike": ["kms:ViaService": "ec2.*.amazonaws.com"]],
+      ]
     ]
   }
 

@@ -35,6 +35,16 @@ extension CloudFormation {
       return ingress.inFlow
     }
     var ranges = openings.map { ingress($0, from: ref("Clients")) }
+    if !openings.isEmpty {
+      resources[moreClientsKey] = moreClientsList(of: cluster)
+      ranges += openings.map { rule in
+        let port = Node.integer(rule.port)
+        return ifSet(
+          moreClients[0],
+          ["IpProtocol": "tcp", "FromPort": port, "ToPort": port, "SourcePrefixListId": ref(moreClientsKey)]
+        )
+      }
+    }
     var peers: [(port: Int, what: String)] = []
     for rule in group.rules {
       guard let range = rule.range else {
@@ -63,6 +73,31 @@ extension CloudFormation {
         ],
       ]
     }
+  }
+
+  /// The parameters for client CIDR blocks after `Clients`. A VPC has up to five blocks by default (Amazon VPC user guide, "Amazon VPC
+  /// quotas").
+  static let moreClients = (2...5).map { "Clients\($0)" }
+
+  private static let moreClientsKey = "MoreClients"
+
+  /// A prefix list of those blocks, so that each port needs one more rule and not four. It exists only if `Clients2` is set.
+  private static func moreClientsList(of cluster: Cluster) -> Node {
+    [
+      "Type": "AWS::EC2::PrefixList", "Condition": .string("Has\(moreClients[0])"),
+      "Properties": [
+        "PrefixListName": .string("\(cluster.stackName)-clients"), "AddressFamily": "IPv4",
+        "MaxEntries": .integer(moreClients.count),
+        "Entries": .sequence(
+          [["Cidr": ref(moreClients[0])]] + moreClients.dropFirst().map { ifSet($0, ["Cidr": ref($0)]) }
+        ),
+      ],
+    ]
+  }
+
+  /// A list item that is left out if a parameter is empty.
+  private static func ifSet(_ parameter: String, _ item: Node) -> Node {
+    (["Fn::If": [.string("Has\(parameter)"), item, ref("AWS::NoValue")]] as Node).inFlow
   }
 
   /// Adds the hosted zone into which the nodes write their records.

@@ -14,12 +14,14 @@ extension CloudFormation {
       guard let id = entry.key.rest(after: "Broker").flatMap({ Int($0.before("Volume")) }), entry.key == volumeKey(id),
         let properties = entry.value.mapping?["Properties"]?.mapping
       else { return nil }
-      return DeployedVolume(
+      var volume = DeployedVolume(
         brokerID: id,
         zone: properties["AvailabilityZone"],
         size: properties["Size"],
         encrypted: properties["Encrypted"]
       )
+      volume.kmsKey = properties["KmsKeyId"]?.scalar?.text
+      return volume
     }
   }
 
@@ -43,6 +45,7 @@ extension CloudFormation {
     properties["Iops"] = volume.iops.map { .integer($0.value) }
     properties["Throughput"] = volume.throughput.map { .integer($0.value) }
     properties["Encrypted"] = .boolean(volume.encrypted.value)
+    properties["KmsKeyId"] = volume.kmsKey.map { .string($0.value) }
     properties["Tags"] = tags(dataVolume.tags)
     // What it holds is the cluster's; a stack that was never made leaves none behind.
     let key = volumeKey(dataVolume.brokerID)

@@ -15,6 +15,10 @@ package enum CloudFormation {
     package let sections: Mapping
     private let (head, rest): ([UInt8], [UInt8])
     private let stack: Stack
+    private let asGzip: Bool
+
+    /// The largest template that CloudFormation accepts without an S3 bucket (AWS CloudFormation user guide, "Quotas").
+    package static let inlineLimit = 51_200
 
     /// Makes it.
     /// - Parameters:
@@ -40,11 +44,33 @@ package enum CloudFormation {
       self.head = Node(.mapping(head)).yamlBytes
       self.rest = Node(.mapping(rest)).yamlBytes
       self.stack = stack
+      self.asGzip = asGzip
     }
 
-    /// The file, with something to read beside gzip.
+    /// The file, with an optional readable copy of compressed user-data.
+    ///
+    /// As a last resort it has a dense layout, if that saves the operator an S3 bucket.
     package func bytes(with reading: Reading? = nil) -> [UInt8] {
-      head + (["Metadata": metadata(of: stack, reading)] as Node).yamlBytes + rest
+      let start = head + (["Metadata": metadata(of: stack, reading)] as Node).yamlBytes
+      let size = start.count + rest.count
+      guard asGzip, reading == nil, size > Self.inlineLimit, size < 2 * Self.inlineLimit else { return start + rest }
+      let dense = start + denseSections.yamlBytes
+      return dense.count <= Self.inlineLimit ? dense : start + rest
+    }
+
+    /// One line for each parameter, resource and output, without the descriptions that only the console shows.
+    private var denseSections: Node {
+      .mapping(
+        sections.entries.map { section in
+          let isDescribed = ["Parameters", "Outputs"].contains(section.key)
+          let entries = (section.value.mapping?.entries ?? []).map { entry in
+            var fields = entry.value.mapping ?? Mapping()
+            if isDescribed { fields["Description"] = nil }
+            return (entry.key, Node(.mapping(fields)).inFlow)
+          }
+          return (section.key, .mapping(entries))
+        }
+      )
     }
   }
 
@@ -138,6 +164,10 @@ package enum CloudFormation {
         "Description": "The addresses that clients connect from; the default is the range of every default VPC",
         "Default": "172.31.0.0/16", "AllowedPattern": #"[0-9.]+/[0-9]+"#,
       ]
+      for name in moreClients {
+        let description = name == moreClients[0] ? "A second client CIDR block" : "One more; set Clients2 first"
+        parameters[name] = (["Type": "String", "Default": "", "Description": .string(description)] as Node).inFlow
+      }
     }
     for volume in stack.groups.flatMap(\.namedVolumes) {
       parameters["\(volumeKey(volume.brokerID))Id"] = [
@@ -192,8 +222,8 @@ package enum CloudFormation {
     if stack.cluster.authorityAlias != nil {
       conditions["MakesAuthorityKey"] = (["Fn::Equals": [ref("AuthorityKeyId"), ""]] as Node).inFlow
     }
-    for launch in stack.groups.map(\.launch) where launch.imageParameter != nil {
-      let key = "\(imageKey(of: launch))Id"
+    let images = stack.groups.map(\.launch).filter { $0.imageParameter != nil }.map { "\(imageKey(of: $0))Id" }
+    for key in (stack.openings.isEmpty ? [] : moreClients) + images {
       conditions["Has\(key)"] = (["Fn::Not": [["Fn::Equals": [ref(key), ""]]]] as Node).inFlow
     }
     return conditions.entries.isEmpty ? nil : Node(.mapping(conditions))

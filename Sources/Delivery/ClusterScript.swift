@@ -138,7 +138,7 @@ package enum ClusterScript {
       } ?? [])
       + (cluster.bundlePath.map { [("BUNDLE_PATH", $0)] } ?? [])
       + (form(of: cluster) == .cloudformation ? [("PARAMETERS", parameters(of: cluster))] : [])
-      + settingsByHand(of: cluster)
+      + settingsByHand(of: cluster) + AccountSettings.all(of: cluster)
   }
 
   /// The clients' users, each with the topic of the first record if it may read that, or else a hyphen; none where clients need no login.
@@ -204,7 +204,11 @@ package enum ClusterScript {
       ("RULES", rules(of: cluster).joined(separator: "\n")),
       ("DEVICE", cluster.data.device),
       ("VOLUME", options.compactMap(\.self).joined(separator: " ")),
-      ("ENCRYPTED", volume.encrypted.value ? "--encrypted" : "--no-encrypted"),
+      (
+        "ENCRYPTED",
+        volume.encrypted.value
+          ? "--encrypted\(volume.kmsKey.map { " --kms-key-id \($0.value)" } ?? "")" : "--no-encrypted"
+      ),
       ("TAGS", tags.joined(separator: ", ")),
     ]
       + (Backup(of: cluster).map {

@@ -77,6 +77,7 @@ package struct LaunchTemplate: Sendable {
     fields["Iops"] = volume.iops.map { .integer($0.value) }
     fields["Throughput"] = volume.throughput.map { .integer($0.value) }
     fields["Encrypted"] = .boolean(volume.encrypted.value)
+    fields["KmsKeyId"] = volume.kmsKey.map { .string($0.value) }
     fields["DeleteOnTermination"] = deleteOnTermination.map(Node.boolean)
     return Node(.mapping(fields))
   }

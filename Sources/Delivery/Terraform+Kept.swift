@@ -1,6 +1,7 @@
 import Services
 import Findings
 import Text
+import Catalog
 import Change
 package import Cluster
 package import YAML
@@ -90,12 +91,14 @@ extension Terraform {
       guard let arguments = entry.value.mapping, let id = entry.key.rest(after: "broker_").flatMap({ Int($0) }),
         entry.key == volumeKey(id)
       else { return nil }
-      return DeployedVolume(
+      var volume = DeployedVolume(
         brokerID: id,
         zone: arguments["availability_zone"],
         size: arguments["size"],
         encrypted: arguments["encrypted"]
       )
+      volume.kmsKey = arguments["kms_key_id"]?.scalar.map { $0.text == managedKeyARN ? Volume.managedKey : $0.text }
+      return volume
     }
   }
 }

@@ -46,6 +46,13 @@ extension Terraform {
     if stack.securityGroup != nil {
       add("security_group_id", "The security group of the nodes", "${aws_security_group.nodes.id}")
     }
+    if !stack.openings.isEmpty {
+      add(
+        "secondary_cidr_blocks",
+        "The VPC's CIDR blocks other than the primary one",
+        "${[for block in data.aws_vpc.nodes.cidr_block_associations : block.cidr_block if block.state == \"associated\" && block.cidr_block != data.aws_vpc.nodes.cidr_block]}"
+      )
+    }
     return Node(.mapping(outputs))
   }
 

@@ -58,11 +58,11 @@ extension Terraform {
     }
     for image in newestImages.entries {
       // An instance that is replaced has the image of the others, until somebody takes the newer one that each plan shows.
-      resources.add(
-        Self.imageType,
-        image.key,
-        ["input": .string(Self.newestImage(image.key)), "lifecycle": ["ignore_changes": ["input"]]]
-      )
+      var pin: Mapping = ["input": .string(Self.newestImage(image.key)), "lifecycle": ["ignore_changes": ["input"]]]
+      // Another operating system needs another AMI. Adding a trigger replaces the pin, so the default system has none.
+      let system = stack.cluster.operatingSystem
+      if system != .amazonLinux2023 { pin["triggers_replace"] = .string(system.rawValue) }
+      resources.add(Self.imageType, image.key, Node(.mapping(pin)))
     }
     for (group, userData) in zip(stack.groups, userData) {
       if stack.cluster.makesRoles { addRole(of: group.launch, to: &resources) }
@@ -219,6 +219,9 @@ extension Terraform {
     // that get their names only when their instances are there.
     let isAwaited = group.hook != nil && stack.groups.count < 9 && ClusterReadme.namesFollow(stack.cluster)
     arguments["wait_for_capacity_timeout"] = .string(isAwaited ? "\(AutoScalingGroup.bootMinutes)m" : "0")
+    // The first group of an account creates its service-linked role, and fails to launch for about a minute until IAM has propagated
+    // that. Without this the provider stops waiting at the first failure (github.com/hashicorp/terraform-provider-aws, issue 29753).
+    if isAwaited { arguments["ignore_failed_scaling_activities"] = true }
     arguments["initial_lifecycle_hook"] = group.hook.map { hook in
       [
         [
@@ -259,6 +262,7 @@ extension Terraform {
     arguments["iops"] = volume.volume.iops.map { .integer($0.value) }
     arguments["throughput"] = volume.volume.throughput.map { .integer($0.value) }
     arguments["encrypted"] = .boolean(volume.volume.encrypted.value)
+    arguments["kms_key_id"] = volume.volume.kmsKey.map { Self.arguments(.string($0.value)) }
     arguments["tags"] = Self.tags(volume.tags)
     // What it holds is the cluster's. Whatever destroys it all the same leaves a snapshot.
     arguments["//"] = .string(
@@ -268,7 +272,12 @@ extension Terraform {
     arguments["final_snapshot"] = true
     // A volume that was made without it, or imported, would be modified for that alone, which EBS refuses (issue 31044 of
     // github.com/hashicorp/terraform-provider-aws).
-    arguments["lifecycle"] = ["prevent_destroy": true, "ignore_changes": ["final_snapshot"]]
+    // A volume can't change its key, and an imported or restored one may have another.
+    // `cluster.sh restore` tracks its progress in a tag.
+    let ignored: [Node] =
+      ["final_snapshot", #"tags["kafka-restore"]"#, #"tags_all["kafka-restore"]"#]
+      + (volume.volume.kmsKey == nil ? [] : ["kms_key_id"])
+    arguments["lifecycle"] = ["prevent_destroy": true, "ignore_changes": .sequence(ignored)]
     // Their names are taken where the cluster is there already. So an apply that has lost the state ends before it makes a
     // second volume for any broker.
     let named =

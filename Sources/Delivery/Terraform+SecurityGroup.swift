@@ -40,6 +40,15 @@ extension Terraform {
           "to_port": .integer(rule.port), "cidr_ipv4": "${coalesce(var.clients, data.aws_vpc.nodes.cidr_block)}",
         ]
       )
+      resources.add(
+        Self.ruleType,
+        "port_\(rule.port)_from_more_clients",
+        [
+          "for_each": "${toset(var.more_clients)}", "security_group_id": id, "description": .string(rule.what),
+          "ip_protocol": "tcp", "from_port": .integer(rule.port), "to_port": .integer(rule.port),
+          "cidr_ipv4": "${each.value}",
+        ]
+      )
     }
     resources.add(
       "aws_vpc_security_group_egress_rule",

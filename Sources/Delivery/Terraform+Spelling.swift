@@ -7,6 +7,9 @@ extension Terraform {
   /// A value of the profile, in which Terraform would read `${` and `%{` as the start of a template.
   static func literal(_ text: String) -> Node { .string(text.terraformText) }
 
+  /// The ARN of the AWS managed key for EBS.
+  static let managedKeyARN = "${data.aws_kms_key.ebs.arn}"
+
   /// The subnet in a zone.
   func subnet(in zone: String) -> Node {
     .string("${\(asksForSubnets ? "local" : "var").subnets[\"\(zone)\"]}")
@@ -58,6 +61,8 @@ extension Terraform {
   /// The fields of an EC2 request as the provider's arguments: the same names in another case.
   static func arguments(_ node: Node) -> Node {
     switch node.content {
+    // The provider accepts only a key ARN.
+    case .scalar(let scalar) where scalar.text == Volume.managedKey: .string(managedKeyARN)
     case .scalar(let scalar): scalar.style == .plain ? node : literal(scalar.text)
     case .sequence(let items): .sequence(items.map(arguments))
     case .mapping(let mapping): .mapping(mapping.entries.map { (snakeCase($0.key), arguments($0.value)) })

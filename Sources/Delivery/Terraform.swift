@@ -78,7 +78,8 @@ package struct Terraform: Sendable {
   private func tree(of file: File) -> Node {
     switch file {
     case .root: root
-    case .variables, .rootVariables: ["variable": variables]
+    case .variables: ["variable": moduleVariables]
+    case .rootVariables: ["variable": variables]
     case .outputs: ["output": outputs]
     case .rootOutputs: ["output": passedOutputs]
     case .moved: moved
@@ -140,6 +141,9 @@ package struct Terraform: Sendable {
     }
     if !subnets.entries.isEmpty { data["aws_subnet"] = Node(.mapping(subnets)) }
     if !newestImages.entries.isEmpty { data["aws_ssm_parameter"] = Node(.mapping(newestImages)) }
+    if [cluster.data.volume, cluster.rootVolume].contains(where: { $0.kmsKey?.value == Volume.managedKey }) {
+      data["aws_kms_key"] = ["ebs": ["key_id": .string(Volume.managedKey)]]
+    }
     return data.entries.isEmpty ? nil : Node(.mapping(data))
   }
 
@@ -179,8 +183,8 @@ package struct Terraform: Sendable {
       "required_providers": [
         "aws": [
           "source": "hashicorp/aws",
-          // `availability_zone_distribution` came with 5.82.1 (its CHANGELOG.md).
-          "version": hasDistribution ? "~> 5.83" : "~> 5.0",
+          // `ignore_failed_scaling_activities` came with 5.12, and `availability_zone_distribution` with 5.82.1 (its CHANGELOG.md).
+          "version": hasDistribution ? "~> 5.83" : "~> 5.12",
         ]
       ],
     ]
@@ -217,6 +221,19 @@ package struct Terraform: Sendable {
     return Node(.mapping(variables))
   }
 
+  /// The module doesn't look up the secondary CIDR blocks for its rules itself: `for_each` needs them at plan time, and a caller may
+  /// create the VPC in the same apply.
+  private var moduleVariables: Node {
+    var all = variables.mapping ?? Mapping()
+    if !stack.openings.isEmpty {
+      all["more_clients"] = [
+        "description": "More CIDR blocks that clients connect from, such as the output secondary_cidr_blocks",
+        "type": "list(string)", "default": [],
+      ]
+    }
+    return Node(.mapping(all))
+  }
+
   // MARK: The root module
 
   private var root: Node {
@@ -227,6 +244,9 @@ package struct Terraform: Sendable {
     }
     call["source"] = .string("./\(Self.moduleName)")
     for variable in variables.mapping?.entries ?? [] { call[variable.key] = .string("${var.\(variable.key)}") }
+    if !stack.openings.isEmpty {
+      call["more_clients"] = .string("${var.clients == null ? module.\(Self.moduleName).secondary_cidr_blocks : []}")
+    }
     var root = Mapping()
     root["provider"] = Self.provider(of: stack.cluster)
     root["module"] = .mapping([(Self.moduleName, Node(.mapping(call)))])
@@ -254,7 +274,8 @@ package struct Terraform: Sendable {
     if wasInRoot || !stack.cluster.hasIDOfInit {
       moved["//"] =
         "For a cluster that was first applied by the release of November 2026. Its resources stood in the root module, and these blocks keep them. They do nothing for any other cluster."
-      moved["moved"] = .sequence(resources.addresses.map { ["from": .string($0), "to": .string(Self.inModule($0))] })
+      let addresses = resources.addresses.filter { !$0.ends(with: "_from_more_clients") }
+      moved["moved"] = .sequence(addresses.map { ["from": .string($0), "to": .string(Self.inModule($0))] })
     }
     moved["removed"] = Self.removed(forgotten)
     return Node(.mapping(moved))

@@ -26,6 +26,40 @@ extension NameRule {
   /// A machine image.
   static let machineImage = resource(.badImageID, "machine image", prefix: "ami")
 
+  /// An AWS account id (AWS Account Management reference guide, "View AWS account identifiers").
+  static let account = NameRule(
+    id: .badAccount,
+    noun: "AWS account id",
+    pattern: "^[0-9]{12}$",
+    help: "write the 12 digits that `aws sts get-caller-identity --query Account` prints, in quotes",
+    allows: isAccount
+  )
+
+  @Sendable private static func isAccount(_ text: String) -> Bool {
+    text.utf8.count == 12 && text.utf8.allSatisfy(\.isDigit)
+  }
+
+  /// The KMS key of an EBS volume.
+  ///
+  /// IAM policies and Terraform need a key ARN. The AWS managed key needs no permissions, so its alias is enough.
+  static let volumeKey = NameRule(
+    id: .badKMSKey,
+    noun: "KMS key for EBS",
+    pattern:
+      "^(?:alias/aws/ebs|arn:aws[a-z-]*:kms:[a-z0-9-]+:[0-9]{12}:key/(?:mrk-[0-9a-f]{32}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}))$",
+    help:
+      "write `alias/aws/ebs`, or the key ARN that `aws kms describe-key --key-id KEY --query KeyMetadata.Arn` prints"
+  ) { text in
+    if text == Volume.managedKey { return true }
+    let parts = text.split(at: ":", omittingEmptySubsequences: false)
+    return isARN(parts, of: "kms") && parts[5].rest(after: "key/").map { kmsKey.allows(String($0)) } == true
+  }
+
+  private static func isARN(_ parts: [Substring], of service: Substring) -> Bool {
+    parts.count == 6 && parts[0] == "arn" && parts[1].begins(with: "aws") && parts[1].isMade(3...20, with: "-")
+      && parts[2] == service && parts[3].isMade(1...30, with: "-") && isAccount(String(parts[4]))
+  }
+
   /// An Availability Zone or Local Zone: a region such as `us-east-1` with a letter behind it, or with a city and a letter.
   static let zone = NameRule(
     id: .badZone,
@@ -90,9 +124,7 @@ extension NameRule {
     help: "write its ARN, such as arn:aws:sns:eu-west-1:123456789012:ops"
   ) { text in
     let parts = text.split(at: ":", omittingEmptySubsequences: false)
-    return parts.count == 6 && parts[0] == "arn" && parts[1].begins(with: "aws") && parts[1].isMade(3...20, with: "-")
-      && parts[2] == "sns" && parts[3].isMade(1...30, with: "-") && parts[4].utf8.count == 12
-      && parts[4].utf8.allSatisfy(\.isDigit) && parts[5].isMade(1...256, with: "_-")
+    return isARN(parts, of: "sns") && parts[5].isMade(1...256, with: "_-")
   }
 
   /// An instance profile's name (IAM API, CreateInstanceProfile).

@@ -23,6 +23,7 @@ extension Schema {
       Key("iops", .integer(100...256_000), example: "4000"),
       Key("throughput", .integer(125...2_000), example: "250", unit: "MiB a second"),
       Key("encrypted", .boolean, default: true, example: "true"),
+      Key("kms_key", .text(.volumeKey), example: "alias/aws/ebs"),
     ])
   }
 }
@@ -74,7 +75,8 @@ extension Reader {
       size: integerOrDefault("size", in: object),
       iops: integer("iops", in: object),
       throughput: integer("throughput", in: object),
-      encrypted: booleanOrDefault("encrypted", in: object)
+      encrypted: booleanOrDefault("encrypted", in: object),
+      kmsKey: text("kms_key", in: object)
     )
   }
 

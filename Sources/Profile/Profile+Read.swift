@@ -35,6 +35,7 @@ extension Reader {
       cluster: cluster ?? Sourced("cluster"),
       release: release ?? Sourced(""),
       clusterID: noting("cluster_id") { $0.text("cluster_id", in: top) },
+      account: noting("account") { $0.text("account", in: top) },
       nodes: nodes
         ?? .pattern(
           Profile.NodePattern(count: Sourced(1), firstID: Sourced(1), host: Sourced("kafka.example"), zones: [])
@@ -60,6 +61,4 @@ extension Reader {
       doubts: doubts
     )
   }
-
-  // MARK: Nodes
 }

@@ -8,6 +8,8 @@ package struct Profile: Sendable {
   package let release: Sourced<String>
   /// The id of a cluster in KRaft mode; nil for the one that follows from its name.
   package let clusterID: Sourced<String>?
+  /// The id of the AWS account that the cluster must run in; nil for any.
+  package let account: Sourced<String>?
   /// The nodes.
   package let nodes: Nodes
   /// The listeners of every broker.

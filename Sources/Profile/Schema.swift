@@ -25,6 +25,7 @@ package enum Schema {
     Key("cluster", .text(.cluster), needed: "name the cluster, such as `cluster: prod`", example: "prod"),
     Key("release", .text(nil), needed: "say which Confluent Platform, such as `release: 8.3.0`", example: "8.3.0"),
     Key("cluster_id", .text(.clusterID), example: "q1Sh-9_ISia_zwGINzRvyQ"),
+    Key("account", .text(.account), example: "'123456789012'"),
     Key(
       "nodes",
       .either(

@@ -101,7 +101,7 @@ import Testing
 
   @Test func `a broker's role attaches the volume that has the broker's tags`() throws {
     try expect(
-      statements("iam/policy-broker-2.json")["ec2:AttachVolume volume"],
+      statements("iam/policy-broker-2.json")["ec2:AttachVolume, ec2:DetachVolume volume"],
       """
       {"Resource": "arn:aws:ec2:ap-northeast-2:ACCOUNT:volume/*", "Condition": {"StringEquals":
         {"aws:ResourceTag/kafka-cluster": "shop", "aws:ResourceTag/kafka-broker-id": "2"}}}
@@ -111,7 +111,7 @@ import Testing
 
   @Test func `a broker's role attaches it to the broker's instance, and to the one that asks`() throws {
     try expect(
-      statements("iam/policy-broker-2.json")["ec2:AttachVolume instance"],
+      statements("iam/policy-broker-2.json")["ec2:AttachVolume, ec2:DetachVolume instance"],
       """
       {"Resource": "arn:aws:ec2:ap-northeast-2:ACCOUNT:instance/*", "Condition": {
         "StringEquals": {"aws:ResourceTag/kafka-cluster": "shop", "aws:ResourceTag/kafka-broker-id": "2"},
@@ -149,14 +149,14 @@ import Testing
   @Test func `the role of all attaches the cluster's data volumes, and only to the instance that asks`() throws {
     let statements = try statements("iam/policy.json", identity: "volume")
     try expect(
-      statements["ec2:AttachVolume volume"],
+      statements["ec2:AttachVolume, ec2:DetachVolume volume"],
       """
       {"Resource": "arn:aws:ec2:ap-northeast-2:ACCOUNT:volume/*", "Condition": {"StringEquals":
         {"aws:ResourceTag/kafka-cluster": "shop", "aws:ResourceTag/kafka-broker-id": ["1", "2", "3"]}}}
       """
     )
     try expect(
-      statements["ec2:AttachVolume instance"],
+      statements["ec2:AttachVolume, ec2:DetachVolume instance"],
       """
       {"Resource": "arn:aws:ec2:ap-northeast-2:ACCOUNT:instance/*", "Condition": {
         "StringEquals": {"aws:ResourceTag/kafka-cluster": "shop"},
@@ -168,7 +168,8 @@ import Testing
   @Test(arguments: [("cn-north-1", "aws-cn"), ("us-gov-west-1", "aws-us-gov")])
   func `names are those of the region's partition`(region: String, partition: String) throws {
     let statement =
-      try statements("iam/policy-broker-1.json", zone: region)["ec2:AttachVolume volume"] as? [String: Any]
+      try statements("iam/policy-broker-1.json", zone: region)["ec2:AttachVolume, ec2:DetachVolume volume"]
+      as? [String: Any]
     #expect(statement?["Resource"] as? String == "arn:\(partition):ec2:\(region):ACCOUNT:volume/*")
   }
 

@@ -55,6 +55,17 @@ extension InstanceType {
     return marks.first == UInt8(ascii: "g") || family == "a1" ? .aarch64 : .x86_64
   }
 
+  /// Seconds after which a security group drops an idle TCP connection on Nitro v6 (EC2 API,
+  /// ConnectionTrackingSpecificationRequest). Earlier generations wait five days.
+  package static let nitroV6IdleSeconds = 350
+
+  /// Whether a type runs on Nitro v6 or later: generation 8 and up, except the first Graviton4 families such as m8g and m8gd.
+  package static func isNitroV6(_ name: String) -> Bool {
+    let rest = name.before(".").utf8.drop { !$0.isDigit }
+    let generation = Int(String(decoding: rest.prefix(while: \.isDigit), as: UTF8.self)) ?? 0
+    return generation >= 8 && !["8g", "8gd"].contains(String(decoding: rest, as: UTF8.self))
+  }
+
   /// How many times the size `large` of its family a type is; nil for a name that isn't one.
   package static func multiple(of name: String) -> Double? {
     let parts = name.split(at: ".", omittingEmptySubsequences: false)

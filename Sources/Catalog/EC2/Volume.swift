@@ -12,6 +12,14 @@ package struct Volume: Sendable {
   package let throughput: Sourced<Int>?
   /// Whether EBS encrypts it.
   package let encrypted: Sourced<Bool>
+  /// A key ARN or `managedKey`; nil for the account's default EBS key.
+  package var kmsKey: Sourced<String>?
+
+  /// The AWS managed key for EBS, which every principal of an account may use through EC2.
+  package static let managedKey = "alias/aws/ebs"
+
+  /// The ARN of its key, if that is a customer managed key.
+  package var customerKey: String? { kmsKey.flatMap { $0.value == Self.managedKey ? nil : $0.value } }
 
   /// Makes a volume.
   package init(
@@ -19,12 +27,14 @@ package struct Volume: Sendable {
     size: Sourced<Int>,
     iops: Sourced<Int>?,
     throughput: Sourced<Int>?,
-    encrypted: Sourced<Bool>
+    encrypted: Sourced<Bool>,
+    kmsKey: Sourced<String>? = nil
   ) {
     self.type = type
     self.size = size
     self.iops = iops
     self.throughput = throughput
     self.encrypted = encrypted
+    self.kmsKey = kmsKey
   }
 }

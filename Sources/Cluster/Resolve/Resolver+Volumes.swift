@@ -42,6 +42,13 @@ extension Resolver {
     )
   }
 
+  /// The root volume, which uses the data volume's KMS key unless it has its own: an unusable default key would stop it too.
+  var rootVolume: Volume {
+    var volume = profile.instance.rootVolume
+    if volume.kmsKey == nil, volume.encrypted.value { volume.kmsKey = profile.data.volume.kmsKey }
+    return volume
+  }
+
   /// An owner of the data that isn't the user of the release's images, which run as no other.
   private var ignoredOwner: Sourced<Release.Owner>? {
     guard let owner = profile.data.owner, release.owner.uid != 0, owner.value.uid != release.owner.uid,
@@ -106,6 +113,28 @@ extension Resolver {
       )
     }
     if diagnostics.count == findings { checkRatios(volume) }
+    checkKey(of: volume)
+  }
+
+  private mutating func checkKey(of volume: Volume) {
+    guard let key = volume.kmsKey else { return }
+    if !volume.encrypted.value {
+      diagnostics.error(
+        .badKMSKey,
+        "`kms_key` is set for a volume with `encrypted: false`",
+        at: key.mark,
+        help: "remove one of the two"
+      )
+    }
+    // A KMS key can be used only in its own region (AWS KMS developer guide, "Key ARN").
+    let region = patterns.lazy.compactMap(\.zone?.value).first.flatMap(Region.ofZone)
+    guard let region, let other = volume.customerKey?.split(at: ":")[3], other != region else { return }
+    diagnostics.error(
+      .badKMSKey,
+      "the KMS key is in region `\(other)`, but the volumes are in `\(region)`",
+      at: key.mark,
+      help: "use a key in `\(region)`"
+    )
   }
 
   /// What a volume's size and IOPS allow.

@@ -1,0 +1,17 @@
+package import Findings
+import Services
+
+extension Cluster {
+  /// Suggests a `cluster_id` for a profile that has none.
+  package func suggestID(into diagnostics: inout Diagnostics) {
+    if givenID != nil { return }
+    // The storage of a running KRaft cluster is formatted with the id that follows from its name.
+    let running = metadata.id.map { "if it is already launched, add `cluster_id: \($0)`; otherwise " } ?? ""
+    diagnostics.note(
+      .noClusterID,
+      "the cluster has no `cluster_id`, so it finds its data volumes by name alone",
+      at: mark,
+      help: "\(running)set `cluster_id` to the output of `kafka-storage random-uuid`"
+    )
+  }
+}

@@ -1,0 +1,22 @@
+import Catalog
+import Cluster
+import Findings
+
+/// The variables of `cluster.sh` that its checks before a launch and its choice of AMIs read.
+enum AccountSettings {
+  static func all(of cluster: Cluster) -> [(name: String, value: String)] {
+    let keys = [cluster.data.volume, cluster.rootVolume].filter(\.encrypted.value).map { $0.kmsKey?.value ?? "default" }
+    let images = cluster.launches.compactMap { launch in
+      launch.imageParameter.map { path in
+        let address = Terraform.inModule("\(Terraform.imageType).\(Terraform.imageKey(of: launch))")
+        return "\(CloudFormation.imageKey(of: launch)) \(path) \(address)"
+      }
+    }
+    return [
+      ("EBS_KEYS", Set(keys).sorted().joined(separator: " ")),
+      ("HAS_GROUPS", cluster.hasGroups ? "yes" : ""),
+      ("PRIVATE_ZONE", cluster.madeZone ?? ""),
+      ("IMAGES", Set(images).sorted().joined(separator: "\n")),
+    ]
+  }
+}
