@@ -1,35 +1,92 @@
 #!/bin/bash
-# What `launch` says and looks at before it makes anything.
-
-# Says what is launched and what it costs, and finds what would fail half an hour later.
+# Checks the account before `launch` creates anything, then prints what it launches and the cost.
+# A check blocks only if AWS documents that the launch must fail. Otherwise it warns.
 before_launch() {
-  local missing types plugin=https://docs.aws.amazon.com/systems-manager/latest/userguide/session-manager-working-with-install-plugin.html
-  missing=$(awk 'NR == FNR {found[$1]; next} !($1 in found)' <(echo "$INSTANCES") <(echo "$NODES"))
-  # One that boots may not know yet which broker it is.
+  local missing types is_blocked='' pause=5
+  local -x AWS_MAX_ATTEMPTS=2
+  # Lines of NODES for the brokers without an instance.
+  missing=$(awk 'NR == FNR {running[$1]; next} !($1 in running)' <(echo "$INSTANCES") <(echo "$NODES"))
+  # An instance that is still booting may not have a broker id yet.
   if [ -z "$missing" ] || grep -q ^None <<< "$INSTANCES"; then return; fi
+  types=$(awk '{print $6}' <<< "$missing" | sort -u)
+  check_offerings
+  check_plan
+  check_quota
+  check_network
+  check_ebs_keys
+  if [ "$is_blocked" ]; then fail "Nothing was launched. Fix the errors above and run $self launch again."; fi
+  type session-manager-plugin &> /dev/null || say "note: $self ui and $self shell need the Session Manager plugin:" \
+    https://docs.aws.amazon.com/systems-manager/latest/userguide/session-manager-working-with-install-plugin.html
   types=$(awk '{print $6}' <<< "$missing" | sort | uniq -c | awk '{printf "%s%s × %s", separator, $1, $2; separator = " and "}')
-  check_vpc
-  check_quota "$missing"
-  type session-manager-plugin &> /dev/null ||
-    say "$self ui and $self shell will need the Session Manager plugin: $plugin"
-  say "launching $types${COST:+; the cluster costs about $COST USD a month}"
+  say "Launching $types.${COST:+ The cluster costs about $COST USD a month.}"
   if [ -t 0 ]; then
-    say "Ctrl-C within 5 seconds stops it"
-    sleep 5
+    say "Press Ctrl-C within $pause seconds to cancel."
+    sleep $pause
   fi
 }
 
-# Nodes find each other by names that only a VPC with DNS host names resolves. A default VPC has them.
-check_vpc() {
-  local vpc
-  vpc=$(given_vpc)
-  if [ -z "$vpc" ] || [ "$(awk '{print $5}' <<< "$NODES" | grep -c -- -)" -eq 0 ]; then return; fi
-  [ "$(aws ec2 describe-vpc-attribute --vpc-id "$vpc" --attribute enableDnsHostnames --query EnableDnsHostnames.Value)" != False ] ||
-    fail "the brokers couldn't find each other, since $vpc has no DNS host names. This turns them on, and harms nothing:" \
-      "aws ec2 modify-vpc-attribute --vpc-id $vpc --enable-dns-hostnames"
+block_launch() { is_blocked=yes && say "error: $*"; }
+warn_before_launch() { pause=20 && say "warning: $*"; }
+
+# probe CHECK COMMAND...: prints the command's output. If it fails, notes that the check is skipped and returns 1.
+probe() {
+  "${@:2}" 2> "$scratch/probe" && return
+  say "note: skipped the $1 check: $(grep . "$scratch/probe" | tail -n 1)"
+  return 1
 }
 
-# Prints the VPC of the profile, or that of its subnets; nothing where it names neither.
+# RunInstances fails with Unsupported in a zone that lacks the type (Amazon EC2 API reference, "Error codes").
+check_offerings() {
+  local offered zone type zones
+  offered=$(probe 'instance type' aws ec2 describe-instance-type-offerings --location-type availability-zone \
+    --filters "Name=instance-type,Values=${types//$'\n'/,}" --query 'InstanceTypeOfferings[].[InstanceType, Location]') || return 0
+  while read -r zone type; do
+    zones=$(awk -v type="$type" '$1 == type {print $2}' <<< "$offered" | sort | xargs)
+    if [ -z "$zones" ]; then
+      block_launch "$type is not offered in $REGION. Set instance.type to one of the types that this lists:" \
+        "aws ec2 describe-instance-type-offerings --region $REGION"
+    elif [[ $zone != - && " $zones " != *" $zone "* ]]; then
+      block_launch "$type is not offered in $zone. Change instance.type, or use these zones: $zones"
+    fi
+  done < <(awk '{print $3, $6}' <<< "$missing" | sort -u)
+}
+
+# On the Free plan, RunInstances fails with "The specified instance type is not eligible for Free Tier"
+# (github.com/aws-samples/eks-workshop-v2/issues/1644). Accounts from before July 2025 have no plan.
+check_plan() {
+  local plan paid_types
+  plan=$(probe 'account plan' account_plan) || return 0
+  if [ "$plan" != FREE ]; then return; fi
+  paid_types=$(probe 'account plan' aws ec2 describe-instance-types --instance-types $types \
+    --query 'InstanceTypes[?FreeTierEligible == `false`].InstanceType') || return 0
+  if [ -z "$paid_types" ]; then return; fi
+  block_launch "Account $ACCOUNT is on the Free plan, which does not allow $paid_types. Set instance.type to m7i-flex.large," \
+    "or upgrade: aws freetier upgrade-account-plan --region us-east-1 --account-plan-type PAID"
+}
+
+account_plan() { (ask ResourceNotFoundException aws freetier get-account-plan-state --region us-east-1 --query accountPlanType); }
+
+# One quota covers the standard families, which begin with these letters (Amazon EC2 user guide, "On-Demand Instance quotas").
+check_quota() {
+  local code=L-1216C47A standard='^[acdhimrtz][0-9]' quota sizes used needed
+  quota=$(probe 'vCPU quota' aws service-quotas get-service-quota --service-code ec2 --quota-code $code --query Quota.Value) || return 0
+  sizes=$(probe 'vCPU quota' aws ec2 describe-instance-types --instance-types $types \
+    --query 'InstanceTypes[].[InstanceType, VCpuInfo.DefaultVCpus]') || return 0
+  # Instances in a Capacity Reservation or on a Dedicated Host are left out, so that the sum is never too high.
+  used=$(probe 'vCPU quota' aws ec2 describe-instances --filters Name=instance-state-name,Values=pending,running \
+    --query "Reservations[].Instances[?!InstanceLifecycle && !CapacityReservationId && Placement.Tenancy != 'host'][].[
+      InstanceType, CpuOptions.CoreCount, CpuOptions.ThreadsPerCore]") || return 0
+  used=$(awk -v standard="$standard" '$1 ~ standard {sum += $2 * $3} END {print sum + 0}' <<< "$used")
+  needed=$(awk -v standard="$standard" 'NR == FNR {size[$1] = $2; next} $6 ~ standard {sum += size[$6]} END {print sum + 0}' \
+    <(echo "$sizes") <(echo "$missing"))
+  quota=${quota%.*}
+  if [[ ! $quota =~ ^[0-9]+$ ]] || ((needed == 0 || used + needed <= quota)); then return; fi
+  block_launch "The brokers need $needed vCPUs, but the quota in $REGION is $quota, with $used in use. Request an increase:" \
+    "aws service-quotas request-service-quota-increase --region $REGION --service-code ec2 --quota-code $code" \
+    "--desired-value $((used + needed))"
+}
+
+# Prints the profile's VPC, or that of its subnets; nothing if it names neither.
 given_vpc() {
   local subnet
   subnet=$(awk '$4 != "-" {print $4; exit}' <<< "$NODES")
@@ -37,21 +94,105 @@ given_vpc() {
   aws ec2 describe-subnets --subnet-ids "$subnet" --query 'Subnets[].[VpcId]'
 }
 
-# check_quota NODES: compares the processors of these nodes with what the account may run, as far as it may ask for that. The quota is
-# for all types that begin with one of these letters (Amazon EC2 user guide, "On-Demand Instance quotas").
-check_quota() {
-  local code=L-1216C47A quota types sizes used needed
-  quota=$(aws service-quotas get-service-quota --service-code ec2 --quota-code $code --query Quota.Value 2> /dev/null) || return 0
-  types=$(awk '{print $6}' <<< "$1" | sort -u)
-  sizes=$(aws ec2 describe-instance-types --instance-types $types \
-    --query 'InstanceTypes[].[InstanceType, VCpuInfo.DefaultVCpus]' 2> /dev/null) || return 0
-  used=$(aws ec2 describe-instances --filters Name=instance-state-name,Values=pending,running \
-    --query "Reservations[].Instances[?InstanceLifecycle != 'spot'][].[InstanceType, CpuOptions.CoreCount, CpuOptions.ThreadsPerCore]" \
-    2> /dev/null) || return 0
-  used=$(awk '/^[acdhimrtz][0-9]/ {sum += $2 * $3} END {print sum + 0}' <<< "$used")
-  needed=$(awk 'NR == FNR {size[$1] = $2; next} $6 ~ /^[acdhimrtz][0-9]/ {sum += size[$6]} END {print sum + 0}' <(echo "$sizes") <(echo "$1"))
-  quota=${quota%.*}
-  if ((needed == 0 || used + needed <= quota)); then return; fi
-  fail "the brokers need $needed vCPUs, and your account may run $quota, of which $used are in use. This asks AWS for more:" \
-    "aws service-quotas request-service-quota-increase --service-code ec2 --quota-code $code --desired-value $((used + needed))"
+check_network() {
+  local given filter=is-default,Values=true row vpc cidr dhcp_options
+  given=$(probe network given_vpc) || return 0
+  if [ "$given" ]; then filter=vpc-id,Values=$given; fi
+  row=$(probe network aws ec2 describe-vpcs --filters "Name=$filter" --query 'Vpcs[].[VpcId, CidrBlock, DhcpOptionsId]') || return 0
+  read -r vpc cidr dhcp_options <<< "$row"
+  if [ -z "$vpc" ]; then return; fi
+  check_outbound_access
+  # Nodes with fixed addresses need no DNS.
+  if [ "$(awk '$5 == "-"' <<< "$NODES")" ]; then check_dns; fi
+}
+
+# Only warns: a proxy, VPC endpoints or mirrors can replace a default route.
+check_outbound_access() {
+  local subnets tables zone subnet address is_public table routes gateways
+  local default="DestinationCidrBlock == '0.0.0.0/0' && State == 'active'" reason='Nodes must download packages and images.'
+  subnets=$(probe 'outbound access' aws ec2 describe-subnets --filters "Name=vpc-id,Values=$vpc" \
+    --query 'Subnets[].[SubnetId, MapPublicIpOnLaunch, AvailabilityZone, DefaultForAz]') || return 0
+  tables=$(probe 'outbound access' aws ec2 describe-route-tables --filters "Name=vpc-id,Values=$vpc" \
+    --query "RouteTables[].[RouteTableId, length(Routes[?$default]), length(Routes[?$default && starts_with(GatewayId || '-', 'igw-')]),
+      join(' ', Associations[].to_string(SubnetId || Main))]") || return 0
+  while read -r zone subnet address; do
+    # The profile's subnet, else the zone's default subnet, else any in the zone.
+    read -r subnet is_public _ <<< "$(awk -v id="$subnet" -v zone="$zone" '$1 == id || id == "-" && $3 == zone' <<< "$subnets" | sort -rk 4)"
+    if [ -z "$subnet" ]; then continue; fi
+    # A subnet without a route table of its own uses the main one.
+    read -r table routes gateways _ <<< "$(grep -w "$subnet" <<< "$tables" || grep -w true <<< "$tables")"
+    if [ "$routes" = 0 ]; then
+      warn_before_launch "$subnet has no default route. $reason Add one:" \
+        "aws ec2 create-route --region $REGION --route-table-id $table --destination-cidr-block 0.0.0.0/0 --nat-gateway-id NAT_GATEWAY"
+    elif [ "${gateways:-0}" = 0 ]; then
+      continue
+    elif [ "$address" ] && [ "${HAS_GROUPS-}" ]; then
+      warn_before_launch "$subnet routes to an internet gateway, but a node with a fixed address gets no public IP address. $reason" \
+        "Use a subnet with a NAT gateway."
+    elif [ "$is_public" = False ]; then
+      warn_before_launch "$subnet routes to an internet gateway, but assigns no public IP addresses. $reason Use a subnet with a NAT" \
+        "gateway, or run: aws ec2 modify-subnet-attribute --region $REGION --subnet-id $subnet --map-public-ip-on-launch"
+    fi
+  done < <(awk '{print $3, $4, $5 == "-" ? "" : "fixed"}' <<< "$missing" | sort -u)
+}
+
+# A private hosted zone needs both VPC attributes, and custom DNS servers must forward to the VPC's resolver (Amazon Route 53 developer
+# guide, "Considerations when working with a private hosted zone").
+check_dns() {
+  local name flag value servers network=${cidr%/*} report=warn_before_launch
+  if [ "${PRIVATE_ZONE-}" ] && [ "$given" ] && [ -z "$INSTANCES" ]; then report=block_launch; fi
+  for name in Support:support Hostnames:hostnames; do
+    flag=--enable-dns-${name#*:}
+    name=${name%:*}
+    value=$(probe DNS aws ec2 describe-vpc-attribute --vpc-id "$vpc" --attribute "enableDns$name" --query "EnableDns$name.Value") || return 0
+    if [ "$value" != False ]; then continue; fi
+    $report "enableDns$name is off in $vpc, so host names in a private hosted zone do not resolve. Turn it on:" \
+      "aws ec2 modify-vpc-attribute --region $REGION --vpc-id $vpc $flag"
+  done
+  if [[ -z ${PRIVATE_ZONE-} || $dhcp_options != dopt-* ]]; then return; fi
+  servers=$(probe DNS aws ec2 describe-dhcp-options --dhcp-options-ids "$dhcp_options" \
+    --query "DhcpOptions[].DhcpConfigurations[?Key == 'domain-name-servers'][].Values[].[Value]") || return 0
+  # The resolver has the VPC's base address plus two.
+  value=${network%.*}.$((${network##*.} + 2))
+  servers=$(grep -vxF -e AmazonProvidedDNS -e 169.254.169.253 -e fd00:ec2::253 -e "$value" <<< "$servers" | xargs) || true
+  if [ -z "$servers" ]; then return; fi
+  warn_before_launch "$vpc uses custom DNS servers ($servers). The brokers find each other only if these forward $PRIVATE_ZONE to" \
+    "the VPC's resolver, $value. Add that rule, or give each node an address in the profile."
+}
+
+check_ebs_keys() {
+  local setting key row manager key_state
+  for setting in ${EBS_KEYS-}; do
+    key=$setting
+    if [ "$key" = default ]; then key=$(probe 'EBS key' aws ec2 get-ebs-default-kms-key-id --query KmsKeyId) || continue; fi
+    if [[ $key = *alias/aws/ebs ]]; then continue; fi
+    row=$(probe 'EBS key' aws kms describe-key --key-id "$key" --query 'KeyMetadata.[Arn, KeyManager, KeyState]') || continue
+    read -r key manager key_state <<< "$row"
+    if [ "$manager" != CUSTOMER ]; then continue; fi
+    # KMS generates no data key in these states (AWS KMS developer guide, "Key states of AWS KMS keys").
+    case $key_state in
+      Disabled) block_launch "The EBS key $key is disabled. Enable it: aws kms enable-key --region $REGION --key-id $key" ;;
+      PendingDeletion | PendingImport) block_launch "The EBS key $key is in state $key_state. Set data.volume.kms_key to another key." ;;
+    esac
+    if [ "$setting" = default ] && [ "$CLAIMS" ] && [ -z "$DATA_VOLUMES" ]; then
+      warn_before_launch "The account's default EBS key is customer managed, and the nodes' roles may be unable to attach volumes with it." \
+        "Set data.volume.kms_key to $key or to alias/aws/ebs."
+    fi
+    if [ "${HAS_GROUPS-}" ]; then check_group_access "$key"; fi
+  done
+}
+
+# Auto Scaling needs a statement in the key policy, or a grant (Amazon EC2 Auto Scaling user guide, "Required AWS KMS key policy for use
+# with encrypted volumes"). Only warns: a statement can admit the role without naming it.
+check_group_access() {
+  local policy grantees role=AWSServiceRoleForAutoScaling
+  policy=$(probe 'key policy' aws kms get-key-policy --key-id "$1" --policy-name default --query Policy) || return 0
+  grantees=$(probe 'key policy' aws kms list-grants --key-id "$1" --query 'Grants[].[GranteePrincipal]') || return 0
+  if [[ $policy$grantees = *$role* ]]; then return; fi
+  warn_before_launch "Neither the policy of $1 nor a grant names $role, so Auto Scaling may be unable to launch instances. Run these" \
+    "(the first fails if the role exists):
+  aws iam create-service-linked-role --region $REGION --aws-service-name autoscaling.amazonaws.com
+  aws kms create-grant --region $REGION --key-id $1 --grantee-principal" \
+    "${1%%:kms:*}:iam::$ACCOUNT:role/aws-service-role/autoscaling.amazonaws.com/$role --operations Encrypt Decrypt ReEncryptFrom" \
+    "ReEncryptTo GenerateDataKey GenerateDataKeyWithoutPlaintext DescribeKey CreateGrant"
 }

@@ -1,37 +1,84 @@
 #!/bin/bash
-# Prints a value for each parameter that the stack hasn't got yet, and for a data volume that it hasn't got any more.
+# Prints NAME=VALUE for each stack parameter to set. The others keep their values.
 choose_parameters() {
-  local vpc='' made='' name place value
+  local vpc='' resources='' name place value
   if [ "$state" ]; then
-    made=$(aws cloudformation list-stack-resources --stack-name "$STACK" \
+    resources=$(aws cloudformation list-stack-resources --stack-name "$STACK" \
       --query 'StackResourceSummaries[].[LogicalResourceId, PhysicalResourceId]') || exit
   fi
   for name in $PARAMETERS; do
     place=${name#*:}
     name=${name%:*}
-    value=$(tr ' ' '\n' <<< "$state" | sed -n "s/^$name=//p")
+    value=$(stack_parameter "$name")
     if [[ $name = Broker* ]]; then
-      # Its data volume is the stack's own, or the one that an earlier stack has left.
-      value=${value:-$(awk -v name="${name%Id}" '$1 == name {print $2}' <<< "$made")}
+      # The broker's data volume is the stack's own, or one that an earlier stack left.
+      value=${value:-$(awk -v name="${name%Id}" '$1 == name {print $2}' <<< "$resources")}
       if [ "$value" ] && [[ $DATA_VOLUMES = *"$value"* ]]; then continue; fi
       value=$(volume "$place") || exit
       value=${value%% *}
+    elif [ "$name" = Clients ]; then
+      vpc=${vpc:-$(stack_parameter Vpc)}
+      vpc=${vpc:-$(find_vpc)} || exit
+      choose_clients "$vpc"
+      continue
     elif [ "$value" ]; then
       continue
     elif [ "$name" = AuthorityKeyId ]; then
-      # The key that an earlier stack has left with the authority.
-      if grep -q '^AuthorityKey[[:space:]]' <<< "$made"; then continue; fi
+      # An earlier stack may have left the KMS key of the CA.
+      if grep -q '^AuthorityKey[[:space:]]' <<< "$resources"; then continue; fi
       value=$(find_left_key) || exit
     else
       vpc=${vpc:-$(find_vpc)} || exit
-      case $name in
-        Vpc) value=$vpc ;;
-        Clients) value=$(aws ec2 describe-vpcs --vpc-ids "$vpc" --query 'Vpcs[].[CidrBlock]') || exit ;;
-        *) value=$(find_subnet "$vpc" "$place") || exit ;;
-      esac
+      if [ "$name" = Vpc ]; then value=$vpc; else value=$(find_subnet "$vpc" "$place") || exit; fi
     fi
     if [ "$value" ]; then echo "$name=$value"; fi
   done
+  choose_images
+}
+
+stack_parameter() { tr ' ' '\n' <<< "$state" | sed -n "s/^$1=//p"; }
+
+# choose_clients VPC: admits clients from each of its CIDR blocks, unless the operator has set Clients to something else.
+choose_clients() {
+  local blocks primary clients block number free=''
+  blocks=$(vpc_cidr_blocks "$1") || exit
+  primary=${blocks%%$'\n'*}
+  clients=$(stack_parameter Clients)
+  if [ -z "$clients" ]; then echo "Clients=$primary"; elif [ "$clients" != "$primary" ]; then return; fi
+  for number in 2 3 4 5; do
+    block=$(stack_parameter Clients$number)
+    if [ "$block" ]; then clients="$clients $block"; else free="$free $number"; fi
+  done
+  set -- $free
+  for block in $blocks; do
+    if [[ " $primary $clients " = *" $block "* ]]; then continue; fi
+    if (($#)); then
+      echo "Clients$1=$block"
+      shift
+    else
+      say "warning: Clients in $block cannot connect: the stack admits five CIDR blocks. List them all in network.clients."
+    fi
+  done
+}
+
+# Pins the AMI, so that a replacement boots the same system as the other brokers. Only `new_image` or another operating system moves it.
+choose_images() {
+  local name path current image
+  while read -r name path _; do
+    if [ -z "$name" ]; then continue; fi
+    current=$(stack_parameter "$name")
+    # A parameter of the operator's own stays.
+    if [[ $current && $current != /aws/service/* ]]; then path=$current; fi
+    image=None
+    if [ "$current" = "$path" ] && [ -z "${new_image-}" ]; then
+      if [ "$(stack_parameter "${name}Id")" ]; then continue; fi
+      image=$(aws cloudformation describe-stacks --stack-name "$STACK" \
+        --query "Stacks[].Parameters[?ParameterKey == '$name'][].[ResolvedValue]") || exit
+    fi
+    if [[ $image != ami-* ]]; then image=$(aws ssm get-parameters --names "$path" --query 'Parameters[].[Value]') || exit; fi
+    [[ $image = ami-* ]] || fail "Parameter $path has no AMI in $REGION. Set instance.image in the profile, and render again."
+    printf '%s\n' "$name=$path" "${name}Id=$image"
+  done <<< "${IMAGES-}"
 }
 
 # find_subnet VPC ZONE: prints the default subnet, or the only one.
@@ -40,6 +87,6 @@ find_subnet() {
   subnet=$(aws ec2 describe-subnets --filters "Name=vpc-id,Values=$1" "Name=availability-zone,Values=$2" \
     --query '(Subnets[?DefaultForAz] || Subnets)[].[SubnetId]') || exit
   [ "$(wc -w <<< "$subnet")" -eq 1 ] ||
-    fail "VPC $1 hasn't one subnet in $2 to choose, so write network.subnets into the profile:" ${subnet:-none}
+    fail "Cannot choose a subnet of $1 in $2. Set network.subnets in the profile, and render again. Found:" ${subnet:-none}
   echo "$subnet"
 }

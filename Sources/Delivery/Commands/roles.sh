@@ -1,5 +1,5 @@
 #!/bin/bash
-# Makes a role of each policy, by which nodes call AWS. Their names are the same in every region, since IAM knows none.
+# Creates a role and an instance profile for each node policy. IAM is global, so a cluster in another region may already have the name.
 make_roles() {
   local policy role partition region
   partition=$(aws sts get-caller-identity --query Arn | cut -d : -f 2)
@@ -7,7 +7,7 @@ make_roles() {
     role=$(role_of "$policy")
     region=$(region_of "$role") || exit
     [ "${region:-$REGION}" = "$REGION" ] ||
-      fail "the role $role is that of another cluster $CLUSTER, in $region: give this one another name"
+      fail "Role $role belongs to another cluster named $CLUSTER, in $region. Rename this cluster."
   done
   for policy in iam/policy*.json; do
     role=$(role_of "$policy")
@@ -18,25 +18,25 @@ make_roles() {
     pass EntityAlreadyExists aws iam create-instance-profile --instance-profile-name "$role"
     pass LimitExceeded aws iam add-role-to-instance-profile --instance-profile-name "$role" --role-name "$role"
   done
-  # EC2 learns of new roles some seconds after IAM.
+  # A new role takes a few seconds to become visible to EC2.
   if [ -z "$INSTANCES" ]; then sleep 15; fi
 }
 
 role_of() { basename "kafka-$CLUSTER${1#iam/policy}" .json; }
 
-# region_of ROLE: prints the region of the cluster that has the role; nothing if there is none. Earlier versions only say it in the policy.
+# region_of ROLE: prints the region of the cluster that owns the role, if it exists. Earlier releases recorded it only in the policy.
 region_of() {
-  local found
-  found=$(ask NoSuchEntity aws iam get-role --role-name "$1" --query Role.Description) || exit
-  if [[ $found = "For $CLUSTER in "* ]]; then
-    echo "${found##* }"
-  elif [ "$found" ]; then
-    found=$(ask NoSuchEntity aws iam get-role-policy --role-name "$1" --policy-name boot --query PolicyDocument --output json) || exit
-    sed -nE 's/.*"arn:[^:]*:[^:]*:([a-z0-9-]+):.*/\1/p' <<< "$found" | head -n 1
+  local text
+  text=$(ask NoSuchEntity aws iam get-role --role-name "$1" --query Role.Description) || exit
+  if [[ $text = "For $CLUSTER in "* ]]; then
+    echo "${text##* }"
+  elif [ "$text" ]; then
+    text=$(ask NoSuchEntity aws iam get-role-policy --role-name "$1" --policy-name boot --query PolicyDocument --output json) || exit
+    sed -nE 's/.*"arn:[^:]*:[^:]*:([a-z0-9-]+):.*/\1/p' <<< "$text" | head -n 1
   fi
 }
 
-# Deletes them, but for those that another region's cluster has.
+# Leaves roles that belong to a cluster in another region.
 remove_roles() {
   local policy role region
   for policy in iam/policy*.json; do

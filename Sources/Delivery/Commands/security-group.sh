@@ -1,25 +1,27 @@
 #!/bin/bash
-# Each rule says who may connect, and to which ports. Who is the nodes, the VPC, this machine's public address, or a range.
+# Each line of RULES has a source and its ports. A source is `nodes`, `vpc`, `here` (this machine's public IP address) or a CIDR block.
 make_security_group() {
-  local vpc range source ports port security_group
+  local vpc vpc_blocks source option ports port address security_group
   vpc=$(find_vpc)
-  range=$(aws ec2 describe-vpcs --vpc-ids "$vpc" --query 'Vpcs[].[CidrBlock]')
+  vpc_blocks=$(vpc_cidr_blocks "$vpc")
   security_group=$(find_security_group)
   [ "$security_group" ] || security_group=$(aws ec2 create-security-group --group-name "kafka-$CLUSTER" --vpc-id "$vpc" \
     --description "Kafka cluster $CLUSTER" --query GroupId)
   while read -r source ports; do
+    option=--cidr
     case $source in
-      nodes) source="--source-group $security_group" ;;
-      vpc) source="--cidr $range" ;;
+      nodes) option=--source-group source=$security_group ;;
+      vpc) source=$vpc_blocks ;;
       here)
         source=$(curl -sS --max-time 20 https://checkip.amazonaws.com) ||
-          fail "this machine's public address isn't known, from which SSH is let in. Write network.administrators into the profile, and render"
-        source="--cidr $source/32" ;;
-      *) source="--cidr $source" ;;
+          fail "Cannot find this machine's public IP address to allow SSH from it. Set network.administrators in the profile, and render again."
+        source=$source/32 ;;
     esac
     for port in $ports; do
-      pass InvalidPermission.Duplicate aws ec2 authorize-security-group-ingress --group-id "$security_group" --protocol tcp \
-        --port "$port" $source
+      for address in $source; do
+        pass InvalidPermission.Duplicate aws ec2 authorize-security-group-ingress --group-id "$security_group" --protocol tcp \
+          --port "$port" $option "$address"
+      done
     done
   done <<< "$RULES"
 }
@@ -36,5 +38,5 @@ remove_security_group() {
   security_group=$(find_security_group)
   if [ -z "$security_group" ]; then return; fi
   aws ec2 delete-security-group --group-id "$security_group" > /dev/null ||
-    fail "the security group $security_group stays, as AWS says above. If something else uses it, take it away there, and run this again"
+    fail "Security group $security_group was not deleted; see the error above. Detach it from whatever still uses it, and run this command again."
 }

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Prints what others have written into the hosted zone that goes with the cluster.
+# Prints the DNS records in the cluster's hosted zone that are not the nodes'.
 find_records() {
   local zone hosts
   zone=$(made_zone) || exit
@@ -9,5 +9,5 @@ find_records() {
     awk -v hosts=" $hosts " '!index(hosts, " " $1 " ") {print "  " $1 " " $2}'
 }
 
-# Selects the records that were written into the zone. Its own are these, and one for an asterisk, which Route 53 writes as \052.
+# Selects the records added after the zone was created: all but NS, SOA and the wildcard, which Route 53 lists as \052.
 WRITTEN="?Type != 'NS' && Type != 'SOA' && !starts_with(Name, '*') && !starts_with(Name, '\\052')"
