@@ -2,9 +2,9 @@ import Findings
 import Cluster
 import Services
 
-/// Where the containers of the nodes have their data.
+/// Checks that containers keep their data directories.
 extension ChangeCheck {
-  /// A container that finds its directory empty begins anew.
+  /// A container whose directory moves would start with no data.
   mutating func checkVolumes() {
     for (before, after) in pairs {
       for service in before.serviceNames {
@@ -18,19 +18,19 @@ extension ChangeCheck {
           let place = places.first { $0.path == volume.path }?.place
           if place == volume.place { continue }
           if let own {
-            // Where its container has the folder is between its profile and its image.
+            // A custom service may change the path inside its container.
             if !places.contains(where: { $0.place == volume.place }) { reportUnused(volume, of: service, own) }
             continue
           }
           diagnostics.error(
             .dataMoved,
             place.map {
-              "the data of `\(service)` would be in \($0), and \(self.before.folder) has them in \(volume.place)"
+              "the data directory of `\(service)` would change from \(volume.place) to \($0)"
             }
-              ?? "the data of `\(service)`, which \(self.before.folder) has in \(volume.place), would not be found",
+              ?? "`\(service)` would no longer mount its data directory \(volume.place)",
             at: cluster.data.mount.mark ?? cluster.mark,
             help: "keep the directory where it is",
-            notes: [Diagnostic.Note("it is set here", at: volume.mark)]
+            notes: [Diagnostic.Note("the current directory is set here", at: volume.mark)]
           )
         }
       }
@@ -40,20 +40,21 @@ extension ChangeCheck {
   private mutating func reportUnused(_ volume: NodeFacts.Volume, of service: String, _ placed: PlacedService) {
     diagnostics.warning(
       .dataMoved,
-      "`\(service)` would no longer have \(volume.place), and begin without what is there",
+      "`\(service)` would no longer mount \(volume.place), and would start without that data",
       at: placed.mark,
-      help: "keep it among its `volumes`, if the service needs it; it stays on the data volume",
-      notes: [Diagnostic.Note("it is set here", at: volume.mark)]
+      help: "keep it in `volumes` if the service needs it; the data stays on the data volume either way",
+      notes: [Diagnostic.Note("the current directory is set here", at: volume.mark)]
     )
   }
 
-  /// One of the operator's own services that goes to another node begins there without what it has.
+  /// A custom service that moves to another node leaves its data behind.
   private mutating func reportLeft(_ service: String, on node: NodeFacts, _ placed: PlacedService) {
     diagnostics.warning(
       .dataMoved,
-      "`\(service)` would leave node \(node.id), and its data stay there",
+      "`\(service)` would move off node \(node.id), but its data would stay there",
       at: placed.mark,
-      help: "copy them from the data volume of node \(node.id) before the service starts elsewhere, if it needs them"
+      help:
+        "if the service needs the data, copy it from the data volume of node \(node.id) before the service starts elsewhere"
     )
   }
 }

@@ -4,129 +4,111 @@ package import Catalog
 package import Services
 package import YAML
 
-/// A cluster with every decision taken: what each node is, runs and tells its clients.
+/// A fully resolved cluster: what each node is, runs and advertises.
 ///
-/// A value has its mark where a later stage may find something about it.
+/// A value keeps its position in the profile if a later stage may report a diagnostic about it.
 package struct Cluster: Sendable {
-  /// Its name.
   package let name: String
-  /// Where the profile names it, for findings about the whole.
+  /// The position of `cluster`, for diagnostics about the whole cluster.
   package let mark: SourceMark?
-  /// The id that the profile gives it, which its volumes are known by; nil when they are known by its name alone.
+  /// The profile's `cluster_id`; nil if volumes are identified by the cluster name alone.
   package let givenID: Sourced<String>?
   /// The id of the AWS account that it must run in; nil for any.
   package let account: String?
-  /// Its Confluent Platform release.
   package let release: Release
-  /// Where the profile names the release.
   package let releaseMark: SourceMark?
   /// Its nodes, in the profile's order.
   package let nodes: [ClusterNode]
-  /// Where the profile says how many nodes there are, or lists the first.
+  /// The position of the node count, or of the first listed node.
   package let nodesMark: SourceMark?
-  /// Where it keeps its metadata.
   package let metadata: Metadata
-  /// The listeners of every broker.
   package let listeners: [Listener]
-  /// Who may use it, and how that is proven; nil for whoever reaches it.
+  /// Nil for a cluster without authentication.
   package let security: Security?
-  /// Whether its nodes serve metrics for Prometheus.
+  /// Whether the nodes serve Prometheus metrics.
   package let hasMetrics: Bool
-  /// The services with where they run, in the release's order.
+  /// In the release's order.
   package let services: [PlacedService]
-  /// The program's own compose file for its release.
+  /// The built-in compose file for the release.
   package let base: Node
   /// The broker properties of the profile, in its order.
   package let brokerProperties: [Setting]
-  /// The variables that set them, with their values.
+  /// The environment variables that set `brokerProperties`.
   package let brokerVariables: [(name: String, value: Node)]
-  /// The variables that have just the value which `init` writes into every profile: nobody chose them, so a compose file that says
-  /// otherwise goes before them.
+  /// Variables that still have the value that `init` wrote.
+  ///
+  /// An `--upstream` compose file overrides them.
   package internal(set) var variablesOfNewProfile: Set<String> = []
-  /// How many copies the topics have that the services make for themselves.
+  /// The replication factor of internal topics.
   package let replicationFactor: Int
-  /// How many copies a new topic has that is made without saying.
   package let defaultReplicationFactor: Int
-  /// How many copies of a topic must be in sync for a write with acks=all.
   package let minInSyncReplicas: Int
-  /// The same for the transaction log.
   package let transactionMinInSyncReplicas: Int
 
   // MARK: What runs on every node
 
-  /// The git repository, branch and folder that the boot checks out.
+  /// The git repository, ref and directory that the nodes check out.
   package let checkout: Release.Checkout
-  /// The commit that must be there, if one is known.
+  /// The pinned commit, if any.
   package let commit: String?
-  /// What the boot installs beside its own packages.
+  /// Extra packages from `cloud_config`.
   package let packages: [String]
-  /// The operator's own cloud-config: `write_files` and `runcmd` come behind the program's, all else is as it is written.
+  /// The profile's `cloud_config`.
+  ///
+  /// Its `write_files` and `runcmd` are appended to the program's; the rest is copied.
   package let cloudConfig: Mapping
 
   // MARK: The instances
 
-  /// The data volume of each.
   package let data: DataVolume
-  /// The network that they are launched into.
   package let network: Network
-  /// The operating system of their images.
   package let operatingSystem: OperatingSystem
-  /// The image that Docker Compose is copied from, where no package brings it.
+  /// The image to copy Docker Compose from if the operating system has no package.
   package let composeImage: String
-  /// The images that they pull from private registries of AWS; a compose file adds its own.
+  /// Images in Amazon ECR, including those of an `--upstream` compose file.
   package internal(set) var privateImages: [PrivateImage] = []
-  /// How many networks Docker makes on each, beside its own; a compose file may have several.
+  /// The number of Docker networks on each node, besides the default bridge.
   package var networkCount = 1
-  /// Their root volume.
   package let rootVolume: Volume
-  /// The name of their key pair, if the profile names one.
   package let keyName: String?
-  /// Their security groups; none where one is made for the cluster.
+  /// Empty if the program creates a security group.
   package let securityGroups: [String]
-  /// The operator's own instance profile; nil where one is made for what the nodes call, if they call anything.
+  /// The operator's instance profile; nil if the program creates one or none is needed.
   package let instanceProfile: Sourced<String>?
-  /// The operator's tags on them and their volumes.
+  /// The profile's tags for instances and volumes.
   package let tags: [Setting]
-  /// What is written for a tool to launch them by.
   package let forms: [Sourced<DeliveryForm>]
-  /// How one learns which broker it is.
   package let identity: Sourced<BrokerIdentity>
-  /// The Route 53 hosted zone in which each writes the record of its name, if the profile names one.
+  /// The hosted zone in which each node writes its DNS record: its id, or its domain if the program creates it.
   package var hostedZone: String?
-  /// Whether their groups wait until a launched broker is in sync.
+  /// Whether the Auto Scaling groups wait until a new broker is in sync.
   package let hasLifecycleHook: Bool
-  /// Who is told when something is wrong; nil for nobody.
   package let alarmReceiver: AlarmReceiver?
-  /// So many days the daily snapshots of their data volumes are kept; nil where none are made.
+  /// Days to keep daily snapshots; nil for no backups.
   package let backupDays: Int?
-  /// What is launched together, from one launch template: each node by itself, or all when their volumes tell which is
-  /// which.
+  /// One launch per node, or one for all nodes with `identity: volume`.
   package internal(set) var launches: [Launch] = []
 
-  /// How it keeps its metadata.
   package var mode: Release.Mode { metadata.mode }
   /// The nodes that keep the metadata: the ZooKeeper ensemble in the order of its server ids, or the voters of the KRaft
   /// quorum.
   package var quorum: [ClusterNode] { metadata.nodes }
 }
 
-/// A service with where it runs and what the profile changes about it.
+/// A service with its nodes and its settings from the profile.
 ///
-/// This is a class because the stages pass services on a lot, and a copy of a structure counts up the owners of all its parts.
+/// It is a class because the stages pass it around often, and copying a struct would retain each of its fields.
 package final class PlacedService: Sendable {
-  /// The release's facts.
   package let facts: ServiceFacts
-  /// Where the profile places it, or else asks for it.
+  /// The position of its `on` key, or else of its name.
   package let mark: SourceMark?
-  /// The image to run.
   package let image: Sourced<String>
-  /// The ids of its nodes; nil when it runs on all.
+  /// The ids of its nodes; nil for all nodes.
   package let on: Set<Int>?
-  /// The place of the first node that runs it among the cluster's nodes.
+  /// The index in `Cluster.nodes` of the first node that runs it.
   package let firstIndex: Int
-  /// The heap that the profile asks for, in MiB.
+  /// The heap size set in the profile, in MiB.
   package let heap: Sourced<Int>?
-  /// Variables that the profile adds.
   package let environment: [Setting]
 
   init(
@@ -155,7 +137,6 @@ package final class PlacedService: Sendable {
     environment.last { $0.name.value.isSame(as: Self.rootVariable) }?.value.value.composeText ?? ""
   }
 
-  /// Whether it runs on a node.
   package func runs(on node: ClusterNode) -> Bool { on?.contains(node.id) ?? true }
 
   /// The heap of its process on a node, in MiB, if it has one.
@@ -166,64 +147,61 @@ extension Cluster {
   /// The services that run on a node, in the order in which they start.
   package func services(on node: ClusterNode) -> [PlacedService] { services.filter { $0.runs(on: node) } }
 
-  /// A service's placement, where the cluster has it.
   package func placement(of service: Service) -> PlacedService? { placement(ofName: service.name) }
 
-  /// The placement of the service of a name, ours or the operator's own.
+  /// Finds a built-in or custom service by name.
   package func placement(ofName name: String) -> PlacedService? {
-    // By their places, or each service would be copied.
+    // Iterating over indices avoids retaining each element.
     services.indices.first { services[$0].facts.service.name.isSame(as: name) }.map { services[$0] }
   }
 
-  /// Whether a service runs on a node.
   package func runs(_ service: Service, on node: ClusterNode) -> Bool { placement(of: service)?.runs(on: node) == true }
 
   /// The names of the profiles that come with the program.
   package static let shippedNames: Set<String> = ["asg", "dev", "prod", "kraft-dev", "kraft-prod"]
 
-  /// Whether KRaft controllers run in containers of their own, and not within the brokers.
+  /// Whether KRaft controllers run in separate containers.
   package var hasIsolatedControllers: Bool { placement(of: .controller) != nil }
 
-  /// The id of a cluster in KRaft mode that follows from its name: the 128-bit FNV-1a hash of it, so that clusters of
-  /// different names can't be mixed up, in the form of org.apache.kafka.common.Uuid.
+  /// The default KRaft cluster id: a 128-bit FNV-1a hash of the name, formatted like org.apache.kafka.common.Uuid.
   package static func id(ofName name: String) -> String {
     var hash: UInt128 = 0x6c62_272e_07bb_0142_62b8_2175_6295_c58d
-    // What follows the name carries the differences of its last letters into every digit.
+    // The suffix spreads a difference in the name's last letters over all digits.
     for byte in "\(name), a cluster of Kafka".utf8 {
       hash = (hash ^ UInt128(byte)) &* 0x0000_0000_0100_0000_0000_0000_0000_013b
     }
-    // The first digit is a letter: Kafka's tool would take a hyphen for the start of an option.
+    // Make the first character a letter: Kafka's tools would read a leading hyphen as an option.
     hash &= .max >> 1
     let digits = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_")
     let leading = stride(from: 122, through: 2, by: -6).map { digits[Int(hash >> UInt128($0) & 63)] }
     return String(leading + [digits[Int(hash & 3) << 4]])
   }
 
-  /// The user that keeps data, where the profile names one and the images would run as root; later images have a user.
+  /// The user for containers that store data, if the profile sets `data.owner` and the images would run as root.
   ///
-  /// Confluent's documentation of these images runs them so on folders of that user (docs/operations/external-volumes.rst of
-  /// github.com/confluentinc/cp-docker-images). They write to /etc/kafka at start, which is root's: from 5.3.7, 5.4.6 and 5.5.7 on its
-  /// group may, and nobody else (kafka/Dockerfile.deb8 of github.com/confluentinc/kafka-images).
+  /// Confluent documents this setup (docs/operations/external-volumes.rst of github.com/confluentinc/cp-docker-images). The group is 0
+  /// because the images write to /etc/kafka at startup, which from 5.3.7, 5.4.6 and 5.5.7 only root's group may do
+  /// (kafka/Dockerfile.deb8 of github.com/confluentinc/kafka-images).
   package var userOfContainers: String? {
     release.owner.uid == 0 && data.owner.uid != 0 ? "\(data.owner.uid):0" : nil
   }
 
-  /// The listener of a secured cluster that is for its nodes: the first that takes certificates.
+  /// In a secured cluster, the listener for the nodes themselves: the first non-local SSL listener.
   package var nodesListener: Listener? {
     isSecured ? listeners.first { $0.securityProtocol.value == .ssl && !$0.isLocal } : nil
   }
 
-  /// The listener that brokers use among themselves: the first that isn't for the instance alone, and in a secured cluster the
-  /// nodes' own, once all have it.
+  /// The first non-local listener, or in a secured cluster `nodesListener`, once every broker has it.
   package var interBrokerListener: Listener {
     if let own = nodesListener, security?.plaintext != .everybody { return own }
     let old = isSecured ? listeners.filter { $0.securityProtocol.value == .plaintext } : listeners
     return old.first { !$0.isLocal } ?? listeners[0]
   }
 
-  /// The listener that the node's services and the boot's questions use: in a secured cluster the brokers' own, by certificates;
-  /// otherwise they have neither keys nor passwords, so the first in plain text, and one for the instance alone only where
-  /// there is no other.
+  /// The listener that companion services and boot steps use.
+  ///
+  /// In a secured cluster it is the inter-broker listener. Otherwise they have no credentials, so it is the first PLAINTEXT listener,
+  /// preferably a non-local one.
   package var clientListener: Listener {
     if isSecured && security?.plaintext == nil { return interBrokerListener }
     let plain = listeners.filter { $0.securityProtocol.value == .plaintext }
@@ -241,7 +219,7 @@ extension Cluster {
     return paths
   }
 
-  /// The nodes whose names this one must know without DNS: all the others, when the profile gives addresses.
+  /// The other nodes, for /etc/hosts, if the profile gives fixed addresses.
   package func namedPeers(of node: ClusterNode) -> [(address: String, host: String)] {
     if node.address == nil { return [] }
     return nodes.compactMap { peer in
@@ -249,7 +227,7 @@ extension Cluster {
     }
   }
 
-  /// The directories of the data volume that a node needs.
+  /// The directories that a node needs on its data volume.
   package func dataDirectories(of node: ClusterNode) -> [String] {
     services(on: node).flatMap { $0.facts.volumes.map(\.directory) }
   }

@@ -4,7 +4,7 @@ import Catalog
 import Profile
 import Services
 
-/// What AWS or Terraform refuses only when it is applied.
+/// Limits that AWS or Terraform would report only at deployment.
 extension DeliveryCheck {
   mutating func checkLimits() {
     let subnets = profile.delivery.network.subnets
@@ -12,49 +12,51 @@ extension DeliveryCheck {
       guard let other = subnets[..<index].first(where: { $0.subnet.value == item.subnet.value }) else { continue }
       diagnostics.warning(
         .duplicateSubnet,
-        "zones `\(other.zone.value)` and `\(item.zone.value)` have the same subnet, and a subnet is in one zone",
+        "zones `\(other.zone.value)` and `\(item.zone.value)` have the same subnet, but a subnet belongs to one zone",
         at: item.subnet.mark,
-        help: "name a subnet of `\(item.zone.value)`"
+        help: "use a subnet in `\(item.zone.value)`"
       )
     }
     if cluster.hostedZone != nil, let node = cluster.nodes.first(where: { !$0.host.includes(".") }) {
       diagnostics.error(
         .hostWithoutDomain,
-        "host name `\(node.host)` has no domain, and a hosted zone has only names of its own",
+        "host name `\(node.host)` has no domain, so it can't have a record in the hosted zone",
         at: node.mark ?? profile.nodes.mark,
-        help: "add the domain of the zone, such as `\(node.host).example.internal`"
+        help: "add the hosted zone's domain, as in `\(node.host).example.internal`"
       )
     }
     let count = SecurityGroupRule.all(of: cluster).count
-    if cluster.makesSecurityGroup && count > Self.rulesOfGroup {
+    if cluster.makesSecurityGroup && count > Self.ruleQuota {
       diagnostics.warning(
         .manyRules,
-        "the ranges of `network` make \(count) rules for the security group, and EC2 takes \(Self.rulesOfGroup) unless you ask for more",
+        "the CIDR blocks in `network` need \(count) security group rules, but the default quota is \(Self.ruleQuota)",
         at: profile.delivery.network.clients.first?.mark ?? profile.delivery.network.administrators.first?.mark,
-        help: "write fewer, wider ranges, or ask for a higher quota \"Inbound or outbound rules per security group\""
+        help:
+          "use fewer, wider blocks, or request an increase of the quota \"Inbound or outbound rules per security group\""
       )
     }
     let groups = profile.instance.securityGroups
-    if groups.count > Self.groupsOfInterface {
-      let message = "there are \(groups.count) security groups, and an instance takes \(Self.groupsOfInterface)"
-      let mark = groups[Self.groupsOfInterface].mark
-      if groups.count > Self.mostGroupsOfInterface {
-        diagnostics.error(.manyRules, message, at: mark, help: "name \(Self.groupsOfInterface) or fewer")
+    if groups.count > Self.groupQuota {
+      let message =
+        "\(groups.count) security groups are listed, but the default quota is \(Self.groupQuota) per instance"
+      let mark = groups[Self.groupQuota].mark
+      if groups.count > Self.maximumGroupQuota {
+        diagnostics.error(.manyRules, message, at: mark, help: "list at most \(Self.groupQuota)")
       } else {
         diagnostics.warning(
           .manyRules,
-          "\(message) unless your account has asked for more",
+          message,
           at: mark,
-          help: "name fewer, or ask for a higher quota \"Security groups per network interface\""
+          help: "list fewer, or request an increase of the quota \"Security groups per network interface\""
         )
       }
     }
-    // Its provider doesn't know the newer limit (github.com/hashicorp/terraform-provider-aws, issue 44762).
+    // The provider doesn't know the newer limit (github.com/hashicorp/terraform-provider-aws, issue 44762).
     let throughputs = [cluster.data.volume, cluster.rootVolume].compactMap(\.throughput)
     for throughput in throughputs where cluster.delivers(.terraform) && throughput.value > 1000 {
       diagnostics.error(
         .volumeThroughput,
-        "Terraform's provider takes no throughput of \(throughput.value) MiB/s",
+        "Terraform's AWS provider rejects a throughput of \(throughput.value) MiB/s",
         at: throughput.mark,
         help: "use 125 to 1000"
       )
@@ -66,14 +68,14 @@ extension DeliveryCheck {
     {
       diagnostics.error(
         .noPublicAddress,
-        "listener `\(isPublic.name.value)` advertises a public address, and an instance whose private one is kept gets none",
+        "listener `\(isPublic.name.value)` advertises a public address, but an instance with a fixed private address gets none",
         at: isPublic.advertisedHosts.mark ?? isPublic.name.mark,
         help: "remove the nodes' `address`, or advertise another name"
       )
     }
   }
 
-  /// Kafka closes an idle connection after 10 minutes by default. If EC2 has dropped it by then, neither side is told.
+  /// Kafka closes an idle connection after 10 minutes by default, and is not told if EC2 drops it earlier.
   private mutating func checkIdleTimeout() {
     guard let type = cluster.nodes.map(\.instanceType).first(where: { InstanceType.isNitroV6($0.value) }) else {
       return
@@ -91,15 +93,15 @@ extension DeliveryCheck {
     )
   }
 
-  /// A rule for a security group itself lets in private addresses alone (Amazon VPC user guide, "Security group referencing").
+  /// A rule that references a security group matches only private addresses (Amazon VPC user guide, "Security group referencing").
   private mutating func checkInterBrokerListener() {
     let listener = cluster.interBrokerListener
     guard listener.advertises("public-ipv4"), cluster.makesSecurityGroup else { return }
     let message =
-      "the brokers and their services would meet at public addresses by listener `\(listener.name.value)`, from which their security "
-      + "group lets nobody in"
+      "inter-broker listener `\(listener.name.value)` advertises public addresses, but the security group allows only private "
+      + "traffic between nodes"
     let mark = listener.advertisedHosts.mark ?? listener.name.mark
-    let help = "put a listener for the inside of the VPC first, such as `{name: INTERNAL, port: 29092}`"
+    let help = "put an internal listener first, such as `{name: INTERNAL, port: 29092}`"
     if cluster.hasGroups && cluster.nodes.count > 1 {
       diagnostics.error(.publicBetweenBrokers, message, at: mark, help: help)
     } else {
@@ -107,9 +109,9 @@ extension DeliveryCheck {
     }
   }
 
-  /// The quota of rules for a security group that an account begins with (Amazon VPC user guide, "Amazon VPC quotas").
-  private static let rulesOfGroup = 60
+  /// The default quota of rules per security group (Amazon VPC user guide, "Amazon VPC quotas").
+  private static let ruleQuota = 60
 
-  /// How many security groups a network interface can have, at first and at most (ibid.).
-  private static let (groupsOfInterface, mostGroupsOfInterface) = (5, 16)
+  /// The default and the maximum quota of security groups per network interface (ibid.).
+  private static let (groupQuota, maximumGroupQuota) = (5, 16)
 }

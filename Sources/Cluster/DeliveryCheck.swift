@@ -5,7 +5,7 @@ import Catalog
 import Profile
 import YAML
 
-/// Sets what the profile says of the delivery against the nodes.
+/// Checks the delivery settings against the nodes.
 struct DeliveryCheck: Examination {
   let cluster: Cluster
   let profile: Profile
@@ -20,30 +20,31 @@ struct DeliveryCheck: Examination {
     if let hook = profile.delivery.hasLifecycleHook, hook.value, group == nil {
       diagnostics.error(
         .noGroup,
-        "a lifecycle hook belongs to an Auto Scaling group, and none is delivered",
+        "`lifecycle_hook` needs an Auto Scaling group, but `delivery` creates none",
         at: hook.mark,
-        help: "remove it, or add a form to `delivery`, such as `delivery: [autoscaling]`"
+        help: "remove it, or use a form with groups, such as `delivery: [autoscaling]`"
       )
     }
     checkAlarms()
     if group != nil { checkVolumes() }
-    checkWayIn(group)
+    checkLogin(group)
     checkSubnets()
     checkLimits()
     if let group, cluster.hostedZone == nil, cluster.nodes.contains(where: { $0.address == nil }) {
       diagnostics.warning(
         .staleName,
-        "if AWS replaces a broker, its host name leads to the old address",
+        "if Auto Scaling replaces a broker, its host name will still resolve to the old address",
         at: group.mark ?? cluster.mark,
-        help: "run `cluster.sh launch` then, or let the nodes write their names: `route53: {zone_id: ID}`"
+        help:
+          "run `cluster.sh launch` after each replacement, or let the nodes update their DNS records: `route53: {zone_id: ID}`"
       )
     }
     if let zoneless = cluster.nodes.first(where: { $0.zone == nil }), group != nil || cluster.claimsVolumes {
       diagnostics.error(
         .missingZone,
-        "node \(zoneless.id) has no Availability Zone, and its data volume is in one",
+        "node \(zoneless.id) has no Availability Zone, but its data volume needs one",
         at: group?.mark ?? profile.data.claim?.mark ?? cluster.mark,
-        help: "say which, such as `zones: [ap-northeast-2a]`"
+        help: "add one, such as `zones: [ap-northeast-2a]`"
       )
     }
     if let group = cluster.forms.first(where: { $0.value == .autoscaling }) { checkGroups(group) }
@@ -54,7 +55,7 @@ struct DeliveryCheck: Examination {
     if !cluster.keepsState {
       diagnostics.error(
         .noAlarms,
-        "Terraform or CloudFormation makes the alarms, and neither is delivered",
+        "`alarms` needs Terraform or CloudFormation, but `delivery` has neither",
         at: alarms.mark,
         help: "write `delivery: [cloudformation]` or `delivery: [terraform]`, or remove `alarms`"
       )
@@ -62,7 +63,7 @@ struct DeliveryCheck: Examination {
     if let topic = alarms.topic, alarms.email != nil {
       diagnostics.error(
         .alarmReceiver,
-        "`alarms` names both a mail address and a topic",
+        "`alarms` has both `email` and `sns`",
         at: topic.mark,
         help: "remove `email`, and subscribe the address to the topic"
       )
@@ -70,7 +71,7 @@ struct DeliveryCheck: Examination {
     if alarms.topic == nil, alarms.email == nil {
       diagnostics.error(
         .alarmReceiver,
-        "`alarms` doesn't say whom to tell",
+        "`alarms` needs `email` or `sns`",
         at: alarms.mark,
         help: "write `alarms: {email: ops@example.com}`"
       )
@@ -79,14 +80,14 @@ struct DeliveryCheck: Examination {
     if let region, let own = cluster.region, region != own {
       diagnostics.error(
         .alarmReceiver,
-        "the topic is in region `\(region)`, and alarms of `\(own)` can't reach it",
+        "the SNS topic is in region `\(region)`, but the alarms are in `\(own)`",
         at: alarms.topic?.mark,
-        help: "name a topic in `\(own)`"
+        help: "use a topic in `\(own)`"
       )
     }
   }
 
-  /// A cluster's volumes, images and templates are of one region.
+  /// Volumes, AMIs and launch templates are regional.
   private mutating func checkRegion() {
     guard let region = cluster.region else { return }
     guard let other = cluster.nodes.first(where: { ($0.zone?.value).flatMap(Region.ofZone) ?? region != region })
@@ -95,13 +96,15 @@ struct DeliveryCheck: Examination {
     }
     diagnostics.error(
       .severalRegions,
-      "node \(other.id) is in zone `\(other.zone?.value ?? "")`, and others are in region `\(region)`",
+      "node \(other.id) is in zone `\(other.zone?.value ?? "")`, but other nodes are in region `\(region)`",
       at: other.zone?.mark,
-      help: "keep a cluster in the zones of one region"
+      help: "use zones of a single region"
     )
   }
 
-  /// What CloudFormation would read as a reference can't be written into a template as text; user-data can, in base64.
+  /// A template can't contain `{{resolve` as plain text.
+  ///
+  /// User-data can, because it is encoded.
   private mutating func checkDynamicReferences() {
     let instance = profile.instance
     var texts = instance.tags.map { (path: "instance.tags.\($0.name.value)", text: $0.value) }
@@ -109,20 +112,20 @@ struct DeliveryCheck: Examination {
     for (path, text) in texts where text.value.hasDynamicReference {
       diagnostics.error(
         .dynamicReference,
-        "`\(path)` is \(quoted(text.value)), and CloudFormation would put what it looks up in its place",
+        "`\(path)` is \(quoted(text.value)), which CloudFormation would replace as a dynamic reference",
         at: text.mark,
-        help: "leave `{{resolve` out of it, or deliver in another form: a template can't have it as text"
+        help: "remove `{{resolve`, which a template can't escape, or use another `delivery`"
       )
     }
   }
 
-  /// One template for all nodes says nothing that only one of them is.
+  /// With one launch template for all nodes, no setting can differ between them.
   private mutating func checkVolumeIdentity() {
     let identity = cluster.identity
     if profile.data.claim?.value == false {
       diagnostics.error(
         .identityNeedsClaim,
-        "with `identity: volume` a node learns from the volume that it claims which broker it is",
+        "`identity: volume` needs `data.claim`, because a node gets its broker id from the volume that it attaches",
         at: profile.data.claim?.mark,
         help: "remove `claim: false`, or use `identity: fixed`"
       )
@@ -130,15 +133,15 @@ struct DeliveryCheck: Examination {
     if let node = cluster.nodes.first(where: { $0.address != nil }) {
       diagnostics.error(
         .identityAndAddress,
-        "node \(node.id) has a fixed address, and its instance is not known before it boots",
+        "node \(node.id) has a fixed address, but with `identity: volume` an instance gets its broker id only at boot",
         at: identity.mark,
-        help: "use `identity: fixed`, or let names follow by DNS or `route53`"
+        help: "use `identity: fixed`, or remove the addresses and use DNS, for example with `route53`"
       )
     }
     if let node = cluster.nodes.first(where: { $0.instanceType.value != cluster.nodes[0].instanceType.value }) {
       diagnostics.error(
         .identityAndTypes,
-        "node \(node.id) has another instance type than the first, and all are launched from one template",
+        "node \(node.id) has a different instance type, but with `identity: volume` all nodes share one launch template",
         at: node.instanceType.mark,
         help: "use one type, or `identity: fixed`"
       )
@@ -147,49 +150,49 @@ struct DeliveryCheck: Examination {
     if Set(counts.values).count > 1 {
       diagnostics.error(
         .unevenZones,
-        "a group launches evenly over its zones, and these brokers are spread unevenly",
+        "the brokers are spread unevenly over the zones, but an Auto Scaling group spreads its instances evenly",
         at: identity.mark,
-        help: "give each of the \(counts.count) zones as many brokers, or use `identity: fixed`"
+        help: "give each of the \(counts.count) zones the same number of brokers, or use `identity: fixed`"
       )
     }
   }
 
-  /// What a replacement does to data (Amazon EC2 Auto Scaling user guide, "Health checks for instances").
+  /// Auto Scaling replaces an unhealthy instance on its own (Amazon EC2 Auto Scaling user guide, "Health checks for instances").
   private mutating func checkVolumes() {
     if profile.data.claim?.value == false && !cluster.hasVolumeIdentity {
       diagnostics.warning(
         .blankReplacement,
-        "with `claim: false` the volume is made with the instance, so a group's replacement starts with a blank one",
+        "with `claim: false`, each instance that Auto Scaling launches starts with an empty data volume",
         at: profile.data.claim?.mark,
-        help: "remove it: the replacement then claims the volume of its predecessor"
+        help: "remove it, so that a replacement attaches the previous instance's volume"
       )
     }
   }
 
-  /// Neither a group nor the commands of the README name a key pair that the profile doesn't.
-  private mutating func checkWayIn(_ group: Sourced<DeliveryForm>?) {
+  /// Warns if there would be no way to log in to the instances.
+  private mutating func checkLogin(_ group: Sourced<DeliveryForm>?) {
     let instance = profile.instance
     let system = instance.operatingSystem
-    // Images with the agent also take keys that EC2 Instance Connect sends, where port 22 can be reached: without a group the
-    // README's commands see to that.
+    // AMIs with the SSM Agent also accept keys from EC2 Instance Connect if port 22 is reachable. Without Auto Scaling groups,
+    // `cluster.sh` opens it.
     let hasSessions = system.value.hasSystemsManagerAgent && cluster.makesRoles
-    let takesKeys =
+    let acceptsKeys =
       system.value.hasSystemsManagerAgent
       && !(group != nil && cluster.network.administrators.isEmpty && cluster.makesSecurityGroup)
     let keys = ["users", "ssh_authorized_keys", "ssh_import_id", "chpasswd", "password"]
     let hasUsers =
       cluster.cloudConfig.entries.contains { keys.contains($0.key) }
       || cluster.cloudConfig["runcmd"]?.sequence?.isEmpty == false
-    if hasSessions || takesKeys || hasUsers || instance.keyName != nil || instance.instanceProfile != nil { return }
+    if hasSessions || acceptsKeys || hasUsers || instance.keyName != nil || instance.instanceProfile != nil { return }
     diagnostics.warning(
       .noWayIn,
-      "nobody can get into the instances: they have no key pair, and no role for sessions of Systems Manager",
+      "you can't log in to the instances: they have no key pair, and no role for Session Manager",
       at: group?.mark ?? system.mark ?? cluster.mark,
-      help: "name a key pair (`instance: {key_name: NAME}`), or users under `cloud_config.users`"
+      help: "set `instance: {key_name: NAME}`, or add users under `cloud_config.users`"
     )
   }
 
-  /// Who launches by the README's commands goes to the subnets of the profile, or else to those of the default VPC.
+  /// Nodes without a subnet in the profile are launched into the default VPC.
   private mutating func checkSubnets() {
     let network = profile.delivery.network
     let zone = cluster.nodes.first { $0.zone != nil && cluster.subnet(of: $0) == nil }?.zone
@@ -198,24 +201,24 @@ struct DeliveryCheck: Examination {
       if !cluster.hasGroups, cluster.nodes.contains(where: { $0.zone == nil }) {
         diagnostics.warning(
           .missingZone,
-          "`network.subnets` is for the zones of nodes, and these have none",
+          "`network.subnets` has no effect on nodes without an Availability Zone",
           at: network.subnets[0].zone.mark ?? cluster.mark,
-          help: "say which under `nodes`, such as `zones: [\(network.subnets[0].zone.value)]`"
+          help: "add zones under `nodes`, such as `zones: [\(network.subnets[0].zone.value)]`"
         )
       }
       guard let zone, !cluster.delivers(.autoscaling) else { return }
       diagnostics.warning(
         .missingSubnet,
-        "`network.subnets` has no subnet for zone `\(zone.value)`, where a node is",
+        "`network.subnets` has no subnet for zone `\(zone.value)`, which a node uses",
         at: zone.mark ?? network.subnets[0].zone.mark ?? cluster.mark,
         help: "add it, such as \(example)"
       )
     } else if let vpc = network.vpc, !cluster.hasGroups, cluster.makesSecurityGroup {
       diagnostics.warning(
         .missingSubnet,
-        "the nodes go to the default subnets of their zones, and those of `\(vpc.value)` aren't known",
+        "`network.subnets` is missing, so the nodes launch into default subnets, which may not be in `\(vpc.value)`",
         at: vpc.mark,
-        help: "unless that is the default one, name a subnet for the zone of each node, such as \(example)"
+        help: "unless that is the default VPC, add a subnet for each node's zone, such as \(example)"
       )
     } else if !cluster.hasGroups, let address = cluster.nodes.compactMap(\.address).first,
       let range = AddressRange("\(address)/32"), AddressRange(Self.defaultVPC)?.touches(range) == false
@@ -224,7 +227,7 @@ struct DeliveryCheck: Examination {
         .foreignAddress,
         "\(address) isn't in the default VPC, into which `cluster.sh` launches",
         at: cluster.nodes.first { $0.address != nil }?.mark ?? cluster.mark,
-        help: "name a subnet for the zone of each node, such as \(example)"
+        help: "add a subnet for each node's zone, such as \(example)"
       )
     }
   }
@@ -233,7 +236,7 @@ struct DeliveryCheck: Examination {
     if let node = cluster.nodes.first(where: { $0.zone != nil && cluster.subnet(of: $0) == nil }) {
       diagnostics.error(
         .missingSubnet,
-        "`network.subnets` has no subnet for zone `\(node.zone?.value ?? "")`, and a group launches into one",
+        "`network.subnets` has no subnet for zone `\(node.zone?.value ?? "")`, which the Auto Scaling group needs",
         at: group.mark,
         help: "add it, such as `network: {subnets: {\(node.zone?.value ?? ""): subnet-0123456789abcdef0}}`"
       )
@@ -241,19 +244,19 @@ struct DeliveryCheck: Examination {
     if cluster.makesSecurityGroup {
       diagnostics.error(
         .missingSecurityGroup,
-        "there is no security group, and a group launches with those of the template",
+        "`delivery: [autoscaling]` needs an existing security group",
         at: group.mark,
         help:
-          "name one, such as `instance: {security_groups: [sg-0123456789abcdef0]}`; terraform and cloudformation make one"
+          "add one, such as `instance: {security_groups: [sg-0123456789abcdef0]}`, or use `terraform` or `cloudformation`, which create one"
       )
     }
     if case .list(let nodes) = profile.nodes, let address = nodes.compactMap(\.address).first {
       diagnostics.error(
         .addressInAGroup,
-        "a group's replacement can't have the address \(address.value) while its predecessor still holds it",
+        "a replacement instance can't get address \(address.value) while the previous instance still has it",
         at: address.mark,
         help:
-          "deliver by terraform or cloudformation, which keep an interface with the address, or leave addresses to EC2"
+          "use `terraform` or `cloudformation`, which keep the address on a network interface, or remove the addresses"
       )
     }
   }

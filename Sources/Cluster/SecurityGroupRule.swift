@@ -1,28 +1,26 @@
 import Services
 
-/// A rule of the cluster's security group: who may connect to a port.
+/// An ingress rule of the cluster's security group.
 package struct SecurityGroupRule: Sendable {
-  /// The port.
   package let port: Int
-  /// What listens there, in the characters that EC2 takes for a description: letters, digits, blanks and `._-:/()#,@[]+=&;{}!$*`
-  /// (EC2 API, IpRange).
+  /// The rule's description.
+  ///
+  /// EC2 accepts letters, digits, spaces and `._-:/()#,@[]+=&;{}!$*` (EC2 API, IpRange).
   package let what: String
-  /// The range of addresses; nil for the security group itself.
+  /// The source CIDR block; nil for the security group itself.
   package let range: String?
 
-  /// Makes a rule.
   package init(port: Int, what: String, range: String?) {
     self.port = port
     self.what = what
     self.range = range
   }
 
-  /// A rule for nodes that run with earlier files, which a change would otherwise cut off from each other.
+  /// Keeps a port open that nodes with the previous configuration still use.
   package static func kept(for port: Int) -> SecurityGroupRule {
     SecurityGroupRule(port: port, what: "Nodes with earlier files", range: nil)
   }
 
-  /// The rules that let in what the cluster needs and the profile says.
   package static func all(of cluster: Cluster) -> [SecurityGroupRule] {
     let network = cluster.network
     var rules: [SecurityGroupRule] = []
@@ -35,7 +33,7 @@ package struct SecurityGroupRule: Sendable {
       }
     }
     rules += network.administrators.map { SecurityGroupRule(port: 22, what: "SSH", range: $0) }
-    // Services of the operator's own can have one port on different nodes, and a profile a range twice.
+    // Custom services can use the same port on different nodes, and a profile can repeat a block.
     var taken: Set<String> = []
     return rules.filter { taken.insert("\($0.port) \($0.range ?? "")").inserted }
   }

@@ -5,28 +5,24 @@ import Catalog
 package import Cluster
 package import YAML
 
-/// What the role of a launch's instances may do: what their boot steps call, on what is theirs, and nothing else.
+/// The IAM policy of a launch's role: only what the boot steps call, and only on the node's own resources.
 ///
-/// Resources and condition keys are those of the Service Authorization Reference, "Actions, resources, and condition keys"
-/// for Amazon EC2, Amazon Route 53 and Amazon EC2 Auto Scaling.
+/// Resources and condition keys follow the Service Authorization Reference for Amazon EC2, Amazon Route 53 and Amazon EC2 Auto Scaling.
 package struct AccessPolicy {
-  /// Where what the policy names is, as a form of delivery writes it.
+  /// The parts of ARNs, in the syntax of one delivery form.
   package struct Place {
-    /// The partition of its ARNs.
     let partition: String
-    /// The region, where it is known.
     let region: String?
-    /// The account's id.
     let account: String
-    /// The id of the hosted zone that is made with the rest.
+    /// The id of the hosted zone that is created with the cluster.
     let madeZone: String
-    /// The ARN of the CloudFormation stack that waits for the nodes; nil for none.
+    /// The ARN of the CloudFormation stack that waits for the nodes, if any.
     var stack: String? = nil
   }
 
-  /// Stands for the account's id in a file, since only who applies it knows that; no other part of an ARN looks like it.
+  /// A placeholder for the account id, filled in at deployment.
   static let account = "ACCOUNT"
-  /// Stands for the id of a hosted zone that is made.
+  /// A placeholder for the id of the hosted zone that is created with the cluster.
   static let zone = "ZONE"
 
   private static let version = "2012-10-17"
@@ -35,12 +31,12 @@ package struct AccessPolicy {
   private let launch: Launch
   private let place: Place
 
-  /// Where a launch's policy is in the cluster's folder.
+  /// The policy's path in the cluster's directory.
   package static func path(of launch: Launch, in cluster: Cluster) -> String {
     cluster.hasVolumeIdentity ? "iam/policy.json" : "iam/policy-\(launch.folder).json"
   }
 
-  /// The policy of a launch's role; without a place, of the region of the zones and an account that is filled in later.
+  /// Without `place`, the policy has the cluster's region and placeholders for the rest.
   package static func document(of launch: Launch, in cluster: Cluster, at place: Place? = nil) -> Node {
     let place =
       place
@@ -53,34 +49,31 @@ package struct AccessPolicy {
     return document(statements(of: launch, in: cluster, at: place))
   }
 
-  /// The policy of some statements.
   static func document(_ statements: [Node]) -> Node {
     ["Version": .string(version), "Statement": Node(.sequence(statements))]
   }
 
-  /// The statements of the policy of a launch's role.
   static func statements(of launch: Launch, in cluster: Cluster, at place: Place) -> [Node] {
     AccessPolicy(cluster: cluster, launch: launch, place: place).statements
   }
 
-  /// The most characters of a role's own policies, without white space (IAM user guide, "IAM and AWS STS quotas").
-  private static let mostCharacters = 10_240
+  /// The size limit of a role's inline policies, without white space (IAM user guide, "IAM and AWS STS quotas").
+  private static let sizeLimit = 10_240
 
-  /// Reports a policy that IAM would refuse.
   package static func checkSize(in cluster: Cluster, into diagnostics: inout Diagnostics) {
-    // The policy of one broker can't be too long.
+    // A policy for a single broker is always small enough.
     guard cluster.makesRoles, cluster.hasVolumeIdentity else { return }
     let size = document(of: cluster.launches[0], in: cluster).jsonBytes.count { $0 > UInt8(ascii: " ") }
-    if size <= mostCharacters { return }
+    if size <= sizeLimit { return }
     diagnostics.error(
       .tooMuchOutput,
-      "the policy of the nodes' role names \(cluster.nodes.count) brokers in \(size) characters, and IAM takes \(mostCharacters)",
+      "the IAM policy for \(cluster.nodes.count) brokers has \(size) characters, but the limit is \(sizeLimit)",
       at: cluster.identity.mark ?? cluster.mark,
-      help: "use `identity: fixed`, which gives each broker a role of its own"
+      help: "use `identity: fixed`, which gives each broker its own role"
     )
   }
 
-  /// The policy that lets EC2 instances have the role.
+  /// The trust policy that lets EC2 instances assume the role.
   package static func trust(of cluster: Cluster) -> Node {
     let service = partition(of: cluster.region ?? "") == "aws-cn" ? "ec2.amazonaws.com.cn" : "ec2.amazonaws.com"
     return [
@@ -104,20 +97,20 @@ package struct AccessPolicy {
   }
 
   private var statements: [Node] {
-    (cluster.claimsVolumes ? claiming + volumeKey : [])
+    (cluster.claimsVolumes ? dataVolumeAccess + volumeKey : [])
       + (place.stack.map { [signal(to: $0)] } ?? [])
       + (cluster.hostedZone.map { zone in
-        cluster.madeZone == nil ? [record(in: zone)] : [Self.finding, record(in: place.madeZone)]
+        cluster.madeZone == nil ? [record(in: zone)] : [Self.lookups, record(in: place.madeZone)]
       } ?? [])
       + (cluster.hasLifecycleHook ? [hook] : []) + authority + bundle
-      + (cluster.alarmReceiver == nil ? [] : [numbers]) + images
+      + (cluster.alarmReceiver == nil ? [] : [metrics]) + images
       + (cluster.operatingSystem.hasSystemsManagerAgent ? [sessions] : [])
   }
 
-  /// What the agent of Systems Manager needs for sessions, which take no open port and no key.
+  /// What the SSM Agent needs for Session Manager.
   ///
-  /// The managed policy, AmazonSSMManagedInstanceCore, also reads every parameter of the account. None of these takes a
-  /// resource (Service Authorization Reference, "AWS Systems Manager" and "Amazon Session Manager Message Gateway").
+  /// The managed policy AmazonSSMManagedInstanceCore would also allow reading every parameter in the account. None of these actions
+  /// supports resource-level permissions.
   private var sessions: Node {
     [
       "Effect": "Allow",
@@ -129,27 +122,28 @@ package struct AccessPolicy {
     ]
   }
 
-  /// AttachVolume takes the right to the volume and to the instance, each by its own statement, since the keys of one aren't
-  /// there for the other.
-  private var claiming: [Node] {
+  /// Permissions to find and attach the data volume.
+  ///
+  /// The volume and the instance need separate statements, because they have different condition keys.
+  private var dataVolumeAccess: [Node] {
     let ids = launch.nodes.map { Node.string(String($0.id)) }
     let tags = Tag.identity(of: cluster).map { (key: $0.key, value: Node.string($0.value)) }
     func condition(_ tags: [(key: String, value: Node)]) -> Node {
       .mapping(tags.map { ("aws:ResourceTag/\($0.key)", $0.value) })
     }
     let volume = condition(tags + [(Tag.brokerKey, ids.count == 1 ? ids[0] : Node(.sequence(ids)))])
-    // An instance isn't known to be any broker where that is up to its volume.
+    // With `identity: volume`, instances have no broker id tag.
     let instance = ids.count == 1 ? volume : condition(tags)
     // A node detaches its volume only to retry an attachment that is stuck.
     let actions: Node = ["ec2:AttachVolume", "ec2:DetachVolume"]
-    var seeing = Mapping()
-    seeing["Effect"] = "Allow"
-    seeing["Action"] = ["ec2:DescribeTags", "ec2:DescribeVolumes"]
-    // They take no resource.
-    seeing["Resource"] = "*"
-    seeing["Condition"] = place.region.map { ["StringEquals": ["aws:RequestedRegion": .string($0)]] }
+    var describe = Mapping()
+    describe["Effect"] = "Allow"
+    describe["Action"] = ["ec2:DescribeTags", "ec2:DescribeVolumes"]
+    // These actions don't support resource-level permissions.
+    describe["Resource"] = "*"
+    describe["Condition"] = place.region.map { ["StringEquals": ["aws:RequestedRegion": .string($0)]] }
     return [
-      Node(.mapping(seeing)),
+      Node(.mapping(describe)),
       [
         "Effect": "Allow", "Action": actions, "Resource": .string(arn("ec2", "volume/*")),
         "Condition": ["StringEquals": volume],
@@ -158,7 +152,7 @@ package struct AccessPolicy {
         "Effect": "Allow", "Action": actions, "Resource": .string(arn("ec2", "instance/*")),
         "Condition": [
           "StringEquals": instance,
-          // The instance that asks is the one that the volume goes to, as in AWS's own AWSEC2VssSnapshotPolicy.
+          // The target must be the calling instance, as in AWS's own AWSEC2VssSnapshotPolicy.
           "ArnEquals": ["ec2:SourceInstanceARN": .string(arn("ec2", "instance/${ec2:InstanceID}"))],
         ],
       ],
@@ -179,25 +173,26 @@ package struct AccessPolicy {
     ]
   }
 
-  /// Sending numbers to the cluster's namespace in CloudWatch, by an action that takes no resource.
-  private var numbers: Node {
+  /// PutMetricData doesn't support resource-level permissions, so the namespace limits it.
+  private var metrics: Node {
     [
       "Effect": "Allow", "Action": "cloudwatch:PutMetricData", "Resource": "*",
       "Condition": ["StringEquals": ["cloudwatch:namespace": .string(cluster.stackName)]],
     ]
   }
 
-  /// Telling a stack that a broker is up.
   private func signal(to stack: String) -> Node {
     ["Effect": "Allow", "Action": "cloudformation:SignalResource", "Resource": .string(stack)]
   }
 
-  /// Finding the hosted zone that was made by its name, and whether an instance ends or only stops; neither takes a resource.
-  private static let finding: Node = [
+  /// For lookups the hosted zone by name, and for telling termination from a stop.
+  ///
+  /// Neither supports resource-level permissions.
+  private static let lookups: Node = [
     "Effect": "Allow", "Action": ["ec2:DescribeInstances", "route53:ListHostedZonesByName"], "Resource": "*",
   ]
 
-  /// The records of the launch's own names, and only to set their address, or to take them out of a zone that goes with the cluster.
+  /// Allows changes only to the A records of the launch's own host names, and deletion only in the cluster's own zone.
   private func record(in zone: String) -> Node {
     let names = Node(.sequence(launch.nodes.map { .string($0.host.lowercased()) }))
     let values: Node = [
@@ -210,14 +205,16 @@ package struct AccessPolicy {
       "Resource": .string("arn:\(place.partition):route53:::hostedzone/\(zone)"),
       "Condition": [
         "ForAllValues:StringEquals": values,
-        // ForAllValues is also true of a key that isn't there (IAM user guide, "Multivalued context keys").
+        // ForAllValues also matches a missing key (IAM user guide, "Multivalued context keys").
         "Null": .mapping((values.mapping?.entries ?? []).map { ($0.key, "false") }),
       ],
     ]
   }
 
-  /// The policy of the KMS key that encrypts the authority: the account's administrators decide by IAM who manages and uses it, as with
-  /// every key (KMS developer guide, "Default key policy"), and the nodes may decrypt, also by a role of an earlier release.
+  /// The policy of the KMS key that encrypts the CA.
+  ///
+  /// It enables IAM policies, like the default key policy (KMS developer guide, "Default key policy"), and lets the nodes decrypt, even
+  /// with a role from an earlier release.
   static func ofAuthorityKey(nodes: [Node], at place: Place) -> Node {
     let account = Node.string("arn:\(place.partition):iam::\(place.account):root")
     return document([
@@ -231,28 +228,29 @@ package struct AccessPolicy {
     ])
   }
 
-  /// Reading the parameter with the authority of a secured cluster, and no other, by the key that is for it alone.
+  /// Allows reading and decrypting the CA parameter, and no other.
   ///
-  /// Systems Manager tells KMS the parameter (Systems Manager user guide, "How AWS Systems Manager Parameter Store uses AWS KMS"). A policy
-  /// names keys by their ids, so a key with an alias is known by that (KMS developer guide, "Use aliases to control access to KMS keys").
+  /// Systems Manager passes the parameter's ARN as encryption context (Systems Manager user guide, "How AWS Systems Manager Parameter
+  /// Store uses AWS KMS"). An alias can't be a resource, so a condition matches it (KMS developer guide, "Use aliases to control access
+  /// to KMS keys").
   private var authority: [Node] {
     guard let parameter = cluster.security?.parameter else { return [] }
     return [
       [
         "Effect": "Allow", "Action": "ssm:GetParameter", "Resource": .string(arn("ssm", "parameter\(parameter)")),
       ]
-    ] + (cluster.authorityKey.map { [decrypting(by: $0, parameter)] } ?? [])
+    ] + (cluster.authorityKey.map { [decryption(with: $0, parameter)] } ?? [])
   }
 
-  /// Reading the files of monitoring that the user-data may have no room for.
+  /// Allows reading the bundle: files that didn't fit in the user-data.
   private var bundle: [Node] {
     cluster.bundlePath.map { path in
       [["Effect": "Allow", "Action": "ssm:GetParameter", "Resource": .string(arn("ssm", "parameter\(path)/*"))]]
     } ?? []
   }
 
-  /// Decrypting a parameter by a key, which is given by its id, its alias or the ARN of either.
-  private func decrypting(by key: String, _ parameter: String) -> Node {
+  /// `key` is a key id, an alias, or the ARN of either.
+  private func decryption(with key: String, _ parameter: String) -> Node {
     let name = key.begins(with: "arn:") ? key.split(at: ":").last ?? key[...] : key[...]
     let alias = name.begins(with: "alias/") ? name : nil
     let id = name.rest(after: "key/") ?? name
@@ -269,7 +267,9 @@ package struct AccessPolicy {
     ]
   }
 
-  /// Pulling the cluster's images from the registries of accounts; the right to log in takes no resource.
+  /// Allows pulling the cluster's images from Amazon ECR.
+  ///
+  /// GetAuthorizationToken doesn't support resource-level permissions.
   private var images: [Node] {
     if cluster.privateImages.isEmpty { return [] }
     let repositories = cluster.privateImages.map { image in

@@ -4,18 +4,14 @@ import Catalog
 import Cluster
 package import YAML
 
-/// The Auto Scaling groups for the AWS CLI: one of size 1 for each broker, or one for all that learn from their volumes
-/// which they are.
+/// Auto Scaling groups for the AWS CLI: one per broker, or one for all with `identity: volume`.
 package enum AutoScaling {
-  /// The files: the input of `aws autoscaling create-auto-scaling-group` for each group, with its path in the cluster's
-  /// folder.
+  /// The input of `aws autoscaling create-auto-scaling-group` for each group.
   package static func files(of stack: Stack) -> [(path: String, make: @Sendable () -> Node)] {
     stack.groups.map { group in ("autoscaling/\(group.name).json", { request(of: group, in: stack.cluster) }) }
   }
 
-  /// The input that makes a group.
-  ///
-  /// Field names are those of CreateAutoScalingGroupType in the Amazon EC2 Auto Scaling API reference.
+  /// Field names follow CreateAutoScalingGroupType in the Amazon EC2 Auto Scaling API reference.
   private static func request(of group: AutoScalingGroup, in cluster: Cluster) -> Node {
     let subnets = group.launch.nodes.zones.compactMap(cluster.network.subnet)
     var request = Mapping()
@@ -34,9 +30,7 @@ package enum AutoScaling {
   }
 }
 
-/// How the APIs and CloudFormation have a hook and a tag.
 extension LifecycleHook {
-  /// The hook, as a LifecycleHookSpecification.
   var specification: Node {
     [
       "LifecycleHookName": .string(Self.name), "LifecycleTransition": .string(transition),
@@ -46,9 +40,8 @@ extension LifecycleHook {
 }
 
 extension Tag {
-  /// The tag, as EC2 has it.
   var pair: Node { ["Key": .string(key), "Value": .string(value)] }
 
-  /// The tag of a group, whose instances have theirs from the launch template.
+  /// Not propagated, because instances get their tags from the launch template.
   var ofGroup: Node { ["Key": .string(key), "Value": .string(value), "PropagateAtLaunch": false] }
 }

@@ -3,33 +3,29 @@ import Cluster
 import Text
 import YAML
 
-/// The daily snapshots of the data volumes, which a policy of Amazon Data Lifecycle Manager makes and deletes.
+/// The Amazon Data Lifecycle Manager policy that takes and expires daily snapshots of the data volumes.
 struct Backup: Sendable {
   private let cluster: Cluster
   private let days: Int
 
-  /// The snapshots of a cluster; nil where its profile asks for none.
   init?(of cluster: Cluster) {
     guard let days = cluster.backupDays else { return nil }
     self.cluster = cluster
     self.days = days
   }
 
-  /// The policy's description, in the letters that Data Lifecycle Manager takes.
+  /// Data Lifecycle Manager accepts only letters, digits, spaces, `_` and `-` here.
   var description: String { "Daily snapshots of the Kafka cluster \(cluster.name)" }
 
-  /// The name of its role, where that needs one.
   var roleName: String { "\(cluster.stackName)-backup" }
 
-  /// The tags of the policy and of its role.
   var tags: [Tag] { Tag.identity(of: cluster) }
 
-  /// The region's partition.
   var partition: String { AccessPolicy.partition(of: cluster.region ?? "") }
 
-  /// The policy's details, as the API has them (Data Lifecycle Manager API reference, "PolicyDetails").
+  /// See "PolicyDetails" in the Data Lifecycle Manager API reference.
   ///
-  /// By age, and not by number, it also deletes the older snapshots of a volume that is gone.
+  /// Retention by age, unlike retention by count, also expires the snapshots of a deleted volume.
   var details: Node {
     [
       "ResourceTypes": ["VOLUME"], "TargetTags": [Tag.backup(of: cluster).pair],
@@ -43,24 +39,22 @@ struct Backup: Sendable {
     ]
   }
 
-  /// The same as JSON on one line.
+  /// `details` as JSON on one line.
   var line: String {
     Terraform.text(of: details).putting(" ", for: "\n").split(at: " ").joined(separator: " ")
   }
 
-  /// Who has the role.
   static let trust = AccessPolicy.document([
     ["Effect": "Allow", "Principal": ["Service": "dlm.amazonaws.com"], "Action": "sts:AssumeRole"]
   ])
 
-  /// AWS's own policy of what the role may do.
+  /// The AWS managed policy for the role.
   static func policy(in partition: String) -> String {
     "arn:\(partition):iam::aws:policy/service-role/AWSDataLifecycleManagerServiceRole"
   }
 }
 
 extension CloudFormation {
-  /// Adds the policy, with its role.
   static func add(_ backup: Backup, to resources: inout Mapping) {
     resources["BackupRole"] = [
       "Type": "AWS::IAM::Role",
@@ -80,7 +74,6 @@ extension CloudFormation {
 }
 
 extension Terraform {
-  /// Adds the policy, with its role.
   func add(_ backup: Backup, to resources: inout Resources) {
     resources.add(
       "aws_iam_role",

@@ -3,9 +3,10 @@ import Cluster
 import Text
 import YAML
 
-/// The alarms, and the topic that leads their mails to somebody.
 extension CloudFormation {
-  /// Adds what tells somebody, once the brokers are up.
+  /// Adds the alarms and their SNS topic.
+  ///
+  /// Each alarm is created after its brokers are up.
   static func addAlarms(of stack: Stack, to resources: inout Mapping) {
     let cluster = stack.cluster
     guard let receiver = cluster.alarmReceiver else { return }
@@ -42,9 +43,9 @@ extension CloudFormation {
 }
 
 extension Alarm {
-  /// When it rings, as PutMetricAlarm has it (Amazon CloudWatch API reference).
+  /// The PutMetricAlarm arguments that decide when the alarm fires.
   ///
-  /// A node that says nothing is as bad as one that is down; of the cluster other nodes tell.
+  /// Missing data counts as a failure for one broker. For cluster metrics it doesn't, because other nodes also report them.
   var condition: [(name: String, value: Node)] {
     [
       ("Statistic", isLow ? "Minimum" : "Maximum"), ("Period", 60), ("EvaluationPeriods", .integer(minutes)),

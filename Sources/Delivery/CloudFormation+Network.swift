@@ -5,18 +5,15 @@ import Cluster
 import Text
 import YAML
 
-/// The security group of the nodes and the hosted zone of their names.
 extension CloudFormation {
-  /// What stands before the port in the logical name of a rule that lets the nodes in to each other.
+  /// The prefix of the logical ids of node-to-node ingress rules; the port follows.
   static let keyOfPort = "NodesPort"
 
-  /// The logical name of the hosted zone.
   static let zoneKey = "Zone"
 
-  /// The logical name of its record for names that are still missing.
+  /// The logical id of the wildcard DNS record; see `MissingName`.
   static let missingKey = "\(zoneKey)Missing"
 
-  /// The parameter with the subnet in a zone.
   static func parameter(ofSubnetIn zone: String) -> String {
     "Subnet" + zone.split(at: "-").map { $0.prefix(1).uppercased() + $0.dropFirst() }.joined()
   }
@@ -75,13 +72,14 @@ extension CloudFormation {
     }
   }
 
-  /// The parameters for client CIDR blocks after `Clients`. A VPC has up to five blocks by default (Amazon VPC user guide, "Amazon VPC
-  /// quotas").
+  /// The parameters for client CIDR blocks after `Clients`.
+  ///
+  /// A VPC has up to five blocks by default (Amazon VPC user guide, "Amazon VPC quotas").
   static let moreClients = (2...5).map { "Clients\($0)" }
 
   private static let moreClientsKey = "MoreClients"
 
-  /// A prefix list of those blocks, so that each port needs one more rule and not four. It exists only if `Clients2` is set.
+  /// A prefix list of those blocks, so that each port needs one more rule and not four.
   private static func moreClientsList(of cluster: Cluster) -> Node {
     [
       "Type": "AWS::EC2::PrefixList", "Condition": .string("Has\(moreClients[0])"),
@@ -100,7 +98,6 @@ extension CloudFormation {
     (["Fn::If": [.string("Has\(parameter)"), item, ref("AWS::NoValue")]] as Node).inFlow
   }
 
-  /// Adds the hosted zone into which the nodes write their records.
   static func addZone(_ name: String, of cluster: Cluster, to resources: inout Mapping) {
     resources[zoneKey] = [
       "Type": "AWS::Route53::HostedZone",

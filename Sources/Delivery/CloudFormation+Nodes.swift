@@ -6,9 +6,7 @@ import Change
 import Text
 import YAML
 
-/// The data volumes, launch templates and Auto Scaling groups.
 extension CloudFormation {
-  /// The data volumes that a template has.
   static func volumes(in template: Node) -> [DeployedVolume] {
     (template.mapping?["Resources"]?.mapping?.entries ?? []).compactMap { entry in
       guard let id = entry.key.rest(after: "Broker").flatMap({ Int($0.before("Volume")) }), entry.key == volumeKey(id),
@@ -27,7 +25,7 @@ extension CloudFormation {
 
   static func volumeKey(_ brokerID: Int) -> String { "Broker\(brokerID)Volume" }
 
-  /// The data volumes of a group: each that an earlier stack left, if whoever deploys names it, or else the stack's own.
+  /// For each data volume of a group, the id passed as a parameter, or else the stack's own volume.
   static func volumes(of group: AutoScalingGroup) -> [Node] {
     group.volumes.map { volume in
       let key = volumeKey(volume.brokerID)
@@ -47,7 +45,7 @@ extension CloudFormation {
     properties["Encrypted"] = .boolean(volume.encrypted.value)
     properties["KmsKeyId"] = volume.kmsKey.map { .string($0.value) }
     properties["Tags"] = tags(dataVolume.tags)
-    // What it holds is the cluster's; a stack that was never made leaves none behind.
+    // Retain the volume, except when the stack's creation rolls back.
     let key = volumeKey(dataVolume.brokerID)
     var resource = Mapping()
     resource["Type"] = "AWS::EC2::Volume"
@@ -78,7 +76,7 @@ extension CloudFormation {
     if launch.imageParameter != nil { data["ImageId"] = image(of: launch) }
     var network = Mapping()
     if let interface = group.interface {
-      // An interface of its own keeps the address from one instance to the next.
+      // A separate network interface keeps the address across replacements.
       resources["\(key)Interface"] = [
         "Type": "AWS::EC2::NetworkInterface",
         "Properties": [
@@ -95,7 +93,7 @@ extension CloudFormation {
     } else {
       data["SecurityGroupIds"] = Node(.sequence(groups))
       network["VPCZoneIdentifier"] = Node(.sequence(launch.nodes.zones.map { ref(parameter(ofSubnetIn: $0)) }))
-      // EC2 then refuses a subnet of another zone than the data volume's (Auto Scaling API, CreateAutoScalingGroup).
+      // With this, Auto Scaling rejects a subnet in another zone than the data volume's (Auto Scaling API, CreateAutoScalingGroup).
       network["AvailabilityZones"] = Node(.sequence(launch.nodes.zones.map(Node.string)))
     }
     resources["\(key)Template"] = [
@@ -105,17 +103,16 @@ extension CloudFormation {
 
     var resource = Mapping()
     resource["Type"] = "AWS::AutoScaling::AutoScalingGroup"
-    // What an instance needs when it boots.
+    // Resources that must exist before an instance boots.
     let needed =
-      // A tag of the launch template names the others.
+      // Named volumes are already dependencies through a launch template tag.
       (group.namedVolumes.isEmpty ? group.volumes.map { volumeKey($0.brokerID) } : [])
       + resources.entries.map(\.key).filter { $0.begins(with: keyOfPort) }
       + (cluster.madeZone == nil ? [] : [missingKey])
       + (hasCommonPolicy ? [commonPolicyKey] : [])
     if !needed.isEmpty { resource["DependsOn"] = Node(.sequence(needed.map(Node.string))) }
     if cluster.signalsStack, ClusterReadme.namesFollow(cluster) {
-      // The boot step `signal` answers. A group that is there already isn't waited for, nor brokers that get their names only when their
-      // instances are there.
+      // The boot step `signal` sends the signal. Don't wait if DNS records are written only after the instances exist.
       resource["CreationPolicy"] = [
         "ResourceSignal": ["Count": .integer(group.size), "Timeout": .string("PT\(AutoScalingGroup.bootMinutes)M")]
       ]
@@ -124,7 +121,7 @@ extension CloudFormation {
     resources["\(key)Group"] = Node(.mapping(resource))
   }
 
-  /// The tags by which instances know what was made for them.
+  /// Tags that tell an instance its volumes and its stack.
   private static func tags(of group: AutoScalingGroup, in cluster: Cluster) -> [Node] {
     var tags: [Node] = []
     func add(_ key: String, _ value: Node) { tags.append(["Key": .string(key), "Value": value]) }
@@ -136,7 +133,7 @@ extension CloudFormation {
     return tags
   }
 
-  /// Tag specifications of a launch template, of which the first is the instance's, with further tags of that.
+  /// Appends tags to the first tag specification, which is the instance's.
   private static func adding(_ tags: [Node], to specifications: Node) -> Node {
     var items = specifications.sequence ?? []
     guard var instance = items.first?.mapping else { return specifications }
@@ -160,7 +157,7 @@ extension CloudFormation {
     properties["HealthCheckType"] = .string(AutoScalingGroup.healthCheck)
     properties["HealthCheckGracePeriod"] = .integer(AutoScalingGroup.gracePeriod)
     properties["LifecycleHookSpecificationList"] = group.hook.map { [$0.specification] }
-    // No property suspends AZRebalance, which cluster.sh does; without launches in another zone it has nothing to mend.
+    // CloudFormation can't suspend AZRebalance, so cluster.sh does. With this strategy the zones never become unbalanced.
     properties["AvailabilityZoneDistribution"] = group.distribution.map {
       ["CapacityDistributionStrategy": .string($0)]
     }

@@ -3,15 +3,13 @@ import Cluster
 import Services
 import YAML
 
-/// What the stack says of what it made: the same as Terraform's module, in texts, since an output can be nothing else.
+/// The same outputs as the Terraform module, but as strings, the only type that CloudFormation allows.
 extension CloudFormation {
-  /// The most brokers that are named to clients, which find the others by them; a stack's outputs are to stay readable.
-  private static let mostServers = 10
+  /// Clients discover the other brokers, so a short list is enough.
+  private static let bootstrapServerLimit = 10
 
-  /// The description of the output with the web UI's address.
-  static let userInterface = "The web UI, for administrators alone: cluster.sh ui opens it"
-  /// The description of the output with the next command.
-  static let nextCommand = "What to run next, where the cluster was rendered"
+  static let userInterface = "URL of the web UI, for administrators only; open it with cluster.sh ui"
+  static let nextCommand = "Next command to run, in the directory where you ran render"
 
   static func outputs(of stack: Stack) -> Node {
     let cluster = stack.cluster
@@ -23,13 +21,13 @@ extension CloudFormation {
       values.count == 1 ? values[0] : ["Fn::Join": [",", Node(.sequence(values))]]
     }
     for listener in cluster.clientListeners {
-      // A name has letters and digits only, and a listener's port is its own.
+      // Output names must be alphanumeric, so they use the listener's port and not its name.
       add(
         "BootstrapServers\(listener.port.value)",
         cluster.isOfBrokers(listener)
-          ? "Where the brokers and their services connect to each other, by listener \(listener.name.value)"
-          : "Where clients connect, by listener \(listener.name.value)",
-        .string(cluster.bootstrapServers(listener, most: mostServers))
+          ? "Bootstrap servers for brokers and companion services, listener \(listener.name.value)"
+          : "Bootstrap servers for clients, listener \(listener.name.value)",
+        .string(cluster.bootstrapServers(listener, most: bootstrapServerLimit))
       )
     }
     if let url = cluster.userInterfaceURL { add("UiUrl", userInterface, .string(url)) }
@@ -37,23 +35,27 @@ extension CloudFormation {
     if cluster.claimsVolumes {
       add(
         "VolumeIds",
-        "The data volumes, in the order of the brokers",
+        "Data volumes, in broker order",
         joined(stack.groups.flatMap(volumes(of:)))
       )
     }
     add(
       "AutoScalingGroupNames",
-      "The Auto Scaling groups of the brokers",
+      "Auto Scaling groups of the brokers",
       joined(stack.groups.map { ref("\(key($0.launch))Group") })
     )
-    add("LaunchTemplateNames", "Their launch templates", .string(stack.groups.map(\.name).joined(separator: ",")))
+    add(
+      "LaunchTemplateNames",
+      "Launch templates of the brokers",
+      .string(stack.groups.map(\.name).joined(separator: ","))
+    )
     for launch in stack.groups.map(\.launch) where launch.imageParameter != nil {
       outputs["\(imageKey(of: launch))Id"] = [
-        "Description": "The machine image that instances to come have", "Value": image(of: launch),
+        "Description": "AMI of new instances", "Value": image(of: launch),
       ]
     }
     if stack.securityGroup != nil {
-      add("SecurityGroupId", "The security group of the nodes", attribute("Nodes", "GroupId"))
+      add("SecurityGroupId", "Security group of the nodes", attribute("Nodes", "GroupId"))
     }
     return Node(.mapping(outputs))
   }

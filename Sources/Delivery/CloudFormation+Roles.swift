@@ -4,23 +4,22 @@ import Cluster
 import Text
 import YAML
 
-/// What the instances may call.
+/// IAM roles of the instances, and the KMS key of the CA.
 extension CloudFormation {
-  /// The logical name of the policy with what the roles of all nodes allow.
+  /// The logical id of the policy with the statements that all node roles share.
   static let commonPolicyKey = "NodesPolicy"
 
-  /// What stands before `Role` and `Profile` in the logical names of a launch's.
+  /// The prefix of the logical ids of a launch's `Role` and `Profile`.
   static func roleKey(_ launch: Launch, _ cluster: Cluster) -> String {
     cluster.hasVolumeIdentity ? "" : key(launch)
   }
 
-  /// Adds a role and an instance profile for each launch.
-  /// - Returns: whether there is a policy with what all roles allow.
+  /// Adds a role and an instance profile for each launch, and returns whether they share a policy.
   static func addRoles(of stack: Stack, to resources: inout Mapping) -> Bool {
     let cluster = stack.cluster
     let launches = stack.groups.map(\.launch)
     let policies = launches.map { statements(of: $0, in: cluster) }
-    // To compare those of many would take long.
+    // Comparing the statements of many roles would be slow.
     let isShared = (2...16).contains(launches.count)
     let common = isShared ? policies[0].filter { one in policies.allSatisfy { $0.contains(one) } } : []
     for (launch, policy) in zip(launches, policies) {
@@ -48,7 +47,9 @@ extension CloudFormation {
     return true
   }
 
-  /// Adds the KMS key that encrypts the authority, for all roles that the resources have.
+  /// Adds the KMS key that encrypts the CA.
+  ///
+  /// Every role added so far may decrypt with it.
   static func addAuthorityKey(_ alias: String, of cluster: Cluster, to resources: inout Mapping) {
     let roles = resources.entries.filter { $0.value.mapping?["Type"]?.scalar?.text == "AWS::IAM::Role" }
     resources["AuthorityKey"] = [
@@ -69,7 +70,7 @@ extension CloudFormation {
     ]
   }
 
-  /// A statement of a policy, which is the same as another one of the same text.
+  /// A policy statement, compared by its text.
   private struct Statement: Equatable {
     let node: Node
     private let text: [UInt8]
@@ -88,7 +89,6 @@ extension CloudFormation {
     return AccessPolicy.statements(of: launch, in: cluster, at: place).map { Statement(substituted($0)) }
   }
 
-  /// Where the stack is, by its own parameters.
   private static let place = AccessPolicy.Place(
     partition: "${AWS::Partition}",
     region: "${AWS::Region}",
@@ -96,21 +96,21 @@ extension CloudFormation {
     madeZone: "${\(zoneKey)}"
   )
 
-  /// A policy in which CloudFormation fills in its own parameters and leaves IAM's variables.
+  /// Wraps pseudo parameters in `Fn::Sub`, and escapes IAM policy variables from it.
   private static func substituted(_ node: Node) -> Node {
     node.replacingScalars { node, scalar in
       scalar.text.includes("${AWS::") ? ["Fn::Sub": .string(scalar.text.putting("${!ec2:", for: "${ec2:"))] : node
     }
   }
 
-  /// Adds the roles that instances have until they are replaced; without them a node that reboots before could call nothing.
+  /// Keeps the roles of the previous template, which running instances need until they are replaced.
   static func addRoles(of before: Node?, _ cluster: Cluster, to resources: inout Mapping) {
     let keys = ([""] + cluster.launches.map(key)).flatMap { ["\($0)Role", "\($0)Profile"] }
     for entry in before?.mapping?["Resources"]?.mapping?.entries ?? []
     where keys.contains(entry.key) && resources[entry.key] == nil {
       resources[entry.key] = entry.value
     }
-    // Without a template to compare with, as in CI, the stack may have the role that version 0.1 gave to all instances.
+    // Without a previous template, as in CI, assume that the stack may still have the shared role of version 0.1.
     guard before == nil, !cluster.hasIDOfInit, cluster.makesRoles, !cluster.hasVolumeIdentity, !cluster.isSecured
     else { return }
     var launch = cluster.launches[0]
@@ -119,7 +119,7 @@ extension CloudFormation {
     resources["Role"] = [
       "Type": "AWS::IAM::Role",
       "Properties": [
-        "Description": "For instances that version 0.1 launched, until they are replaced",
+        "Description": "Used by instances from version 0.1 until they are replaced",
         "AssumeRolePolicyDocument": AccessPolicy.trust(of: cluster),
         "Policies": [["PolicyName": "boot", "PolicyDocument": policy]],
       ],

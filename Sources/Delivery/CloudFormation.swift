@@ -5,13 +5,13 @@ import Catalog
 import Cluster
 package import YAML
 
-/// A CloudFormation template of the whole cluster.
+/// A CloudFormation template for the whole cluster.
 ///
-/// Types and properties are those of the AWS CloudFormation template reference.
+/// Types and properties follow the AWS CloudFormation template reference.
 package enum CloudFormation {
-  /// A template, made once for all that can be read in it.
+  /// A template that is built once and can be written with different metadata.
   package struct Template {
-    /// Its sections, without what is there for readers.
+    /// Parameters, conditions, mappings, resources and outputs.
     package let sections: Mapping
     private let (head, rest): ([UInt8], [UInt8])
     private let stack: Stack
@@ -20,12 +20,9 @@ package enum CloudFormation {
     /// The largest template that CloudFormation accepts without an S3 bucket (AWS CloudFormation user guide, "Quotas").
     package static let inlineLimit = 51_200
 
-    /// Makes it.
-    /// - Parameters:
-    ///   - stack: what there is.
-    ///   - userData: the document of each group's instances, in the order of the groups.
-    ///   - asGzip: whether the instances get it as gzip, which nobody can read.
-    ///   - before: the template of an earlier run, of which the roles stay that running instances have.
+    /// `userData` has one document per Auto Scaling group, in order.
+    ///
+    /// `before` is the previous render's template, if any.
     package init(of stack: Stack, userData: [[UInt8]], asGzip: Bool, before: Node?) {
       let cluster = stack.cluster
       let documents = documents(userData, asGzip: asGzip)
@@ -91,14 +88,14 @@ package enum CloudFormation {
     return resources
   }
 
-  /// What a template says of its nodes beside user-data that is gzip.
+  /// A readable copy of compressed user-data, for the template's metadata.
   package enum Reading {
-    /// The whole document of the first launch.
+    /// The complete user-data of the first launch.
     case document([UInt8])
-    /// What each boot step is for, and the compose file of the first node.
+    /// The purpose of each boot step, and the first node's compose file.
     case summary(steps: [(step: String, text: String)], composeFile: [UInt8])
 
-    /// Whether CloudFormation would put something in the place of its text.
+    /// Whether CloudFormation would substitute part of the text.
     fileprivate var hasDynamicReference: Bool {
       switch self {
       case .document(let bytes), .summary(_, let bytes): String(decoding: bytes, as: UTF8.self).hasDynamicReference
@@ -106,17 +103,16 @@ package enum CloudFormation {
     }
   }
 
-  /// What is there for readers and for cfn-lint.
   private static func metadata(of stack: Stack, _ reading: Reading?) -> Node {
-    // A volume stays in its zone, whatever the others are.
+    // W3010 warns about hard-coded zones, but a volume must stay in its zone.
     var metadata: Mapping = ["cfn-lint": ["config": ["ignore_checks": ["W3010"]]]]
     guard let reading, !reading.hasDynamicReference, let launch = stack.groups.first?.launch else {
       return Node(.mapping(metadata))
     }
     var node = Mapping()
     node["About"] = .string(
-      "For reading alone: what a node does when it boots. EC2 takes 16,384 bytes, so the launch templates have it as gzip. The whole text is in "
-        + "\(launch.folder)/user-data.yaml, and what EC2 has: aws ec2 describe-launch-template-versions --launch-template-name "
+      "For reference only. The launch templates hold the user-data as gzip, because EC2 limits it to 16,384 bytes. The full text is in "
+        + "\(launch.folder)/user-data.yaml. To read the deployed copy: aws ec2 describe-launch-template-versions\(stack.cluster.region.map { " --region \($0)" } ?? "") --launch-template-name "
         + "\(launch.name) --versions \"\\$Latest\" --query \"LaunchTemplateVersions[].LaunchTemplateData.UserData\" --output text | "
         + "base64 --decode | gunzip"
     )
@@ -130,7 +126,7 @@ package enum CloudFormation {
     return Node(.mapping(metadata))
   }
 
-  /// The logical name of a launch's resources.
+  /// The prefix of the logical ids of a launch's resources.
   static func key(_ launch: Launch) -> String {
     launch.nodes.count == 1 && launch.folder != "brokers" ? "Broker\(launch.nodes[0].id)" : "Brokers"
   }
@@ -147,25 +143,25 @@ package enum CloudFormation {
     for zone in stack.cluster.nodes.zones {
       var parameter = Mapping()
       parameter["Type"] = "AWS::EC2::Subnet::Id"
-      parameter["Description"] = .string("The subnet in \(zone)")
+      parameter["Description"] = .string("Subnet in \(zone)")
       parameter["Default"] = network.subnet(in: zone).map(Node.string)
       parameters[Self.parameter(ofSubnetIn: zone)] = Node(.mapping(parameter))
     }
     if stack.securityGroup != nil {
       var parameter = Mapping()
       parameter["Type"] = "AWS::EC2::VPC::Id"
-      parameter["Description"] = "The VPC of the subnets"
+      parameter["Description"] = "VPC of the subnets"
       parameter["Default"] = network.vpc.map { .string($0.value) }
       parameters["Vpc"] = Node(.mapping(parameter))
     }
     if !stack.openings.isEmpty {
       parameters["Clients"] = [
         "Type": "String",
-        "Description": "The addresses that clients connect from; the default is the range of every default VPC",
+        "Description": "CIDR block that clients connect from; the default is that of a default VPC",
         "Default": "172.31.0.0/16", "AllowedPattern": #"[0-9.]+/[0-9]+"#,
       ]
       for name in moreClients {
-        let description = name == moreClients[0] ? "A second client CIDR block" : "One more; set Clients2 first"
+        let description = name == moreClients[0] ? "Second client CIDR block" : "Further block; needs Clients2"
         parameters[name] = (["Type": "String", "Default": "", "Description": .string(description)] as Node).inFlow
       }
     }
@@ -173,8 +169,7 @@ package enum CloudFormation {
       parameters["\(volumeKey(volume.brokerID))Id"] = [
         "Type": "String", "Default": "", "AllowedPattern": "(vol-[0-9a-f]+)?",
         "Description": .string(
-          "If an earlier stack left the data volume of broker \(volume.brokerID): its id, at this and every later update. "
-            + "Nodes go by its tags, which one made from a snapshot lacks"
+          "ID of an existing data volume with the tags of broker \(volume.brokerID). Keep this value in later updates"
         ),
       ]
     }
@@ -182,7 +177,7 @@ package enum CloudFormation {
       parameters["AuthorityKeyId"] = [
         "Type": "String", "Default": "", "AllowedPattern": "[0-9a-f-]*",
         "Description":
-          "If an earlier stack left the KMS key of the cluster's authority: its id, at this and every later update",
+          "ID of the existing KMS key of the cluster's CA, if an earlier stack left one. Keep this value in later updates",
       ]
     }
     for launch in stack.groups.map(\.launch) {
@@ -191,29 +186,28 @@ package enum CloudFormation {
       parameters[key] = [
         "Type": "AWS::SSM::Parameter::Value<AWS::EC2::Image::Id>", "Default": .string(path),
         "Description": .string(
-          "Each update looks up the newest machine image, which only later instances have, unless \(key)Id is given"
+          "SSM parameter with the newest AMI; looked up at each update unless \(key)Id is set"
         ),
       ]
       parameters["\(key)Id"] = [
         "Type": "String", "Default": "", "AllowedPattern": "(ami-[0-9a-f]+)?",
-        "Description": .string("The machine image of the next instances, such as the one in the output \(key)Id"),
+        "Description": .string("Pins the AMI of new instances, for example to the output \(key)Id"),
       ]
     }
     return Node(.mapping(parameters))
   }
 
-  /// The parameter with a launch's machine image.
+  /// The name of the parameter that resolves to the newest AMI.
   static func imageKey(of launch: Launch) -> String {
     launch.nodes[0].architecture == .aarch64 ? "ImageForArm" : "Image"
   }
 
-  /// The machine image of a launch: the one that is asked for, or else the newest.
+  /// The pinned AMI, or else the newest.
   static func image(of launch: Launch) -> Node {
     let key = imageKey(of: launch)
     return (["Fn::If": [.string("Has\(key)Id"), ref("\(key)Id"), ref(key)]] as Node).inFlow
   }
 
-  /// Whether whoever deploys names data volumes or a machine image.
   private static func conditions(of stack: Stack) -> Node? {
     var conditions = Mapping()
     for key in stack.groups.flatMap(\.namedVolumes).map({ volumeKey($0.brokerID) }) {
@@ -233,12 +227,10 @@ package enum CloudFormation {
 }
 
 extension Node {
-  /// The longest text that stands on one line, without what is before it.
+  /// The longest flow collection, not counting its indentation and key.
   private static let longestLine = 125
 
-  /// The tree with each part on one line that fits there, from some depth on.
-  ///
-  /// That makes a template shorter to read and to send.
+  /// Uses flow style for every collection below `depth` that fits on a line, which shortens the template.
   fileprivate func laidOut(from depth: Int) -> Node {
     if depth == 0, scalar == nil, inFlow.yamlBytes.count <= Self.longestLine { return inFlow }
     let next = max(0, depth - 1)

@@ -4,20 +4,18 @@ package import Catalog
 import Text
 package import YAML
 
-/// What an earlier run left in a cluster's folder for a tool that keeps a state of its own, from which what isn't there any
-/// more is destroyed.
+/// The Terraform and CloudFormation files of the previous render.
+///
+/// These tools delete whatever the next render leaves out.
 package struct DeployedFiles: Sendable {
-  /// The files of Terraform that are `Terraform.kept`, as far as they are there.
+  /// Those of `Terraform.kept` that exist.
   package let terraform: [Node]
-  /// The variables of Terraform's root module.
   private let terraformVariables: Node?
-  /// The CloudFormation template.
   package let cloudFormation: Node?
 
-  /// Whether the cluster may have been launched before there was a `cluster.sh`, by hand and without tags.
+  /// Whether the cluster may have been launched by hand, without tags, before `cluster.sh` existed.
   package let isOlderThanCommands: Bool
 
-  /// Makes them of the files that are there.
   package init(
     terraform: [Node],
     terraformVariables: Node? = nil,
@@ -30,39 +28,38 @@ package struct DeployedFiles: Sendable {
     self.cloudFormation = cloudFormation
   }
 
-  /// The forms of delivery that may have made something of them.
+  /// The delivery forms that may have created resources from these files.
   package var makers: [DeliveryForm] {
     (terraform.contains { $0.mapping?["resource"] != nil } ? [.terraform] : [])
       + (cloudFormation == nil ? [] : [.cloudformation])
   }
 
-  /// Whether one of them makes the instances' security group; nil where they make nothing.
+  /// Nil if the files create nothing.
   package var makesSecurityGroup: Bool? {
     if makers.isEmpty { return nil }
     return terraform.contains { $0.mapping?["resource"]?.mapping?["aws_security_group"] != nil }
       || cloudFormation?.mapping?["Resources"]?.mapping?["Nodes"] != nil
   }
 
-  /// Whether they ask whoever applies them for the range of the clients.
+  /// Whether the files take the clients' CIDR block as an input.
   var asksForClients: Bool {
     terraformVariables?.mapping?["variable"]?.mapping?["clients"] != nil
       || cloudFormation?.mapping?["Parameters"]?.mapping?["Clients"] != nil
   }
 
-  /// The VPC of the security group, where a file names it.
+  /// The VPC of the security group, if a file names it.
   package var vpc: Sourced<String>? {
     let variable = terraformVariables?.mapping?["variable"]?.mapping?["vpc"]?.mapping?["default"]
     let vpc = variable ?? cloudFormation?.mapping?["Parameters"]?.mapping?["Vpc"]?.mapping?["Default"]
     return vpc.flatMap { vpc in vpc.scalar.map { Sourced($0.text, at: vpc.mark) } }
   }
 
-  /// The data volumes of the cluster, as the first file that has any describes them.
   package var volumes: [DeployedVolume] {
     let volumes = Terraform.volumes(in: terraform)
     return volumes.isEmpty ? cloudFormation.map(CloudFormation.volumes) ?? [] : volumes
   }
 
-  /// The ports at which the nodes let each other in, by the security group that one of them makes.
+  /// The ports that the generated security group opens between nodes.
   package var portsAmongNodes: [Int] {
     let rules = terraform.flatMap { $0.mapping?["resource"]?.mapping?[Terraform.ruleType]?.mapping?.entries ?? [] }
     let resources = cloudFormation?.mapping?["Resources"]?.mapping?.entries ?? []

@@ -5,24 +5,20 @@ package import Catalog
 package import Cluster
 package import YAML
 
-/// The launch template of a launch, made once; every form of delivery spells it in its own way.
+/// A launch template, which each delivery form translates.
 package struct LaunchTemplate: Sendable {
-  /// What is launched from it.
   package let launch: Launch
-  /// Its data but for the user-data.
+  /// The launch template data without the user-data.
   let fields: Mapping
 
-  /// Its data, as `aws ec2 create-launch-template --launch-template-data` takes it; the user-data in it is the given
-  /// document in base64, as the EC2 API wants it.
+  /// The input of `aws ec2 create-launch-template --launch-template-data`.
   package func data(userData: [UInt8]) -> Node {
     var data = fields
     data["UserData"] = .string(base64(userData))
     return Node(.mapping(data))
   }
 
-  /// Makes the template of a launch.
-  ///
-  /// Field names and defaults are those of RequestLaunchTemplateData in the Amazon EC2 API reference.
+  /// Field names and defaults follow RequestLaunchTemplateData in the Amazon EC2 API reference.
   package init(of launch: Launch, in cluster: Cluster) {
     let node = launch.nodes[0]
     var data = Mapping()
@@ -31,7 +27,7 @@ package struct LaunchTemplate: Sendable {
     data["KeyName"] = cluster.keyName.map(Node.string)
     data["IamInstanceProfile"] = launch.instanceProfile.map { ["Name": .string($0)] }
     data["MetadataOptions"] = [
-      // One hop keeps the instance role's credentials from the containers.
+      // A hop limit of 1 keeps containers from reading the role's credentials.
       "HttpEndpoint": "enabled", "HttpTokens": "required",
       "HttpPutResponseHopLimit": .integer(launch.metadataHopLimit),
     ]
@@ -40,7 +36,7 @@ package struct LaunchTemplate: Sendable {
     ]
     if !cluster.claimsVolumes {
       devices.append(
-        // The data volume outlives its instance: what it holds is the cluster's.
+        // The data volume must outlive its instance.
         [
           "DeviceName": .string(cluster.data.device),
           "Ebs": Self.volume(cluster.data.volume, deleteOnTermination: false),
@@ -49,7 +45,7 @@ package struct LaunchTemplate: Sendable {
     }
     data["BlockDeviceMappings"] = Node(.sequence(devices))
     let groups = cluster.makesSecurityGroup ? nil : Node(.sequence(cluster.securityGroups.map(Node.string)))
-    // A template with a network interface takes no subnet and security group at launch, so only an address brings one.
+    // A template with a network interface accepts no subnet or security group at launch, so add one only for a fixed address.
     if let address = node.address {
       var interface = Mapping()
       interface["DeviceIndex"] = 0
@@ -69,7 +65,7 @@ package struct LaunchTemplate: Sendable {
     fields = data
   }
 
-  /// A volume of a block device mapping.
+  /// The `Ebs` field of a block device mapping.
   package static func volume(_ volume: Volume, deleteOnTermination: Bool?) -> Node {
     var fields = Mapping()
     fields["VolumeType"] = .string(volume.type.value.rawValue)
@@ -82,9 +78,7 @@ package struct LaunchTemplate: Sendable {
     return Node(.mapping(fields))
   }
 
-  /// The tags of a resource in the order in which they are written.
-  ///
-  /// A volume that is made with the instance is no data volume to claim, so it doesn't say which broker's it is then.
+  /// Where nodes claim their data volumes, the root volume gets no broker id tag, so that it is never mistaken for one.
   private static func tags(of resource: String, _ launch: Launch, _ cluster: Cluster) -> [Tag] {
     let isClaimed = cluster.claimsVolumes && resource == "volume"
     let node = launch.nodes.count == 1 ? launch.nodes[0] : nil

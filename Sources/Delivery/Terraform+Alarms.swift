@@ -3,9 +3,7 @@ import Cluster
 import Text
 import YAML
 
-/// The alarms, and the topic that leads their mails to somebody.
 extension Terraform {
-  /// Adds what tells somebody, once the brokers are up.
   func addAlarms(to resources: inout Resources) {
     let cluster = stack.cluster
     guard let receiver = cluster.alarmReceiver else { return }

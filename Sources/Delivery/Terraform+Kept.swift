@@ -6,26 +6,27 @@ import Change
 package import Cluster
 package import YAML
 
-/// What a module keeps of an earlier one: Terraform destroys whatever is in its state and no longer in its configuration,
-/// `prevent_destroy` or not, since that stands in the configuration too (Terraform, "The lifecycle Meta-Argument").
+/// Protects resources that leave the module.
+///
+/// Terraform destroys whatever is in its state but not in its configuration. `prevent_destroy` doesn't help, because it is part of the
+/// configuration (Terraform, "The lifecycle Meta-Argument").
 extension Terraform {
   static let volumeType = "aws_ebs_volume"
 
-  /// The address of the KMS key that encrypts the cluster's authority.
+  /// The address of the KMS key that encrypts the CA.
   static let authorityKey = "aws_kms_key.authority"
 
   static func volumeKey(_ brokerID: Int) -> String { "broker_\(brokerID)" }
 
   static func volumeAddress(_ brokerID: Int) -> String { "\(volumeType).\(volumeKey(brokerID))" }
 
-  /// The addresses of what Terraform may forget and must not destroy when it isn't among the resources: the data volumes, the key of
-  /// the authority, and the roles that running instances have until they are replaced.
+  /// Addresses that must not be destroyed when they leave the module: data volumes, the CA's key, and roles that instances still use.
   static func forgotten(by cluster: Cluster, before: [Node]) -> [String] {
     let roleKeys = [sharedRoleKey] + (cluster.hasVolumeIdentity ? [] : cluster.launches.map(key))
     let roles = ["aws_iam_role", "aws_iam_role_policy", "aws_iam_instance_profile"].flatMap { type in
       roleKeys.map { "\(type).\($0)" }
     }
-    // Also without a module to compare with, as in CI: an earlier one had these.
+    // An earlier module may have had these, even if there is none to compare with, as in CI.
     let had =
       (cluster.claimsVolumes ? [] : cluster.nodes.map { volumeAddress($0.id) })
       + (cluster.security?.kmsKey == nil ? [] : [authorityKey])
@@ -34,17 +35,17 @@ extension Terraform {
     return had + kept.filter { !had.contains($0) }
   }
 
-  /// `removed` blocks of addresses; nil for none.
   static func removed(_ addresses: [String]) -> Node? {
     addresses.isEmpty
       ? nil
       : Node(.sequence(addresses.map { ["from": .string($0), "lifecycle": ["destroy": false]] }))
   }
 
-  /// What is left of the root module when the cluster is no longer delivered by Terraform, so that an apply of it destroys
-  /// neither a data volume nor the key of the authority; nil when the files of an earlier run had none.
+  /// The root module to leave behind when `terraform` is removed from `delivery`.
+  ///
+  /// Applying it destroys neither the data volumes nor the CA's key. It is nil if the previous render had neither.
   package static func remainder(of before: [Node], _ cluster: Cluster) -> Node? {
-    // In the state they may stand where the root module had them once.
+    // The state may still have them at their old addresses in the root module.
     let kept = addresses(in: before).filter(isKept).flatMap { [inModule($0), $0] }
     guard let removed = removed(kept) else { return nil }
     var root = Mapping()
@@ -54,20 +55,19 @@ extension Terraform {
     return Node(.mapping(root))
   }
 
-  /// The provider of the root module.
   static func provider(of cluster: Cluster) -> Node? {
-    // A region can be newer than the provider.
+    // The region may be newer than the provider.
     cluster.region.map { ["aws": ["region": .string($0), "skip_region_validation": true]] }
   }
 
-  /// An address of the module, as the root module has it.
+  /// The address as seen from the root module.
   static func inModule(_ address: String) -> String { "module.\(moduleName).\(address)" }
 
   private static func isKept(_ address: String) -> Bool {
     address.begins(with: "\(volumeType).") || address == authorityKey
   }
 
-  /// The addresses of the resources of modules and of what they have forgotten, each once.
+  /// The distinct addresses of the modules' resources and `removed` blocks.
   private static func addresses(in modules: [Node]) -> [String] {
     let resources = modules.flatMap { module in
       (module.mapping?["resource"]?.mapping?.entries ?? []).flatMap { type in
@@ -83,7 +83,6 @@ extension Terraform {
     }
   }
 
-  /// The data volumes that modules have.
   static func volumes(in modules: [Node]) -> [DeployedVolume] { modules.flatMap(volumes) }
 
   private static func volumes(in module: Node) -> [DeployedVolume] {

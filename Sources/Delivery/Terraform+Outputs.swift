@@ -3,9 +3,7 @@ import Findings
 import Cluster
 import YAML
 
-/// What the module says of what it made.
 extension Terraform {
-  /// Makes the outputs of the module.
   func makeOutputs() -> Node {
     let cluster = stack.cluster
     var outputs = Mapping()
@@ -19,16 +17,16 @@ extension Terraform {
     let ofClients = cluster.clientListeners.filter { !cluster.isOfBrokers($0) }.map(\.name.value)
     add(
       "bootstrap_servers",
-      "The brokers by listener\(ofClients.isEmpty ? "" : "; clients connect by \(ofClients.joined(separator: " or "))")",
+      "Bootstrap servers by listener\(ofClients.isEmpty ? "" : "; clients use \(ofClients.joined(separator: " or "))")",
       bootstrapServers
     )
     if let url = cluster.userInterfaceURL { add("ui_url", CloudFormation.userInterface, Self.literal(url)) }
     add("next_command", CloudFormation.nextCommand, .string("./output/\(cluster.name)/cluster.sh connect"))
     if cluster.claimsVolumes {
-      add("volume_ids", "The data volume of each broker", byBroker { "${\(Self.volumeAddress($0.brokerID)).id}" })
+      add("volume_ids", "Data volume of each broker", byBroker { "${\(Self.volumeAddress($0.brokerID)).id}" })
     }
-    add("autoscaling_group_names", "The Auto Scaling groups of the brokers", names(of: "aws_autoscaling_group"))
-    add("launch_template_names", "Their launch templates", names(of: "aws_launch_template"))
+    add("autoscaling_group_names", "Auto Scaling groups of the brokers", names(of: "aws_autoscaling_group"))
+    add("launch_template_names", "Launch templates of the brokers", names(of: "aws_launch_template"))
     let images = newestImages.entries.map { image -> Mapping.Entry in
       let address = "\(Self.imageType).\(image.key)"
       return Mapping.Entry(
@@ -39,12 +37,12 @@ extension Terraform {
     if !images.isEmpty {
       add(
         "images",
-        "The machine image of the next instances, and the newest one, which `terraform apply -replace=ADDRESS` takes for them",
+        "The pinned AMI and the newest one. To pin the newest, run `terraform apply -replace=ADDRESS`",
         Node(.mapping(Mapping(images)))
       )
     }
     if stack.securityGroup != nil {
-      add("security_group_id", "The security group of the nodes", "${aws_security_group.nodes.id}")
+      add("security_group_id", "Security group of the nodes", "${aws_security_group.nodes.id}")
     }
     if !stack.openings.isEmpty {
       add(
@@ -56,12 +54,11 @@ extension Terraform {
     return Node(.mapping(outputs))
   }
 
-  /// The names of a resource that each group has.
+  /// The names of one resource type, for all Auto Scaling groups.
   private func names(of type: String) -> Node {
     Node(.sequence(stack.groups.map { .string("${\(type).\(Self.key($0.launch)).name}") }))
   }
 
-  /// What clients elsewhere give for a cluster.
   private var bootstrapServers: Node {
     let cluster = stack.cluster
     return .mapping(cluster.clientListeners.map { ($0.name.value, Self.literal(cluster.bootstrapServers($0))) })

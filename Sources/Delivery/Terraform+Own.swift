@@ -3,31 +3,31 @@ package import Findings
 import Text
 import YAML
 
-/// Files of a person's own beside the root module, which had every resource itself once.
+/// Checks the operator's own files next to the root module, which may refer to resources that have moved into the module.
 extension Terraform {
-  /// Reports what Terraform wouldn't find or find twice, and what to write.
+  /// Warns about references to moved resources, and about duplicate outputs.
   package func check(_ file: Source, into diagnostics: inout Diagnostics) {
     let text = String(decoding: file.bytes, as: UTF8.self)
     let mark = SourceMark(source: file, line: 1, column: 1)
     for address in resources.addresses where text.names(address) {
       diagnostics.warning(
         .terraformMoved,
-        "`\(address)` is in the module `\(Self.moduleName)`, where this file can't refer to it",
+        "`\(address)` has moved into module `\(Self.moduleName)`, so this file can no longer refer to it",
         at: mark,
-        help: "write `\(Self.output(of: address))` before the next apply"
+        help: "replace it with `\(Self.output(of: address))` before the next apply"
       )
     }
     for output in outputs.mapping?.entries ?? [] where text.includes("output \"\(output.key)\"") {
       diagnostics.warning(
         .terraformMoved,
-        "the root module has an output `\(output.key)` too",
+        "the generated root module already has an output `\(output.key)`",
         at: mark,
-        help: "give this one another name before the next apply"
+        help: "rename yours before the next apply"
       )
     }
   }
 
-  /// What the module says of a resource.
+  /// The module output that replaces a direct reference to a resource.
   private static func output(of address: String) -> String {
     let parts = address.split(at: ".")
     let output =
@@ -42,7 +42,7 @@ extension Terraform {
 }
 
 extension String {
-  /// Whether a name stands in the text by itself.
+  /// Whether the text contains the name, and not only a longer one that starts with it.
   fileprivate func names(_ name: String) -> Bool {
     split(at: name, omittingEmptySubsequences: false).dropFirst().contains { rest in
       rest.utf8.first.map { !$0.isLetter && !$0.isDigit && $0 != UInt8(ascii: "_") } ?? true

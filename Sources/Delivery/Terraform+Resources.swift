@@ -5,16 +5,14 @@ import Cluster
 import Text
 import YAML
 
-/// Resources by type and name.
+/// Terraform resources by type and name.
 struct Resources {
   private var types: [(type: String, entries: [Mapping.Entry])] = []
 
-  /// The resources, as the module has them.
   var tree: Node {
     .mapping(types.map { ($0.type, Node(.mapping(Mapping($0.entries)))) })
   }
 
-  /// Their addresses.
   var addresses: [String] { types.flatMap { type in type.entries.map { "\(type.type).\($0.key)" } } }
 
   mutating func add(_ type: String, _ name: String, _ arguments: Node) {
@@ -28,7 +26,6 @@ struct Resources {
 }
 
 extension Terraform {
-  /// Makes the resources of the module.
   func makeResources() -> Resources {
     var resources = Resources()
     if let group = stack.securityGroup { add(group, to: &resources) }
@@ -38,9 +35,9 @@ extension Terraform {
         "nodes",
         [
           "name": .string(zone), "vpc": [["vpc_id": vpc]], "tags": Self.tags(Tag.identity(of: stack.cluster)),
-          // The records in it are the nodes' own.
+          // The nodes write records that Terraform doesn't manage.
           "force_destroy": true,
-          // Other VPCs that somebody adds to it stay.
+          // Keep VPCs that the operator associates later.
           "lifecycle": ["ignore_changes": ["vpc"]],
         ]
       )
@@ -51,13 +48,13 @@ extension Terraform {
         [
           "zone_id": "${aws_route53_zone.nodes.zone_id}", "name": .string("*.\(zone)"), "type": "A",
           "ttl": .integer(MissingName.seconds), "records": [.string(MissingName.address)],
-          // An apply that was killed may have made it already.
+          // An interrupted apply may have created it already.
           "allow_overwrite": true,
         ]
       )
     }
     for image in newestImages.entries {
-      // An instance that is replaced has the image of the others, until somebody takes the newer one that each plan shows.
+      // Pin the AMI, so that a replacement runs the same system as the other brokers.
       var pin: Mapping = ["input": .string(Self.newestImage(image.key)), "lifecycle": ["ignore_changes": ["input"]]]
       // Another operating system needs another AMI. Adding a trigger replaces the pin, so the default system has none.
       let system = stack.cluster.operatingSystem
@@ -75,15 +72,13 @@ extension Terraform {
     return resources
   }
 
-  /// The name of a launch's resources.
   static func key(_ launch: Launch) -> String { launch.folder.putting("_", for: "-") }
 
-  /// The name of the resources of a launch's role.
   static func roleKey(_ launch: Launch, _ cluster: Cluster) -> String {
     cluster.hasVolumeIdentity ? sharedRoleKey : key(launch)
   }
 
-  /// The name of the resources of a role that all instances have.
+  /// The resource name of the role that all instances share.
   static let sharedRoleKey = "nodes"
 
   private func addRole(of launch: Launch, to resources: inout Resources) {
@@ -109,7 +104,9 @@ extension Terraform {
     )
   }
 
-  /// Adds the KMS key that encrypts the authority, for all roles of the module.
+  /// Adds the KMS key that encrypts the CA.
+  ///
+  /// Every role added so far may decrypt with it.
   private func addAuthorityKey(_ alias: String, to resources: inout Resources) {
     let cluster = stack.cluster
     let roles = resources.addresses.filter { $0.begins(with: "aws_iam_role.") }.map { Node.string("${\($0).arn}") }
@@ -123,7 +120,7 @@ extension Terraform {
       "aws_kms_key",
       "authority",
       [
-        "//": "Nodes can't read the cluster's authority without this key, so `terraform destroy` refuses to run.",
+        "//": "Nodes need this key to read the cluster's CA, so it is protected from `terraform destroy`.",
         "description": .string(AuthorityKey.description(cluster)), "enable_key_rotation": true,
         "deletion_window_in_days": .integer(AuthorityKey.daysToDelete),
         "policy": .string(Self.text(of: AccessPolicy.ofAuthorityKey(nodes: roles, at: place))),
@@ -162,8 +159,8 @@ extension Terraform {
     )
     var network = Mapping()
     if let interface = group.interface {
-      // An interface of its own keeps the address from one instance to the next (Amazon EC2 Auto Scaling user guide,
-      // "Create a launch template": the group then has zones instead of subnets).
+      // A separate network interface keeps the address across replacements. The group then needs zones instead of subnets (Amazon EC2
+      // Auto Scaling user guide, "Create a launch template").
       resources.add(
         "aws_network_interface",
         key,
@@ -186,7 +183,7 @@ extension Terraform {
     resources.add("aws_launch_template", key, Node(.mapping(template)))
     resources.add("aws_autoscaling_group", key, arguments(of: group, network: network))
     guard let hook = group.hook else { return }
-    // For groups that were made without it.
+    // `initial_lifecycle_hook` has no effect on a group that already exists.
     resources.add(
       "aws_autoscaling_lifecycle_hook",
       key,
@@ -194,7 +191,7 @@ extension Terraform {
         "name": .string(LifecycleHook.name), "autoscaling_group_name": .string("${aws_autoscaling_group.\(key).name}"),
         "lifecycle_transition": .string(hook.transition), "heartbeat_timeout": .integer(hook.timeout),
         "default_result": .string(hook.result),
-        // Who else is told of a launch is the operator's.
+        // Keep notifications that the operator adds.
         "lifecycle": ["ignore_changes": ["notification_target_arn", "role_arn"]],
       ]
     )
@@ -214,9 +211,8 @@ extension Terraform {
     arguments["health_check_type"] = .string(AutoScalingGroup.healthCheck)
     arguments["health_check_grace_period"] = .integer(AutoScalingGroup.gracePeriod)
     arguments["suspended_processes"] = [.string(AutoScalingGroup.suspendedProcess)]
-    // An instance counts when the boot step `lifecycle-hook` has said that its broker is in sync.
-    // Terraform makes ten resources at a time, and a group that waits for brokers of one behind these would wait in vain, or for brokers
-    // that get their names only when their instances are there.
+    // An instance counts as in service once the boot step `lifecycle-hook` reports its broker in sync. Don't wait if that can't happen:
+    // Terraform creates only ten resources at a time, and some clusters get their DNS records only after the instances exist.
     let isAwaited = group.hook != nil && stack.groups.count < 9 && ClusterReadme.namesFollow(stack.cluster)
     arguments["wait_for_capacity_timeout"] = .string(isAwaited ? "\(AutoScalingGroup.bootMinutes)m" : "0")
     // The first group of an account creates its service-linked role, and fails to launch for about a minute until IAM has propagated
@@ -230,15 +226,15 @@ extension Terraform {
         ]
       ]
     }
-    // A change of it would make another group, and end all instances of the one that is there
-    // (internal/service/autoscaling/group.go of github.com/hashicorp/terraform-provider-aws).
+    // Changing it would replace the group and terminate its instances (internal/service/autoscaling/group.go of
+    // github.com/hashicorp/terraform-provider-aws).
     arguments["lifecycle"] = ["ignore_changes": ["initial_lifecycle_hook"]]
     let tag = Tag.cluster(stack.cluster)
     arguments["tag"] = [["key": .string(tag.key), "value": .string(tag.value), "propagate_at_launch": false]]
     if let distribution = group.distribution {
       arguments["availability_zone_distribution"] = [["capacity_distribution_strategy": .string(distribution)]]
     }
-    // What an instance needs when it boots, also where an apply breaks off.
+    // Resources that must exist before an instance boots, even if the apply is interrupted.
     let needed =
       group.volumes.map { Self.volumeAddress($0.brokerID) }
       + (stack.securityGroup == nil ? [] : ["aws_vpc_security_group_egress_rule.all"])
@@ -264,22 +260,19 @@ extension Terraform {
     arguments["encrypted"] = .boolean(volume.volume.encrypted.value)
     arguments["kms_key_id"] = volume.volume.kmsKey.map { Self.arguments(.string($0.value)) }
     arguments["tags"] = Self.tags(volume.tags)
-    // What it holds is the cluster's. Whatever destroys it all the same leaves a snapshot.
     arguments["//"] = .string(
-      "The broker's data, so `terraform destroy` refuses to run. To keep them, note the output `volume_ids` and run `terraform state rm` on "
-        + "each volume first, and `terraform import` before the next apply; to delete them too, take out `prevent_destroy`."
+      "Holds the broker's data, so it is protected from `terraform destroy`. To keep the volumes, save the output `volume_ids`, run "
+        + "`terraform state rm` on each, and `terraform import` them before the next apply. To delete them, remove `prevent_destroy`."
     )
     arguments["final_snapshot"] = true
-    // A volume that was made without it, or imported, would be modified for that alone, which EBS refuses (issue 31044 of
-    // github.com/hashicorp/terraform-provider-aws).
-    // A volume can't change its key, and an imported or restored one may have another.
-    // `cluster.sh restore` tracks its progress in a tag.
+    // For `final_snapshot` the provider would send an empty modification, which EBS rejects (issue 31044 of
+    // github.com/hashicorp/terraform-provider-aws). `cluster.sh restore` tracks its progress in a tag. A volume can't change its key,
+    // and an imported or restored one may have another.
     let ignored: [Node] =
       ["final_snapshot", #"tags["kafka-restore"]"#, #"tags_all["kafka-restore"]"#]
       + (volume.volume.kmsKey == nil ? [] : ["kms_key_id"])
     arguments["lifecycle"] = ["prevent_destroy": true, "ignore_changes": .sequence(ignored)]
-    // Their names are taken where the cluster is there already. So an apply that has lost the state ends before it makes a
-    // second volume for any broker.
+    // If the state is lost, creating this named resource fails first, so no broker gets a second volume.
     let named =
       stack.cluster.makesRoles
       ? "aws_iam_role.\(Self.roleKey(launch, stack.cluster))"

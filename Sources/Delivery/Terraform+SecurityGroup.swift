@@ -12,7 +12,7 @@ extension Terraform {
       [
         "name": .string(group.name), "description": .string(group.description), "vpc_id": vpc,
         "tags": Self.tags(Tag.all(name: group.name, stack.cluster)),
-        // A module call with `depends_on` knows its VPC only while it applies, and another group would cut the nodes off.
+        // If the module call has `depends_on`, the VPC is unknown at plan time. Replacing the group would disconnect the nodes.
         "lifecycle": ["ignore_changes": ["vpc_id"]],
       ]
     )
@@ -60,15 +60,13 @@ extension Terraform {
     )
   }
 
-  /// The type of the rules that let somebody in.
   static let ruleType = "aws_vpc_security_group_ingress_rule"
 
-  /// The name of a rule's resource.
   static func name(of rule: SecurityGroupRule) -> String {
     "port_\(rule.port)_from_\(rule.range ?? "nodes")".putting("_", for: ".").putting("_", for: "/")
   }
 
-  /// The port of a rule that lets the nodes in to each other; nil for any other.
+  /// The port of a node-to-node rule; nil for any other rule.
   static func portAmongNodes(ofRule name: String) -> Int? {
     name.rest(after: "port_").flatMap { $0.ends(with: "_from_nodes") ? Int($0.before("_")) : nil }
   }

@@ -2,28 +2,27 @@ import Text
 import Catalog
 import YAML
 
-/// How Terraform has values.
+/// Converts values to Terraform's JSON syntax.
 extension Terraform {
-  /// A value of the profile, in which Terraform would read `${` and `%{` as the start of a template.
+  /// Escapes `${` and `%{`, which would start a template.
   static func literal(_ text: String) -> Node { .string(text.terraformText) }
 
   /// The ARN of the AWS managed key for EBS.
   static let managedKeyARN = "${data.aws_kms_key.ebs.arn}"
 
-  /// The subnet in a zone.
   func subnet(in zone: String) -> Node {
     .string("${\(asksForSubnets ? "local" : "var").subnets[\"\(zone)\"]}")
   }
 
-  /// The content of a file beside the module, as the provider takes user-data: in base64.
+  /// An expression for the user-data file in base64, as the provider needs it.
   ///
-  /// A compressed form is what the program wrote, and not `base64gzip` of the plain one: other bytes of the same text would
-  /// make a new version of every template. `filebase64` takes any bytes, `file` only UTF-8, which base64 is.
+  /// It reads the compressed file instead of calling `base64gzip`, whose different bytes would create a new version of every launch
+  /// template.
   static func content(of file: UserDataFile) -> Node {
     .string("${\(file.isBase64 ? "file" : "filebase64")(\"${path.module}/\(file.path)\")}")
   }
 
-  /// A policy as the text of an argument, with the account's id where it belongs.
+  /// A policy as a string, with references in place of the account and zone placeholders.
   static func json(_ document: Node) -> Node {
     .string(
       text(of: document).terraformText.putting(
@@ -34,19 +33,17 @@ extension Terraform {
     )
   }
 
-  /// A document on one line.
+  /// JSON on one line.
   static func text(of document: Node) -> String {
     var bytes: [UInt8] = []
     document.appendJSON(to: &bytes)
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  /// Tags as a map.
   static func tags(_ tags: [Tag]) -> Node {
     .mapping(tags.map { ($0.key, literal($0.value)) })
   }
 
-  /// The tags of a kind of resource that a launch template makes.
   static func tagSpecification(_ specification: Mapping, volumes: [DataVolume]) -> Node {
     let tags = (specification["Tags"]?.sequence ?? []).compactMap(\.mapping).map {
       Tag(key: $0["Key"]?.scalar?.text ?? "", value: $0["Value"]?.scalar?.text ?? "")
@@ -58,7 +55,7 @@ extension Terraform {
     return ["resource_type": specification["ResourceType"] ?? .null, "tags": Node(.mapping(map))]
   }
 
-  /// The fields of an EC2 request as the provider's arguments: the same names in another case.
+  /// Converts the fields of an EC2 request to provider arguments, which are the same names in snake case.
   static func arguments(_ node: Node) -> Node {
     switch node.content {
     // The provider accepts only a key ARN.

@@ -5,13 +5,11 @@ import Services
 import Text
 package import YAML
 
-/// A Terraform module of the whole cluster, and a root module that calls it, in JSON syntax, for version 5 of the provider
-/// hashicorp/aws.
+/// A Terraform module for the whole cluster and a root module that calls it, in JSON syntax, for version 5 of hashicorp/aws.
 ///
-/// The module has no provider and takes its user-data from the files beside it. Names of resources and arguments are those
-/// of the provider's documentation.
+/// The module configures no provider, and reads its user-data from files in its own directory.
 package struct Terraform: Sendable {
-  /// A file of them; the raw value is its name in the folder `terraform`.
+  /// The raw value is the path below `terraform/`.
   package enum File: String, CaseIterable, Sendable {
     case root = "main.tf.json"
     case rootVariables = "variables.tf.json"
@@ -22,21 +20,20 @@ package struct Terraform: Sendable {
     case outputs = "kafka/outputs.tf.json"
     case versions = "kafka/versions.tf.json"
 
-    /// Its path in the cluster's folder.
     package var path: String { "terraform/\(rawValue)" }
   }
 
-  /// The files of an earlier run from which something must outlive its place in them; the root module was the whole once.
+  /// The files of the previous render that may list resources to keep.
+  ///
+  /// Version 0.1 had them all in the root module.
   package static let kept: [File] = [.root, .main, .moved]
 
-  /// The module's folder in the cluster's.
   package static let folder = "terraform/\(moduleName)"
 
-  /// A file with the user-data of a launch, in the form in which EC2 gets it.
+  /// A file with the exact user-data that EC2 gets.
   package struct UserDataFile: Sendable {
-    /// Its path in the module's folder, as in the cluster's.
+    /// Relative to the module's directory, and also to the cluster's.
     package let path: String
-    /// Whether it holds the user-data in base64, as the API takes it.
     let isBase64: Bool
 
     package init(path: String, isBase64: Bool) {
@@ -45,21 +42,17 @@ package struct Terraform: Sendable {
     }
   }
 
-  /// What the root module calls the module.
   static let moduleName = "kafka"
 
   let stack: Stack
   let userData: [UserDataFile]
-  /// Its resources and outputs, made once for all files.
   private(set) var resources = Resources()
   private(set) var outputs = Node.null
   private let before: [Node]
 
-  /// Makes the module.
-  /// - Parameters:
-  ///   - stack: what there is.
-  ///   - userData: the user-data of each of its groups, in their order.
-  ///   - before: the files of an earlier run that are `kept`.
+  /// `userData` has one file per Auto Scaling group, in order.
+  ///
+  /// `before` has the previous render's `kept` files.
   package init(of stack: Stack, userData: [UserDataFile], before: [Node]) {
     self.stack = stack
     self.userData = userData
@@ -68,7 +61,6 @@ package struct Terraform: Sendable {
     outputs = makeOutputs()
   }
 
-  /// The files, which are made when they are asked for.
   package var files: [(path: String, make: @Sendable () -> Node)] {
     File.allCases.filter { $0 != .moved || !(moved.mapping?.entries.isEmpty ?? true) }.map { file in
       (file.path, { tree(of: file) })
@@ -106,14 +98,13 @@ package struct Terraform: Sendable {
     return Node(.mapping(module))
   }
 
-  /// Whether a node's subnet is the module's to find.
+  /// Whether the module must look up a subnet.
   var asksForSubnets: Bool { stack.cluster.nodes.contains { stack.cluster.subnet(of: $0) == nil } }
 
-  /// The subnets by zone: those that are told, and for the other zones those that a VPC has by default.
+  /// Subnets by zone: the variable's, or else the VPC's default subnets.
   private static let subnets: Node =
     "${merge({ for zone, subnet in data.aws_subnet.default : zone => subnet.id }, var.subnets)}"
 
-  /// What the module asks of the account.
   private var data: Node? {
     let cluster = stack.cluster
     var data = Mapping()
@@ -147,7 +138,7 @@ package struct Terraform: Sendable {
     return data.entries.isEmpty ? nil : Node(.mapping(data))
   }
 
-  /// Where AWS has the newest machine images, by their names here.
+  /// The SSM parameters with the newest AMIs, by resource name.
   var newestImages: Mapping {
     var parameters = Mapping()
     for launch in stack.groups.map(\.launch) {
@@ -157,25 +148,21 @@ package struct Terraform: Sendable {
     return parameters
   }
 
-  /// The name of the machine image of a launch.
   static func imageKey(of launch: Launch) -> String { "image_\(launch.nodes[0].architecture.rawValue)" }
 
-  /// The type of what keeps a machine image from one apply to the next.
+  /// The resource type that pins an AMI across applies.
   static let imageType = "terraform_data"
 
-  /// The newest machine image of a name.
   static func newestImage(_ key: String) -> String { "${data.aws_ssm_parameter.\(key).insecure_value}" }
 
-  /// The VPC of the nodes.
   var vpc: Node { stack.cluster.network.vpc == nil ? "${data.aws_vpc.nodes.id}" : "${var.vpc}" }
 
-  /// The addresses of what an earlier run had, that must neither be destroyed nor is among the resources.
+  /// Addresses that have left the module and must not be destroyed.
   private var forgotten: [String] {
     let addresses = Set(resources.addresses)
     return Self.forgotten(by: stack.cluster, before: before).filter { !addresses.contains($0) }
   }
 
-  /// What version of Terraform and of the provider the module is for.
   static func requirements(forgets: Bool, keepsImages: Bool = false, hasDistribution: Bool = false) -> Node {
     [
       // `removed` came with 1.7, and `terraform_data` with 1.4 (Terraform, "Upgrade guides").
@@ -193,10 +180,10 @@ package struct Terraform: Sendable {
   private var variables: Node {
     let network = stack.cluster.network
     var subnets = Mapping()
-    subnets["description"] = "The subnet of each Availability Zone"
+    subnets["description"] = "Subnet ID for each Availability Zone"
     subnets["type"] = "map(string)"
     if asksForSubnets {
-      subnets["description"] = "The id of a subnet for each Availability Zone; the VPC's default ones unless told"
+      subnets["description"] = "Subnet ID for each Availability Zone; defaults to the VPC's default subnets"
     }
     subnets["default"] = .mapping(network.subnets.map { ($0.zone, .string($0.subnet)) })
     var variables = Mapping()
@@ -205,7 +192,7 @@ package struct Terraform: Sendable {
       var vpc = Mapping()
       vpc["description"] = .string(
         network.vpc == nil
-          ? "The VPC; that of the subnets unless told, or else the account's default one" : "The VPC of the subnets"
+          ? "VPC ID; defaults to the VPC of the subnets, or else the default VPC" : "VPC of the subnets"
       )
       vpc["type"] = "string"
       vpc["default"] = network.vpc.map { .string($0.value) } ?? .null
@@ -214,7 +201,7 @@ package struct Terraform: Sendable {
     if !stack.openings.isEmpty {
       variables["clients"] = [
         "description":
-          "The range that clients connect from, if not the VPC's; for several: network.clients in the profile",
+          "CIDR block that clients connect from; defaults to all blocks of the VPC. For several, set network.clients in the profile",
         "type": "string", "default": .null,
       ]
     }
@@ -240,7 +227,7 @@ package struct Terraform: Sendable {
     var call = Mapping()
     if stack.cluster.claimsVolumes {
       call["//"] =
-        "If you give this call another name, write a `moved` block, or Terraform destroys the data volumes. If an apply ends before all brokers are up, mend what is wrong and run ./cluster.sh launch: `terraform apply` alone would replace all instances at once."
+        "If you rename this module, add a `moved` block, or Terraform destroys the data volumes. If an apply fails before all brokers are up, fix the cause and run ./cluster.sh launch; a plain `terraform apply` would replace all instances at once."
     }
     call["source"] = .string("./\(Self.moduleName)")
     for variable in variables.mapping?.entries ?? [] { call[variable.key] = .string("${var.\(variable.key)}") }
@@ -263,17 +250,18 @@ package struct Terraform: Sendable {
     )
   }
 
-  /// Where the module has what once stood in the root module, whether or not this folder has seen that: without, Terraform
-  /// would destroy the one and make the other.
+  /// `moved` blocks for resources that version 0.1 had in the root module.
+  ///
+  /// Without them, Terraform would destroy and recreate those.
   private var moved: Node {
     var moved = Mapping()
     let wasInRoot = before.contains { file in
       file.mapping?["moved"] != nil || file.mapping?["terraform"] != nil && file.mapping?["resource"] != nil
     }
-    // That was before `init` gave clusters their ids.
+    // Version 0.1 had no `init`, so a cluster with an id from `init` is newer.
     if wasInRoot || !stack.cluster.hasIDOfInit {
       moved["//"] =
-        "For a cluster that was first applied by the release of November 2026. Its resources stood in the root module, and these blocks keep them. They do nothing for any other cluster."
+        "Version 0.1 created these resources in the root module, and these blocks move them. They have no effect on newer clusters."
       let addresses = resources.addresses.filter { !$0.ends(with: "_from_more_clients") }
       moved["moved"] = .sequence(addresses.map { ["from": .string($0), "to": .string(Self.inModule($0))] })
     }

@@ -3,13 +3,13 @@ import Findings
 import Text
 
 extension NameRule {
-  /// An id of EC2's: a prefix and 8 or 17 hexadecimal digits (Amazon EC2 user guide, "Resource IDs").
+  /// An EC2 resource id: a prefix and 8 or 17 hexadecimal digits (Amazon EC2 user guide, "Resource IDs").
   private static func resource(_ id: Diagnostic.ID, _ noun: String, prefix: String) -> NameRule {
     NameRule(
       id: id,
       noun: noun,
       pattern: "^\(prefix)-(?:[0-9a-f]{8}|[0-9a-f]{17})$",
-      help: "write its id, such as \(prefix)-0123456789abcdef0"
+      help: "use an ID such as \(prefix)-0123456789abcdef0"
     ) { text in
       guard let digits = text.rest(after: "\(prefix)-")?.utf8 else { return false }
       return [8, 17].contains(digits.count)
@@ -17,19 +17,15 @@ extension NameRule {
     }
   }
 
-  /// A VPC.
-  static let vpc = resource(.badVPC, "VPC", prefix: "vpc")
-  /// A subnet.
-  static let subnet = resource(.badSubnet, "subnet", prefix: "subnet")
-  /// A security group.
-  static let securityGroup = resource(.badSecurityGroup, "security group", prefix: "sg")
-  /// A machine image.
-  static let machineImage = resource(.badImageID, "machine image", prefix: "ami")
+  static let vpc = resource(.badVPC, "VPC ID", prefix: "vpc")
+  static let subnet = resource(.badSubnet, "subnet ID", prefix: "subnet")
+  static let securityGroup = resource(.badSecurityGroup, "security group ID", prefix: "sg")
+  static let machineImage = resource(.badImageID, "AMI ID", prefix: "ami")
 
   /// An AWS account id (AWS Account Management reference guide, "View AWS account identifiers").
   static let account = NameRule(
     id: .badAccount,
-    noun: "AWS account id",
+    noun: "AWS account ID",
     pattern: "^[0-9]{12}$",
     help: "write the 12 digits that `aws sts get-caller-identity --query Account` prints, in quotes",
     allows: isAccount
@@ -60,29 +56,29 @@ extension NameRule {
       && parts[2] == service && parts[3].isMade(1...30, with: "-") && isAccount(String(parts[4]))
   }
 
-  /// An Availability Zone or Local Zone: a region such as `us-east-1` with a letter behind it, or with a city and a letter.
+  /// An Availability Zone or Local Zone: a region such as `us-east-1`, followed by a letter, or by a city and a letter.
   static let zone = NameRule(
     id: .badZone,
     noun: "Availability Zone",
     pattern:
       #"^[a-z]{2,5}(?:-[a-z]{2,5})?-(?:\#(directions.joined(separator: "|")))-[0-9]{1,2}(?:-[a-z]{3}-[0-9]{1,2})?[a-z]$"#,
-    help: "write a region with its zone's letter, such as ap-northeast-2a",
+    help: "use a region followed by a zone letter, such as ap-northeast-2a",
     allows: isZone,
     advice: { text in
       if isZone(text + "a") && Region.ofZone(text + "a") == text {
-        return "that is a region; a zone has a letter too: `\(text)a`"
+        return "that is a region; add a zone letter, as in `\(text)a`"
       }
       let plain = text.lowercased()
       let letter = plain.utf8.last.flatMap { $0.isLetter ? String(Unicode.Scalar($0)) : nil } ?? "a"
       let region = Region.ofZone(plain) ?? plain
-      // What stands behind a region's name is short, or something else.
+      // A longer suffix is not a typo of a zone letter.
       let isNear = plain.utf8.count <= region.utf8.count + 2
       let meant = isZone(plain) ? plain : isNear ? nearest(to: region, in: Region.all).map { $0 + letter } : nil
       return meant.map { "did you mean `\($0)`?" }
     }
   )
 
-  /// The parts of the world that a region's name can end with, before its number.
+  /// The words that can precede the number in a region name.
   private static let directions = [
     "central", "east", "north", "northeast", "northwest", "south", "southeast", "southwest", "west",
   ]
@@ -103,12 +99,11 @@ extension NameRule {
     return (1...2).contains(digits.count) && isWord(Substring(rest[2].utf8.dropFirst(digits.count)), 1...1)
   }
 
-  /// An address for mails, as far as it can be told by its form.
   static let email = NameRule(
     id: .badEmail,
-    noun: "mail address",
+    noun: "email address",
     pattern: #"^[A-Za-z0-9._%+-]{1,64}@[A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)+$"#,
-    help: "write one address, such as ops@example.com"
+    help: "use a single address, such as ops@example.com"
   ) { text in
     let parts = text.split(at: "@", omittingEmptySubsequences: false)
     guard parts.count == 2, parts[0].isMade(1...64, with: "._%+-") else { return false }
@@ -119,9 +114,9 @@ extension NameRule {
   /// The ARN of a topic (Service Authorization Reference, "Amazon SNS").
   static let snsTopic = NameRule(
     id: .badSNSTopic,
-    noun: "ARN of an SNS topic",
+    noun: "SNS topic ARN",
     pattern: #"^arn:aws[a-z-]*:sns:[a-z0-9-]+:[0-9]{12}:[A-Za-z0-9_-]{1,256}$"#,
-    help: "write its ARN, such as arn:aws:sns:eu-west-1:123456789012:ops"
+    help: "use an ARN such as arn:aws:sns:eu-west-1:123456789012:ops"
   ) { text in
     let parts = text.split(at: ":", omittingEmptySubsequences: false)
     return isARN(parts, of: "sns") && parts[5].isMade(1...256, with: "_-")
@@ -130,9 +125,9 @@ extension NameRule {
   /// An instance profile's name (IAM API, CreateInstanceProfile).
   static let instanceProfile = NameRule(
     id: .badInstanceProfile,
-    noun: "name of an instance profile",
+    noun: "instance profile name",
     pattern: #"^(?!-)[A-Za-z0-9+=,.@_-]{1,128}$"#,
-    help: "write its name, not its ARN: up to 128 letters, digits and + = , . @ _ -, not beginning with -"
+    help: "use the name, not the ARN: up to 128 letters, digits and + = , . @ _ -, not starting with -"
   ) { text in
     text.isMade(1...128, with: "+=,.@_-") && !text.begins(with: "-")
   }
@@ -140,9 +135,9 @@ extension NameRule {
   /// A hosted zone's id (Route 53 API, ResourceId: up to 32 characters).
   static let hostedZone = NameRule(
     id: .badHostedZone,
-    noun: "id of a hosted zone",
+    noun: "hosted zone ID",
     pattern: #"^Z[0-9A-Z]{1,31}$"#,
-    help: "write its id, such as Z0123456789ABCDEFGHIJ"
+    help: "use an ID such as Z0123456789ABCDEFGHIJ"
   ) { text in
     (2...32).contains(text.utf8.count) && text.begins(with: "Z")
       && text.utf8.allSatisfy { (48...57).contains($0) || (65...90).contains($0) }
@@ -151,19 +146,19 @@ extension NameRule {
   /// A key pair's name (EC2 API, CreateKeyPair: up to 255 ASCII characters).
   static let keyName = NameRule(
     id: .badKeyName,
-    noun: "name of a key pair",
+    noun: "key pair name",
     pattern: #"^[ -~]{1,255}$"#,
     help: "use up to 255 printable ASCII characters"
   ) { text in
     (1...255).contains(text.utf8.count) && text.utf8.allSatisfy { (0x20...0x7E).contains($0) }
   }
 
-  /// A tag's key, in the characters that all services of AWS take (Amazon EC2 user guide, "Tag restrictions").
+  /// A tag key, limited to the characters that all AWS services accept (Amazon EC2 user guide, "Tag restrictions").
   static let tagKey = NameRule(
     id: .badTagKey,
     noun: "tag key",
     pattern: #"^(?![Aa][Ww][Ss]:)(?! )(?!.* $)[^\x00-\x1F!-*;<>?\[-^`{-\x7F]{1,128}$"#,
-    help: "use up to 128 letters, digits, blanks and + - = . , _ : / @, not beginning with aws:"
+    help: "use up to 128 letters, digits, spaces and + - = . , _ : / @, not starting with aws:"
   ) { text in
     (1...128).contains(text.unicodeScalars.count) && !text.lowercased().begins(with: "aws:")
       && !text.begins(with: " ") && !text.ends(with: " ")
@@ -178,15 +173,15 @@ extension NameRule {
     help: "use up to 256 characters"
   ) { text in text.unicodeScalars.count <= 256 }
 
-  /// A range of IPv4 addresses in CIDR notation, without bits that the range doesn't count.
+  /// An IPv4 CIDR block with no host bits set.
   static let addressRange = NameRule(
     id: .badAddressRange,
-    noun: "range of IPv4 addresses",
+    noun: "IPv4 CIDR block",
     pattern: #"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])(?:\.|(?=/))){4}/(?:3[0-2]|[12]?[0-9])$"#,
-    help: "write the first address of the range and its length, such as 10.0.0.0/16",
+    help: "use a network address and a prefix length, such as 10.0.0.0/16",
     allows: { AddressRange($0) != nil },
     advice: { text in
-      AddressRange.number(text) == nil || text.ends(with: ".0") ? nil : "write `\(text)/32` for that one address"
+      AddressRange.number(text) == nil || text.ends(with: ".0") ? nil : "for a single address, use `\(text)/32`"
     }
   )
 }

@@ -4,7 +4,6 @@ package import Findings
 import YAML
 
 extension Schema {
-  /// The data volume.
   static let data = Section([
     Key("device", .text(.device), default: "/dev/sdf", example: "/dev/sdg"),
     Key("mount", .text(.mount), default: "/data", example: "/kafka"),
@@ -15,7 +14,7 @@ extension Schema {
     Key("volume", .mapping(volume(size: 100))),
   ])
 
-  /// An EBS volume, with its size in GiB where the profile says none.
+  /// The keys of an EBS volume; `size` is the default size in GiB.
   static func volume(size: Int) -> Section {
     Section([
       Key("type", .choice(of: VolumeType.self), default: "gp3", example: "gp3"),
@@ -29,21 +28,16 @@ extension Schema {
 }
 
 extension Profile {
-  /// The data volume: the disk, where it is mounted, and whose it is.
   package struct DataVolume: Sendable {
-    /// The device name of the block device mapping.
     package let device: Sourced<String>
-    /// The mount point.
     package let mount: Sourced<String>
-    /// The user and group that own the data directories; nil for the release's.
+    /// The owner of the data directories; nil for the release's default.
     package let owner: Sourced<Release.Owner>?
     /// The options of its line in /etc/fstab.
     package let options: Sourced<String>
-    /// Whether a booting instance claims it by its tags; nil leaves the choice to the program.
+    /// Whether a booting instance finds the volume by its tags and attaches it; nil for the default.
     package let claim: Sourced<Bool>?
-    /// When a node may format it.
     package let format: Sourced<FormatPolicy>
-    /// The EBS volume.
     package let volume: Volume
   }
 }
@@ -62,7 +56,7 @@ extension Reader {
     )
   }
 
-  /// A volume; all of it by default when anything in it is wrong, as its values are limited by each other.
+  /// Returns all defaults if any value is invalid, because the values constrain each other.
   mutating func volume(_ name: String, in parent: Object) -> Volume {
     guard let section = parent.section[name].shape.section else { preconditionFailure("`\(name)` is no section") }
     let nothing = Object.empty(section, parent.path(of: name))

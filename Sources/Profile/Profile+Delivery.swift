@@ -3,7 +3,6 @@ package import Findings
 import YAML
 
 extension Schema {
-  /// The network that the instances are launched into.
   static let network = Section([
     Key("vpc", .text(.vpc), example: "vpc-0123456789abcdef0"),
     Key(
@@ -16,45 +15,38 @@ extension Schema {
     Key("containers", .text(.addressRange), example: "172.30.0.0/24"),
   ])
 
-  /// The records of the nodes' names.
   static let route53 = Section([
     Key(
       "zone_id",
       .text(.hostedZone),
-      needed: "write the id of the hosted zone that the host names are in",
+      needed: "add the ID of the hosted zone for the host names",
       example: "Z0123456789ABCDEFGHIJ"
     )
   ])
 }
 
 extension Profile {
-  /// How the files of the cluster get to EC2.
+  /// How the cluster is deployed to EC2.
   package struct Delivery: Sendable {
-    /// What is written.
     package var forms: [Sourced<DeliveryForm>]
-    /// Whether the profile leaves that open.
+    /// Whether the profile omits `delivery`.
     package let isOpen: Bool
-    /// How a booting instance learns which broker it is.
     package let identity: Sourced<BrokerIdentity>
-    /// The Route 53 hosted zone in which each node writes the record of its name.
+    /// The id of the hosted zone in which each node writes its DNS record.
     package let hostedZone: Sourced<String>?
-    /// Whether the groups wait until a launched broker is in sync; nil where the profile doesn't say.
+    /// Whether the groups wait until a new broker is in sync; nil for the default.
     package let hasLifecycleHook: Sourced<Bool>?
-    /// The network that the instances are launched into.
     package let network: Network
   }
 
-  /// The network that the instances are launched into.
   package struct Network: Sendable {
-    /// The VPC.
     package let vpc: Sourced<String>?
-    /// The subnet of each Availability Zone.
     package let subnets: [(zone: Sourced<String>, subnet: Sourced<String>)]
-    /// Address ranges of the clients.
+    /// CIDR blocks.
     package let clients: [Sourced<String>]
-    /// Address ranges of the administrators.
+    /// CIDR blocks.
     package let administrators: [Sourced<String>]
-    /// The address range of Docker's networks on each node; nil leaves the choice to the program.
+    /// The CIDR block for Docker's networks on each node; nil for the default.
     package let containers: Sourced<AddressRange>?
   }
 }

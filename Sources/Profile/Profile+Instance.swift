@@ -3,7 +3,6 @@ package import Findings
 import YAML
 
 extension Schema {
-  /// The EC2 instances.
   static let instance = Section([
     Key("type", .text(.instanceType), default: "m5.large", example: "m5.xlarge"),
     Key("memory", .memory, example: "8g"),
@@ -24,7 +23,7 @@ extension Schema {
     Key("metadata_hop_limit", .integer(1...64), example: "2"),
     Key("security_groups", .list(.text(.securityGroup)), example: "[sg-0123456789abcdef0]"),
     Key("key_name", .text(.keyName), example: "operations"),
-    // Room for the images of every service and for the checkout.
+    // Enough for the images of every service and for the checkout.
     Key("root_volume", .mapping(volume(size: 30))),
     Key(
       "tags",
@@ -35,29 +34,22 @@ extension Schema {
 }
 
 extension Profile {
-  /// The EC2 instance.
   package struct Instance: Sendable {
-    /// The instance type.
     package let type: Sourced<String>
-    /// Its memory in MiB, needed for a type that the program doesn't know.
+    /// In MiB.
+    ///
+    /// Required for an instance type that the program doesn't know.
     package let memory: Sourced<Int>?
-    /// The operating system of its image.
     package let operatingSystem: Sourced<OperatingSystem>
-    /// The machine image; nil for the newest of the operating system.
+    /// The AMI; nil for the newest one of the operating system.
     package let image: Sourced<String>?
-    /// The name of the instance profile.
     package let instanceProfile: Sourced<String>?
-    /// The image that has Docker Compose; nil for the program's choice.
+    /// The image to copy Docker Compose from; nil for the default.
     package let composeImage: Sourced<String>?
-    /// How many hops the answers of the instance metadata service go, if the profile says.
     package let metadataHopLimit: Sourced<Int>?
-    /// The ids of the security groups.
     package let securityGroups: [Sourced<String>]
-    /// The name of the key pair.
     package let keyName: Sourced<String>?
-    /// The root volume.
     package let rootVolume: Volume
-    /// The operator's tags.
     package let tags: [Setting]
   }
 }
@@ -88,13 +80,13 @@ extension Reader {
         .tooManyTags,
         "`instance.tags` has \(object.mapping.entries.count) tags",
         at: object.mapping.entries[50 - count].keyMark,
-        help: "EC2 takes 50 on an instance, and \(count) of them are the program's"
+        help: "use at most \(50 - count): EC2 allows 50 per instance, and the program sets \(count)"
       )
     }
     for entry in object.mapping.entries where (Tag.ownKeys + [Tag.backupKey]).contains(entry.key) {
       diagnostics.error(
         .ownedTag,
-        "tag `\(entry.key)` is set by the program",
+        "tag `\(entry.key)` is reserved by the program",
         at: entry.keyMark,
         help: "choose another key"
       )

@@ -3,9 +3,9 @@ import Text
 package import YAML
 
 extension Profile {
-  /// Reads a profile, every value checked by itself.
+  /// Reads a profile and validates each value on its own.
   ///
-  /// What is wrong is reported and left out, so that all else can be checked further; nil when it is no mapping.
+  /// Invalid values are reported and left out, so that the rest can still be checked. Returns nil if the document isn't a mapping.
   package static func read(_ document: Node, into diagnostics: inout Diagnostics) -> Profile? {
     var reader = Reader()
     return diagnostics.lend(to: &reader) { $0.profile(document) }
@@ -15,7 +15,7 @@ extension Profile {
 extension Reader {
   fileprivate mutating func profile(_ document: Node) -> Profile? {
     guard let top = open(document, Schema.profile, path: "", place: "") else { return nil }
-    // What extends another profile has been laid over that one.
+    // `extends` has been applied already; this only marks the key as read.
     _ = node("extends", in: top)
     let cluster = noting("cluster") { $0.text("cluster", in: top) }
     let release = noting("release") { $0.text("release", in: top) }

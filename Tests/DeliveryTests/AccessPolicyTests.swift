@@ -2,11 +2,11 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What the roles of the instances may do, statement by statement.
+/// The IAM policies of the nodes' roles, statement by statement.
 @Suite(.waiting) struct AccessPolicyTests {
   private static let more = "delivery: [autoscaling]\nlifecycle_hook: true\nroute53: {zone_id: Z0123456789}"
 
-  /// The statements of a role's policy, by their actions and the kind of thing that they are about.
+  /// A policy's statements, keyed by actions and resource type.
   private func statements(_ path: String, identity: String = "fixed", zone: String = "ap-northeast-2") throws
     -> [String: Any]
   {
@@ -51,7 +51,7 @@ import Testing
     #expect(policy.contains("\"arn:aws:ecr:eu-west-1:123456789012:repository/shop/cp-kafka\""), "\(policy)")
   }
 
-  @Test func `a role has what the agent of Systems Manager asks for sessions, and no parameter`() throws {
+  @Test func `a role allows Session Manager, but reads no parameter`() throws {
     let actions = """
       ssm:UpdateInstanceInformation, ssmmessages:CreateControlChannel, ssmmessages:CreateDataChannel, \
       ssmmessages:OpenControlChannel, ssmmessages:OpenDataChannel *
@@ -62,7 +62,7 @@ import Testing
   }
 
   @Test
-  func `a role of a secured cluster reads the parameter of the authority by the key that is for it, and no other`()
+  func `a role of a secured cluster can read and decrypt only the CA parameter`()
     throws
   {
     let scratch = try Scratch()
@@ -86,20 +86,20 @@ import Testing
     )
     #expect(policy.matches(of: /ssm:GetParameter|kms:Decrypt/).count == 2)
     #expect(policy.contains(#""arn:aws:kms:eu-west-1:ACCOUNT:key/1234abcd-12ab-34cd-56ef-1234567890ab""#))
-    // The key that is made has an id only then.
+    // A generated key has no id yet, so the policy matches its alias.
     #expect(try scratch.run(["render", "cluster.yaml", "--set", "security={}"]).status == 0)
     let made = try scratch.read("output/safe/iam/policy-broker-2.json")
     #expect(made.contains(#""kms:ResourceAliases": "alias/kafka-safe""#))
   }
 
-  @Test func `a broker's role sees volumes in its own region only`() throws {
+  @Test func `a broker's role describes volumes in its own region only`() throws {
     try expect(
       statements("iam/policy-broker-2.json")["ec2:DescribeTags, ec2:DescribeVolumes *"],
       #"{"Resource": "*", "Condition": {"StringEquals": {"aws:RequestedRegion": "ap-northeast-2"}}}"#
     )
   }
 
-  @Test func `a broker's role attaches the volume that has the broker's tags`() throws {
+  @Test func `a broker's role attaches and detaches only the volume with the broker's tags`() throws {
     try expect(
       statements("iam/policy-broker-2.json")["ec2:AttachVolume, ec2:DetachVolume volume"],
       """
@@ -109,7 +109,7 @@ import Testing
     )
   }
 
-  @Test func `a broker's role attaches it to the broker's instance, and to the one that asks`() throws {
+  @Test func `a broker's role attaches and detaches volumes only on the calling instance`() throws {
     try expect(
       statements("iam/policy-broker-2.json")["ec2:AttachVolume, ec2:DetachVolume instance"],
       """
@@ -120,7 +120,7 @@ import Testing
     )
   }
 
-  @Test func `a broker's role writes the broker's own address, and a request without a key is none`() throws {
+  @Test func `a broker's role writes only its own A record, and the condition keys must be present`() throws {
     try expect(
       statements("iam/policy-broker-2.json")["route53:ChangeResourceRecordSets hostedzone"],
       """
@@ -137,7 +137,7 @@ import Testing
     )
   }
 
-  @Test func `a broker's role answers for the broker's own group`() throws {
+  @Test func `a broker's role completes lifecycle actions only for its own Auto Scaling group`() throws {
     let actions = "autoscaling:CompleteLifecycleAction, autoscaling:RecordLifecycleActionHeartbeat"
     let statement = try statements("iam/policy-broker-2.json")["\(actions) autoScalingGroupName"] as? [String: Any]
     #expect(
@@ -146,7 +146,7 @@ import Testing
     )
   }
 
-  @Test func `the role of all attaches the cluster's data volumes, and only to the instance that asks`() throws {
+  @Test func `the shared role attaches the cluster's data volumes only to the calling instance`() throws {
     let statements = try statements("iam/policy.json", identity: "volume")
     try expect(
       statements["ec2:AttachVolume, ec2:DetachVolume volume"],
@@ -166,14 +166,14 @@ import Testing
   }
 
   @Test(arguments: [("cn-north-1", "aws-cn"), ("us-gov-west-1", "aws-us-gov")])
-  func `names are those of the region's partition`(region: String, partition: String) throws {
+  func `ARNs use the region's partition`(region: String, partition: String) throws {
     let statement =
       try statements("iam/policy-broker-1.json", zone: region)["ec2:AttachVolume, ec2:DetachVolume volume"]
       as? [String: Any]
     #expect(statement?["Resource"] as? String == "arn:\(partition):ec2:\(region):ACCOUNT:volume/*")
   }
 
-  @Test func `a role is the operator's where an instance profile is named`() throws {
+  @Test func `no role is created if the profile names an instance profile`() throws {
     let scratch = try Scratch()
     try scratch.write(
       profile("shop", "delivery: [terraform, cloudformation]\ninstance: {profile: mine}"),
@@ -197,7 +197,7 @@ import Testing
     ),
     ("volume", "One instance could take the volume that waits for another, or its name."),
   ])
-  func `the README says what instances may do, and what one role for all leaves open`(identity: String, text: String)
+  func `the README explains the roles, and the risk of a shared one`(identity: String, text: String)
     throws
   {
     let scratch = try Scratch()

@@ -65,7 +65,9 @@ import Testing
     #expect(module.ranges(of: #""ignore_failed_scaling_activities": true"#).count == 3)
   }
 
-  /// Creates a VPC with two CIDR blocks and renders a cluster into it. `sources` prints who may connect to port 29092.
+  /// Creates a VPC with two CIDR blocks and renders a cluster into it.
+  ///
+  /// `sources` prints who may connect to port 29092.
   private static func twoBlocks(_ name: String, _ delivery: String) -> String {
     """
     export AWS_DEFAULT_OUTPUT=text

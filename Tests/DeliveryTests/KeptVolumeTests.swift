@@ -2,14 +2,13 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What becomes of data volumes, and of the roles of running instances, that leave the files of a tool which destroys what
-/// they don't name.
+/// Data volumes and roles in use survive when they leave the Terraform or CloudFormation files.
 @Suite(.waiting, .serialized) struct KeptVolumeTests {
   private static func pair(_ cluster: String) -> String {
     profile(cluster, release: "8.3.0", "").replacing("count: 3", with: "count: 2")
   }
 
-  /// What a script of this suite does with a folder and asks of a cluster.
+  /// Shell functions for the scripts of this suite.
   private static let functions = """
     \(region)
     apply() {
@@ -24,11 +23,11 @@ import Testing
 
   private static let cluster = "tf-moved"
 
-  /// The files of a time at which the resources stood in the root module.
+  /// A root module as version 0.1 wrote it.
   private static let single = URL(filePath: #filePath).deletingLastPathComponent()
     .appending(path: "single-module.tf.json")
 
-  /// Applies a cluster as an early version did, then as this one does, and leaves that in the folder `applied`.
+  /// Applies version 0.1's module and then today's, and copies the result to `applied`.
   private func applyTwice() throws -> (scratch: Scratch, outcome: Outcome) {
     let scratch = try Scratch()
     try scratch.write(
@@ -46,7 +45,7 @@ import Testing
       sed "s/\"IMAGE\"/\"$IMAGE\"/" \(Self.single.path) > $folder/terraform/main.tf.json
       /usr/bin/python3 - variables.tf.json $folder/terraform/main.tf.json << 'END'
       import json, re, sys
-      # The first broker has the role that all had once.
+      # The first broker has the formerly shared role.
       text = open(sys.argv[2]).read().replace('"kafka-\(Self.cluster)-broker-1"', '"kafka-\(Self.cluster)"')
       module = json.loads(re.sub(r"(aws_iam_\\w+)[.]broker_1", r"\\1.nodes", text))
       for kind, resources in module["resource"].items():
@@ -63,8 +62,8 @@ import Testing
       mv terraform.tfstate $folder/terraform/
       apply $folder
       grep -cE 'has moved to module.kafka|[(]moved from aws_' log
-      # Each broker has a role of its own now, which may do more, and the hooks are resources of their own; nothing else is
-      # another.
+      # Each broker now has its own role with more permissions, and the hooks are separate resources. Nothing else
+      # changes.
       grep -o '# .* will be .*' log | sort
       grep '^Plan:' log
       terraform -chdir=$folder/terraform plan -no-color -detailed-exitcode > log 2>&1 || { tail -n 40 log; exit 1; }
@@ -85,7 +84,7 @@ import Testing
   }
 
   @Test(.enabled(if: hasTerraform, missingTerraform))
-  func `what an early version applied moves, keeps the role that instances have, and loses no volume`() throws {
+  func `an upgrade from the first release moves the resources, and keeps the old role and all volumes`() throws {
     let (scratch, outcome) = try applyTwice()
     #expect(outcome.status == 0 && outcome.errors.isEmpty, "\(outcome)")
     let resources = try #require(
@@ -119,7 +118,7 @@ import Testing
     try checkDepartures(scratch)
   }
 
-  /// How volumes leave the configuration of a cluster that was applied, and how many Terraform then forgets.
+  /// Ways in which volumes can leave an applied configuration, and how many Terraform must then forget.
   private static let departures = [
     ("another_name", 0, "", "--delivery terraform --set cluster=other --output elsewhere"),
     ("no_claim", 2, "", "--delivery terraform --set data.claim=false --output elsewhere"),
@@ -131,7 +130,6 @@ import Testing
     ("a_removed_broker", 1, "rm -r $folder/broker-2", "--delivery terraform --set nodes.count=1"),
   ]
 
-  /// Holds that Terraform destroys no data volume that leaves the configuration.
   private func checkDepartures(_ scratch: Scratch) throws {
     let render = Self.departures.map { name, _, change, arguments in
       """
@@ -143,7 +141,7 @@ import Testing
       """
     }
     let names = Self.departures.map(\.0).joined(separator: " ")
-    // One plan for all, as modules that each have what was applied: Terraform takes seconds for whatever it does.
+    // Terraform is slow to start, so one plan covers all cases, each as a module with a copy of the state.
     let outcome = try #require(LocalAWS.shared).shell(
       """
       \(Self.functions)
@@ -166,7 +164,7 @@ import Testing
       json.dump({"module": {name: {"source": f"./{name}/terraform"} for name in sys.argv[1:]}}, open("all.tf.json", "w"))
       END
       terraform get > /dev/null
-      # It refuses the volume that would go to another zone, and says what it would do with the others.
+      # The plan fails for the volume that would change zones, and still shows the others.
       ! terraform plan -refresh=false -no-color > log 2>&1
       grep '^Error: ' log
       for name in \(names); do
@@ -190,7 +188,7 @@ import Testing
 
   // MARK: Without tools
 
-  @Test func `every resource is said to have moved from where the root module had it once`() throws {
+  @Test func `every resource has a moved block from the root module`() throws {
     let scratch = try rendered()
     func document(_ name: String) throws -> [String: Any] {
       try #require(
@@ -204,7 +202,7 @@ import Testing
     for block in moved { #expect(block["to"] == "module.kafka.\(block["from"] ?? "")") }
   }
 
-  @Test func `the module has no provider, and takes the user-data that lies beside it`() throws {
+  @Test func `the module has no provider, and reads the user-data from its own directory`() throws {
     let scratch = try rendered()
     let module = try scratch.read("output/a/terraform/kafka/main.tf.json")
     #expect(!module.contains("\"provider\""))
@@ -214,7 +212,7 @@ import Testing
     #expect(try scratch.read("output/a/terraform/main.tf.json").contains("\"source\": \"./kafka\""))
   }
 
-  @Test func `what is left of a module forgets its volumes wherever the state has them`() throws {
+  @Test func `after Terraform leaves delivery, removed blocks cover both addresses of each volume`() throws {
     let scratch = try rendered()
     #expect(
       try scratch.run(["render", "cluster.yaml", "--delivery", "launch-template", "--set", "data.claim=true"]).status
@@ -228,7 +226,7 @@ import Testing
     #expect(!scratch.exists("output/a/terraform/kafka/main.tf.json"))
   }
 
-  /// A cluster without an id may be one of version 0.1.
+  /// A cluster without an id may come from version 0.1.
   private func rendered(_ delivery: String = "terraform", hasID: Bool = false) throws -> Scratch {
     let scratch = try Scratch()
     let id = hasID ? "cluster_id: iWOXtWI5Nx82stkAYVorjQ\n" : ""
@@ -238,7 +236,7 @@ import Testing
     return scratch
   }
 
-  /// The addresses that a module forgets, and the version of Terraform that it takes.
+  /// The addresses in a module's `removed` blocks, and its required Terraform version.
   private func removed(_ scratch: Scratch) throws -> (addresses: [String], version: String?) {
     func document(_ name: String) throws -> [String: Any] {
       try #require(
@@ -247,7 +245,7 @@ import Testing
     }
     let blocks = try document("kafka/main")["removed"] as? [[String: Any]] ?? []
     for block in blocks { #expect((block["lifecycle"] as? [String: Bool]) == ["destroy": false]) }
-    // The same stood in the root module once.
+    // The root module has the same blocks, for the old addresses.
     let isMoved = scratch.exists("output/a/terraform/moved.tf.json")
     let moved = try isMoved ? document("moved")["removed"] as? [[String: Any]] ?? [] : []
     #expect(moved.map { $0["from"] as? String } == blocks.map { $0["from"] as? String })
@@ -255,12 +253,12 @@ import Testing
     return (blocks.compactMap { $0["from"] as? String }, version)
   }
 
-  @Test func `a module that forgets nothing is for the Terraform that it was for`() throws {
+  @Test func `a module without removed blocks needs no newer Terraform`() throws {
     let removed = try removed(rendered(hasID: true))
     #expect(removed.addresses == [] && removed.version == ">= 1.4")
   }
 
-  @Test func `a role that all instances had once is kept, whether or not the folder has seen it`() throws {
+  @Test func `the shared role of the first release is kept even without a previous render`() throws {
     let role = ["aws_iam_role.nodes", "aws_iam_role_policy.nodes", "aws_iam_instance_profile.nodes"]
     #expect(try removed(rendered()).addresses == role)
     for (hasID, isKept) in [(false, true), (true, false)] {
@@ -269,7 +267,7 @@ import Testing
     }
   }
 
-  @Test func `what a module forgets it forgets in later runs too, until it is back`() throws {
+  @Test func `a removed block stays in later renders until the resource returns`() throws {
     let scratch = try rendered(hasID: true)
     #expect(try scratch.shell("rm -r output/a/broker-2").status == 0)
     for count in [1, 1] {
@@ -283,7 +281,7 @@ import Testing
     #expect(try self.removed(scratch).addresses == [])
   }
 
-  @Test func `without claimed volumes a module forgets those of any run before`() throws {
+  @Test func `without claim, every data volume has a removed block`() throws {
     let scratch = try Scratch()
     let profile = Self.pair("a").replacing("[launch-template]", with: "[terraform]")
     try scratch.write(profile + "data: {claim: false}\n", to: "cluster.yaml")
@@ -292,7 +290,7 @@ import Testing
   }
 
   @Test(arguments: ["render cluster.yaml", "check cluster.yaml", "diff cluster.yaml"])
-  func `a module that can't be read is not replaced, since it may have volumes`(command: String) throws {
+  func `an unreadable module is not overwritten, because it may list volumes`(command: String) throws {
     let scratch = try rendered()
     try scratch.write("{", to: "output/a/terraform/kafka/main.tf.json")
     let before = try scratch.tree("output")
@@ -312,7 +310,7 @@ import Testing
   }
 
   @Test(arguments: ["terraform", "cloudformation"])
-  func `what a volume can't become is found where the file that makes it says so`(delivery: String) throws {
+  func `impossible volume changes are reported with the file that creates the volume`(delivery: String) throws {
     let scratch = try rendered(delivery)
     let outcome = try scratch.run([
       "check", "cluster.yaml", "--set", "data.volume={size: 50, encrypted: false}", "--set",
@@ -321,15 +319,15 @@ import Testing
     #expect(outcome.status == 1)
     let file = delivery == "terraform" ? "output/a/terraform/kafka/main.tf.json" : "output/a/cloudformation.yaml"
     for text in [
-      "--set:1:20: error: the data volumes would have 50 GiB, and they have 100, of which EBS takes none away",
-      "--set:1:35: error: the data volumes are encrypted, and only new ones, which are blank, could be otherwise",
-      "--set:1:14: error: node 1 would be in zone `ap-northeast-2b`, and its data volume is in `ap-northeast-2a`, which it ",
+      "--set:1:20: error: EBS can't shrink the data volumes from 100 to 50 GiB",
+      "--set:1:35: error: the data volumes are encrypted, and EBS can't change that for an existing volume",
+      "--set:1:14: error: node 1 would move to zone `ap-northeast-2b`, but its data volume must stay in `ap-northeast-2a`",
     ] { #expect(outcome.errors.contains(text), "\(outcome.errors)") }
     #expect(outcome.errors.matches(of: Regex<Substring>(verbatim: file)).count == 3, "\(outcome.errors)")
   }
 
   @Test(arguments: ["", "broker-1/launch-template.json"])
-  func `volumes that a module has are claimed, whatever else of the folder is gone`(gone: String) throws {
+  func `volumes in a module count as claimed even if other files are missing`(gone: String) throws {
     let scratch = try rendered()
     if !gone.isEmpty { #expect(try scratch.shell("rm output/a/\(gone)").status == 0) }
     let outcome = try scratch.run(["render", "cluster.yaml", "--set", "data.claim=false"])
@@ -337,10 +335,10 @@ import Testing
     #expect(
       outcome.errors.contains(
         """
-        --set:1:12: error: the instances claim their data volumes, and a new one would begin with a blank volume of its own [claim-changed]
+        --set:1:12: error: the instances attach existing data volumes, but after this change a new instance would start with an empty one [claim-changed]
           data.claim=false
                      ^~~~~
-          help: write `data: {claim: true}`; whoever begins anew moves output/a away
+          help: write `data: {claim: true}`; to start a new cluster instead, move output/a away
 
         """
       ),
@@ -348,13 +346,13 @@ import Testing
     )
   }
 
-  @Test func `whatever else destroys a data volume leaves a snapshot of it`() throws {
+  @Test func `data volumes have prevent_destroy and a final snapshot`() throws {
     let module = try rendered().read("output/a/terraform/kafka/main.tf.json")
     #expect(module.matches(of: /"final_snapshot": true/).count == 2)
     #expect(module.matches(of: /"prevent_destroy": true/).count == 2)
   }
 
-  @Test func `CloudFormation keeps every data volume that leaves a template, a stack or its zone`() throws {
+  @Test func `CloudFormation retains a data volume on deletion and on replacement`() throws {
     let template = try rendered("cloudformation").read("output/a/cloudformation.yaml")
     let volumes = template.matches(of: /Type: AWS::EC2::Volume\n/).count
     let policies = template.matches(

@@ -5,7 +5,9 @@ import Testing
 /// The checks that `cluster.sh launch` runs before it creates anything, against the local API.
 @Suite(.waiting, .enabled(if: hasAWS, missingAWS)) struct LaunchCheckTests {
   /// Answers the calls that moto lacks from environment variables, denies those in DENIED, and stops at the first call that would
-  /// create something. The values are those of botocore's models for freetier, service-quotas and ec2.
+  /// create something.
+  ///
+  /// The values are those of botocore's models for freetier, service-quotas and ec2.
   private static let wrapper = """
     #!/bin/bash
     if [[ " ${DENIED-} " = *" $2 "* ]]; then echo "An error occurred (AccessDenied) when calling $2" >&2 && exit 254; fi

@@ -4,7 +4,7 @@ import Testing
 
 @Suite(.waiting, .enabled(if: isInstalled("jq"), "needs jq"))
 struct LaunchTemplateTests {
-  /// What a filter of jq gives for the launch template of a node.
+  /// Applies a jq filter to a node's launch template.
   private func value(_ filter: String, _ scratch: Scratch, _ folder: String) throws -> String {
     let outcome = try scratch.shell(
       "jq --compact-output --raw-output '\(filter)' output/\(folder)/launch-template.json"
@@ -14,7 +14,7 @@ struct LaunchTemplateTests {
   }
 
   @Test(arguments: 1...3)
-  func `carries the node's own user-data, in base64 on one line`(node: Int) throws {
+  func `contains the node's user-data as one line of base64`(node: Int) throws {
     let scratch = try Scratch()
     _ = try scratch.run(["render", "prod"])
     let text = try value(".UserData", scratch, "prod/broker-\(node)")
@@ -25,7 +25,7 @@ struct LaunchTemplateTests {
   }
 
   @Test(arguments: ["gzip", "gzip+base64"])
-  func `carries gzip when gzip is asked for`(encoding: String) throws {
+  func `contains gzip if that encoding is requested`(encoding: String) throws {
     let scratch = try Scratch()
     _ = try scratch.run(["render", "dev", "--encoding", encoding])
     let decoded = try scratch.shell(
@@ -34,7 +34,7 @@ struct LaunchTemplateTests {
     #expect(decoded == Outcome(status: 0, bytes: Data(), errors: ""))
   }
 
-  @Test func `asks for IMDSv2, an encrypted data volume that outlives the instance, and tags`() throws {
+  @Test func `sets IMDSv2, an encrypted data volume that outlives the instance, and tags`() throws {
     let scratch = try Scratch()
     let volume = "data.volume={type: io2, size: 200, iops: 4000}"
     _ = try scratch.run(["render", "prod", "--set", volume])
@@ -64,7 +64,7 @@ struct LaunchTemplateTests {
     ("services={broker: {}, zookeeper: {}, connect: {on: [2]}}", [1, 2, 1]),
     ("instance.metadata_hop_limit=3", [3, 3, 3]),
   ])
-  func `lets Connect's container have the instance's role, and none else unless asked`(set: String, limits: [Int])
+  func `raises the metadata hop limit only for Connect, or on request`(set: String, limits: [Int])
     throws
   {
     let scratch = try Scratch()
@@ -74,13 +74,13 @@ struct LaunchTemplateTests {
     }
   }
 
-  @Test func `leaves the network to the launch, which can then name a subnet and security groups`() throws {
+  @Test func `has no network interface, so a launch can choose the subnet and security groups`() throws {
     let scratch = try Scratch()
     _ = try scratch.run(["render", "dev"])
     #expect(try value("has(\"NetworkInterfaces\")", scratch, "dev/broker-1") == "false\n")
   }
 
-  @Test func `asks for the fixed address of a node that has one`() throws {
+  @Test func `sets a node's fixed address`() throws {
     let scratch = try Scratch()
     try scratch.write(
       "cluster: a\nrelease: 5.3.1\nnodes: [{id: 4, host: kafka.example.com, address: 10.0.1.11}]\n",

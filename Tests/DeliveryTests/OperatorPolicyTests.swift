@@ -39,7 +39,7 @@ import Testing
       // IAM compares actions without regard to case.
       let words = command.split(separator: " ")
       for action in Self.aliases[command] ?? ["\(words[0]):\(words[1].replacing("-", with: ""))"] {
-        let isAllowed = allowed.contains { fnmatch($0.lowercased(), action.lowercased(), 0) == 0 }
+        let isAllowed = allowed.contains { unsafe fnmatch($0.lowercased(), action.lowercased(), 0) == 0 }
         #expect(isAllowed, "docs/iam.md lacks \(action), for aws \(command)")
       }
     }

@@ -2,12 +2,12 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What the last release made of a cluster, which this program goes on with: no broker and no data volume is replaced.
+/// Updating a cluster of an earlier release replaces no broker and no data volume.
 @Suite(.waiting, .serialized) struct ReleasedStackTests {
   private static let release = Scratch.checkout.appending(path: "Tests/Released/a0ca915").path
   private static let replaced = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "replaced.py").path
 
-  /// Copies the folder of a profile of the release, and renders it there and in a fresh one.
+  /// Copies a released output directory, and renders its profile both over it and into an empty one.
   private static func render(_ profile: String) -> String {
     """
     export AWS_REGION=eu-west-1 AWS_DEFAULT_REGION=eu-west-1
@@ -27,7 +27,7 @@ import Testing
       for folder in over fresh; do
         "$(dirname "$(type -P moto_server)")/python3" \(Self.replaced) old/$template $folder/$template
       done
-      # It finds what would be.
+      # The comparison does detect replacements.
       sed 's/GroupDescription: /&All /; s/^  Broker1Volume:/  Other:/' fresh/$template > other.yaml
       "$(dirname "$(type -P moto_server)")/python3" \(Self.replaced) old/$template other.yaml
       """,
@@ -38,7 +38,7 @@ import Testing
   }
 
   @Test(.enabled(if: hasTerraform, missingTerraform))
-  func `an apply replaces and destroys nothing, and without its state makes no second volume`() throws {
+  func `an apply replaces and destroys nothing, and without its state creates no second volume`() throws {
     let outcome = try #require(LocalAWS.shared).shell(
       """
       \(Self.render("terraform"))

@@ -4,13 +4,13 @@ import TestSupport
 import Testing
 import YAML
 
-/// What the stack of a cluster has, in each form of delivery.
+/// The resources of a cluster in each delivery form.
 @Suite(.waiting) struct StackTests {
   @Test(arguments: [
     ("5.3.1", [2181, 2888, 3888, 8081, 8082, 8088, 9092, 29092], [8081, 8082, 8088, 9092, 29092], [22, 9000]),
     ("8.3.0", [8081, 8082, 9092, 9093, 29092], [8081, 8082, 9092, 29092], [22, 8080]),
   ])
-  func `nothing is open but to the nodes and to the ranges of the profile`(
+  func `ports are open only to the nodes and to the CIDR blocks of the profile`(
     _ release: String,
     _ nodePorts: [Int],
     _ clientPorts: [Int],
@@ -32,14 +32,14 @@ import YAML
     #expect(seen.count == Set(seen).count)
   }
 
-  @Test func `a group's template makes no data volume, and tags none as a broker's`() throws {
+  @Test func `a group's launch template creates no data volume, and gives no volume a broker id`() throws {
     let scratch = try rendered(profile("a", "delivery: [terraform]"))
     let template = try scratch.read("output/a/broker-1/launch-template.json")
     #expect(template.matches(of: /"DeviceName"/).count == 1)
     #expect(template.matches(of: /"kafka-broker-id"/).count == 1, "the instance's")
   }
 
-  @Test func `a group over several zones moves no instance between them, where no volume is free`() throws {
+  @Test func `a multi-zone Auto Scaling group never moves an instance to another zone`() throws {
     let scratch = try rendered(profile("a", "identity: volume\ndelivery: [terraform, cloudformation]"))
     let module = try scratch.read("output/a/terraform/kafka/main.tf.json")
     #expect(
@@ -49,7 +49,7 @@ import YAML
     #expect(template.contains("CapacityDistributionStrategy: balanced-only"))
   }
 
-  @Test func `one user-data serves all brokers, whose own files are in it`() throws {
+  @Test func `with volume identity all brokers share one user-data`() throws {
     let scratch = try rendered(profile("a", "identity: volume"))
     #expect(
       try scratch.names("output/a/brokers")
@@ -62,7 +62,7 @@ import YAML
     }
   }
 
-  @Test func `a group for the AWS CLI waits for the zone of a volume too`() throws {
+  @Test func `an Auto Scaling group for the AWS CLI also uses balanced-only`() throws {
     let scratch = try rendered(
       profile(
         "a",
@@ -83,9 +83,9 @@ import YAML
     #expect(group.contains(#""CapacityDistributionStrategy": "balanced-only""#))
   }
 
-  // MARK: What needs nothing before it
+  // MARK: A new cluster
 
-  /// A profile as `init` writes it, whose names are in a domain of the cluster's own.
+  /// A profile as `init` writes it, with host names in the cluster's own domain.
   private static let own = """
     cluster: orders
     cluster_id: 5CBO9xbrF00tFBLXuQO4-A
@@ -96,7 +96,7 @@ import YAML
 
     """
 
-  @Test func `the module has all that it reads in its own folder, and asks for nothing`() throws {
+  @Test func `the module reads only files in its own directory, and has no required variable`() throws {
     let scratch = try rendered(Self.own)
     let module = try scratch.read("output/orders/terraform/kafka/main.tf.json")
     let files = module.matches(of: /\${path\.module}\/([^"\\]+)\\"/).map { String($0.1) }
@@ -113,7 +113,7 @@ import YAML
     #expect(!scratch.exists("output/orders/terraform/moved.tf.json"), "the cluster is newer than the module")
   }
 
-  @Test func `a hosted zone comes with names of the cluster's own, and never hides a domain that others use`() throws {
+  @Test func `a hosted zone is created only for the cluster's own domain`() throws {
     let scratch = try rendered(Self.own)
     func zones() throws -> [Bool] {
       [
@@ -123,7 +123,7 @@ import YAML
       ]
     }
     #expect(try zones() == [true, true, true])
-    // It stays in later runs.
+    // Later renders keep the zone.
     #expect(try scratch.run(["render", "cluster.yaml"]).status == 0)
     #expect(try zones() == [true, true, true])
     for host in ["kafka-{id}.example.internal", "kafka-{id}.myorders.internal"] {
@@ -134,31 +134,30 @@ import YAML
     }
   }
 
-  /// The template of a folder.
   private func template(_ scratch: Scratch, _ cluster: String = "orders") throws -> (tree: Mapping, size: Int) {
     let bytes = Array(try scratch.data("output/\(cluster)/cloudformation.yaml"))
     var diagnostics = Diagnostics()
     return (try #require(Node.parse(Source(name: "t", bytes: bytes), into: &diagnostics)?.mapping), bytes.count)
   }
 
-  /// What is below keys, one in the other.
+  /// The value at a path of keys.
   private func value(_ tree: Mapping, _ keys: String...) -> Node? {
     keys.dropFirst().reduce(tree[keys[0]]) { $0?.mapping?[$1] }
   }
 
-  @Test func `the template of three brokers goes without a bucket, and says what its nodes do`() throws {
+  @Test func `a template for three brokers needs no S3 bucket, and describes the boot steps`() throws {
     let services = "\nservices: [controller, broker, schema-registry, rest-proxy, kafka-ui]"
     let scratch = try rendered(
       Self.own.replacing("\nservices: [controller, broker]", with: services).replacing("terraform, ", with: "")
     )
     let (tree, size) = try template(scratch)
-    // The rest is for what a profile may add.
+    // Leave space for what a profile may add.
     #expect(size < 46_000)
     let steps = try #require(value(tree, "Metadata", "Nodes", "Steps")?.mapping)
     #expect(steps["claim"]?.scalar?.text.hasPrefix("The data volume that is tagged for this broker") == true)
     let composeFile = value(tree, "Metadata", "Nodes", "ComposeFileOfBroker1")?.scalar?.text
     #expect(composeFile == (try scratch.read("output/orders/broker-1/docker-compose.yml")))
-    // What they have in common stands there once, and each launch template gets the whole.
+    // The common part appears once, and each launch template still gets the complete user-data.
     let common = try #require(value(tree, "Mappings", "UserData", "OfAllNodes", "Gzip")?.scalar?.text)
     for id in 1...3 {
       let join = value(
@@ -179,7 +178,7 @@ import YAML
     }
   }
 
-  @Test func `user-data that EC2 takes as it is stands in the template as text`() throws {
+  @Test func `user-data that needs no compression appears in the template as text`() throws {
     let withoutID = Self.own.replacing("cluster_id: 5CBO9xbrF00tFBLXuQO4-A\n", with: "")
     let scratch = try rendered(
       withoutID.replacing("orders.internal", with: "example.internal").replacing("terraform, ", with: "")
@@ -196,7 +195,7 @@ import YAML
     }
   }
 
-  @Test func `stack and module wait for the brokers, and name the volumes of each instance`() throws {
+  @Test func `the stack and the module wait for the brokers, and tag each instance with its volume`() throws {
     let scratch = try rendered(Self.own)
     let (tree, _) = try template(scratch)
     let policy = value(tree, "Resources", "Broker2Group", "CreationPolicy", "ResourceSignal")?.mapping
@@ -211,7 +210,7 @@ import YAML
     #expect(module.contains(#""initial_lifecycle_hook""#))
   }
 
-  @Test func `somebody is told of a broker that says nothing, and nobody unless the profile says whom`() throws {
+  @Test func `missing broker metrics fire an alarm, and alarms exist only if configured`() throws {
     let scratch = try rendered(Self.own + "alarms: {email: ops@example.com}\n")
     let (tree, _) = try template(scratch)
     let alarm = try #require(value(tree, "Resources", "AlarmBroker2Down", "Properties")?.mapping)
@@ -222,7 +221,7 @@ import YAML
     #expect(module.matches(of: /"treat_missing_data": "breaching"/).count == 3)
     #expect(module.contains(#""endpoint": "ops@example.com""#))
     for file in ["cloudformation.yaml", "terraform/kafka/main.tf.json"] {
-      // The role writes to that namespace alone.
+      // The role can write only to that namespace.
       let text = try scratch.read("output/orders/\(file)")
       #expect(text.contains("cloudwatch:namespace"), "\(file)")
     }
@@ -231,16 +230,16 @@ import YAML
     #expect(!(try plain.read("output/orders/broker-1/user-data.yaml")).contains("alarms"))
   }
 
-  @Test func `with a role of the operator's nothing waits for what that may not say`() throws {
+  @Test func `with the operator's instance profile nothing waits for a signal`() throws {
     let scratch = try rendered(Self.own + "instance: {profile: mine}\n")
     #expect(!(try scratch.read("output/orders/cloudformation.yaml")).contains("CreationPolicy"))
     let module = try scratch.read("output/orders/terraform/kafka/main.tf.json")
     #expect(!module.contains("lifecycle_hook\": [") && module.contains(#""wait_for_capacity_timeout": "0""#))
   }
 
-  // MARK: What AWS can't reword
+  // MARK: Descriptions that must not change
 
-  /// The descriptions of security groups and their rules in a module or a template.
+  /// The descriptions of security groups and their rules in a module or template.
   private func descriptions(_ path: String, of scratch: Scratch) throws -> [String] {
     var diagnostics = Diagnostics()
     let file = try #require(Node.parse(Source(name: path, bytes: Array(scratch.data(path))), into: &diagnostics))
@@ -265,7 +264,7 @@ import YAML
   }
 
   @Test(arguments: [("terraform", "terraform/kafka/main.tf.json"), ("cloudformation", "cloudformation.yaml")])
-  func `descriptions of security groups stay as they are, since another one replaces the group under running brokers`(
+  func `security group descriptions never change, because that would replace the group`(
     _ profile: String,
     _ file: String
   ) throws {

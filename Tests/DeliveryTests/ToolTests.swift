@@ -2,9 +2,9 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What the tools of AWS make of the files.
-@Suite(.waiting, .serialized) struct ToolTests {
-  /// Compares the user-data in the newest version of each launch template with the file that it was made of.
+/// The generated files, as seen by the AWS CLI, Terraform and cfn-lint.
+@Suite(.waiting) struct ToolTests {
+  /// Compares the user-data in each launch template's latest version with its source file.
   private static let compareUserData = """
     for file in output/*/*/launch-template.json; do
       folder=$(dirname $file)
@@ -15,7 +15,7 @@ import Testing
     """
 
   @Test(.enabled(if: hasAWS, missingAWS), arguments: ["plain", "gzip"])
-  func `EC2 takes the launch template and gives the user-data back byte for byte`(_ encoding: String) throws {
+  func `EC2 accepts the launch template and returns the same user-data`(_ encoding: String) throws {
     let scratch = try Scratch()
     let name = "lt-\(encoding)"
     try scratch.write(
@@ -41,7 +41,7 @@ import Testing
 
   @Test(.enabled(if: hasTerraform, missingTerraform))
   func
-    `Terraform applies a cluster with others as modules, has nothing left to change, and destroys no volume`()
+    `Terraform applies several clusters as modules, plans no further change, and destroys no volume`()
     throws
   {
     let scratch = try Scratch()
@@ -102,16 +102,16 @@ import Testing
     return scratch
   }
 
-  /// What renders a template of a kind in a script.
+  /// A script that renders one kind of template.
   private func render(_ kind: String) -> String {
     "\(region)\nrender --delivery cloudformation \(kind == "one" ? "--set nodes.count=1" : "")"
   }
 
   @Test(.enabled(if: hasAWS && LocalAWS.has("cfn-lint"), missingAWS))
-  func `CloudFormation's linter is content`() throws {
+  func `templates pass cfn-lint`() throws {
     let all = try Scratch()
     let local = try #require(LocalAWS.shared)
-    // One run for all, since it reads its rules for longer than it takes a template.
+    // One run for all templates, because cfn-lint is slow to start.
     for kind in Self.kinds {
       let scratch = try cloudFormation(kind)
       _ = try local.shell(render(kind), in: scratch)
@@ -125,7 +125,7 @@ import Testing
   }
 
   @Test(.enabled(if: hasAWS, missingAWS), arguments: kinds)
-  func `CloudFormation brings the stack up`(_ kind: String) throws {
+  func `CloudFormation creates the stack`(_ kind: String) throws {
     let scratch = try cloudFormation(kind)
     let name = "cfn-\(kind)"
     let outcome = try #require(LocalAWS.shared).shell(

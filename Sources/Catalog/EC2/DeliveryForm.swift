@@ -1,25 +1,18 @@
-/// What is written for a tool to launch the instances by.
+/// The kind of files that are generated to launch the instances.
 package enum DeliveryForm: String, Sendable, CaseIterable {
   /// Launch template data, for the console or the AWS CLI.
   case launchTemplate = "launch-template"
   /// Auto Scaling groups, for the AWS CLI.
   case autoscaling
-  /// A Terraform module.
   case terraform
-  /// A CloudFormation template.
   case cloudformation
 
-  /// Whether its instances are launched by Auto Scaling groups.
   package var hasGroups: Bool { self != .launchTemplate }
 
-  /// Whether its tool makes all there is, security group and roles too, and keeps a state of it.
-  ///
-  /// The tool deletes what leaves the files. With any other form a person makes these by the commands of the README.
+  /// Whether the tool creates every resource, tracks them in a state, and deletes those that leave the files.
   package var keepsState: Bool { change != nil }
 
-  /// How a changed cluster reaches a tool that keeps a state: its name, what in the folder is its own, and what to do then.
-  ///
-  /// It is nil for the others, which launch from new versions of the launch templates.
+  /// For a tool with a state: its name, its path in the cluster's directory, and the step that applies a change.
   package var change: (tool: String, path: String, step: String)? {
     switch self {
     case .launchTemplate, .autoscaling: nil
@@ -29,10 +22,10 @@ package enum DeliveryForm: String, Sendable, CaseIterable {
   }
 }
 
-/// How a booting instance learns which broker it is.
+/// How a booting instance gets its broker id.
 package enum BrokerIdentity: String, Sendable, CaseIterable {
-  /// By its own user-data.
+  /// From its own user-data.
   case fixed
-  /// By the tag of the data volume that it claims.
+  /// From a tag on the data volume that it attaches.
   case volume
 }

@@ -1,18 +1,18 @@
 import Text
 
-/// An EC2 instance type with the facts that the plan of a node needs; all that are known are Nitro (Amazon EC2 user guide,
-/// "Instances built on the AWS Nitro System").
+/// An EC2 instance type.
+///
+/// All known types are Nitro instances (Amazon EC2 user guide, "Instances built on the AWS Nitro System").
 package struct InstanceType: Sendable {
-  /// Its memory in MiB.
+  /// In MiB.
   package let memory: Int
-  /// Its processors' architecture.
   package let architecture: Architecture
 }
 
 extension InstanceType {
   private static let lines = Table.instanceTypes.split(at: "\n")
 
-  /// The sizes of a family, the smallest first, and the memory of `large` in MiB, which EC2 doubles from size to size.
+  /// A family's sizes, smallest first, and the memory of its `large` size in MiB.
   private static func row(of family: Substring) -> (large: Int, sizes: [String])? {
     for line in lines where line.includes(family) {
       let parts = line.split(at: ": ")
@@ -23,7 +23,7 @@ extension InstanceType {
     return nil
   }
 
-  /// The type of that name, such as `m5.large`; nil when EC2 has none, or the program doesn't know it.
+  /// Looks up a type such as `m5.large`; nil if it is unknown.
   package static func named(_ name: String) -> InstanceType? {
     let parts = name.split(at: ".", omittingEmptySubsequences: false)
     guard parts.count == 2, let family = row(of: parts[0]), family.sizes.contains(String(parts[1])),
@@ -32,12 +32,12 @@ extension InstanceType {
     return InstanceType(memory: Int(Double(family.large) * multiple), architecture: architecture(of: name))
   }
 
-  /// The names up to some 150 GiB of memory, by family and size: what is offered where a type is to be written.
+  /// Types with up to 150 GiB of memory, for shell completion and the JSON Schema.
   package static let commonNames: [String] = lines.flatMap { $0.split(at: ": ")[1].split(at: " ") }
     .map(String.init).sorted()
     .flatMap { family in sizes(of: family).filter { $0.memory <= 150 << 10 }.map(\.name) }
 
-  /// The types of a family by memory, the smallest first; none when the family isn't known.
+  /// A family's types with their memory in MiB, smallest first; empty for an unknown family.
   package static func sizes(of family: String) -> [(name: String, memory: Int)] {
     (row(of: family[...])?.sizes ?? []).compactMap { size in
       let name = "\(family).\(size)"
@@ -45,10 +45,9 @@ extension InstanceType {
     }
   }
 
-  /// The architecture of the type of that name, also of one that isn't known.
+  /// The architecture of a type, even an unknown one.
   ///
-  /// A `g` after the generation's digit marks Amazon's own Arm processors, as in `m6g`, `c7gn` and `t4g`; the first of
-  /// them, `a1`, is older than that rule.
+  /// A `g` after the generation marks Graviton, as in `m6g`, `c7gn` and `t4g`. `a1` predates that convention.
   package static func architecture(of name: String) -> Architecture {
     let family = name.before(".")
     let marks = family.utf8.drop { !$0.isDigit }.drop { $0.isDigit }
@@ -56,17 +55,19 @@ extension InstanceType {
   }
 
   /// Seconds after which a security group drops an idle TCP connection on Nitro v6 (EC2 API,
-  /// ConnectionTrackingSpecificationRequest). Earlier generations wait five days.
+  /// ConnectionTrackingSpecificationRequest).
   package static let nitroV6IdleSeconds = 350
 
   /// Whether a type runs on Nitro v6 or later: generation 8 and up, except the first Graviton4 families such as m8g and m8gd.
+  ///
+  /// Source: Amazon EC2 Instance Types guide, "Instances built on the AWS Nitro System".
   package static func isNitroV6(_ name: String) -> Bool {
     let rest = name.before(".").utf8.drop { !$0.isDigit }
     let generation = Int(String(decoding: rest.prefix(while: \.isDigit), as: UTF8.self)) ?? 0
     return generation >= 8 && !["8g", "8gd"].contains(String(decoding: rest, as: UTF8.self))
   }
 
-  /// How many times the size `large` of its family a type is; nil for a name that isn't one.
+  /// A type's size as a multiple of `large`; nil for an invalid name.
   package static func multiple(of name: String) -> Double? {
     let parts = name.split(at: ".", omittingEmptySubsequences: false)
     guard parts.count == 2 else { return nil }

@@ -1,13 +1,13 @@
-/// A public machine image of an operating system.
+/// The public AMI of an operating system.
 package struct MachineImage: Sendable {
   /// The SSM public parameter that holds the newest image's id.
   package let parameter: String
   /// The device name of the root volume in the image.
   package let rootDevice: String
 
-  /// The image for an architecture, whose name differs from publisher to publisher.
+  /// Each publisher spells architectures differently.
   ///
-  /// Sources: the Amazon Linux 2 and 2023 user guides, Canonical's and Debian's pages on finding images by SSM parameter.
+  /// Sources: the Amazon Linux 2 and 2023 user guides, and Canonical's and Debian's pages on finding images by SSM parameter.
   package static func of(_ system: OperatingSystem, _ architecture: Architecture) -> MachineImage {
     let amazon = architecture == .aarch64 ? "arm64" : "x86_64"
     let debian = architecture == .aarch64 ? "arm64" : "amd64"

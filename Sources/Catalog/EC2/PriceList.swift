@@ -1,55 +1,58 @@
 import Text
 
-/// On-demand list prices of a region, for a plan at a glance and not for a bill.
+/// A region's on-demand list prices, for rough estimates.
 package struct PriceList: Sendable {
-  /// What a service of AWS takes for brokers and their storage, in ten-thousandths of a US dollar.
+  /// Prices of brokers and storage, in ten-thousandths of a US dollar.
   package struct Prices: Sendable {
-    /// An hour of size `large` of each family; the prices double from size to size, as the memory does.
+    /// Per hour, for the `large` size of each family.
+    ///
+    /// Prices scale with size.
     let large: [String: Int]
-    /// A GiB of storage a month.
+    /// Per GiB and month.
     let storage: Int
 
-    /// So many dollars a month take these instances with a volume of so many GiB each; nil when one has no known price.
+    /// US dollars per month for these instances with `size` GiB each; nil if a price is unknown.
     package func monthly(_ types: [String], storage size: Int) -> Int? {
       var sum = types.count * size * storage
       for type in types {
         guard let large = large[String(type.before("."))], let factor = InstanceType.multiple(of: type)
         else { return nil }
-        // Every family whose price is known has `large` as its smallest size.
+        // `large` is the smallest size of every family that has a price.
         sum += Int((factor * Double(large * PriceList.hours)).rounded())
       }
       return (sum + 5_000) / 10_000
     }
   }
 
-  /// The hours of a month, as AWS's own calculator takes them.
+  /// Hours per month, as in the AWS Pricing Calculator.
   package static let hours = 730
 
-  /// A metric of one's own in CloudWatch, a month in hundredths of a US dollar (price list of 2026, the same in most regions).
+  /// US cents per month for a custom CloudWatch metric (2026 price, the same in most regions).
   package static let metric = 30
-  /// An alarm of CloudWatch, likewise.
+  /// US cents per month for a CloudWatch alarm.
   package static let alarm = 10
 
-  /// A GiB of snapshots of EBS a month, likewise.
+  /// US cents per month for a GiB of EBS snapshots.
   package static let snapshots = 5
 
-  /// The region.
   package let region: String
-  /// What people call it.
+  /// The region's display name.
   package let place: String
-  /// When the prices were noted.
+  /// When the prices were recorded.
   package let date: String
-  /// EC2's for Linux, with gp3 volumes as they are without more operations or throughput.
+  /// EC2 with Linux and baseline gp3 volumes.
   package let own: Prices
-  /// Amazon MSK's for standard brokers, where they are known.
+  /// Amazon MSK standard brokers, if known.
   package let managed: Prices?
 
-  /// The prices of a region; those of the first where its own aren't known, as a measure.
+  /// A region's prices, or those of us-east-1 as an approximation.
   package static func nearest(to region: String?) -> PriceList { all.first { $0.region == region } ?? all[0] }
 
-  /// Sources: for MSK the prices in AWS's own sizing script, read from the Price List API on 2026-10-05
-  /// (github.com/aws/agent-toolkit-for-aws, managing-amazon-msk/scripts/msk_sizing.py), which has this one region; for EC2 and
-  /// EBS what public price tables of 2026 agree on, since AWS's own pages show theirs to browsers alone.
+  /// The known prices.
+  ///
+  /// MSK: AWS's sizing script, which read them from the Price List API on 2026-10-05 and covers one region
+  /// (github.com/aws/agent-toolkit-for-aws, managing-amazon-msk/scripts/msk_sizing.py). EC2 and EBS: the values that public price
+  /// tables of 2026 agree on.
   private static let all = [
     PriceList(
       region: "us-east-1",

@@ -1,18 +1,19 @@
 import Text
 
-/// AWS's regions, as far as the names of their zones tell.
 package enum Region {
-  /// The region of an Availability Zone or Local Zone; nil where the name isn't one of a zone.
+  /// The region of an Availability Zone or Local Zone; nil for any other name.
   ///
-  /// A zone is its region with a letter behind, or with a city and a letter behind the region's number, as in
-  /// `us-west-2-lax-1a` (Amazon EC2 user guide, "Regions and Zones").
+  /// A zone name is its region followed by a letter, or by a city and a letter, as in `us-west-2-lax-1a` (Amazon EC2 user guide,
+  /// "Regions and Zones").
   package static func ofZone(_ zone: String) -> String? {
     let parts = zone.split(at: "-")
     guard let place = parts.firstIndex(where: { $0.utf8.first?.isDigit == true }), place > 0 else { return nil }
     return String(zone[..<parts[place].utf8.prefix(while: \.isDigit).endIndex])
   }
 
-  /// The regions that AWS had in November 2026 (botocore/data/endpoints.json of github.com/boto/botocore); new ones come.
+  /// The regions as of November 2026 (botocore/data/endpoints.json of github.com/boto/botocore).
+  ///
+  /// Newer ones must be accepted too.
   package static let all = [
     "af-south-1", "ap-east-1", "ap-east-2", "ap-northeast-1", "ap-northeast-2", "ap-northeast-3", "ap-south-1",
     "ap-south-2", "ap-southeast-1", "ap-southeast-2", "ap-southeast-3", "ap-southeast-4", "ap-southeast-5",

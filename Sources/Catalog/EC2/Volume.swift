@@ -1,16 +1,14 @@
 package import Findings
 
-/// An EBS volume as EC2 is asked for it (EC2 API, EbsBlockDevice).
+/// The requested properties of an EBS volume (EC2 API, EbsBlockDevice).
 package struct Volume: Sendable {
-  /// Its type.
   package let type: Sourced<VolumeType>
-  /// Its size in GiB.
+  /// In GiB.
   package let size: Sourced<Int>
-  /// Provisioned operations a second; nil for what the type has by itself.
+  /// Nil for the type's default.
   package let iops: Sourced<Int>?
-  /// Provisioned throughput in MiB a second; nil for what the type has by itself.
+  /// In MiB/s; nil for the type's default.
   package let throughput: Sourced<Int>?
-  /// Whether EBS encrypts it.
   package let encrypted: Sourced<Bool>
   /// A key ARN or `managedKey`; nil for the account's default EBS key.
   package var kmsKey: Sourced<String>?
@@ -21,7 +19,6 @@ package struct Volume: Sendable {
   /// The ARN of its key, if that is a customer managed key.
   package var customerKey: String? { kmsKey.flatMap { $0.value == Self.managedKey ? nil : $0.value } }
 
-  /// Makes a volume.
   package init(
     type: Sourced<VolumeType>,
     size: Sourced<Int>,

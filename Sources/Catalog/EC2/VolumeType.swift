@@ -1,18 +1,17 @@
-/// The types of EBS volumes that are fit for a broker's log, with what each can be (Amazon EBS user guide, "Amazon EBS
-/// volume types").
+/// The EBS volume types that suit a broker's log, with their limits (Amazon EBS user guide, "Amazon EBS volume types").
 package enum VolumeType: String, Sendable, CaseIterable {
-  /// General purpose, with IOPS and throughput of their own.
+  /// General Purpose SSD with configurable IOPS and throughput.
   case gp3
-  /// General purpose, whose IOPS follow from its size.
+  /// General Purpose SSD whose IOPS depend on its size.
   case gp2
-  /// Provisioned IOPS.
+  /// Provisioned IOPS SSD.
   case io1
-  /// Provisioned IOPS, more durable.
+  /// Provisioned IOPS SSD with higher durability.
   case io2
-  /// Throughput optimised disks that turn.
+  /// Throughput Optimized HDD.
   case st1
 
-  /// The sizes that it can have, in GiB (EC2 API, EbsBlockDevice).
+  /// In GiB (EC2 API, EbsBlockDevice).
   package var sizes: ClosedRange<Int> {
     switch self {
     case .gp3: 1...65_536
@@ -23,7 +22,7 @@ package enum VolumeType: String, Sendable, CaseIterable {
     }
   }
 
-  /// The operations a second that can be asked of it; nil where they follow from its size (EC2 API, EbsBlockDevice).
+  /// The IOPS that can be provisioned; nil if they depend on the size (EC2 API, EbsBlockDevice).
   package var operations: ClosedRange<Int>? {
     switch self {
     case .gp3: 3_000...80_000
@@ -33,18 +32,16 @@ package enum VolumeType: String, Sendable, CaseIterable {
     }
   }
 
-  /// The operations a second that it has when none are asked for; nil where they follow from its size, or must be asked
-  /// for (Amazon EBS user guide, "General Purpose SSD volumes").
+  /// Baseline IOPS; nil if they depend on the size or must be provisioned (Amazon EBS user guide, "General Purpose SSD volumes").
   package var standardOperations: Int? { self == .gp3 ? 3_000 : nil }
 
-  /// The throughput in MiB/s that it has when none is asked for; nil where it follows from its size (ibid.).
+  /// Baseline throughput in MiB/s; nil if it depends on the size (ibid.).
   package var standardThroughput: Int? { self == .gp3 ? 125 : nil }
 
-  /// Whether its operations a second must be asked for (EC2 API, EbsBlockDevice).
+  /// Whether `iops` is required (EC2 API, EbsBlockDevice).
   package var needsOperations: Bool { operations != nil && standardOperations == nil }
 
-  /// The most operations a second that can be asked for each GiB (Amazon EBS user guide, "General Purpose SSD volumes"
-  /// and "Provisioned IOPS SSD volumes").
+  /// The maximum IOPS per GiB (Amazon EBS user guide, "General Purpose SSD volumes" and "Provisioned IOPS SSD volumes").
   package var operationsPerGiB: Int? {
     switch self {
     case .gp3: 500
@@ -54,10 +51,9 @@ package enum VolumeType: String, Sendable, CaseIterable {
     }
   }
 
-  /// The operations a second that it takes to ask for a throughput of one MiB a second; nil where none can be asked for
-  /// (Amazon EBS user guide, "General Purpose SSD volumes": 0.25 MiB/s for each operation).
+  /// The IOPS required per MiB/s; nil if throughput can't be provisioned (Amazon EBS user guide, "General Purpose SSD volumes").
   package var operationsPerMiB: Int? { self == .gp3 ? 4 : nil }
 
-  /// Whether an instance can boot from it (Amazon EBS user guide, "Amazon EBS volume types").
+  /// Whether it can be a root volume (Amazon EBS user guide, "Amazon EBS volume types").
   package var canBoot: Bool { self != .st1 }
 }

@@ -5,28 +5,21 @@ import Profile
 import Services
 
 extension Cluster {
-  /// The data volume of a node: the disk, where it is mounted, and whose it is.
   package struct DataVolume: Sendable {
-    /// The device name of the block device mapping.
     package let device: String
-    /// The mount point.
     package let mount: Sourced<String>
-    /// The options of its line in /etc/fstab.
+    /// The mount options for /etc/fstab.
     package let options: String
-    /// The user and group of the data directories.
     package let owner: Release.Owner
-    /// Whether a booting instance claims it by its tags; otherwise it is made with the instance.
+    /// Whether a booting instance finds the volume by its tags; otherwise it is created with the instance.
     package let isClaimed: Sourced<Bool>
-    /// When a node may format it.
     package let format: FormatPolicy
-    /// The EBS volume.
     package let volume: Volume
   }
 }
 
-/// EBS volumes and how they are mounted.
 extension Resolver {
-  /// The data volume, which a group's instances claim unless the profile says otherwise: a replacement goes on with it.
+  /// In an Auto Scaling group, instances claim their data volume by default, so that a replacement keeps the data.
   var dataVolume: Cluster.DataVolume {
     let asked = profile.data
     let group = profile.delivery.forms.first(where: \.value.hasGroups)
@@ -49,7 +42,7 @@ extension Resolver {
     return volume
   }
 
-  /// An owner of the data that isn't the user of the release's images, which run as no other.
+  /// A `data.owner` that has no effect, because the release's images run only as their own user.
   private var ignoredOwner: Sourced<Release.Owner>? {
     guard let owner = profile.data.owner, release.owner.uid != 0, owner.value.uid != release.owner.uid,
       settings(of: .broker)?.image == nil
@@ -61,21 +54,21 @@ extension Resolver {
     guard let owner = ignoredOwner else { return }
     diagnostics.warning(
       .ownerOfImage,
-      "the images of release \(release.version) run as \(release.owner.uid):\(release.owner.gid), which owns the data in place of "
-        + "\(owner.value.uid):\(owner.value.gid)",
+      "owner \(owner.value.uid):\(owner.value.gid) is ignored, because the images of release \(release.version) always run as "
+        + "\(release.owner.uid):\(release.owner.gid)",
       at: owner.mark,
-      help: "remove `owner`, which is for releases up to 5.5"
+      help: "remove `owner`; it applies only to releases up to 5.5"
     )
   }
 
-  /// Sets what is asked of a volume against what its type can be.
+  /// Checks a volume against the limits of its type.
   mutating func checkVolume(_ volume: Volume) {
     let findings = diagnostics.count
     let type = volume.type.value
     if !type.sizes.contains(volume.size.value) {
       diagnostics.error(
         .volumeSize,
-        "a volume of type \(type.rawValue) can't have \(volume.size.value) GiB",
+        "invalid size of \(volume.size.value) GiB for volume type \(type.rawValue)",
         at: volume.size.mark ?? volume.type.mark,
         help: "use \(type.sizes.lowerBound) to \(type.sizes.upperBound) GiB"
       )
@@ -84,21 +77,21 @@ extension Resolver {
     case (nil, let iops?):
       diagnostics.error(
         .volumeIOPS,
-        "a volume of type \(type.rawValue) takes no `iops`",
+        "volume type \(type.rawValue) doesn't support `iops`",
         at: iops.mark,
         help: "remove it, or use gp3"
       )
     case (let range?, let iops?) where !range.contains(iops.value):
       diagnostics.error(
         .volumeIOPS,
-        "a volume of type \(type.rawValue) can't have \(iops.value) IOPS",
+        "volume type \(type.rawValue) doesn't support \(iops.value) IOPS",
         at: iops.mark,
         help: "use \(range.lowerBound) to \(range.upperBound)"
       )
     case (_, nil) where type.needsOperations:
       diagnostics.error(
         .volumeIOPS,
-        "a volume of type \(type.rawValue) needs `iops`",
+        "volume type \(type.rawValue) requires `iops`",
         at: volume.type.mark,
         help: "add it, or use gp3"
       )
@@ -107,7 +100,7 @@ extension Resolver {
     if let throughput = volume.throughput, type.operationsPerMiB == nil {
       diagnostics.error(
         .volumeThroughput,
-        "a volume of type \(type.rawValue) takes no `throughput`",
+        "volume type \(type.rawValue) doesn't support `throughput`",
         at: throughput.mark,
         help: "remove it, or use gp3"
       )
@@ -137,19 +130,18 @@ extension Resolver {
     )
   }
 
-  /// What a volume's size and IOPS allow.
   mutating func checkRatios(_ volume: Volume) {
     let type = volume.type.value
     let size = volume.size.value
-    // What a volume has at any size can be asked of every size.
+    // Baseline IOPS are allowed at any size.
     if let ratio = type.operationsPerGiB, let iops = volume.iops, iops.value > type.standardOperations ?? 0,
       iops.value > ratio * size
     {
       diagnostics.error(
         .volumeIOPS,
-        "a volume of type \(type.rawValue) with \(size) GiB can't have \(iops.value) IOPS",
+        "\(iops.value) IOPS is too many for a \(size) GiB \(type.rawValue) volume",
         at: iops.mark,
-        help: "use up to \(ratio * size), which is \(ratio) for each GiB, or make it larger"
+        help: "use at most \(ratio * size) (\(ratio) per GiB), or a larger volume"
       )
     }
     if let ratio = type.operationsPerMiB, let throughput = volume.throughput,
@@ -157,23 +149,23 @@ extension Resolver {
     {
       diagnostics.error(
         .volumeThroughput,
-        "a volume of type \(type.rawValue) with \(operations) IOPS can't have \(throughput.value) MiB/s",
+        "\(throughput.value) MiB/s is too much for a \(type.rawValue) volume with \(operations) IOPS",
         at: throughput.mark,
         help:
-          "give it \(throughput.value * ratio) `iops`, four for each MiB/s, or use up to \(operations / ratio)"
+          "set `iops` to \(throughput.value * ratio) (\(ratio) per MiB/s), or use at most \(operations / ratio) MiB/s"
       )
     }
   }
 
-  /// Kafka deletes whole segments, of 1 GiB by `log.segment.bytes`, and never the one that is written to.
+  /// Kafka deletes whole segments (`log.segment.bytes`, 1 GiB by default), and never the active one.
   mutating func warnAboutSmallVolume() {
     let size = profile.data.volume.size
     if size.value >= 10 { return }
     diagnostics.warning(
       .smallVolume,
-      "a data volume of \(size.value) GiB fills up soon: Kafka keeps at least the last gigabyte of every partition",
+      "a data volume of \(size.value) GiB will fill up quickly: Kafka never deletes a partition's active segment, which grows to 1 GiB",
       at: size.mark,
-      help: "write a larger number, such as 100; it is in GiB"
+      help: "use a larger size in GiB, such as 100"
     )
   }
 
@@ -182,14 +174,14 @@ extension Resolver {
     if !volume.type.value.canBoot {
       diagnostics.error(
         .rootVolume,
-        "a volume of type \(volume.type.value.rawValue) can't be a root volume",
+        "volume type \(volume.type.value.rawValue) can't be used for a root volume",
         at: volume.type.mark,
         help: "use gp3"
       )
     } else if volume.size.value < 8 {
       diagnostics.error(
         .rootVolume,
-        "a root volume of \(volume.size.value) GiB is smaller than the machine image",
+        "a root volume of \(volume.size.value) GiB is smaller than the AMI",
         at: volume.size.mark,
         help: "use 30, which is enough for the images of all services"
       )

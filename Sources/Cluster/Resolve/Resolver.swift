@@ -6,10 +6,9 @@ import Services
 package import YAML
 
 extension Cluster {
-  /// Reads a profile, takes the decisions that it leaves open, and sets its values against each other and against the
-  /// release; nil when there is an error among the diagnostics.
+  /// Reads a profile, fills in its defaults, and checks it as a whole; nil if there are errors.
   ///
-  /// `precedent` tells by a cluster's name what it had before; nil where that doesn't count.
+  /// `precedent` returns the previous render of a cluster by name, or nil to ignore it.
   package static func resolve(
     _ document: Node,
     precedent: (String) -> Precedent? = { _ in nil },
@@ -38,22 +37,21 @@ extension Cluster {
       diagnostics.lend(to: &resolver) { $0.check(cluster) }
       return diagnostics.hasErrors ? nil : cluster
     }
-    // Errors before this don't hide those that hold whatever is written instead.
+    // Even after errors, report the diagnostics that don't depend on the invalid values.
     resolver.check(cluster)
     diagnostics.append(contentsOf: resolver.diagnostics.keeping { doubts.isEmpty || $0.holds(inSpiteOf: doubts) })
     return nil
   }
 }
 
-/// The work of `Cluster.resolve`: it decides what the cluster is, and then checks that.
+/// Resolves a profile into a cluster, then checks the result.
 struct Resolver: Examination {
   private(set) var profile: Profile
   let release: Release
-  /// The services that the cluster had the last time; nil where that doesn't count.
+  /// The services of the previous render, if it counts.
   let running: [Service]?
-  /// The nodes as the profile has them.
   let patterns: [NodePattern]
-  /// The services that run, each with what the profile says of it.
+  /// The services to run, with their settings.
   lazy var wantedServices = findServices()
   var diagnostics = Diagnostics()
 
@@ -64,11 +62,14 @@ struct Resolver: Examination {
     patterns = profile.patterns
   }
 
-  /// The most brokers of a stack that nobody has asked for: each has eight of the 500 resources that one may have (AWS CloudFormation
-  /// user guide, "Quotas").
-  private static let mostOfStack = 50
+  /// The largest cluster that defaults to CloudFormation.
+  ///
+  /// Each broker needs eight of a stack's 500 resources (AWS CloudFormation user guide, "Quotas").
+  private static let largestDefaultStack = 50
 
-  /// Takes the forms that the cluster had, or for a new one a stack, if nothing in the profile speaks against that.
+  /// Keeps the previous delivery forms.
+  ///
+  /// A new cluster defaults to CloudFormation if its profile allows that.
   fileprivate mutating func deliver(by forms: [DeliveryForm]?) {
     if let forms {
       profile.delivery.forms = forms.map { Sourced($0) }
@@ -78,12 +79,10 @@ struct Resolver: Examination {
     stack.profile.delivery.forms = [Sourced(.cloudformation)]
     let cluster = stack.cluster()
     stack.check(cluster)
-    if !stack.diagnostics.hasErrors, cluster.nodes.count <= Self.mostOfStack { profile = stack.profile }
+    if !stack.diagnostics.hasErrors, cluster.nodes.count <= Self.largestDefaultStack { profile = stack.profile }
   }
 
-  /// Finds what is wrong with the profile and with the cluster that it makes.
-  ///
-  /// Findings at one place are printed in this order.
+  /// Diagnostics at the same position are printed in the order of these calls.
   mutating func check(_ cluster: Cluster) {
     warnAboutSupport()
     warnAboutLaterPatch()
@@ -113,7 +112,7 @@ struct Resolver: Examination {
     diagnostics.lend(to: &delivery) { $0.check() }
   }
 
-  /// Takes the decisions that the profile leaves open, as far as it is right.
+  /// Builds the cluster from the valid parts of the profile.
   mutating func cluster() -> Cluster {
     let quorum = quorum
     let indices = Dictionary(zip(patterns.map(\.id.value), 0...)) { first, _ in first }
@@ -137,7 +136,7 @@ struct Resolver: Examination {
       services: services,
       base: release.base(with: services.map(\.facts).filter { Service.named($0.service.name) == nil }),
       brokerProperties: profile.broker,
-      // One that has no variable is reported.
+      // `BrokerPropertyCheck` reports properties that have no variable.
       brokerVariables: profile.broker.compactMap { property in
         release.variable(ofBrokerProperty: property.name.value).map {
           ($0, Node.number(or: property.value.value.composeText).marked(property.value.mark))
@@ -167,7 +166,7 @@ struct Resolver: Examination {
       forms: profile.delivery.forms,
       identity: profile.delivery.identity,
       hostedZone: profile.delivery.hostedZone?.value ?? ownDomain(of: nodes),
-      // A role of the operator's may lack the right to answer it.
+      // The operator's role may lack permission to complete the hook.
       hasLifecycleHook: profile.delivery.hasLifecycleHook?.value
         ?? (dataVolume.isClaimed.value && profile.instance.instanceProfile == nil
           && profile.delivery.forms.contains { $0.value == .terraform }),
@@ -187,7 +186,6 @@ struct Resolver: Examination {
     return cluster
   }
 
-  /// The broker properties of the profile, ready to be read and to be checked.
   private var properties: BrokerPropertyCheck {
     BrokerPropertyCheck(
       release: release,
@@ -199,9 +197,9 @@ struct Resolver: Examination {
     )
   }
 
-  /// The domain of the nodes' names if it is the cluster's own, as `init` writes it, and a hosted zone is made for it.
+  /// The domain for which to create a private hosted zone, if the host names are in `CLUSTER.internal`.
   ///
-  /// A domain that others use would be hidden from them by such a zone.
+  /// A zone for a shared domain would hide that domain's other records.
   private func ownDomain(of nodes: [ClusterNode]) -> String? {
     let domain = "\(profile.cluster.value).internal"
     let delivery = profile.delivery
@@ -212,7 +210,7 @@ struct Resolver: Examination {
     return domain
   }
 
-  /// The commit to check out: the profile's, or of the release's own branch the one that is known.
+  /// The profile's commit, or the release's pinned commit if the repository and ref are the defaults.
   var commit: String? {
     let checkout = profile.checkout
     let isOwn =
@@ -221,20 +219,22 @@ struct Resolver: Examination {
     return checkout.commit?.value ?? (isOwn ? release.commit : nil)
   }
 
-  /// The services, as the profile names them; where it names none, or only says something of some, the others too.
+  /// The listed services, plus the default ones if `services` is absent or only changes settings.
   var services: [Profile.ServiceSettings] {
     if let asked = profile.services, !profile.leavesServices { return asked }
     let asked = profile.services ?? []
     let names = asked.map(\.name.value) + asked.compactMap { isOwn($0) ? nil : service(meantBy: $0.name.value)?.name }
-    // Only one of the two keeps the cluster's metadata.
-    let keepers = [Service.zookeeper, .controller].map(\.name)
-    let hasKeeper = keepers.contains(where: names.contains)
-    let others = othersOfRelease.map(\.name).filter { !names.contains($0) && !(hasKeeper && keepers.contains($0)) }
+    // A cluster has ZooKeeper or controllers, never both.
+    let metadataServices = [Service.zookeeper, .controller].map(\.name)
+    let hasMetadataService = metadataServices.contains(where: names.contains)
+    let others = unlistedServices.map(\.name).filter {
+      !names.contains($0) && !(hasMetadataService && metadataServices.contains($0))
+    }
     return asked + others.map { Profile.ServiceSettings(name: Sourced($0)) }
   }
 
-  /// What runs where the profile names no services: what ran the last time if it says something of some, or the release's own.
-  private var othersOfRelease: [Service] {
+  /// The unlisted services: those of the previous render if `services` only changes settings, otherwise the release's defaults.
+  private var unlistedServices: [Service] {
     if profile.leavesServices, let running {
       return running.filter { release.facts(of: $0) != nil && !$0.isOwn && !isMonitoring($0.name) }
     }
@@ -250,7 +250,7 @@ struct Resolver: Examination {
     return profile.instance.type
   }
 
-  /// ZooKeeper mode where the profile asks for ZooKeeper, otherwise the better one that the release has.
+  /// ZooKeeper if the profile lists it, otherwise the release's preferred mode.
   var mode: Release.Mode {
     release.modes.contains(.zookeeper) && settings(of: .zookeeper) != nil ? .zookeeper : release.modes[0]
   }
@@ -262,20 +262,19 @@ struct Resolver: Examination {
     }
   }
 
-  /// The controllers' listeners, which have their names and ports to themselves.
+  /// Their names and ports are reserved.
   var controllerListeners: [KRaft.Listener] {
     mode == .kraft ? KRaft.listeners(isSecured: profile.security != nil, profile.security?.plaintext?.value) : []
   }
 
-  /// The ports of the instance at which Kafka and ZooKeeper serve their metrics.
+  /// The ports on which Kafka and ZooKeeper serve metrics.
   var portsOfMetrics: [Int] { profile.metrics == nil ? [] : [MetricsAgent.brokerPort, MetricsAgent.quorumPort] }
 
-  /// Whether strangers can't use the cluster.
+  /// Whether every listener requires authentication.
   var isClosed: Bool { profile.security != nil && profile.security?.plaintext == nil }
 
   var isIsolated: Bool { settings(of: .controller) != nil }
 
-  /// Where the profile says how many nodes there are.
   var markOfCount: SourceMark? {
     switch profile.nodes {
     case .pattern(let pattern): pattern.count.mark
@@ -283,7 +282,6 @@ struct Resolver: Examination {
     }
   }
 
-  /// The network, with Docker's own where the profile or else the program puts it.
   private var network: Network {
     let asked = profile.delivery.network
     return Network(
@@ -296,6 +294,6 @@ struct Resolver: Examination {
     )
   }
 
-  /// What is added to a broker's id for the controller beside it, which is a node of its own in Kafka's eyes.
+  /// A controller's node id is its broker's id plus this offset.
   static let controllerIDs = 10_000
 }
