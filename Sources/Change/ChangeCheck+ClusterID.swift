@@ -27,14 +27,6 @@ extension ChangeCheck {
         at: mark,
         help: "write `cluster_id: \(old)`"
       )
-    } else if let new = cluster.givenID?.value, first.mode == .zookeeper {
-      diagnostics.error(
-        .clusterIDChanged,
-        "the volumes have no cluster id, but the nodes would look for volumes with \(quoted(new))",
-        at: mark,
-        help:
-          "remove `cluster_id`; to start a new cluster without the data, move \(before.folder) away"
-      )
     } else if let new = cluster.givenID?.value {
       // Nodes recognize their volumes by Kafka's metadata, but `claim` and `cluster.sh` find them by tag.
       let step = "tag the existing instances and volumes: \(tagging(with: new))"

@@ -63,8 +63,8 @@ import Testing
     try expect(Self.kraft, claims: claims, becomes: with(own, Self.kraft), gives: .warning("cluster-id-tag"))
   }
 
-  @Test func `nothing tells a ZooKeeper cluster's volumes but their UUIDs, so it never gets an id`() throws {
-    try expect(Self.zooKeeper, becomes: with(Self.id, Self.zooKeeper), gives: .error("cluster-id-changed"))
+  @Test func `a ZooKeeper cluster can be given an id, and its resources are tagged first`() throws {
+    try expect(Self.zooKeeper, becomes: with(Self.id, Self.zooKeeper), gives: .warning("cluster-id-tag"))
   }
 
   @Test func `a ZooKeeper cluster keeps the id it began with`() throws {

@@ -86,7 +86,7 @@ import Testing
     )
     let output = try scratch.run(["render", "shop.yaml"]).output
     func command(_ verb: String, _ range: String) -> String {
-      "for PORT in 8081 8082 9092 29092; do aws ec2 \(verb)-security-group-ingress --group-id GROUP --protocol tcp --port $PORT "
+      "for PORT in 8081 8082 9092 29092; do aws ec2 \(verb)-security-group-ingress --region us-east-1 --group-id GROUP --protocol tcp --port $PORT "
         + "--cidr \(range); done\n"
     }
     #expect(output.contains("  step 1: \(command("authorize", "10.1.0.0/16"))"), "\(output)")
@@ -99,7 +99,7 @@ import Testing
     let faster = try rendered(claimed, then: Self.three + "data: {claim: true, volume: {size: 100, iops: 6000}}\n")
     let output = try faster.run(["render", "shop.yaml"]).output
     #expect(
-      output.contains("  next: `./output/shop/cluster.sh launch` changes the data volumes\n"),
+      output.contains("  next: `./output/shop/cluster.sh launch` modifies the data volumes\n"),
       "\(output)"
     )
     #expect(
@@ -108,15 +108,15 @@ import Testing
       )
     )
     let moved = try rendered(claimed, then: Self.three.replacing("1a,", with: "1d,") + claimed)
-    #expect(try moved.run(["check", "shop.yaml"]).errors.contains("error: node 1 would be in zone `us-east-1d`"))
+    #expect(try moved.run(["check", "shop.yaml"]).errors.contains("error: node 1 would move to zone `us-east-1d`"))
   }
 
   @Test func `nodes in another security group needn't reach the others`() throws {
     let scratch = try rendered(then: Self.three + "instance: {security_groups: [sg-01234567]}\n")
     let outcome = try scratch.run(["render", "shop.yaml"])
-    #expect(outcome.errors.contains("warning: new instances would be in other security groups than those that run"))
+    #expect(outcome.errors.contains("warning: new instances would be in different security groups"))
     #expect(
-      outcome.output.contains("  step 1: let the old and the new security group of the instances in to each other")
+      outcome.output.contains("  step 1: allow traffic between the old and the new security groups")
     )
   }
 
@@ -161,7 +161,7 @@ import Testing
     #expect(try scratch.shell(edit).status == 0)
     let output = try scratch.run(["render", "shop.yaml", "--set", "instance.key_name=ops"]).output
     #expect(
-      output.contains("  step 1: `./output/shop/cluster.sh launch` makes the roles\n"),
+      output.contains("  step 1: `./output/shop/cluster.sh launch` creates the roles\n"),
       "\(output)"
     )
   }

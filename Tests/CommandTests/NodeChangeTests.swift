@@ -216,7 +216,7 @@ import Testing
     // What was rendered tells the id to the next run.
     let without = try scratch.run(["check", "shop"])
     #expect(without.status == 1)
-    #expect(without.errors.contains("profiles/shop.yaml:1:10: error: the volumes are known by cluster id `\(id)`, "))
+    #expect(without.errors.contains("profiles/shop.yaml:1:10: error: the volumes have cluster id `\(id)`, "))
     #expect(try scratch.run(["check", "shop"] + set).status == 0)
   }
 }

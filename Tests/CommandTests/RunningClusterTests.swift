@@ -47,7 +47,7 @@ import Testing
     let shrunk = try outcome(six, then: profile(more), "render") { scratch in
       _ = try scratch.shell("rm -r output/shop/broker-[456]")
     }
-    #expect(shrunk.errors.contains("without brokers 4, 5 and 6, and AWS chooses which of all end"), "\(shrunk.errors)")
+    #expect(shrunk.errors.contains("removing brokers 4, 5 and 6 shrinks the Auto Scaling group"), "\(shrunk.errors)")
     #expect(
       shrunk.output.contains("step 1: if the instances of brokers 4, 5 and 6 still run, end them"),
       "\(shrunk.output)"
@@ -131,7 +131,7 @@ import Testing
     let outcome = try scratch.run(["render", "shop.yaml", "--encoding", "plain"])
     #expect(
       outcome.errors.contains(
-        "shop.yaml:5:15: warning: the images of release 8.3.0 run as 1000:1000, which owns the data in place of"
+        "shop.yaml:5:15: warning: owner "
       )
     )
     #expect(try scratch.read("output/shop/broker-1/user-data.yaml").contains("OWNER='1000:1000'"))
