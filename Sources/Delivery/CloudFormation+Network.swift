@@ -32,16 +32,6 @@ extension CloudFormation {
       return ingress.inFlow
     }
     var ranges = openings.map { ingress($0, from: ref("Clients")) }
-    if !openings.isEmpty {
-      resources[moreClientsKey] = moreClientsList(of: cluster)
-      ranges += openings.map { rule in
-        let port = Node.integer(rule.port)
-        return ifSet(
-          moreClients[0],
-          ["IpProtocol": "tcp", "FromPort": port, "ToPort": port, "SourcePrefixListId": ref(moreClientsKey)]
-        )
-      }
-    }
     var peers: [(port: Int, what: String)] = []
     for rule in group.rules {
       guard let range = rule.range else {
@@ -61,6 +51,16 @@ extension CloudFormation {
     ]
     properties["Tags"] = tags(Tag.all(name: group.name, cluster))
     resources["Nodes"] = ["Type": "AWS::EC2::SecurityGroup", "Properties": Node(.mapping(properties))]
+    if !openings.isEmpty { resources[moreClientsKey] = moreClientsList(of: cluster) }
+    for port in openings.map(\.port) {
+      resources["\(moreClientsKey)\(port)"] = [
+        "Type": "AWS::EC2::SecurityGroupIngress", "Condition": .string("Has\(moreClients[0])"),
+        "Properties": [
+          "GroupId": ref("Nodes"), "IpProtocol": "tcp", "FromPort": .integer(port), "ToPort": .integer(port),
+          "SourcePrefixListId": ref(moreClientsKey),
+        ],
+      ]
+    }
     for (port, what) in peers {
       resources["\(keyOfPort)\(port)"] = [
         "Type": "AWS::EC2::SecurityGroupIngress",

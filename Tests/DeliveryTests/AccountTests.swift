@@ -18,7 +18,8 @@ import Testing
     #expect(try count("\"KmsKeyId\": \"\(Self.key)\"", in: "broker-1/launch-template.json") == 1)
     #expect(try count("\"kms_key_id\": \"\(Self.key)\"", in: "terraform/kafka/main.tf.json") == 6)
     #expect(try count("KmsKeyId: ", in: "cloudformation.yaml") == 6)
-    let policy = try JSONSerialization.jsonObject(with: scratch.data("output/a/iam/policy-broker-1.json"))
+    let file = try rendered(withKey(Self.key, "launch-template")).data("output/a/iam/policy-broker-1.json")
+    let policy = try JSONSerialization.jsonObject(with: file)
     let statements = try #require((policy as? [String: Any])?["Statement"] as? [[String: Any]])
     let statement = try #require(statements.first { $0["Resource"] as? String == Self.key })
     #expect((statement["Action"] as? [String])?.contains("kms:CreateGrant") == true)
@@ -140,14 +141,18 @@ import Testing
       """
       \(Self.twoBlocks("blocks-cfn", "cloudformation"))
       cfn-lint --regions ap-northeast-2 -- output/blocks-cfn/cloudformation.yaml
+      # moto has no prefix lists in stacks, so this deploys only the primary block.
+      aws cloudformation create-stack --stack-name blocks-cfn --template-body file://output/blocks-cfn/cloudformation.yaml \
+        --capabilities CAPABILITY_IAM --parameters ParameterKey=Clients,ParameterValue=10.80.0.0/16 > /dev/null
+      sources
       """,
       in: scratch
     )
-    #expect(outcome == Outcome(status: 0, bytes: Data(), errors: ""))
+    #expect(outcome == Outcome(status: 0, bytes: Data("10.80.0.0/16\n".utf8), errors: ""))
     let template = try scratch.read("output/blocks-cfn/cloudformation.yaml")
     #expect(
       template.contains(
-        "[HasClients2, {IpProtocol: tcp, FromPort: 29092, ToPort: 29092, SourcePrefixListId: {Ref: MoreClients}}"
+        "FromPort: 29092, ToPort: 29092, SourcePrefixListId: {Ref: MoreClients}}"
       )
     )
     #expect(template.contains("[HasClients5, {Cidr: {Ref: Clients5}}, {Ref: 'AWS::NoValue'}]"))

@@ -43,6 +43,8 @@ import Testing
       export AWS_REGION=us-east-1 AWS_DEFAULT_REGION=us-east-1 AWS_DEFAULT_OUTPUT=text
       vpc=$(aws ec2 create-vpc --cidr-block 10.78.0.0/16 --query Vpc.VpcId)
       subnet=$(aws ec2 create-subnet --vpc-id $vpc --cidr-block 10.78.1.0/24 --availability-zone us-east-1a --query Subnet.SubnetId)
+      # These operations register argument handlers that would stay in the shared CLI process, so they get their own.
+      modify() { PATH=${PATH#*:} aws ec2 "modify-$@"; }
       launch() {
         rm -rf output
         "$PROGRAM" render cluster.yaml --set network.vpc=$vpc "$@" > log 2>&1 || cat log
@@ -60,7 +62,7 @@ import Testing
 
   /// Prepares a VPC that passes the DNS check, and ignores its missing default route.
   private static let withDNS = """
-    aws ec2 modify-vpc-attribute --vpc-id $vpc --enable-dns-hostnames
+    modify vpc-attribute --vpc-id $vpc --enable-dns-hostnames
     IGNORED='no default route'
     """
 
@@ -104,7 +106,7 @@ import Testing
     let output = try run(
       "check-routes",
       """
-      aws ec2 modify-vpc-attribute --vpc-id $vpc --enable-dns-hostnames
+      modify vpc-attribute --vpc-id $vpc --enable-dns-hostnames
       launch
       gateway=$(aws ec2 create-internet-gateway --query InternetGateway.InternetGatewayId)
       aws ec2 attach-internet-gateway --vpc-id $vpc --internet-gateway-id $gateway
@@ -112,7 +114,7 @@ import Testing
       aws ec2 associate-route-table --route-table-id $table --subnet-id $subnet > /dev/null
       aws ec2 create-route --route-table-id $table --destination-cidr-block 0.0.0.0/0 --gateway-id $gateway > /dev/null
       launch
-      aws ec2 modify-subnet-attribute --subnet-id $subnet --map-public-ip-on-launch
+      modify subnet-attribute --subnet-id $subnet --map-public-ip-on-launch
       launch
       """
     )
@@ -138,7 +140,7 @@ import Testing
       IGNORED='no default route'
       launch
       launch --set nodes.host=kafka.example.com | cut -d ' ' -f 1,2
-      aws ec2 modify-vpc-attribute --vpc-id $vpc --enable-dns-hostnames
+      modify vpc-attribute --vpc-id $vpc --enable-dns-hostnames
       options=$(aws ec2 create-dhcp-options --dhcp-configurations Key=domain-name-servers,Values=10.78.0.2,10.9.9.9 --query DhcpOptions.DhcpOptionsId)
       aws ec2 associate-dhcp-options --vpc-id $vpc --dhcp-options-id $options
       launch
@@ -169,7 +171,7 @@ import Testing
       # The printed fix must work.
       eval "$(grep '^  aws kms create-grant' log)" > /dev/null
       launch --set data.volume.kms_key=$DEFAULT_KEY
-      aws kms disable-key --key-id $DEFAULT_KEY
+      aws kms disable-key --key-id ${DEFAULT_KEY##*/}
       launch --set data.volume.kms_key=$DEFAULT_KEY
       launch --set data.volume.kms_key=alias/aws/ebs
       """

@@ -152,7 +152,7 @@ import YAML
     )
     let (tree, size) = try template(scratch)
     // Leave space for what a profile may add.
-    #expect(size < 46_000)
+    #expect(size < 47_500)
     let steps = try #require(value(tree, "Metadata", "Nodes", "Steps")?.mapping)
     #expect(steps["claim"]?.scalar?.text.hasPrefix("The data volume that is tagged for this broker") == true)
     let composeFile = value(tree, "Metadata", "Nodes", "ComposeFileOfBroker1")?.scalar?.text
