@@ -152,7 +152,7 @@ import Testing
     let template = try scratch.read("output/blocks-cfn/cloudformation.yaml")
     #expect(
       template.contains(
-        "FromPort: 29092, ToPort: 29092, SourcePrefixListId: {Ref: MoreClients}}"
+        "  MoreClients29092:\n    Type: AWS::EC2::SecurityGroupIngress\n    Condition: HasClients2\n"
       )
     )
     #expect(template.contains("[HasClients5, {Cidr: {Ref: Clients5}}, {Ref: 'AWS::NoValue'}]"))

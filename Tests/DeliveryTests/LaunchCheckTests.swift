@@ -43,8 +43,6 @@ import Testing
       export AWS_REGION=us-east-1 AWS_DEFAULT_REGION=us-east-1 AWS_DEFAULT_OUTPUT=text
       vpc=$(aws ec2 create-vpc --cidr-block 10.78.0.0/16 --query Vpc.VpcId)
       subnet=$(aws ec2 create-subnet --vpc-id $vpc --cidr-block 10.78.1.0/24 --availability-zone us-east-1a --query Subnet.SubnetId)
-      # These operations register argument handlers that would stay in the shared CLI process, so they get their own.
-      modify() { PATH=${PATH#*:} aws ec2 "modify-$@"; }
       launch() {
         rm -rf output
         "$PROGRAM" render cluster.yaml --set network.vpc=$vpc "$@" > log 2>&1 || cat log
@@ -62,7 +60,7 @@ import Testing
 
   /// Prepares a VPC that passes the DNS check, and ignores its missing default route.
   private static let withDNS = """
-    modify vpc-attribute --vpc-id $vpc --enable-dns-hostnames
+    aws ec2 modify-vpc-attribute --vpc-id $vpc --enable-dns-hostnames
     IGNORED='no default route'
     """
 
@@ -106,7 +104,7 @@ import Testing
     let output = try run(
       "check-routes",
       """
-      modify vpc-attribute --vpc-id $vpc --enable-dns-hostnames
+      aws ec2 modify-vpc-attribute --vpc-id $vpc --enable-dns-hostnames
       launch
       gateway=$(aws ec2 create-internet-gateway --query InternetGateway.InternetGatewayId)
       aws ec2 attach-internet-gateway --vpc-id $vpc --internet-gateway-id $gateway
@@ -114,7 +112,7 @@ import Testing
       aws ec2 associate-route-table --route-table-id $table --subnet-id $subnet > /dev/null
       aws ec2 create-route --route-table-id $table --destination-cidr-block 0.0.0.0/0 --gateway-id $gateway > /dev/null
       launch
-      modify subnet-attribute --subnet-id $subnet --map-public-ip-on-launch
+      aws ec2 modify-subnet-attribute --subnet-id $subnet --map-public-ip-on-launch
       launch
       """
     )
@@ -140,7 +138,7 @@ import Testing
       IGNORED='no default route'
       launch
       launch --set nodes.host=kafka.example.com | cut -d ' ' -f 1,2
-      modify vpc-attribute --vpc-id $vpc --enable-dns-hostnames
+      aws ec2 modify-vpc-attribute --vpc-id $vpc --enable-dns-hostnames
       options=$(aws ec2 create-dhcp-options --dhcp-configurations Key=domain-name-servers,Values=10.78.0.2,10.9.9.9 --query DhcpOptions.DhcpOptionsId)
       aws ec2 associate-dhcp-options --vpc-id $vpc --dhcp-options-id $options
       launch
