@@ -185,7 +185,11 @@ import Testing
       #expect(!text.contains("aws_iam_role") && !text.contains("AWS::IAM") && text.contains("mine"))
     }
     let readme = try scratch.read("output/shop/README.md")
-    #expect(readme.contains("The role of instance profile `mine` is yours. It needs what [`iam/policy-broker-1.json`]"))
+    #expect(
+      readme.contains(
+        "You manage the role of instance profile `mine`. It needs the permissions in [`iam/policy-broker-1.json`]"
+      )
+    )
     #expect(try scratch.read("output/shop/iam/policy-broker-1.json").contains("ec2:AttachVolume"))
     #expect(!scratch.exists("output/shop/iam/trust.json"))
   }
@@ -193,9 +197,9 @@ import Testing
   @Test(arguments: [
     (
       "fixed",
-      "Each broker has a role, by which its instance may attach its own data volume to itself"
+      "Each broker has a role, which lets its instance attach its own data volume"
     ),
-    ("volume", "One instance could take the volume that waits for another, or its name."),
+    ("volume", "An instance could therefore take another broker's free volume or host name."),
   ])
   func `the README explains the roles, and the risk of a shared one`(identity: String, text: String)
     throws
