@@ -4,7 +4,6 @@ package import Catalog
 import YAML
 
 extension Service {
-  /// The Kafka broker.
   package static let broker: Service = Service(
     name: "broker",
     title: "Kafka",
@@ -20,15 +19,15 @@ extension Service {
       )
     },
     isDefault: { _ in true },
-    // Kafka's own advice is at most 6 GiB and as much page cache as can be had (Kafka documentation, "Java Version" and
-    // "OS"); a broker takes its whole heap at once ("Java Version").
-    heap: Heap(divisor: 8, bounds: 256...6144, isTakenAtOnce: true, option: KRaft.endWithoutMemory),
+    // Kafka recommends a heap of at most 6 GiB, allocated at startup, and as much page cache as possible (Kafka
+    // documentation, "Java Version" and "OS").
+    heap: Heap(divisor: 8, bounds: 256...6144, isPreallocated: true, option: KRaft.endWithoutMemory),
     isClient: false,
     isNeededInFile: true,
     images: KRaft.images(
       names: ["cp-kafka", "cp-server", "cp-enterprise-kafka", "kafka", "kafka-native", "confluent-local"]
     ),
-    signs: ["KAFKA_PROCESS_ROLES", "KAFKA_ADVERTISED_LISTENERS", "KAFKA_ZOOKEEPER_CONNECT"],
+    identifyingVariables: ["KAFKA_PROCESS_ROLES", "KAFKA_ADVERTISED_LISTENERS", "KAFKA_ZOOKEEPER_CONNECT"],
     portVariables: KRaft.portVariables,
     settings: { release in
       if release.modes == [.kraft] { return [] }
@@ -38,9 +37,10 @@ extension Service {
       ]
     },
     runtime: [
-      // A controlled shutdown moves every leadership away first; Docker's 10 seconds would cut it short.
+      // A controlled shutdown first moves all partition leaders to other brokers. Docker's default of 10 seconds is too
+      // short for that.
       ("stop_grace_period", "6m"),
-      // Kafka's documentation, "OS": at least 100,000 descriptors for a broker.
+      // A broker needs at least 100,000 file descriptors (Kafka documentation, "OS").
       ("ulimits", (["nofile": 100_000] as Node).inFlow),
     ],
     licensedVariables: KRaft.licensedVariables,
@@ -72,33 +72,33 @@ extension Service {
           forAdministrators: false
         )
       }
-      // Whichever container they are in.
+      // The controller ports are opened here even if the controllers run in separate containers.
       let controllers = cluster.hasPeers ? cluster.controllerListeners : []
       return listeners + controllers.map { .forNodes($0.port, Service.controller.title) }
     },
     agent: MetricsAgent(port: MetricsAgent.brokerPort, process: "kafkaServer"),
     runsAsOwner: true,
-    probe: { $0.probeOfPort($0.cluster.interBrokerListener.port.value) },
+    probe: { $0.portProbe($0.cluster.interBrokerListener.port.value) },
     remark: { $0.node.isBrokerController ? "and controller, one of \($0.cluster.quorum.count)" : nil },
     upgradeNotes: [
       // Kafka 4.0's upgrade notes (KIP-896).
       UpgradeNote(
         version: Version(8, 0, 0),
-        text: "clients older than Kafka 2.1 can't connect any more: find and replace them before"
+        text: "clients older than Kafka 2.1 can no longer connect: upgrade them first"
       ),
-      // LogConfig.java of github.com/apache/kafka at 4.0 and 4.1; seen with brokers of 4.1.2 and 4.3.1.
+      // Source: LogConfig.java of github.com/apache/kafka at 4.0 and 4.1. Reproduced with Kafka 4.1.2 and 4.3.1.
       UpgradeNote(
         version: Version(8, 1, 0),
         text: """
-          a topic with `segment.bytes` below 1 MiB keeps a broker from starting: raise it with kafka-configs before
+          a broker does not start if a topic has `segment.bytes` below 1 MiB: raise the value with kafka-configs first
           """
       ),
     ]
   )
 }
 
-/// The broker goes by the node's name: outside by DNS, and inside the compose network by an alias, so that the other
-/// containers of the node reach it whether or not DNS knows the name.
+/// Adds the node's host names as aliases on the compose network, so that the other containers on the node can reach the
+/// broker without DNS.
 private func brokerNames(_ context: ServiceContext) -> HostNames {
   let host = context.node.host
   var aliases = [host]
@@ -113,15 +113,15 @@ private func brokerComments(_ context: ServiceContext) -> [String: String] {
   let others = context.cluster.listeners.map(\.name.value).filter { $0 != between }
   return [
     "KAFKA_LISTENERS": others.isEmpty ? nil : "Clients use \(listed(others)).",
-    "networks": "For other containers.",
-    "extra_hosts": context.knowsNodeAsInstance ? "By this name the broker finds its controller." : nil,
+    "networks": "Aliases for containers.",
+    "extra_hosts": context.knowsNodeAsInstance ? "Lets the broker reach its controller." : nil,
   ].compactMapValues(\.self)
 }
 
 extension ServiceContext {
-  /// The ports at which the other containers of a node reach the service, the one that they use first.
+  /// The ports on which other containers on the node can reach the service, preferred port first.
   package var containerPorts: [Int] {
-    // A broker sends whoever comes by a listener for the instance to `localhost`, which is the container that asks.
+    // Skip local listeners: they advertise `localhost`, which inside a container is that container itself.
     facts.service == .broker
       ? [client.port] + cluster.listeners.filter { !$0.isLocal }.map(\.port.value)
       : [facts.port].compactMap(\.self) + facts.peerPorts
@@ -147,10 +147,10 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
   }
   var variables: [Variable] = [
     .set("KAFKA_BROKER_ID", isKRaft ? nil : .integer(node.id)),
-    // Above `reserved.broker.max.id`, 1000, are the ids that Kafka might generate itself.
+    // Kafka reserves ids above `reserved.broker.max.id` (1000) for the ids that it generates.
     .set("KAFKA_BROKER_ID_GENERATION_ENABLE", !isKRaft && node.id > 1000 ? "false" : nil),
   ]
-  // A broker that is no controller knows only how to reach them.
+  // A broker without the controller role needs only the listener that it connects to.
   let controllers = isController ? cluster.controllerListeners : Array(cluster.controllerListeners.prefix(1))
   variables += KRaft.variables(
     id: node.id,
@@ -164,7 +164,7 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
     .set("KAFKA_LISTENERS", list(bound + (isController ? controllers.map(\.bound) : []))),
     .set("KAFKA_ADVERTISED_LISTENERS", list(advertised)),
     .set("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP", list(protocols + controllers.map(\.mapped))),
-    // Kafka's own choice is the listener of this name and protocol.
+    // Omitted if it would repeat Kafka's default, a plaintext listener named PLAINTEXT.
     .set(
       "KAFKA_INTER_BROKER_LISTENER_NAME",
       text: between.name.value == "PLAINTEXT" && between.securityProtocol.value == .plaintext ? nil : between.name.value
@@ -180,7 +180,8 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
     variables.append(Variable(name: name, value: isNeeded ? .set(.integer(copies)) : .whereSaid(.integer(copies))))
   }
   variables += [
-    // Zero suits a test of one consumer; groups that start together want Kafka's own three seconds.
+    // No delay suits a single-node test. In a larger cluster, consumers that start together benefit from Kafka's
+    // default of three seconds.
     .set("KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS", cluster.hasPeers ? nil : 0),
     .set("KAFKA_CONFLUENT_SUPPORT_METRICS_ENABLE", cluster.release.reportsToConfluent ? "false" : nil),
   ]
@@ -193,24 +194,26 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
         ? []
         : [Variable(name: BrokerProperty.session.name, value: .unlessSaid(.string(BrokerProperty.session.standard)))])
       + [
-        // What one broker keeps to itself there, others that don't log in couldn't change.
+        // Set ZooKeeper ACLs only once all brokers authenticate, or the remaining brokers could not update the znodes.
         .set("KAFKA_ZOOKEEPER_SET_ACL", isKRaft || !cluster.isClosed ? nil : "true"),
         Variable(name: "KAFKA_OPTS", value: .option(Certificate.loginOption)),
       ] + cluster.zooKeeperClientVariables
     if !isKRaft, cluster.plaintext == .everybody {
-      // A server that takes no login yet ends the broker that tries. Kafka wants the login unnamed too (JaasUtils).
+      // A broker exits if it tries SASL with a ZooKeeper server that does not support it yet. Kafka also requires the
+      // login context name to be unset (JaasUtils).
       let noLogin = "-Dzookeeper.sasl.client=false -Dzookeeper.sasl.clientconfig=None"
       variables += [
         Variable(name: "KAFKA_OPTS", value: .option(noLogin)),
-        // The image first asks ZooKeeper itself, with KAFKA_OPTS, and waits for a login whatever else these say
-        // (`check_zookeeper_ready` in cub.py of github.com/confluentinc/confluent-docker-utils).
+        // The image's readiness check connects to ZooKeeper with KAFKA_OPTS, but waits for SASL authentication
+        // regardless of these options (`check_zookeeper_ready` in cub.py of
+        // github.com/confluentinc/confluent-docker-utils).
         .set("ZOOKEEPER_SASL_ENABLED", "false"),
       ]
     }
   }
   KRaft.addProperties(of: cluster, to: &variables)
   if !isController {
-    // Kafka refuses it for a process without that role (KafkaConfig.scala).
+    // Kafka rejects this property unless the process has the controller role (KafkaConfig.scala).
     variables.removeAll { $0.name == autoJoin }
     variables.append(.set(autoJoin, nil))
   }
@@ -218,21 +221,22 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
 }
 
 extension BrokerProperty {
-  /// How long a client stays connected by a password before it must show it again, in milliseconds (KIP-368).
+  /// How often a SASL client must re-authenticate, in milliseconds (KIP-368).
   ///
-  /// A user that is removed is out within the hour. Kafka's own clients do it by themselves, others connect again.
+  /// A deleted user loses access within an hour. Kafka's Java clients re-authenticate automatically; other clients
+  /// reconnect.
   package static let session = (name: "KAFKA_CONNECTIONS_MAX_REAUTH_MS", standard: "3600000")
 
-  /// How many copies Kafka makes of its own topics and how many a write waits for, by the variables that say otherwise.
+  /// Kafka's default replication factor and min ISR for its internal topics, keyed by environment variable.
   ///
-  /// These values are for three brokers (KafkaConfig.scala and ShareCoordinatorConfig.java of github.com/apache/kafka).
+  /// The defaults assume three brokers (KafkaConfig.scala and ShareCoordinatorConfig.java of github.com/apache/kafka).
   package static let copiesByDefault: KeyValuePairs = [
     "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR": 3, "KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR": 3,
     "KAFKA_TRANSACTION_STATE_LOG_MIN_ISR": 2, "KAFKA_SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR": 3,
     "KAFKA_SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR": 2,
   ]
 
-  /// The broker properties that follow from other keys of the profile, with those keys.
+  /// Broker properties that the program derives, each with the profile key that controls it.
   package static let owned = [
     "advertised.host.name": "listeners", "advertised.listeners": "listeners", "advertised.port": "listeners",
     "broker.id": "nodes", "broker.id.generation.enable": "nodes", "broker.rack": "nodes",
@@ -244,7 +248,7 @@ extension BrokerProperty {
     "controller.quorum.bootstrap.servers": "services", "metadata.log.dir": "data",
   ]
 
-  /// The key of the profile that what a variable sets follows from, if it is one of these.
+  /// The profile key that controls the property behind `variable`, or nil if the program does not derive it.
   static func owner(ofVariable variable: String, in release: Release) -> String? {
     guard let name = variable.rest(after: "KAFKA_") else { return nil }
     let property = release.property(ofVariable: String(name))
@@ -252,18 +256,18 @@ extension BrokerProperty {
     return release.variable(ofBrokerProperty: property) == variable ? key : nil
   }
 
-  /// Whether a property follows from `security` where the profile has it, for all listeners or for one.
+  /// Whether `security` controls this property, in either its global or its per-listener form.
   package static func isOwnedBySecurity(_ name: String) -> Bool {
     ownedBySecurity.contains(name)
       || name.begins(with: "listener.name.") && ownedBySecurity.contains { name.ends(with: ".\($0)") }
   }
 
-  /// Whether it is a variable of such a property.
+  /// Whether `security` controls the property that this environment variable sets.
   package static func isOwnedBySecurity(variable: String, in release: Release) -> Bool {
     variable.rest(after: "KAFKA_").map { isOwnedBySecurity(release.property(ofVariable: String($0))) } ?? false
   }
 
-  /// Some of them the authorizer reads, and not Kafka.
+  /// Includes properties that the authorizer reads rather than the broker.
   private static let ownedBySecurity: Set<String> = [
     "allow.everyone.if.no.acl.found", "authorizer.class.name", "principal.builder.class", "sasl.enabled.mechanisms",
     "sasl.jaas.config",

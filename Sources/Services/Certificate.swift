@@ -3,27 +3,27 @@ import Catalog
 import Text
 import YAML
 
-/// The certificates of a secured cluster as its containers have them.
+/// Certificate paths and settings inside the containers of a secured cluster.
 ///
-/// Each service has a folder of the data volume, which the boot step `certificates` fills, and mounts it where Confluent's
-/// images look for such files (the volume of their Dockerfiles).
+/// The `certificates` boot step fills one directory per service on the data volume. Each service mounts its directory
+/// where Confluent's images expect secrets (the volume declared in their Dockerfiles).
 package enum Certificate {
-  /// The common name of brokers and controllers, which may do everything; ZooKeeper knows them by it too.
+  /// The common name of brokers and controllers, which is a Kafka super user and also their identity in ZooKeeper.
   package static let kafka = "kafka"
-  /// The folder of the data volume that has those of the services.
+  /// The directory on the data volume that holds one subdirectory per service.
   package static let directory = ".certificates"
-  /// Where a container has its own.
+  /// The mount point of a service's certificates inside its container.
   package static let path = "/etc/kafka/secrets"
-  /// The secret that the key stores are encrypted with.
+  /// The name of the secret that encrypts the key stores.
   package static let password = "KEY_STORE_PASSWORD"
 
-  /// Who brokers take the owner of a certificate for: Java writes the whole name of its subject.
+  /// The Kafka principal for a certificate, which contains the subject's full distinguished name.
   package static func principal(_ commonName: String) -> String { "User:CN=\(commonName)" }
 
-  /// The variables that name the stores behind a service's prefix.
+  /// The key store and trust store variables, with a service's prefix.
   ///
-  /// PKCS12 and JKS are what Java from 8 to 25 reads of what openssl and a shell can write. The trust store has no password:
-  /// nothing in it is secret.
+  /// PKCS12 and JKS are the formats that openssl and a shell can write and that Java 8 to 25 can read. The trust store
+  /// holds no secrets, so it has no password.
   static func variables(prefix: String, keyStore: String = "node.p12") -> [Variable] {
     [
       .set("\(prefix)SSL_KEYSTORE_TYPE", "PKCS12"),
@@ -33,10 +33,10 @@ package enum Certificate {
     ]
   }
 
-  /// The variables that have a service of Confluent's let nobody in by HTTPS who has no certificate.
+  /// The variables that make a Confluent service require a client certificate on its HTTPS port.
   ///
-  /// Its key for HTTPS has the host's name, and no rights in Kafka. Jetty is given an empty password where none is said (RestConfig.java and Application.java of
-  /// github.com/confluentinc/rest-utils).
+  /// The HTTPS certificate is issued to the host name and has no Kafka ACLs. Jetty receives an empty password unless
+  /// one is set (RestConfig.java and Application.java of github.com/confluentinc/rest-utils).
   static func serverVariables(prefix: String) -> [Variable] {
     variables(prefix: prefix, keyStore: "https.p12") + [
       .set("\(prefix)SSL_KEY_PASSWORD", text: "${\(password)}"),
@@ -45,8 +45,10 @@ package enum Certificate {
     ]
   }
 
-  /// The same as ZooKeeper's servers and clients read it, which know the types by the files' names and check the trust store's
-  /// digest (KeyStoreFileType.java and X509Util.java of github.com/apache/zookeeper).
+  /// The key store and trust store variables for ZooKeeper servers and clients.
+  ///
+  /// ZooKeeper infers the store type from the file name and verifies the trust store's digest (KeyStoreFileType.java
+  /// and X509Util.java of github.com/apache/zookeeper).
   static func zooKeeperVariables(prefix: String, part: String = "") -> [Variable] {
     [("KEYSTORE", "node.p12"), ("TRUSTSTORE", "ca.jks")].flatMap { store, file -> [Variable] in
       [
@@ -56,31 +58,31 @@ package enum Certificate {
     }
   }
 
-  /// What tells a Java process where the users and passwords of SASL are (Java Platform, `Configuration` of
-  /// javax.security.auth.login).
+  /// The JVM option that points to the JAAS file with SASL credentials (see javax.security.auth.login.Configuration).
   package static let loginOption = "-Djava.security.auth.login.config=\(path)/jaas.conf"
 }
 
 extension ClusterContext {
-  /// Whether a listener is the nodes' own, by certificates, and no client's.
+  /// Whether this is the mutual TLS listener that is reserved for the cluster's nodes.
   func isForNodes(_ listener: Listener) -> Bool {
     nodesListener.map { listener.name.value.isSame(as: $0.name.value) } ?? false
   }
 
-  /// Whether the instance alone can reach a listener; a node by itself has no others that would come by its own.
+  /// Whether the listener is reachable only from the instance itself, as the nodes' listener is in a single-node
+  /// cluster.
   func isForInstance(_ listener: Listener) -> Bool {
     listener.isLocal || isForNodes(listener) && !hasPeers
   }
 
-  /// What brokers and controllers of a secured cluster are told beside their listeners.
+  /// The TLS and authorizer settings for the brokers and controllers of a secured cluster.
   var securityVariables: [Variable] {
     guard isSecured else { return [] }
     return Certificate.variables(prefix: "KAFKA_") + [
-      // Of listeners with users too, from Kafka 2.8 on only by a property of their own (KIP-684).
+      // This does not apply to SASL listeners. From Kafka 2.8, they have a per-listener property (KIP-684).
       .set("KAFKA_SSL_CLIENT_AUTH", "required"),
       .set("KAFKA_SSL_ENABLED_PROTOCOLS", release.takesOldTLS ? "TLSv1.2" : nil),
       .set("KAFKA_AUTHORIZER_CLASS_NAME", text: release.authorizer(in: mode)),
-      // Whoever comes by plain text is called so.
+      // Plaintext connections have the principal User:ANONYMOUS.
       .set(
         "KAFKA_SUPER_USERS",
         text: Certificate.principal(Certificate.kafka) + (plaintext == nil ? "" : ";User:ANONYMOUS")

@@ -3,28 +3,28 @@ package import Catalog
 
 /// A node: one EC2 instance with one broker.
 package struct ClusterNode: Sendable {
-  /// Its place among the cluster's nodes, from 0.
+  /// The node's zero-based position in the cluster's node list.
   package let index: Int
   /// The broker id.
   package let id: Int
-  /// Where the profile gives it its id.
+  /// Where the profile sets the broker id.
   package let mark: SourceMark?
-  /// The name that clients and peers resolve.
+  /// The host name that clients and other nodes connect to.
   package let host: String
   /// The Availability Zone, which is the broker's rack.
   package let zone: Sourced<String>?
   /// The fixed private address, if the profile gives one.
   package let address: String?
-  /// The EC2 instance type.
   package let instanceType: Sourced<String>
   /// The instance's memory in MiB.
   package let memory: Int
-  /// The server id in the ZooKeeper ensemble, where it runs one: the 1-based place in the ensemble's list.
+  /// The ZooKeeper server id (the 1-based position in the ensemble), or nil if the node runs no ZooKeeper server.
   package let zooKeeperServerID: Int?
-  /// The node id of its KRaft controller, where it has one: the broker's own, when one process is both.
+  /// The KRaft controller's node id, or nil if the node runs no controller.
+  ///
+  /// In combined mode it equals the broker id.
   package let controllerID: Int?
 
-  /// Makes a node.
   package init(
     index: Int,
     id: Int,
@@ -49,14 +49,13 @@ package struct ClusterNode: Sendable {
     self.controllerID = controllerID
   }
 
-  /// The architecture of its processors.
   package var architecture: Architecture { InstanceType.architecture(of: instanceType.value) }
-  /// Whether its broker is one of the controllers.
+  /// Whether one process is both broker and controller (combined mode).
   var isBrokerController: Bool { controllerID == id }
 }
 
 extension [ClusterNode] {
-  /// Their Availability Zones, each once.
+  /// The distinct Availability Zones, in node order.
   package var zones: [String] {
     var zones: [String] = []
     for zone in compactMap(\.zone?.value) where !zones.contains(zone) { zones.append(zone) }

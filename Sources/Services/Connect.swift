@@ -4,7 +4,6 @@ import Findings
 import YAML
 
 extension Service {
-  /// Kafka Connect.
   package static let connect: Service = Service(
     name: "connect",
     title: "Kafka Connect",
@@ -14,12 +13,12 @@ extension Service {
         in: release,
         image: "cp-kafka-connect",
         port: 8083,
-        // It keeps everything else in topics.
+        // Only plugins need a volume: Connect stores its state in topics.
         volumes: [ServiceFacts.Volume(directory: "connect-plugins", path: "/connect-plugins")]
       )
     },
     heap: Heap(divisor: 8, bounds: 512...4096),
-    // Its connectors.
+    // Connectors may call AWS.
     usesInstanceRole: true,
     images: Images(
       names: [
@@ -28,67 +27,69 @@ extension Service {
       ],
       alternatives: { ["\($0)-base"] },
       sample: { $0.sampleConnect },
-      // Pull request 121 of github.com/confluentinc/kafka-connect-datagen.
+      // Source: pull request 121 of github.com/confluentinc/kafka-connect-datagen.
       architectures: [
         "cnfldemos/kafka-connect-datagen": { version in
           version.map { $0 < Version(0, 6, 0) ? [.x86_64] : [.x86_64, .aarch64] }
         }
       ],
-      // Its script takes all from variables without the prefix (docker-entrypoint.sh of github.com/debezium/container-images).
+      // Debezium's image reads its settings from variables without the CONNECT_ prefix (docker-entrypoint.sh of
+      // github.com/debezium/container-images).
       foreign: ["debezium/connect"]
     ),
-    signs: ["CONNECT_BOOTSTRAP_SERVERS"],
+    identifyingVariables: ["CONNECT_BOOTSTRAP_SERVERS"],
     portVariables: ["CONNECT_REST_PORT", "CONNECT_LISTENERS"],
     settings: { release in
-      [afterBroker, ("environment", settingsOfConverters(in: release))]
+      [afterBroker, ("environment", converterSettings(in: release))]
     },
     command: { _ in ["bash", "-c", .literal(start)] },
     licensedVariables: [
       "CLASSPATH", "CONNECT_PRODUCER_INTERCEPTOR_CLASSES", "CONNECT_CONSUMER_INTERCEPTOR_CLASSES",
     ],
     variables: connectVariables,
-    // Its connectors read and write any topic, and make their own.
+    // Connectors may read, write and create any topic.
     acls: { _ in [ACL(.topic, [.all]), ACL(.group, [.all]), ACL(.transactionalID, [.all])] },
-    probe: { $0.probeOfPort($0.port) },
-    // It asks the name among peers, which is the broker's container here, by curl, which is gone from 8.3 on (healthcheck.sh of
-    // kafka-connect-base in github.com/confluentinc/kafka-images).
+    probe: { $0.portProbe($0.port) },
+    // The image's health check calls the advertised host name, which here resolves to the broker's container. It also
+    // needs curl, which was removed in 8.3 (healthcheck.sh of kafka-connect-base in
+    // github.com/confluentinc/kafka-images).
     hasFaultyHealthCheck: true,
     // Kafka's documentation, "Kafka Connect", "REST API".
     statusPath: "",
-    // Brokers make no topics by themselves here, and without the last two settings (KIP-158, release 6.0) a source says RUNNING and
-    // never writes; -1 stands for the brokers' defaults. The connector is Kafka's own example.
+    // Kafka's example connector. Topic auto-creation is off, so without the two `topic.creation` settings (KIP-158,
+    // release 6.0) a source connector reports RUNNING but never writes. -1 selects the broker default.
     firstRequest: Request(
       path: "connectors",
       type: "application/json",
       body:
         #"{"name": "first", "config": {"connector.class": "FileStreamSource", "file": "/etc/services", "topic": "first", "#
         + #""topic.creation.default.partitions": "-1", "topic.creation.default.replication.factor": "-1"}}"#,
-      remark: "from 7.2 on, this connector needs /usr/share/filestream-connectors in CONNECT_PLUGIN_PATH"
+      remark: "on release 7.2 and later, first add /usr/share/filestream-connectors to CONNECT_PLUGIN_PATH"
     ),
     state: State(
       names: ["GROUP_ID", "CONFIG_STORAGE_TOPIC", "OFFSET_STORAGE_TOPIC", "STATUS_STORAGE_TOPIC"].map {
         ("CONNECT_\($0)", nil)
       },
       earlierNames: earlierNames,
-      loss: "Connect would begin without connectors: those that run are known to group and topics of other names",
+      loss: "Connect would start with no connectors, because its group id or storage topic names change",
       finding: .connectChanged,
       plugins: Plugins(noun: "connectors", finding: .connectImageChanged)
     )
   )
 }
 
-/// The names of group and topics that version 0.1 gave, in the order of `State.names`.
+/// The group id and topic names that version 0.1 used, in the order of `State.names`.
 private let earlierNames = [
   "compose-connect-group", "docker-connect-configs", "docker-connect-offsets", "docker-connect-status",
 ]
 
-/// How the container starts.
+/// The container's start script.
 ///
-/// Nothing but the cluster itself tells whether version 0.1 made it, whose names were the same for all clusters: those
-/// are taken where its topics are and those of today's names aren't. Brokers are listed first, since one that has just
-/// started knows no topics until then.
+/// Version 0.1 used the same group id and topic names for every cluster, and only the cluster's topics reveal whether
+/// that version created it. The script uses the old names if the old config topic exists and the new one does not. It
+/// lists the brokers first, because a broker that has just started reports no topics until it has metadata.
 private let start = """
-  # A cluster that version 0.1 made has its connectors in topics of other names, and goes on with them.
+  # Keep the old group and topic names in a cluster that version 0.1 created.
   kafka() { env -i PATH="$$PATH" "$$@" --bootstrap-server "$$CONNECT_BOOTSTRAP_SERVERS"; }
   if [ "$$CONNECT_CONFIG_STORAGE_TOPIC" = "$$CONNECT_GROUP_ID-configs" ] && [ -z "$$CONNECT_SECURITY_PROTOCOL" ]; then
     until kafka kafka-broker-api-versions | grep -q id: && topics=$$(kafka kafka-topics --list); do sleep 5; done
@@ -101,7 +102,7 @@ private let start = """
 
   """
 
-private func settingsOfConverters(in release: Release) -> Node {
+private func converterSettings(in release: Release) -> Node {
   var environment: Mapping = [
     "CONNECT_KEY_CONVERTER": "org.apache.kafka.connect.storage.StringConverter",
     "CONNECT_VALUE_CONVERTER": "io.confluent.connect.avro.AvroConverter",
@@ -117,27 +118,27 @@ private func settingsOfConverters(in release: Release) -> Node {
 private func connectVariables(_ context: ServiceContext) -> [Variable] {
   let factor = Node.integer(context.cluster.replicationFactor)
   let registry = context.url(of: .schemaRegistry)
-  // What the workers of a Connect cluster have in common, and where it keeps its connectors; a file's own names stay, since
-  // a cluster of other names would begin without any.
+  // The group id and storage topics identify a Connect cluster. Keep any names that the compose file sets, because
+  // Connect would start with no connectors under new names.
   let name = "\(context.cluster.name)-connect"
   let names = [
     ("CONNECT_GROUP_ID", name), ("CONNECT_CONFIG_STORAGE_TOPIC", "\(name)-configs"),
     ("CONNECT_OFFSET_STORAGE_TOPIC", "\(name)-offsets"), ("CONNECT_STATUS_STORAGE_TOPIC", "\(name)-status"),
   ]
-  // The workers' own topics, and those of sinks, of sources, and of dead letters and new topics (Worker.java of
-  // github.com/apache/kafka).
+  // Connect configures its clients separately: consumers for sinks, producers for sources, and an admin client for dead
+  // letter queues and topic creation (Worker.java of github.com/apache/kafka).
   let clients = ["CONSUMER_", "PRODUCER_", "ADMIN_"].flatMap {
     context.client.securityVariables(prefix: "CONNECT_\($0)")
   }
   return context.client.variables(prefix: "CONNECT_") + clients + [
-    .set("CONNECT_REST_ADVERTISED_HOST_NAME", text: context.nameAmongPeers),
-    // The image's own scripts read it, though Connect has a default.
+    .set("CONNECT_REST_ADVERTISED_HOST_NAME", text: context.hostNameForPeers),
+    // Connect has a default port, but the image's scripts need this variable.
     .set("CONNECT_REST_PORT", .integer(context.port)),
     .set("CONNECT_CONFIG_STORAGE_REPLICATION_FACTOR", factor),
     .set("CONNECT_OFFSET_STORAGE_REPLICATION_FACTOR", factor),
     .set("CONNECT_STATUS_STORAGE_REPLICATION_FACTOR", factor),
   ] + [registry.map { .address("CONNECT_VALUE_CONVERTER_SCHEMA_REGISTRY_URL", $0) }].compactMap(\.self) + [
-    // Without Schema Registry there is no Avro; a file may say another, and another registry.
+    // Avro requires Schema Registry. The compose file may override both the converter and the registry.
     Variable(
       name: "CONNECT_VALUE_CONVERTER",
       value: registry == nil
@@ -150,7 +151,7 @@ private func connectVariables(_ context: ServiceContext) -> [Variable] {
     ),
     .set("CONNECT_ZOOKEEPER_CONNECT", nil),
   ] + names.map { Variable(name: $0, value: .unlessSaid(.string($1))) } + [
-    // The folder of plug-ins on the data volume, behind the image's own (`plugin.path` as cp-all-in-one has it).
+    // Append the data volume's plugin directory to the image's own (the default is `plugin.path` from cp-all-in-one).
     Variable(
       name: "CONNECT_PLUGIN_PATH",
       value: .appended(
@@ -162,8 +163,9 @@ private func connectVariables(_ context: ServiceContext) -> [Variable] {
 }
 
 extension Release {
-  /// What cp-all-in-one runs for Connect: an image with one connector more, built on Connect of the release behind the
-  /// hyphen of its tag.
+  /// The Connect image that cp-all-in-one uses, which adds the datagen connector.
+  ///
+  /// The part of the tag after the hyphen is the Confluent Platform release that the image is built on.
   package var sampleConnect: String {
     let (connector, base) = Self.connectImages.at(number) ?? ("0.6.4", Version(7, 6, 0))
     return "cnfldemos/kafka-connect-datagen:\(connector)-\(base.text)"

@@ -2,7 +2,7 @@ import Catalog
 import YAML
 
 extension Service {
-  /// A KRaft controller in a container of its own.
+  /// A KRaft controller in a separate container.
   package static let controller: Service = Service(
     name: "controller",
     title: "Kafka controllers",
@@ -18,7 +18,8 @@ extension Service {
         volumes: [ServiceFacts.Volume(directory: "controller-data", path: "/var/lib/kafka/data")]
       )
     },
-    // By themselves where there can be several (Kafka documentation, "KRaft", advises so for production).
+    // Kafka recommends separate controllers for production (Kafka documentation, "KRaft"), so use them when there are
+    // enough nodes for a quorum.
     isDefault: { $0.isKRaft && $0.nodeCount > 2 },
     heap: Heap(divisor: 16, bounds: 256...1024, option: KRaft.endWithoutMemory),
     isClient: false,
@@ -29,7 +30,7 @@ extension Service {
       if options.isEmpty { return nil }
       let words = ["env"] + options + [Service.startScript]
       var command = Node(.sequence(words.map(Node.string)), isFlow: true)
-      command.comment = "The image has this variable, empty, with which Kafka doesn't start."
+      command.comment = "The image sets this variable to an empty value, which Kafka rejects."
       return command
     },
     unwantedVariables: \.emptyControllerVariables,
@@ -43,17 +44,17 @@ extension Service {
     hostNames: { HostNames(hostName: $0.hostNameOfController, aliases: []) },
     comments: { _ in
       [
-        "hostname": "This release's controllers tell each other their containers' host names.",
-        "KAFKA_ADVERTISED_LISTENERS": "Without a value it isn't set. The image has it, empty, which Kafka refuses.",
+        "hostname": "In this release, controllers advertise the container's host name.",
+        "KAFKA_ADVERTISED_LISTENERS": "Unsets the image's empty value, which Kafka rejects.",
       ]
     },
     ports: { context in
       context.cluster.controllerListeners.map { PublishedPort(port: $0.port, isLocal: !context.cluster.hasPeers) }
     },
-    // They are the brokers' too.
+    // The broker's definition already opens the controller ports.
     openings: { _, _ in [] },
     agent: MetricsAgent(port: MetricsAgent.quorumPort, process: "kafkaServer"),
-    probe: { $0.probeOfPort($0.cluster.controllerListeners.first?.port ?? $0.port) },
+    probe: { $0.portProbe($0.cluster.controllerListeners.first?.port ?? $0.port) },
     remark: { "node \($0.node.controllerID ?? $0.node.id), one of \($0.cluster.quorum.count)" }
   )
 }
@@ -70,13 +71,13 @@ private func controllerVariables(_ context: ServiceContext) -> [Variable] {
   variables += [
     .set("KAFKA_LISTENERS", text: listeners.map(\.bound).joined(separator: ",")),
     .set("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP", text: listeners.map(\.mapped).joined(separator: ",")),
-    // Topics are made by the controllers.
+    // The controllers create topics, so they need the topic defaults.
     .set("KAFKA_DEFAULT_REPLICATION_FACTOR", .integer(cluster.replicationFactor)),
     .set("KAFKA_MIN_INSYNC_REPLICAS", .integer(cluster.minInSyncReplicas)),
   ]
   variables += cluster.securityVariables
   KRaft.addProperties(of: cluster, to: &variables)
-  // It names listeners of the brokers, without which a controller doesn't start.
+  // This property lists broker listeners. A controller does not have them and would fail to start.
   variables.removeAll { $0.name == "KAFKA_EARLY_START_LISTENERS" }
   return variables
 }

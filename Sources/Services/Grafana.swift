@@ -1,9 +1,10 @@
 import YAML
 
 extension Service {
-  /// Grafana, which shows the board.
+  /// Grafana, which serves the dashboard.
   ///
-  /// Versions 13.2.0 and 13.2.1 can miss their plug-in for Prometheus (github.com/grafana/grafana issues 130921 and 131956).
+  /// Avoid versions 13.2.0 and 13.2.1, which can fail to load the Prometheus plugin (github.com/grafana/grafana issues
+  /// 130921 and 131956).
   package static let grafana: Service = Service(
     name: "grafana",
     title: "Grafana",
@@ -21,9 +22,9 @@ extension Service {
     neighbour: "prometheus",
     isClient: false,
     images: Images(hasVersionsOfItsOwn: true),
-    // Its documentation asks for 512 MB at least ("Install Grafana").
+    // Grafana needs at least 512 MB (Grafana documentation, "Install Grafana").
     settings: { _ in [("mem_limit", "768m")] },
-    // "Configure Grafana" of its documentation.
+    // Source: Grafana documentation, "Configure Grafana".
     variables: { context in
       let certificate = "\(Certificate.path)/node.pem"
       let https: [Variable] = [
@@ -31,11 +32,11 @@ extension Service {
         .set("GF_SERVER_CERT_KEY", text: certificate),
       ]
       return [
-        // Made on the node at first boot; compose reads it from the `.env` file beside it.
+        // Generated on the node at first boot. Compose reads it from the `.env` file.
         .set("GF_SECURITY_ADMIN_PASSWORD", text: "${\(password)}"),
         .set("GF_USERS_ALLOW_SIGN_UP", "false"),
-        .set("GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH", text: boardPath),
-        // It asks nobody on the Internet for anything.
+        .set("GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH", text: dashboardPath),
+        // Turn off all requests to the internet.
         .set("GF_ANALYTICS_REPORTING_ENABLED", "false"), .set("GF_ANALYTICS_CHECK_FOR_UPDATES", "false"),
         .set("GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES", "false"), .set("GF_PLUGINS_PREINSTALL_DISABLED", "true"),
       ] + (context.cluster.isClosed ? https : [])
@@ -46,12 +47,12 @@ extension Service {
       let folder = "/etc/grafana/provisioning"
       return [
         ServiceFile(path: "\(folder)/datasources/prometheus.yaml", source(in: cluster).yamlBytes),
-        ServiceFile(path: "\(folder)/dashboards/kafka.yaml", boards.yamlBytes),
-        ServiceFile(path: boardPath, Metrics(of: cluster).boardBytes, copy: Metrics.File.board),
+        ServiceFile(path: "\(folder)/dashboards/kafka.yaml", dashboardProvider.yamlBytes),
+        ServiceFile(path: dashboardPath, Metrics(of: cluster).boardBytes, copy: Metrics.File.board),
       ]
     },
-    // Its image has a user of its own, 472, and any other will do that may write to the folder (packaging/docker/run.sh of
-    // github.com/grafana/grafana).
+    // The image defaults to uid 472, but runs as any user that can write to the data directory (packaging/docker/run.sh
+    // of github.com/grafana/grafana).
     isOwnedByData: true,
     statusPath: "api/health",
     secrets: [password],
@@ -60,17 +61,17 @@ extension Service {
 }
 
 private let password = "GRAFANA_PASSWORD"
-private let boardPath = "/etc/grafana/boards/kafka.json"
+private let dashboardPath = "/etc/grafana/boards/kafka.json"
 
-/// Where boards are ("Provision Grafana" of its documentation).
-private var boards: Node {
+/// The dashboard provider (Grafana documentation, "Provision Grafana").
+private var dashboardProvider: Node {
   [
     "apiVersion": 1,
     "providers": [["name": "Kafka", "type": "file", "options": ["path": "/etc/grafana/boards"]]],
   ]
 }
 
-/// The Prometheus beside it, which in a closed cluster takes certificates alone.
+/// The data source for the Prometheus on the same node, which requires a client certificate in a fully secured cluster.
 private func source(in cluster: any ClusterContext) -> Node {
   let service = Service.prometheus
   var source: Mapping = [

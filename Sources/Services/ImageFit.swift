@@ -1,60 +1,62 @@
 package import Catalog
 import Text
 
-/// What is known of an image that a compose file or a profile has for a service.
+/// Whether an image from a compose file or profile is compatible with the cluster's release.
 package enum ImageFit: Sendable, Equatable {
-  /// It is of the release, or goes with it.
+  /// The image belongs to the release or is compatible with it.
   case fits
-  /// It is of a later patch of the release's line than the program knows.
+  /// The image is a later patch of the same release line than the program knows.
   case isLater(Version)
-  /// It doesn't, and why: what follows "which" in a sentence.
+  /// The image is incompatible; the text completes a sentence whose subject is the image.
   case doesNot(String)
-  /// What is behind its tag changes.
+  /// The tag is mutable, such as `latest`.
   case moves
-  /// Its tag doesn't tell.
+  /// The tag contains no recognisable version.
   case untold
 }
 
-/// Which images are a service's own, beside the one of its facts.
+/// How to recognise and check images for a service, other than its default image.
 package struct Images: Sendable {
-  /// The names of all that run it, whoever made them, and whatever their licence: those of Docker Hub's confluentinc,
-  /// apache, bitnami, wurstmeister and zookeeper, github.com/yahoo/CMAK, kafbat/kafka-ui and provectus/kafka-ui.
+  /// The names of all images that run the service, from any publisher and under any licence.
+  ///
+  /// Sources: confluentinc, apache, bitnami, wurstmeister and zookeeper on Docker Hub; github.com/yahoo/CMAK,
+  /// kafbat/kafka-ui and provectus/kafka-ui.
   var names: [String] = []
-  /// The names of others of Confluent's that do its work without a licence, from the name of its own.
+  /// Maps the default image's name to equivalent Confluent images that need no enterprise licence.
   var alternatives: @Sendable (String) -> [String] = { _ in [] }
-  /// The image that cp-all-in-one has for it in a release, if that isn't the service's own.
+  /// The image that cp-all-in-one uses in a release, if it differs from the default image.
   var sample: (@Sendable (Release) -> String)?
-  /// Whether its images have versions of their own, which aren't Confluent Platform's.
+  /// Whether the service is versioned independently of Confluent Platform.
   var hasVersionsOfItsOwn = false
-  /// The names of images with versions of their own beside those with the release's.
+  /// Independently versioned images of a service whose default image follows the release.
   var separate: [String] = []
-  /// The architectures of its images by their path, where they aren't Confluent's; a function of the version in the tag.
+  /// The architectures of non-Confluent images, keyed by image path and computed from the tag's version.
   var architectures: [String: @Sendable (Version?) -> [Architecture]?] = [:]
-  /// The paths on Docker Hub of images that do its work with variables and folders of their own.
+  /// Docker Hub paths of third-party images that use different variables and directories.
   var foreign: [String] = []
-  /// What the names of its variables begin with in those, and in its own.
+  /// The variable prefix in the third-party images, and its equivalent in the default image.
   var prefixes: (foreign: String, own: String)?
-  /// The names in its own of those whose rest is another there too.
+  /// Third-party variables that differ by more than the prefix, each with its equivalent in the default image.
   var otherNames: [String: String] = [:]
-  /// Variables that no image of its own reads, or starts with, each with what to do in its place.
+  /// Variables that the default image ignores or rejects, each with the help text to show.
   var unread: [String: String] = [:]
-  /// Where it listens in all of them when no variable says; nil for the port of its facts.
+  /// The port that all these images listen on by default; nil means `ServiceFacts.port`.
   var port: Int?
-  /// Whether an image with a version of its own goes with a release.
+  /// Checks an independently versioned image against a release.
   var fault: @Sendable (ImageReference, Release) -> ImageFit = { _, _ in .fits }
 }
 
 extension Release {
-  /// Whether the version behind an image is known, and goes with the release.
+  /// Checks whether an image has a known version that is compatible with this release.
   ///
-  /// `facts` are of the service that it is for; nil for one that isn't of the stack.
+  /// `facts` describes the service that will run the image, and is nil for a service that the program does not know.
   package func fit(of image: String, for facts: ServiceFacts?) -> ImageFit {
     let reference = ImageReference(image)
     let isConfluents = Self.isConfluents(reference.name)
     guard let facts else { return isConfluents ? confluentFit(of: reference, facts: nil) : .fits }
     let images = facts.service.images
     if reference.isAmong(images.foreign) {
-      return .doesNot("isn't Confluent's, and has variables and folders of its own")
+      return .doesNot("is not a Confluent image, and uses different variables and directories")
     }
     if images.hasVersionsOfItsOwn || images.separate.contains(reference.name) {
       return reference.isMoving ? .moves : images.fault(reference, self)
@@ -67,14 +69,14 @@ extension Release {
     return confluentFit(of: reference, facts: facts)
   }
 
-  /// An image with the release's number in its tag.
+  /// Checks an image whose tag should contain the release number.
   private func confluentFit(of reference: ImageReference, facts: ServiceFacts?) -> ImageFit {
     let isConfluents = Self.isConfluents(reference.name)
     if reference.name == "confluent-local" {
-      return .doesNot("is a Kafka by itself, with settings of its own")
+      return .doesNot("is a standalone Kafka with built-in settings")
     }
     if let facts, isConfluents, !images(of: facts).contains(reference.name) {
-      return .doesNot("isn't `\(ImageReference(facts.image).name)`")
+      return .doesNot("is not a `\(ImageReference(facts.image).name)` image")
     }
     let versions = reference.versions
     if versions.contains(number) { return .fits }
@@ -84,29 +86,29 @@ extension Release {
     if let later { return .isLater(later) }
     let other =
       versions.first { Release.named($0.text) != nil } ?? (isConfluents ? reference.leadingVersion : nil)
-    if let other { return .doesNot("is of release \(other.text), and the cluster is of \(version)") }
+    if let other { return .doesNot("is from release \(other.text), but the cluster uses \(version)") }
     if isConfluents, let named = reference.line {
       return named == (line.major, line.minor)
-        ? .moves : .doesNot("is of release \(named.major).\(named.minor), and the cluster is of \(version)")
+        ? .moves : .doesNot("is from release \(named.major).\(named.minor), but the cluster uses \(version)")
     }
     return reference.isMoving ? .moves : .untold
   }
 
-  /// Whether an image of that name is one of Confluent's, whichever registry it is in.
+  /// Whether the name is that of a Confluent image, in any registry.
   private static func isConfluents(_ name: String) -> Bool {
     name.utf8.starts(with: "cp-".utf8) || name == "confluent-local"
   }
 
-  /// The names of Confluent's images that do a service's work without a licence.
+  /// The names of the Confluent images that run a service without an enterprise licence.
   private func images(of facts: ServiceFacts) -> [String] {
     let own = ImageReference(facts.image).name
     return [own] + facts.service.images.alternatives(own)
   }
 
-  /// The architectures that an image exists for, where that is known.
+  /// The architectures that an image is published for, or nil if unknown.
   ///
-  /// Source for Confluent's: github.com/confluentinc/kafka-images issues 159 and 183. Whoever copies an image under
-  /// another name may have built it for another one.
+  /// Source for Confluent's images: github.com/confluentinc/kafka-images issues 159 and 183. An image under another
+  /// name may have been rebuilt for other architectures.
   package static func architectures(ofImage image: String) -> [Architecture]? {
     let reference = ImageReference(image)
     if let named = reference.architecture { return [named] }
@@ -117,8 +119,10 @@ extension Release {
     return reference.path.begins(with: "confluentinc/cp-") ? version.map(architectures(ofImagesOf:)) : nil
   }
 
-  /// The image that goes in the place of one that a compose file has for a service, if that one needs a licence or is
-  /// what the branch's file is known to have instead of the release's.
+  /// The image to use instead of the one in a compose file, or nil to keep it.
+  ///
+  /// An image is replaced if it needs an enterprise licence, or if the upstream branch is known to use a wrong tag or a
+  /// variable in its name.
   package func replacement(of image: String, for facts: ServiceFacts) -> String? {
     let isStray = strayTag.map { image == "\(ImageReference(facts.image).repository):\($0)" } ?? false
     let isUnnamed = namesImagesByVariables && image.utf8.contains(UInt8(ascii: "$"))
@@ -130,36 +134,37 @@ extension Release {
 }
 
 extension ImageReference {
-  /// Whether it is as Confluent published it, or a copy that kept the path; whoever builds an image can give it a start command of his
-  /// own.
+  /// Whether this is an image published by Confluent, or a mirror with the same path.
+  ///
+  /// A custom build may have a different start command.
   package var isPublished: Bool {
     ["confluentinc/", "cnfldemos/"].contains { "/\(path)".ends(with: "/\($0)\(name)") }
   }
 
-  /// Whether it is one of these paths on Docker Hub, or a copy that kept the path.
+  /// Whether the image has one of these Docker Hub paths, in any registry.
   fileprivate func isAmong(_ paths: [String]) -> Bool {
-    // Docker's own images have no path there.
+    // Docker Official Images are implicitly under `library/`.
     let path = path.includes("/") ? path : "library/\(path)"
     return paths.contains { "/\(path)".ends(with: "/\($0)") }
   }
 }
 
 extension Service {
-  /// What its own image calls a variable of a compose file, which may be for another's.
+  /// Translates a variable of a third-party image to its name in the default image.
   package func ownName(ofVariable name: String) -> String {
     if let own = images.otherNames[name] { return own }
     guard let prefixes = images.prefixes, let rest = name.rest(after: prefixes.foreign) else { return name }
     return prefixes.own + rest
   }
 
-  /// What to do in the place of a variable that its own image doesn't take; nil for any other.
+  /// The help text for a variable that the default image does not support; nil if it is supported.
   package func replacement(ofVariable name: String) -> String? { images.unread[name] }
 
-  /// The variables by which a compose file says where it listens: none of a broker's, which are the profile's.
+  /// The variables that set the service's port in a compose file, excluding broker listeners, which the profile sets.
   package func portVariables(ofFilesIn release: Release) -> [String] {
     portVariables.filter { !replacesVariable($0, release) }
   }
 
-  /// Where it listens when a compose file says nothing of it.
+  /// The port that the service listens on if the compose file sets none.
   package func usualPort(in release: Release) -> Int? { images.port ?? facts(release)?.port }
 }

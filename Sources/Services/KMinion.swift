@@ -2,7 +2,7 @@ import Catalog
 import YAML
 
 extension Service {
-  /// kminion, which knows how far consumers are behind (github.com/redpanda-data/kminion).
+  /// kminion, which exports consumer lag (github.com/redpanda-data/kminion).
   package static let kminion: Service = Service(
     name: "kminion",
     title: "kminion",
@@ -11,7 +11,8 @@ extension Service {
     heap: nil,
     images: Images(hasVersionsOfItsOwn: true),
     settings: { _ in [afterBroker, ("mem_limit", "128m")] },
-    // The keys of its docs/reference-config.yaml, which it knows in capitals too (`newConfig` in its config.go).
+    // kminion accepts the keys of its docs/reference-config.yaml as upper-case variables (`newConfig` in its
+    // config.go).
     variables: { context in
       let certificate = "\(Certificate.path)/node.pem"
       let tls: [Variable] = [
@@ -24,7 +25,7 @@ extension Service {
         .set("MINION_LOGDIRS_ENABLED", "false"), .set("EXPORTER_PORT", .integer(context.port)),
       ] + (context.client.securityProtocol.hasKeys ? tls : [])
     },
-    audience: .watchers,
+    audience: .scrapers,
     acls: { _ in
       [
         ACL(.topic, [.describe, .describeConfigs]), ACL(.group, [.describe]),

@@ -1,32 +1,31 @@
 package import Catalog
 import YAML
 
-/// What brokers and controllers have in common.
+/// Settings shared by brokers and controllers.
 package enum KRaft {
-  /// A listener of the controllers.
+  /// A controller listener.
   package struct Listener: Sendable {
-    /// Its name.
     package let name: String
-    /// Its port.
     package let port: Int
-    /// How it talks.
     package let securityProtocol: SecurityProtocol
 
-    /// On every address, in the form that release 7.9.0 takes too (KAFKA-18281).
+    /// The entry in `listeners`.
+    ///
+    /// An empty host binds all addresses; release 7.9.0 accepts only this form (KAFKA-18281).
     var bound: String { "\(name)://:\(port)" }
-    /// Its item of `listener.security.protocol.map`.
+    /// The entry in `listener.security.protocol.map`.
     var mapped: String { "\(name):\(securityProtocol.rawValue)" }
   }
 
-  /// The controllers' listener of a cluster in plain text.
+  /// The controller listener of a plaintext cluster.
   static let plain = Listener(name: "CONTROLLER", port: 9093, securityProtocol: .plaintext)
-  /// The one of a secured cluster.
+  /// The controller listener of a secured cluster.
   private static let secured = Listener(name: "QUORUM", port: 9095, securityProtocol: .ssl)
 
-  /// The controllers' listeners, the one first by which they are asked.
+  /// The controller listeners, starting with the one that nodes connect to.
   ///
-  /// An authorizer takes whoever comes by plain text for nobody, and brokers would never register. Nodes know each listener by
-  /// its name and its port, so while a cluster becomes a secured one it has two.
+  /// The authorizer treats plaintext connections as anonymous, so brokers could not register over them in a secured
+  /// cluster. Nodes identify a listener by name and port, so a cluster has both listeners while it migrates to TLS.
   package static func listeners(isSecured: Bool, _ plaintext: PlaintextUse?) -> [Listener] {
     if !isSecured { return [plain] }
     return switch plaintext {
@@ -36,7 +35,7 @@ package enum KRaft {
     }
   }
 
-  /// What a node of KRaft's is and whom it asks; nothing with ZooKeeper.
+  /// The node id, roles and quorum settings of a KRaft process; empty in ZooKeeper mode.
   static func variables(id: Int, roles: String, _ listeners: [Listener], in cluster: any ClusterContext) -> [Variable] {
     guard case .kraft(let clusterID, _) = cluster.metadata else { return [] }
     return [
@@ -48,7 +47,7 @@ package enum KRaft {
     ]
   }
 
-  /// The profile's broker properties go before what the program says of the same.
+  /// Adds the profile's broker properties, which override the program's defaults.
   static func addProperties(of cluster: any ClusterContext, to variables: inout [Variable]) {
     var places = Dictionary(zip(variables.map(\.name), variables.indices)) { first, _ in first }
     for (name, value) in cluster.brokerVariables {
@@ -60,30 +59,32 @@ package enum KRaft {
     }
   }
 
-  /// Whether a variable of a file says the same as the program, of another mode or in another way, such as `log.dirs`
-  /// beside `log.dir`.
+  /// Whether a compose file's variable must be removed because the program controls that setting.
+  ///
+  /// This includes settings for the other metadata mode, and synonyms such as `log.dirs` and `log.dir`.
   @Sendable static func replacesVariable(_ name: String, in release: Release) -> Bool {
     name == "CLUSTER_ID" || BrokerProperty.owner(ofVariable: name, in: release) != nil
   }
 
-  /// The id in the image's variable goes before the one that a volume was formatted with
-  /// (etc/confluent/docker/ensure of github.com/confluentinc/kafka-images).
+  /// Reserves CLUSTER_ID, which takes precedence over the id that the volume was formatted with.
+  ///
+  /// Source: etc/confluent/docker/ensure of github.com/confluentinc/kafka-images.
   static func ownerOfClusterID(_ variable: String) -> VariableOwner? {
     variable == "CLUSTER_ID" ? .key("cluster_id") : nil
   }
 
-  /// Java's option to end a process that runs out of memory, so that Docker starts it again.
+  /// Makes the JVM exit when it runs out of memory, so that Docker restarts it.
   ///
-  /// Without it such a broker may go on half dead, and keep its port.
+  /// Otherwise a broken broker may keep running with its port open.
   package static let endWithoutMemory = "-XX:+ExitOnOutOfMemoryError"
 
   static let portVariables = ["KAFKA_LISTENERS", "KAFKA_ADVERTISED_LISTENERS"]
 
-  /// What is known of Kafka's images, with the names of a service's own.
+  /// The image rules for brokers and controllers.
   ///
-  /// Others than Confluent's are those of Docker Hub's apache, bitnami (whose older ones are bitnamilegacy's), wurstmeister and
-  /// ubuntu, and of quay.io's debezium and strimzi.
-  /// The first takes the same variables, but keeps its data elsewhere.
+  /// The third-party images come from apache, bitnami (older tags: bitnamilegacy), wurstmeister and ubuntu on Docker
+  /// Hub, and from debezium and strimzi on quay.io. Apache's image accepts the same variables as Confluent's, but uses
+  /// another data directory.
   static func images(names: [String] = []) -> Images {
     Images(
       names: names,
@@ -92,8 +93,8 @@ package enum KRaft {
         "debezium/kafka", "strimzi/kafka", "ubuntu/kafka",
       ],
       prefixes: (foreign: "KAFKA_CFG_", own: "KAFKA_"),
-      unread: ["KAFKA_CREATE_TOPICS": "make the topics when the cluster is up, as its README says"],
-      // `listeners` of Kafka's documentation, "Broker Configs".
+      unread: ["KAFKA_CREATE_TOPICS": "create the topics after launch, as described in the cluster's README"],
+      // The default of `listeners` (Kafka documentation, "Broker Configs").
       port: 9092
     )
   }
@@ -104,16 +105,16 @@ package enum KRaft {
 }
 
 extension ClusterContext {
-  /// The controllers' listeners, the one first by which they are asked; none with ZooKeeper.
+  /// The controller listeners, starting with the one that nodes connect to; empty in ZooKeeper mode.
   var controllerListeners: [KRaft.Listener] {
     mode == .kraft ? KRaft.listeners(isSecured: isSecured, plaintext) : []
   }
 
-  /// The voters of the KRaft quorum, as every node's `controller.quorum.voters` has them.
+  /// The value of `controller.quorum.voters`, which is the same on every node.
   var controllerQuorumVoters: String {
     let port = (controllerListeners.first ?? KRaft.plain).port
     return quorum.map { node in
-      // On the only node the broker finds the other container by its service name.
+      // In a single-node cluster, the broker reaches the controller container by its service name.
       let host = hasIsolatedControllers && nodeCount == 1 ? Service.controller.name : node.host
       return "\(node.controllerID ?? node.id)@\(host):\(port)"
     }.joined(separator: ",")
@@ -121,24 +122,27 @@ extension ClusterContext {
 }
 
 extension ServiceContext {
-  /// The host name of a container with a controller, where the release's controllers tell it the other nodes (KAFKA-20380).
+  /// The host name to give a controller's container, in releases where controllers advertise it (KAFKA-20380).
   var hostNameOfController: String? {
     cluster.hasPeers && cluster.release.controllerAddress == .containerName ? node.host : nil
   }
 
-  /// Whether the service is a broker that has a controller in another container of its node.
+  /// Whether the service is a broker whose node also runs a separate controller container.
   package var isBesideController: Bool {
     facts.service == .broker && cluster.hasIsolatedControllers && node.controllerID != nil
   }
 
-  /// Whether the node's name stands for the instance in the service's container, and not for the broker's.
+  /// Whether the node's host name must resolve to the instance, not the broker's container, in this service's
+  /// container.
   ///
-  /// The quorum knows a controller in a container of its own by the node's name. So the broker reaches the controller by the
-  /// instance, and so does the controller itself when it leads and registers (KIP-919). Where the controller's container has that
-  /// host name, Docker 25 and later resolve the name to it (`buildEndpointDNSNames` of github.com/moby/moby), so there the other
-  /// services need the instance, and the controller doesn't.
+  /// The quorum addresses a separate controller by its node's host name. The broker therefore reaches that controller
+  /// through the instance, and so does the controller itself when it registers as the leader (KIP-919).
+  ///
+  /// If the controller's container has that host name, Docker 25 and later resolve the name to the container
+  /// (`buildEndpointDNSNames` of github.com/moby/moby). The other services then need the mapping, and the controller
+  /// does not.
   package var knowsNodeAsInstance: Bool {
-    if facts.service.usesPortsOfInstance { return true }
+    if facts.service.usesPublishedPorts { return true }
     if !cluster.hasIsolatedControllers || !cluster.hasPeers || node.controllerID == nil { return false }
     switch facts.service {
     case .broker: return true

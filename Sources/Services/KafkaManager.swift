@@ -2,7 +2,7 @@ import Catalog
 import YAML
 
 extension Service {
-  /// The web UI Kafka Manager.
+  /// The Kafka Manager web UI.
   package static let kafkaManager: Service = Service(
     name: "kafka-manager",
     title: "Kafka Manager",
@@ -23,9 +23,9 @@ extension Service {
     isDefault: isManagerDefault,
     heap: Heap(divisor: 32, bounds: 256...512),
     successor: Service.kafkaUI.name,
-    // It runs on an old Java 8.
+    // Its image has an old Java 8.
     readsAES: false,
-    // It asks ZooKeeper.
+    // It connects to ZooKeeper instead of bootstrapping from a broker.
     isClient: false,
     images: Images(
       names: ["kafka-manager", "cmak"],
@@ -35,12 +35,12 @@ extension Service {
         guard release.number < firstForAnyManager else { return .fits }
         guard let version = image.leadingVersion else { return .untold }
         return version.major < 3
-          ? .fits : .doesNot("needs a later ZooKeeper than \(release.zooKeeperVersion ?? "")")
+          ? .fits : .doesNot("requires a ZooKeeper version later than \(release.zooKeeperVersion ?? "")")
       }
     ),
-    signs: ["ZK_HOSTS"],
-    // A pid file left by a container that was killed would keep the next one from starting. The image's entrypoint takes options here
-    // (Dockerfile of github.com/hleb-albau/kafka-manager-docker).
+    identifyingVariables: ["ZK_HOSTS"],
+    // A pid file left by a killed container would block the next start. The image's entrypoint takes its options from
+    // `command` (Dockerfile of github.com/hleb-albau/kafka-manager-docker).
     settings: { _ in [("command", "-Dpidfile.path=/dev/null")] },
     openValues: ["KAFKA_MANAGER_AUTH_ENABLED": ["FALSE"]],
     variables: { context in
@@ -50,21 +50,21 @@ extension Service {
           "CONSUMER_PROPERTIES_FILE",
           text: context.cluster.isSecured ? "\(Certificate.path)/client.properties" : nil
         ),
-        // Both are made on the node at first boot; compose reads them from the `.env` file beside it.
+        // Both secrets are generated on the node at first boot. Compose reads them from the `.env` file.
         .set("APPLICATION_SECRET", text: "${\(sessionSecret)}"),
         .set("KAFKA_MANAGER_AUTH_ENABLED", "true"),
         .set("KAFKA_MANAGER_PASSWORD", text: "${\(managerPassword)}"),
       ]
     },
     certificateName: "kafka-manager",
-    // It asks the brokers for offsets alone.
+    // It only reads offsets from the brokers.
     acls: { _ in
       [ACL(.topic, [.describe]), ACL(.topic, [.read], on: "__consumer_offsets"), ACL(.group, [.describe, .read])]
     },
     uid: 0,
-    // What starts it is a script of bash's (sbt-native-packager, which makes it).
-    probe: { $0.probeOfPort($0.port) },
-    // The one path that it serves without a login (`basicAuthentication.excluded` of its application.conf).
+    // The image has bash, because sbt-native-packager generates a bash start script.
+    probe: { $0.portProbe($0.port) },
+    // The only path that needs no login (`basicAuthentication.excluded` in its application.conf).
     statusPath: "api/health",
     secrets: [sessionSecret, managerPassword],
     bootStep: "kafka-manager",
@@ -75,16 +75,16 @@ extension Service {
 private let sessionSecret = "APPLICATION_SECRET"
 private let managerPassword = "KAFKA_MANAGER_PASSWORD"
 
-/// Its Dockerfile starts from an image for amd64, and was last built in 2021 (github.com/hleb-albau/kafka-manager-docker).
+/// The image has an amd64 base and was last built in 2021 (github.com/hleb-albau/kafka-manager-docker).
 private let architectures: [Architecture] = [.x86_64]
 
-/// The first release whose ZooKeeper every Kafka Manager can use.
+/// The first release whose ZooKeeper works with every Kafka Manager version.
 private let firstForAnyManager = Version(5, 4, 0)
 
-/// From 3.0 on its Curator needs ZooKeeper 3.5, and 5.3 has 3.4 (github.com/yahoo/CMAK issue 731).
+/// Kafka Manager 3.0 needs ZooKeeper 3.5 for Curator, but release 5.3 ships 3.4 (github.com/yahoo/CMAK issue 731).
 private let versions = History((Version(5, 3, 1), "2.0.0.2"), (firstForAnyManager, "3.0.0.5"))
 
-/// It is the web UI of a cluster with ZooKeeper, on processors that there is an image for.
+/// Kafka Manager is the default web UI in ZooKeeper mode, if its image supports the architecture.
 @Sendable func isManagerDefault(_ cluster: DefaultCluster) -> Bool {
   !cluster.isKRaft && architectures.contains(cluster.architecture)
 }

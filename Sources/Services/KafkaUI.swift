@@ -2,8 +2,7 @@ import Catalog
 import YAML
 
 extension Service {
-  /// The web UI Kafka UI: the maintained one of the free ones with a login (github.com/kafbat/kafka-ui); it needs no
-  /// ZooKeeper.
+  /// Kafka UI, a free and maintained web UI that has a login and needs no ZooKeeper (github.com/kafbat/kafka-ui).
   package static let kafkaUI: Service = Service(
     name: "kafka-ui",
     title: "Kafka UI",
@@ -27,11 +26,11 @@ extension Service {
       hasVersionsOfItsOwn: true,
       architectures: ["ghcr.io/kafbat/kafka-ui": { _ in architectures }]
     ),
-    signs: ["KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS"],
+    identifyingVariables: ["KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS"],
     // Spring Boot's `server.port`.
     portVariables: ["SERVER_PORT"],
     settings: { _ in [afterBroker] },
-    // "Authentication" of its documentation.
+    // Kafka UI documentation, "Authentication".
     openValues: ["AUTH_TYPE": ["DISABLED"]],
     variables: kafkaUIVariables,
     hasHTTPS: true,
@@ -40,15 +39,15 @@ extension Service {
         ACL(.topic, [.describeConfigs, .read]), ACL(.group, [.describe]), ACL(.cluster, [.describe, .describeConfigs]),
       ]
     },
-    // All that its users do, but for users and ACLs, by which one could become anybody.
-    aclsToChange: { cluster in
-      // Its producer is of a later Kafka than the cluster, and writes so unless it is told.
+    // Everything except managing users and ACLs, which would allow privilege escalation.
+    readWriteACLs: { cluster in
+      // Its producer is newer than the cluster and is idempotent by default.
       let writes: [ACL.Operation] = cluster.release.hasIdempotentWrite ? [.idempotentWrite] : []
       return [ACL(.topic, [.all]), ACL(.group, [.all]), ACL(.cluster, [.describe, .describeConfigs] + writes)]
     },
-    // Its image's own user has an id that only the image knows.
+    // The image does not fix the uid of its default user.
     uid: 1000,
-    // Its image is Alpine's, without bash (api/Dockerfile of github.com/kafbat/kafka-ui).
+    // The image is based on Alpine and has no bash (api/Dockerfile of github.com/kafbat/kafka-ui).
     probe: { "nc -z localhost \($0.port)" },
     statusPath: health,
     secrets: [password],
@@ -63,7 +62,7 @@ private let password = "KAFKA_UI_PASSWORD"
 /// Source: the release workflow of github.com/kafbat/kafka-ui.
 private let architectures: [Architecture] = [.x86_64, .aarch64]
 
-/// Variables of github.com/kafbat/kafka-ui, documentation/compose.
+/// Source: documentation/compose of github.com/kafbat/kafka-ui.
 private func kafkaUIVariables(_ context: ServiceContext) -> [Variable] {
   let connect = context.url(of: .connect)
   return [
@@ -77,21 +76,21 @@ private func kafkaUIVariables(_ context: ServiceContext) -> [Variable] {
       "KAFKA_CLUSTERS_0_KSQLDBSERVER",
       context.url(of: .ksqldbServer) ?? context.url(of: .ksqlServer)
     ),
-    // Without it anyone is let in.
+    // Kafka UI requires no login by default.
     .set("AUTH_TYPE", "LOGIN_FORM"),
     .set("SPRING_SECURITY_USER_NAME", text: user),
-    // Made on the node at first boot; compose reads it from the `.env` file beside it.
+    // Generated on the node at first boot. Compose reads it from the `.env` file.
     .set("SPRING_SECURITY_USER_PASSWORD", text: "${\(password)}"),
   ] + (context.cluster.isClosed ? httpsVariables : [])
     + (context.cluster.isSecured ? [Variable(name: Service.readOnly, value: .unlessSaid("true"))] : [])
 }
 
 extension Service {
-  /// The variable with which Kafka UI changes nothing in the cluster, unless it is `false`.
+  /// The variable that makes Kafka UI read-only unless it is `false`.
   package static let readOnly = "KAFKA_CLUSTERS_0_READONLY"
 }
 
-/// Spring Boot's `server.ssl.key-store` and `server.ssl.key-store-password` ("Externalized Configuration" of its documentation).
+/// Sets `server.ssl.key-store` and its password (Spring Boot documentation, "Externalized Configuration").
 private var httpsVariables: [Variable] {
   [
     .set("SERVER_SSL_KEYSTORE", text: "file:\(Certificate.path)/node.p12"),

@@ -2,18 +2,15 @@ package import Findings
 import Text
 package import Catalog
 
-/// A listener of every broker.
+/// A listener that every broker has.
 package struct Listener: Sendable {
-  /// Its name.
   package let name: Sourced<String>
-  /// Its port, the same inside and outside of the container.
+  /// The port, which is the same on the instance and in the container.
   package let port: Sourced<Int>
-  /// How it talks.
   package let securityProtocol: Sourced<SecurityProtocol>
-  /// What it tells clients to connect to, on each node in the order of the nodes.
+  /// The advertised host of each node, in node order.
   package let advertisedHosts: Sourced<[AdvertisedHost]>
 
-  /// Makes a listener.
   package init(
     name: Sourced<String>,
     port: Sourced<Int>,
@@ -26,16 +23,15 @@ package struct Listener: Sendable {
     self.advertisedHosts = advertisedHosts
   }
 
-  /// What it tells clients of a node to connect to.
   package func advertisedHost(on node: ClusterNode) -> AdvertisedHost { advertisedHosts.value[node.index] }
 
-  /// Whether it is for clients on the instance alone.
+  /// Whether it advertises `localhost`, so that only clients on the instance can use it.
   package var isLocal: Bool { advertisedHosts.value.first == .localhost }
 
-  /// Whether it is for clients beyond the VPC: it advertises what the Internet knows the instance by.
+  /// Whether it advertises the instance's public address or host name, for clients outside the VPC.
   package var isPublic: Bool { advertises("public-") }
 
-  /// Whether it advertises what the instance metadata has at a path that begins so.
+  /// Whether it advertises an instance metadata value whose path starts with `path`.
   package func advertises(_ path: String) -> Bool {
     advertisedHosts.value.contains {
       if case .instanceMetadata(let own) = $0 { own.begins(with: path) } else { false }
@@ -43,17 +39,16 @@ package struct Listener: Sendable {
   }
 }
 
-/// What a listener tells clients to connect to.
+/// The host that a listener advertises to clients.
 package enum AdvertisedHost: Sendable, Equatable {
-  /// A name that is known now.
+  /// A host name that is known at render time.
   case name(String)
-  /// What EC2's instance metadata gives under a path at boot.
+  /// A path in the EC2 instance metadata, which is read at boot.
   case instanceMetadata(String)
 
-  /// The instance itself.
   package static let localhost = AdvertisedHost.name("localhost")
 
-  /// The host in a compose file, where the `.env` beside it has what is known at boot only.
+  /// The host as written in a compose file, where boot-time values refer to the `.env` file.
   var composeText: String {
     switch self {
     case .name(let name): name
@@ -61,7 +56,7 @@ package enum AdvertisedHost: Sendable, Equatable {
     }
   }
 
-  /// The variable of the `.env` file that holds what EC2's instance metadata gives under a path.
+  /// The name of the `.env` variable that holds an instance metadata value.
   package static func variable(ofInstanceMetadata path: String) -> String {
     path.uppercased().putting("_", for: "-")
   }

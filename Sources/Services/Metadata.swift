@@ -1,13 +1,12 @@
 package import Catalog
 
-/// Where a cluster keeps its metadata, and on which of its nodes.
+/// How a cluster stores its metadata, and on which nodes.
 package enum Metadata: Sendable {
-  /// In Kafka itself, under the cluster's id; these nodes have a vote.
+  /// KRaft mode, with the cluster id and the quorum's voters.
   case kraft(id: String, voters: [ClusterNode])
-  /// In ZooKeeper; the nodes stand in the order of their server ids.
+  /// ZooKeeper mode, with the nodes in server id order.
   case zookeeper(ensemble: [ClusterNode])
 
-  /// Which of the two it is.
   package var mode: Release.Mode {
     switch self {
     case .kraft: .kraft
@@ -15,10 +14,10 @@ package enum Metadata: Sendable {
     }
   }
 
-  /// The cluster's id; ZooKeeper makes one of its own, which no file has.
+  /// The cluster id; nil in ZooKeeper mode, where it is generated at runtime.
   package var id: String? { if case .kraft(let id, _) = self { id } else { nil } }
 
-  /// The nodes that keep them.
+  /// The KRaft voters or the ZooKeeper ensemble.
   package var nodes: [ClusterNode] {
     switch self {
     case .kraft(_, let voters): voters

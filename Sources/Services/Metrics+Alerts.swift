@@ -2,29 +2,28 @@ import Catalog
 package import YAML
 
 extension Metrics {
-  /// Something that somebody must be told of.
+  /// A Prometheus alerting rule.
   private struct Alert {
-    /// How soon somebody must act.
     enum Severity: String {
-      /// Clients notice the fault, or records are at risk.
+      /// Clients are affected, or records are at risk.
       case critical
-      /// The fault can become such a one.
+      /// The problem can become critical.
       case warning
     }
 
     let name: String
     let severity: Severity
-    /// The condition, in the language of Prometheus.
+    /// A PromQL expression.
     let condition: String
     /// How long the condition must hold before the alert fires.
     let duration: String
-    /// What is wrong and what to do, in a line: the node's user-data has room for no more.
+    /// What is wrong and what to do, in one line because the user-data has a size limit.
     let summary: String
   }
 
-  /// The alerts, as Prometheus reads them (Prometheus documentation, "Alerting rules").
+  /// The rules file (Prometheus documentation, "Alerting rules").
   package var alerts: Node {
-    let rules = (alertsOfKafka + alertsOfExporters).map { alert -> Node in
+    let rules = (kafkaAlerts + exporterAlerts).map { alert -> Node in
       [
         "alert": .string(alert.name), "expr": .string(alert.condition), "for": .string(alert.duration),
         "labels": (["cluster": .string(cluster.name), "severity": .string(alert.severity.rawValue)] as Node).inFlow,
@@ -34,54 +33,55 @@ extension Metrics {
     return ["groups": [["name": .string("Kafka \(cluster.name)"), "rules": Node(.sequence(rules))]]]
   }
 
-  /// Alerts by the metrics that brokers, controllers and ZooKeeper serve.
-  private var alertsOfKafka: [Alert] {
-    let keepers = cluster.mode == .kraft ? "controllers" : "ZooKeeper servers"
+  /// Alerts on broker, controller and ZooKeeper metrics.
+  private var kafkaAlerts: [Alert] {
+    let quorumMembers = cluster.mode == .kraft ? "controllers" : "ZooKeeper servers"
     return [
       Alert(
         name: "KafkaBrokerDown",
         severity: .critical,
         condition: "\(series("up", #"job="broker""#)) == 0",
-        duration: "\(Patience.down)m",
-        summary: "Broker {{ $labels.broker }} doesn't answer: `sudo kafka-node status` on its instance says why"
+        duration: "\(AlertDelay.down)m",
+        summary: "Broker {{ $labels.broker }} is not responding. Run `sudo kafka-node status` on its instance."
       ),
       Alert(
         name: "KafkaQuorumMemberDown",
         severity: .warning,
         condition: "\(series("up", #"job=~"controller|zookeeper""#)) == 0",
-        duration: "\(Patience.down)m",
+        duration: "\(AlertDelay.down)m",
         summary:
-          "The {{ $labels.job }} beside broker {{ $labels.broker }} doesn't answer: more than half of "
-          + "them must run"
+          "The {{ $labels.job }} on node {{ $labels.broker }} is not responding. "
+          + "Restart it before the quorum is lost."
       ),
       Alert(
         name: "KafkaOfflinePartitions",
         severity: .critical,
         condition: "max(\(series("kafka_controller_kafkacontroller_offlinepartitionscount"))) > 0",
-        duration: "\(Patience.unusable)m",
-        summary: "{{ $value }} partitions can't be read or written: start the brokers that are down"
+        duration: "\(AlertDelay.unusable)m",
+        summary: "{{ $value }} partitions are offline. Start the brokers that are down."
       ),
       Alert(
         name: "KafkaNoController",
         severity: .critical,
         condition: "sum(\(series("kafka_controller_kafkacontroller_activecontrollercount"))) != 1",
         duration: "1m",
-        summary: "{{ $value }} controllers are active instead of one: see that more than half of the \(keepers) run"
+        summary: "{{ $value }} active controllers, expected 1. Check that a majority of the \(quorumMembers) are up."
       ),
       Alert(
         name: "KafkaUnderMinIsr",
         severity: .critical,
         condition: "sum(\(series("kafka_server_replicamanager_underminisrpartitioncount"))) > 0",
-        duration: "\(Patience.unusable)m",
+        duration: "\(AlertDelay.unusable)m",
         summary:
-          "{{ $value }} partitions refuse writes with acks=all: start the brokers that are down, or lower the topic's min.insync.replicas"
+          "{{ $value }} partitions are under min ISR and reject acks=all writes. "
+          + "Start the brokers that are down, or lower min.insync.replicas."
       ),
       Alert(
         name: "KafkaUnderReplicated",
         severity: .warning,
         condition: "sum(\(series("kafka_server_replicamanager_underreplicatedpartitions"))) > 0",
-        duration: "\(Patience.lagging)m",
-        summary: "{{ $value }} partitions lack copies in sync: restart no broker until this ends"
+        duration: "\(AlertDelay.lagging)m",
+        summary: "{{ $value }} partitions are under-replicated. Do not restart a running broker."
       ),
       Alert(
         name: "KafkaUncleanElection",
@@ -89,7 +89,7 @@ extension Metrics {
         condition:
           "sum(increase(\(series("kafka_controller_controllerstats_uncleanleaderelectionspersec_total"))[15m])) > 0",
         duration: "0s",
-        summary: "Records are lost, because a copy that wasn't in sync leads a partition: send the latest again"
+        summary: "An unclean leader election lost records. Have producers resend recent records."
       ),
       Alert(
         name: "KafkaBrokerBusy",
@@ -97,31 +97,32 @@ extension Metrics {
         condition: "\(busyThreads) > 0.7",
         duration: "10m",
         summary:
-          "Broker {{ $labels.broker }} is busy {{ $value | humanizePercentage }} of the time: move "
-          + "partitions, or take larger instances"
+          "Broker {{ $labels.broker }} is {{ $value | humanizePercentage }} busy. "
+          + "Reassign partitions or use larger instances."
       ),
     ]
   }
 
-  /// Alerts by the metrics of the machines and of consumers.
-  private var alertsOfExporters: [Alert] {
+  /// Alerts on disk usage and consumer lag.
+  private var exporterAlerts: [Alert] {
     let lag = series("kminion_kafka_consumer_group_topic_lag")
     let consumed = series("kminion_kafka_consumer_group_topic_offset_sum")
-    let larger = "enlarge the volumes, or keep records for a shorter time"
+    let advice = "Enlarge the volumes or reduce retention."
     return [
       Alert(
         name: "KafkaDiskFilling",
         severity: .warning,
         condition: "\(usedDisk) > 0.8",
-        duration: "\(Patience.filling)m",
-        summary: "The data volume of broker {{ $labels.broker }} is {{ $value | humanizePercentage }} full: \(larger)"
+        duration: "\(AlertDelay.filling)m",
+        summary: "The data volume of broker {{ $labels.broker }} is {{ $value | humanizePercentage }} full. \(advice)"
       ),
       Alert(
         name: "KafkaDiskFullSoon",
         severity: .critical,
         condition: "\(secondsToFullDisk) < 86400",
         duration: "30m",
-        summary: "The data volume of broker {{ $labels.broker }} is full in {{ $value | humanizeDuration }}: \(larger)"
+        summary:
+          "The data volume of broker {{ $labels.broker }} will be full in {{ $value | humanizeDuration }}. \(advice)"
       ),
       Alert(
         name: "KafkaConsumerBehind",
@@ -129,8 +130,8 @@ extension Metrics {
         condition: "\(lag) > 1000 and \(lag) / rate(\(consumed)[10m]) > 600",
         duration: "10m",
         summary:
-          "Group {{ $labels.group_id }} is {{ $value }} records behind in topic {{ $labels.topic_name }}: "
-          + "see that its consumers run, or add some"
+          "Consumer group {{ $labels.group_id }} is {{ $value }} records behind on {{ $labels.topic_name }}. "
+          + "Check its consumers, or add more."
       ),
       Alert(
         name: "KafkaExporterDown",
@@ -138,21 +139,21 @@ extension Metrics {
         condition: "\(series("up", #"job=~"node-exporter|kminion""#)) == 0",
         duration: "10m",
         summary:
-          "{{ $labels.job }} beside broker {{ $labels.broker }} doesn't answer: `sudo docker logs {{ "
-          + "$labels.job }}` there says why"
+          "{{ $labels.job }} on node {{ $labels.broker }} is not responding. "
+          + "Run `sudo docker logs {{ $labels.job }}` there."
       ),
     ]
   }
 
-  /// The share of the time in which the threads of a broker work that are busiest: those for requests, or for the network.
+  /// The utilisation of a broker's busier thread pool (request handlers or network threads), from 0 to 1.
   var busyThreads: String {
     "1 - min by (broker) (\(series("", #"__name__=~"kafka_.+avgidlepercent",job="broker""#)))"
   }
 
-  /// How full each data volume is.
+  /// The used fraction of each data volume.
   var usedDisk: String { "1 - \(volume("avail")) / \(volume("size"))" }
 
-  /// In how many seconds each data volume is full at the rate of the last hours, a year at most.
+  /// Seconds until each data volume is full at the rate of the last six hours, capped at one year.
   var secondsToFullDisk: String {
     "clamp_max(\(volume("avail")) / clamp_min(-deriv(\(volume("avail"))[6h]), 1), 31536000)"
   }

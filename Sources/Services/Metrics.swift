@@ -1,45 +1,42 @@
 import Text
 package import YAML
 
-/// What watches a cluster by its metrics: the files of Prometheus and of Grafana.
+/// Generates the Prometheus and Grafana configuration for a cluster.
 ///
-/// They work with every release, and whoever has a Prometheus of his own loads them there.
+/// The files work with every release, and can also be loaded into an existing Prometheus.
 package struct Metrics: Sendable {
-  /// The names of the files in the cluster's folder.
+  /// File names in the cluster's output directory.
   package enum File {
-    /// Where Prometheus finds metrics.
     package static let targets = "prometheus.yml"
-    /// What Prometheus warns of.
     package static let alerts = "alerts.yml"
-    /// What Grafana shows.
     package static let board = "board.json"
   }
 
   let cluster: any ClusterContext
 
-  /// Makes the files of a cluster.
   package init(of cluster: any ClusterContext) { self.cluster = cluster }
 
-  /// Where containers of node-exporter have a folder of the data volume.
+  /// Where the node-exporter container mounts a directory of the data volume.
   static let dataPath = "/data"
 
-  /// Where metrics are: a service, the port of the instance, and the nodes that it runs on.
+  /// The scrape jobs: each service with its port on the instance and the nodes that run it.
   private var jobs: [(service: Service, port: Int, nodes: [ClusterNode])] {
     [Service.broker, .controller, .zookeeper, .nodeExporter, .kminion].compactMap { service in
-      // One of the operator's own has no port here.
+      // A custom service with the same name has no known port, and is skipped.
       guard let place = cluster.place(of: service), let port = service.agent?.port ?? place.port else { return nil }
       return (service, port, cluster.nodes.filter { place.on?.contains($0.id) ?? true })
     }
   }
 
-  /// Where all metrics are, in a text.
+  /// All scrape targets, separated by spaces.
   var targets: String {
     jobs.flatMap { job in job.nodes.map { "\($0.host):\(job.port)" } }.joined(separator: " ")
   }
 
-  /// The configuration of Prometheus (Prometheus documentation, "Configuration").
+  /// The Prometheus configuration (Prometheus documentation, "Configuration").
   ///
-  /// Each target has the name of its cluster, since one Prometheus can watch several, and the id of its node's broker.
+  /// Each target is labelled with its broker id and with the cluster name, because one Prometheus can monitor several
+  /// clusters.
   package var prometheus: Node {
     let jobs = jobs.map { service, port, nodes -> Node in
       let targets = nodes.map { node -> Node in
@@ -52,7 +49,8 @@ package struct Metrics: Sendable {
       if service == .nodeExporter && cluster.isClosed {
         job["scheme"] = "https"
         job["tls_config"] = [
-          "ca_file": authority, "cert_file": certificate, "key_file": certificate, "server_name": .string(service.name),
+          "ca_file": caCertificate, "cert_file": certificate, "key_file": certificate,
+          "server_name": .string(service.name),
         ]
       }
       job["static_configs"] = Node(.sequence(targets))
@@ -65,27 +63,28 @@ package struct Metrics: Sendable {
     ]
   }
 
-  /// Who may ask Prometheus and node-exporter: in a closed cluster whoever has a certificate of it (exporter-toolkit, "Web
-  /// configuration").
+  /// The web configuration of Prometheus and node-exporter (exporter-toolkit, "Web configuration").
+  ///
+  /// A fully secured cluster requires a client certificate from its CA.
   var web: Node {
     if !cluster.isClosed { return [:] }
     return [
       "tls_server_config": [
         "cert_file": certificate, "key_file": certificate, "client_auth_type": "RequireAndVerifyClientCert",
-        "client_ca_file": authority,
+        "client_ca_file": caCertificate,
       ]
     ]
   }
 
   private var certificate: Node { .string("\(Certificate.path)/node.pem") }
-  private var authority: Node { .string("\(Certificate.path)/ca.pem") }
+  private var caCertificate: Node { .string("\(Certificate.path)/ca.pem") }
 
-  /// The time series of a metric that belong to the cluster, in the language of Prometheus; `labels` narrow them.
+  /// A PromQL selector for this cluster's series of a metric, narrowed by `labels`.
   func series(_ metric: String, _ labels: String = "") -> String {
     "\(metric){cluster=\(cluster.name.jsonText)\(labels.isEmpty ? "" : ",\(labels)")}"
   }
 
-  /// The time series about the file system of the data volumes.
+  /// A PromQL selector for a filesystem metric of the data volumes.
   func volume(_ metric: String) -> String {
     series("node_filesystem_\(metric)_bytes", "mountpoint=\(Self.dataPath.jsonText)")
   }

@@ -2,42 +2,44 @@ package import Catalog
 import Text
 package import YAML
 
-/// The agent in the process of a broker, a controller or a ZooKeeper server that serves its metrics in Prometheus' format.
+/// The Java agent that exposes the Prometheus metrics of a broker, controller or ZooKeeper server.
 ///
-/// It is jmx_exporter (github.com/prometheus/jmx_exporter), which Confluent's images have from release 6.2 on (base/pom.xml of
-/// github.com/confluentinc/common-docker).
+/// The agent is jmx_exporter (github.com/prometheus/jmx_exporter). Confluent's images include it from release 6.2
+/// (base/pom.xml of github.com/confluentinc/common-docker).
 package struct MetricsAgent: Sendable {
-  /// The port of the instance at which the metrics are.
+  /// The metrics port on the instance.
   package let port: Int
-  /// The name that the image's start script gives the process, as it does without the agent (`kafka-server-start.sh` and
-  /// `zookeeper-server-start.sh` of github.com/apache/kafka).
+  /// The process name that the start script uses by default (`kafka-server-start.sh` and `zookeeper-server-start.sh` of
+  /// github.com/apache/kafka).
   let process: String
 
-  /// The port at which the agent listens in its container: the customary one of jmx_exporter.
+  /// The port inside the container, by jmx_exporter's convention.
   package static let targetPort = 9404
-  /// The ports of the instance that are for metrics; a node has a controller or a ZooKeeper server beside its broker, and never both.
+  /// The metrics ports on the instance.
+  ///
+  /// Controllers and ZooKeeper servers share one port, because a node never runs both.
   package static let (brokerPort, quorumPort) = (9404, 9405)
 
-  /// The folder of a node with the agent's rules, and for older images with the agent.
+  /// The directory on the node that holds the agent's rules and, for older images, the agent itself.
   private static let folder = "/etc/kafka-node/metrics"
-  /// Where the containers have that folder.
+  /// The mount point of that directory in the containers.
   private static let path = "/etc/kafka-metrics"
-  /// The place of the agent's rules on the node.
+  /// The path of the agent's rules on the node.
   package static let rulesPlace = "\(folder)/agent.yml"
-  /// How the containers mount the folder, in compose's short form.
+  /// The bind mount, in Compose's short syntax.
   package static let mount: Node = .string("\(folder):\(path):ro")
 
-  /// The command of a container that loads the agent, and then runs what the container would run without.
+  /// Wraps a container's command so that it loads the agent.
   ///
-  /// EXTRA_ARGS reaches the server and none of Kafka's tools. Without an agent in the image the server starts without metrics: the JVM
-  /// would end if a file were missing.
+  /// EXTRA_ARGS applies to the server but not to Kafka's command-line tools. If the agent is missing, the server starts
+  /// without metrics, because the JVM would exit on a missing `-javaagent` file.
   package func command(before given: Node?, in release: Release) -> Node {
     let folder = release.hasMetricsAgent ? "/usr/share/java/cp-base-new" : Self.path
     let rules = "\(Self.path)/agent.yml"
     let words = given?.sequence ?? []
     let rest = given?.scalar?.text ?? (words.isEmpty ? Service.startScript : #""$$@""#)
     let script = """
-      # Serves metrics for Prometheus, if the agent for it is there.
+      # Load the Prometheus JMX exporter if it is installed.
       for agent in \(folder)/jmx_prometheus_javaagent-*.jar; do
         if [ -f "$$agent" ] && [ -f \(rules) ]; then metrics="-javaagent:$$agent=\(Self.targetPort):\(rules)"; fi
       done
@@ -48,10 +50,10 @@ package struct MetricsAgent: Sendable {
     return Node(.sequence(["bash", "-c", .literal(script)] + (words.isEmpty ? [] : ["bash"] + words)))
   }
 
-  /// The agent's rules: which metrics it serves, some 50 beside those of the Java process, of the 9,000 that a broker has.
+  /// The agent's rules, which export the JVM metrics and about 50 of a broker's 9,000 metrics.
   ///
-  /// The names are those of Strimzi's and Confluent's own rules, `kafka_DOMAIN_TYPE_NAME`. All releases have these beans and
-  /// attributes (seen with Kafka 2.3.1, 3.9.2 and 4.3.1), and all versions of the agent these keys.
+  /// The names follow Strimzi's and Confluent's rules: `kafka_DOMAIN_TYPE_NAME`. All releases have these beans and
+  /// attributes (checked with Kafka 2.3.1, 3.9.2 and 4.3.1), and all agent versions accept these keys.
   package static var rules: Node {
     func rule(_ pattern: String, _ name: String, _ type: String, labels: Node? = nil) -> Node {
       var rule: Mapping = ["pattern": .string(pattern), "name": .string(name), "type": .string(type)]
@@ -83,7 +85,7 @@ package struct MetricsAgent: Sendable {
           "kafka_$1_$2_$3_total",
           "COUNTER"
         ),
-        // Its other attributes are in nanoseconds.
+        // Use OneMinuteRate, because this bean's other attributes are in nanoseconds.
         rule(
           "kafka.server<type=(\\w+), name=(RequestHandlerAvgIdlePercent)><>OneMinuteRate",
           "kafka_server_$1_$2",
@@ -102,15 +104,17 @@ package struct MetricsAgent: Sendable {
 }
 
 extension Release {
-  /// Whether its images have the agent; for earlier ones a boot step fetches it.
+  /// Whether the release's images include the agent.
+  ///
+  /// For earlier releases, a boot step downloads it.
   package var hasMetricsAgent: Bool { Version(6, 2, 0) <= number }
 }
 
 extension Service {
-  /// The agent for its metrics, in a cluster that has them.
+  /// The service's metrics agent, or nil if the cluster has no `metrics`.
   package func metricsAgent(in cluster: any ClusterContext) -> MetricsAgent? { cluster.hasMetrics ? agent : nil }
 
-  /// All that it publishes on the instance, its metrics among them.
+  /// All ports that the service publishes on the instance, including its metrics port.
   package func publishedPorts(_ context: ServiceContext) -> [PublishedPort] {
     ports(context)
       + [metricsAgent(in: context.cluster)].compactMap(\.self).map {

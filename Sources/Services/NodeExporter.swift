@@ -1,7 +1,7 @@
 import YAML
 
 extension Service {
-  /// node-exporter, which has the metrics of the machine.
+  /// node-exporter, which exports disk, CPU and memory metrics.
   package static let nodeExporter: Service = Service(
     name: "node-exporter",
     title: "node-exporter",
@@ -10,7 +10,7 @@ extension Service {
         .nodeExporter,
         image: "prom/node-exporter:v1.12.1",
         port: 9100,
-        // By an empty folder of the data volume it knows how full that is. Nothing else of the node has to be mounted.
+        // Mounting one empty directory is enough to measure the data volume's usage.
         volumes: [ServiceFacts.Volume(directory: "node-exporter", path: Metrics.dataPath)]
       )
     },
@@ -31,7 +31,7 @@ extension Service {
     },
     variables: { _ in [] },
     certificateName: "node-exporter",
-    audience: .watchers,
+    audience: .scrapers,
     files: { [ServiceFile(path: "/etc/node-exporter/web.yml", Metrics(of: $0).web.yamlBytes)] },
     uid: 1000
   )

@@ -1,19 +1,16 @@
-/// A port of the nodes that others connect to.
+/// A port on the nodes that must be reachable from other hosts.
 package struct Opening: Sendable {
-  /// The port.
   package let port: Int
-  /// What listens there.
+  /// What listens on the port; also used as the description of the security group rule.
   package let what: String
-  /// Whether the other nodes connect to it.
+  /// Whether other nodes connect to the port.
   package let forNodes: Bool
-  /// Whether clients do.
   package let forClients: Bool
-  /// Whether only administrators do.
   package let forAdministrators: Bool
-  /// Whether a Prometheus reads metrics there.
+  /// Whether Prometheus scrapes the port.
   package var isForMetrics = false
 
-  /// Who connects, for people.
+  /// Who connects to the port, as text for display.
   package var who: String {
     [forClients ? "clients" : nil, forNodes ? "nodes" : nil, forAdministrators ? "administrators" : nil]
       .compactMap(\.self).joined(separator: ", ")
@@ -24,7 +21,7 @@ package struct Opening: Sendable {
     Opening(port: port, what: what, forNodes: true, forClients: false, forAdministrators: false)
   }
 
-  /// The ports of a service that clients connect to, and the services of the other nodes; of a web UI, administrators.
+  /// A service's ports: open to clients and other nodes, or to administrators if the service is a web UI.
   static func forClients(_ facts: ServiceFacts, in cluster: any ClusterContext) -> [Opening] {
     let forCertificates = facts.service.certificatePort(in: cluster).map {
       Opening(
@@ -43,15 +40,15 @@ package struct Opening: Sendable {
         Opening(
           port: published.port,
           what: facts.service.name,
-          forNodes: cluster.hasPeers && (service.isForClients || service.audience == .watchers),
+          forNodes: cluster.hasPeers && (service.isForClients || service.audience == .scrapers),
           forClients: service.isForClients && !cluster.isClosed,
           forAdministrators: !service.isForClients,
-          isForMetrics: service.audience == .watchers
+          isForMetrics: service.audience == .scrapers
         )
       }
   }
 
-  /// The port of a service's metrics: for Prometheus, which may run on another node or be the operator's own.
+  /// A service's metrics port, open to a Prometheus on another node or outside the cluster.
   private static func metrics(of service: Service, in cluster: any ClusterContext) -> [Opening] {
     [service.metricsAgent(in: cluster)].compactMap(\.self).map { agent in
       Opening(
@@ -65,7 +62,7 @@ package struct Opening: Sendable {
     }
   }
 
-  /// Every port of a cluster of some services that something outside its own node connects to, Kafka's own first.
+  /// All ports that are reached from outside a node, with Kafka's ports first.
   package static func all(of services: [ServiceFacts], in cluster: any ClusterContext) -> [Opening] {
     let brokers = services.filter { $0.service == .broker }
     let others = services.filter { $0.service != .broker }

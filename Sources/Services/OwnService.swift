@@ -3,64 +3,54 @@ import Catalog
 import Text
 package import YAML
 
-/// A service of the operator's own, such as an exporter or a proxy: what the profile says of it.
+/// A custom service that the profile defines, such as an exporter or a proxy.
 package struct OwnService: Sendable {
-  /// A port that it publishes.
   package struct Port: Sendable {
-    /// The instance's port.
+    /// The port on the instance.
     package let port: Int
-    /// The container's port.
+    /// The port in the container.
     package let target: Int
-    /// Where the profile asks for it.
+    /// Where the profile declares the port.
     package let mark: SourceMark?
-    /// Whether the other nodes may connect.
     package var isForNodes = false
-    /// Whether clients may.
     package var isForClients = false
-    /// Whether administrators may.
     package var isForAdministrators = false
 
-    /// Makes a port that the instance alone can reach.
+    /// Creates a port that is reachable only from the instance.
     package init(port: Int, target: Int, mark: SourceMark?) {
       self.port = port
       self.target = target
       self.mark = mark
     }
 
-    /// Whether nobody beyond the instance may connect.
+    /// Whether the port is reachable only from the instance.
     var isLocal: Bool { !isForNodes && !isForClients && !isForAdministrators }
   }
 
-  /// Its name.
   package let name: String
-  /// Its image.
   package let image: String
-  /// The ports that it publishes.
   package var ports: [Port] = []
-  /// Its folders of the data volume.
+  /// The service's directories on the data volume.
   package var volumes: [ServiceFacts.Volume] = []
-  /// What it mounts from the instance, in compose's short form.
+  /// Bind mounts from the instance, in Compose's short syntax.
   package var mounts: [Node] = []
-  /// The files that it brings.
   package var files: [ServiceFile] = []
-  /// Whether it is a Java process whose heap the profile says.
+  /// Whether the profile sets a JVM heap size for the service.
   package var hasHeap = false
-  /// What the compose file says of it beside that, by compose's keys.
+  /// Additional Compose keys.
   package var settings: [(key: String, value: Node)] = []
-  /// Whether it is in the instance's own network, where it publishes nothing and listens where it will.
+  /// Whether the service uses `network_mode: host`, and therefore publishes no ports.
   package var usesHostNetwork = false
 
-  /// Makes a service of nothing but an image.
   package init(name: String, image: String) {
     self.name = name
     self.image = image
   }
 
-  /// The variable that every Java process reads its options from (Java Platform, "JAVA_TOOL_OPTIONS" of the JVM Tool
-  /// Interface).
+  /// Every JVM reads options from this variable (JVM Tool Interface specification, "JAVA_TOOL_OPTIONS").
   private static let heapVariable = "JAVA_TOOL_OPTIONS"
 
-  /// The facts about it, which no release changes.
+  /// The service's facts, which are the same in every release.
   package var facts: ServiceFacts {
     let own = self
     let service = Service(
@@ -107,18 +97,19 @@ package struct OwnService: Sendable {
   }
 }
 
-/// A file that a service brings: written by user-data below a folder of the program's, and mounted read-only.
+/// A configuration file that the user-data writes and that a service mounts read-only.
 package struct ServiceFile: Sendable {
-  /// Its path in the container, or on the node.
+  /// The path in the container, or on the node.
   package private(set) var path: String
-  /// The file's text.
   package let content: String
-  /// The part of the text that the operator chose.
+  /// The part of the content that comes from the profile.
+  ///
+  /// Only a change to this part requires a new instance.
   package let choice: String
-  /// Its name in the cluster's folder, from where the node can have it once it is up; nil for what a service can't start without.
+  /// The file's name in the output directory if a node can fetch it after boot; nil if the service needs it to start.
   package let copy: String?
 
-  /// Makes a file of the operator's own.
+  /// Creates a file whose whole content comes from the profile.
   package init(path: String, content: String) {
     self.path = path
     self.content = content
@@ -126,7 +117,7 @@ package struct ServiceFile: Sendable {
     copy = nil
   }
 
-  /// Makes a file of the program's, which a running node needs anew only if the operator chose otherwise.
+  /// Creates a generated file, which a running node needs again only if `choice` changes.
   package init(path: String, _ content: [UInt8], choice: String = "", copy: String? = nil) {
     self.path = path
     self.content = String(decoding: content, as: UTF8.self)
@@ -134,7 +125,6 @@ package struct ServiceFile: Sendable {
     self.copy = copy
   }
 
-  /// The same file elsewhere.
   package func moved(to path: String) -> ServiceFile {
     var file = self
     file.path = path
@@ -143,6 +133,6 @@ package struct ServiceFile: Sendable {
 }
 
 extension Service {
-  /// Where a file of the service's is on the instance.
+  /// The path of one of the service's files on the instance.
   package func place(of file: ServiceFile) -> String { "/etc/kafka-node/services/\(name)\(file.path)" }
 }

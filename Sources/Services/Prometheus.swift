@@ -2,7 +2,7 @@ import Catalog
 import YAML
 
 extension Service {
-  /// Prometheus, which collects the metrics and knows the alerts.
+  /// Prometheus, which scrapes the metrics and evaluates the alerts.
   package static let prometheus: Service = Service(
     name: "prometheus",
     title: "Prometheus",
@@ -47,14 +47,15 @@ extension Service {
         ServiceFile(path: "/etc/prometheus/web.yml", metrics.web.yamlBytes),
       ]
     },
-    // Its image runs as nobody, who may not write to a folder that is mounted (Dockerfile of github.com/prometheus/prometheus).
+    // The image runs as `nobody`, which cannot write to the mounted directory (Dockerfile of
+    // github.com/prometheus/prometheus).
     isOwnedByData: true,
-    usesPortsOfInstance: true
+    usesPublishedPorts: true
   )
 }
 
 extension ServiceFacts {
-  /// The facts about a service that watches clusters of any release; its image is there for all architectures.
+  /// The facts of a monitoring service, whose image supports all releases and architectures.
   static func monitoring(
     _ service: Service,
     image: String,

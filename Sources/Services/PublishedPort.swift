@@ -2,13 +2,13 @@ package import Findings
 
 /// A port that a container publishes on its instance.
 package struct PublishedPort: Sendable {
-  /// The instance's port.
+  /// The port on the instance.
   package let port: Int
-  /// The container's port.
+  /// The port in the container.
   package let target: Int
-  /// Whether the instance alone can reach it.
+  /// Whether the port is bound to 127.0.0.1.
   package let isLocal: Bool
-  /// Where the profile asks for it.
+  /// Where the profile declares the port.
   package let mark: SourceMark?
 
   init(port: Int, target: Int? = nil, isLocal: Bool = false, mark: SourceMark? = nil) {
@@ -18,12 +18,12 @@ package struct PublishedPort: Sendable {
     self.mark = mark
   }
 
-  /// The item of compose's `ports`.
+  /// The entry in Compose's `ports`.
   package var composeText: String { "\(isLocal ? "127.0.0.1:" : "")\(port):\(target)" }
 }
 
 extension ServiceFacts {
-  /// The ports of the facts, for everyone or for the instance alone.
+  /// The service's client and peer ports, bound to all addresses or to 127.0.0.1.
   package func publishedPorts(isLocal: Bool = false) -> [PublishedPort] {
     ([port].compactMap(\.self) + peerPorts).map { PublishedPort(port: $0, isLocal: isLocal) }
   }

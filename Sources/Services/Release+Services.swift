@@ -1,30 +1,30 @@
 package import Catalog
 package import YAML
 
-/// A cluster whose profile names no services.
+/// The inputs for choosing the default services when a profile lists none.
 package struct DefaultCluster: Sendable {
-  /// Its release.
   let release: Release
-  /// The number of its nodes.
   let nodeCount: Int
-  /// The architecture of its first node, which runs the web UI.
+  /// The architecture of the first node, which runs the web UI.
   let architecture: Architecture
-  /// Whether strangers can't use it: then it has nothing that does whatever it is asked by HTTP.
+  /// A secured cluster gets no default service that gives unauthenticated access to Kafka over HTTP.
   let isSecured: Bool
 
-  /// Whether it keeps its metadata in Kafka: the better of the release's modes.
+  /// Whether the release's preferred mode is KRaft.
   var isKRaft: Bool { release.modes[0] == .kraft }
 }
 
 extension Release {
-  /// The facts about the services that a profile can ask for, in the order in which they start.
+  /// The services that this release offers, in start order.
   package var services: [ServiceFacts] { Service.all.compactMap { $0.facts(self) } }
 
-  /// The facts about a service.
+  /// The facts of a service, or nil if this release does not have it.
   package func facts(of service: Service) -> ServiceFacts? { service.facts(self) }
 
-  /// The services of a cluster whose profile names none, on so many nodes: in the better of the release's modes, and
-  /// none whose licence is in doubt; `architecture` is that of the first node, which runs the web UI.
+  /// The services of a cluster whose profile lists none.
+  ///
+  /// They use the release's preferred mode and exclude any service with an unclear licence. `architecture` is that of
+  /// the first node, which runs the web UI.
   package func defaultServices(nodes: Int, architecture: Architecture, isSecured: Bool = false) -> [Service] {
     let cluster = DefaultCluster(
       release: self,
@@ -35,7 +35,7 @@ extension Release {
     return services.map(\.service).filter { $0.isDefault(cluster) }
   }
 
-  /// The program's own compose file for the release, in the shape of the upstream one, with services of the operator's own.
+  /// The built-in compose file for this release, modelled on the upstream file, plus the given custom services.
   package func base(with own: [ServiceFacts] = []) -> Node {
     var entries = Mapping()
     for facts in services + own {
@@ -47,5 +47,5 @@ extension Release {
   }
 }
 
-/// A service of the base that starts after the broker.
+/// The Compose setting that starts a service after the broker.
 let afterBroker = (key: "depends_on", value: (["broker"] as Node).inFlow)

@@ -2,7 +2,6 @@ import Catalog
 import YAML
 
 extension Service {
-  /// Confluent REST Proxy.
   package static let restProxy: Service = Service(
     name: "rest-proxy",
     title: "REST Proxy",
@@ -13,31 +12,31 @@ extension Service {
     heap: Heap(divisor: 32, bounds: 256...1024),
     images: Images(
       names: ["cp-kafka-rest"],
-      // Its image stops with it (`configure` of github.com/confluentinc/kafka-rest-images).
-      unread: ["KAFKA_REST_PORT": "remove it; `KAFKA_REST_LISTENERS` has the port"]
+      // The image exits if this variable is set (`configure` of github.com/confluentinc/kafka-rest-images).
+      unread: ["KAFKA_REST_PORT": "remove it, and set the port in `KAFKA_REST_LISTENERS`"]
     ),
-    signs: ["KAFKA_REST_BOOTSTRAP_SERVERS"],
+    identifyingVariables: ["KAFKA_REST_BOOTSTRAP_SERVERS"],
     portVariables: ["KAFKA_REST_LISTENERS"],
     settings: { _ in [afterBroker, ("environment", ["KAFKA_REST_HOST_NAME": "rest-proxy"])] },
     variables: { context in
-      // It hands clients its address by this name (UriUtils of github.com/confluentinc/kafka-rest).
+      // REST Proxy uses this host name in the URLs that it returns (UriUtils of github.com/confluentinc/kafka-rest).
       [.set("KAFKA_REST_HOST_NAME", text: context.node.host)]
         + [.address("KAFKA_REST_BOOTSTRAP_SERVERS", context.client.bootstrapServers)]
         + context.client.securityVariables(prefix: "KAFKA_REST_CLIENT_")
         + [
           .address("KAFKA_REST_SCHEMA_REGISTRY_URL", context.url(of: .schemaRegistry)),
-          // Consumers are made at one instance, and clients must be able to tell which.
+          // A consumer lives on one REST Proxy instance, so each instance needs a unique id.
           .set("KAFKA_REST_ID", text: context.runsOnSeveralNodes ? "rest-proxy-\(context.node.id)" : nil),
         ]
     },
     isForNodes: false,
-    // It does what anyone asks who reaches it.
+    // Anyone who can reach REST Proxy gets these permissions.
     acls: { _ in [ACL(.topic, [.describeConfigs, .read, .write]), ACL(.group, [.read])] },
-    comments: { _ in ["KAFKAREST_HEAP_OPTS": "Not KAFKA_REST_."] },
-    probe: { $0.probeOfPort($0.port) },
-    // Its API v2, which every release has (REST Proxy API reference of Confluent's documentation).
+    comments: { _ in ["KAFKAREST_HEAP_OPTS": "Not a typo."] },
+    probe: { $0.portProbe($0.port) },
+    // API v2 exists in every release (Confluent documentation, REST Proxy API reference).
     statusPath: "brokers",
-    // "List Brokers" of its API v3.
+    // API v3, "List Brokers".
     brokersPath: { release, cluster in
       release.number >= Version(6, 0, 0) ? "v3/clusters/\(cluster)/brokers" : nil
     },

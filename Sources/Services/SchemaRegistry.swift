@@ -2,7 +2,6 @@ import Catalog
 import YAML
 
 extension Service {
-  /// Confluent Schema Registry.
   package static let schemaRegistry: Service = Service(
     name: "schema-registry",
     title: "Schema Registry",
@@ -20,37 +19,40 @@ extension Service {
     ownTopic: "_schemas",
     images: Images(
       names: ["cp-schema-registry", "schema-registry"],
-      // Its image stops with it (`configure` of github.com/confluentinc/schema-registry-images).
-      unread: ["SCHEMA_REGISTRY_PORT": "remove it; `SCHEMA_REGISTRY_LISTENERS` has the port"]
+      // The image exits if this variable is set (`configure` of github.com/confluentinc/schema-registry-images).
+      unread: ["SCHEMA_REGISTRY_PORT": "remove it, and set the port in `SCHEMA_REGISTRY_LISTENERS`"]
     ),
-    signs: ["SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS", "SCHEMA_REGISTRY_KAFKASTORE_CONNECTION_URL"],
+    identifyingVariables: [
+      "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS", "SCHEMA_REGISTRY_KAFKASTORE_CONNECTION_URL",
+    ],
     portVariables: ["SCHEMA_REGISTRY_LISTENERS"],
     settings: { _ in [afterBroker, ("environment", ["SCHEMA_REGISTRY_HOST_NAME": "schema-registry"])] },
-    // `ssl.client.authentication` and, before it, `ssl.client.auth` of its configuration reference.
+    // `ssl.client.authentication` and its predecessor `ssl.client.auth` (Schema Registry configuration reference).
     openValues: [
       "SCHEMA_REGISTRY_SSL_CLIENT_AUTHENTICATION": ["NONE", "REQUESTED"], "SCHEMA_REGISTRY_SSL_CLIENT_AUTH": ["FALSE"],
     ],
     variables: schemaRegistryVariables,
-    // That of cp-demo of github.com/confluentinc.
+    // The same port as in github.com/confluentinc/cp-demo.
     certificatePort: 8085,
     acls: { _ in [ACL(.topic, [.all], on: "_schemas"), ACL(.group, [.all], on: "schema-registry")] },
-    probe: { $0.probeOfPort($0.port) },
-    // Schema Registry API reference of Confluent's documentation.
+    probe: { $0.portProbe($0.port) },
+    // Confluent documentation, Schema Registry API reference.
     statusPath: "subjects",
     firstRequest: Request(
       path: "subjects/first-value/versions",
       type: "application/vnd.schemaregistry.v1+json",
       body: #"{"schema": "{\"type\": \"string\"}"}"#
     ),
-    // Its configuration reference, `kafkastore.topic`.
+    // Schema Registry configuration reference, `kafkastore.topic`.
     state: State(
       names: [("SCHEMA_REGISTRY_KAFKASTORE_TOPIC", "_schemas")],
-      // By which its instances choose their leader.
+      // The group that the instances use to elect a leader.
       otherNames: [("SCHEMA_REGISTRY_SCHEMA_REGISTRY_GROUP_ID", "schema-registry")],
       // `createSchemaTopic` of KafkaStore.java of github.com/confluentinc/schema-registry.
       copies: copies,
       loss:
-        "Schema Registry would begin without schemas, and give others the ids that records have: its topic has another name"
+        "Schema Registry would start with no schemas and reuse the schema ids of existing records, "
+        + "because its topic name changes"
     )
   )
 }
@@ -60,15 +62,15 @@ private let copies = "SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR"
 private func schemaRegistryVariables(_ context: ServiceContext) -> [Variable] {
   let cluster = context.cluster
   var variables: [Variable] = [
-    // Peers forward writes to the leader by this name.
-    .set("SCHEMA_REGISTRY_HOST_NAME", text: context.nameAmongPeers),
+    // Other instances forward writes to the leader at this host name.
+    .set("SCHEMA_REGISTRY_HOST_NAME", text: context.hostNameForPeers),
     .set("SCHEMA_REGISTRY_KAFKASTORE_CONNECTION_URL", nil),
     .address("SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS", context.client.bootstrapURL),
   ]
   variables += context.client.securityVariables(prefix: "SCHEMA_REGISTRY_KAFKASTORE_")
   if let port = context.facts.service.certificatePort(in: cluster) {
     variables += [
-      // The services of the nodes go on by the first, and other instances of it by the second.
+      // The cluster's own services use HTTP. Other Schema Registry instances use HTTPS.
       .set("SCHEMA_REGISTRY_LISTENERS", text: "http://0.0.0.0:\(context.port),https://0.0.0.0:\(port)"),
       .set("SCHEMA_REGISTRY_INTER_INSTANCE_PROTOCOL", cluster.hasPeers ? "https" : nil),
     ]
@@ -78,6 +80,6 @@ private func schemaRegistryVariables(_ context: ServiceContext) -> [Variable] {
 }
 
 extension Service {
-  /// The service whose port version 0.2 published on the instance itself alone.
+  /// The service whose port version 0.2 bound to 127.0.0.1.
   package static var oncePublishedHere: Service { schemaRegistry }
 }

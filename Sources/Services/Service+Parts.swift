@@ -4,60 +4,63 @@ import Text
 package import YAML
 
 extension Service {
-  /// What a service keeps in Kafka: under other names it begins without any of it.
+  /// The state that a service stores in Kafka, and loses if its topic or group names change.
   package struct State: Sendable {
-    /// The variables that name it, each with what the service takes without; nil where it needs one.
+    /// The variables that name the state, each with the service's default, or nil if the variable is required.
     package let names: [(variable: String, standard: String?)]
-    /// Others that its rights follow and nothing is lost by.
+    /// Names that affect the service's ACLs but can change without data loss.
     package var otherNames: [(variable: String, standard: String?)] = []
-    /// The variable with the copies of the first, where a service that starts before all brokers would make fewer for good: so a boot
-    /// step makes that topic before.
+    /// The variable that sets the replication factor of the first topic.
+    ///
+    /// A boot step creates that topic, because the service would create it with too few replicas while brokers are
+    /// still starting.
     package var copies: String?
-    /// What version 0.1 called the same, in their order; a service that finds those in its cluster goes on with them.
+    /// The names that version 0.1 used, in the same order; the service keeps them if their topics exist.
     package var earlierNames: [String] = []
-    /// What begins without what, and why, when they change.
+    /// The message that explains what is lost if the names change.
     package let loss: String
-    /// The finding that they change.
+    /// The diagnostic id for a change of names.
     package var finding = Diagnostic.ID.stateChanged
-    /// What it needs besides, and only some images have; it is taken from the service's folder of the data volume too.
+    /// Plugins that the service needs, from its image or from its directory on the data volume.
     package var plugins: Plugins?
   }
 
-  /// What people add to an image.
+  /// Extensions that users add to an image.
   package struct Plugins: Sendable {
-    /// What they are called.
+    /// The plural noun for messages, such as "connectors".
     package let noun: String
-    /// The finding that another image may lack some.
+    /// The diagnostic id for an image change that may drop plugins.
     package let finding: Diagnostic.ID
   }
 
-  /// A first request by HTTP, which shows what a service is for.
+  /// An example HTTP request for the cluster's README.
   package struct Request: Sendable {
-    /// The path below its root.
+    /// The path, without a leading slash.
     package let path: String
     /// The media type of the body.
     package let type: String
     /// The body, in JSON.
     package let body: String
-    /// What to know before, if there is anything.
+    /// A prerequisite to show above the request.
     package var remark: String?
   }
 }
 
 extension Service {
-  /// The variables that name what it has in Kafka, each with what it takes without.
+  /// The variables that name the service's topics and groups, each with its default.
   package var namesInKafka: [(variable: String, standard: String?)] { (state?.names ?? []) + (state?.otherNames ?? []) }
 
-  /// Whether a variable of a compose file goes in a cluster, unless it is among `variables`: it says otherwise what the program says,
-  /// or who may come into a secured one.
+  /// Whether a compose file's variable is removed unless `variables` sets it.
+  ///
+  /// This applies to settings that the program controls, including access control in a secured cluster.
   package func replaces(_ variable: String, in cluster: any ClusterContext) -> Bool {
     replacesVariable(variable, cluster.release)
       || cluster.isSecured && makesBroker && BrokerProperty.isOwnedBySecurity(variable: variable, in: cluster.release)
   }
 
-  /// A variable of a compose file without what only Confluent's licensed features read; nil where nothing is left.
+  /// Removes the parts of a variable that need an enterprise licence, and returns nil if nothing remains.
   ///
-  /// Lists of classes and of their files may have others, which stay.
+  /// Other entries in class lists and class paths are kept.
   package func withoutLicensedParts(_ variable: Mapping.Entry) -> Mapping.Entry? {
     let isLicensed = licensedVariables.contains { pattern in
       pattern.ends(with: "*") ? variable.key.begins(with: pattern.before("*")) : variable.key.isSame(as: pattern)

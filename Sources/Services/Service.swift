@@ -1,260 +1,254 @@
 package import Catalog
 package import YAML
 
-/// What a service is: everything that the program knows about it, as data and as functions of the cluster round it.
+/// The definition of a service: its fixed properties, and its settings as functions of the cluster.
 ///
-/// Each service is a file of this folder and a line of `all`. Whoever sets up, places, publishes or describes a service
-/// asks it here, and knows none by its name.
+/// Each service has one file in this directory and one entry in `all`. Other modules read these properties instead of
+/// testing for a service by name.
 package struct Service: Sendable {
-  /// Where a service runs.
+  /// Which nodes run a service.
   package enum Placement: Sendable {
-    /// On the nodes that the profile names, or on all.
+    /// The nodes that the profile lists, or all nodes by default.
     case anywhere
-    /// On every node of the cluster.
     case everyNode
-    /// On the nodes that keep the cluster's metadata.
+    /// The nodes of the KRaft quorum or ZooKeeper ensemble.
     case quorum
-    /// On one node, for the whole cluster.
+    /// One node, which serves the whole cluster.
     case oneNode
   }
 
-  /// The heap of a service's Java process: a share of the instance's memory within bounds.
+  /// The default JVM heap size: a fraction of the instance's memory, within bounds.
   package struct Heap: Sendable {
-    /// The memory divided by this.
+    /// The heap is the instance's memory divided by this number.
     let divisor: Int
-    /// The least and the most, in MiB: what it starts with reliably, and what it has use for.
+    /// In MiB, from the smallest heap that starts reliably to the largest that is useful.
     let bounds: ClosedRange<Int>
-    /// Whether it takes its whole heap at once.
-    var isTakenAtOnce = false
-    /// Another option of its Java process.
+    /// Whether to allocate the whole heap at startup (`-Xms`).
+    var isPreallocated = false
+    /// An additional JVM option.
     var option: String?
 
-    /// The heap in MiB on an instance with so much memory in MiB.
+    /// The heap size in MiB for an instance with `memory` MiB.
     package func size(memory: Int) -> Int { min(max(memory / divisor, bounds.lowerBound), bounds.upperBound) }
   }
 
   /// Who connects to a service from other machines.
   package enum Audience: Sendable {
-    /// Clients, and the services of other nodes.
+    /// Clients, and services on other nodes.
     case clients
-    /// Administrators alone.
     case administrators
-    /// A Prometheus, on a node or elsewhere, and administrators.
-    case watchers
+    /// Prometheus, on a node or elsewhere, and administrators.
+    case scrapers
   }
 
-  /// How people log in to a web UI.
+  /// The login of a web UI.
   package struct Login: Sendable {
-    /// The user.
     package let user: String
-    /// The secret that is the password.
+    /// The name of the secret that holds the password.
     package let password: String
   }
 
-  /// Its name in the profile and in the compose file.
+  /// The name in the profile and in the compose file.
   package let name: String
-  /// What people call it.
+  /// The display name.
   package let title: String
-  /// Where it runs.
   package var placement: Placement = .anywhere
-  /// Its facts in a release; nil where the release doesn't have it.
+  /// The image, ports and volumes in a release; nil if the release does not have the service.
   package let facts: @Sendable (Release) -> ServiceFacts?
-  /// Whether a cluster has it whose profile names no services.
+  /// Whether the service runs when the profile lists no services.
   var isDefault: @Sendable (DefaultCluster) -> Bool = { _ in false }
-  /// Whether its licence is in doubt in a release, as Confluent's pages disagree on it.
+  /// Whether Confluent's documentation is inconsistent about the service's licence in a release.
   package var hasDoubtfulLicence: @Sendable (Release) -> Bool = { _ in false }
-  /// The heap of its Java process, where the profile says none; nil of one that may have no such process.
+  /// The default heap; nil if the service is not known to run a JVM.
   package let heap: Heap?
-  /// The service that does the same in a cluster without ZooKeeper, of one that reads everything from there.
+  /// For a service that requires ZooKeeper, its replacement in KRaft mode.
   package var successor: String?
-  /// The service that it reads, on whose node it has to be.
+  /// The service that this one queries and must share a node with.
   package var neighbour: String?
-  /// Whether its Java reads key stores that are encrypted with AES.
+  /// Whether the service's JVM can read AES-encrypted key stores.
   package var readsAES = true
-  /// The topic that nobody but it may write.
+  /// A topic that only this service may write to.
   package var ownTopic: String?
-  /// Whether it is the operator's own, and no part of Confluent Platform.
+  /// Whether this is a custom service defined in the profile.
   package var isOwn = false
-  /// Whether it connects to the brokers, as `ClientSettings` says.
+  /// Whether the service connects to the brokers with `ClientSettings`.
   package var isClient = true
-  /// Whether what runs in it takes its rights in AWS from the role of the instance.
+  /// Whether the service gets AWS credentials from the instance role.
   package var usesInstanceRole = false
-  /// Whether a file given with `--upstream` must have it.
+  /// Whether a file given with `--upstream` must contain the service.
   package var isNeededInFile = false
-  /// Which images are its own.
   var images = Images()
-  /// Variables without which it can't be: what tells it where an image has a name of its own.
-  var signs: [String] = []
-  /// Variables that say where it listens, by a port or by addresses of some.
+  /// Variables that identify the service when its image name is not recognised.
+  var identifyingVariables: [String] = []
+  /// Variables that set the service's port, either directly or as listener URLs.
   package var portVariables: [String] = []
-  /// What the program's own compose file says of it in a release, beside image and name, as cp-all-in-one has it.
+  /// The keys in the built-in compose file besides image and name, modelled on cp-all-in-one.
   var settings: @Sendable (Release) -> [(key: String, value: Node)] = { _ in [] }
-  /// The command that goes before the start script of Confluent's images, and ends with it, where a release needs one.
+  /// A wrapper around the start script of Confluent's images, for releases that need one.
   package var command: @Sendable (Release) -> Node? = { _ in nil }
-  /// Variables that its image has by itself and its process must not have.
+  /// Variables that the image sets but the process must not receive.
   ///
-  /// `command` takes them away. Where another one starts the container, they stand without a value, which makes Docker do so.
+  /// `command` unsets them. With a custom command they are listed without a value, which makes Docker unset them.
   package var unwantedVariables: @Sendable (Release) -> [String] = { _ in [] }
-  /// What the node's compose file says of it beside what all services have.
+  /// Compose keys that nodes add for this service only.
   package var runtime: [(key: String, value: Node)] = []
-  /// Variables that only licensed features read; a name that ends in `*` stands for all that begin so.
+  /// Variables that only licensed features read; a trailing `*` matches any suffix.
   package var licensedVariables: [String] = []
-  /// What sets a variable of the container, if the operator can't.
+  /// What controls a variable that the user may not set directly.
   var variableOwner: @Sendable (String, Release) -> VariableOwner? = { _, _ in nil }
-  /// Whether a variable of a compose file goes in every cluster, unless it is among `variables`.
+  /// Whether a compose file's variable is always removed, unless `variables` sets it.
   var replacesVariable: @Sendable (String, Release) -> Bool = { _, _ in false }
-  /// Values of variables with which it lets in whoever reaches it.
+  /// Variable values that turn authentication off.
   package var openValues: [String: Set<String>] = [:]
-  /// What the container is told.
+  /// The container's environment variables.
   package let variables: @Sendable (ServiceContext) -> [Variable]
-  /// The common name of its certificate, where that isn't the name of a client.
+  /// The certificate's common name, if it differs from the default in `commonName`.
   var certificateName: String?
-  /// Whether a secured cluster gives it a certificate; nil for one that has it whenever it has a common name.
+  /// Whether the service needs a certificate in a secured cluster; nil means whenever it has a common name.
   var needsCertificate: (@Sendable (any ClusterContext) -> Bool)?
-  /// Whether it finds the users and passwords of SASL in a file of a secured cluster.
+  /// Whether the service reads SASL credentials from a JAAS file in a secured cluster.
   package var hasLogins = false
-  /// The port at which a closed cluster lets clients in by HTTPS who have a certificate of one of its users; nil of a service that
-  /// anybody could do too much with.
+  /// The HTTPS port for users with a client certificate in a fully secured cluster.
+  ///
+  /// It is nil if the service would give every user too much access.
   package var certificatePort: Int?
-  /// Whether it speaks HTTPS in a closed cluster, at the port that it has anyway.
+  /// Whether the service's regular port uses HTTPS in a fully secured cluster.
   var hasHTTPS = false
-  /// Whether other nodes ask it, and not only clients.
+  /// Whether other nodes connect to the service, in addition to clients.
   var isForNodes = true
-  /// Who connects to it from other machines; to a web UI administrators, whatever stands here.
+  /// Who connects from other hosts; ignored for a web UI, which is always for administrators.
   var audience = Audience.clients
-  /// What it may do in a secured cluster, if it has a certificate of its own.
+  /// The ACLs of the service's own principal in a secured cluster.
   package var acls: @Sendable (any ClusterContext) -> [ACL] = { _ in [] }
-  /// The same where the profile lets its users change things, of a web UI that otherwise only reads.
-  package var aclsToChange: (@Sendable (any ClusterContext) -> [ACL])?
-  /// The names of the container in the compose network; nil for its service name alone.
+  /// The ACLs of a web UI whose read-only mode the profile turns off.
+  package var readWriteACLs: (@Sendable (any ClusterContext) -> [ACL])?
+  /// The container's names on the compose network; nil means only the service name.
   package var hostNames: (@Sendable (ServiceContext) -> HostNames)?
-  /// What makes a reader of the compose file stop, by the variable or compose's key that it stands above.
+  /// Comments for the generated compose file, keyed by the variable or Compose key that they explain.
   package var comments: @Sendable (ServiceContext) -> [String: String] = { _ in [:] }
-  /// What it publishes on the instance.
+  /// The ports that the service publishes on the instance.
   package var ports: @Sendable (ServiceContext) -> [PublishedPort] = {
     let service = $0.facts.service
     return $0.facts.publishedPorts(isLocal: service.isLocal(in: $0.cluster))
       + [service.certificatePort(in: $0.cluster)].compactMap(\.self).map { PublishedPort(port: $0) }
   }
-  /// The ports of the nodes that others connect to.
+  /// The ports that must be reachable from other hosts.
   var openings: @Sendable (ServiceFacts, any ClusterContext) -> [Opening] = { facts, cluster in
     Opening.forClients(facts, in: cluster)
   }
-  /// What serves its metrics, of a service of Kafka's or ZooKeeper's own.
+  /// The metrics agent, for brokers, controllers and ZooKeeper.
   var agent: MetricsAgent?
-  /// What it mounts beside its folders of the data volume and its files, in compose's short form.
+  /// Mounts other than `files` and the data volume directories, in Compose's short syntax.
   package var mounts: [Node] = []
-  /// The files that it brings.
+  /// Configuration files to mount into the container.
   package var files: @Sendable (any ClusterContext) -> [ServiceFile] = { _ in [] }
-  /// Whether it runs as the owner of its folders where its image would run as root.
+  /// Whether to run as the owner of the data directories in releases whose image would run as root.
   package var runsAsOwner = false
-  /// Whether it always runs as the owner of its folders, whichever user its image has.
+  /// Whether to run as the owner of the data directories regardless of the image's user.
   package var isOwnedByData = false
-  /// Whether it reaches its own node as it does the others: by the node's name and the ports of the instance.
-  var usesPortsOfInstance = false
-  /// The user id that its container runs as in a secured cluster, whose keys are that user's alone; nil for the one that the
-  /// images of the release have.
+  /// Whether the service reaches its own node like any other, by host name and published port.
+  var usesPublishedPorts = false
+  /// The uid that the container runs as, and that owns its private keys, in a secured cluster.
+  ///
+  /// If nil, the default uid of the release's images applies.
   package var uid: Int?
-  /// The command that tells whether it is well, by tools that all its images have; nil of one that no compose file checks.
+  /// The health check command, which may use only tools that all the service's images have; nil for no check.
   package var probe: @Sendable (ServiceContext) -> String? = { _ in nil }
-  /// Whether its image has a health check of its own that can't succeed on a node.
+  /// Whether the image's built-in health check always fails on a node.
   package var hasFaultyHealthCheck = false
-  /// The path below its root at which it answers HTTP 200 while it serves, without a login; nil for one that doesn't speak
-  /// HTTP.
+  /// A path that returns HTTP 200 without a login when the service is healthy; nil if it does not use HTTP.
   package var statusPath: String?
-  /// The path at which it tells of the brokers with their racks, in a release and a cluster of some id; nil where it doesn't.
+  /// The path that lists brokers and their racks, given a release and a cluster id; nil if there is none.
   package var brokersPath: @Sendable (Release, String) -> String? = { _, _ in nil }
-  /// A request to begin with, of one that clients talk to by HTTP.
+  /// An example request, for services with an HTTP API.
   package var firstRequest: Request?
-  /// What it keeps in Kafka, if it would be lost under other names.
+  /// State in Kafka that would be lost if its names changed.
   package var state: State?
-  /// The names of the secrets that it reads from the `.env` beside the compose file; each node makes its own.
+  /// The names of the secrets that the service reads from the `.env` file; each node generates its own.
   package var secrets: [String] = []
-  /// The boot step that follows when its node is up.
+  /// A boot step to run once the node is up.
   package var bootStep: String?
-  /// How people log in, of a web UI.
+  /// The login, if the service is a web UI.
   package var login: Login?
-  /// What `plan` says of it behind its name.
+  /// Text that `plan` prints after the service's name.
   package var remark: @Sendable (ServiceContext) -> String? = { _ in nil }
-  /// What to know when an upgrade crosses a release.
   var upgradeNotes: [UpgradeNote] = []
-  /// Variables without which it doesn't start on the data of an earlier release.
+  /// Variables that the service needs in order to start on data from an earlier release.
   var upgradeVariables: [UpgradeVariable] = []
 }
 
 extension Service {
-  /// Every service that the program knows, in the order in which they start.
+  /// All built-in services except `monitoring`, in start order.
   package static let all: [Service] = [
     .zookeeper, .controller, .broker, .schemaRegistry, .connect, .restProxy, .ksqlServer, .ksqldbServer, .kafkaManager,
     .kafkaUI,
   ]
 
-  /// The services that watch a cluster, which `metrics` in the profile brings.
+  /// The services that `metrics` in the profile adds.
   package static let monitoring: [Service] = [.nodeExporter, .kminion, .prometheus, .grafana]
 
-  /// What starts the process in each of Confluent's images (their Dockerfiles' `CMD`).
+  /// The start script of every Confluent image (`CMD` in their Dockerfiles).
   package static let startScript = "/etc/confluent/docker/run"
 
   private static let byName = Dictionary(uniqueKeysWithValues: all.map { ($0.name, $0) })
 
-  /// The service of a name.
   package static func named(_ name: String) -> Service? { byName[name] }
 
-  /// The common name of its certificate in a secured cluster; nil of one that needs none.
+  /// The common name of the service's certificate in a secured cluster; nil if it needs none.
   package var commonName: String? { certificateName ?? (isClient ? name : nil) }
 
-  /// Whether a secured cluster gives it a certificate.
+  /// Whether the service gets a certificate in a secured cluster.
   package func hasCertificate(_ cluster: any ClusterContext) -> Bool {
     needsCertificate?(cluster) ?? (commonName != nil)
   }
 
-  /// Whether it can be of any version: a web UI, or Connect, whose images people make with connectors of their own.
-  package var mayMove: Bool { images.hasVersionsOfItsOwn || state?.plugins != nil }
+  /// Whether a mutable image tag is tolerated: for independently versioned services, and for Connect, whose images are
+  /// often custom builds.
+  package var allowsMutableTag: Bool { images.hasVersionsOfItsOwn || state?.plugins != nil }
 
-  /// Whether a broker is made of it, so that it starts before all others: Kafka, and what keeps its metadata.
+  /// Whether this is a broker, controller or ZooKeeper server, which start before all other services.
   package var makesBroker: Bool { name == Service.broker.name || placement == .quorum }
 
-  /// Whether the tag of its image is the release: not of images that others number, or that people build with plug-ins.
+  /// Whether the image tag is the release number, unlike independently versioned images and custom builds with plugins.
   package var hasReleaseInTag: Bool { !images.hasVersionsOfItsOwn && state?.plugins == nil }
 
-  /// Whether it is a web UI, of which one serves the whole cluster.
+  /// Whether this is a web UI, which runs once per cluster.
   package var isUserInterface: Bool { login != nil }
 
-  /// Whether clients connect to it.
   var isForClients: Bool { audience == .clients && !isUserInterface }
 
-  /// Whether the instance alone can reach its own port: in a secured cluster that is so of whatever asks nobody for a password, unless
-  /// other nodes need it.
+  /// Whether the service's port is bound to 127.0.0.1.
+  ///
+  /// In a fully secured cluster this applies to every service without authentication, unless other nodes need it.
   package func isLocal(in cluster: any ClusterContext) -> Bool {
     if !cluster.isClosed || !isForClients { return false }
-    // Where each node has one, others are asked by HTTPS alone.
+    // If every node runs the service, traffic between nodes uses only the HTTPS port.
     let isEverywhere = (cluster.place(of: self)?.on?.count ?? cluster.nodeCount) == cluster.nodeCount
     return !isForNodes || !cluster.hasPeers || certificatePort(in: cluster) != nil && isEverywhere
   }
 
-  /// The port at which clients with a certificate come in, in a cluster that has it.
+  /// The HTTPS port for clients with a certificate, or nil if this cluster does not offer it.
   package func certificatePort(in cluster: any ClusterContext) -> Int? {
     cluster.isClosed && cluster.release.hasCertificatePorts ? certificatePort : nil
   }
 
-  /// How URLs of its own port begin.
+  /// The URL scheme of the service's regular port.
   package func scheme(in cluster: any ClusterContext) -> String { hasHTTPS && cluster.isClosed ? "https" : "http" }
 
-  /// What its Java process is told of a heap of so many MiB.
+  /// The JVM options for a heap of `size` MiB.
   package func heapOptions(_ size: Int) -> String {
-    "\(heap?.isTakenAtOnce == true ? "-Xms\(size)m " : "")-Xmx\(size)m\(heap?.option.map { " \($0)" } ?? "")"
+    "\(heap?.isPreallocated == true ? "-Xms\(size)m " : "")-Xmx\(size)m\(heap?.option.map { " \($0)" } ?? "")"
   }
 
-  /// What sets a variable of its container, if the operator can't; nil for one that is the operator's to set.
+  /// What controls a container variable, or nil if the user may set it.
   package func owner(of variable: String, in release: Release) -> VariableOwner? {
     facts(release)?.heapVariable == variable ? .heap : variableOwner(variable, release)
   }
 }
 
 extension Service: Hashable {
-  /// A service is known by its name.
+  /// Services are identified by name.
   package static func == (left: Service, right: Service) -> Bool { left.name == right.name }
 
-  /// A service is known by its name.
   package func hash(into hasher: inout Hasher) { hasher.combine(name) }
 }

@@ -3,73 +3,64 @@ import Text
 package import Catalog
 package import YAML
 
-/// What the services of a cluster see of it.
+/// The view of a cluster that service definitions depend on.
 package protocol ClusterContext: Sendable {
-  /// Its name.
   var name: String { get }
-  /// Its release.
   var release: Release { get }
-  /// Where it keeps its metadata.
   var metadata: Metadata { get }
-  /// Its nodes, in the profile's order.
+  /// The nodes, in profile order.
   var nodes: [ClusterNode] { get }
-  /// The listeners of every broker.
   var listeners: [Listener] { get }
-  /// The listener that brokers use among themselves.
   var interBrokerListener: Listener { get }
-  /// The listener of a secured cluster that is for its nodes.
+  /// The listener that a secured cluster reserves for its nodes.
   var nodesListener: Listener? { get }
-  /// How the services of a node, and the boot's questions, reach the brokers.
+  /// How services and boot steps connect to the brokers.
   var clientSettings: ClientSettings { get }
-  /// How clients of a secured cluster prove their user; nil where nobody proves anything.
+  /// How clients authenticate; nil if the cluster is not secured.
   var mechanism: ClientMechanism? { get }
-  /// Who still talks plain text to a secured cluster; nil for nobody.
+  /// Who still uses plaintext while the cluster migrates to TLS; nil if nobody does.
   var plaintext: PlaintextUse? { get }
-  /// Whether ZooKeeper talks by TLS, among its servers and with brokers.
+  /// Whether ZooKeeper uses TLS, both between servers and with brokers.
   var hasZooKeeperTLS: Bool { get }
-  /// How many copies the topics have that the services make for themselves.
+  /// The replication factor of the services' internal topics.
   var replicationFactor: Int { get }
-  /// How many copies of a topic must be in sync for a write with acks=all.
+  /// The default `min.insync.replicas`.
   var minInSyncReplicas: Int { get }
-  /// The same for the transaction log.
+  /// The min ISR of the transaction log.
   var transactionMinInSyncReplicas: Int { get }
-  /// The variables that set the profile's broker properties.
+  /// The profile's broker properties as environment variables.
   var brokerVariables: [(name: String, value: Node)] { get }
-  /// Whether its nodes serve metrics for Prometheus.
+  /// Whether the nodes expose Prometheus metrics.
   var hasMetrics: Bool { get }
 
-  /// Where a service runs: the ids of its nodes, nil for all; the host name of the first of them; and the port that its clients
-  /// connect to, if it has one. Nil for a service that the cluster doesn't have.
+  /// Where a service runs, or nil if the cluster does not have it.
+  ///
+  /// `on` holds the node ids (nil for all nodes), `firstHost` the first such node's host name, and `port` the client
+  /// port.
   func place(of service: Service) -> (on: Set<Int>?, firstHost: String, port: Int?)?
 }
 
 extension ClusterContext {
-  /// The number of its nodes.
   var nodeCount: Int { nodes.count }
-  /// Whether it has certificates and users.
+  /// Whether the cluster has TLS and authentication.
   package var isSecured: Bool { mechanism != nil }
-  /// Whether strangers can't use it.
+  /// Whether the cluster is fully secured, with no plaintext access left.
   package var isClosed: Bool { isSecured && plaintext == nil }
-  /// How it keeps its metadata.
   var mode: Release.Mode { metadata.mode }
-  /// The nodes that keep the metadata, in the order of their places.
+  /// The KRaft voters or the ZooKeeper ensemble, in order.
   var quorum: [ClusterNode] { metadata.nodes }
-  /// Whether any node has others.
+  /// Whether the cluster has more than one node.
   var hasPeers: Bool { nodeCount > 1 }
-  /// Whether its controllers run in containers of their own, and not within the brokers.
+  /// Whether the controllers run in separate containers instead of in the broker processes.
   var hasIsolatedControllers: Bool { place(of: .controller) != nil }
 }
 
-/// A service on a node: what its variables, ports and names follow from.
+/// A service on one node: the input for computing its variables, ports and host names.
 package struct ServiceContext: Sendable {
-  /// The facts about the service.
   package let facts: ServiceFacts
-  /// The node.
   package let node: ClusterNode
-  /// The cluster.
   package let cluster: any ClusterContext
 
-  /// Makes the context of a service on a node.
   package init(facts: ServiceFacts, node: ClusterNode, cluster: any ClusterContext) {
     self.facts = facts
     self.node = node
@@ -77,30 +68,28 @@ package struct ServiceContext: Sendable {
     client = cluster.clientSettings
   }
 
-  /// How the service reaches the brokers.
+  /// How the service connects to the brokers.
   package var client: ClientSettings
-  /// What each listener of the node's broker tells clients to connect to, in the order of the listeners.
+  /// The host that each listener advertises on this node, in listener order.
   var advertisedHosts: [AdvertisedHost] { cluster.listeners.map { $0.advertisedHost(on: node) } }
 
-  /// The port that the service's clients connect to.
   var port: Int { facts.port ?? 0 }
 
-  /// Whether the service runs on several nodes.
   var runsOnSeveralNodes: Bool { (cluster.place(of: facts.service)?.on?.count ?? cluster.nodeCount) > 1 }
 
-  /// The name by which instances of the same service on other nodes reach this one.
-  var nameAmongPeers: String { runsOnSeveralNodes ? node.host : facts.service.name }
+  /// The host name at which the service's instances on other nodes reach this one.
+  var hostNameForPeers: String { runsOnSeveralNodes ? node.host : facts.service.name }
 
-  /// The address of another service: on this node if it is there, otherwise on the first that has it.
+  /// The URL of another service, on this node if it runs here and otherwise on the first node that runs it.
   func url(of other: Service) -> String? {
     guard let place = cluster.place(of: other), let port = place.port else { return nil }
     let isHere = place.on?.contains(node.id) ?? true
     return "http://\(isHere ? other.name : place.firstHost):\(port)"
   }
 
-  /// A health check that starts no Java: bash opens the port.
+  /// A health check that opens the port with bash, which avoids starting a JVM.
   ///
-  /// Each image that is Confluent's has bash, and from 8.3 on neither curl, wget nor nc (github.com/confluentinc/common-docker,
-  /// base-java-micro/Dockerfile.ubi9).
-  func probeOfPort(_ port: Int) -> String { "bash -c '</dev/tcp/localhost/\(port)'" }
+  /// Every Confluent image has bash, but from 8.3 none has curl, wget or nc (base-java-micro/Dockerfile.ubi9 of
+  /// github.com/confluentinc/common-docker).
+  func portProbe(_ port: Int) -> String { "bash -c '</dev/tcp/localhost/\(port)'" }
 }

@@ -1,37 +1,36 @@
 package import Catalog
 
-/// The facts about a service in a release; a class, because they are handed on often and a service has many fields to copy.
+/// A service's image, ports and volumes in one release.
+///
+/// This is a class because it is passed around often and `Service` is expensive to copy.
 package final class ServiceFacts: Sendable {
-  /// A directory of the data volume with the path at which the container expects it.
+  /// A directory on the data volume, and where the container mounts it.
   package struct Volume: Sendable {
-    /// The directory below the mount.
+    /// Relative to the data volume's mount point.
     package let directory: String
     /// The path in the container.
     package let path: String
 
-    /// Makes a volume.
     package init(directory: String, path: String) {
       self.directory = directory
       self.path = path
     }
   }
 
-  /// Which service.
   package let service: Service
-  /// Its image with tag.
+  /// The image reference, including its tag.
   package let image: String
-  /// The image's licence.
   package let licence: String
-  /// The port that its clients connect to; for a broker the profile's listeners decide, and one of the operator's own
-  /// has what the profile says.
+  /// The client port.
+  ///
+  /// The ports of brokers and custom services come from the profile instead.
   package let port: Int?
-  /// Ports that only its peers on other nodes connect to.
+  /// Ports that only the service's instances on other nodes connect to.
   package let peerPorts: [Int]
-  /// Where it keeps data.
   package let volumes: [Volume]
-  /// The variable that sets the heap of its Java process, if it has one.
+  /// The variable that sets the JVM heap; nil if the service runs no JVM.
   package let heapVariable: String?
-  /// The architectures that its image exists for.
+  /// The architectures that the image is published for.
   package let architectures: [Architecture]
 
   init(
@@ -54,22 +53,21 @@ package final class ServiceFacts: Sendable {
     self.architectures = architectures
   }
 
-  /// The ports of the instance that are its own.
+  /// The ports that the service occupies on the instance.
   package func ports(hasCertificatePorts: Bool) -> [Int] {
     [port, hasCertificatePorts ? service.certificatePort : nil].compactMap(\.self) + peerPorts
   }
 }
 
 extension ServiceFacts {
-  /// The licences of the images.
   enum Licence {
     static let community = "Confluent Community License"
     static let apache = "Apache-2.0"
   }
 
-  /// The facts about a service whose image is Confluent's and has the release as its tag.
+  /// The facts of a service whose Confluent image is tagged with the release number.
   ///
-  /// Sources: docker-compose.yml of each branch of cp-all-in-one for names and images; the Dockerfiles of
+  /// Sources: docker-compose.yml on each branch of cp-all-in-one for names and images; the Dockerfiles of
   /// github.com/confluentinc/cp-docker-images, kafka-images, schema-registry-images, kafka-rest-images and ksql-images
   /// for volumes, ports and heap variables; Confluent's image reference for licences.
   static func confluent(

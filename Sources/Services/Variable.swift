@@ -1,56 +1,55 @@
 package import YAML
 
-/// A variable of a container.
+/// An environment variable of a container.
 package struct Variable: Sendable {
-  /// How a value goes with what a compose file says of the variable already.
+  /// How the value is merged with the compose file's value for the same variable.
   package enum Value: Sendable {
-    /// It takes its place; nil removes it.
+    /// Replaces the file's value; nil removes the variable.
     case set(Node?)
-    /// It says where another service is; nil for one that the cluster lacks. A file that names others than its own services means these.
+    /// The address of another service, or nil if the cluster lacks it.
+    ///
+    /// A file's value is kept if it points to an external host.
     case address(Node?)
-    /// It is for a file that says nothing of it.
+    /// A default, used only if the file does not set the variable.
     case unlessSaid(Node)
-    /// It is for a file that says nothing of it but what the program's own has.
+    /// A default that also replaces the value in the built-in compose file, but not one in the user's file.
     case unlessWritten(Node)
-    /// It takes its place where the file says anything of it.
+    /// Replaces the file's value, but is not added if the file has none.
     case whereSaid(Node)
-    /// It goes behind what the file says, with a comma, or else behind a default; a value in the profile goes before.
+    /// Appended with a comma to the file's value or to the default; a value in the profile takes precedence.
     case appended(String, default: String)
-    /// It is an option among others: it goes behind what file and profile say, with a blank.
+    /// A command-line option, appended with a space to the values from the file and the profile.
     case option(String)
   }
 
-  /// Its name.
   package let name: String
-  /// Its value.
   package var value: Value
 
-  /// A variable that the program sets, with nil for one that must not be there.
+  /// Sets a variable, or removes it if `value` is nil.
   static func set(_ name: String, _ value: Node?) -> Variable { Variable(name: name, value: .set(value)) }
 
-  /// A variable that the program sets to a text, with nil for one that must not be there.
+  /// Sets a variable, or removes it if `text` is nil.
   static func set(_ name: String, text: String?) -> Variable { set(name, text.map(Node.string)) }
 
-  /// A variable with the address of another service; nil where the cluster lacks that one.
+  /// A variable that holds another service's address, which is nil if the cluster lacks that service.
   static func address(_ name: String, _ text: String?) -> Variable {
     Variable(name: name, value: .address(text.map(Node.string)))
   }
 }
 
-/// What sets a variable of a container in the operator's place.
+/// The profile setting that controls a variable that the user may not set directly.
 package enum VariableOwner: Sendable, Equatable {
-  /// The heap of the service.
+  /// The service's `heap`.
   case heap
-  /// Another key of the profile.
+  /// Another profile key.
   case key(String)
-  /// The broker property of the same meaning.
+  /// The equivalent property under `broker`.
   case brokerProperty
 }
 
-/// The names of a container in the compose network.
+/// A container's names on the compose network.
 package struct HostNames: Sendable {
-  /// Its host name.
   package let hostName: String?
-  /// Names beside that of its service.
+  /// Names in addition to the service name.
   package let aliases: [String]
 }

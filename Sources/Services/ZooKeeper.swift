@@ -2,7 +2,6 @@ import Catalog
 import YAML
 
 extension Service {
-  /// Apache ZooKeeper.
   package static let zookeeper: Service = Service(
     name: "zookeeper",
     title: "ZooKeeper",
@@ -27,7 +26,7 @@ extension Service {
     isClient: false,
     images: Images(
       names: ["cp-zookeeper", "zookeeper"],
-      // Docker Hub's own, and those of bitnami (its older ones are bitnamilegacy's) and wurstmeister.
+      // The Docker Official Image, and those from bitnami (older tags: bitnamilegacy) and wurstmeister.
       foreign: ["library/zookeeper", "bitnami/zookeeper", "bitnamilegacy/zookeeper", "wurstmeister/zookeeper"],
       prefixes: (foreign: "ZOO_", own: "ZOOKEEPER_"),
       // docker-entrypoint.sh of github.com/31z4/zookeeper-docker, and zookeeper-env.sh of github.com/bitnami/containers.
@@ -37,9 +36,9 @@ extension Service {
         "ZOO_AUTOPURGE_RETAIN_COUNT": "ZOOKEEPER_AUTOPURGE_SNAP_RETAIN_COUNT",
         "ZOO_ADMINSERVER_ENABLED": "ZOOKEEPER_ADMIN_ENABLE_SERVER", "ZOO_PORT_NUMBER": "ZOOKEEPER_CLIENT_PORT",
       ],
-      unread: ["ZOO_CFG_EXTRA": "write each setting as a variable of its own, as `ZOOKEEPER_MAX_SESSION_TIMEOUT`"]
+      unread: ["ZOO_CFG_EXTRA": "use one variable per setting, such as `ZOOKEEPER_MAX_SESSION_TIMEOUT`"]
     ),
-    signs: ["ZOOKEEPER_CLIENT_PORT", "ZOO_MY_ID"],
+    identifyingVariables: ["ZOOKEEPER_CLIENT_PORT", "ZOO_MY_ID"],
     portVariables: ["ZOOKEEPER_CLIENT_PORT"],
     settings: { _ in [("environment", ["ZOOKEEPER_CLIENT_PORT": 2181, "ZOOKEEPER_TICK_TIME": 2000])] },
     variableOwner: { variable, _ in
@@ -64,41 +63,41 @@ extension Service {
     probe: { zooKeeperMode(port: $0.cluster.plainZooKeeperPort) },
     remark: { "server \($0.node.zooKeeperServerID ?? 1) of \($0.cluster.quorum.count)" },
     upgradeVariables: [
-      // ZOOKEEPER-3056 and, for followers, which before 3.6.3 write no snapshot of their own then, ZOOKEEPER-3781; seen
-      // with the servers themselves: 3.5.9, 3.6.4 and 3.8.4 stop on the data of a 3.4.14 that has written no snapshot,
-      // which it does after 100,000 changes only. Confluent's images pass no variable of their own for it on
-      // (zookeeper.properties.template of github.com/confluentinc/kafka-images), but Java's options.
+      // ZooKeeper 3.5.9, 3.6.4 and 3.8.4 were seen to fail on data from 3.4.14 that has no snapshot, and 3.4 writes one
+      // only after 100,000 changes (ZOOKEEPER-3056). Before 3.6.3, followers write no snapshot with this option either
+      // (ZOOKEEPER-3781). Confluent's images have no variable for the setting, so it is a JVM option
+      // (zookeeper.properties.template of github.com/confluentinc/kafka-images).
       UpgradeVariable(
         name: "KAFKA_OPTS",
         value: "-Dzookeeper.snapshot.trust.empty=true",
         first: Version(5, 4, 0),
         last: Version(7, 0, 0),
-        reason: "ZooKeeper from 3.5 on doesn't start on data without a snapshot, and 3.4 rarely writes one"
+        reason: "ZooKeeper 3.5 and later do not start without a snapshot, and 3.4 rarely writes one"
       )
     ]
   )
 
-  /// The command that prints `Mode: leader`, `follower` or `standalone` where a ZooKeeper server serves, and nothing where it
-  /// doesn't.
+  /// A command that prints `Mode: leader`, `follower` or `standalone` if the server is serving, and otherwise nothing.
   ///
-  /// ZooKeeper 3.5 and later answer no other four-letter word unless they are told (ZooKeeper administrator's guide,
-  /// "4lw.commands.whitelist"), and later images have no nc.
+  /// ZooKeeper 3.5 and later allow only the four-letter word `srvr` by default (ZooKeeper administrator's guide,
+  /// "4lw.commands.whitelist"). The command uses bash because later images have no nc.
   package static func zooKeeperMode(port: Int) -> String {
     "bash -c 'exec 3<>/dev/tcp/localhost/\(port); echo srvr >&3; grep Mode <&3'"
   }
 }
 
-/// What tells a server which of an ensemble it is; the second is what Docker Hub's own image calls ZOO_MY_ID.
+/// The variables that identify a server in its ensemble; ZOOKEEPER_MY_ID is translated from the official image's
+/// ZOO_MY_ID.
 private let identityVariables = ["ZOOKEEPER_SERVER_ID", "ZOOKEEPER_MY_ID", "ZOOKEEPER_SERVERS"]
 
 private let purgeInterval = "ZOOKEEPER_AUTOPURGE_PURGE_INTERVAL"
 
 private func zooKeeperVariables(_ context: ServiceContext) -> [Variable] {
   var variables: [Variable] = [
-    // Up to 7.0 the image wants a port for plain text, also beside one for TLS.
+    // Up to 7.0, the image requires a plaintext port even if it has a TLS port.
     .set("ZOOKEEPER_CLIENT_PORT", .integer(context.cluster.plainZooKeeperPort)),
-    // Without it no snapshot and no log is ever deleted; with it all but the last three of each are (ZooKeeper
-    // administrator's guide, "Maintenance").
+    // By default ZooKeeper never deletes snapshots or transaction logs. With purging on, it keeps the latest three
+    // (ZooKeeper administrator's guide, "Maintenance").
     Variable(name: purgeInterval, value: .unlessSaid(24)),
   ]
   let ensemble = context.cluster.quorum
@@ -107,12 +106,12 @@ private func zooKeeperVariables(_ context: ServiceContext) -> [Variable] {
     variables += [
       .set("ZOOKEEPER_SERVER_ID", .integer(id)),
       .set("ZOOKEEPER_SERVERS", text: ensemble.map { "\($0.host):\(peers)" }.joined(separator: ";")),
-      // A container can't bind the instance's address, which its own entry in the list resolves to.
+      // The server's own entry resolves to the instance's address, which a container cannot bind.
       .set("ZOOKEEPER_QUORUM_LISTEN_ON_ALL_IPS", "true"),
     ]
   }
   if context.cluster.isSecured {
-    // ZooKeeper administrator's guide, "authProvider"; a variable of the image's own came with 5.5.
+    // ZooKeeper administrator's guide, "authProvider". The image has no variable for this before 5.5.
     let provider = "-Dzookeeper.authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider"
     variables += [Certificate.loginOption, provider].map { Variable(name: "KAFKA_OPTS", value: .option($0)) }
   }
@@ -120,8 +119,10 @@ private func zooKeeperVariables(_ context: ServiceContext) -> [Variable] {
   return variables
 }
 
-/// ZooKeeper administrator's guide, "Encryption, Authentication, Authorization Options"; the names are those of
-/// zookeeper.properties.template of github.com/confluentinc/kafka-images, and the types of the stores follow from their files'.
+/// The TLS settings (ZooKeeper administrator's guide, "Encryption, Authentication, Authorization Options").
+///
+/// The variable names come from zookeeper.properties.template of github.com/confluentinc/kafka-images. ZooKeeper infers
+/// the store types from the file names.
 private func tlsVariables(_ context: ServiceContext) -> [Variable] {
   let classes = "org.apache.zookeeper.server"
   let forClients: [Variable] = [
@@ -133,25 +134,27 @@ private func tlsVariables(_ context: ServiceContext) -> [Variable] {
   if context.cluster.quorum.count == 1 { return forClients + stores }
   return forClients + stores + [
     .set("ZOOKEEPER_SSL_QUORUM", "true"),
-    // It would hold the address that a server comes from against the certificate, which has names.
+    // ZooKeeper would check a peer's source IP address against its certificate, which lists only host names.
     .set("ZOOKEEPER_SSL_QUORUM_HOSTNAME_VERIFICATION", "false"),
   ] + Certificate.zooKeeperVariables(prefix: "ZOOKEEPER_", part: "QUORUM_")
 }
 
 extension ClusterContext {
-  /// The port at which a server takes plain text: its own, or with TLS one that no instance publishes, for the containers of its
-  /// node.
+  /// ZooKeeper's plaintext port.
+  ///
+  /// With TLS this is an unpublished port, which only containers on the same node can reach.
   package var plainZooKeeperPort: Int { plainZooKeeperPort(hasTLS: hasZooKeeperTLS) }
 
-  /// The same for a cluster that has TLS there, or hasn't.
+  /// ZooKeeper's plaintext port if TLS were on or off.
   package func plainZooKeeperPort(hasTLS: Bool) -> Int { hasTLS ? 12181 : place(of: .zookeeper)?.port ?? 2181 }
 
-  /// What a broker is told to ask ZooKeeper by TLS (KIP-515).
+  /// The variables that make a broker connect to ZooKeeper over TLS (KIP-515).
   var zooKeeperClientVariables: [Variable] {
     if !hasZooKeeperTLS { return [] }
     return [
       .set("KAFKA_ZOOKEEPER_SSL_CLIENT_ENABLE", "true"),
-      // No variable of every image becomes `zookeeper.clientCnxnSocket`, which Kafka also takes from here (KafkaConfig.scala).
+      // Not every image can set `zookeeper.clientCnxnSocket` from a variable, but Kafka also reads it as a system
+      // property (KafkaConfig.scala).
       Variable(
         name: "KAFKA_OPTS",
         value: .option("-Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty")
@@ -161,13 +164,15 @@ extension ClusterContext {
 }
 
 extension ServiceContext {
-  /// The server of the same node, for what can't ask by TLS; else the ensemble.
+  /// The connection string for clients without TLS support: the local server if ZooKeeper uses TLS, otherwise the
+  /// ensemble.
   package var plainZooKeeperConnect: String {
     cluster.hasZooKeeperTLS ? "\(Service.zookeeper.name):\(cluster.plainZooKeeperPort)" : zooKeeperConnect
   }
 
-  /// The ZooKeeper ensemble as clients in a node's containers reach it: the node's own server by its service name, which
-  /// needs no DNS, and the others by host name.
+  /// The connection string for containers on this node.
+  ///
+  /// The local server is listed by service name, which needs no DNS, and the others by host name.
   package var zooKeeperConnect: String {
     let port = cluster.place(of: .zookeeper)?.port ?? 2181
     let own = node.zooKeeperServerID == nil ? [] : ["\(Service.zookeeper.name):\(port)"]

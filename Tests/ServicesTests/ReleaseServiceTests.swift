@@ -3,7 +3,7 @@ import Catalog
 import Testing
 import YAML
 
-/// The services of the releases: those of each for itself, and what must hold between them.
+/// The services that each release offers, and invariants across them.
 @Suite struct ReleaseServiceTests {
   @Test(arguments: [
     (
@@ -18,14 +18,14 @@ import YAML
     ),
     ("8.3.0", [.controller, .broker, .schemaRegistry, .connect, .restProxy, .ksqldbServer, .kafkaUI]),
   ])
-  func `the services of a release, in the order in which they start`(_ version: String, _ services: [Service]) throws {
+  func `a release lists its services in start order`(_ version: String, _ services: [Service]) throws {
     #expect(try #require(Release.named(version)).services.map(\.service) == services)
   }
 
-  @Test func `ports and images of services`() throws {
+  @Test func `services have the expected ports and images`() throws {
     let first = try #require(Release.named("5.3.1"))
     #expect(first.services.map(\.port) == [2181, 29092, 8081, 8083, 8082, 8088, 9000, 8080])
-    // A later one needs ZooKeeper 3.5.
+    // Later versions need ZooKeeper 3.5.
     #expect(first.facts(of: .kafkaManager)?.image == "hlebalbau/kafka-manager:2.0.0.2")
     let release = try #require(Release.named("7.9.6"))
     #expect(release.facts(of: .connect)?.image == "confluentinc/cp-kafka-connect:7.9.6")
@@ -37,15 +37,14 @@ import YAML
     ("6.2.15", "6.2.0"), ("7.0.16", "6.2.0"), ("7.2.0", "7.1.0"), ("7.2.2", "7.2.1"), ("7.3.15", "7.3.0"),
     ("7.4.15", "7.1.0"), ("8.3.0", "7.6.0"),
   ])
-  func `the sample's Connect is built on the release behind its tag's hyphen`(_ version: String, _ base: String) throws
-  {
+  func `the datagen image's tag ends with the release that it is built on`(_ version: String, _ base: String) throws {
     let image = try #require(Release.named(version)).sampleConnect
     #expect(image.hasSuffix("-\(base)"))
-    // Below 7.2 there is none for Arm, whatever the release that it runs beside.
+    // Images built on releases before 7.2 have no Arm variant, whichever release the cluster runs.
     #expect(Release.architectures(ofImage: image)?.contains(.aarch64) == (base >= "7.2"))
   }
 
-  @Test(arguments: Release.all) func `what holds between the services of every release`(_ release: Release) {
+  @Test(arguments: Release.all) func `every release's services match its modes and version`(_ release: Release) {
     #expect(release.modes.contains(.zookeeper) == (release.facts(of: .zookeeper) != nil))
     #expect(release.modes.contains(.kraft) == (release.facts(of: .controller) != nil))
     for facts in release.services {
@@ -76,7 +75,7 @@ import YAML
     #expect(Set(directories).count == directories.count)
   }
 
-  @Test func `a service that doesn't ask for it is in no cluster by itself`() throws {
+  @Test func `a new service is not a default unless it opts in`() throws {
     let service = Service(name: "new", title: "New", facts: { _ in nil }, heap: nil, variables: { _ in [] })
     let release = try #require(Release.named("8.3.0"))
     #expect(!service.isDefault(DefaultCluster(release: release, nodeCount: 3, architecture: .x86_64, isSecured: false)))

@@ -3,13 +3,13 @@ import Foundation
 import Services
 import Testing
 
-/// What those who run a service must know when they upgrade it.
+/// Notes and variables that apply to an upgrade.
 @Suite struct UpgradeNoteTests {
   @Test(arguments: [
     ("5.4.11", "5.5.0", Service.ksqlServer, 1), ("5.5.0", "6.0.0", .ksqlServer, 0), ("5.3.1", "7.9.0", .zookeeper, 0),
     ("7.9.8", "8.0.0", .broker, 1), ("8.0.0", "8.1.0", .broker, 1), ("8.1.0", "8.3.0", .broker, 0),
   ])
-  func `a note is given where its release is crossed, to those who run its service`(
+  func `a note appears when an upgrade of its service reaches its release`(
     from: String,
     to: String,
     service: Service,
@@ -36,15 +36,15 @@ import Testing
     #expect(variable.isNeeded(from: release, having: isSet, to: next) == isNeeded)
   }
 
-  @Test func `the page about upgrades has every variable and note`() throws {
+  @Test func `the upgrade page lists every variable and note`() throws {
     let page = try String(
       contentsOf: URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../docs/upgrade.md"),
       encoding: .utf8
     )
     for (service, variable) in Service.upgradeVariables {
       let row =
-        "| \(variable.first.text) | `\(service.name)` | \(variable.name)=\(variable.value): "
-        + "\(variable.reason); keep it until the nodes run \(variable.last.text) or later |"
+        "| \(variable.first.text) | `\(service.name)` | set \(variable.name)=\(variable.value) "
+        + "until the nodes run \(variable.last.text) or later: \(variable.reason) |"
       #expect(page.contains(row), "\(row)")
     }
     for (service, note) in Service.upgradeNotes {

@@ -1,16 +1,16 @@
 package import YAML
 
 extension Metrics {
-  /// The board for Grafana 13 (Grafana documentation, "Dashboard JSON model"); what is wrong stands at the top.
+  /// The dashboard for Grafana 13, with problems at the top (Grafana documentation, "Dashboard JSON model").
   ///
-  /// Its titles must do without descriptions, since the node's user-data has no room for them.
-  package var board: Node {
+  /// The panels have no descriptions because the user-data has a size limit, so each title must stand alone.
+  package var dashboard: Node {
     let panels = ([alertsPanel] + tiles + graphs).enumerated().map { $1.node(id: $0 + 1) }
     return [
       "uid": .string(cluster.name), "title": .string("Kafka \(cluster.name)"), "tags": (["kafka"] as Node).inFlow,
       "schemaVersion": 42, "editable": true, "graphTooltip": 1, "refresh": "30s",
       "time": (["from": "now-6h", "to": "now"] as Node).inFlow,
-      // The first Prometheus that Grafana knows, or another that the reader chooses.
+      // Defaults to Grafana's first Prometheus data source. The user can select another.
       "templating": [
         "list": [
           (["type": "datasource", "name": "source", "label": "Prometheus", "query": "prometheus"] as Node).inFlow
@@ -20,29 +20,27 @@ extension Metrics {
     ]
   }
 
-  /// The board's file.
+  /// The contents of `board.json`.
   package var boardBytes: [UInt8] {
     var bytes: [UInt8] = []
-    board.appendJSON(to: &bytes, keepsFlow: true)
+    dashboard.appendJSON(to: &bytes, keepsFlow: true)
     return bytes
   }
 
-  /// A panel with its query.
   private struct Panel {
     var type = "timeseries"
     let title: String
     let query: String
-    /// What its series are called.
     var legend = "broker {{broker}}"
-    /// The place and size: the first column of 24, the first row, columns and rows.
+    /// The position and size on Grafana's 24-column grid.
     var place: (x: Int, y: Int, width: Int, height: Int)
-    /// What Grafana calls the unit of the values.
+    /// A Grafana unit id.
     var unit = "short"
-    /// Further settings of the values, such as the least.
+    /// Additional field settings, such as `min`.
     var defaults: Mapping
     let options: Node
 
-    /// The panel as Grafana reads it, each of its fields on a line.
+    /// The panel's JSON, with one field per line.
     func node(id: Int) -> Node {
       var defaults = defaults
       defaults["unit"] = .string(unit)
@@ -60,7 +58,7 @@ extension Metrics {
     }
   }
 
-  /// Colours from some values on, the first from below all.
+  /// Grafana thresholds: a base colour, then a colour from each value upwards.
   private func colours(_ first: String, _ others: (value: String, colour: String)...) -> Node {
     let steps =
       [["color": .string(first), "value": .null] as Node]
@@ -68,14 +66,14 @@ extension Metrics {
     return ["mode": "absolute", "steps": Node(.sequence(steps))]
   }
 
-  /// Words and colours in the place of values.
+  /// Grafana value mappings, which display a text and a colour instead of a value.
   private func words(_ words: (value: String, text: Node, colour: Node)...) -> Node {
     [["type": "value", "options": .mapping(words.map { ($0.value, ["text": $0.text, "color": $0.colour]) })]]
   }
 
   private var alertsPanel: Panel {
     let firing = series("ALERTS", #"alertstate="firing""#)
-    // Without any alert there is a green line, so that an empty panel means that Prometheus knows no alerts.
+    // Draw a green line when no alert is firing, so that an empty panel always means missing data.
     let none = #"label_replace(vector(0), "alertname", "none", "", "") unless on () \#(firing)"#
     return Panel(
       type: "state-timeline",
@@ -85,7 +83,7 @@ extension Metrics {
       place: (0, 0, 24, 5),
       defaults: [
         "thresholds": colours("green", ("1", "red")),
-        "mappings": words(("0", "all is well", "green"), ("1", "firing", "red")),
+        "mappings": words(("0", "healthy", "green"), ("1", "firing", "red")),
       ],
       options: [
         "showValue": "never", "mergeValues": true,
@@ -94,16 +92,16 @@ extension Metrics {
     )
   }
 
-  // MARK: Numbers
+  // MARK: Stat panels
 
   private var tiles: [Panel] {
     let count = cluster.nodes.count
-    let isBad = colours("green", ("1", "red"))
+    let redAboveZero = colours("green", ("1", "red"))
     func replicas(_ metric: String) -> String { "sum(\(series("kafka_server_replicamanager_\(metric)")))" }
     func controller(_ metric: String) -> String { series("kafka_controller_kafkacontroller_\(metric)count") }
     let tiles: [(title: String, query: String, unit: String, defaults: Mapping)] = [
       (
-        "Brokers up, of \(count)", "sum(\(series("up", #"job="broker""#)))", "none",
+        "Brokers up (of \(count))", "sum(\(series("up", #"job="broker""#)))", "none",
         ["thresholds": colours("red", ("\(count)", "green"))]
       ),
       (
@@ -113,14 +111,14 @@ extension Metrics {
           "mappings": words(("0", "none", "red"), ("1", "one", "green")),
         ]
       ),
-      ("Partitions offline", "max(\(controller("offlinepartitions")))", "none", ["thresholds": isBad]),
-      ("Partitions that refuse writes", replicas("underminisrpartitioncount"), "none", ["thresholds": isBad]),
+      ("Offline partitions", "max(\(controller("offlinepartitions")))", "none", ["thresholds": redAboveZero]),
+      ("Partitions under min ISR", replicas("underminisrpartitioncount"), "none", ["thresholds": redAboveZero]),
       (
-        "Partitions that catch up", replicas("underreplicatedpartitions"), "none",
+        "Under-replicated partitions", replicas("underreplicatedpartitions"), "none",
         ["thresholds": colours("green", ("1", "orange"))]
       ),
       (
-        "Disks last", "min(\(secondsToFullDisk))", "s",
+        "Time until disk full", "min(\(secondsToFullDisk))", "s",
         [
           "thresholds": colours("red", ("86400", "orange"), ("604800", "green")),
           "mappings": words(("31536000", "over a year", "green")),
@@ -129,7 +127,7 @@ extension Metrics {
     ]
     return tiles.enumerated().map { index, tile in
       var defaults = tile.defaults
-      defaults["noValue"] = "not known"
+      defaults["noValue"] = "no data"
       return Panel(
         type: "stat",
         title: tile.title,
@@ -147,29 +145,29 @@ extension Metrics {
 
   private var graphs: [Panel] {
     func rate(_ series: String) -> String { "sum by (broker) (rate(\(series)[$__rate_interval]))" }
-    func ofBroker(_ metric: String) -> String { series(metric, #"job="broker""#) }
+    func brokerSeries(_ metric: String) -> String { series(metric, #"job="broker""#) }
     func topics(_ name: String) -> String {
-      rate(ofBroker("kafka_server_brokertopicmetrics_\(name)persec_total"))
+      rate(brokerSeries("kafka_server_brokertopicmetrics_\(name)persec_total"))
     }
     let lag = "topk(10, sum by (group_id) (\(series("kminion_kafka_consumer_group_topic_lag"))))"
     let idle = series("node_cpu_seconds_total", #"mode="idle""#)
     let writes = series("kafka_network_requestmetrics_totaltimems_p99", #"job="broker",request="Produce""#)
-    let shrinks = rate(ofBroker("kafka_server_replicamanager_isrshrinkspersec_total"))
+    let shrinks = rate(brokerSeries("kafka_server_replicamanager_isrshrinkspersec_total"))
     let graphs: [(title: String, query: String, unit: String)] = [
-      ("Received from producers", topics("bytesin"), "Bps"),
-      ("Sent to consumers", topics("bytesout"), "Bps"),
-      ("Records received, a second", topics("messagesin"), "short"),
-      ("Time for a write: 99 of 100 take less", writes, "ms"),
+      ("Bytes in", topics("bytesin"), "Bps"),
+      ("Bytes out", topics("bytesout"), "Bps"),
+      ("Records in per second", topics("messagesin"), "short"),
+      ("Produce latency (p99)", writes, "ms"),
       (
-        "Requests that fail, a second", "\(topics("failedproducerequests")) + \(topics("failedfetchrequests"))", "short"
+        "Failed requests per second", "\(topics("failedproducerequests")) + \(topics("failedfetchrequests"))", "short"
       ),
-      ("Records that consumers are behind", lag, "short"),
-      ("Data volumes: make room from 80 % on", usedDisk, "percentunit"),
-      ("Processors in use", "1 - avg by (broker) (rate(\(idle)[$__rate_interval]))", "percentunit"),
-      ("Kafka's threads in use: requests wait from 70 % on", busyThreads, "percentunit"),
-      ("Copies that fall out of sync, a minute", "60 * \(shrinks)", "short"),
-      ("Partitions that each broker leads", ofBroker("kafka_server_replicamanager_leadercount"), "short"),
-      ("Time for Java's garbage collection", rate(ofBroker("jvm_gc_collection_seconds_sum")), "percentunit"),
+      ("Consumer lag (records)", lag, "short"),
+      ("Data volume usage (alert at 80%)", usedDisk, "percentunit"),
+      ("CPU usage", "1 - avg by (broker) (rate(\(idle)[$__rate_interval]))", "percentunit"),
+      ("Broker thread usage (alert at 70%)", busyThreads, "percentunit"),
+      ("ISR shrinks per minute", "60 * \(shrinks)", "short"),
+      ("Partition leaders per broker", brokerSeries("kafka_server_replicamanager_leadercount"), "short"),
+      ("Time in JVM garbage collection", rate(brokerSeries("jvm_gc_collection_seconds_sum")), "percentunit"),
     ]
     return graphs.enumerated().map { index, graph in
       var defaults: Mapping = ["min": 0, "custom": ["fillOpacity": 10]]
