@@ -1,29 +1,26 @@
 import Catalog
 import Services
 
-/// Who is told when something is wrong.
+/// Where alarm notifications are sent.
 package enum AlarmReceiver: Sendable {
-  /// Who reads mails to an address.
   case email(String)
-  /// Who is subscribed to a topic of SNS, which its ARN names.
+  /// The ARN of an existing SNS topic.
   case topic(String)
 }
 
-/// An alarm of CloudWatch, which watches one metric that the boot step `alarms` sends.
+/// A CloudWatch alarm on one of the metrics that the `alarms` boot step publishes.
 package struct Alarm: Sendable {
-  /// Its name, in words with dashes between.
+  /// The name without the cluster prefix, such as `broker-1-down`.
   package let name: String
-  /// What is wrong, and what to do, for whoever gets the mail.
+  /// The alarm description: what is wrong and what to do.
   package let what: String
-  /// The metric.
   package let metric: String
-  /// The id of the broker that it is about; nil for the whole cluster, of which every broker tells.
+  /// The broker that the alarm watches; nil for a cluster-wide metric, which every broker reports.
   package let brokerID: Int?
-  /// Whether a value below the threshold is wrong, or else one from it on.
+  /// Whether the alarm fires below the threshold, rather than at or above it.
   package let isLow: Bool
-  /// The value from which on it is wrong, or below which.
   package let threshold: Int
-  /// For how many minutes it must be wrong.
+  /// How many minutes the condition must last.
   package let minutes: Int
 
   private init(
@@ -44,10 +41,10 @@ package struct Alarm: Sendable {
     self.what = what
   }
 
-  /// The alarms of a cluster; none where nobody is to be told.
+  /// The alarms of a cluster; empty if the profile has no `alarms`.
   ///
-  /// The numbers are those that the field agrees on (prometheus-kafka-rules.yaml of github.com/strimzi/strimzi-kafka-operator, and
-  /// "Monitor an Amazon MSK Provisioned cluster"). A restart is shorter than any of the times.
+  /// The thresholds follow prometheus-kafka-rules.yaml of github.com/strimzi/strimzi-kafka-operator and "Monitor an
+  /// Amazon MSK Provisioned cluster". A normal restart is too short to trigger an alarm.
   package static func all(of cluster: Cluster) -> [Alarm] {
     if cluster.alarmReceiver == nil { return [] }
     let ofBrokers = cluster.nodes.flatMap { node in
@@ -57,16 +54,16 @@ package struct Alarm: Sendable {
           "Up",
           of: node.id,
           below: true,
-          minutes: Patience.down,
-          "Broker \(node.id) is down, or its node says nothing. Ask the node: sudo kafka-node status"
+          minutes: AlertDelay.down,
+          "Broker \(node.id) is down, or its node is not sending metrics. Run on the node: sudo kafka-node status"
         ),
         Alarm(
           "broker-\(node.id)-disk",
           "DiskUsed",
           of: node.id,
           80,
-          minutes: Patience.filling,
-          "A disk of broker \(node.id) is 80 % full. All brokers stop when their data volumes are: enlarge these"
+          minutes: AlertDelay.filling,
+          "A disk of broker \(node.id) is 80% full. Brokers stop when their data volumes fill up. Enlarge the volumes."
         ),
         Alarm(
           "broker-\(node.id)-full",
@@ -74,15 +71,16 @@ package struct Alarm: Sendable {
           of: node.id,
           95,
           minutes: 1,
-          "A disk of broker \(node.id) is full. A reserve lets Kafka start once more: enlarge the data volumes now"
+          "A disk of broker \(node.id) is 95% full. Kafka is about to stop or is using its reserved space. "
+            + "Enlarge the data volumes now."
         ),
       ]
     }
     let offline = Alarm(
       "offline-partitions",
       "OfflinePartitions",
-      minutes: Patience.unusable,
-      "Partitions have no leader, so nobody can read or write them: start the brokers that are down"
+      minutes: AlertDelay.unusable,
+      "Partitions have no leader and cannot be read or written. Start the brokers that are down."
     )
     let certificates = Alarm(
       "certificates",
@@ -90,7 +88,8 @@ package struct Alarm: Sendable {
       below: true,
       30,
       minutes: 5,
-      "A node has certificates for less than 30 days, and makes no new ones. Ask each node why: sudo kafka-node authority"
+      "A node's certificates expire in less than 30 days and have not been renewed. "
+        + "To see why, run on each node: sudo kafka-node authority"
     )
     let ofAll = ofBrokers + (cluster.isSecured ? [certificates] : []) + [offline]
     if cluster.nodes.count == 1 { return ofAll }
@@ -98,19 +97,20 @@ package struct Alarm: Sendable {
       Alarm(
         "under-min-isr-partitions",
         "UnderMinIsrPartitions",
-        minutes: Patience.unusable,
-        "Partitions have too few copies in sync to take writes with acks=all: start the brokers that are down"
+        minutes: AlertDelay.unusable,
+        "Partitions are under min ISR and reject writes with acks=all. Start the brokers that are down."
       ),
       Alarm(
         "under-replicated-partitions",
         "UnderReplicatedPartitions",
-        minutes: Patience.lagging,
-        "Partitions have had copies behind for \(Patience.lagging) minutes: a broker is down, or copies data that it missed"
+        minutes: AlertDelay.lagging,
+        "Partitions have been under-replicated for \(AlertDelay.lagging) minutes. A broker is down or catching up. "
+          + "Do not restart a running broker."
       ),
     ]
   }
 
-  /// What alarms cost a month in US dollars, with their metrics, before AWS's free ones.
+  /// The monthly cost of the alarms and their metrics in US dollars, ignoring the free tier.
   package static func monthlyCost(of alarms: [Alarm]) -> Int {
     let metrics = Set(alarms.map { "\($0.metric) \($0.brokerID ?? -1)" })
     return (metrics.count * PriceList.metric + alarms.count * PriceList.alarm + 50) / 100

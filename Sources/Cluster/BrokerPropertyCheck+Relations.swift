@@ -3,7 +3,7 @@ import Text
 import Catalog
 import Profile
 
-/// Properties of which one hides another, or that Kafka sets against each other before it starts.
+/// Checks for properties that override each other, or that Kafka compares at startup.
 ///
 /// Source: `validateValues` of kafka.server.KafkaConfig in github.com/apache/kafka.
 extension BrokerPropertyCheck {
@@ -12,7 +12,7 @@ extension BrokerPropertyCheck {
     checkBounds()
     for name in ["log.retention.minutes", "log.retention.hours"] {
       guard let setting = setting(name), setting.value == 0 else { continue }
-      report(name, setting.mark, "0", "-1 or at least 1", help: "write -1 to keep records for ever")
+      report(name, setting.mark, "0", "-1 or at least 1", help: "use -1 to keep records forever")
     }
     if let most = setting("max.connections.per.ip"), most.value == 0, value("max.connections.per.ip.overrides") == nil {
       report(
@@ -20,14 +20,14 @@ extension BrokerPropertyCheck {
         most.mark,
         "0",
         "at least 1",
-        help: "0 is for those who name exceptions in `….overrides`"
+        help: "use 1 or more, or list the allowed hosts in `max.connections.per.ip.overrides`"
       )
     }
     let protocols = "group.coordinator.rebalance.protocols"
     if let setting = value(protocols),
       !setting.value.split(at: ",").contains(where: { $0.putting("", for: " ") == "classic" })
     {
-      report(protocols, setting.mark, setting.value, "`classic` among them")
+      report(protocols, setting.mark, setting.value, "a list that includes `classic`")
     }
     if let remote = value("remote.log.storage.system.enable"), remote.value == "true",
       value("remote.log.storage.manager.class.name") == nil
@@ -36,22 +36,22 @@ extension BrokerPropertyCheck {
         "remote.log.storage.system.enable",
         remote.mark,
         "true",
-        "`remote.log.storage.manager.class.name` beside it"
+        "`remote.log.storage.manager.class.name` to be set too"
       )
     }
     checkProtocolVersion()
-    checkForms()
+    checkFormats()
     if let reporters = value("metric.reporters"), reporters.value.includes("io.confluent.") {
       diagnostics.warning(
         .propertyValue,
-        "`broker.metric.reporters` has a class of Confluent Server's, without which the nodes' image doesn't start",
+        "`broker.metric.reporters` lists a Confluent Server class that the nodes' image lacks, so brokers would not start",
         at: reporters.mark,
-        help: "remove it; docs/watch.md has what the community's image tells"
+        help: "remove it; see docs/watch.md for the metrics that are available"
       )
     }
   }
 
-  /// KRaft's brokers speak none from before it (`validateValues`).
+  /// KRaft brokers reject protocol versions before 3.0 (`validateValues`).
   private mutating func checkProtocolVersion() {
     let name = "inter.broker.protocol.version"
     guard let setting = value(name) else { return }
@@ -66,17 +66,17 @@ extension BrokerPropertyCheck {
     )
   }
 
-  /// What Kafka reads only when it starts.
-  private mutating func checkForms() {
+  /// Values whose format Kafka checks only at startup.
+  private mutating func checkFormats() {
     let overrides = "max.connections.per.ip.overrides"
     if let setting = value(overrides),
       !setting.value.putting("", for: " ").split(at: ",").allSatisfy({
         $0.split(at: ":").count > 1 && Int($0.split(at: ":").last ?? "") != nil
       })
     {
-      report(overrides, setting.mark, setting.value, "HOST:NUMBER, with commas between several")
+      report(overrides, setting.mark, setting.value, "a comma-separated list of HOST:NUMBER")
     }
-    // Later ones have these in their definition.
+    // From Kafka 3.3, the property's definition lists the valid codecs.
     let codecs = ["gzip", "lz4", "producer", "snappy", "uncompressed", "zstd"]
     if let setting = value("compression.type"), release.kafka < KafkaVersion(3, 3),
       !codecs.contains(setting.value.lowercased())
@@ -86,14 +86,20 @@ extension BrokerPropertyCheck {
     let acknowledgements = "offsets.commit.required.acks"
     let most = copies("offsets.topic.replication.factor")
     if let setting = setting(acknowledgements), !(-1...most).contains(setting.value) {
-      report(acknowledgements, setting.mark, "\(setting.value)", "-1 to \(most), the copies of the offsets topic")
+      report(acknowledgements, setting.mark, "\(setting.value)", "-1 to \(most) (the offsets topic's replica count)")
     }
     if mode == .kraft, let setting = value("control.plane.listener.name") {
-      report("control.plane.listener.name", setting.mark, setting.value, "none without ZooKeeper", help: "remove it")
+      report(
+        "control.plane.listener.name",
+        setting.mark,
+        setting.value,
+        "it to be unset in KRaft mode",
+        help: "remove it"
+      )
     }
   }
 
-  /// The same in several units, the one first that holds.
+  /// Properties that set the same value in different units, in order of precedence.
   private static let units = [
     ["log.retention.ms", "log.retention.minutes", "log.retention.hours"], ["log.roll.ms", "log.roll.hours"],
     ["log.roll.jitter.ms", "log.roll.jitter.hours"],
@@ -106,10 +112,10 @@ extension BrokerPropertyCheck {
       for property in set where property.name.value != holding {
         diagnostics.warning(
           .hiddenProperty,
-          "`\(property.name.value)` has no effect beside `\(holding)`",
+          "`\(property.name.value)` is ignored because `\(holding)` takes precedence",
           at: property.name.mark,
           help: "remove one of them",
-          notes: [Diagnostic.Note("the other is set here", at: set.first { $0.name.value == holding }?.name.mark)]
+          notes: [Diagnostic.Note("it is overridden here", at: set.first { $0.name.value == holding }?.name.mark)]
         )
       }
     }
@@ -124,13 +130,13 @@ extension BrokerPropertyCheck {
       if let unbounded = relation.unbounded, most <= unbounded { continue }
       if let large {
         let bound = relation.isStrict ? "more than" : "at least"
-        report(relation.large.name, large.mark, "\(most)", "\(bound) `\(relation.small.name)`, \(least)")
+        report(relation.large.name, large.mark, "\(most)", "\(bound) `\(relation.small.name)` (\(least))")
       } else {
         let bound = relation.isStrict ? "less than" : "at most"
-        report(relation.small.name, small?.mark, "\(least)", "\(bound) `\(relation.large.name)`, \(most)")
+        report(relation.small.name, small?.mark, "\(least)", "\(bound) `\(relation.large.name)` (\(most))")
       }
     }
-    // Kafka's own default is 128 MiB.
+    // Kafka's default buffer size is 128 MiB.
     let (buffer, threads) = (setting("log.cleaner.dedupe.buffer.size"), setting("log.cleaner.threads"))
     if let threads, threads.value > 1, (buffer?.value ?? 128 << 20) / threads.value <= 1 << 20 {
       let name = "log.cleaner.dedupe.buffer.size"
@@ -139,12 +145,12 @@ extension BrokerPropertyCheck {
         buffer?.mark ?? threads.mark,
         "\(buffer?.value ?? threads.value)",
         buffer == nil
-          ? "fewer than 128, or a larger `\(name)`" : "more than \(threads.value << 20), a mebibyte for each thread"
+          ? "fewer than 128, or a larger `\(name)`" : "more than \(threads.value << 20) (1 MiB per cleaner thread)"
       )
     }
   }
 
-  /// The value that holds of a property, if the profile has it.
+  /// The effective (last) value of a property in the profile.
   func value(_ name: String) -> Sourced<String>? { properties.last { $0.name.value == name }?.value }
 
   private mutating func report(
@@ -156,7 +162,7 @@ extension BrokerPropertyCheck {
   ) {
     diagnostics.error(
       .propertyValue,
-      "`broker.\(name)` is \(quoted(text)), and Kafka \(release.kafkaVersion) wants \(wanted)",
+      "invalid value \(quoted(text)) for `broker.\(name)`: Kafka \(release.kafkaVersion) requires \(wanted)",
       at: mark,
       help: help
     )

@@ -4,86 +4,88 @@ import Catalog
 import Profile
 import Services
 
-/// Properties that say who may come in, where that would shut out the brokers, or nobody.
+/// Checks for security properties that would lock out the brokers or have no effect.
 extension BrokerPropertyCheck {
-  /// A listener, as far as its properties go.
+  /// The parts of a listener that property checks need.
   struct Listener {
     let name: String
     let securityProtocol: SecurityProtocol
-    /// Whether brokers or controllers meet there.
+    /// Whether brokers or controllers use it to connect to each other.
     let isForNodes: Bool
   }
 
-  /// The program's own choice in a secured cluster, which holds for each listener by itself too; one for clients may ask for more.
+  /// Whether `security` controls this property, globally or per listener.
+  ///
+  /// As an exception, a client listener may require a client certificate in addition to a password.
   func isOwnedBySecurity(_ property: Setting) -> Bool {
     guard isSecured else { return false }
     let name = property.name.value
-    // Before Kafka 2.8 a listener with passwords takes no certificate as well (KIP-684).
-    let asksForMore =
+    // Before Kafka 2.8, a SASL listener cannot also require a client certificate (KIP-684).
+    let addsCertificate =
       name.ends(with: ".ssl.client.auth") && property.value.value != "none" && release.kafka >= KafkaVersion(2, 8)
       && listeners.contains {
-        !$0.isForNodes && name.begins(with: "\(ListenerProperty.beginning)\($0.name.lowercased()).")
+        !$0.isForNodes && name.begins(with: "\(ListenerProperty.prefix)\($0.name.lowercased()).")
       }
-    return BrokerProperty.isOwnedBySecurity(name) && !asksForMore
+    return BrokerProperty.isOwnedBySecurity(name) && !addsCertificate
   }
 
-  /// Kafka leaves unread what is for TLS or SASL where no listener has them, so clients that it would keep out come in.
+  /// Kafka ignores TLS and SASL properties if no listener uses that protocol, so they would restrict nothing.
   mutating func checkProtocol(_ property: String, _ setting: Setting, of listener: Listener? = nil) {
-    let isForKeys = property.begins(with: "ssl.")
-    guard isForKeys || property.begins(with: "sasl."), setting.value.value != "none", !setting.value.value.isEmpty
+    let isTLSProperty = property.begins(with: "ssl.")
+    guard isTLSProperty || property.begins(with: "sasl."), setting.value.value != "none", !setting.value.value.isEmpty
     else {
       return
     }
     let asked = listener.map { [$0] } ?? listeners
-    if asked.contains(where: { isForKeys ? $0.securityProtocol.hasKeys : $0.securityProtocol.hasUsers }) { return }
+    if asked.contains(where: { isTLSProperty ? $0.securityProtocol.hasKeys : $0.securityProtocol.hasUsers }) { return }
     let name = setting.name
-    let what = isForKeys ? "TLS" : "SASL"
-    let wanted = isForKeys ? "SSL" : "SASL_SSL"
+    let what = isTLSProperty ? "TLS" : "SASL"
+    let wanted = isTLSProperty ? "SSL" : "SASL_SSL"
     if let listener {
       diagnostics.error(
         .listenerProtocol,
-        "`\(name.value)` is for \(what), and listener `\(listener.name)` uses \(listener.securityProtocol.rawValue): it would keep "
-          + "nobody out",
+        "`\(name.value)` has no effect: it applies to \(what), but listener `\(listener.name)` uses "
+          + listener.securityProtocol.rawValue,
         at: name.mark,
-        help: "write `protocol: \(wanted)` for the listener, or remove the property"
+        help: "set `protocol: \(wanted)` on the listener, or remove the property"
       )
     } else {
       diagnostics.warning(
         .listenerProtocol,
-        "`\(name.value)` is for \(what), which no listener uses: it keeps nobody out",
+        "`\(name.value)` has no effect: it applies to \(what), which no listener uses",
         at: name.mark,
         help: isSecured
-          ? "remove it" : "write `security: {}`, which secures the cluster, or `protocol: \(wanted)` for a listener"
+          ? "remove it" : "add `security: {}` to secure the cluster, or set `protocol: \(wanted)` on a listener"
       )
     }
   }
 
-  /// The nodes of a secured cluster have keys of an elliptic curve, which suites for RSA have no use for.
+  /// The nodes of a secured cluster have elliptic-curve keys, which do not work with RSA cipher suites.
   mutating func checkCipherSuites() {
     guard isSecured else { return }
-    // Kafka has TLS 1.3, whose suites don't say a word of keys, since 2.6 (KIP-573).
+    // TLS 1.3 suites work with any key type. Kafka supports them from 2.6 (KIP-573).
     let fitting = ["_ECDSA_"] + (release.kafka < KafkaVersion(2, 6) ? [] : ["TLS_AES_", "TLS_CHACHA20_"])
     for property in properties where property.name.value.ends(with: "ssl.cipher.suites") {
       let suites = property.value.value
       if suites.isEmpty || fitting.contains(where: { suites.includes($0) }) { continue }
       diagnostics.error(
         .propertyValue,
-        "the nodes have keys of an elliptic curve, with which they can agree on none of \(quoted(suites))",
+        "none of the cipher suites \(quoted(suites)) works with the nodes' elliptic-curve keys",
         at: property.value.mark,
         help: "add `TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384`"
       )
     }
   }
 
-  /// Those of Kafka's own, which a version has or hasn't (`Release.authorizer`).
+  /// Kafka's built-in authorizers, which differ between versions (see `Release.authorizer`).
   private static let authorizers = [
     "org.apache.kafka.metadata.authorizer.StandardAuthorizer", "kafka.security.authorizer.AclAuthorizer",
     simpleAuthorizer,
   ]
-  /// It was there beside its successor up to Kafka 2.8.
+  /// Available alongside AclAuthorizer up to Kafka 2.8.
   private static let simpleAuthorizer = "kafka.security.auth.SimpleAclAuthorizer"
 
-  /// Without a certificate a broker is `User:ANONYMOUS`, and Kafka's authorizers let nobody do anything whom they don't know.
+  /// Without a certificate a broker is `User:ANONYMOUS`, and Kafka's authorizers deny access by default.
   mutating func checkAuthorizer() {
     guard !isSecured, let authorizer = value("authorizer.class.name"), Self.authorizers.contains(authorizer.value)
     else {
@@ -94,10 +96,10 @@ extension BrokerPropertyCheck {
     if authorizer.value != own && !(hasSimple && authorizer.value == Self.simpleAuthorizer) {
       diagnostics.error(
         .propertyValue,
-        "`broker.authorizer.class.name` is \(quoted(authorizer.value)), which Kafka \(release.kafkaVersion) doesn't have "
-          + (mode == .kraft ? "without ZooKeeper" : "with ZooKeeper"),
+        "invalid class \(quoted(authorizer.value)) for `broker.authorizer.class.name`: "
+          + "Kafka \(release.kafkaVersion) does not support it in \(mode == .kraft ? "KRaft" : "ZooKeeper") mode",
         at: authorizer.mark,
-        help: "write `\(own)`, or `security: {}` in its place"
+        help: "use `\(own)`, or replace the property with `security: {}`"
       )
       return
     }
@@ -105,12 +107,13 @@ extension BrokerPropertyCheck {
     let isAnonymous = listeners.contains { $0.isForNodes && $0.securityProtocol == .plaintext }
     let isSuper = value("super.users")?.value.split(at: ";").contains { $0.putting("", for: " ") == nobody } ?? false
     if !isAnonymous || isSuper || value("allow.everyone.if.no.acl.found")?.value == "true" { return }
-    let message = "the authorizer would shut out the brokers, which meet in plain text and are `\(nobody)` to it"
-    let help = "write `security: {}` in its place, which gives them certificates; or add `\(nobody)` to `super.users`"
+    let message = "the authorizer would lock out the brokers, which connect over plaintext as `\(nobody)`"
+    let help =
+      "replace the property with `security: {}` to give the brokers certificates, or add `\(nobody)` to `super.users`"
     if mode == .kraft {
       diagnostics.error(.brokersShutOut, message, at: authorizer.mark, help: help)
     } else {
-      // An ACL that is in ZooKeeper already may let them in.
+      // Only a warning, because an ACL already stored in ZooKeeper may grant access.
       diagnostics.warning(.brokersShutOut, message, at: authorizer.mark, help: help)
     }
   }

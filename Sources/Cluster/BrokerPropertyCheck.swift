@@ -4,19 +4,17 @@ import Catalog
 import Profile
 import Services
 
-/// Sets the profile's broker properties against what the release knows of them and what the program sets itself.
+/// Checks the profile's broker properties against the release's Kafka version and the program's own settings.
 struct BrokerPropertyCheck: Examination {
   let release: Release
   let mode: Release.Mode
   let brokers: Int
   let properties: [Setting]
-  /// The listeners, the controllers' among them.
+  /// All listeners, including the controller listeners.
   let listeners: [Listener]
-  /// Whether the cluster is secured, which many properties follow from.
   let isSecured: Bool
   var diagnostics = Diagnostics()
 
-  /// Reports the properties that can't be passed on.
   mutating func check() {
     if properties.isEmpty { return }
     let known = BrokerProperty.Known(to: release.kafka)
@@ -25,7 +23,7 @@ struct BrokerPropertyCheck: Examination {
     checkCipherSuites()
     checkReplication()
     checkRelations()
-    warnOfLoss()
+    warnAboutRiskySettings()
   }
 
   private mutating func check(_ property: Setting, _ known: BrokerProperty.Known) {
@@ -35,9 +33,9 @@ struct BrokerPropertyCheck: Examination {
     if let key = owner {
       diagnostics.error(
         .ownedProperty,
-        "`\(name)` is set by the program",
+        "`\(name)` is managed by kafka-cloud-init and cannot be set directly",
         at: property.name.mark,
-        help: "it follows from `\(key)`"
+        help: "remove it; its value is derived from `\(key)`"
       )
       return
     }
@@ -48,22 +46,22 @@ struct BrokerPropertyCheck: Examination {
     if release.brokerVariables.contains(variable) || variable == release.facts(of: .broker)?.heapVariable {
       diagnostics.error(
         .unsettableProperty,
-        "`\(name)` is no property: the image reads `\(variable)` itself",
+        "`\(name)` is not a broker property: `\(variable)` configures the image",
         at: property.name.mark,
-        help: "set the variable by `services.broker.environment`, and a heap by `services.broker.heap`"
+        help: "set the variable under `services.broker.environment`, or the heap size with `services.broker.heap`"
       )
       return
     }
     if release.refusedBrokerVariables.contains(variable) {
       diagnostics.error(
         .unsettableProperty,
-        "`\(name)` is no property: the image refuses to start with `\(variable)`",
+        "`\(name)` cannot be set: the image does not start if `\(variable)` is set",
         at: property.name.mark,
-        help: "it follows from `listeners`"
+        help: "remove it and use `listeners`"
       )
       return
     }
-    if name.begins(with: ListenerProperty.beginning) {
+    if name.begins(with: ListenerProperty.prefix) {
       checkListenerProperty(property, known)
     } else if let definition {
       checkProtocol(name, property)
@@ -73,36 +71,36 @@ struct BrokerPropertyCheck: Examination {
     }
   }
 
-  /// The property that one of the images' variables is for, which is what belongs here.
+  /// Help text for an environment variable that was written in place of a property name.
   private func variable(_ text: String) -> String? {
     guard let name = text.rest(after: "KAFKA_").map({ release.property(ofVariable: String($0)) }),
       !BrokerProperty.definitions(of: name).isEmpty
     else { return nil }
-    return "write `\(name)`, which that variable is for"
+    return "use the property name `\(name)` instead of the variable name"
   }
 
-  /// Says why the images can't be told a property.
+  /// Reports a property that cannot be expressed as an environment variable of the image.
   private mutating func reportUnsettable(_ name: Sourced<String>) {
     let text = name.value
-    let message = "the images of release \(release.version) can't set `\(text)`"
+    let message = "the images of release \(release.version) cannot set `\(text)`"
     if text.utf8.contains(where: \.isCapital) {
       let inLowerCase = text.lowercased()
       let isForListener =
-        inLowerCase.begins(with: ListenerProperty.beginning) && release.variable(ofBrokerProperty: inLowerCase) != nil
+        inLowerCase.begins(with: ListenerProperty.prefix) && release.variable(ofBrokerProperty: inLowerCase) != nil
       diagnostics.error(
         .unsettableProperty,
-        "the images can't set `\(text)`",
+        "the broker image cannot set `\(text)`",
         at: name.mark,
         help: isForListener
-          ? "write `\(inLowerCase)`: Kafka looks for listeners and mechanisms in lower case here"
-          : variable(text) ?? "they turn variables into properties in lower case"
+          ? "use `\(inLowerCase)`: listener and mechanism names must be lower case in property names"
+          : variable(text) ?? "use lower case: the image converts all property names to lower case"
       )
     } else if !release.readsLongUnderscores {
       diagnostics.error(
         .unsettableProperty,
         message,
         at: name.mark,
-        help: "they turn variables into properties, and have no way to write `_` or `-`"
+        help: "use a name without `_` or `-`: these images cannot pass either character to Kafka"
       )
     } else {
       diagnostics.error(
@@ -110,76 +108,71 @@ struct BrokerPropertyCheck: Examination {
         message,
         at: name.mark,
         help: release.skipsAfterOneLetter && text.split(at: ".").contains { $0.utf8.count == 1 }
-          ? "they misread a part of one letter; a listener can have a longer name"
-          : "they read one, two and three `_` of a variable as `.`, `_` and `-`, and can't tell two of these side by side"
+          ? "use a longer listener name: these images misread one-letter parts of a property name"
+          : "avoid adjacent `.`, `_` and `-`: the images encode all three as underscores in a variable name"
       )
     }
   }
 
-  /// Checks a value by what Kafka says of its property.
-  /// - Parameters:
-  ///   - value: the value.
-  ///   - name: the property's name, as the profile has it.
-  ///   - definition: what Kafka says of it.
+  /// Checks a value against Kafka's definition of the property; `name` is spelled as in the profile.
   mutating func check(_ value: Sourced<String>, of name: String, by definition: BrokerProperty) {
     let text = value.value
     if let wanted = definition.typeWanted(insteadOf: text) {
       diagnostics.error(
         .propertyType,
-        "`broker.\(name)` is \(quoted(text)), and Kafka wants \(wanted)",
+        "invalid value \(quoted(text)) for `broker.\(name)`: Kafka requires \(wanted)",
         at: value.mark,
-        help: numberAlone(text, of: name).flatMap { amount in
+        help: valueWithoutUnit(text, of: name).flatMap { amount in
           definition.typeWanted(insteadOf: "\(amount.number)") == nil
-            ? "write `\(amount.number)`: the property counts \(amount.unit)" : nil
+            ? "use `\(amount.number)`: the value is in \(amount.unit)" : nil
         }
       )
     } else if !isReplication(name), let wanted = definition.valueWanted(insteadOf: text) {
       diagnostics.error(
         .propertyValue,
-        "`broker.\(name)` is \(quoted(text)), and Kafka \(release.kafkaVersion) wants \(wanted)",
+        "invalid value \(quoted(text)) for `broker.\(name)`: Kafka \(release.kafkaVersion) requires \(wanted)",
         at: value.mark
       )
     }
   }
 
-  /// Kafka only logs a property that it doesn't know, and the setting has no effect.
-  /// - Parameters:
-  ///   - name: the property's name, as the profile has it.
-  ///   - beginning: what of it stands before Kafka's own name.
+  /// Reports an unknown property, which Kafka would only log and ignore.
+  ///
+  /// `prefix` is the listener or mechanism prefix of `name`, if any.
   mutating func reportUnknown(
     _ name: Sourced<String>,
-    behind beginning: String = ""
+    after prefix: String = ""
   ) {
     let message = "Kafka \(release.kafkaVersion) has no property `\(name.value)`"
-    let own = String(name.value.rest(after: beginning) ?? "")
+    let own = String(name.value.rest(after: prefix) ?? "")
     if let help = otherVersions(own) {
       diagnostics.error(.unknownProperty, message, at: name.mark, help: help)
     } else if let near = diagnostics.nearest(to: own, in: BrokerProperty.Known(to: release.kafka).names, at: name.mark)
     {
-      diagnostics.error(.unknownProperty, message, at: name.mark, help: "did you mean `\(beginning)\(near)`?")
+      diagnostics.error(.unknownProperty, message, at: name.mark, help: "did you mean `\(prefix)\(near)`?")
     } else {
       diagnostics.warning(
         .unknownProperty,
         message,
         at: name.mark,
-        help: "it is passed on, for plug-ins that read it"
+        help: "remove it unless a plugin reads it; it is passed to the broker unchanged"
       )
     }
   }
 
-  /// Which other versions of Kafka have a property, if any has it.
+  /// Help text for a property that exists only in other Kafka versions.
   private func otherVersions(_ name: String) -> String? {
     let definitions = BrokerProperty.definitions(of: name)
     guard let first = definitions.first else { return nil }
     if let earlier = definitions.last(where: { $0.first < release.kafka })?.last {
-      return "it was removed in Kafka \(earlier.next)"
+      return "remove it: it was dropped in Kafka \(earlier.next)"
     }
-    return "it is there since Kafka \(first.first)"
+    return "remove it, or use a release with Kafka \(first.first) or later"
   }
 
   // MARK: Replication
 
-  /// A property that says how many copies topics have, with the one that says how many of them must be in sync.
+  /// Each replication factor property with its min ISR property.
   private static let factors = [
     (factor: "default.replication.factor", least: "min.insync.replicas", topics: "topics have"),
     (factor: "offsets.topic.replication.factor", least: "min.insync.replicas", topics: "the offsets topic has"),
@@ -189,11 +182,11 @@ struct BrokerPropertyCheck: Examination {
     ),
     (
       factor: "share.coordinator.state.topic.replication.factor", least: "share.coordinator.state.topic.min.isr",
-      topics: "the state of share groups has"
+      topics: "the share group state topic has"
     ),
   ]
 
-  /// Whether a property is one that the number of brokers bounds more closely than Kafka's own rule.
+  /// Whether the broker count limits this property more tightly than Kafka's own range does.
   func isReplication(_ name: String) -> Bool {
     Self.factors.contains { $0.factor == name || $0.least == name }
   }
@@ -204,23 +197,23 @@ struct BrokerPropertyCheck: Examination {
     }
   }
 
-  /// How many copies the topics have that a property is about.
+  /// The effective value of a replication factor property.
   func copies(_ factor: String) -> Int { setting(factor)?.value ?? min(3, brokers) }
 
-  /// How many copies must be in sync by a property: two where one of three may be missing, otherwise one.
+  /// The effective value of a min ISR property, which defaults to 2 with three or more replicas and otherwise to 1.
   func leastInSync(_ name: String) -> Int {
     let copies = Self.factors.filter { $0.least == name }.map { self.copies($0.factor) }.min() ?? 1
     return setting(name)?.value ?? (copies > 2 ? 2 : 1)
   }
 
-  /// What Kafka takes without a word, and what loses records or stops writes one day.
-  private mutating func warnOfLoss() {
+  /// Warns about settings that Kafka accepts but that can lose records or block writes later.
+  private mutating func warnAboutRiskySettings() {
     let (least, factor) = ("min.insync.replicas", "default.replication.factor")
     let copies = copies(factor)
     if let setting = setting(least), copies > 1, setting.value == copies {
       diagnostics.warning(
         .allInSync,
-        "`broker.\(least)` is \(copies), as many as topics have copies: one broker that is down stops all writes with acks=all",
+        "`broker.\(least)` equals the replication factor (\(copies)), so writes with acks=all fail whenever one broker is down",
         at: setting.mark,
         help: "use \(copies - 1)"
       )
@@ -228,18 +221,18 @@ struct BrokerPropertyCheck: Examination {
     if brokers > 1, let setting = setting(factor), setting.value == 1 {
       diagnostics.warning(
         .singleCopies,
-        "topics would have one copy, and a broker that is lost takes its records along",
+        "topics would have only one replica, so losing a broker loses its records",
         at: setting.mark,
-        help: "remove it: topics then have \(min(3, brokers)) copies"
+        help: "remove it to use the default of \(min(3, brokers)) replicas"
       )
     }
     let unclean = "unclean.leader.election.enable"
     if let setting = value(unclean), setting.value == "true" {
       diagnostics.warning(
         .uncleanElection,
-        "with `\(unclean)` a copy that is behind can become the leader, and what it lacks is lost",
+        "`\(unclean)` lets an out-of-sync replica become leader, which loses records",
         at: setting.mark,
-        help: "remove it, unless records may get lost"
+        help: "remove it unless data loss is acceptable"
       )
     }
     let times = ["log.retention.ms", "log.retention.minutes", "log.retention.hours"]
@@ -248,20 +241,20 @@ struct BrokerPropertyCheck: Examination {
     {
       diagnostics.warning(
         .keptForEver,
-        "no record is ever deleted, and a broker stops when its disk is full",
+        "retention is unlimited, so brokers will stop when their disks fill up",
         at: time.mark,
-        help: "write for how long to keep records, or set that for the topics that need it"
+        help: "set a retention time here, and make it unlimited only on the topics that need it"
       )
     }
   }
 
-  /// No topic can have more copies than there are brokers, nor wait for more in sync than it has copies.
+  /// The replication factor cannot exceed the broker count, and min ISR cannot exceed the replication factor.
   private mutating func checkReplication() {
     for (factor, _, _) in Self.factors {
       guard let setting = setting(factor), !(1...brokers).contains(setting.value) else { continue }
       diagnostics.error(
         .replicationFactor,
-        "`broker.\(factor)` is \(setting.value), and the cluster has \(brokers) \(brokers == 1 ? "broker" : "brokers")",
+        "`broker.\(factor)` is \(setting.value), but the cluster has \(brokers) \(brokers == 1 ? "broker" : "brokers")",
         at: setting.mark,
         help: brokers == 1 ? "use 1" : "use 1 to \(brokers)"
       )
@@ -272,7 +265,7 @@ struct BrokerPropertyCheck: Examination {
     {
       diagnostics.warning(
         .oneCopy,
-        "with \(fewer.value) \(fewer.value == 1 ? "copy" : "copies") of the offsets topic a write with acks=all waits for one copy of any topic",
+        "the offsets topic has only \(fewer.value) \(fewer.value == 1 ? "replica" : "replicas"), which lowers `min.insync.replicas` to 1 for all topics",
         at: fewer.mark,
         help: "remove `\(offsets)`"
       )
@@ -285,9 +278,9 @@ struct BrokerPropertyCheck: Examination {
       }
       diagnostics.error(
         .minInsyncReplicas,
-        "`broker.\(least)` is \(setting.value), and \(topics) \(copies) \(copies == 1 ? "copy" : "copies")",
+        "`broker.\(least)` is \(setting.value), but \(topics) \(copies) \(copies == 1 ? "replica" : "replicas")",
         at: setting.mark,
-        help: copies == 1 ? "use 1" : "use 1 to \(copies); one less than the copies lets a broker be down"
+        help: copies == 1 ? "use 1" : "use 1 to \(copies); with \(copies - 1), writes continue while one broker is down"
       )
       reported.insert(least)
     }

@@ -4,20 +4,18 @@ package import Catalog
 import Profile
 package import Services
 
-/// What fits into a cluster, what it costs, and where people and clients find it.
+/// Capacity, cost and connection details.
 extension Cluster {
-  /// How long a record is kept that the volumes have room for.
+  /// How long records are kept if disk space allows.
   package enum Retention: Sendable, Equatable {
-    /// So many seconds.
     case seconds(Int)
-    /// As long as its topic is there.
     case forever
   }
 
-  /// How long brokers keep records by time.
+  /// The brokers' time-based retention.
   ///
-  /// Of the three properties the one in the smallest unit holds, and without any it is a week (Kafka documentation, "Broker
-  /// Configs", `log.retention.ms`).
+  /// Of the three properties, the one with the smallest unit takes precedence. The default is one week (Kafka
+  /// documentation, "Broker Configs", `log.retention.ms`).
   package var retention: Retention {
     func value(_ name: String) -> Int? {
       brokerProperties.last { $0.name.value == name }.flatMap { Int($0.value.value) }
@@ -29,26 +27,28 @@ extension Cluster {
     return .seconds(7 * 86_400)
   }
 
-  /// How many GiB of records the data volumes hold, each record with its copies.
+  /// Usable capacity in GiB, after replication.
   package var capacity: Int { nodes.count * data.volume.size.value / defaultReplicationFactor }
 
-  /// How many bytes a second may come in on average for the whole cluster, so that what is kept fits; nil when nothing is ever
-  /// deleted.
+  /// The highest average write rate, in bytes per second for the whole cluster, that fits on the volumes.
+  ///
+  /// It is nil if retention is unlimited.
   package var averageRate: Int? {
     guard case .seconds(let seconds) = retention else { return nil }
     return (capacity << 30) / max(seconds, 1)
   }
 
-  /// What becomes of the data volumes when so many bytes a second come in.
+  /// How data volume usage develops at a given write rate.
   package enum Filling: Sendable, Equatable {
-    /// They get so full, in percent, and stay so, since older records are deleted.
+    /// Usage levels off, because retention deletes old records.
     case steady(percent: Int)
-    /// They are full after so many seconds.
+    /// The volumes fill up.
     case full(afterSeconds: Int)
   }
 
-  /// What becomes of them at a rate, with the size in GiB that each needs to keep a fifth free; nil for the size when nothing is ever
-  /// deleted.
+  /// Projects volume usage at `rate` bytes per second.
+  ///
+  /// `neededSize` is the size per volume in GiB that leaves 20% free, or nil if retention is unlimited.
   package func filling(at rate: Int) -> (Filling, neededSize: Int?) {
     let room = Double(capacity) * 1_073_741_824
     let secondsUntilFull = Int(min(room / Double(rate), 1e15))
@@ -60,15 +60,15 @@ extension Cluster {
     )
   }
 
-  /// The list prices of its region, or of another where those aren't known.
+  /// The list prices for the cluster's region, or for another region if those are unknown.
   package var prices: PriceList { PriceList.nearest(to: region) }
 
-  /// So many dollars a month take its instances and data volumes; nil where a price isn't known.
+  /// The monthly cost of instances and data volumes in US dollars; nil if a price is unknown.
   package var monthlyCost: Int? { data.volume.type.value == .gp3 ? cost(by: prices.own) : nil }
 
-  /// So many dollars a month its snapshots take with full volumes; nil where none are made.
+  /// The monthly cost of snapshots in US dollars, assuming full volumes; nil if backups are off.
   ///
-  /// They hold all records, and those that were deleted since the oldest snapshot.
+  /// Snapshots hold all current records, plus those deleted since the oldest snapshot.
   package var backupCost: Int? {
     backupDays.map { days in
       let turns = if case .seconds(let kept) = retention { Double(days * 86_400) / Double(max(kept, 1)) } else { 0.0 }
@@ -77,25 +77,25 @@ extension Cluster {
     }
   }
 
-  /// The same for the managed service's brokers of the same types with the same storage.
+  /// The monthly cost of Amazon MSK with the same broker types and storage.
   ///
-  /// It has a broker in each of two zones or more (Amazon MSK developer guide, "Create an MSK Provisioned cluster").
+  /// MSK needs brokers in at least two zones (Amazon MSK developer guide, "Create an MSK Provisioned cluster").
   package var managedCost: Int? { nodes.count < 2 ? nil : cost(by: prices.managed) }
 
   private func cost(by prices: PriceList.Prices?) -> Int? {
     prices?.monthly(nodes.map(\.instanceType.value), storage: data.volume.size.value)
   }
 
-  /// The first brokers that a client elsewhere names of a listener, as Kafka's `bootstrap.servers` has them.
+  /// The `bootstrap.servers` value for a listener, with at most `most` brokers.
   package func bootstrapServers(_ listener: Listener, most: Int = .max) -> String {
     nodes.prefix(most).map { node in
-      // What EC2 calls a node is known at boot only; its own name leads there as well.
+      // Instance metadata is unknown until boot, so use the node's host name, which reaches the same instance.
       let host = if case .name(let name) = listener.advertisedHost(on: node) { name } else { node.host }
       return "\(host):\(listener.port.value)"
     }.joined(separator: ",")
   }
 
-  /// Where the web UI is, if there is one.
+  /// The URL of the web UI, if the cluster has one.
   package var userInterfaceURL: String? {
     services.first { $0.facts.service.isUserInterface }.flatMap { url(of: $0, on: nodes[$0.firstIndex].host) }
   }

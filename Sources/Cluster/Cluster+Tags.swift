@@ -2,23 +2,23 @@ package import Catalog
 import Findings
 
 extension Tag {
-  /// The tag with a cluster's name.
+  /// The tag that holds the cluster name.
   package static func cluster(_ cluster: Cluster) -> Tag { Tag(key: clusterKey, value: cluster.name) }
 
-  /// The tags that say which cluster something belongs to, in the order in which they are written.
+  /// The tags that identify a resource's cluster, in output order.
   package static func identity(of cluster: Cluster) -> [Tag] {
     [Self.cluster(cluster)] + (cluster.givenID.map { [Tag(key: clusterIDKey, value: $0.value)] } ?? [])
   }
 
-  /// The tag of the data volumes that are backed up, and of nothing else.
+  /// The tag that selects data volumes for backup.
   ///
-  /// A policy takes whatever has any of its tags (Data Lifecycle Manager API reference, "PolicyDetails"), so the value is no other
-  /// cluster's.
+  /// A lifecycle policy targets every resource that has any of its tags (Data Lifecycle Manager API reference,
+  /// "PolicyDetails"), so the value must be unique to the cluster.
   package static func backup(of cluster: Cluster) -> Tag {
     Tag(key: backupKey, value: cluster.givenID?.value ?? cluster.name)
   }
 
-  /// The tags of whatever belongs to a cluster, or to one of its brokers.
+  /// All tags for a resource of the cluster or of one broker.
   package static func all(name: String, brokerID: Int? = nil, _ cluster: Cluster) -> [Tag] {
     [Tag(key: nameKey, value: name)] + identity(of: cluster)
       + (brokerID.map { [Tag(key: brokerKey, value: String($0))] } ?? [])

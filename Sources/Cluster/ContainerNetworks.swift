@@ -4,57 +4,59 @@ import Profile
 
 /// The address ranges of Docker's networks on a node.
 ///
-/// Docker's own choice is 172.17.0.0/16 for its bridge and the ranges behind it, to 172.31 and then 192.168, for other
-/// networks (dockerd's documentation, "Default address pools"). A VPC can have these, and a node of such an address can't
-/// be reached from a container.
+/// By default Docker uses 172.17.0.0/16 for its bridge, then the ranges up to 172.31 and 192.168 for other networks
+/// (dockerd documentation, "Default address pools"). A VPC may use the same ranges, and containers could then not reach
+/// its hosts.
 package struct ContainerNetworks: Sendable, Equatable {
-  /// The range of all.
+  /// The range that contains all Docker networks.
   let all: AddressRange
 
-  /// The same as text.
+  /// `all` in CIDR notation.
   package var range: String { all.description }
-  /// The address of the instance in Docker's bridge, with the length of its range.
+  /// The instance's address on Docker's bridge, with its prefix length.
   package var bridge: String { all.part(0, bits: 2).router }
-  /// The range that other networks are cut from: the compose file's default network, and those that an upstream file names.
+  /// The pool for the compose file's default network and any networks that an upstream file declares.
   package var others: String { all.part(1, bits: 1).description }
-  /// The length of each of so many: four or fewer have room for 29 containers in the smallest, and more for 13 at least.
+  /// The prefix length of each network when the pool holds `count` networks.
+  ///
+  /// Up to four networks fit at least 29 containers each; more networks fit at least 13 each.
   package func length(of count: Int) -> Int {
     (2...).lazy.map { all.length + 1 + $0 }.first { mostOthers(of: $0) >= count } ?? 32
   }
 
   private func mostOthers(of length: Int) -> Int { 1 << (length - all.length - 1) }
 
-  /// The most of them.
+  /// The maximum number of networks in the pool.
   package var mostOthers: Int { mostOthers(of: 28) }
 
-  /// The lengths that `all` can have: each network has room for the containers of every service, and none is a good
-  /// part of the addresses that a company has.
+  /// The allowed prefix lengths of `all`: large enough for every service, but not a large share of a company's
+  /// addresses.
   static let lengths = 12...24
 
-  /// What can be routed in a private network: RFC 1918, RFC 6598 and RFC 2544.
+  /// The ranges available for private networks (RFC 1918, RFC 6598 and RFC 2544).
   static let privateRanges = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "198.18.0.0/15"]
     .compactMap { AddressRange($0) }
 
-  /// What is chosen from when the profile says nothing: the lower half of what RFC 2544 sets apart for benchmarks of
-  /// routers, which no VPC has unless someone means it (of the upper half AWS uses some), and then a corner of
-  /// RFC 6598's.
-  private static let choice = ["198.18.0.0/16", "100.127.0.0/16"].compactMap { AddressRange($0) }.flatMap { range in
+  /// The candidates to choose from if the profile sets no range.
+  ///
+  /// First comes the lower half of RFC 2544's benchmarking range, which VPCs rarely use (AWS uses parts of the upper
+  /// half). Then comes the end of RFC 6598's range.
+  private static let candidates = ["198.18.0.0/16", "100.127.0.0/16"].compactMap { AddressRange($0) }.flatMap { range in
     (0..<256).map { ContainerNetworks(all: range.part($0, bits: 8)) }
   }
 
-  /// The first of the program's choice.
-  static var standard: Self { choice[0] }
+  static var standard: Self { candidates[0] }
 
-  /// The first of the program's choice that touches none of the known ranges.
+  /// The first candidate that overlaps none of the known ranges.
   static func chosen(besides known: [AddressRange]) -> Self? {
-    choice.first { networks in !known.contains { networks.all.touches($0) } }
+    candidates.first { networks in !known.contains { networks.all.touches($0) } }
   }
 }
 
 extension Profile {
-  /// The addresses that the profile tells of: nodes and whoever connects to them.
+  /// The addresses of nodes, clients and administrators in the profile.
   ///
-  /// What is as wide as the Internet says nothing of where hosts are.
+  /// Ranges wider than /8, such as 0.0.0.0/0, are skipped because they do not show where hosts are.
   var knownAddresses: [Sourced<AddressRange>] {
     var known: [Sourced<AddressRange>] = []
     if case .list(let nodes) = nodes {
@@ -70,7 +72,7 @@ extension Profile {
     return known
   }
 
-  /// The networks that the profile asks for, or else the program's choice.
+  /// The range from the profile, or else the first free candidate.
   var containerNetworks: ContainerNetworks {
     delivery.network.containers.map { ContainerNetworks(all: $0.value) }
       ?? ContainerNetworks.chosen(besides: knownAddresses.map(\.value)) ?? .standard
@@ -85,9 +87,9 @@ extension Resolver {
       if ContainerNetworks.chosen(besides: known.map(\.value)) != nil { return }
       diagnostics.error(
         .noContainerRange,
-        "`network` leaves no address range for Docker's networks",
+        "the ranges under `network` overlap every default range for Docker's networks",
         at: (network.clients + network.administrators).first?.mark,
-        help: "choose one that no host uses, such as `network: {containers: 10.255.255.0/24}`"
+        help: "set a range that no host uses, such as `network: {containers: 10.255.255.0/24}`"
       )
       return
     }
@@ -96,18 +98,18 @@ extension Resolver {
     if !lengths.contains(range.value.length) || !ranges.contains(where: { $0.contains(range.value) }) {
       diagnostics.error(
         .containerRange,
-        "`network.containers` is `\(range.value)`, and Docker's networks need a private range of /\(lengths.lowerBound) to "
-          + "/\(lengths.upperBound)",
+        "invalid range `\(range.value)` for `network.containers`: Docker's networks need a private range of "
+          + "/\(lengths.lowerBound) to /\(lengths.upperBound)",
         at: range.mark,
-        help: "choose one within \(listed(ranges.map(\.description), "or")), or remove the key"
+        help: "choose a range within \(listed(ranges.map(\.description), "or")), or remove the key"
       )
     } else if let other = known.first(where: { $0.value.touches(range.value) }) {
       diagnostics.error(
         .containerRange,
-        "`network.containers` is `\(range.value)`, and containers could not reach `\(other.value)` behind it",
+        "`network.containers` (`\(range.value)`) overlaps `\(other.value)`, so containers could not reach hosts there",
         at: range.mark,
         help: "choose a range that no host uses, or remove the key",
-        notes: [Diagnostic.Note("the addresses stand here", at: other.mark)]
+        notes: [Diagnostic.Note("the overlapping addresses are set here", at: other.mark)]
       )
     }
   }

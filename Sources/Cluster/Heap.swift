@@ -1,8 +1,9 @@
 package import Services
 
 extension Cluster {
-  /// The most that the heaps of a node may take of its memory, in percent: the rest is for the page cache, which Kafka
-  /// serves its readers from, for what Java needs beside the heap, and for the system.
+  /// The maximum share of a node's memory for JVM heaps, in percent.
+  ///
+  /// The rest is for the page cache, from which Kafka serves consumers, and for off-heap memory and the system.
   package static let heapLimitPercent = 60
 
   /// The sum of the heaps on a node, in MiB.

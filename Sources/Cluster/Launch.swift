@@ -1,26 +1,25 @@
 package import Services
 import Text
 
-/// Nodes that are launched from one launch template, by one Auto Scaling group.
+/// The nodes that share one launch template and one Auto Scaling group.
 package struct Launch: Sendable {
-  /// The name of the template and the group.
+  /// The name of the launch template and the Auto Scaling group.
   ///
-  /// EC2 takes template names of 3 to 128 characters (EC2 API, CreateLaunchTemplate), and a cluster's has at most 40.
+  /// Template names have 3 to 128 characters (EC2 API, CreateLaunchTemplate); a cluster name has at most 40.
   package let name: String
-  /// The folder of its files in the cluster's.
+  /// The subdirectory of the cluster's output directory.
   package let folder: String
-  /// The nodes; there is at least one.
+  /// Never empty.
   package var nodes: [ClusterNode]
-  /// The machine image: its id, or the parameter of Systems Manager that has the newest of the operating system, as
-  /// `resolve:ssm:PARAMETER` (EC2 API, RequestLaunchTemplateData).
+  /// An AMI id, or `resolve:ssm:PARAMETER` for the operating system's latest AMI (EC2 API, RequestLaunchTemplateData).
   package let image: String
-  /// The parameter of Systems Manager that has the newest image; nil where the profile names an image.
+  /// The Systems Manager parameter that holds the latest AMI; nil if the profile sets an AMI.
   package var imageParameter: String? { image.rest(after: "resolve:ssm:").map(String.init) }
-  /// The device name of the root volume in that image.
+  /// The AMI's root device name.
   package let rootDevice: String
-  /// The instance profile: the operator's, or one of this name that is made with a role of the same name; nil where the nodes
-  /// need none.
+  /// The instance profile from the profile, or the name of a generated instance profile and role; nil if none is
+  /// needed.
   package internal(set) var instanceProfile: String?
-  /// How many hops the answers of the instance metadata service go.
+  /// The hop limit for responses of the instance metadata service.
   package let metadataHopLimit: Int
 }

@@ -3,17 +3,16 @@ import Text
 import Catalog
 import Profile
 
-/// The name of a broker property for one listener: `listener.name.LISTENER.PROPERTY`, or with a SASL mechanism before the
-/// property.
+/// Per-listener property names: `listener.name.LISTENER.PROPERTY` or `listener.name.LISTENER.MECHANISM.PROPERTY`.
 ///
-/// Source: ListenerName.java and ChannelBuilders.java of github.com/apache/kafka: both names in lower case.
+/// Listener and mechanism are in lower case (ListenerName.java and ChannelBuilders.java of github.com/apache/kafka).
 enum ListenerProperty {
-  static let beginning = "listener.name."
+  static let prefix = "listener.name."
 
-  /// The SASL mechanisms that Kafka brings along, as these names have them (org.apache.kafka.common.security).
+  /// Kafka's built-in SASL mechanisms, as spelled in property names (org.apache.kafka.common.security).
   static let mechanisms = ["gssapi", "oauthbearer", "plain", "scram-sha-256", "scram-sha-512"]
 
-  /// Whether Kafka reads a property for one listener: what the channel builders and DynamicListenerConfig ask for.
+  /// Whether Kafka supports a property per listener, according to its channel builders and DynamicListenerConfig.
   static func isReadByListener(_ property: String) -> Bool {
     let others = [
       "connections.max.reauth.ms", "max.connection.creation.rate", "max.connections", "num.network.threads",
@@ -24,23 +23,23 @@ enum ListenerProperty {
 }
 
 extension BrokerPropertyCheck {
-  /// Checks a property of one listener: the listener, the mechanism if there is one, the property and its value.
+  /// Checks the listener name, optional mechanism, property name and value of a per-listener property.
   mutating func checkListenerProperty(_ property: Setting, _ known: BrokerProperty.Known) {
     let name = property.name
-    let parts = (name.value.rest(after: ListenerProperty.beginning) ?? "")
+    let parts = (name.value.rest(after: ListenerProperty.prefix) ?? "")
       .split(at: ".", maxSplits: 2, omittingEmptySubsequences: false).map(String.init)
     guard parts.count > 1, !parts[1].isEmpty else {
       diagnostics.error(
         .unknownProperty,
-        "`\(name.value)` names no property of a listener",
+        "`\(name.value)` is missing a property name after the listener name",
         at: name.mark,
-        help: "write it as listener.name.LISTENER.PROPERTY, such as `listener.name.client.ssl.client.auth`"
+        help: "use the form listener.name.LISTENER.PROPERTY, such as `listener.name.client.ssl.client.auth`"
       )
       return
     }
     checkListener(parts[0], name)
-    let beginning = "\(ListenerProperty.beginning)\(parts[0])."
-    let own = String(name.value.rest(after: beginning) ?? "")
+    let prefix = "\(ListenerProperty.prefix)\(parts[0])."
+    let own = String(name.value.rest(after: prefix) ?? "")
     if let definition = known[own] {
       checkScope(own, name)
       if let listener = listener(parts[0]) { checkProtocol(own, property, of: listener) }
@@ -48,7 +47,7 @@ extension BrokerPropertyCheck {
       return
     }
     guard parts.count == 3, isMechanism(parts[1], of: parts[0]) || known[parts[2]] != nil else {
-      reportUnknown(name, behind: beginning)
+      reportUnknown(name, after: prefix)
       return
     }
     checkMechanism(parts[1], of: parts[0], name)
@@ -57,7 +56,7 @@ extension BrokerPropertyCheck {
       if let listener = listener(parts[0]) { checkProtocol(parts[2], property, of: listener) }
       check(property.value, of: name.value, by: definition)
     } else {
-      reportUnknown(name, behind: "\(beginning)\(parts[1]).")
+      reportUnknown(name, after: "\(prefix)\(parts[1]).")
     }
   }
 
@@ -69,26 +68,26 @@ extension BrokerPropertyCheck {
     let meant = diagnostics.nearest(to: listener, in: listeners, at: name.mark)
     diagnostics.error(
       .unknownListener,
-      "`\(name.value)` is for listener `\(listener)`, which the brokers don't have",
+      "`\(name.value)` refers to unknown listener `\(listener)`",
       at: name.mark,
-      help: meant.map { "did you mean `\(ListenerProperty.beginning)\($0)`?" }
-        ?? "their listeners are \(listed(listeners.map { "`\($0)`" })), in lower case here"
+      help: meant.map { "did you mean `\(ListenerProperty.prefix)\($0)`?" }
+        ?? "use a listener name in lower case: \(listed(listeners.map { "`\($0)`" }, "or"))"
     )
   }
 
-  /// Kafka takes a property for one listener from the file whatever it is, and asks for few of them.
+  /// Kafka accepts any property with a listener prefix, but reads only a few of them.
   private mutating func checkScope(_ property: String, _ name: Sourced<String>) {
     if ListenerProperty.isReadByListener(property) { return }
     diagnostics.warning(
       .unreadProperty,
-      "Kafka reads `\(property)` for the whole broker, and not for one listener",
+      "Kafka ignores `\(property)` on a single listener: it is a broker-wide property",
       at: name.mark,
-      help: "the property is passed on, for plug-ins that read it; for Kafka write `\(property)`"
+      help: "set `\(property)` without the listener prefix, unless a plugin reads the prefixed name"
     )
   }
 
   private func isMechanism(_ name: String, of listener: String) -> Bool {
-    let enabled = ["sasl.enabled.mechanisms", "\(ListenerProperty.beginning)\(listener).sasl.enabled.mechanisms"]
+    let enabled = ["sasl.enabled.mechanisms", "\(ListenerProperty.prefix)\(listener).sasl.enabled.mechanisms"]
     let own = properties.filter { enabled.contains($0.name.value) }.flatMap { property in
       property.value.value.split(at: ",").map { $0.putting("", for: " ").lowercased() }
     }
@@ -100,10 +99,10 @@ extension BrokerPropertyCheck {
     let meant = diagnostics.nearest(to: mechanism, in: ListenerProperty.mechanisms, at: name.mark)
     diagnostics.error(
       .unknownMechanism,
-      "`\(name.value)` is for SASL mechanism `\(mechanism)`, which isn't enabled",
+      "`\(name.value)` refers to SASL mechanism `\(mechanism)`, which is not enabled",
       at: name.mark,
-      help: meant.map { "did you mean `\(ListenerProperty.beginning)\(listener).\($0)`?" }
-        ?? "name it in `sasl.enabled.mechanisms`, and here in lower case"
+      help: meant.map { "did you mean `\(ListenerProperty.prefix)\(listener).\($0)`?" }
+        ?? "add it to `sasl.enabled.mechanisms`, and use lower case in the property name"
     )
   }
 }

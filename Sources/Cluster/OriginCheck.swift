@@ -4,7 +4,7 @@ import Catalog
 import Profile
 import Services
 
-/// Checks where the nodes get what they run from: the images of the services, and the checkout.
+/// Checks the sources of the code that the nodes run: container images and the git checkout.
 struct OriginCheck: Examination {
   let cluster: Cluster
   let profile: Profile
@@ -20,7 +20,7 @@ struct OriginCheck: Examination {
 
   // MARK: Images
 
-  /// The version behind an image must be known and go with the release.
+  /// An image's version must be known and compatible with the release.
   private mutating func checkImage(_ placed: PlacedService) {
     let image = placed.image.value
     let release = cluster.release
@@ -28,10 +28,10 @@ struct OriginCheck: Examination {
     if let replacement = release.licensedImages[reference.name] {
       diagnostics.error(
         .licensedImage,
-        "image `\(image)` needs an enterprise licence",
+        "image `\(image)` requires an enterprise licence",
         at: placed.image.mark,
-        help: replacement.map { "`\($0)` does the same without one" }
-          ?? "there is no community image that does the same"
+        help: replacement.map { "use the community image `\($0)`" }
+          ?? "remove it: there is no equivalent community image"
       )
       return
     }
@@ -46,38 +46,38 @@ struct OriginCheck: Examination {
     case .isLater(let version):
       diagnostics.warning(
         .unknownVersion,
-        "image `\(image)` is of a later release than this program knows, and is taken for one of \(release.version)",
+        "image `\(image)` is newer than any release that this program knows, and is treated as \(release.version)",
         at: placed.image.mark,
-        help: "write `release: \(version.text)`, and all services have it"
+        help: "set `release: \(version.text)` to use that version for all services"
       )
     case .doesNot(let reason):
       diagnostics.error(
         .otherRelease,
         "image `\(image)` \(reason)",
         at: placed.image.mark,
-        help: "name `\(placed.facts.image)`, or a copy of it"
+        help: "use `\(placed.facts.image)` or a mirror of it"
       )
     case .moves:
       diagnostics.append(
         Diagnostic(
-          placed.facts.service.mayMove ? .warning : .error,
+          placed.facts.service.allowsMutableTag ? .warning : .error,
           .movingImage,
           "image `\(image)` has no fixed tag, so nodes could run different versions",
           at: placed.image.mark,
-          help: "give it one, such as \(example)"
+          help: "pin a version, such as \(example)"
         )
       )
     case .untold:
       diagnostics.warning(
         .unknownVersion,
-        "image `\(image)` doesn't show whether it is of release \(release.version)",
+        "cannot tell from its tag whether image `\(image)` is from release \(release.version)",
         at: placed.image.mark,
-        help: "check it; a tag with the release in it, such as \(example), is checked"
+        help: "verify the version yourself, or use a tag that contains the release, such as \(example)"
       )
     }
   }
 
-  /// An image of the operator's own must stay what it is, and one of Confluent's be of the release.
+  /// A custom service's image must be pinned and, if it is a Confluent image, match the release.
   private mutating func checkOwnImage(_ placed: PlacedService, _ reference: ImageReference) {
     let image = placed.image.value
     if case .doesNot(let reason) = cluster.release.fit(of: image, for: nil) {
@@ -85,25 +85,25 @@ struct OriginCheck: Examination {
         .otherRelease,
         "image `\(image)` \(reason)",
         at: placed.image.mark,
-        help: "name one of release \(cluster.release.version)"
+        help: "use an image from release \(cluster.release.version)"
       )
     } else if reference.isMoving {
       diagnostics.error(
         .movingImage,
         "image `\(image)` has no fixed tag, so nodes could run different versions",
         at: placed.image.mark,
-        help: "give it one, such as `\(reference.repository):1.0.0`, or a digest"
+        help: "pin a version, such as `\(reference.repository):1.0.0`, or a digest"
       )
     }
   }
 
-  /// The image of a service may be for fewer architectures than the release.
+  /// A service's image may support fewer architectures than the release does.
   private mutating func checkArchitecture(_ placed: PlacedService) {
-    // Of an image that the profile names they are seldom known.
+    // The architectures of an image set in the profile are usually unknown.
     let images =
       placed.image.mark == nil ? placed.facts.architectures : Release.architectures(ofImage: placed.image.value)
     guard let images else { return }
-    // What the whole release has no images for is an error already.
+    // An architecture that the whole release lacks has already been reported.
     let unfit = cluster.nodes.first { node in
       placed.runs(on: node) && !images.contains(node.architecture)
         && cluster.release.architectures.contains(node.architecture)
@@ -116,26 +116,26 @@ struct OriginCheck: Examination {
       .map { "place it on another node, such as `\(name): {on: [\($0.id)]}`, " }
     diagnostics.error(
       .noImageForArchitecture,
-      "image `\(placed.image.value)` of `\(name)` is for \(listed(images.map(\.rawValue))) only, and node \(node.id) "
-        + "is a `\(node.instanceType.value)` with \(node.architecture.rawValue) processors",
+      "image `\(placed.image.value)` of `\(name)` supports only \(listed(images.map(\.rawValue))), but node \(node.id) "
+        + "is \(node.architecture.rawValue) (`\(node.instanceType.value)`)",
       at: placed.image.mark ?? settings?.on?.first { $0.value == node.id }?.mark ?? settings?.name.mark
         ?? node.instanceType.mark,
       help:
-        "\(other ?? "")\(placed.facts.service.successor.map { "use `\($0)`" } ?? "leave it out"), or name an image "
-        + "that is for them under `services.\(name).image`"
+        "\(other ?? "")\(placed.facts.service.successor.map { "use `\($0)`" } ?? "remove the service"), or set "
+        + "`services.\(name).image` to an image for \(node.architecture.rawValue)"
     )
   }
 
   // MARK: Checkout
 
-  /// A branch or tag of another repository can be moved.
+  /// Warns if the checkout is not pinned, because a branch or tag in another repository can move.
   private mutating func checkCheckout() {
     let (repository, ref) = (cluster.checkout.repository, cluster.checkout.ref)
-    // A commit's own id can stand in the branch's place.
+    // The ref may itself be a commit id.
     if cluster.commit != nil || NameRule.commit.allows(ref) { return }
     diagnostics.warning(
       .movingCheckout,
-      "`\(ref)` of \(repository) can change, and the nodes run what it leads to as root",
+      "`\(ref)` of \(repository) is not pinned to a commit, and the nodes run its contents as root",
       at: profile.checkout.ref?.mark ?? profile.checkout.repository?.mark,
       help: "add `commit: ID` to `checkout`, with the id that `git ls-remote \(repository) \(ref)` prints"
     )

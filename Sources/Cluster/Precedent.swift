@@ -1,17 +1,15 @@
 package import Catalog
 package import Services
 
-/// What a cluster is rendered with where its profile leaves that open: what it had the last time.
+/// Values from the previous render, used as defaults for keys that the profile omits.
 package struct Precedent: Sendable {
-  /// A cluster that was never rendered: it becomes a stack if it can be one.
+  /// A cluster that has never been rendered, which defaults to a CloudFormation stack where possible.
   package static let none = Precedent(forms: nil, services: nil)
 
-  /// The forms of delivery.
   let forms: [DeliveryForm]?
-  /// The services of any node.
+  /// The services that ran on at least one node.
   let services: [Service]?
 
-  /// Takes what an earlier run rendered.
   package init(forms: [DeliveryForm]?, services: [Service]?) {
     self.forms = forms
     self.services = services

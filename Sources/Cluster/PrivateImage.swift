@@ -1,19 +1,19 @@
 import Catalog
 import Text
 
-/// An image in the private registry of an AWS account, Amazon ECR.
+/// An image in a private Amazon ECR registry.
 package struct PrivateImage: Sendable, Hashable {
-  /// The registry's host.
+  /// The registry's host name.
   package let registry: String
-  /// The account that it belongs to.
   package let account: String
-  /// Its region.
   package let region: String
-  /// The repository.
+  /// The repository name.
   package let name: String
 
-  /// Reads a reference such as `123456789012.dkr.ecr.eu-west-1.amazonaws.com/kafka:8.3.0` (Amazon ECR user guide, "Private registry
-  /// authentication"); nil for any other.
+  /// Parses an ECR reference, and returns nil for any other image.
+  ///
+  /// Example: `123456789012.dkr.ecr.eu-west-1.amazonaws.com/kafka:8.3.0` (Amazon ECR user guide, "Private registry
+  /// authentication").
   init?(_ reference: String) {
     let path = ImageReference(reference).repository
     registry = String(path.before("/"))
@@ -27,7 +27,7 @@ package struct PrivateImage: Sendable, Hashable {
     region = String(labels[3])
   }
 
-  /// The private ones among some images, each once.
+  /// The distinct ECR images among `references`.
   static func all(of references: [String]) -> [PrivateImage] {
     references.compactMap { PrivateImage($0) }.reduce(into: []) { images, image in
       if !images.contains(image) { images.append(image) }

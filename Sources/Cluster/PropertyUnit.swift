@@ -1,8 +1,9 @@
 import Text
 
-/// The number that a value with a unit, such as `7d` or `1GB`, stands for in what a property counts, which is the last
-/// part of most names; nil when it is no whole number of that.
-func numberAlone(_ text: String, of property: String) -> (number: Int, unit: String)? {
+/// Converts a value such as `7d` or `1GB` to the unit that the property name ends with, such as `ms` or `bytes`.
+///
+/// Returns nil if the result is not a whole number.
+func valueWithoutUnit(_ text: String, of property: String) -> (number: Int, unit: String)? {
   let digits = text.utf8.prefix { $0.isDigit }
   let letters = String(Substring(text.utf8.dropFirst(digits.count).drop { $0 == UInt8(ascii: " ") })).lowercased()
   guard let count = Int(Substring(digits)), count < 1 << 20, let last = property.split(at: ".").last else { return nil }

@@ -4,134 +4,132 @@ import Profile
 package import Services
 import Text
 
-/// Who may use a cluster, and how that is proven.
+/// A cluster's TLS, authentication and ACL settings.
 package struct Security: Sendable {
-  /// A client's user with what it may do.
+  /// A client user and its ACLs.
   package struct User: Sendable {
-    /// Its name.
     package let name: String
-    /// What it may do.
     package let acls: [ACL]
   }
 
-  /// Where a node has the list of users and ACLs.
+  /// The path of the list of users and ACLs on a node.
   package static let aclsPath = "/etc/kafka-node/acls"
-  /// Where a node has its users' passwords, for root alone.
+  /// The path of the users' passwords on a node, readable only by root.
   package static let passwordsPath = "/etc/kafka-node/keys/passwords"
 
-  /// Where the profile asks for it.
+  /// The source location of the `security` key.
   package let mark: SourceMark?
-  /// The parameter of Systems Manager that has the authority, if one has it.
+  /// The Systems Manager parameter that holds the CA, if any.
   package let parameter: String?
-  /// The KMS key that the parameter is encrypted with, if it is one of the operator's own.
+  /// The user's own KMS key for that parameter, if any.
   package let kmsKey: String?
-  /// The file of the instance that has the authority, if one has it.
+  /// The file on the instance that holds the CA, if any.
   package let file: String?
-  /// How clients prove their user.
+  /// How clients authenticate.
   package let mechanism: ClientMechanism
-  /// Who still talks plain text to it; nil for nobody.
+  /// Who still uses plaintext while the cluster migrates to TLS; nil if nobody does.
   package let plaintext: PlaintextUse?
-  /// Whether ZooKeeper talks by TLS, among its servers and with brokers.
+  /// Whether ZooKeeper uses TLS, both between servers and with brokers.
   package let hasZooKeeperTLS: Sourced<Bool>
-  /// The clients' users.
   package let users: [User]
 }
 
 extension Cluster {
-  /// Whether strangers can't use it.
+  /// Whether the profile has `security`.
   package var isSecured: Bool { security != nil }
 
-  /// Whether a node gives the users their passwords and rights, which one does for all: once every broker keeps to them.
+  /// Whether this node creates the users and ACLs for the cluster: the eligible node with the lowest id does.
   package func makesUsers(on node: ClusterNode) -> Bool {
     canMakeUsers(on: node) && nodes.allSatisfy { $0.id >= node.id || !canMakeUsers(on: $0) }
   }
 
-  /// Whether a node can tell Kafka of users and rights, and take them away.
+  /// Whether this node can create and delete users and ACLs, which requires every broker to enforce them.
   package func canMakeUsers(on node: ClusterNode) -> Bool {
-    // It logs in at ZooKeeper. By TLS zookeeper-shell would need a file of its own; beside a server it needs none.
+    // This step connects to ZooKeeper. zookeeper-shell would need its own configuration file for TLS, so use a node
+    // with a local server.
     let isAble = security?.hasZooKeeperTLS.value != true || metadata.nodes.contains { $0.id == node.id }
     return isSecured && security?.plaintext != .everybody && isAble
   }
 
-  /// The services of a node that have a certificate, each with the id of the user that its container runs as, whose keys are nobody
-  /// else's.
+  /// `SERVICE:UID` for each service on the node that has a certificate; only that uid can read the private key.
   package func certificates(on node: ClusterNode) -> [String] {
     certified(on: node).map { service in
       "\(service.name):\(service.uid ?? (service.makesBroker || service.isOwnedByData ? data.owner.uid : release.owner.uid))"
     }
   }
 
-  /// The services of a node that have a certificate.
+  /// The services on a node that have a certificate.
   package func certified(on node: ClusterNode) -> [Service] {
     if !isSecured { return [] }
     return services(on: node).map(\.facts.service).filter { $0.hasCertificate(self) }
   }
 
-  /// Whether the clients' users have certificates: for Kafka, or for a service that asks for them.
+  /// Whether users get client certificates, for Kafka or for a service that requires them.
   package var hasUserCertificates: Bool {
     isSecured
-      && (protocolsOfUsers.contains(.ssl) || clientListeners.contains(where: demandsCertificate)
+      && (protocolsOfUsers.contains(.ssl) || clientListeners.contains(where: requiresCertificate)
         || services.contains { $0.facts.service.certificatePort(in: self) != nil })
   }
 
-  /// Whether a listener with passwords asks for a certificate as well.
-  package func demandsCertificate(_ listener: Listener) -> Bool {
+  /// Whether a SASL listener also requires a client certificate.
+  package func requiresCertificate(_ listener: Listener) -> Bool {
     let name = "listener.name.\(listener.name.value.lowercased()).ssl.client.auth"
     return isSecured && listener.securityProtocol.value.hasUsers
       && brokerProperties.contains { $0.name.value == name && $0.value.value == "required" }
   }
 
-  /// The services of a node that find users and passwords of SASL in a file.
+  /// The services on a node that read SASL credentials from a JAAS file.
   package func withLogins(on node: ClusterNode) -> [Service] {
     isSecured ? services(on: node).map(\.facts.service).filter(\.hasLogins) : []
   }
 
-  /// Whether its authority comes from outside its nodes.
+  /// Whether the CA comes from Parameter Store or a file, instead of being generated on the node.
   package var sharesAuthority: Bool { security.map { $0.parameter != nil || $0.file != nil } ?? false }
 
-  /// The KMS key that encrypts the parameter with its authority: the operator's, or one that is made; nil for the account's own.
+  /// The KMS key that encrypts the CA parameter: the user's key, a generated one, or nil for the default `aws/ssm`.
   ///
-  /// The account's own key, `aws/ssm`, decrypts for everybody who may read the parameter. If the profile names a role, that role may have
-  /// no right to use another key.
+  /// The default key decrypts for anyone who can read the parameter. It is used only if the profile sets its own role,
+  /// which may lack permission for any other key.
   package var authorityKey: String? { security?.parameter == nil ? nil : security?.kmsKey ?? authorityAlias }
 
-  /// The alias of the KMS key that is made for the authority; nil where none is.
+  /// The alias of the KMS key that is created for the CA; nil if none is created.
   package var authorityAlias: String? {
     security?.parameter != nil && security?.kmsKey == nil && makesRoles ? "alias/\(stackName)" : nil
   }
 
-  /// Whether ZooKeeper is told of its users, and not the brokers.
+  /// Whether SCRAM users are created through ZooKeeper instead of through the brokers.
   package var keepsUsersInZooKeeper: Bool { release.hasUsersInZooKeeper && security?.mechanism == .scramSHA512 }
 
-  /// The ZooKeeper servers that are told who may write, as the broker's container reaches them; nil with KRaft.
+  /// The plaintext ZooKeeper connection string for setting znode ACLs from the broker's container; nil in KRaft mode.
   package func plainZooKeeper(on node: ClusterNode) -> String? {
     guard mode == .zookeeper, let broker = placement(of: .broker) else { return nil }
     return context(of: broker, on: node).plainZooKeeperConnect
   }
 
-  /// Who may read and write what Kafka keeps in ZooKeeper, by its own words; nil for Kafka alone.
+  /// The ACL for Kafka's znodes, in ZooKeeper's syntax; nil restricts them to Kafka.
   ///
-  /// Until every broker logs in there, one that doesn't wouldn't start (seen with Kafka 2.3.1).
+  /// The znodes stay open during a migration, because a broker that does not yet authenticate would fail to start (seen
+  /// with Kafka 2.3.1).
   package var zooKeeperACL: String? { security?.plaintext == nil ? nil : "world:anyone:cdrwa" }
 
-  /// The listeners by which clients elsewhere come in: in a secured cluster not the nodes' own.
+  /// The listeners for remote clients, which excludes the nodes' listener of a secured cluster.
   package var clientListeners: [Listener] {
     listeners.filter { !$0.isLocal && $0.name.value != nodesListener?.name.value }
   }
 
-  /// How the clients' users come in: where only the nodes' own listener is there, by that.
+  /// The protocols that users connect with; SSL if the nodes' listener is the only one with TLS.
   private var protocolsOfUsers: [SecurityProtocol] {
     let protocols = clientListeners.map(\.securityProtocol.value).filter(\.hasKeys)
     return protocols.isEmpty ? [.ssl] : protocols
   }
 
-  /// Who a client's user is for Kafka: its name, or by a listener without passwords its certificate.
+  /// A user's Kafka principals: its name on SASL listeners, and its certificate's subject on SSL listeners.
   private func principals(of user: Security.User) -> [String] {
     (protocolsOfUsers.contains(.saslSSL) ? ["User:\(user.name)"] : [])
       + (protocolsOfUsers.contains(.ssl) ? [Certificate.principal(user.name)] : [])
   }
 
-  /// The names by which a node is reached, as far as they are known before it boots.
+  /// The host names for a node's certificate that are known before boot.
   package func certificateNames(of node: ClusterNode) -> [String] {
     let advertised = listeners.compactMap { listener -> String? in
       if case .name(let name) = listener.advertisedHost(on: node) { name } else { nil }
@@ -141,7 +139,7 @@ extension Cluster {
     return names
   }
 
-  /// The ports of a secured cluster's services that the instance alone can reach, since they ask nobody for a password.
+  /// The service ports that a secured cluster binds to 127.0.0.1 because they have no authentication.
   package var portsWithoutLogin: [(port: Int, what: String)] {
     services.flatMap { placed in
       placed.facts.service.isClient && placed.facts.service.isLocal(in: self)
@@ -149,14 +147,13 @@ extension Cluster {
     }
   }
 
-  /// The clients' users, and what everybody may do, as the lines of the nodes' list: `user NAME`, and the ACLs of the services and
-  /// of the users.
+  /// The lines of the nodes' `acls` file: `user NAME` for each user, then the ACLs of the services and users.
   package var acls: [String] {
     guard let security else { return [] }
     let users = security.users.map { "user \($0.name)" }
     let own = services.flatMap { placed in
       let service = placed.facts.service
-      let acls = (placed.changesCluster ? service.aclsToChange : nil) ?? service.acls
+      let acls = (placed.isReadWrite ? service.readWriteACLs : nil) ?? service.acls
       return arguments(
         for: Certificate.principal(service.commonName ?? service.name),
         acls(self).map { $0.named(as: placed) }
@@ -166,9 +163,9 @@ extension Cluster {
       + security.users.flatMap { user in principals(of: user).flatMap { arguments(for: $0, user.acls) } }
   }
 
-  /// What a principal may do.
+  /// The kafka-acls arguments for a principal.
   ///
-  /// Whoever may write every topic still writes no schemas past Schema Registry.
+  /// If a wildcard or prefix would allow changes to Schema Registry's topic, a deny ACL is added for that topic.
   private func arguments(for principal: String, _ acls: [ACL]) -> [String] {
     let all = ACL.arguments(for: principal, acls)
     guard let keeper = Service.all.first(where: { $0.ownTopic != nil }), let topic = keeper.ownTopic,
@@ -184,14 +181,14 @@ extension Cluster {
 }
 
 extension PlacedService {
-  /// Whether the profile lets the users of a web UI change things by it.
-  fileprivate var changesCluster: Bool {
+  /// Whether the profile turns off the web UI's read-only mode.
+  fileprivate var isReadWrite: Bool {
     environment.last { $0.name.value == Service.readOnly }?.value.value.lowercased() == "false"
   }
 }
 
 extension ACL {
-  /// The same for a service that the profile gives other names for what it keeps in Kafka.
+  /// This ACL with the topic or group name that the profile sets for the service, if it overrides the default.
   fileprivate func named(as placed: PlacedService) -> ACL {
     let names = placed.facts.service.namesInKafka
     guard let variable = names.first(where: { $0.standard == name })?.variable,
@@ -201,30 +198,31 @@ extension ACL {
   }
 }
 
-/// What a container that isn't of a secured cluster could take from it, whoever brings the container.
+/// Warnings about containers that could obtain a secured cluster's keys, whether from the profile or a compose file.
 extension Diagnostics {
-  /// Warns of a service in the instance's network, which the metadata service answers like the instance.
+  /// Warns about a service on the host network, where the metadata hop limit does not apply.
   package mutating func warnOfInstanceRole(in service: String, at mark: SourceMark?) {
     warning(
       .authorityInReach,
-      "service `\(service)` is in the instance's network, where it can use the instance's role, which can read the certificate authority",
+      "service `\(service)` uses the host network, so it can use the instance role and read the CA's private key",
       at: mark,
-      help: "remove `network_mode`, or trust its image as you trust the nodes"
+      help: "remove `network_mode`, unless you fully trust the image"
     )
   }
 
-  /// Warns of a service that reads a place of the instance, if keys or passwords are in it; the authority's certificate is no secret.
+  /// Warns about a mount that exposes keys or passwords; the CA certificate is not secret.
   package mutating func warnOfKeys(in source: String, of service: String, mount: String, at mark: SourceMark?) {
     let folder = source.ends(with: "/") ? source : "\(source)/"
-    // Who has Docker's socket is root on the node; the checkout's `.env` has the passwords, and so have Docker's containers.
+    // The Docker socket grants root on the node. The checkout's `.env` file and Docker's container data hold the
+    // passwords.
     if ["/run/docker.sock/", "/var/run/docker.sock/", "/var/lib/docker/", "/opt/kafka-node/"].contains(where: {
       $0.begins(with: folder)
     }) {
       warning(
         .authorityInReach,
-        "service `\(service)` could do anything on the node by \(quoted(source)), and have the cluster's keys",
+        "service `\(service)` mounts \(quoted(source)), which gives it full access to the node and the cluster's keys",
         at: mark,
-        help: "mount only what it needs, or trust its image as you trust the nodes"
+        help: "mount only what it needs, unless you fully trust the image"
       )
       return
     }
@@ -235,7 +233,7 @@ extension Diagnostics {
       .authorityInReach,
       "service `\(service)` could read the cluster's keys and passwords in \(quoted(mount))",
       at: mark,
-      help: "mount only what it needs, or trust its image as you trust the nodes"
+      help: "mount only what it needs, unless you fully trust the image"
     )
   }
 }

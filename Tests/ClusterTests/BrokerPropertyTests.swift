@@ -4,37 +4,37 @@ import Profile
 import TestSupport
 import Testing
 
-/// Broker properties against what Kafka knows of them.
+/// Checks of broker properties against Kafka's definitions.
 @Suite struct BrokerPropertyTests {
   @Test(arguments: [
     "broker.id", "broker.id.generation.enable", "broker.rack", "advertised.host.name", "advertised.listeners",
     "advertised.port", "host.name", "inter.broker.listener.name", "listeners", "listener.security.protocol.map", "port",
     "security.inter.broker.protocol", "log.dir", "log.dirs", "zookeeper.connect",
   ])
-  func `a property that follows from another key can't contradict it`(_ name: String) {
+  func `a property derived from another key cannot be set`(_ name: String) {
     expect(profile(nodes: 1, "broker: {«\(name)»: '1'}"), gives: .error("owned-property"))
   }
 
   @Test(arguments: ["listener.name.a.scram-sha-512.sasl.jaas.config", "listener.name.plaintext_host.x", "a_b"])
-  func `this release's images have no way to write some names`(_ name: String) {
+  func `old images cannot set a property whose name has an underscore or hyphen`(_ name: String) {
     expect(profile(nodes: 1, "broker: {«\(name)»: x}"), gives: .error("unsettable-property"))
   }
 
-  @Test func `an amount that a property can't hold isn't proposed`() {
+  @Test func `a converted value that overflows the property is not suggested`() {
     expect(profile(nodes: 1, "broker: {message.max.bytes: «4GB»}"), gives: .error("property-type"))
   }
 
-  @Test func `a property in capitals would come out in lower case`() {
+  @Test func `a property name with capitals is rejected`() {
     expect(profile(nodes: 1, "broker: {«Log.Retention.hours»: 1}"), gives: .error("unsettable-property"))
   }
 
   @Test(arguments: ["log.retention.hour", "log.retention.hourss", "default.replicaton.factor"])
-  func `a misspelt property is an error, as Kafka would only log it`(_ name: String) {
+  func `a misspelt property is an error`(_ name: String) {
     expect(profile(nodes: 1, "broker: {«\(name)»: 1}"), gives: .error("unknown-property"))
   }
 
   @Test(arguments: ["replica.selector.class", "process.roles", "share.coordinator.threads"])
-  func `a property of a later Kafka is an error, as this one would only log it`(_ name: String) {
+  func `a property from a later Kafka version is an error`(_ name: String) {
     expect(profile(nodes: 1, "broker: {«\(name)»: 1}"), gives: .error("unknown-property"))
   }
 
@@ -42,7 +42,7 @@ import Testing
     ("num.io.threads", "0"), ("log.retention.check.interval.ms", "-5"), ("log.message.timestamp.type", "createtime"),
     ("log.cleanup.policy", "'compact, remove'"),
   ])
-  func `a value of the right type that Kafka refuses would stop the broker`(_ name: String, _ value: String) {
+  func `a value outside Kafka's allowed range is rejected`(_ name: String, _ value: String) {
     expect(profile(nodes: 1, "broker: {\(name): «\(value)»}"), gives: .error("property-value"))
   }
 
@@ -50,11 +50,11 @@ import Testing
     ("num.io.threads", "1"), ("log.cleaner.min.cleanable.ratio", "0"), ("log.cleaner.min.cleanable.ratio", "1"),
     ("log.cleanup.policy", "'delete, compact'"), ("ssl.client.auth", "none"),
   ])
-  func `a value at the bounds of what Kafka takes`(_ name: String, _ value: String) throws {
+  func `values at the limits of Kafka's range are accepted`(_ name: String, _ value: String) throws {
     #expect(try cluster(profile(nodes: 1, "broker: {\(name): \(value)}")).brokerProperties.count == 1)
   }
 
-  @Test func `a property that is like no other may be a plug-in's`() {
+  @Test func `an unknown property with no close match is only a warning`() {
     expect(profile(nodes: 1, "broker: {«com.example.plugin.setting»: x}"), gives: .warning("unknown-property"))
   }
 
@@ -70,7 +70,7 @@ import Testing
     ("log.cleaner.min.cleanable.ratio", "half", "a number"), ("log.cleaner.min.cleanable.ratio", "inf", "a number"),
     ("log.cleaner.min.cleanable.ratio", "nan", "a number"), ("log.cleaner.min.cleanable.ratio", "0x1p-1", "a number"),
   ])
-  func `a value of the wrong type would stop the broker`(_ name: String, _ value: String, _ type: String) {
+  func `a value of the wrong type is rejected`(_ name: String, _ value: String, _ type: String) {
     expect(profile(nodes: 1, "broker: {\(name): «\(value)»}"), gives: .error("property-type"))
   }
 
@@ -84,7 +84,7 @@ import Testing
     ("authorizer.class.name", "com.example.Authorizer", "com.example.Authorizer"),
     ("principal.builder.class", "'$(id) `id` ${X} \"q\" %s'", "$(id) `id` ${X} \"q\" %s"),
   ])
-  func `a value of the right type is passed on as its text`(_ name: String, _ value: String, _ text: String) throws {
+  func `a valid value is passed to Kafka as text`(_ name: String, _ value: String, _ text: String) throws {
     let properties = try cluster(profile(nodes: 1, "broker: {\(name): \(value)}")).brokerProperties
     #expect(properties.map(\.name.value) == [name] && properties.map(\.value.value) == [text])
   }
@@ -96,7 +96,7 @@ import Testing
     ("offsets.topic.replication.factor", 2, 3), ("transaction.state.log.replication.factor", 5, 0),
     ("default.replication.factor", 3, -1),
   ])
-  func `no topic can have more copies than there are brokers`(_ name: String, _ nodes: Int, _ factor: Int) {
+  func `the replication factor must be between 1 and the broker count`(_ name: String, _ nodes: Int, _ factor: Int) {
     expect(profile(nodes: nodes, "broker: {\(name): «\(factor)»}"), gives: .error("replication-factor"))
   }
 
@@ -106,13 +106,21 @@ import Testing
     (3, "offsets.topic.replication.factor: 1, ", "min.insync.replicas", 2), (3, "", "transaction.state.log.min.isr", 4),
     (5, "transaction.state.log.replication.factor: 5, ", "transaction.state.log.min.isr", 6),
   ])
-  func `no write can wait for more copies than there are`(_ nodes: Int, _ factor: String, _ name: String, _ value: Int)
-  {
+  func `min ISR must be between 1 and the replication factor`(
+    _ nodes: Int,
+    _ factor: String,
+    _ name: String,
+    _ value: Int
+  ) {
     expect(profile(nodes: nodes, "broker: {\(factor)\(name): «\(value)»}"), gives: .error("min-insync-replicas"))
   }
 
   @Test(arguments: [(1, 1, 1), (2, 2, 1), (3, 3, 2), (4, 3, 2), (5, 3, 2), (100, 3, 2)])
-  func `copies and the least in sync by the number of brokers`(_ nodes: Int, _ factor: Int, _ least: Int) throws {
+  func `the default replication factor and min ISR depend on the broker count`(
+    _ nodes: Int,
+    _ factor: Int,
+    _ least: Int
+  ) throws {
     let cluster = try cluster(profile(nodes: nodes))
     #expect(cluster.replicationFactor == factor)
     #expect(cluster.minInSyncReplicas == least && cluster.transactionMinInSyncReplicas == least)
@@ -124,7 +132,7 @@ import Testing
     ("transaction.state.log.replication.factor: 1", 2, 1), ("min.insync.replicas: 1", 1, 2),
     ("min.insync.replicas: 3", 3, 2), ("transaction.state.log.min.isr: 3", 2, 3),
   ])
-  func `the least in sync follows the copies that the profile sets, so that writes go through`(
+  func `the default min ISR follows the profile's replication factors`(
     _ property: String,
     _ least: Int,
     _ transactions: Int
@@ -137,11 +145,11 @@ import Testing
     ("min.insync.replicas: «3»", "all-in-sync"), ("default.replication.factor: «1»", "single-copies"),
     ("unclean.leader.election.enable: «true»", "unclean-election"), ("log.retention.hours: «-1»", "kept-for-ever"),
   ])
-  func `what may lose records, stop writes or fill the disks is said`(_ property: String, _ id: String) {
+  func `settings that can lose records, block writes or fill disks get a warning`(_ property: String, _ id: String) {
     expect(profile(nodes: 3, "broker: {\(property)}"), besides: ["end-of-support"], gives: .warning(id))
   }
 
-  // MARK: Properties together
+  // MARK: Related properties
 
   @Test(
     arguments: [
@@ -154,7 +162,7 @@ import Testing
       "group.share.max.share.sessions: «100»", "group.share.record.lock.duration.ms: «70000»",
     ]
   )
-  func `a value that Kafka refuses beside another one`(_ property: String) {
+  func `a value that fails Kafka's startup validation is rejected`(_ property: String) {
     let findings = resolve(MarkedText(newest("broker: {\(property)}")).source).findings
     #expect(
       findings.first
@@ -167,23 +175,23 @@ import Testing
     "group.streams.num.standby.replicas: 3, group.streams.max.standby.replicas: 3",
     "max.connections.per.ip: 0, max.connections.per.ip.overrides: 'a:5'",
   ])
-  func `a value that means no bound is none`(_ properties: String) {
+  func `unlimited values and consistent overrides are accepted`(_ properties: String) {
     #expect(resolve(Source(name: "t", text: newest("broker: {\(properties)}"))).findings == [])
   }
 
   @Test(arguments: ["«latest»", "«'2.4'»"])
-  func `the protocol among brokers is one that they know`(_ version: String) {
+  func `the inter-broker protocol must be a version that the release knows`(_ version: String) {
     expect(profile(nodes: 1, "broker: {inter.broker.protocol.version: \(version)}"), gives: .error("property-value"))
   }
 
-  @Test func `of one time in two units the smaller holds`() {
+  @Test func `retention in hours gets a warning if milliseconds are also set`() {
     expect(
       newest("broker: {‹log.retention.ms›: 86400000, «log.retention.hours»: 720}"),
       gives: .warning("hidden-property", notes: 1)
     )
   }
 
-  @Test func `fewer copies of the offsets topic weaken every topic`() {
+  @Test func `a low replication factor on the offsets topic gets a warning`() {
     let text =
       "cluster: a\nrelease: 8.3.0\nnodes: {count: 3, host: 'k-{id}.example'}\nbroker: {offsets.topic.replication.factor: «1»}\n"
     expect(text, besides: [], gives: .warning("one-copy"))

@@ -6,12 +6,12 @@ import Services
 import TestSupport
 import Testing
 
-/// The decisions that a profile leaves open.
+/// The defaults for keys that a profile omits.
 @Suite struct ClusterTests {
   // MARK: Nodes
 
   @Test(arguments: [(0, [0, 1, 2]), (1, [1, 2, 3]), (1001, [1001, 1002, 1003])])
-  func `ids count up from the first, and are in the names`(_ first: Int, _ ids: [Int]) throws {
+  func `ids count up from first_id and are substituted into host names`(_ first: Int, _ ids: [Int]) throws {
     let cluster = try cluster(
       "cluster: a\nrelease: 5.3.1\nnodes: {count: 3, first_id: \(first), host: 'k-{id}.rack-{id}.example'}\n"
     )
@@ -26,7 +26,7 @@ import Testing
     #expect(cluster.nodes.map(\.id) == [7, 0] && cluster.nodes.map(\.host) == ["b-7.example", "a.example"])
   }
 
-  @Test func `zones are taken in turn and are the racks`() throws {
+  @Test func `zones are assigned round-robin`() throws {
     let text =
       "cluster: a\nrelease: 5.3.1\nnodes: {count: 5, host: 'k-{id}.example', zones: [eu-west-1a, eu-west-1b]}\n"
     let zones = try cluster(text).nodes.map(\.zone?.value)
@@ -34,12 +34,12 @@ import Testing
     #expect(try cluster(profile(nodes: 2)).nodes.map(\.zone?.value) == [nil, nil])
   }
 
-  @Test func `more zones than nodes are no fault`() throws {
+  @Test func `more zones than nodes are allowed`() throws {
     let text = "cluster: a\nrelease: 5.3.1\nnodes: {count: 1, host: a.example, zones: [eu-west-1a, eu-west-1b]}\n"
     #expect(try cluster(text).nodes.map(\.zone?.value) == ["eu-west-1a"])
   }
 
-  @Test func `a node's own instance type goes before the profile's`() throws {
+  @Test func `a node's instance type overrides the cluster's`() throws {
     let cluster = try cluster(
       """
       cluster: a
@@ -53,7 +53,7 @@ import Testing
     #expect(cluster.nodes.map(\.memory) == [16_384, 4096])
   }
 
-  @Test func `memory that is said goes before the table's`() throws {
+  @Test func `the profile's memory size is used for the instance type`() throws {
     let cluster = try cluster(profile(nodes: 1, "instance: {type: i3.large, memory: 15616m}"))
     #expect(cluster.nodes.map(\.memory) == [15_616])
   }
@@ -61,7 +61,7 @@ import Testing
   // MARK: ZooKeeper
 
   @Test(arguments: [(1, 1), (2, 1), (3, 3), (4, 3), (5, 5), (6, 5), (7, 5), (100, 5), (1_000, 5)])
-  func `an ensemble has one, three or five servers, on the first nodes, and runs nowhere else`(
+  func `the default ensemble is the first one, three or five nodes`(
     _ nodes: Int,
     _ servers: Int
   ) throws {
@@ -72,7 +72,7 @@ import Testing
     #expect(cluster.nodes.filter { cluster.runs(.zookeeper, on: $0) }.map(\.id) == Array(1...servers))
   }
 
-  @Test func `a server's id is its place in the list that the profile gives`() throws {
+  @Test func `a ZooKeeper server id is the node's position in the on list`() throws {
     let cluster = try cluster(
       "cluster: a\nrelease: 5.3.1\nnodes: {count: 5, first_id: 1000, host: 'k-{id}.example'}\nservices: {broker: , zookeeper: {on: [1004, 1000, 1002]}}\n"
     )
@@ -80,14 +80,14 @@ import Testing
     #expect(cluster.nodes.map(\.zooKeeperServerID) == [2, nil, 3, nil, 1])
   }
 
-  @Test func `a broker id of 0 is no server id`() throws {
+  @Test func `ZooKeeper server ids start at 1 even if broker ids start at 0`() throws {
     let cluster = try cluster("cluster: a\nrelease: 5.3.1\nnodes: {count: 3, first_id: 0, host: 'k-{id}.example'}\n")
     #expect(cluster.nodes.map(\.zooKeeperServerID) == [1, 2, 3])
   }
 
   // MARK: Services
 
-  @Test func `services start in the release's order, whatever the profile's`() throws {
+  @Test func `services start in the release's order, not the profile's`() throws {
     let cluster = try cluster(profile(nodes: 1, "services: [connect, broker, schema-registry, zookeeper]"))
     #expect(
       cluster.services(on: cluster.nodes[0]).map(\.facts.service) == [.zookeeper, .broker, .schemaRegistry, .connect]
@@ -105,7 +105,7 @@ import Testing
     #expect(cluster.nodes.first { cluster.runs(.kafkaManager, on: $0) }?.id == 1)
   }
 
-  @Test func `a service runs where the profile puts it`() throws {
+  @Test func `a service runs on the nodes that the profile lists`() throws {
     let cluster = try cluster(
       profile(nodes: 3, "services: {zookeeper: , broker: , connect: {on: [3, 2]}, kafka-manager: {on: [2]}}")
     )
@@ -121,7 +121,7 @@ import Testing
     #expect(cluster.dataDirectories(of: cluster.nodes[1]) == ["kafka-data"])
   }
 
-  @Test func `images are the release's, or the profile's`() throws {
+  @Test func `the profile can override a release's image`() throws {
     let cluster = try cluster(
       profile(nodes: 1, "services: {zookeeper: , broker: {image: 'mirror.example/cp-kafka:5.3.1'}}")
     )
@@ -136,26 +136,26 @@ import Testing
     ("m5.large", [512, 1024, 512, 256, 1024, 256]), ("m5.xlarge", [1024, 2048, 1024, 512, 2048, 512]),
     ("m5.4xlarge", [1024, 6144, 1024, 1024, 4096, 512]), ("t3.medium", [256, 512, 256, 256, 512, 256]),
   ])
-  func `heaps are a share of the memory within bounds`(_ type: String, _ heaps: [Int]) throws {
+  func `default heaps are a bounded fraction of memory`(_ type: String, _ heaps: [Int]) throws {
     let cluster = try cluster(profile(nodes: 1, "instance: {type: \(type)}"))
     let node = cluster.nodes[0]
     #expect(cluster.services(on: node).map { $0.heap(on: node) } == heaps)
     #expect(cluster.heapSum(on: node) == heaps.reduce(0, +))
   }
 
-  @Test func `a heap that is said goes before the share`() throws {
+  @Test func `a heap in the profile overrides the default`() throws {
     let cluster = try cluster(profile(nodes: 1, "services: {zookeeper: , broker: {heap: 2g}}"))
     #expect(cluster.heapSum(on: cluster.nodes[0]) == 512 + 2048)
   }
 
-  @Test func `only the services of a node count for its sum`() throws {
+  @Test func `a node's heap total counts only its own services`() throws {
     let cluster = try cluster(profile(nodes: 2))
     #expect(cluster.nodes.map { cluster.heapSum(on: $0) } == [3584, 2816])
   }
 
   // MARK: Listeners and names
 
-  @Test func `the inter-broker listener is the first that others can reach`() throws {
+  @Test func `the inter-broker listener is the first that does not advertise localhost`() throws {
     let text = profile(
       nodes: 1,
       "listeners: [{name: A, port: 1, advertise: localhost}, {name: B, port: 2}, {name: C, port: 3}]"
@@ -163,7 +163,7 @@ import Testing
     #expect(try cluster(text).interBrokerListener.name.value == "B")
   }
 
-  @Test func `what each node advertises`() throws {
+  @Test func `each listener advertises the expected host`() throws {
     let cluster = try cluster(
       profile(
         nodes: 2,
@@ -198,7 +198,7 @@ import Testing
     )
   }
 
-  @Test func `with addresses every node knows the names of all others`() throws {
+  @Test func `with fixed addresses every node gets host entries for its peers`() throws {
     let cluster = try cluster(
       """
       cluster: a
@@ -213,14 +213,14 @@ import Testing
     #expect(peers.map(\.host) == ["a.example", "c.example"] && peers.map(\.address) == ["10.0.0.1", "10.0.0.3"])
   }
 
-  @Test func `without addresses names are DNS's`() throws {
+  @Test func `without fixed addresses nodes get no host entries`() throws {
     let cluster = try cluster(profile(nodes: 3))
     #expect(cluster.namedPeers(of: cluster.nodes[0]).isEmpty)
   }
 
-  // MARK: The machine
+  // MARK: Instances
 
-  @Test func `the checkout and the owner are the release's, or the profile's`() throws {
+  @Test func `the profile can override the release's checkout and data owner`() throws {
     let plain = try cluster(profile(nodes: 1))
     #expect(plain.checkout.repository == "https://github.com/confluentinc/examples")
     #expect(plain.commit == "22c78d174b0974e79910890866965fffd55caa52")

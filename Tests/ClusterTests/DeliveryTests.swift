@@ -3,7 +3,7 @@ import Cluster
 import TestSupport
 import Testing
 
-/// What the profile says of the delivery, set against the nodes.
+/// Checks of the delivery and network settings against the nodes.
 @Suite struct DeliveryTests {
   private static let zones = "nodes: {count: 2, host: 'k-{id}.example', zones: [eu-west-1a, eu-west-1b]}"
 
@@ -12,7 +12,7 @@ import Testing
   @Test(arguments: [
     ("ap-northeast-2a", "ap-northeast-2"), ("us-gov-west-1b", "us-gov-west-1"), ("us-west-2-lax-1a", "us-west-2"),
   ])
-  func `the region follows from a zone`(_ zone: String, _ region: String) throws {
+  func `the region is derived from the zone`(_ zone: String, _ region: String) throws {
     #expect(try cluster(head("nodes: {count: 1, host: a.example, zones: [\(zone)]}")).region == region)
   }
 
@@ -20,7 +20,7 @@ import Testing
     #expect(try cluster(head("nodes: {count: 1, host: a.example}")).region == nil)
   }
 
-  @Test func `nodes of several regions share no template and no volume`() {
+  @Test func `nodes in different regions are rejected`() {
     let finding = Finding.error("several-regions")
     expect(head("nodes: {count: 2, host: 'k-{id}.example', zones: [eu-west-1a, «eu-west-2b»]}"), gives: finding)
     expect(
@@ -29,7 +29,7 @@ import Testing
     )
   }
 
-  @Test func `a group replaces instances, and somebody must lead their names there`() {
+  @Test func `Auto Scaling without Route 53 warns about stale host names`() {
     func text(_ more: String) -> String { head() + "delivery: [«terraform»]\n\(more)" }
     let warning = Finding.warning("stale-name")
     expect(text(""), besides: ["end-of-support", "one-server", "one-copy"], gives: warning)
@@ -38,7 +38,7 @@ import Testing
 
   private static let example = "`network: {subnets: {eu-west-1b: subnet-0123456789abcdef0}}`"
 
-  @Test func `subnets are those of the nodes' zones`() {
+  @Test func `a zone without a subnet gets a warning`() {
     expect(
       head("nodes: {count: 2, host: 'k-{id}.example', zones: [eu-west-1a, «eu-west-1b»]}")
         + "network: {subnets: {eu-west-1a: subnet-01234567, eu-west-1c: subnet-01234568}}\n",
@@ -46,14 +46,14 @@ import Testing
     )
   }
 
-  @Test func `instances and their security group are in one VPC`() {
+  @Test func `a VPC without subnets gets a warning`() {
     expect(
       head("nodes: {count: 1, host: a.example, zones: [eu-west-1b]}") + "network: {vpc: «vpc-01234567»}\n",
       gives: .warning("missing-subnet")
     )
   }
 
-  @Test func `an address is one of the subnet that the instance goes to`() {
+  @Test func `an address outside the default VPC gets a warning if no subnet is set`() {
     func text(_ address: String) -> String {
       head("nodes: [{id: «1», host: a.example, zone: eu-west-1b, address: \(address)}]")
     }
@@ -63,9 +63,9 @@ import Testing
 
   private static let noWayIn = Finding.warning("no-way-in")
 
-  @Test func `instances that nobody could get into are warned of`() {
+  @Test func `instances with no way to log in get a warning`() {
     expect(head() + "delivery: [«terraform»]\ninstance: {operating_system: debian-12}\n", gives: Self.noWayIn)
-    // Nor do the commands by which a reader launches them name a key pair.
+    // The launch commands in the README do not set a key pair either.
     expect(head() + "instance: {operating_system: «debian-12»}\n", gives: Self.noWayIn)
     expect(head() + "instance: {operating_system: ubuntu-24.04}\n")
   }
@@ -76,16 +76,16 @@ import Testing
     "instance: {operating_system: debian-12}\ncloud_config: {ssh_authorized_keys: [ssh-ed25519 AAAA]}",
     "instance: {operating_system: ubuntu-24.04}",
   ])
-  func `a key pair, a role, users or sessions are a way in`(_ more: String) {
+  func `a key pair, role, SSH key or Session Manager counts as a way to log in`(_ more: String) {
     expect(head() + "delivery: [terraform]\n\(more)\n")
   }
 
-  @Test func `whoever lets only a laptop in hears that the VPC is shut out`() {
+  @Test func `client ranges that exclude the VPC get a warning`() {
     expect(head() + "network: {clients: [«203.0.113.7/32»]}\n", gives: .warning("vpc-shut-out"))
     expect(head() + "network: {clients: [172.31.0.0/16, 203.0.113.7/32]}\n")
   }
 
-  @Test func `a range of every address is said aloud`() {
+  @Test func `a client range that covers the internet gets a warning`() {
     expect(head() + "network: {clients: [10.0.0.0/8, «0.0.0.0/0»]}\n", gives: .warning("open-to-the-world"))
   }
 
@@ -93,14 +93,14 @@ import Testing
     "tags: {team: «'{{resolve:ssm:/a:1}}'»}",
     "tags: {team: «'a {{resolve:secretsmanager:prod:SecretString:password}}'»}", "key_name: «'{{resolve:ssm:/a}}'»",
   ])
-  func `a value that CloudFormation would look up is refused for CloudFormation`(_ instance: String) {
+  func `a dynamic reference is rejected only for CloudFormation`(_ instance: String) {
     let rest = "instance: {\(instance)}\ndelivery: "
     expect(head() + rest + "[cloudformation]\n", gives: .error("dynamic-reference"))
     expect(head() + rest.replacing("«", with: "").replacing("»", with: "") + "[terraform]\n")
   }
 
   @Test(arguments: ["clients", "administrators"])
-  func `two halves of the world are the world`(_ key: String) {
+  func `two halves of the address space count as open to the internet`(_ key: String) {
     expect(
       head() + "network: {\(key): [«0.0.0.0/1», 10.0.0.0/8, «128.0.0.0/1»]}\n",
       gives: .warning("open-to-the-world"),
@@ -109,30 +109,30 @@ import Testing
   }
 
   @Test(arguments: ["0.0.0.0/1", "64.0.0.0/2", "10.0.0.0/7"])
-  func `a range wider than any private one is said aloud`(_ range: String) {
+  func `a range wider than any private range gets a warning`(_ range: String) {
     expect(head() + "network: {clients: [«\(range)»]}\n", gives: .warning("open-to-the-world"))
   }
 
-  @Test func `many small ranges are the world too`() {
-    // The one left out is where Docker has its networks.
+  @Test func `many small ranges can add up to the internet`() {
+    // Leave out 198, which Docker's networks use.
     let ranges = (1..<200).filter { $0 != 198 }.map { "\($0).0.0.0/8" }.joined(separator: ", ")
     expect(
       head() + "network: {administrators: [«0.0.0.0/8», \(ranges)]}\n",
-      besides: standing.union(["many-rules"]),
+      besides: incidentalWarnings.union(["many-rules"]),
       gives: .warning("open-to-the-world")
     )
   }
 
-  @Test func `private ranges are one's own`() {
+  @Test func `private ranges get no warning`() {
     expect(head() + "network: {clients: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, 100.64.0.0/10, 10.0.0.0/8]}\n")
   }
 
   @Test(arguments: ["delivery: [«terraform»]", "delivery: [«cloudformation»]", "data: {claim: «true»}"])
-  func `a volume that waits for its instance is in a zone`(_ more: String) {
+  func `claiming a volume requires a zone`(_ more: String) {
     expect(head("nodes: {count: 1, host: a.example}") + more + "\n", gives: .error("missing-zone"))
   }
 
-  @Test func `a group needs a subnet and a security group`() {
+  @Test func `an Auto Scaling group needs a subnet and a security group`() {
     expect(
       head() + "delivery: [«autoscaling»]\nnetwork: {subnets: {eu-west-1a: subnet-01234567}}\n",
       gives: .error("missing-subnet"),
@@ -140,7 +140,7 @@ import Testing
     )
   }
 
-  @Test func `a group can't keep an address of the template`() {
+  @Test func `autoscaling delivery rejects fixed addresses`() {
     expect(
       """
       cluster: a
@@ -154,13 +154,13 @@ import Testing
     )
   }
 
-  @Test func `volumes are claimed where groups replace instances, and nowhere else unless asked`() throws {
+  @Test func `volumes are claimed by default only with Auto Scaling groups`() throws {
     #expect(try !cluster(head()).claimsVolumes)
     #expect(try cluster(head() + "data: {claim: true}\n").claimsVolumes)
     #expect(try cluster(head() + "delivery: [terraform]\n").claimsVolumes)
   }
 
-  @Test func `a group whose replacements start blank is said aloud`() {
+  @Test func `turning off claim in an Auto Scaling group gets a warning`() {
     expect(
       head() + "delivery: [terraform]\ndata: {claim: «false»}\ninstance: {key_name: ops}\n",
       gives: .warning("blank-replacement")
@@ -169,11 +169,11 @@ import Testing
 
   // MARK: Identity by volume
 
-  @Test func `a node that learns from its volume who it is claims one`() {
+  @Test func `volume identity requires claim`() {
     expect(head() + "identity: volume\ndata: {claim: «false»}\n", gives: .error("identity-needs-claim"))
   }
 
-  @Test func `one template has no address and no type of a single node`() {
+  @Test func `volume identity rejects per-node addresses and instance types`() {
     expect(
       head(
         """
@@ -187,18 +187,18 @@ import Testing
     )
   }
 
-  @Test func `a group can't be told to launch unevenly`() {
+  @Test func `volume identity requires the same number of nodes in each zone`() {
     expect(
       head("nodes: {count: 3, host: 'k-{id}.example', zones: [eu-west-1a, eu-west-1b]}") + "identity: «volume»\n",
       gives: .error("uneven-zones")
     )
   }
 
-  @Test func `a lifecycle hook needs a group`() {
+  @Test func `a lifecycle hook needs an Auto Scaling group`() {
     expect(head() + "lifecycle_hook: «true»\n", gives: .error("no-group"))
   }
 
-  @Test func `alarms need a tool that makes them, and one receiver that they reach`() {
+  @Test func `alarms need Terraform or CloudFormation and exactly one valid receiver`() {
     expect(head() + "alarms: «{»email: ops@example.com}\n", gives: .error("no-alarms"))
     expect(head() + "delivery: [terraform]\nalarms: «{»}\n", gives: .error("alarm-receiver"))
     expect(
@@ -212,23 +212,23 @@ import Testing
     )
   }
 
-  // MARK: What AWS refuses when it is applied
+  // MARK: Settings that AWS would reject
 
-  @Test func `two zones have no subnet in common`() {
+  @Test func `one subnet for two zones gets a warning`() {
     expect(
       head() + "network: {subnets: {eu-west-1a: subnet-01234567, eu-west-1b: «subnet-01234567»}}\n",
       gives: .warning("duplicate-subnet")
     )
   }
 
-  @Test func `a hosted zone has names with a domain`() {
+  @Test func `Route 53 needs host names with a domain`() {
     let found = resolve(
       Source(name: "t", text: head("nodes: {count: 2, host: 'kafka-{id}'}") + "route53: {zone_id: Z0123456789}\n")
     )
     #expect(found.findings.map(\.id) == ["host-without-domain"], "\(found.findings)")
   }
 
-  @Test func `a range that stands here twice is one rule, and too many are told of`() throws {
+  @Test func `duplicate ranges give one rule, and too many rules are reported`() throws {
     let twice = try cluster(
       head("nodes: {count: 1, host: a.example}") + "network: {administrators: [10.9.0.0/16, 10.9.0.0/16]}\n"
     )
@@ -238,13 +238,13 @@ import Testing
     #expect(many.map(\.id) == ["many-rules"], "\(many)")
   }
 
-  @Test func `an address that is kept comes without a public one`() {
+  @Test func `a node with a fixed address cannot advertise a public address`() {
     let nodes = "nodes: [{id: 1, host: a.example, zone: eu-west-1b, address: 10.0.1.11}]"
     let listener = "listeners: [{name: PLAINTEXT, port: 9092}, {name: OUT, port: 9094, advertise: «public-ipv4»}]\n"
     expect(head(nodes) + "delivery: [terraform]\n" + listener, gives: .error("no-public-address"))
   }
 
-  @Test func `no instance has more memory than its type`() {
+  @Test func `memory cannot exceed that of the instance type`() {
     expect(
       head("nodes: {count: 1, host: a.example}") + "instance: {type: m5.large, memory: «64g»}\n",
       gives: .error("bad-memory")

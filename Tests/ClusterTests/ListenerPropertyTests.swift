@@ -2,7 +2,7 @@ import Cluster
 import TestSupport
 import Testing
 
-/// Broker properties for one listener, and those that parts of the broker read which KafkaConfig doesn't know.
+/// Per-listener properties, and properties that are read outside KafkaConfig.
 @Suite struct ListenerPropertyTests {
   private static let listeners =
     "listeners: [{name: CLIENT_TLS, port: 9094, protocol: SASL_SSL}, {name: INTERNAL, port: 29092, protocol: SASL_SSL}]\n"
@@ -19,12 +19,12 @@ import Testing
     "sasl.enabled.mechanisms: MINE, listener.name.internal.mine.sasl.jaas.config: x",
     "listener.name.internal.sasl.enabled.mechanisms: 'PLAIN, MINE', listener.name.internal.mine.sasl.jaas.config: x",
   ])
-  func `a property of a listener that is there`(_ broker: String) throws {
+  func `a property for an existing listener is accepted`(_ broker: String) throws {
     #expect(try !cluster(profile(broker)).brokerProperties.isEmpty)
   }
 
   @Test
-  func `what keeps clients out by TLS or SASL is refused where the listener has neither, since all would come in`() {
+  func `TLS and SASL properties are reported if the listener uses neither`() {
     func plain(_ property: String) -> String {
       "cluster: test\nrelease: 7.9.0\nnodes: {count: 1, host: k.example.com}\nlisteners: [{name: CLIENT, port: 9094}]\n"
         + "broker: {\(property)}\n"
@@ -36,12 +36,12 @@ import Testing
   }
 
   @Test(arguments: ["client_tsl", "external", "a"])
-  func `a listener that isn't there would take the setting with it`(_ listener: String) {
+  func `a property for an unknown listener is rejected`(_ listener: String) {
     let name = "listener.name.\(listener).ssl.client.auth"
     expect(profile("«\(name)»: required"), gives: .error("unknown-listener"))
   }
 
-  @Test func `the controllers' listener is there with KRaft alone`() throws {
+  @Test func `the controller listener exists only in KRaft mode`() throws {
     let broker = "listener.name.controller.max.connections: 100"
     #expect(try cluster(profile(broker, release: "7.9.0")).brokerProperties.count == 1)
     expect(profile("«listener.name.controller.max.connections»: 100"), gives: .error("unknown-listener"))
@@ -50,50 +50,50 @@ import Testing
   @Test(arguments: [
     "listener.name.CLIENT_TLS.ssl.client.auth", "listener.name.client_tls.SCRAM-SHA-512.sasl.jaas.config",
   ])
-  func `names that Kafka has in lower case are shown so`(_ name: String) {
+  func `listener and mechanism names must be lower case`(_ name: String) {
     expect(profile("«\(name)»: required"), gives: .error("unsettable-property"))
   }
 
   @Test(arguments: ["ssl.client.atuh", "plain.sasl.jaas.confg", "ssl.engine.factory.class"])
-  func `a misspelt property of a listener is an error`(_ property: String) {
+  func `a misspelt listener property is an error`(_ property: String) {
     let name = "listener.name.internal.\(property)"
     expect(profile("«\(name)»: x"), gives: .error("unknown-property"))
   }
 
-  @Test func `a listener's property that is like no other may be a plug-in's`() {
+  @Test func `an unknown listener property with no close match is only a warning`() {
     expect(
       profile("«listener.name.internal.oauthbearer.example.issuer.address»: x"),
       gives: .warning("unknown-property")
     )
   }
 
-  @Test func `a listener without a property says nothing`() {
+  @Test func `a listener prefix without a property is rejected`() {
     expect(profile("«listener.name.internal»: x"), gives: .error("unknown-property"))
   }
 
   @Test(arguments: ["scram-sha-513", "own"])
-  func `a mechanism that isn't enabled would take the setting with it`(_ mechanism: String) {
+  func `a property for a mechanism that is not enabled is rejected`(_ mechanism: String) {
     let name = "listener.name.internal.\(mechanism).sasl.jaas.config"
     expect(profile("«\(name)»: x"), gives: .error("unknown-mechanism"))
   }
 
-  @Test func `the value for a listener is checked like the one for all`() {
+  @Test func `a per-listener value is checked like the broker-wide one`() {
     expect(profile("listener.name.internal.ssl.client.auth: «maybe»"), gives: .error("property-value"))
     expect(profile("listener.name.internal.plain.connections.max.reauth.ms: «soon»"), gives: .error("property-type"))
   }
 
-  @Test func `a property that is the whole broker's has no effect on a listener`() {
+  @Test func `a broker-wide property on a listener gets a warning`() {
     expect(profile("«listener.name.internal.num.io.threads»: 8"), gives: .warning("unread-property"))
   }
 
   // MARK: Names that the images misread
 
   @Test(arguments: ["a._b", "client__tls", "a.-b"])
-  func `a name whose underscores would run together`(_ name: String) {
+  func `a name with adjacent separators is rejected`(_ name: String) {
     expect(profile("«\(name)»: x"), gives: .error("unsettable-property"))
   }
 
-  @Test func `a listener of one letter can't be named to the images of 8.1 and later`() {
+  @Test func `images from 8·1 cannot set properties of a one-letter listener`() {
     let text = """
       cluster: test
       release: 8.3.0
@@ -105,29 +105,29 @@ import Testing
   }
 
   @Test(arguments: ["advertised.host"])
-  func `a variable with which the image doesn't start`(_ name: String) {
+  func `a property that stops the image from starting is rejected`(_ name: String) {
     expect(profile("«\(name)»: x"), gives: .error("unsettable-property"))
   }
 
-  // MARK: What others read
+  // MARK: Properties read outside KafkaConfig
 
   @Test(arguments: [
     "super.users: 'User:a;User:b'", "allow.everyone.if.no.acl.found: false", "config.providers: env",
     "config.providers.env.class: x", "confluent.support.customer.id: x", "authorizer.zookeeper.url: 'x:2181'",
   ])
-  func `what the authorizer, the configuration providers and Confluent read is known`(_ broker: String) throws {
+  func `authorizer, config provider and Confluent properties are accepted`(_ broker: String) throws {
     #expect(try cluster(profile(broker)).brokerProperties.count == 1)
   }
 
-  @Test func `a misspelt name of theirs is an error`() {
+  @Test func `a misspelt authorizer property is an error`() {
     expect(profile("«super.user»: x"), gives: .error("unknown-property"))
   }
 
-  @Test func `a value of theirs of the wrong type is an error`() {
+  @Test func `an authorizer property of the wrong type is an error`() {
     expect(profile("allow.everyone.if.no.acl.found: «maybe»"), gives: .error("property-type"))
   }
 
-  @Test func `what a later Kafka reads is told apart`() {
+  @Test func `metrics properties from a later Kafka version are reported`() {
     expect(profile("«metrics.jmx.include»: x"), gives: .error("unknown-property"))
     expect(profile("«metrics.context.label»: x"), gives: .warning("unknown-property"))
   }

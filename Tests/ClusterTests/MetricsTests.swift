@@ -4,9 +4,9 @@ import Services
 import TestSupport
 import Testing
 
-/// What watches a cluster.
+/// Metrics ports and monitoring services.
 @Suite struct MetricsTests {
-  @Test func `metrics are for Prometheus on the nodes and for administrators, and for no client`() throws {
+  @Test func `metrics ports are open to nodes and administrators but not to clients`() throws {
     func openings(nodes: Int, _ more: String) throws -> [String] {
       try cluster(profile(nodes: nodes, release: "7.9.0", more)).openings.filter { $0.what.hasPrefix("metrics of ") }
         .map { "\($0.port) \($0.what), \($0.who)" }
@@ -20,7 +20,7 @@ import Testing
     #expect(try openings(nodes: 3, "services: [broker]").isEmpty)
   }
 
-  @Test func `their ports can't be a listener's or another service's`() {
+  @Test func `listeners and custom services cannot use a metrics port`() {
     expect(
       profile(nodes: 1, release: "8.3.0", "listeners: [{name: A, port: «9404»}]\nmetrics: {}"),
       gives: .error("port-in-use")
@@ -35,14 +35,14 @@ import Testing
     )
   }
 
-  // MARK: What watches
+  // MARK: Monitoring services
 
   private func services(_ more: String) throws -> [[String]] {
     let cluster = try cluster(profile(nodes: 2, release: "8.3.0", more))
     return cluster.nodes.map { cluster.services(on: $0).map(\.facts.service.name) }
   }
 
-  @Test func `metrics bring all that watches a cluster, whichever services the profile names`() throws {
+  @Test func `metrics adds the monitoring services regardless of the services list`() throws {
     #expect(
       try services("services: [broker]\nmetrics: {}") == [
         ["broker", "node-exporter"], ["broker", "node-exporter", "kminion", "prometheus", "grafana"],
@@ -56,14 +56,14 @@ import Testing
     )
   }
 
-  @Test func `a service of the operator's own stays in the place of the program's`() throws {
+  @Test func `a custom service replaces the monitoring service of the same name`() throws {
     let own = "node-exporter: {image: 'a/b:1', ports: [9100]}"
     for metrics in ["", "metrics: {}"] {
       let cluster = try cluster(profile(nodes: 1, release: "8.3.0", "services: {broker: {}, \(own)}\n\(metrics)"))
       let placed = try #require(cluster.services.first { $0.facts.service.name == "node-exporter" })
       #expect(placed.facts.service.isOwn && placed.image.value == "a/b:1")
     }
-    // A name with an image alone is the program's, from another registry.
+    // Setting only the image keeps the built-in service.
     let copied = try cluster(
       profile(
         nodes: 1,
@@ -76,7 +76,7 @@ import Testing
     )
   }
 
-  @Test func `people come to Grafana and Prometheus, and Prometheus to the others`() throws {
+  @Test func `exporters are open to nodes, and Grafana and Prometheus only to administrators`() throws {
     let cluster = try cluster(profile(nodes: 3, release: "8.3.0", "services: [broker]\nmetrics: {}"))
     #expect(
       cluster.openings.suffix(4).map { "\($0.port) \($0.who)" } == [
@@ -85,7 +85,7 @@ import Testing
     )
   }
 
-  @Test func `what can't be is said`() {
+  @Test func `invalid monitoring settings are rejected`() {
     expect(profile(nodes: 2, release: "8.3.0", "services: [broker, «grafana»]"), gives: .error("unknown-service"))
     expect(
       profile(

@@ -5,7 +5,7 @@ import Services
 import TestSupport
 import Testing
 
-/// What keeps a cluster's metadata: ZooKeeper or Kafka's own controllers.
+/// The choice between ZooKeeper and KRaft.
 @Suite struct ModeTests {
   private static func profile(release: String = "8.3.0", nodes: Int = 3, _ more: String) -> String {
     "cluster: test\nrelease: \(release)\nnodes: {count: \(nodes), host: 'kafka-{id}.example.internal'}\n\(more)\n"
@@ -15,7 +15,7 @@ import Testing
     ("5.3.1", "", Release.Mode.zookeeper), ("7.3.15", "", .zookeeper), ("7.4.0", "", .kraft), ("8.3.0", "", .kraft),
     ("7.9.7", "services: [zookeeper, broker]", .zookeeper), ("7.9.7", "services: [broker]", .kraft),
   ])
-  func `a new cluster has no ZooKeeper where the release can do without`(
+  func `a new cluster uses KRaft if the release supports it`(
     _ release: String,
     _ services: String,
     _ mode: Release.Mode
@@ -29,16 +29,18 @@ import Testing
     ("5.3.1", 3, "zookeeper, broker, schema-registry, rest-proxy, ksql-server, kafka-manager"),
     ("7.9.7", 1, "broker, schema-registry, rest-proxy, ksqldb-server, kafka-ui"),
     ("7.9.7", 3, "controller, broker, schema-registry, rest-proxy, ksqldb-server, kafka-ui"),
-    // Whether its ksqlDB needs a licence isn't sure.
+    // The licence of this release's ksqlDB is unclear.
     ("8.3.0", 3, "controller, broker, schema-registry, rest-proxy, kafka-ui"),
   ])
-  func `the services of a profile that names none`(_ release: String, _ nodes: Int, _ services: String) throws {
+  func `default services depend on the release and the node count`(_ release: String, _ nodes: Int, _ services: String)
+    throws
+  {
     let (cluster, _) = resolve(MarkedText(Self.profile(release: release, nodes: nodes, "")).source)
     let names = try #require(cluster).services.map(\.facts.service.name)
     #expect(names.joined(separator: ", ") == services)
   }
 
-  @Test func `controllers beside brokers have ids of their own, on one, three or five nodes`() throws {
+  @Test func `separate controllers have their own ids and run on the quorum's nodes`() throws {
     let cluster = try cluster(Self.profile(nodes: 4, "services: [controller, broker]"))
     #expect(cluster.nodes.map(\.controllerID) == [10_001, 10_002, 10_003, nil])
     #expect(cluster.nodes.allSatisfy { $0.zooKeeperServerID == nil })
@@ -46,32 +48,32 @@ import Testing
     #expect(cluster.dataDirectories(of: cluster.nodes[0]) == ["controller-data", "kafka-data"])
   }
 
-  @Test func `a controller within a broker is the same node`() throws {
+  @Test func `a combined controller shares its broker's id`() throws {
     let cluster = try cluster(Self.profile(nodes: 4, "services: [broker]"))
     #expect(cluster.nodes.map(\.controllerID) == [1, 2, 3, nil])
   }
 
-  @Test func `a release without ZooKeeper`() {
+  @Test func `ZooKeeper is rejected in a KRaft-only release`() {
     expect(Self.profile("services: [«zookeeper», broker]"), gives: .error("no-zookeeper"))
   }
 
-  @Test func `metadata are kept in one place`() {
+  @Test func `zookeeper and controller cannot be combined`() {
     expect(Self.profile(release: "7.9.7", "services: [zookeeper, broker, «controller»]"), gives: .error("two-modes"))
   }
 
-  @Test func `Kafka Manager has nothing to read without ZooKeeper`() {
+  @Test func `Kafka Manager requires ZooKeeper`() {
     expect(Self.profile(release: "7.9.7", "services: [broker, «kafka-manager»]"), gives: .error("needs-zookeeper"))
   }
 
-  @Test func `ksqlDB of a release whose licence is in doubt is taken with a warning`() {
+  @Test func `ksqlDB with an unclear licence gets a warning`() {
     expect(Self.profile("services: [broker, «ksqldb-server»]"), gives: .warning("doubtful-licence"))
   }
 
-  @Test func `an even quorum is one controller more to fail, and no more that may`() {
+  @Test func `an even number of controllers gets a warning`() {
     expect(Self.profile("services: {broker: , controller: {on: [«1», 2]}}"), gives: .warning("even-quorum"))
   }
 
-  @Test func `two user interfaces would each have their own passwords`() {
+  @Test func `Kafka UI can run on only one node`() {
     expect(Self.profile("services: {broker: , kafka-ui: {on: [3, «1»]}}"), gives: .error("one-user-interface"))
   }
 
@@ -87,14 +89,14 @@ import Testing
     )
   }
 
-  @Test func `a controller's id must be one for Kafka`() {
+  @Test func `a controller id above Kafka's maximum is rejected`() {
     expect(
       "cluster: test\nrelease: 8.3.0\nnodes: [{id: «2147483647», host: a.example}]\nservices: [broker, controller]\n",
       gives: .error("id-too-large")
     )
   }
 
-  @Test func `the controllers' listener has a name and a port that no other has`() {
+  @Test func `listeners cannot use the controller listener's name or port`() {
     expect(
       Self.profile("services: [broker]\nlisteners: [{name: «CONTROLLER», port: 9092}, {name: B, port: «9093»}]"),
       gives: .error("controller-listener"),
@@ -103,7 +105,10 @@ import Testing
   }
 
   @Test(arguments: [("7.9.6", true), ("7.9.7", false)])
-  func `controllers that tell their container's name need one that fits`(_ release: String, _ isRefused: Bool) {
+  func `long host names are rejected if controllers advertise the container's name`(
+    _ release: String,
+    _ isRefused: Bool
+  ) {
     let label = String(repeating: "k", count: 60)
     let text = MarkedText(
       "cluster: test\nrelease: \(release)\nnodes: {count: 3, host: «'\(label)-{id}.example'»}\nservices: [broker]\n"
@@ -114,23 +119,23 @@ import Testing
 
   // MARK: Cluster id
 
-  @Test func `a cluster's id follows from its name, and is one that Kafka takes`() {
+  @Test func `the cluster id is derived from the name and is valid for Kafka`() {
     let names = (0..<500).map { "cluster-\($0)" } + ["a", "b", "prod", "prod1", "prod2"]
     let ids = names.map { Cluster.id(ofName: $0) }
     #expect(Set(ids).count == names.count)
     for id in ids {
       #expect(id.wholeMatch(of: /[A-Za-f][A-Za-z0-9_-]{20}[AQgw]/) != nil, "\(id)")
     }
-    // Clusters that run have it in their meta.properties: it must stay what it was.
+    // Running clusters have this id in meta.properties, so it must never change.
     #expect(Cluster.id(ofName: "kraft-prod") == "Y5tvm-ahy3_l0oJpq_4YNQ")
   }
 
-  @Test func `an id of the profile goes before`() throws {
+  @Test func `the profile's cluster id overrides the derived one`() throws {
     let cluster = try cluster(Self.profile("services: [broker]\ncluster_id: 4L6g3nShT-eMCtK--X86sw"))
     #expect(cluster.metadata.id == "4L6g3nShT-eMCtK--X86sw")
   }
 
-  @Test func `with ZooKeeper an id is for the volumes alone, and no broker has it`() throws {
+  @Test func `a cluster id is accepted in ZooKeeper mode`() throws {
     let cluster = try cluster(
       Self.profile(release: "7.9.7", "services: [zookeeper, broker]\ncluster_id: 4L6g3nShT-eMCtK--X86sw")
     )
@@ -138,11 +143,11 @@ import Testing
   }
 
   @Test(arguments: [
-    // Everyone has the id of the sample.
+    // The id from Confluent's example, which many clusters share.
     "MkU3OEVBNTcwNTJENDM2Qk", "-L6g3nShT-eMCtK--X86sw", "4L6g3nShT-eMCtK--X86s", "4L6g3nShT-eMCtK--X86sww",
     "4L6g3nShT+eMCtK//X86sw",
   ])
-  func `an id that Kafka or a careful operator wouldn't take`(_ id: String) {
+  func `a malformed or example cluster id is rejected`(_ id: String) {
     expect(Self.profile("services: [broker]\ncluster_id: «'\(id)'»"), gives: .error("bad-cluster-id"))
   }
 }

@@ -4,7 +4,7 @@ import Services
 import TestSupport
 import Testing
 
-/// Where the nodes get what they run from: the images, and the checkout.
+/// Checks of the images and the git checkout.
 @Suite struct OriginTests {
 
   private func expectImages(_ services: String, release: String = "7.3.3", gives expected: Finding...) {
@@ -14,7 +14,7 @@ import Testing
     #expect(resolve(text.source).findings == text.findings(expected))
   }
 
-  @Test func `an image of a later patch than the program knows is taken with a warning`() {
+  @Test func `an image from an unknown later patch is accepted with a warning`() {
     expectImages("broker: {image: «'mirror.example/cp-kafka:7.3.16'»}", gives: .warning("unknown-version"))
   }
 
@@ -24,25 +24,25 @@ import Testing
     "", "checkout: {directory: other}", "checkout: {ref: 5.3.1-post}",
     "checkout: {repository: 'https://github.com/confluentinc/examples'}",
   ])
-  func `the release's own branch is pinned to the commit that is known`(_ line: String) throws {
+  func `the release's default branch is pinned to a known commit`(_ line: String) throws {
     #expect(try cluster(profile(nodes: 1, line)).commit == "22c78d174b0974e79910890866965fffd55caa52")
   }
 
-  @Test func `another branch has no pin, and is told of`() {
+  @Test func `another branch is not pinned and gets a warning`() {
     let text = MarkedText(profile(nodes: 1, "checkout: {ref: «main»}"))
     let (cluster, findings) = resolve(text.source)
     #expect(cluster?.commit == nil)
     #expect(findings == text.findings([.warning("moving-checkout")]))
   }
 
-  @Test func `the same branch of another repository has no pin`() {
+  @Test func `the default branch of another repository is not pinned`() {
     expect(
       profile(nodes: 1, "checkout: {repository: «'https://git.example/a'»}"),
       gives: .warning("moving-checkout")
     )
   }
 
-  @Test func `of a repository and a branch the branch is named`() {
+  @Test func `the warning points at the ref if both repository and ref are set`() {
     expect(
       profile(nodes: 1, "checkout: {repository: 'https://git.example/a', ref: «v1»}"),
       gives: .warning("moving-checkout")
@@ -52,26 +52,26 @@ import Testing
   @Test(arguments: [
     "ref: main, commit: 22c78d174b0974e79910890866965fffd55caa52", "ref: 22c78d174b0974e79910890866965fffd55caa52",
   ])
-  func `a commit of one's own needs no warning`(_ keys: String) {
+  func `an explicit commit gets no warning`(_ keys: String) {
     expect(profile(nodes: 1, "checkout: {repository: 'https://git.example/a', \(keys)}"))
   }
 
   // MARK: Images
 
-  @Test func `a mirror's image of another release is refused`() {
+  @Test func `a mirrored image from another release is rejected`() {
     expectImages("broker: {image: «'mirror.example/cp-kafka:7.0.1'»}", gives: .error("other-release"))
   }
 
-  @Test func `an image whose tag moves is refused`() {
+  @Test func `an image with a mutable tag is rejected`() {
     expectImages("broker: {image: «'mirror.example/cp-kafka:latest'»}", gives: .error("moving-image"))
   }
 
   @Test(arguments: ["our/kafka:prod", "our/kafka@sha256:\(String(repeating: "0", count: 64))"])
-  func `an image that doesn't tell its release is taken, with a warning`(_ image: String) {
+  func `an image with an unknown release is accepted with a warning`(_ image: String) {
     expectImages("broker: {image: «'\(image)'»}", gives: .warning("unknown-version"))
   }
 
-  @Test func `a Kafka Manager that this ZooKeeper is too old for`() {
+  @Test func `a Kafka Manager that needs a newer ZooKeeper is rejected`() {
     expectImages(
       "broker: , kafka-manager: {image: «'our/kafka-manager:3.0.0.5'»}",
       release: "5.3.1",
@@ -79,7 +79,7 @@ import Testing
     )
   }
 
-  // MARK: Processors
+  // MARK: Architectures
 
   private func mixed(_ services: String, first: String = "m6g.large") -> String {
     """
@@ -94,26 +94,26 @@ import Testing
     "cluster: a\nrelease: 7.3.3\nnodes: {count: 1, host: a.example}\n\(services)\ninstance: {type: m6g.large}\n"
   }
 
-  @Test func `a service without an image for its node's processors is refused where it is asked for`() {
+  @Test func `a service with no image for its node's architecture is rejected`() {
     expect(graviton("services: [zookeeper, broker, «kafka-manager»]"), gives: .error("no-image-for-architecture"))
     expect(mixed("«kafka-manager»: "), gives: .error("no-image-for-architecture"))
     expect(mixed("kafka-manager: {on: [«1»]}"), gives: .error("no-image-for-architecture"))
   }
 
-  @Test func `on another node, or with another image, it is taken`() {
+  @Test func `another node or image resolves an architecture mismatch`() {
     expect(mixed("kafka-manager: {on: [2]}"))
     expect(mixed("kafka-manager: {image: 'our/kafka-manager:3.0.0.5'}"))
     expect(mixed("kafka-manager: ", first: "m6i.large"))
   }
 
-  @Test func `an image of the profile that is known to be for others is refused at its line`() {
+  @Test func `a profile image for another architecture is reported at the image`() {
     expect(
       graviton("services: {zookeeper: , broker: , connect: {image: «'our/connect:1-7.3.3.amd64'»}}"),
       gives: .error("no-image-for-architecture")
     )
   }
 
-  @Test func `a cluster on Graviton that asks for no services gets those that there are`() throws {
+  @Test func `the default services on Graviton all have Arm images`() throws {
     let cluster = try cluster(graviton(""))
     #expect(
       cluster.services.map(\.facts.service)

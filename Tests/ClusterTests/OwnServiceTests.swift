@@ -5,9 +5,9 @@ import Services
 import TestSupport
 import Testing
 
-/// Services of the operator's own, set against the cluster that they join.
+/// Checks of custom services against the rest of the cluster.
 @Suite struct OwnServiceTests {
-  /// A profile with ZooKeeper, broker, Schema Registry and more services.
+  /// A profile with ZooKeeper, a broker, Schema Registry and the given services.
   private func withServices(nodes: Int = 3, _ services: String) -> String {
     profile(
       nodes: nodes,
@@ -16,7 +16,7 @@ import Testing
     )
   }
 
-  @Test func `they come behind the others, on every node or on those named, without a heap`() throws {
+  @Test func `custom services start last, run on all or the listed nodes, and have no default heap`() throws {
     let cluster = try cluster(
       withServices("proxy: {image: 'nginx:1.29.0', on: [2]}\nagent: {image: 'a.example/agent:2'}")
     )
@@ -30,18 +30,18 @@ import Testing
     #expect(cluster.services.last?.heap(on: cluster.nodes[0]) == nil)
   }
 
-  @Test func `a heap counts with the others`() {
+  @Test func `a custom service's heap counts towards the limit`() {
     expect(withServices("proxy: {image: 'nginx:1.29.0', heap: «4g»}"), gives: .error("heaps-too-large"))
   }
 
-  @Test func `a heap's variable can't be set twice`() {
+  @Test func `the heap variable cannot be set together with heap`() {
     expect(
       withServices("proxy: {image: 'nginx:1.29.0', heap: 64m, environment: {«JAVA_TOOL_OPTIONS»: -Xmx1g}}"),
       gives: .error("owned-variable")
     )
   }
 
-  @Test func `whoever may connect is let in, and nobody else`() throws {
+  @Test func `ports are open only to the audiences in open_to`() throws {
     let cluster = try cluster(
       withServices(
         "proxy: {image: 'nginx:1.29.0', ports: [80, {port: 81, open_to: [clients]}, {port: 82, open_to: [nodes, administrators]}]}"
@@ -55,21 +55,21 @@ import Testing
   }
 
   @Test(arguments: ["«schema-registri»: {image: 'a:5.3.1'}", "«schema-registri»:"])
-  func `a name that is nearly one of ours is a slip`(_ line: String) {
+  func `a name close to a built-in service is treated as a typo`(_ line: String) {
     let text = "services:\n  zookeeper:\n  broker:\n  \(line)"
     expect(profile(nodes: 3, text), gives: .error("unknown-service"))
   }
 
-  @Test func `a service of ours takes no keys of theirs`() {
+  @Test func `a built-in service rejects custom-service keys`() {
     expect(profile(nodes: 1, "services: {zookeeper: , broker: {«files»: {/a: b}}}"), gives: .error("own-service-key"))
   }
 
   @Test(arguments: ["Proxy", "a", "my_proxy", "proxy-", "1proxy", "proxy.a", "münchen", "pro xy"])
-  func `a name that no container or no host can have`(_ name: String) {
+  func `an invalid service name is rejected`(_ name: String) {
     expect(withServices("«\(name)»: {image: 'nginx:1.29.0'}"), gives: .error("bad-service-name"))
   }
 
-  @Test func `a name that a node has`() {
+  @Test func `a service cannot have a node's host name`() {
     expect(
       "cluster: a\nrelease: 5.3.1\nnodes: {count: 1, host: proxy}\n"
         + "services: {zookeeper: , broker: , «proxy»: {image: 'nginx:1.29.0'}}\n",
@@ -78,11 +78,11 @@ import Testing
   }
 
   @Test(arguments: ["22", "29092", "8081", "2888"])
-  func `a port that something of the node has already`(_ port: String) {
+  func `a port that is already in use on the node is rejected`(_ port: String) {
     expect(withServices("proxy: {image: 'nginx:1.29.0', ports: [«\(port)»]}"), gives: .error("port-in-use"))
   }
 
-  @Test func `two of them can have one port on different nodes only`() throws {
+  @Test func `two services can use the same port only on different nodes`() throws {
     let first = "one: {image: 'nginx:1.29.0', on: [1], ports: [8000]}\n"
     _ = try cluster(withServices(first + "two: {image: 'nginx:1.29.0', on: [2], ports: [8000]}"))
     expect(
@@ -91,7 +91,7 @@ import Testing
     )
   }
 
-  @Test func `in the instance's network a port has no other behind it`() {
+  @Test func `ports cannot be remapped on the host network`() {
     expect(
       withServices("proxy: {image: 'nginx:1.29.0', network_mode: host, ports: [{port: «8000», target: 80}]}"),
       gives: .error("no-target")
@@ -99,7 +99,7 @@ import Testing
   }
 
   @Test(arguments: ["/", "/data", "/data/kafka-data"])
-  func `what has the broker's data in it is mounted for reading`(_ source: String) throws {
+  func `a mount that contains broker data must be read-only`(_ source: String) throws {
     _ = try cluster(withServices("agent: {image: 'a.example/agent:2', volumes: ['\(source):/x:ro', '/database:/y']}"))
     expect(
       withServices("agent: {image: 'a.example/agent:2', volumes: [«'\(source):/x'»]}"),
@@ -107,7 +107,7 @@ import Testing
     )
   }
 
-  @Test func `a folder that another service has, and a path that is taken`() {
+  @Test func `a reserved directory and a duplicate mount path are rejected`() {
     expect(
       withServices("agent: {image: 'a.example/agent:2', volumes: [«'kafka-data:/x'», ‹'a:/y'›, «'b:/y'»]}"),
       gives: .error("folder-in-use"),
@@ -115,7 +115,7 @@ import Testing
     )
   }
 
-  @Test func `it starts after services that there are, and never in a circle`() {
+  @Test func `unknown dependencies and dependency cycles are rejected`() {
     expect(
       withServices("proxy: {image: 'nginx:1.29.0', depends_on: [broker, «schema-registri», «proxy»]}"),
       gives: .error("unknown-dependency"),
@@ -133,11 +133,11 @@ import Testing
     ("nginx:latest", "moving-image"), ("confluentinc/cp-kafkacat:7.0.1", "other-release"),
     ("a.example/cp-enterprise-replicator:5.3.1", "licensed-image"),
   ])
-  func `an image that can't be known or had`(_ image: String, _ id: String) {
+  func `mutable, mismatched and licensed images are rejected`(_ image: String, _ id: String) {
     expect(withServices("agent: {image: «'\(image)'»}"), gives: .error(id))
   }
 
-  @Test func `an image for other processors`() {
+  @Test func `an image for another architecture is rejected`() {
     let text = profile(
       nodes: 1,
       "instance: {type: m6g.large}\nservices: {zookeeper: , broker: , agent: {image: «'a.example/agent:2-amd64'»}}"

@@ -1,18 +1,18 @@
 import TestSupport
 import Testing
 
-/// Values that Kafka or an image refuses only when it starts.
+/// Values that Kafka or an image would reject only at startup.
 @Suite struct PropertyRuleTests {
   private func refused(_ release: String, _ name: String, _ value: String) {
-    let keeper = release < "7.4" ? "zookeeper" : "controller"
-    let mode = release < "8" ? "services: [\(keeper), broker]\n" : ""
+    let quorum = release < "7.4" ? "zooquorum" : "controller"
+    let mode = release < "8" ? "services: [\(quorum), broker]\n" : ""
     expect(
       profile(nodes: 3, release: release, "\(mode)broker: {\(name): «'\(value)'»}"),
       gives: .error("property-value")
     )
   }
 
-  @Test func `Kafka's own rules between properties`() {
+  @Test func `Kafka's startup validation rules are applied`() {
     refused("7.2.0", "compression.type", "none")
     refused("8.3.0", "group.consumer.session.timeout.ms", "30000")
     refused("8.3.0", "group.consumer.heartbeat.interval.ms", "60000")
@@ -23,7 +23,7 @@ import Testing
     refused("7.9.8", "max.connections.per.ip.overrides", "foo")
   }
 
-  @Test func `a version that Kafka never had is none to speak`() {
+  @Test func `a protocol version that never existed is rejected`() {
     expect(
       profile(
         nodes: 3,
@@ -34,7 +34,7 @@ import Testing
     )
   }
 
-  @Test func `suites for RSA keys would keep every node out`() throws {
+  @Test func `RSA-only cipher suites are rejected in a secured cluster`() throws {
     let security = "security: {}\nbroker: {ssl.cipher.suites: "
     expect(
       profile(nodes: 1, release: "8.3.0", security + "«TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384»}"),
@@ -43,16 +43,16 @@ import Testing
     _ = try cluster(profile(nodes: 1, release: "8.3.0", security + "TLS_AES_256_GCM_SHA384}"))
   }
 
-  @Test func `an image that never starts isn't rolled out`() {
+  @Test func `an image that is known not to start is rejected`() {
     expect(profile(nodes: 1, release: "8.1.0", "services: [broker, «connect»]"), gives: .error("broken-image"))
   }
 
-  @Test func `a variable that an image stops with is refused`() {
+  @Test func `a variable that makes the image exit is rejected`() {
     let services = "services: {broker: , schema-registry: {environment: {«SCHEMA_REGISTRY_PORT»: '8081'}}}"
     expect(profile(nodes: 1, release: "8.3.0", services), gives: .error("unread-variable"))
   }
 
-  @Test func `brokers don't meet at public addresses, which their own group doesn't let in`() {
+  @Test func `an inter-broker listener on a public address gets a warning`() {
     let listeners = "listeners: [{name: PUB, port: 9092, advertise: «public-ipv4»}]\n"
     expect(profile(nodes: 1, release: "8.3.0", listeners), gives: .warning("public-between-brokers"))
   }

@@ -5,7 +5,7 @@ import Services
 import TestSupport
 import Testing
 
-/// A secured cluster's values set against each other, and what everybody may do in it.
+/// Validation of `security`, and the resulting listeners and ACLs.
 @Suite struct SecurityTests {
   private func profile(nodes: Int = 1, release: String = "8.3.0", _ security: String = "{}", _ more: String = "")
     -> String
@@ -20,42 +20,42 @@ import Testing
     """
   }
 
-  // MARK: What is refused
+  // MARK: Invalid settings
 
-  @Test func `KRaft keeps no users of SCRAM before 7·5, and both ways out are named`() {
+  @Test func `SCRAM in KRaft mode before 7·5 is rejected, but PLAIN and ZooKeeper work`() {
     expect(profile(release: "7.4.1", "«{»}"), gives: .error("no-scram"))
     expect(profile(release: "7.4.1", "{mechanism: PLAIN}"))
     expect(profile(release: "7.4.1", "{}", "services: [zookeeper, broker]"))
   }
 
-  @Test(arguments: ["PLAINTEXT", "SASL_PLAINTEXT"]) func `a listener without TLS would be everybody's`(_ name: String) {
+  @Test(arguments: ["PLAINTEXT", "SASL_PLAINTEXT"]) func `a listener without TLS is rejected`(_ name: String) {
     expect(
       profile("{}", "listeners: [{name: CLIENTS, port: 9092, protocol: «\(name)»}]"),
       gives: .error("unsecured-listener")
     )
   }
 
-  @Test(arguments: ["kafka", "schema-registry", "Broker"]) func `a user named like a part of the cluster is refused`(
+  @Test(arguments: ["kafka", "schema-registry", "Broker"]) func `a user cannot be named after a service`(
     _ name: String
   ) {
     expect(profile("{users: {«\(name)»: [{topic: a}]}}"), gives: .error("user-name-taken"))
   }
 
-  @Test func `an authority is in one place`() {
+  @Test func `the CA cannot be both a parameter and a file`() {
     expect(profile("{authority_parameter: ‹/a›, authority_file: «/b»}"), gives: .error("two-authorities", notes: 1))
   }
 
-  @Test func `an authority on the data volume would be read before the volume is there`() {
+  @Test func `the CA file cannot be on the data volume`() {
     expect(profile("{authority_file: «/data/ca.pem»}"), gives: .error("path-below-mount"))
     expect(profile("{authority_file: /database.pem}"))
   }
 
-  @Test func `a key of KMS without a parameter decrypts nothing`() {
+  @Test func `a KMS key without a CA parameter is rejected`() {
     expect(profile("{kms_key: «1234abcd-12ab-34cd-56ef-1234567890ab»}"), gives: .error("unused-kms-key"))
     expect(profile(nodes: 3, "{kms_key: 1234abcd-12ab-34cd-56ef-1234567890ab}"))
   }
 
-  @Test func `a container that can have the role can have the authority`() {
+  @Test func `a hop limit that exposes the CA to containers gets a warning`() {
     expect(profile(nodes: 3, "{}", "instance: {metadata_hop_limit: «2»}"), gives: .warning("authority-in-reach"))
   }
 
@@ -65,12 +65,12 @@ import Testing
     "listener.name.internal.ssl.client.auth: none",
     "listener.name.quorum.principal.builder.class: x",
   ])
-  func `a property that would let others in, or the nodes out, is the program's`(_ property: String) {
+  func `access control properties cannot be overridden`(_ property: String) {
     let name = String(property.prefix { $0 != ":" })
     expect(profile("{}", "broker: {«\(name)»\(property.dropFirst(name.count))}"), gives: .error("owned-property"))
   }
 
-  @Test func `an authorizer by itself would shut out brokers that have no name, or isn't there`() {
+  @Test func `an authorizer without security is reported if it locks out brokers or is unsupported`() {
     func profile(_ broker: String, _ services: String) -> String {
       "cluster: a\nrelease: 7.9.0\nnodes: {count: 1, host: k.example}\nservices: [\(services)]\nbroker: {\(broker)}\n"
     }
@@ -87,12 +87,12 @@ import Testing
     }
   }
 
-  @Test func `a cluster that still does what anybody asks says so, and what comes next`() {
+  @Test func `both plaintext migration stages get a warning`() {
     expect(profile(nodes: 3, "{plaintext: «everybody»}"), gives: .warning("plaintext-open"))
     expect(profile(nodes: 3, "{plaintext: «clients»}"), gives: .warning("plaintext-open"))
   }
 
-  @Test func `what has a password already goes on without TLS for nobody`() {
+  @Test func `SASL_PLAINTEXT is rejected even during a migration`() {
     expect(
       profile(
         "{plaintext: clients}",
@@ -106,7 +106,7 @@ import Testing
     profile(nodes: 3, release: release, security, "services: {zookeeper: {on: [1]}, broker: {}\(services)}")
   }
 
-  @Test func `ZooKeeper's TLS is refused where no image can have it, and what keeps others out all the same is said`() {
+  @Test func `ZooKeeper TLS is rejected before 5·5 and in KRaft mode`() {
     for release in ["5.3.1", "5.4.11"] {
       expect(zooKeeper(release, "{zookeeper: «tls»}"), gives: .error("no-zookeeper-tls"))
     }
@@ -114,7 +114,7 @@ import Testing
     expect(profile("{zookeeper: «tls»}"), gives: .error("no-zookeeper-tls"))
   }
 
-  @Test func `Kafka Manager, which has no TLS for ZooKeeper, is where a server is`() {
+  @Test func `with ZooKeeper TLS, Kafka Manager must share a node with a server`() {
     expect(zooKeeper("7.9.0", "{zookeeper: tls}", ", kafka-manager: {on: [«2»]}"), gives: .error("needs-zookeeper"))
     expect(
       zooKeeper("7.9.0", "{zookeeper: tls}", ", «kafka-manager»: {}").replacing("on: [1]", with: "on: [3]"),
@@ -124,7 +124,7 @@ import Testing
     expect(zooKeeper("7.9.0", "{}", ", kafka-manager: {on: [2]}"))
   }
 
-  @Test func `ZooKeeper with TLS is told who may write by a node that has a server`() throws {
+  @Test func `with ZooKeeper TLS, a node with a server creates the users`() throws {
     let text = zooKeeper("6.0.0", "{zookeeper: tls}").replacing("on: [1]", with: "on: [3]")
     let safe = try cluster(text)
     #expect(safe.nodes.filter(safe.makesUsers).map(\.id) == [3])
@@ -133,9 +133,9 @@ import Testing
     #expect(later.nodes.filter(later.makesUsers).map(\.id) == [3])
   }
 
-  // MARK: What follows
+  // MARK: Resulting configuration
 
-  @Test func `users are made when every broker keeps to them, and services stay open until the cluster is closed`()
+  @Test func `users are created from the second migration stage, and services stay open in the first`()
     throws
   {
     let services = "services: [broker, rest-proxy]"
@@ -148,13 +148,13 @@ import Testing
     #expect(first.openings.contains { $0.port == 8082 && $0.forClients } && first.portsWithoutLogin.isEmpty)
   }
 
-  @Test func `one node has its own authority, and several one that all can read`() throws {
+  @Test func `only a multi-node cluster stores its CA in Parameter Store by default`() throws {
     #expect(try cluster(profile()).security?.parameter == nil)
     #expect(try cluster(profile(nodes: 3)).security?.parameter == "/kafka-cloud-init/safe")
     #expect(try cluster(profile(nodes: 3, "{authority_file: /a}")).security?.parameter == nil)
   }
 
-  @Test func `nothing that does what it is asked by HTTP is there unless it is asked for`() throws {
+  @Test func `REST Proxy is not a default service and is bound to localhost`() throws {
     #expect(
       try cluster(profile()).services.map(\.facts.service.name) == ["broker", "schema-registry", "kafka-ui"]
     )
@@ -163,14 +163,14 @@ import Testing
     #expect(asked.openings.map(\.port) == [9094, 8085, 8080])
   }
 
-  @Test func `clients come in by the listener with passwords, and nodes by the one with certificates`() throws {
+  @Test func `clients use the SASL listener and nodes use the mutual TLS listener`() throws {
     let openings = try cluster(profile(nodes: 3)).openings.map { "\($0.port) \($0.who)" }
     #expect(
       openings == ["29094 nodes", "9094 clients", "9095 nodes", "8085 clients, nodes", "8080 administrators"]
     )
   }
 
-  @Test func `each service has the rights that it needs, and each user those of the profile`() throws {
+  @Test func `each service gets its own ACLs and each user those from the profile`() throws {
     let users = "{users: {orders: [{topic: orders}, {group: o-, prefix: true}]}}"
     #expect(
       try cluster(profile(users, "services: [broker, schema-registry]")).acls == [
@@ -182,7 +182,7 @@ import Testing
     )
   }
 
-  @Test func `a user with a certificate is known by its name, and the nodes' listener is not for it`() throws {
+  @Test func `a certificate user has a CN principal and cannot use the nodes' listener`() throws {
     let safe = try cluster(
       profile(nodes: 3, "{mechanism: certificates, users: {a.b: [{group: g}]}}", "services: [broker]")
     )
@@ -190,7 +190,7 @@ import Testing
     #expect(safe.openings.prefix(2).map { "\($0.port) \($0.who)" } == ["29094 nodes", "9094 clients"])
   }
 
-  @Test func `a listener for certificates beside one for passwords knows the user by both names`() throws {
+  @Test func `with SASL and SSL client listeners a user gets ACLs for both principals`() throws {
     let listeners =
       "listeners: [{name: CLIENT, port: 9094}, {name: NODES, port: 29094, protocol: SSL}, {name: TLS, port: 9095, protocol: SSL}]"
     let safe = try cluster(
@@ -204,7 +204,7 @@ import Testing
     #expect(safe.hasUserCertificates)
   }
 
-  @Test func `a listener for certificates is for clients, unless it is the first or has the port of the nodes' own`()
+  @Test func `an SSL listener is for clients unless it is first or has the nodes' name or port`()
     throws
   {
     func nodes(_ listeners: String) throws -> String? {
@@ -215,13 +215,13 @@ import Testing
     #expect(try nodes("\(tls), \(client)") == "TLS")
     #expect(try nodes("\(client), \(tls), {name: OWN, port: 29094, protocol: SSL}") == "OWN")
     #expect(try nodes("\(client), {name: INTERNAL, port: 29095, protocol: SSL}") == "INTERNAL")
-    // What has the port of the clients' own, or isn't reached by a node's name, is no way between nodes.
+    // A listener on the client port, or one that does not advertise the node's host name, is never used between nodes.
     #expect(try nodes("{name: ONE, port: 9094, protocol: SSL}") == "INTERNAL")
     #expect(try nodes("{name: HERE, port: 9096, protocol: SSL, advertise: localhost}, \(client)") == "INTERNAL")
     #expect(try nodes("{name: OUT, port: 9096, protocol: SSL, advertise: public-ipv4}, \(client)") == "INTERNAL")
   }
 
-  @Test func `a registry with a topic and a group of another name has its rights there`() throws {
+  @Test func `Schema Registry's ACLs follow a custom topic and group name`() throws {
     let environment =
       "{environment: {SCHEMA_REGISTRY_KAFKASTORE_TOPIC: shop-schemas, SCHEMA_REGISTRY_SCHEMA_REGISTRY_GROUP_ID: shop}}"
     let acls = try cluster(
@@ -230,7 +230,7 @@ import Testing
     #expect(acls[1].contains("--topic shop-schemas --group shop"))
   }
 
-  @Test func `a writer of an old release may write as newer clients do unless told`() throws {
+  @Test func `writers on old releases get the IdempotentWrite ACL`() throws {
     let users = "{users: {a: [{topic: a}], b: [{topic: a, operations: [Read]}]}}"
     let acls = try cluster(profile(release: "5.5.0", users, "services: [zookeeper, broker]")).acls
     #expect(
@@ -240,14 +240,14 @@ import Testing
     )
   }
 
-  @Test func `containers get no rights from the instance's role, which can read the authority`() throws {
+  @Test func `containers in a secured cluster cannot use the instance role`() throws {
     let safe = try cluster(
       profile(nodes: 3, "{}", "services: [controller, broker, connect]\ninstance: {type: m5.xlarge}")
     )
     #expect(safe.launches[0].metadataHopLimit == 1)
   }
 
-  @Test func `users with certificates come by no listener for passwords`() {
+  @Test func `certificate authentication rejects a SASL listener`() {
     let findings = resolve(
       Source(
         name: "t",
@@ -258,7 +258,7 @@ import Testing
     #expect(findings.map(\.id) == ["listener-protocol"], "\(findings)")
   }
 
-  @Test func `with ZooKeeper no right is on a name with a slash`() {
+  @Test func `ZooKeeper mode rejects an ACL name with a slash`() {
     func ids(_ services: String) -> [String] {
       let users = "security: {users: {alice: [{group: team/app}]}}\n"
       let text = "cluster: a\nrelease: 7.9.0\nnodes: {count: 1, host: k.example}\nservices: [\(services)]\n\(users)"
@@ -278,13 +278,13 @@ import Testing
       "service-port-moved"
     ),
   ])
-  func `what would open or shut a door of a secured cluster is found`(_ more: String, _ id: String) {
+  func `settings that bypass or block access in a secured cluster are reported`(_ more: String, _ id: String) {
     let text = "cluster: a\nrelease: 8.3.0\nnodes: {count: 1, host: k.example}\nsecurity: {}\n\(more)\n"
     let findings = resolve(Source(name: "t", text: text)).findings
     #expect(findings.map(\.id) == [id], "\(findings)")
   }
 
-  @Test func `before Kafka 2.8 a listener with passwords takes no certificate as well`() {
+  @Test func `a SASL listener cannot require a certificate before Kafka 2·8`() {
     func ids(_ release: String) -> [String] {
       let property = "broker: {listener.name.client.ssl.client.auth: required}"
       let text = "cluster: a\nrelease: \(release)\nnodes: {count: 1, host: k.example}\nsecurity: {}\n\(property)\n"

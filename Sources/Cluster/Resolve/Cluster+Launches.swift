@@ -2,10 +2,9 @@ import Findings
 import Catalog
 import Services
 
-/// What is launched together, and as what.
+/// Groups the nodes into launch templates.
 extension Cluster {
-  /// The launches, which follow from all else and from what the profile says of their machine image and of the hops that the
-  /// answers of the instance metadata service go.
+  /// Builds the launches from the resolved cluster, and from the profile's AMI and metadata hop limit if it sets them.
   func launches(image: String?, metadataHopLimit hopLimit: Int?) -> [Launch] {
     func launch(_ name: String, folder: String, _ nodes: [ClusterNode]) -> Launch {
       let newest = MachineImage.of(operatingSystem, nodes[0].architecture)
@@ -23,23 +22,23 @@ extension Cluster {
     return nodes.map { launch("broker-\($0.id)", folder: "broker-\($0.id)", [$0]) }
   }
 
-  /// The instance profile of a launch, by its folder: the operator's own, or one that is made where the nodes need rights.
+  /// A launch's instance profile: the user's own, or a generated one if the nodes need IAM permissions.
   private func roleName(of folder: String) -> String? {
-    // IAM takes 64 characters (IAM API, CreateRole), and a cluster's name has at most 40, a broker's id 10.
+    // IAM allows 64 characters (IAM API, CreateRole). A cluster name has at most 40, and a broker id at most 10.
     instanceProfile?.value ?? (needsRights ? hasVolumeIdentity ? stackName : "\(stackName)-\(folder)" : nil)
   }
 
-  /// Takes the images of all compose files, for which the nodes may need rights.
+  /// Registers the images of all compose files, because pulling from ECR needs IAM permissions.
   package mutating func pull(_ images: [String]) {
     privateImages = PrivateImage.all(of: images + [composeImage])
     for index in launches.indices { launches[index].instanceProfile = roleName(of: launches[index].folder) }
   }
 
-  /// How many hops the answers of the instance metadata service go where the profile doesn't say.
+  /// The default hop limit of the instance metadata service.
   ///
-  /// A container is a second hop (Amazon EC2 user guide, "Configure the Instance Metadata Service options"). Connect's
-  /// connectors take their rights from the instance's role; what else runs on the node needs none. A role that reads the
-  /// authority's key can become anybody, so in a secured cluster they get theirs only when the profile says so.
+  /// A container needs two hops (Amazon EC2 user guide, "Configure the Instance Metadata Service options"), and only
+  /// Connect's connectors use the instance role. In a secured cluster that role can read the CA key and so impersonate
+  /// any user. There, containers get the role only if the profile raises the limit.
   private func metadataHopLimit(of nodes: [ClusterNode]) -> Int {
     let usesRole = services.contains { placed in
       placed.facts.service.usesInstanceRole && nodes.contains(where: placed.runs(on:))

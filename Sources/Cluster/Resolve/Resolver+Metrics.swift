@@ -3,12 +3,13 @@ import Text
 import Profile
 import Services
 
-/// The services that watch the cluster.
+/// The monitoring services.
 extension Resolver {
-  /// Whether a service of that name watches clusters.
   func isMonitoring(_ name: String) -> Bool { Service.monitoring.contains { $0.name.isSame(as: name) } }
 
-  /// The services that `metrics` brings, each with what `services` says of it; those of the operator's own go before.
+  /// The services that `metrics` adds, with their settings from `services`.
+  ///
+  /// A custom service with the same name replaces the built-in one.
   func monitoring(
     besides own: [Profile.ServiceSettings]
   ) -> [(facts: ServiceFacts, settings: Profile.ServiceSettings)] {
@@ -19,16 +20,16 @@ extension Resolver {
       guard isWanted, !own.contains(where: { $0.name.value.isSame(as: service.name) }),
         let facts = service.facts(release)
       else { return nil }
-      let on = settings?.on ?? (service.placement == .oneNode ? usualPlace(of: service) : nil)
+      let on = settings?.on ?? (service.placement == .oneNode ? defaultNodes(of: service) : nil)
       return (facts, settings?.placed(on: on) ?? Profile.ServiceSettings(name: Sourced(service.name), on: on))
     }
   }
 
-  /// The node of the service that it reads, or else the second.
+  /// The default node: that of the service's `neighbour` if the profile places it, otherwise the second node.
   ///
-  /// The first node has the web UI and tells Kafka of its users, so its user-data has the least room. The second stays the
-  /// second when the cluster grows.
-  private func usualPlace(of service: Service) -> [Sourced<Int>] {
+  /// The first node runs the web UI and creates the Kafka users, so its user-data is the largest. The second node also
+  /// stays the same when the cluster grows.
+  private func defaultNodes(of service: Service) -> [Sourced<Int>] {
     let ids = patterns.prefix(2).map(\.id.value)
     return service.neighbour.flatMap(settings(ofName:))?.on ?? ids.suffix(1).map { Sourced($0) }
   }
@@ -37,19 +38,20 @@ extension Resolver {
     if let heap = settings.heap {
       diagnostics.error(
         .ownServiceKey,
-        "`services.\(service.name).heap` can't be set: \(service.title) is no Java process",
+        "`services.\(service.name).heap` cannot be set: \(service.title) does not run on the JVM",
         at: heap.mark,
         help: "remove it"
       )
     }
-    // Prometheus is open to administrators, and not to other nodes.
-    if let neighbour = service.neighbour, let on = settings.on, on.map(\.value) != usualPlace(of: service).map(\.value)
+    // The Prometheus port is open to administrators but not to other nodes.
+    if let neighbour = service.neighbour, let on = settings.on,
+      on.map(\.value) != defaultNodes(of: service).map(\.value)
     {
       diagnostics.error(
         .noNode,
-        "`\(service.name)` is placed on another node than `\(neighbour)`, which it reads",
+        "`\(service.name)` must run on the same node as `\(neighbour)`, its data source",
         at: on.first?.mark ?? settings.name.mark,
-        help: "write the same `on` for both"
+        help: "set the same `on` for both"
       )
     }
   }

@@ -4,16 +4,16 @@ import Catalog
 import Profile
 import Services
 
-/// The nodes: ids, names, addresses, zones.
+/// Node ids, host names, addresses and zones.
 extension Resolver {
-  /// A node before it is set against others.
+  /// A node as the profile describes it, before it is checked against the others.
   struct NodePattern {
     let id: Sourced<Int>
     let host: Sourced<String>
     let zone: Sourced<String>?
     let address: Sourced<String>?
     let instanceType: Sourced<String>
-    /// The memory that the profile says for this type, which goes before what is known of the type.
+    /// The memory in MiB from the profile, which overrides the catalog's value.
     let memory: Int?
   }
 
@@ -43,34 +43,34 @@ extension Resolver {
     if !release.architectures.contains(architecture) {
       diagnostics.error(
         .noImageForArchitecture,
-        "`\(pattern.instanceType.value)` has \(architecture.rawValue) processors, and release \(release.version) has images "
-          + "for \(listed(release.architectures.map(\.rawValue))) only",
+        "`\(pattern.instanceType.value)` is an \(architecture.rawValue) instance type, but release \(release.version) has "
+          + "images only for \(listed(release.architectures.map(\.rawValue)))",
         at: pattern.instanceType.mark,
-        help: "use a type with those processors, such as m5.large"
+        help: "use an instance type with a supported architecture, such as m5.large"
       )
     }
     if type == nil && profile.instance.memory == nil {
-      // As much as an instance of this size has in most families.
+      // For the example, use the memory that this size has in most families.
       let memory = Int(8192 * (InstanceType.multiple(of: pattern.instanceType.value) ?? 1))
       let example = memory < 1024 ? "\(memory)m" : "\(memory / 1024)g"
       diagnostics.error(
         .unknownInstanceType,
-        "the memory of instance type `\(pattern.instanceType.value)` isn't known",
+        "unknown instance type `\(pattern.instanceType.value)`: its memory size is needed",
         at: pattern.instanceType.mark,
         help: diagnostics.nearest(
           to: pattern.instanceType.value,
           in: InstanceType.sizes(of: String(pattern.instanceType.value.before("."))).map(\.name),
           at: pattern.instanceType.mark
-        ).map { "did you mean `\($0)`? If not, write its memory, such as `instance: {memory: \(example)}`" }
-          ?? "say it, such as `instance: {memory: \(example)}`"
+        ).map { "did you mean `\($0)`? If not, set its memory, such as `instance: {memory: \(example)}`" }
+          ?? "set its memory, such as `instance: {memory: \(example)}`"
       )
     }
     if let type, let asked = pattern.memory ?? profile.instance.memory?.value, asked > type.memory {
       diagnostics.error(
         .badMemory,
-        "`memory` is \(asked) MiB, and `\(pattern.instanceType.value)` has \(type.memory)",
+        "`memory` is \(asked) MiB, but `\(pattern.instanceType.value)` has only \(type.memory) MiB",
         at: profile.instance.memory?.mark ?? pattern.instanceType.mark,
-        help: "remove it: only types that the program doesn't know need it"
+        help: "remove it: it is needed only for unknown instance types"
       )
     }
   }
@@ -78,51 +78,51 @@ extension Resolver {
   mutating func checkNodes() {
     switch profile.nodes {
     case .list:
-      checkUnique(patterns.map(\.id), .duplicateID) { "broker id \($0) stands here twice" }
+      checkUnique(patterns.map(\.id), .duplicateID) { "duplicate broker id \($0)" }
       checkUnique(patterns.map { Sourced($0.host.value.lowercased(), at: $0.host.mark) }, .duplicateHost) {
-        "host `\($0)` stands here twice"
+        "duplicate host name `\($0)`"
       }
-      checkUnique(patterns.compactMap(\.address), .duplicateAddress) { "address \($0) stands here twice" }
+      checkUnique(patterns.compactMap(\.address), .duplicateAddress) { "duplicate address \($0)" }
       checkAddresses()
       for node in patterns { checkName(node.host) }
     case .pattern(let pattern):
       if pattern.count.value > 1 && !pattern.host.value.includes("{id}") {
         diagnostics.error(
           .oneHost,
-          "all \(pattern.count.value) nodes would have the name `\(pattern.host.value)`",
+          "all \(pattern.count.value) nodes would have the same host name `\(pattern.host.value)`",
           at: pattern.host.mark,
-          help: "write {id} into the name, such as kafka-{id}.example.internal",
+          help: "add {id} to the host name, such as kafka-{id}.example.internal",
           notes: [Diagnostic.Note("the number of nodes is set here", at: pattern.count.mark)]
         )
       }
-      // The last id has the most digits; all others make names that are no longer.
+      // The last id has the most digits, so it gives the longest host name.
       guard let last = patterns.last else { return }
       checkName(last.host)
       if last.id.value > Int(Int32.max) {
         diagnostics.error(
           .idTooLarge,
-          "the last broker id would be \(last.id.value), and Kafka's ids end at \(Int32.max)",
+          "the last broker id would be \(last.id.value), but Kafka's maximum is \(Int32.max)",
           at: pattern.firstID.mark,
-          help: "begin with a smaller `first_id`"
+          help: "use a smaller `first_id`"
         )
       }
     }
   }
 
-  /// Checks a name with the broker id in it.
+  /// Checks a host name after `{id}` has been substituted.
   mutating func checkName(_ name: Sourced<String>) {
     if !NameRule.host.allows(name.value) {
       diagnostics.error(
         .badHostName,
-        "the name `\(name.value)` is too long",
+        "host name `\(name.value)` is too long",
         at: name.mark,
-        help: "with the broker id in it, it can have 63 characters between dots, and 253 in all"
+        help: "use at most 63 characters per label and 253 in total, including the broker id"
       )
     }
     if Service.named(name.value.lowercased()) != nil {
       diagnostics.error(
         .serviceName,
-        "`\(name.value)` is the name of a service, and containers would reach that one",
+        "host name `\(name.value)` is also a service name, so containers would resolve it to that service",
         at: name.mark,
         help: "choose another host name, such as kafka.example.internal"
       )
@@ -141,7 +141,7 @@ extension Resolver {
           id,
           message(value.value),
           at: value.mark,
-          notes: [Diagnostic.Note("it stands here first", at: earlier)]
+          notes: [Diagnostic.Note("first used here", at: earlier)]
         )
       } else {
         first[value.value] = value.mark
@@ -154,15 +154,15 @@ extension Resolver {
     for node in patterns where node.address == nil {
       diagnostics.error(
         .missingAddress,
-        "node \(node.id.value) has no `address`, and others have one",
+        "node \(node.id.value) has no `address`, but other nodes do",
         at: node.id.mark,
-        help: "give every node one, or none and let DNS resolve the names",
+        help: "set `address` on every node, or remove it from all nodes and use DNS",
         notes: [Diagnostic.Note("an address is given here", at: example.address?.mark)]
       )
     }
   }
 
-  /// The ids of the first ten nodes, and how many more there are.
+  /// Lists up to ten ids, then the number of remaining ids.
   func shortList(_ ids: [Int]) -> String {
     let shown = ids.prefix(10).map(String.init)
     return ids.count > 10 ? shown.joined(separator: ", ") + " and \(ids.count - 10) more" : listed(shown)
@@ -170,7 +170,7 @@ extension Resolver {
 }
 
 extension Profile {
-  /// The nodes as the profile has them.
+  /// The nodes that the profile lists or generates from a pattern.
   var patterns: [Resolver.NodePattern] {
     switch nodes {
     case .list(let nodes):
@@ -201,7 +201,7 @@ extension Profile {
 }
 
 extension Profile.Nodes {
-  /// Where the profile says how many nodes there are, or lists the first.
+  /// The source location of the node count, or of the first listed node.
   var mark: SourceMark? {
     switch self {
     case .pattern(let pattern): pattern.count.mark

@@ -5,9 +5,9 @@ import Profile
 import Services
 import YAML
 
-/// Services of the operator's own: made of what the profile says of them, and set against the cluster that they join.
+/// Builds the profile's custom services and checks them against the rest of the cluster.
 extension Resolver {
-  /// The facts about a service of the operator's own, as far as the profile is right about it.
+  /// The facts of a custom service; `checkOwn` reports any invalid settings.
   func ownFacts(_ settings: Profile.ServiceSettings) -> ServiceFacts {
     let own = settings.own
     var service = OwnService(name: settings.name.value, image: settings.image?.value ?? "")
@@ -21,20 +21,20 @@ extension Resolver {
     return service.facts
   }
 
-  /// Checks what the profile says of the service by itself.
+  /// Checks a custom service without regard to other services.
   mutating func checkOwn(_ settings: Profile.ServiceSettings) {
     let name = settings.name.value
     if !NameRule.service.allows(name) {
       diagnostics.error(
         NameRule.service.id,
-        "\(quoted(name)) is no \(NameRule.service.noun)",
+        "invalid \(NameRule.service.noun) \(quoted(name))",
         at: settings.name.mark,
         help: NameRule.service.help
       )
     }
     checkTargets(settings.own, of: name)
     for volume in settings.own.volumes {
-      if volume.source.begins(with: "/") { checkSource(volume, of: name) } else { checkFolder(volume, of: name) }
+      if volume.source.begins(with: "/") { checkSource(volume, of: name) } else { checkDirectory(volume, of: name) }
     }
   }
 
@@ -68,7 +68,7 @@ extension Resolver {
 
   // MARK: Volumes and files
 
-  /// What is mounted otherwise than a folder of the data volume is by itself.
+  /// The Compose entry for a host path or a volume with options; nil for a plain data volume directory.
   private func mount(_ volume: Profile.OwnService.Volume) -> Node? {
     let isFolder = !volume.source.begins(with: "/")
     if isFolder && volume.options.isEmpty { return nil }
@@ -77,16 +77,16 @@ extension Resolver {
     return Node.string("\(source):\(volume.target.value)\(options)").marked(volume.target.mark)
   }
 
-  /// Each path of a container can be taken once.
+  /// Each path in a container can be mounted only once.
   private mutating func checkTargets(_ own: Profile.OwnService, of name: String) {
     var taken: [String: SourceMark?] = [:]
     for target in own.volumes.map(\.target) + own.files.map(\.path) {
       if let earlier = taken[target.value] {
         diagnostics.error(
           .duplicatePath,
-          "service `\(name)` mounts two things at `\(target.value)`",
+          "service `\(name)` has two mounts at `\(target.value)`",
           at: target.mark,
-          notes: [Diagnostic.Note("the first is here", at: earlier)]
+          notes: [Diagnostic.Note("the first mount is here", at: earlier)]
         )
       }
       taken[target.value] = target.mark
@@ -94,14 +94,14 @@ extension Resolver {
     for (path, file) in filesInFiles(own.files.map(\.path)) {
       diagnostics.error(
         .duplicatePath,
-        "service `\(name)` has a file at `\(path.value)`, below `\(file.value)`, which is a file too",
+        "service `\(name)` cannot have a file at `\(path.value)`, because `\(file.value)` is a file, not a directory",
         at: path.mark,
-        notes: [Diagnostic.Note("the other is here", at: file.mark)]
+        notes: [Diagnostic.Note("the other file is defined here", at: file.mark)]
       )
     }
   }
 
-  /// What holds the broker's data isn't written by others.
+  /// A custom service must not have write access to the broker's data.
   private mutating func checkSource(_ volume: Profile.OwnService.Volume, of name: String) {
     let mount = profile.data.mount.value
     let source = volume.source == "/" ? "" : volume.source
@@ -114,30 +114,30 @@ extension Resolver {
     }
     diagnostics.error(
       .dataMountedForWriting,
-      "service `\(name)` could write to \(quoted(volume.source)), where the broker's data are",
+      "service `\(name)` could write to \(quoted(volume.source)), which holds the broker's data",
       at: volume.target.mark,
-      help: "add `:ro`; a folder of its own on the data volume has a name without slashes, such as "
+      help: "add `:ro`, or give the service its own directory on the data volume, such as "
         + "`\(name)-data:\(volume.target.value)`"
     )
   }
 
-  /// Folders of the data volume that other services have.
-  private mutating func checkFolder(_ volume: Profile.OwnService.Volume, of name: String) {
+  /// Rejects a data volume directory that belongs to a built-in service.
+  private mutating func checkDirectory(_ volume: Profile.OwnService.Volume, of name: String) {
     let owner = Service.all.first { service in
       service.facts(release)?.volumes.contains { $0.directory == volume.source } == true
     }
     guard let owner else { return }
     diagnostics.error(
       .folderInUse,
-      "folder `\(volume.source)` of the data volume is `\(owner.name)`'s",
+      "directory `\(volume.source)` on the data volume is reserved for `\(owner.name)`",
       at: volume.target.mark,
       help: "choose another name, such as `\(name)-data`"
     )
   }
 
-  // MARK: The cluster round them
+  // MARK: Conflicts with the rest of the cluster
 
-  /// Sets the services of the operator's own against the others and against the nodes.
+  /// Checks the custom services against the other services and the nodes.
   mutating func checkOwnServices(_ services: [PlacedService], on nodes: [ClusterNode]) {
     let own = services.filter(\.facts.service.isOwn)
     if own.isEmpty { return }
@@ -146,47 +146,47 @@ extension Resolver {
     for placed in own {
       guard let settings = settings[placed.facts.service.name] else { continue }
       checkName(settings.name, nodes)
-      checkOrder(settings, services)
+      checkDependencies(settings, services)
       checkPorts(settings, placed, services, ports, nodes)
     }
-    checkCircles(own.compactMap { settings[$0.facts.service.name] })
+    checkDependencyCycles(own.compactMap { settings[$0.facts.service.name] })
   }
 
-  /// Containers reach a service by its name, and a node by its.
+  /// Containers resolve both service names and host names, so the two must differ.
   private mutating func checkName(_ name: Sourced<String>, _ nodes: [ClusterNode]) {
     let isHost = nodes.contains { $0.host.lowercased() == name.value }
     let isAdvertised = profile.listeners.contains { $0.advertise.value == .name(name.value) }
     guard isHost || isAdvertised else { return }
     diagnostics.error(
       .serviceName,
-      "`\(name.value)` is the name of a node, and containers would reach that one",
+      "service name `\(name.value)` is also a node's host name, so containers could not tell them apart",
       at: name.mark,
       help: "choose another name for the service"
     )
   }
 
-  private mutating func checkOrder(_ settings: Profile.ServiceSettings, _ services: [PlacedService]) {
+  private mutating func checkDependencies(_ settings: Profile.ServiceSettings, _ services: [PlacedService]) {
     let names = services.map(\.facts.service.name).filter { $0 != settings.name.value }
     for other in settings.own.dependsOn where !names.contains(other.value) {
       if other.value == settings.name.value {
-        let message = "service `\(other.value)` can't wait for itself"
+        let message = "service `\(other.value)` cannot depend on itself"
         diagnostics.error(.circleOfDependencies, message, at: other.mark, help: "remove it")
         continue
       }
       let meant = diagnostics.nearest(to: other.value, in: names, at: other.mark)
       diagnostics.error(
         .unknownDependency,
-        "the cluster has no service \(quoted(other.value)) that `\(settings.name.value)` could wait for",
+        "service `\(settings.name.value)` depends on unknown service \(quoted(other.value))",
         at: other.mark,
-        help: meant.map { "did you mean `\($0)`?" } ?? "it has \(listed(names.map { "`\($0)`" }))"
+        help: meant.map { "did you mean `\($0)`?" } ?? "use \(listed(names.map { "`\($0)`" }, "or"))"
       )
     }
   }
 
-  /// Compose starts none of those that wait for each other.
-  private mutating func checkCircles(_ own: [Profile.ServiceSettings]) {
+  /// Compose does not start services that have a dependency cycle.
+  private mutating func checkDependencyCycles(_ own: [Profile.ServiceSettings]) {
     let needs = Dictionary(own.map { ($0.name.value, $0.own.dependsOn) }) { first, _ in first }
-    // Those that can start, since all that they wait for can.
+    // Repeatedly remove services whose dependencies can all start. Any that remain are blocked by a cycle.
     var started: Set<String> = []
     var waiting = needs
     while let next = waiting.first(where: {
@@ -200,13 +200,13 @@ extension Resolver {
     if other?.value == first { return }
     diagnostics.error(
       .circleOfDependencies,
-      "service `\(first)` waits for `\(other?.value ?? "")`, which waits for it in turn",
+      "dependency cycle: service `\(first)` depends on `\(other?.value ?? "")`, which in turn depends on it",
       at: other?.mark,
-      help: "remove one of them from a `depends_on`"
+      help: "remove one of the `depends_on` entries"
     )
   }
 
-  /// A port of the instance can be taken once.
+  /// Each port on an instance can be used only once.
   private mutating func checkPorts(
     _ settings: Profile.ServiceSettings,
     _ placed: PlacedService,
@@ -232,19 +232,19 @@ extension Resolver {
       if let owner = owners[port.port.value] {
         diagnostics.error(
           .portInUse,
-          "port \(port.port.value) of service `\(settings.name.value)` is the port of \(owner)",
+          "port \(port.port.value) of service `\(settings.name.value)` is already used by \(owner)",
           at: port.port.mark,
           help: own.usesHostNetwork
-            ? "have it listen on another port" : "choose another `port`; the `target` in the container can stay"
+            ? "configure the service to use another port" : "choose another `port`; `target` can stay the same"
         )
       }
       owners[port.port.value] = "service `\(settings.name.value)`"
       if own.usesHostNetwork && port.target != port.port.value {
         diagnostics.error(
           .noTarget,
-          "service `\(settings.name.value)` uses the instance's network, where a port can't have another number",
+          "service `\(settings.name.value)` uses the host network, so its ports cannot be remapped",
           at: port.port.mark,
-          help: "write the port that the service listens on, without `target`"
+          help: "remove `target`, and set `port` to the port that the service listens on"
         )
       }
     }

@@ -4,14 +4,14 @@ import Catalog
 import Profile
 import Services
 
-/// Where the metadata is kept.
+/// The KRaft quorum or ZooKeeper ensemble.
 extension Resolver {
-  /// The ids of the nodes that keep the metadata; ZooKeeper's server ids are places in this list.
+  /// The ids of the quorum's nodes; a ZooKeeper server id is a position in this list.
   var quorum: [Int] {
     let settings = settingsOfQuorum
     if settings == nil && mode == .zookeeper { return [] }
     let ids = patterns.map(\.id.value)
-    // A quorum of 2n + 1 goes on with n of them down; more than five only slows writes.
+    // A quorum of 2n + 1 tolerates n failures. More than five members only slow writes down.
     return settings?.on.map { $0.map(\.value) } ?? Array(ids.prefix(ids.count >= 5 ? 5 : ids.count >= 3 ? 3 : 1))
   }
 
@@ -23,52 +23,51 @@ extension Resolver {
     if mode == .zookeeper && quorum.count > 255 {
       diagnostics.error(
         .tooManyZooKeepers,
-        "the ZooKeeper ensemble has \(quorum.count) servers, and ZooKeeper allows 255",
+        "the ZooKeeper ensemble has \(quorum.count) servers, but the maximum is 255",
         at: settings?.name.mark,
-        help: "three or five are enough for any cluster"
+        help: "use three or five servers, which is enough for any cluster"
       )
     } else if quorum.count == 1 && profile.nodes.count > 1 {
-      warnOfOneServer(quorum[0], settings, isPair: profile.nodes.count == 2)
+      warnAboutSingleServer(quorum[0], settings, isPair: profile.nodes.count == 2)
     } else if quorum.count > 1 && quorum.count % 2 == 0 {
       diagnostics.warning(
         .evenQuorum,
-        "an even number of \(servers) (\(quorum.count)) survives no more failures than one server less",
+        "an even number of \(servers) (\(quorum.count)) tolerates no more failures than \(quorum.count - 1)",
         at: settings?.on?.first?.mark,
-        help: "use one node more or one less"
+        help: "add or remove one node"
       )
     }
   }
 
-  /// One server has no other to take its place, and of two no majority is left either.
-  mutating func warnOfOneServer(_ id: Int, _ settings: Profile.ServiceSettings?, isPair: Bool) {
+  /// A single server has no failover, and a second would not help because a majority of two is two.
+  mutating func warnAboutSingleServer(_ id: Int, _ settings: Profile.ServiceSettings?, isPair: Bool) {
     let server = mode == .zookeeper ? "ZooKeeper server" : "controller"
     diagnostics.warning(
       .oneServer,
-      "node \(id) has the only \(server): while it is down, no partition gets another leader and no topic can be created; "
-        + "if its volume is lost, so are the topics of all nodes",
+      "node \(id) runs the only \(server): while it is down, leader election and topic creation stop, "
+        + "and losing its volume loses every topic in the cluster",
       at: settings?.on?.first?.mark ?? markOfCount,
       help: isPair
-        ? "use three nodes; with two, take snapshots of the volume of node \(id)"
-        : "place it on three nodes"
+        ? "use three nodes, or take snapshots of node \(id)'s volume"
+        : "run it on three nodes"
     )
   }
 
-  /// With two copies either a write or its safety has to do without the second.
+  /// With two replicas, a cluster must give up either availability or durability while a broker is down.
   mutating func checkPair(minInSyncReplicas: Int) {
     if profile.nodes.count != 2 || minInSyncReplicas != 1 { return }
     if profile.broker.contains(where: { $0.name.value == "min.insync.replicas" }) { return }
     diagnostics.warning(
       .oneCopy,
-      "with two nodes `min.insync.replicas` is 1: while one is down, new records have one copy and are lost with "
-        + "its volume",
+      "with two nodes, `min.insync.replicas` is 1: records written while one node is down have only one replica "
+        + "and are lost if its volume fails",
       at: markOfCount,
       help:
-        "use three nodes, which keep two copies; with `broker: {min.insync.replicas: 2}` two nodes accept no writes "
-        + "while one is down"
+        "use three nodes, or set `broker: {min.insync.replicas: 2}` to reject writes while one node is down"
     )
   }
 
-  /// Controllers are Kafka nodes with ids and an address of their own.
+  /// Checks the controllers' node ids and host names.
   mutating func checkControllers(_ nodes: [ClusterNode]) {
     if mode != .kraft { return }
     if isIsolated {
@@ -79,31 +78,31 @@ extension Resolver {
         if let other = controllers[node.id] {
           diagnostics.error(
             .controllerID,
-            "broker id \(node.id) is the id of the controller beside broker \(other)",
+            "broker id \(node.id) is already used by the controller on node \(other)",
             at: pattern.id.mark,
-            help: "controllers have the ids of their brokers plus \(Self.controllerIDs); choose others for the brokers"
+            help: "choose another broker id: each controller uses its node's broker id plus \(Self.controllerIDs)"
           )
         }
         if let id = node.controllerID, id > Int(Int32.max) {
           diagnostics.error(
             .idTooLarge,
-            "the controller beside broker \(node.id) would have id \(id), and Kafka's ids end at \(Int32.max)",
+            "the controller on node \(node.id) would have id \(id), but Kafka's maximum is \(Int32.max)",
             at: pattern.id.mark,
             help: "choose a smaller broker id"
           )
         }
       }
     }
-    // Linux takes host names of up to 64 bytes (gethostname(2)).
+    // Linux limits host names to 64 bytes (gethostname(2)).
     let long = nodes.first { $0.controllerID != nil && $0.host.utf8.count > 64 }
     if let long, nodes.count > 1, release.controllerAddress == .containerName {
       diagnostics.error(
         .controllerHostName,
-        "controllers of release \(release.version) need their containers' host names, and `\(long.host)` is too "
-          + "long for one",
+        "host name `\(long.host)` is too long to be a container's host name, which controllers of release "
+          + "\(release.version) require",
         at: patterns[long.index].host.mark,
         help:
-          "use names of up to 64 characters\(release.nextWithVoterAddress.map { ", or release \($0.version)" } ?? "")"
+          "use host names of at most 64 characters\(release.nextWithVoterAddress.map { ", or release \($0.version)" } ?? "")"
       )
     }
   }

@@ -4,9 +4,9 @@ import Catalog
 import Profile
 import Services
 
-/// Who may use the cluster.
+/// TLS, authentication and ACLs.
 extension Resolver {
-  /// What the profile says of it, with what it leaves open.
+  /// The profile's security settings, with defaults applied.
   var security: Security? {
     guard let asked = profile.security else { return nil }
     let standard = profile.nodes.count == 1 ? nil : "/kafka-cloud-init/\(profile.cluster.value)"
@@ -45,7 +45,7 @@ extension Resolver {
         )
       ]
     if !release.hasIdempotentWrite { return users }
-    // Newer clients write so unless they are told.
+    // Newer producers are idempotent by default, which needs this ACL.
     return users.map { user in
       let writes = user.acls.contains {
         $0.resource == .topic && ($0.operations.contains(.write) || $0.operations == [.all])
@@ -54,7 +54,7 @@ extension Resolver {
     }
   }
 
-  /// Whoever comes by a listener without certificate and password is nobody, and a password in plain text is anybody's.
+  /// Every listener must use TLS: without it, clients are anonymous or their passwords can be intercepted.
   private mutating func checkProtocols(_ asked: Profile.Security) {
     for listener in profile.listeners where listener.securityProtocol.value.hasUsers {
       if asked.mechanism.value != .certificates { break }
@@ -63,22 +63,22 @@ extension Resolver {
         "listener `\(listener.name.value)` uses \(listener.securityProtocol.value.rawValue), but users log in with certificates instead "
           + "of passwords",
         at: listener.securityProtocol.mark ?? asked.mechanism.mark,
-        help: "remove `protocol`, or `mechanism`"
+        help: "remove either `protocol` or `mechanism`"
       )
     }
     for listener in profile.listeners where !listener.securityProtocol.value.hasKeys {
       if asked.plaintext != nil && listener.securityProtocol.value == .plaintext { continue }
       diagnostics.error(
         .unsecuredListener,
-        "listener `\(listener.name.value)` uses \(listener.securityProtocol.value.rawValue), and the cluster is secured",
+        "listener `\(listener.name.value)` uses \(listener.securityProtocol.value.rawValue), but a secured cluster requires TLS",
         at: listener.securityProtocol.mark,
         help:
-          "remove `protocol`, which makes it SASL_SSL, for clients with a password; or write SSL, for those with a certificate"
+          "remove `protocol` to use SASL_SSL (passwords), or set it to SSL (client certificates)"
       )
     }
   }
 
-  /// It is a state on the way, and which is next is said at every render.
+  /// Plaintext is a temporary migration state, so every render shows the next step.
   private mutating func warnAboutPlaintext(_ asked: Profile.Security) {
     guard let plaintext = asked.plaintext else { return }
     let own = profile.listeners.filter { $0.securityProtocol.value == .plaintext }.map(\.port.value)
@@ -86,11 +86,11 @@ extension Resolver {
     if ports.isEmpty { return }
     diagnostics.warning(
       .plaintextOpen,
-      "everybody who reaches port \(listed(ports.map(String.init), "or")) can do everything in the cluster, in plain text",
+      "anyone who can reach port \(listed(ports.map(String.init), "or")) has full, unencrypted access to the cluster",
       at: plaintext.mark,
       help: plaintext.value == .everybody
-        ? "when every node has its new files, write `plaintext: clients`"
-        : "when every node has its new files and every client its password, remove `plaintext`"
+        ? "once this change is on every node, set `plaintext: clients`"
+        : "once this change is on every node and all clients authenticate, remove `plaintext`"
     )
   }
 
@@ -98,9 +98,9 @@ extension Resolver {
     if asked.mechanism.value != .scramSHA512 || release.hasScram(in: mode) { return }
     diagnostics.error(
       .noScram,
-      "brokers of release \(release.version) can't store SCRAM-SHA-512 users without ZooKeeper",
+      "brokers of release \(release.version) do not support SCRAM-SHA-512 in KRaft mode",
       at: asked.mechanism.mark ?? asked.mark,
-      help: "take release 7.5.0 or later, or write `mechanism: PLAIN`"
+      help: "use release 7.5.0 or later, or set `mechanism: PLAIN`"
     )
   }
 
@@ -109,16 +109,16 @@ extension Resolver {
     if mode == .kraft {
       diagnostics.error(
         .noZooKeeperTLS,
-        "`security.zookeeper` needs ZooKeeper, and this cluster has none",
+        "`security.zookeeper` is set, but this cluster uses KRaft",
         at: zookeeper.mark,
-        help: "remove it: the controllers use TLS already"
+        help: "remove it: the controllers already use TLS"
       )
     } else if !release.hasZooKeeperTLS {
       diagnostics.error(
         .noZooKeeperTLS,
-        "the ZooKeeper images of release \(release.version) can't use TLS",
+        "the ZooKeeper images of release \(release.version) do not support TLS",
         at: zookeeper.mark,
-        help: "use release 5.5.0 or later, or remove the key: writing to ZooKeeper needs a login even without TLS"
+        help: "use release 5.5.0 or later, or remove the key: ZooKeeper writes require authentication even without TLS"
       )
     } else if let manager = services.first(where: { $0.facts.service.successor != nil }),
       let successor = manager.facts.service.successor, let on = manager.on,
@@ -126,15 +126,17 @@ extension Resolver {
     {
       diagnostics.error(
         .needsZooKeeper,
-        "\(manager.facts.service.name) can't use TLS for ZooKeeper, and its node has no ZooKeeper server",
+        "\(manager.facts.service.name) cannot connect to ZooKeeper over TLS, so it must run on a node with a ZooKeeper server",
         at: manager.mark ?? zookeeper.mark,
-        help: "write `on: [\(servers.min() ?? 1)]` for it, or use `\(successor)`"
+        help: "set `on: [\(servers.min() ?? 1)]` for it, or use `\(successor)`"
       )
     }
   }
 
-  /// A user that is called like a service would be taken for it in every list of ACLs, and the certificate of one that is called like a
-  /// node for that node's, by clients that look at its subject alone.
+  /// Rejects user names that belong to a service or node.
+  ///
+  /// A user named after a service would share its ACLs. A user named after a node could impersonate it to clients that
+  /// check only the certificate's subject.
   private mutating func checkUserNames(_ asked: Profile.Security, _ services: [PlacedService], on nodes: [ClusterNode])
   {
     let own = services.compactMap(\.facts.service.commonName) + nodes.map { $0.host.lowercased() }
@@ -142,22 +144,23 @@ extension Resolver {
     for user in asked.users ?? [] where taken.contains(user.name.value.lowercased()) {
       diagnostics.error(
         .userNameTaken,
-        "`\(user.name.value)` is the name of a part of the cluster, which has rights of its own",
+        "user name `\(user.name.value)` is reserved for a service or node of the cluster",
         at: user.name.mark,
-        help: "choose another, such as `\(user.name.value)-user`"
+        help: "choose another name, such as `\(user.name.value)-user`"
       )
     }
   }
 
-  /// A right is a node of ZooKeeper's, whose names have no slash (`addAcl` of AclAuthorizer in github.com/apache/kafka).
+  /// ZooKeeper stores an ACL in a znode, whose name cannot contain a slash (`addAcl` of AclAuthorizer in
+  /// github.com/apache/kafka).
   private mutating func checkSlashes(_ asked: Profile.Security) {
     if mode == .kraft { return }
     for acl in (asked.users ?? []).flatMap(\.acls) where acl.value.name.includes("/") {
       diagnostics.error(
         .badGroup,
-        "\(quoted(acl.value.name)) has a slash, and ZooKeeper can't store an ACL for such a name",
+        "ZooKeeper cannot store an ACL for \(quoted(acl.value.name)), because the name contains a slash",
         at: acl.mark,
-        help: "write the beginning before the slash with `prefix: true`"
+        help: "use the part before the slash, with `prefix: true`"
       )
     }
   }
@@ -167,15 +170,15 @@ extension Resolver {
     if let file = asked.file, file.value.begins(with: mount + "/") {
       diagnostics.error(
         .pathBelowMount,
-        "`security.authority_file` is below the mount point `\(mount)`",
+        "`security.authority_file` is under the data volume's mount point `\(mount)`",
         at: file.mark,
-        help: "a node reads it before it mounts the data volume; choose a path such as /etc/kafka-authority.pem"
+        help: "use a path such as /etc/kafka-authority.pem: the file is read before the volume is mounted"
       )
     }
     if let file = asked.file, file.value.begins(with: "/opt/kafka-node/") {
       diagnostics.error(
         .badPath,
-        "`security.authority_file` is in the folder of the checkout, which must not exist before",
+        "`security.authority_file` is in the git checkout directory, which must not exist before the first boot",
         at: file.mark,
         help: "choose a path such as /etc/kafka-authority.pem"
       )
@@ -183,25 +186,25 @@ extension Resolver {
     if let parameter = asked.parameter, let file = asked.file {
       diagnostics.error(
         .twoAuthorities,
-        "`security` names both a parameter and a file for the certificate authority",
+        "`security` sets both `authority_parameter` and `authority_file`",
         at: file.mark,
         help: "remove one of them",
-        notes: [Diagnostic.Note("the parameter is named here", at: parameter.mark)]
+        notes: [Diagnostic.Note("`authority_parameter` is set here", at: parameter.mark)]
       )
     } else if let key = asked.kmsKey, !hasParameter {
       diagnostics.error(
         .unusedKMSKey,
-        "`security.kms_key` is for the parameter with the certificate authority, and there is none",
+        "`security.kms_key` has no effect, because the CA is not stored in Parameter Store",
         at: key.mark,
-        help: "remove it, or name an `authority_parameter`"
+        help: "remove it, or set `authority_parameter`"
       )
     }
     if hasParameter, let limit = profile.instance.metadataHopLimit, limit.value > 1 {
       diagnostics.warning(
         .authorityInReach,
-        "every container can use the instance's role, which can read the certificate authority",
+        "with this hop limit, every container can use the instance role and read the CA's private key",
         at: limit.mark,
-        help: "remove `metadata_hop_limit`, and give connectors that call AWS credentials of their own"
+        help: "remove `metadata_hop_limit`, and configure separate AWS credentials for connectors that need them"
       )
     }
     if !hasParameter { return }

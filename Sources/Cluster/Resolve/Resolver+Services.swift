@@ -4,9 +4,9 @@ import Catalog
 import Profile
 import Services
 
-/// Which services run where.
+/// Which services run on which nodes.
 extension Resolver {
-  /// Finds the services that run, in the release's order and the operator's own behind them.
+  /// The services to run: the release's in start order, then monitoring, then custom services.
   func findServices() -> [(facts: ServiceFacts, settings: Profile.ServiceSettings)] {
     let asked = Dictionary(servicesOfRelease.compactMap { asked in asked.service.map { ($0, asked.settings) } }) { $1 }
     let own = services.filter(isOwn)
@@ -14,7 +14,7 @@ extension Resolver {
       + monitoring(besides: own) + own.map { (ownFacts($0), $0) }
   }
 
-  /// The profile's services that the release has to bring, in the profile's order; nil where the release has none of that name.
+  /// The profile's built-in services in profile order; `service` is nil if the release has no match for the name.
   private var servicesOfRelease: [(settings: Profile.ServiceSettings, service: Service?)] {
     services.filter { !isOwn($0) && (profile.metrics == nil || !isMonitoring($0.name.value)) }
       .map { ($0, service(meantBy: $0.name.value)) }
@@ -27,11 +27,11 @@ extension Resolver {
     return nearest(to: name, in: release.services.map(\.service.name)).flatMap(Service.named)
   }
 
-  /// Whether a service is the operator's own: it has an image and a name that nobody could take for one of ours.
+  /// Whether this is a custom service: it has an image, and its name does not resemble a built-in one.
   func isOwn(_ settings: Profile.ServiceSettings) -> Bool {
     let name = settings.name.value
     if settings.image == nil || Service.named(name) != nil { return false }
-    // With `metrics`, one that has a name and an image alone is the program's, from another registry.
+    // With `metrics`, setting only `image` selects another image for the built-in service.
     if isMonitoring(name) { return profile.metrics == nil || !settings.own.keys.isEmpty }
     return nearest(to: name, in: Service.all.map(\.name)) == nil
   }
@@ -45,9 +45,9 @@ extension Resolver {
       } else if let service, let earlier = asked[service] {
         diagnostics.error(
           .duplicateService,
-          "service `\(service.name)` stands here twice",
+          "duplicate service `\(service.name)`",
           at: settings.name.mark,
-          notes: [Diagnostic.Note("it stands here first", at: earlier.name.mark)]
+          notes: [Diagnostic.Note("first listed here", at: earlier.name.mark)]
         )
       }
       if let service { asked[service] = settings }
@@ -55,9 +55,9 @@ extension Resolver {
     for service in mode == .kraft ? [Service.broker] : [.broker, .zookeeper] where asked[service] == nil {
       diagnostics.error(
         .missingService,
-        "`services` has no `\(service.name)`",
+        "`services` is missing `\(service.name)`",
         at: services.first?.name.mark,
-        help: "add it; a cluster of release \(release.version) can't do without it"
+        help: "add it: release \(release.version) requires it"
       )
     }
     checkModes(asked)
@@ -72,7 +72,7 @@ extension Resolver {
       if let fault = release.knownFaults.first(where: { $0.stops == facts.service.name }), settings.image == nil {
         diagnostics.error(
           .brokenImage,
-          "`\(facts.service.name)` of release \(release.version) doesn't start: \(fault.description)",
+          "`\(facts.service.name)` of release \(release.version) does not start: \(fault.description)",
           at: settings.name.mark,
           help: fault.remedy
         )
@@ -80,27 +80,27 @@ extension Resolver {
     }
   }
 
-  /// Of a service of Kafka's the program says all that is said by the keys of one of the operator's own.
+  /// Rejects custom-service keys on a built-in service, where the program sets them.
   private mutating func checkKeys(_ settings: Profile.ServiceSettings) {
     guard let service = Service.named(settings.name.value) else { return }
     for key in settings.own.keys {
       diagnostics.error(
         .ownServiceKey,
-        "`services.\(service.name).\(key.value)` can't be set: the key is for services of your own",
+        "`services.\(service.name).\(key.value)` cannot be set: the key is only for custom services",
         at: key.mark,
-        help: "remove it; of `\(service.name)` you can set `on`, `image`, `heap` and `environment`"
+        help: "remove it; `\(service.name)` accepts only `on`, `image`, `heap` and `environment`"
       )
     }
   }
 
-  /// What goes with the other mode only, or isn't free of doubt.
+  /// Reports services that need the other metadata mode or have an unclear licence.
   mutating func checkModes(_ asked: [Service: Profile.ServiceSettings]) {
     if mode == .zookeeper, let controller = asked[.controller] {
       diagnostics.error(
         .twoModes,
         "`services` has both `zookeeper` and `controller`",
         at: controller.name.mark,
-        help: "keep `controller` for a new cluster, `zookeeper` for one that has it"
+        help: "keep `controller` for a new cluster, or `zookeeper` for an existing ZooKeeper cluster"
       )
     }
     for service in Service.all {
@@ -108,7 +108,7 @@ extension Resolver {
       if mode == .kraft, let successor = service.successor {
         diagnostics.error(
           .needsZooKeeper,
-          "\(service.name) needs ZooKeeper, and this cluster has none",
+          "\(service.name) requires ZooKeeper, but this cluster uses KRaft",
           at: settings.name.mark,
           help: "use `\(successor)`"
         )
@@ -116,7 +116,7 @@ extension Resolver {
       if service.hasDoubtfulLicence(release) {
         diagnostics.warning(
           .doubtfulLicence,
-          "Confluent's pages disagree on whether \(service.title) of release \(release.version) needs an enterprise licence",
+          "Confluent's documentation is inconsistent on whether \(service.title) in release \(release.version) requires an enterprise licence",
           at: settings.name.mark,
           help: "ask Confluent before you rely on it"
         )
@@ -124,34 +124,33 @@ extension Resolver {
     }
   }
 
-  /// Reports a name that is no service of the release.
+  /// Reports a service name that the release does not have.
   private mutating func reportUnknownService(_ settings: Profile.ServiceSettings, meant: Service?) {
     let name = settings.name
     if name.value == Service.zookeeper.name {
       diagnostics.error(
         .noZooKeeper,
-        "release \(release.version) has no ZooKeeper: Kafka \(release.kafkaVersion) keeps its metadata itself",
+        "release \(release.version) has no ZooKeeper: Kafka \(release.kafkaVersion) supports only KRaft",
         at: name.mark,
-        help: "remove it; a cluster that has ZooKeeper migrates to KRaft with a release before 8.0"
+        help: "remove it; migrate an existing ZooKeeper cluster to KRaft on a release before 8.0"
       )
       return
     }
     if release.droppedServices.contains(name.value) {
       diagnostics.error(
         .licensedService,
-        "service `\(name.value)` is not free to use",
+        "service `\(name.value)` is not included: it requires an enterprise licence or only generates sample data",
         at: name.mark,
-        help:
-          "it needs an enterprise licence or only makes sample data; remove it, or set an `image` of your own"
+        help: "remove it, or set `image` to run it as a custom service"
       )
       return
     }
     if isMonitoring(name.value) {
       diagnostics.error(
         .unknownService,
-        "`\(name.value)` has nothing to watch, because the profile has no `metrics`",
+        "`\(name.value)` is a monitoring service, but the profile has no `metrics` key",
         at: name.mark,
-        help: "write `metrics: {}`, which brings the service; one of your own needs an `image`"
+        help: "add `metrics: {}`, or set `image` to run it as a custom service"
       )
       return
     }
@@ -161,8 +160,8 @@ extension Resolver {
       at: name.mark,
       help: meant.map {
         "did you mean `\($0.name)`?"
-          + (settings.image == nil ? "" : " For a service of your own choose a name that is less similar")
-      } ?? "it has \(listed(release.services.map { "`\($0.service.name)`" })); a service of your own needs an `image`"
+          + (settings.image == nil ? "" : " For a custom service, choose a less similar name")
+      } ?? "use \(listed(release.services.map { "`\($0.service.name)`" }, "or")); for a custom service, set `image`"
     )
   }
 
@@ -198,41 +197,41 @@ extension Resolver {
     for id in asked where !all.contains(id.value) {
       diagnostics.error(
         .unknownNode,
-        "`services.\(name).on` names node \(id.value), which the cluster doesn't have",
+        "`services.\(name).on` lists node \(id.value), which does not exist",
         at: id.mark,
-        help: "the ids of its nodes are \(shortList(ids))"
+        help: "use the cluster's node ids: \(shortList(ids))"
       )
     }
-    checkUnique(asked, .duplicateID) { "`services.\(name).on` names node \($0) twice" }
+    checkUnique(asked, .duplicateID) { "`services.\(name).on` lists node \($0) twice" }
     if asked.isEmpty {
       diagnostics.error(
         .noNode,
         "`services.\(name).on` is an empty list",
         at: settings.name.mark,
-        help: "name at least one node, or remove the service"
+        help: "list at least one node, or remove the service"
       )
     } else if facts.service.placement == .everyNode && on.isStrictSubset(of: all) {
       diagnostics.error(
         .brokerPlacement,
-        "`services.\(name).on` leaves out nodes, but every node runs a broker",
+        "`services.\(name).on` omits some nodes, but every node must run a broker",
         at: asked[0].mark,
         help: "remove `on`"
       )
     } else if facts.service.placement == .oneNode && on.count > 1 {
       diagnostics.error(
         .oneUserInterface,
-        "\(name) is placed on \(on.count) nodes",
+        "\(name) is placed on \(on.count) nodes, but can run on only one",
         at: asked[1].mark,
-        help: "name one node: one serves the whole cluster"
+        help: "list one node; it serves the whole cluster"
       )
     }
   }
 
-  /// A variable that the program sets itself can't be set twice.
+  /// Rejects environment variables that the program manages.
   mutating func checkOwned(_ settings: Profile.ServiceSettings, _ facts: ServiceFacts) {
     for variable in settings.environment {
       let name = variable.name
-      checkDoors(variable, of: facts)
+      checkPortAndAuthentication(variable, of: facts)
       let isForSecurity =
         profile.security != nil && facts.service.makesBroker
         && BrokerProperty.isOwnedBySecurity(variable: name.value, in: release)
@@ -252,22 +251,23 @@ extension Resolver {
         switch owner {
         case .heap: "use `services.\(facts.service.name).heap`"
         case .key("cluster_id") where mode == .zookeeper:
-          "remove it: with ZooKeeper the first broker creates the cluster's id"
-        case .key(let key): "it follows from `\(key)`"
-        case .brokerProperty: "write the property by its own name under `broker`"
+          "remove it: with ZooKeeper the first broker creates the cluster id"
+        case .key(let key): "remove it; its value is derived from `\(key)`"
+        case .brokerProperty: "set it under `broker`, using the Kafka property name"
         }
       diagnostics.error(
         .ownedVariable,
         owner == .brokerProperty
-          ? "variable `\(name.value)` would set a broker property" : "variable `\(name.value)` is set by the program",
+          ? "variable `\(name.value)` would set a broker property"
+          : "variable `\(name.value)` is managed by kafka-cloud-init and cannot be set directly",
         at: name.mark,
         help: help
       )
     }
   }
 
-  /// A variable can shut the port at which everybody looks for a service, or open it to everybody.
-  private mutating func checkDoors(_ variable: Setting, of facts: ServiceFacts) {
+  /// Reports a variable that moves a service off its expected port or turns its authentication off.
+  private mutating func checkPortAndAuthentication(_ variable: Setting, of facts: ServiceFacts) {
     let (service, value) = (facts.service, variable.value.value)
     let ports = value.split(at: ",").map { $0.split(at: ":").last.flatMap { Int($0.before("/")) } }
     let certificatePort = isClosed && release.hasCertificatePorts ? service.certificatePort : nil
@@ -276,17 +276,17 @@ extension Resolver {
     {
       diagnostics.error(
         .servicePortMoved,
-        "`\(service.name)` would leave port \(port), where clients, its health check and other services look for it",
+        "`\(service.name)` would no longer listen on port \(port), which clients, other services and its health check use",
         at: variable.value.mark,
-        help: "remove `\(variable.name.value)`, or have it listen on \(port) too"
+        help: "remove `\(variable.name.value)`, or include port \(port) in it"
       )
     }
     if service.openValues[variable.name.value]?.contains(value.uppercased()) == true {
       diagnostics.warning(
         .serviceOpened,
-        "`\(service.name)` would be open to everybody who reaches its port",
+        "`\(service.name)` would accept anyone who can reach its port, without authentication",
         at: variable.value.mark,
-        help: "remove `\(variable.name.value)`, unless a proxy in front of the service asks for a login"
+        help: "remove `\(variable.name.value)`, unless a proxy in front of the service authenticates users"
       )
     }
   }

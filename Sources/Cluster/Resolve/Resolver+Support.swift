@@ -3,17 +3,17 @@ import Findings
 import Profile
 import Services
 
-/// Whether the release and the operating system still get fixes, and whether the program knows them.
+/// Warnings about unknown or unsupported releases and operating systems.
 extension Resolver {
-  /// Warns about a patch that came out after the program.
+  /// Warns about a patch release that is newer than the program.
   mutating func warnAboutLaterPatch() {
     if release.isKnown { return }
     let line = "\(release.line.major).\(release.line.minor)"
     diagnostics.warning(
       .unknownRelease,
-      "release \(release.version) is newer than this program, which takes it for the last one it knows of line \(line)",
+      "release \(release.version) is newer than this program, and is treated as the latest known \(line) release",
       at: profile.release.mark,
-      help: "read its release notes, and see that the image `\(release.facts(of: .broker)?.image ?? "")` exists"
+      help: "read its release notes, and check that the image `\(release.facts(of: .broker)?.image ?? "")` exists"
     )
   }
 
@@ -22,9 +22,9 @@ extension Resolver {
     if let end = system.value.endOfSupport {
       diagnostics.warning(
         .operatingSystemSupport,
-        "\(system.value.rawValue) has been out of support since \(end), and gets no fixes",
+        "\(system.value.rawValue) has been out of support since \(end), and no longer receives fixes",
         at: system.mark,
-        help: "take `\(OperatingSystem.amazonLinux2023.rawValue)`; the data volumes stay"
+        help: "use `\(OperatingSystem.amazonLinux2023.rawValue)`; the data volumes are kept"
       )
     }
     if let fault = release.knownFaults.first(where: \.dependsOnMachine) {
@@ -33,16 +33,16 @@ extension Resolver {
         .brokenImage,
         "release \(release.version) may not start: \(fault.description)",
         at: profile.release.mark,
-        help: "write `release: \(next.text)`, or a later patch"
+        help: "set `release: \(next.text)` or a later patch"
       )
     }
     if release.line.isSupported { return }
     diagnostics.warning(
       .endOfSupport,
-      "release \(release.version) has been out of support since \(release.endOfSupport), and its images may disappear",
+      "release \(release.version) has been out of support since \(release.endOfSupport), and its images may be removed",
       at: profile.release.mark,
       help:
-        "see that your nodes can pull \(release.facts(of: .broker)?.image ?? "its images"), or name copies of them"
+        "check that your nodes can pull \(release.facts(of: .broker)?.image ?? "its images"), or use mirrored images"
     )
   }
 }

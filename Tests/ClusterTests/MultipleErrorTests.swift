@@ -1,9 +1,9 @@
 import TestSupport
 import Testing
 
-/// Mistakes that a profile has beside others.
-@Suite struct DoubtTests {
-  @Test func `eight mistakes of every kind are found in one run`() {
+/// Reporting several errors in one run, without follow-on errors.
+@Suite struct MultipleErrorTests {
+  @Test func `eight different errors are reported in one run`() {
     expect(
       """
       «relase»: 8.3.0
@@ -30,8 +30,8 @@ import Testing
     )
   }
 
-  @Test func `what follows from a value that is wrong isn't reported beside it`() {
-    // Neither a listener that isn't read nor a node that isn't there is missed.
+  @Test func `an invalid value causes no follow-on errors`() {
+    // The invalid listener and node count must not also be reported as a missing listener or node.
     expect(
       """
       cluster: shop
@@ -46,7 +46,7 @@ import Testing
     )
   }
 
-  @Test func `a release that nobody knows says nothing of services`() {
+  @Test func `an unknown release suppresses errors about services`() {
     expect(
       """
       cluster: shop
@@ -65,7 +65,7 @@ import Testing
     ("log.retention.minutes", "90min", "90", "minutes"), ("log.segment.bytes", "1GB", "1073741824", "bytes"),
     ("log.retention.bytes", "20GiB", "21474836480", "bytes"),
   ])
-  func `a property's value with a unit is shown as the number that the property counts`(
+  func `a value with a unit gets a suggestion in the property's unit`(
     _ name: String,
     _ value: String,
     _ number: String,
@@ -73,15 +73,15 @@ import Testing
   ) {
     let findings = resolve(MarkedText(profile(nodes: 3, "broker: {\(name): «\(value)»}")).source).findings
     #expect(findings.count == 1)
-    #expect(findings.first?.description.hasSuffix("(write `\(number)`: the property counts \(unit))") == true)
+    #expect(findings.first?.description.hasSuffix("(use `\(number)`: the value is in \(unit))") == true)
   }
 
   @Test(arguments: ["3s", "1.5h", "h", "90s"])
-  func `a value that is no whole number of what a property counts is left to the operator`(_ value: String) {
+  func `no number is suggested if the conversion is not exact`(_ value: String) {
     let findings = resolve(MarkedText(profile(nodes: 3, "broker: {log.retention.hours: «\(value)»}")).source).findings
-    #expect(findings.first?.description.contains("(write") == false)
+    #expect(findings.first?.description.contains("(use") == false)
   }
-  @Test func `a property is misspelt whatever the listeners are`() {
+  @Test func `a misspelt property is reported even if the listeners are invalid`() {
     expect(
       "cluster: a\nrelease: 8.3.0\nnodes: {count: 1, host: a.example}\nlisteners: «PLAINTEXT»\n"
         + "broker: {«log.retention.huors»: 1}\n",

@@ -5,10 +5,10 @@ import Services
 import TestSupport
 import Testing
 
-/// What is said by hand of things that a table has, and would be forgotten when the table grows.
-@Suite struct RecipeTests {
+/// Keeps hand-written documentation in step with the tables in the code.
+@Suite struct DocumentedFactTests {
   @Test(arguments: Service.all)
-  func `the profile's reference names every service`(_ service: Service) throws {
+  func `the profile reference lists every service`(_ service: Service) throws {
     let row = try #require(Schema.reference.split(separator: "\n").first { $0.hasPrefix("| `services` |") })
     #expect(row.contains("`\(service.name)`"))
   }

@@ -5,8 +5,9 @@ import Profile
 import Services
 
 extension Cluster {
-  /// Reports a release that isn't known, and gives the one that was most likely meant, so that all else can be checked; which
-  /// is in doubt unless the line is said.
+  /// Reports an unknown release and returns the most likely one, so that the rest of the profile can still be checked.
+  ///
+  /// Adds `release` to `doubts` unless the value identifies a release line.
   static func unknownRelease(
     _ written: Sourced<String>,
     _ doubts: inout Set<String>,
@@ -14,55 +15,55 @@ extension Cluster {
   ) -> Release {
     let text = written.value
     let newest = Release.all[0]
-    // Without a release the reader has reported that already.
+    // The reader has already reported a missing or invalid release.
     if !doubts.isDisjoint(with: ["release"]) { return newest }
     func report(_ help: String) {
-      diagnostics.error(.unknownRelease, "release \(quoted(text)) isn't known", at: written.mark, help: help)
+      diagnostics.error(.unknownRelease, "unknown release \(quoted(text))", at: written.mark, help: help)
     }
     let numbers = text.split(at: ".", omittingEmptySubsequences: false).map { Int($0) }
     let line = ReleaseLine.all.first { numbers.prefix(2).elementsEqual([$0.major, $0.minor]) }
-    // A later patch of a known line is taken.
+    // Only patches before the first known one get here: later patches are accepted.
     if numbers.count == 3, let line, let patch = numbers[2], patch < line.patches.lowerBound,
       let release = Release.named("\(line.major).\(line.minor).\(line.patches.lowerBound)")
     {
-      report("known releases of its line are \(line.versions)")
+      report("use a known release of that line: \(line.versions)")
       return release
     }
-    // A line, or a first number, or a word for the newest.
+    // A prefix such as `7.9` or `7`.
     let meant = Release.all.first { $0.version.begins(with: text + ".") }
     if let meant, !text.isEmpty {
-      report("write `release: \(meant.version)`, the newest of \(text)")
+      report("set `release: \(meant.version)`, the latest \(text) release")
       return meant
     }
     doubts.insert("release")
     if ["latest", "newest", "stable", "current"].contains(text.lowercased()) {
       report(
-        "write `release: \(newest.version)`, the newest known release; the cluster keeps it until you write another"
+        "set `release: \(newest.version)`, the latest known release; a cluster never upgrades automatically"
       )
       return newest
     }
-    // Other numbers are no slip of the pen for those that are known.
+    // A well-formed version number is not treated as a typo of a known one.
     let isVersion = numbers.count <= 3 && !numbers.contains(nil)
     if numbers.count > 1,
       let kafka = Release.all.first(where: { numbers.prefix(2).elementsEqual([$0.kafka.major, $0.kafka.minor]) })
     {
       report(
-        "that is a version of Kafka, which Confluent Platform \(kafka.version) has: write `release: \(kafka.version)`"
+        "that is a Kafka version; set `release: \(kafka.version)`, the Confluent Platform release that includes it"
       )
       return kafka
     }
     if isVersion, let major = numbers[0], major >= newest.line.major {
-      report("the newest known release is \(newest.version); a later version of this program may know more")
+      report("use \(newest.version), the latest known release, or upgrade kafka-cloud-init")
       return newest
     }
     let near =
       isVersion && numbers.count == 3
       ? nil : diagnostics.nearest(to: text, in: Release.all.map(\.version), at: written.mark)
-    report(near.map { "did you mean `\($0)`?" } ?? "`kafka-cloud-init catalog` lists the known releases")
+    report(near.map { "did you mean `\($0)`?" } ?? "run `kafka-cloud-init catalog` to list the known releases")
     return near.flatMap(Release.named) ?? newest
   }
 
-  /// The smallest instance type of a node's family on which the heaps of its services would leave enough room.
+  /// The smallest instance type in the node's family that has enough memory for its services' heaps.
   func smallestType(for node: ClusterNode) -> String? {
     let family = node.instanceType.value.before(".")
     let services = services(on: node)
@@ -74,18 +75,18 @@ extension Cluster {
 }
 
 extension Diagnostic {
-  /// Whether a finding about a cluster holds whatever is written instead of the keys in doubt.
+  /// Whether the diagnostic remains valid however the invalid keys in `doubts` are fixed.
   ///
-  /// One that isn't listed may follow from anything.
+  /// A diagnostic that is not listed in `sources` is assumed to depend on every key.
   func holds(inSpiteOf doubts: Set<String>) -> Bool {
     guard mark != nil, let sources = Self.sources[id] else { return false }
     return sources.isDisjoint(with: doubts)
   }
 
-  /// What a finding follows from beside the value that it is about.
+  /// The profile keys that each diagnostic depends on, apart from the value that it points to.
   private static let sources: [ID: Set<String>] = [
     .operatingSystemSupport: [], .endOfSupport: ["release"],
-    // Nodes: what is wrong with the values that were read stays wrong.
+    // Nodes. An invalid value stays invalid whatever else changes.
     .oneHost: [], .duplicateID: [], .duplicateHost: [], .duplicateAddress: [],
     .missingAddress: ["nodes"],
     .idTooLarge: ["services"], .badHostName: [], .serviceName: [], .unknownInstanceType: ["instance"],
@@ -101,7 +102,7 @@ extension Diagnostic {
     .controllerListener: ["release", "services"], .duplicateListener: [], .duplicatePort: [],
     .noReachableListener: ["listeners"], .sharedAdvertisedName: ["nodes"], .unknownAdvertise: ["nodes"],
     .publicPlaintext: [], .portInUse: ["release", "services"],
-    // Who may use it.
+    // Security.
     .noScram: ["release", "services", "security"], .unsecuredListener: ["security"], .userNameTaken: [],
     .twoAuthorities: [], .noZooKeeperTLS: ["release", "services"],
     // Broker properties.
@@ -109,7 +110,7 @@ extension Diagnostic {
     .propertyType: ["release"], .propertyValue: ["release"], .unknownProperty: ["release"],
     .unknownListener: ["listeners", "release", "services"], .unknownMechanism: ["release", "listeners", "broker"],
     .replicationFactor: ["nodes", "broker", "release"], .minInsyncReplicas: ["nodes", "broker", "release"],
-    // The machine, and how it is launched.
+    // Instances and delivery.
     .volumeSize: [], .volumeIOPS: [], .volumeThroughput: [], .rootVolume: [], .noNofail: [],
     .containerRange: ["nodes"], .noGroup: ["delivery"], .missingZone: ["nodes", "delivery"],
     .severalRegions: ["nodes"], .identityNeedsClaim: ["data", "delivery"],
@@ -117,7 +118,7 @@ extension Diagnostic {
     .unevenZones: ["nodes", "delivery"], .missingSubnet: ["nodes", "delivery"],
     .missingSecurityGroup: ["instance", "delivery"], .addressInAGroup: ["nodes", "delivery"],
     .dynamicReference: [],
-    // The room for heaps follows from all of these.
+    // Heaps.
     .heapsTooLarge: ["nodes", "release", "services", "instance"],
   ]
 }
