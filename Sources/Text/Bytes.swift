@@ -4,52 +4,48 @@
   import Glibc
 #endif
 
-/// Text as the programs see it that read what this one writes: a row of bytes.
+/// Byte-wise string operations, which match how other programs read our output.
 ///
-/// Swift searches and compares strings by grapheme clusters and canonical equivalence (Unicode Annexes 29 and 15). A `$`
-/// beside U+0600 or with U+0301 behind it is no `$` to it, `"\r\n"` has no `"\n"`, and the Kelvin sign equals `K`, while
-/// a shell, compose, Terraform and the kernel see bytes. Sources search, cut and compare text by these functions alone,
-/// which a test of the repository sees to.
+/// Swift searches and compares strings by grapheme cluster and canonical equivalence (Unicode Annexes 29 and 15). So it
+/// doesn't find a `$` next to U+0600 or before U+0301, it doesn't find `"\n"` in `"\r\n"`, and it treats the Kelvin
+/// sign as `K`. Shells, Docker Compose, Terraform and the kernel all compare bytes. Code in Sources must therefore
+/// search, split and compare strings only with these functions; a repository test enforces this.
 ///
-/// What is generic here only leads to functions of `Substring`, and is inlined: the compiler makes both fast.
+/// For speed, the generic functions are inlined and only forward to non-generic functions on `Substring`.
 extension StringProtocol where SubSequence == Substring {
-  /// Whether the text begins with another.
   @inlinable
   package func begins<Other: StringProtocol>(with prefix: Other) -> Bool where Other.SubSequence == Substring {
     self[...].hasBytes(atStart: prefix[...])
   }
 
-  /// Whether the text ends with another.
   @inlinable
   package func ends<Other: StringProtocol>(with suffix: Other) -> Bool where Other.SubSequence == Substring {
     self[...].hasBytes(atEnd: suffix[...])
   }
 
-  /// Whether another text stands somewhere in this one.
   @inlinable
   package func includes<Other: StringProtocol>(_ part: Other) -> Bool where Other.SubSequence == Substring {
     self[...].firstPlace(of: part[...]) != nil
   }
 
-  /// Whether the bytes are the same.
   @inlinable
   package func isSame<Other: StringProtocol>(as other: Other) -> Bool where Other.SubSequence == Substring {
     utf8.count == other.utf8.count && self[...].hasBytes(atStart: other[...])
   }
 
-  /// What follows a beginning; nil where the text begins otherwise.
+  /// The text after `prefix`, or nil if the string doesn't start with it.
   @inlinable
   package func rest<Other: StringProtocol>(after prefix: Other) -> Substring? where Other.SubSequence == Substring {
     begins(with: prefix) ? self[utf8.index(startIndex, offsetBy: prefix.utf8.count)...] : nil
   }
 
-  /// What stands before the first of a text, or everything where there is none.
+  /// The text before the first occurrence of `part`, or the whole string if `part` doesn't occur.
   @inlinable
   package func before<Other: StringProtocol>(_ part: Other) -> Substring where Other.SubSequence == Substring {
     self[..<(self[...].firstPlace(of: part[...])?.lowerBound ?? endIndex)]
   }
 
-  /// The parts between each two of a text, by default without the empty ones.
+  /// Splits the string at each `separator`, omitting empty parts by default.
   @inlinable
   package func split<Other: StringProtocol>(
     at separator: Other,
@@ -59,7 +55,7 @@ extension StringProtocol where SubSequence == Substring {
     self[...].parts(between: separator[...], maxSplits: maxSplits, omitsEmpty: omittingEmptySubsequences)
   }
 
-  /// The text with something else in the place of each of a text.
+  /// Replaces every occurrence of `part` with `replacement`.
   @inlinable
   package func putting<Other: StringProtocol>(_ replacement: String, for part: Other) -> String
   where Other.SubSequence == Substring {
@@ -117,10 +113,9 @@ extension Substring {
     return String(decoding: result, as: UTF8.self)
   }
 
-  /// The first place of a text that isn't empty.
+  /// The range of the first occurrence of `part`, or nil if `part` is empty or doesn't occur.
   ///
-  /// In UTF-8 no character's bytes are part of another's, so it begins and
-  /// ends between two characters.
+  /// In UTF-8, one character's encoding never occurs inside another's, so the range falls on character boundaries.
   @usableFromInline
   func firstPlace(of part: Substring) -> Range<Index>? {
     let offset = unsafe withBytes { bytes in unsafe part.withBytes { unsafe bytes.firstPlace(of: $0) } }
@@ -129,7 +124,7 @@ extension Substring {
     return start..<utf8.index(start, offsetBy: part.utf8.count)
   }
 
-  /// Lends the bytes, of a copy where they don't lie in a row.
+  /// Calls `body` with the UTF-8 bytes, copying them first if they aren't contiguous.
   fileprivate func withBytes<Answer>(_ body: (UnsafeBufferPointer<UInt8>) -> Answer) -> Answer {
     var text = self
     return text.withUTF8 { unsafe body($0) }
@@ -137,7 +132,7 @@ extension Substring {
 }
 
 extension String {
-  /// Whether the bytes are the same: what every look for a key comes to, and most end at the length.
+  /// A fast path for key lookups, where most comparisons already fail on the length.
   @inlinable
   package func isSame(as other: String) -> Bool { utf8.count == other.utf8.count && hasBytes(of: other) }
 
@@ -151,13 +146,13 @@ extension String {
 }
 
 extension UnsafeBufferPointer<UInt8> {
-  /// Whether the bytes are those of another buffer of the same length.
+  /// Compares the bytes of two buffers, which must have the same length.
   fileprivate func isSame(as other: UnsafeBufferPointer<UInt8>) -> Bool {
     guard let start = baseAddress, let otherStart = other.baseAddress else { return true }
     return unsafe memcmp(start, otherStart, count) == 0
   }
 
-  /// The first place of other bytes, from one on; nil where there are none to look for.
+  /// The offset of the first occurrence of `part` at or after `start`; nil if `part` is empty or doesn't occur.
   fileprivate func firstPlace(of part: UnsafeBufferPointer<UInt8>, from start: Int = 0) -> Int? {
     guard let first = unsafe part.first, let base = baseAddress, let wanted = part.baseAddress else { return nil }
     var start = start
@@ -168,7 +163,7 @@ extension UnsafeBufferPointer<UInt8> {
     return nil
   }
 
-  /// The first place of a byte, from one on.
+  /// The offset of the first occurrence of `byte` at or after `start`.
   package func firstPlace(of byte: UInt8, from start: Int = 0) -> Int? {
     guard start < count, let base = baseAddress, let place = unsafe memchr(base + start, Int32(byte), count - start)
     else { return nil }
@@ -177,10 +172,10 @@ extension UnsafeBufferPointer<UInt8> {
 }
 
 extension [UInt8] {
-  /// The lines, without their line feeds, and the empty ones too.
+  /// All lines, including empty ones, without their line feeds.
   package var lines: [ArraySlice<UInt8>] { pieces(between: UInt8(ascii: "\n")) }
 
-  /// The pieces between each two of a byte, the empty ones too: `split` takes three times as long.
+  /// Splits at each `separator` and keeps empty pieces, three times as fast as the standard `split`.
   package func pieces(between separator: UInt8) -> [ArraySlice<UInt8>] {
     var pieces: [ArraySlice<UInt8>] = []
     var start = 0
@@ -196,12 +191,9 @@ extension [UInt8] {
 }
 
 extension UInt8 {
-  /// Whether it is a digit of ASCII.
   package var isDigit: Bool { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(self) }
 
-  /// Whether it is a capital letter of ASCII.
   package var isCapital: Bool { (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(self) }
 
-  /// Whether it is a letter of ASCII.
   package var isLetter: Bool { isCapital || (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(self) }
 }

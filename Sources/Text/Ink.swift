@@ -1,20 +1,17 @@
-/// A colour or weight as the parameters of ECMA-48's SGR sequence.
+/// A terminal text style; the raw value holds the parameters of the ECMA-48 SGR escape sequence.
 package enum Ink: String, Sendable {
-  /// What is wrong.
   case error = "1;31"
-  /// What may be.
   case warning = "33"
-  /// What is good to know, and where something stands.
+  /// Notes and `help:` labels.
   case note = "36"
-  /// A line that goes.
+  /// A line removed in a diff.
   case removed = "31"
-  /// A line that comes.
+  /// A line added in a diff.
   case added = "32"
-  /// What a part of a text is about.
   case heading = "1"
 }
 
-/// A text as a terminal shows it in a colour; as it is without one.
+/// Wraps `text` in the escape sequences for `ink`, or returns it unchanged if `ink` is nil.
 package func paint(_ text: String, _ ink: Ink?) -> String {
   ink.map { "\u{1B}[\($0.rawValue)m\(text)\u{1B}[0m" } ?? text
 }

@@ -1,10 +1,10 @@
 extension [UInt8] {
-  /// Appends a text as a string of JSON (RFC 8259, section 7).
+  /// Appends `text` as a JSON string literal (RFC 8259, section 7).
   package mutating func append(jsonString text: String) {
     append(UInt8(ascii: "\""))
     var text = text
     text.withUTF8 { bytes in
-      // What needs no escape is appended in runs: nearly all of most texts.
+      // Most bytes need no escaping, so copy them in runs.
       var start = 0
       while let place = unsafe firstEscaped(in: bytes, from: start) {
         unsafe append(contentsOf: UnsafeBufferPointer(rebasing: bytes[start..<place]))
@@ -16,7 +16,7 @@ extension [UInt8] {
     append(UInt8(ascii: "\""))
   }
 
-  /// Appends what a quotation mark, a backslash or a control character is written as in a string of JSON.
+  /// Appends the JSON escape sequence for a quotation mark, backslash or control character.
   private mutating func append(jsonEscape byte: UInt8) {
     append(UInt8(ascii: "\\"))
     switch byte {
@@ -29,7 +29,7 @@ extension [UInt8] {
   }
 }
 
-/// The first place, from one on, of a byte that needs an escape in JSON.
+/// The offset of the first byte at or after `start` that must be escaped in JSON.
 private func firstEscaped(in bytes: UnsafeBufferPointer<UInt8>, from start: Int) -> Int? {
   let words = UnsafeRawBufferPointer(bytes)
   var place = start
@@ -44,11 +44,11 @@ private func firstEscaped(in bytes: UnsafeBufferPointer<UInt8>, from start: Int)
   return nil
 }
 
-/// Whether any of eight bytes needs an escape in JSON, found for all at once (Sean Eron Anderson, "Bit Twiddling Hacks",
+/// Tests eight bytes at once for any that must be escaped in JSON (Sean Eron Anderson, "Bit Twiddling Hacks",
 /// "Determine if a word has a byte less than n").
 private func hasEscaped(_ bytes: UInt64) -> Bool {
   let each: UInt64 = 0x0101_0101_0101_0101
-  // The highest bit of each byte, and others that don't count.
+  // Only the high bit of each byte in the result is meaningful.
   func marks(_ bytes: UInt64, below bound: UInt64) -> UInt64 { (bytes &- each &* bound) & ~bytes }
   let found =
     marks(bytes, below: 0x20) | marks(bytes ^ each &* 0x22, below: 1) | marks(bytes ^ each &* 0x5C, below: 1)

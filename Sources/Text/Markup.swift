@@ -1,24 +1,21 @@
-/// An element of SVG or HTML with what is in it, from which the text is made; nothing in it is taken for markup.
+/// An HTML or SVG element, whose text and attribute values are escaped when it is written.
 package struct Element: Sendable {
-  /// What an element has in it.
   package enum Content: Sendable {
-    /// Another element.
     case element(Element)
-    /// A text.
     case text(String)
-    /// What `style` and `script` have: it is read as it is up to the end tag, so `</` must not be in it.
+    /// The unescaped content of a `style` or `script` element, which must not contain `</`.
     case raw(String)
   }
 
-  /// The tags that pages and pictures of ours have.
+  /// The tags used in our pages and diagrams.
   package enum Name: String, Sendable {
     case a, body, button, code, desc, details, div, em, g, h1, h2, h3, head, html, li, main, meta, ol, p, pre
     case rect, script, section, strong, style, summary, svg, table, td, text, th, title, tr, ul
 
-    /// Whether HTML has no end tag for it (HTML Living Standard, 13.1.2, "void elements").
+    /// Whether the element has no end tag in HTML (HTML Living Standard, 13.1.2, "void elements").
     fileprivate var isVoid: Bool { self == .meta }
 
-    /// Whether a line ends behind it, so that two files of a cluster can be compared by lines.
+    /// Whether a line break follows the element, which keeps diffs of generated files readable.
     fileprivate var endsLine: Bool {
       switch self {
       case .a, .code, .details, .em, .html, .main, .strong, .summary, .td, .th: false
@@ -27,31 +24,26 @@ package struct Element: Sendable {
     }
   }
 
-  /// The name of the tag.
   package let name: Name
-  /// The attributes in their order; nil for one without a value, as HTML has them.
+  /// The attributes in output order, with a nil value for an HTML boolean attribute.
   package var attributes: [(name: String, value: String?)]
-  /// What is in it.
   package var content: [Content]
 
-  /// Makes an element.
   package init(_ name: Name, _ attributes: [(name: String, value: String?)] = [], _ content: [Content] = []) {
     self.name = name
     self.attributes = attributes
     self.content = content
   }
 
-  /// Makes an element of elements.
   package init(_ name: Name, _ attributes: [(name: String, value: String?)] = [], _ elements: [Element]) {
     self.init(name, attributes, elements.map(Content.element))
   }
 
-  /// Makes an element of a text.
   package init(_ name: Name, _ attributes: [(name: String, value: String?)] = [], _ text: String) {
     self.init(name, attributes, [.text(text)])
   }
 
-  /// Appends the element as HTML, in which an element of SVG is as it is in XML.
+  /// Appends the element as HTML; SVG elements are also valid XML.
   package func append(to bytes: inout [UInt8]) {
     let name = name.rawValue.utf8
     bytes.append(UInt8(ascii: "<"))
@@ -81,14 +73,14 @@ package struct Element: Sendable {
 }
 
 extension [UInt8] {
-  /// Appends a text in XML or HTML, between tags or as an attribute's value in double quotes.
+  /// Appends `text` escaped for XML or HTML, for use as element content or as a double-quoted attribute value.
   ///
-  /// XML has no way to write most control characters (XML 1.0, 2.2), so each is the character that stands for none. A
-  /// carriage return is written by number, or a reader would take it for a line feed (XML 1.0, 2.11).
+  /// XML cannot represent most control characters (XML 1.0, 2.2), so they become U+FFFD. A carriage return becomes a
+  /// character reference, because parsers would otherwise turn it into a line feed (XML 1.0, 2.11).
   package mutating func append(markup text: String) {
     var text = text
     text.withUTF8 { bytes in
-      // What needs no escape is appended in runs: nearly all of most texts.
+      // Most bytes need no escaping, so copy them in runs.
       var start = 0
       var place = 0
       while place < bytes.count {
@@ -110,7 +102,7 @@ extension [UInt8] {
   }
 }
 
-/// What the first character of a text is written as in markup, and how many bytes it has; nil for itself.
+/// The escaped form and UTF-8 length of the first character, or nil if it needs no escaping.
 private func markupEscape(_ text: Slice<UnsafeBufferPointer<UInt8>>) -> (String, length: Int)? {
   switch unsafe text[text.startIndex] {
   case UInt8(ascii: "&"): ("&amp;", 1)

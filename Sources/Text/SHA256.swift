@@ -1,5 +1,5 @@
 extension String {
-  /// The SHA-256 of the text's bytes in hexadecimal digits, as `sha256sum` prints it (FIPS 180-4).
+  /// The SHA-256 hash of the UTF-8 bytes in hexadecimal, as `sha256sum` prints it (FIPS 180-4).
   package var sha256: String {
     var message = Array(utf8)
     let bits = UInt64(message.count * 8)
@@ -25,7 +25,7 @@ extension String {
   }
 }
 
-/// Takes a block, the first 16 words of a schedule, into the eight words of the hash (FIPS 180-4, section 6.2.2).
+/// Updates the hash with one block, given as the first 16 words of the message schedule (FIPS 180-4, section 6.2.2).
 private func absorb(_ schedule: inout [UInt32], into hash: inout [UInt32]) {
   for index in 16..<64 {
     let (early, late) = (schedule[index - 15], schedule[index - 2])
