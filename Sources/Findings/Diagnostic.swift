@@ -1,45 +1,37 @@
-/// A finding about the operator's input.
+/// An error, warning or note about the user's input.
 package struct Diagnostic: Error, Sendable {
-  /// How bad it is.
   package enum Severity: String, Sendable {
-    /// Nothing is written.
+    /// Prevents any output from being written.
     case error
-    /// The output is written all the same.
+    /// A likely problem, which doesn't prevent output.
     case warning
-    /// Nothing is wrong; it is good to know.
+    /// Information only.
     case note
   }
 
-  /// A second place that belongs to the finding, such as the first of two equal keys.
+  /// A related source location, such as the first of two duplicate keys.
   package struct Note: Sendable {
-    /// What is there.
     package let message: String
-    /// Where.
     package let mark: SourceMark?
 
-    /// Makes a note.
     package init(_ message: String, at mark: SourceMark?) {
       self.message = message
       self.mark = mark
     }
   }
 
-  /// How bad it is.
   package let severity: Severity
-  /// What kind of finding it is.
   package let id: ID
-  /// One sentence without a full stop; backquotes round keys and values.
+  /// One sentence with no final period, with keys and values in backticks.
   package let message: String
-  /// The place it is about; nil when it is about no place in a file.
+  /// The source location, or nil if the diagnostic isn't about a position in a file.
   package let mark: SourceMark?
-  /// What to do about it.
+  /// An instruction that tells the user how to fix the problem.
   package let help: String?
-  /// Lines that could be written, shown below the help.
+  /// Suggested lines of YAML, printed below the help.
   package let example: [String]
-  /// Further places.
   package let notes: [Note]
 
-  /// Makes a diagnostic.
   package init(
     _ severity: Severity,
     _ id: ID,
@@ -59,16 +51,16 @@ package struct Diagnostic: Error, Sendable {
   }
 }
 
-/// Work that finds things, and has a state of its own besides.
+/// A stateful checker that reports diagnostics.
 package protocol Examination {
-  /// What was found, while `Diagnostics.lend` lends it.
+  /// The shared diagnostics, available during a call to `Diagnostics.lend`.
   var diagnostics: Diagnostics { get set }
 }
 
-/// The findings of a run, in the order in which they were made.
+/// The diagnostics of one run, in the order they were reported.
 ///
-/// Of each severity it keeps the first hundred about a file and counts the rest, so that neither the reader nor the
-/// program is buried by a file that is wrong from end to end.
+/// Only the first 100 of each severity are kept for each file, and the rest are counted. This keeps the output and the
+/// run time reasonable when a whole file is wrong.
 package struct Diagnostics: Sendable {
   private struct Key: Hashable {
     let id: Diagnostic.ID
@@ -78,7 +70,7 @@ package struct Diagnostics: Sendable {
     let column: Int
   }
 
-  /// A group of findings that has its own limit: those of one severity about one file.
+  /// The diagnostics of one severity in one file, which share a limit.
   private struct Group: Hashable {
     let file: String?
     let severity: Diagnostic.Severity
@@ -89,49 +81,47 @@ package struct Diagnostics: Sendable {
     }
   }
 
-  /// How many findings of a group there are, and the first that isn't kept.
+  /// How many diagnostics of a group were kept and omitted, and the location of the first omitted one.
   private struct Count {
     var kept = 0
-    var left = 0
-    var firstLeft: SourceMark?
+    var omitted = 0
+    var firstOmitted: SourceMark?
   }
 
-  /// How many findings of a severity about a file are kept.
+  /// The maximum number of diagnostics kept per severity and file.
   package static let limit = 100
 
   private var kept: [Diagnostic] = []
   private var counts: [Group: Count] = [:]
   private var groups: [Group] = []
   private var keys: Set<Key> = []
-  /// How many more pairs of characters may be compared to find what misspelt words were meant to be.
+  /// The remaining budget of character comparisons for spelling suggestions.
   var work = 50_000_000
 
-  /// How many there are, with those that aren't kept.
+  /// The total number of diagnostics, including omitted ones.
   package var count: Int { keys.count }
 
-  /// Whether any is an error.
   package private(set) var hasErrors = false
 
-  /// Makes an empty collection.
   package init() {}
 
-  /// All that are kept, and behind them for each file how many more there are.
+  /// The kept diagnostics, followed by a count of the omitted ones for each file.
   package var all: [Diagnostic] {
     kept
       + groups.compactMap { group in
-        guard let count = counts[group], count.left > 0 else { return nil }
-        let noun = group.severity.rawValue + (count.left == 1 ? "" : "s")
+        guard let count = counts[group], count.omitted > 0 else { return nil }
+        let noun = group.severity.rawValue + (count.omitted == 1 ? "" : "s")
         return Diagnostic(
           group.severity,
           .moreFindings,
-          "and \(count.left) more \(noun), from here on",
-          at: count.firstLeft,
-          help: "correct the first \(Self.limit), and run the command again"
+          "\(count.omitted) more \(noun) not shown, starting here",
+          at: count.firstOmitted,
+          help: "fix the first \(Self.limit) and run the command again"
         )
       }
   }
 
-  /// The findings in the order of their places, file by file; findings without a place stand first.
+  /// The diagnostics sorted by file and position, with those that have no location first.
   package var inReadingOrder: Diagnostics {
     var files = ["": 0]
     let ranks = kept.enumerated().map { index, diagnostic in
@@ -146,14 +136,14 @@ package struct Diagnostics: Sendable {
     return ordered
   }
 
-  /// The findings for which a condition holds.
+  /// The diagnostics that satisfy a predicate.
   package func keeping(_ holds: (Diagnostic) -> Bool) -> Diagnostics {
     var rest = Diagnostics()
     for diagnostic in kept where holds(diagnostic) { rest.append(diagnostic) }
     return rest
   }
 
-  /// Adds one, unless it is there already: what is wrong with a file may be found again at every node.
+  /// Adds a diagnostic unless it is a duplicate, since the same problem may be found once per node.
   package mutating func append(_ diagnostic: Diagnostic) {
     let mark = diagnostic.mark
     let key = Key(
@@ -168,23 +158,22 @@ package struct Diagnostics: Sendable {
     let group = Group(diagnostic.severity, mark)
     if counts[group] == nil { groups.append(group) }
     if isFull(group) {
-      leave(1, of: group, from: mark)
+      omit(1, of: group, from: mark)
     } else {
-      kept.append(diagnostic.namingLookalike)
+      kept.append(diagnostic.withLookalikeHelp)
       counts[group, default: Count()].kept += 1
     }
   }
 
-  /// Adds those of another collection.
   package mutating func append(contentsOf other: Diagnostics) {
     for diagnostic in other.kept { append(diagnostic) }
     for group in other.groups {
-      if let count = other.counts[group], count.left > 0 { leave(count.left, of: group, from: count.firstLeft) }
+      if let count = other.counts[group], count.omitted > 0 { omit(count.omitted, of: group, from: count.firstOmitted) }
     }
     keys = keys.isEmpty ? other.keys : keys.union(other.keys)
   }
 
-  /// Lends all findings to an examination while it goes on: there is one collection, and no copy of it to be forgotten.
+  /// Moves the diagnostics into `examination` while `work` runs, so that no separate copy has to be merged back.
   package mutating func lend<Subject: Examination, Value>(
     to examination: inout Subject,
     _ work: (inout Subject) -> Value
@@ -196,13 +185,15 @@ package struct Diagnostics: Sendable {
 
   private func isFull(_ group: Group) -> Bool { counts[group]?.kept ?? 0 >= Self.limit }
 
-  private mutating func leave(_ number: Int, of group: Group, from mark: SourceMark?) {
-    if counts[group]?.left ?? 0 == 0 { counts[group, default: Count()].firstLeft = mark }
-    counts[group, default: Count()].left += number
+  private mutating func omit(_ number: Int, of group: Group, from mark: SourceMark?) {
+    if counts[group]?.omitted ?? 0 == 0 { counts[group, default: Count()].firstOmitted = mark }
+    counts[group, default: Count()].omitted += number
   }
 
-  /// The candidate nearest to a misspelt word at a place, if any is near enough to be what was meant; nil too when
-  /// errors about that file aren't kept any more, or enough was compared.
+  /// Suggests the candidate closest to a misspelled word.
+  ///
+  /// Returns nil if none is close enough, if the file has reached its error limit, or if the comparison budget is used
+  /// up.
   package mutating func nearest(
     to word: String,
     in candidates: some Sequence<String>,
@@ -211,7 +202,6 @@ package struct Diagnostics: Sendable {
     isFull(Group(.error, mark)) ? nil : Findings.nearest(to: word, in: candidates, work: &work)
   }
 
-  /// Adds an error.
   package mutating func error(
     _ id: Diagnostic.ID,
     _ message: String,
@@ -222,7 +212,6 @@ package struct Diagnostics: Sendable {
     append(Diagnostic(.error, id, message, at: mark, help: help, notes: notes))
   }
 
-  /// Adds a warning.
   package mutating func warning(
     _ id: Diagnostic.ID,
     _ message: String,
@@ -233,7 +222,6 @@ package struct Diagnostics: Sendable {
     append(Diagnostic(.warning, id, message, at: mark, help: help, notes: notes))
   }
 
-  /// Adds what is good to know.
   package mutating func note(_ id: Diagnostic.ID, _ message: String, at mark: SourceMark?, help: String? = nil) {
     append(Diagnostic(.note, id, message, at: mark, help: help))
   }

@@ -1,10 +1,10 @@
 import Text
 
 extension Diagnostic {
-  /// The finding as a person reads it in a terminal: a heading, the line it is about, what to do, and the notes.
+  /// Formats the diagnostic for a terminal: heading, source line, help and notes.
   ///
-  /// The text ends with a line feed and has no control character of the input. A finding without a place begins with the
-  /// program's name. Errors and warnings have their id at the end of the heading, to be looked up in docs/findings.md.
+  /// The result ends with a line feed and contains no control characters from the input. Without a source location, the
+  /// heading starts with the program name. For errors and warnings it ends with the id listed in docs/findings.md.
   package func text(colour: Bool, program: String) -> String {
     let ink: Ink =
       switch severity {
@@ -25,7 +25,7 @@ extension Diagnostic {
   }
 }
 
-/// A heading, and below it the line of the mark with its underline when the source has that line.
+/// A heading, followed by the underlined source line if there is one.
 private func paragraph(_ label: String, _ message: String, at mark: SourceMark?, _ program: String, ink: Ink?) -> String
 {
   let place = mark.map { "\(printable($0.source.name)):\($0.line):\($0.column)" } ?? program
@@ -35,17 +35,17 @@ private func paragraph(_ label: String, _ message: String, at mark: SourceMark?,
   return heading + "  \(excerpt.line)\n  \(excerpt.indentation)\(paint(excerpt.underline, ink))\n"
 }
 
-/// As much of a line as fits a terminal, and what to write below it.
+/// A source line truncated to fit a terminal, and its underline.
 private struct Excerpt {
   let line: String
   let indentation: String
   let underline: String
 
-  /// The most characters of a line, and how many of them stand before the column when the line is cut.
+  /// The maximum number of characters shown, and how many of them precede the marked column in a truncated line.
   private static let (limit, lead) = (100, 40)
 
   init(of line: ArraySlice<UInt8>, column: Int, length: Int) {
-    // A line may be the whole file, so no more than what is shown is decoded.
+    // A line can be as long as the whole file, so decode only the part that is shown.
     func isFirstByte(_ byte: UInt8) -> Bool { byte & 0xC0 != 0x80 }
     let count = line.count(where: isFirstByte)
     let start = min(max(column - 1, 0), count)
@@ -55,7 +55,7 @@ private struct Excerpt {
       if isFirstByte(line[begin]) { passed += 1 }
       begin += 1
     }
-    // A character has at most four bytes.
+    // A UTF-8 character is at most four bytes long.
     let shown = String(decoding: line[begin...].prefix(Self.limit * 4), as: UTF8.self)
     let cells = shown.unicodeScalars.prefix(min(Self.limit, count - first)).map(Cell.init)
     let prefix = first > 0 ? [Cell("…")] : []
@@ -68,10 +68,10 @@ private struct Excerpt {
   }
 }
 
-/// A character as a terminal shows it.
+/// A character as displayed in a terminal.
 private struct Cell {
   let text: String
-  /// How many columns it takes, near enough: clusters of several emoji count once for each.
+  /// The approximate width in columns; each emoji in a joined sequence is counted separately.
   let width: Int
 
   init(_ character: Unicode.Scalar) {
@@ -90,7 +90,7 @@ private struct Cell {
 }
 
 extension Unicode.Scalar {
-  /// Whether terminals give it two columns, by the blocks of East Asian wide characters (Unicode Annex 11).
+  /// Whether the character is two columns wide, based on the East Asian wide blocks (Unicode Annex 11).
   fileprivate var isWide: Bool {
     switch self {
     case "\u{1100}"..."\u{115F}", "\u{2E80}"..."\u{A4CF}", "\u{AC00}"..."\u{D7A3}", "\u{F900}"..."\u{FAFF}",
@@ -101,10 +101,10 @@ extension Unicode.Scalar {
   }
 }
 
-/// A text on one line, without anything that a terminal would obey.
+/// Replaces line breaks and other control characters so that the text is safe to print on one terminal line.
 package func printable(_ text: String) -> String {
   text.unicodeScalars.allSatisfy(isPlain) ? text : text.unicodeScalars.map { Cell($0).text }.joined()
 }
 
-/// Whether a character is one of ASCII that is seen, or a blank.
+/// Whether the character is printable ASCII, including the space.
 private func isPlain(_ character: Unicode.Scalar) -> Bool { " "..."~" ~= character }

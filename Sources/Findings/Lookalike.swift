@@ -1,9 +1,9 @@
 import Text
 
-/// What word processors, chats and other languages write in the place of YAML's own signs.
+/// Hints for characters that resemble YAML punctuation, often pasted from a word processor or a chat.
 extension Diagnostic {
-  /// The finding, whose help names a sign that only looks right where the text that it is about has one.
-  var namingLookalike: Diagnostic {
+  /// The diagnostic with its help replaced by a hint, if the marked text contains a lookalike character.
+  var withLookalikeHelp: Diagnostic {
     guard severity == .error, !id.rawValue.begins(with: "yaml-"), let mark, let line = mark.source.line(mark.line)
     else { return self }
     let text = String(String.UnicodeScalarView(line.unicodeScalars.dropFirst(mark.column - 1).prefix(mark.length)))
@@ -12,25 +12,25 @@ extension Diagnostic {
   }
 }
 
-/// What to write in the place of a sign that only looks like one of YAML's; nil where a text has none.
+/// Help text for the first lookalike character in `text`, or nil if there is none.
 package func lookalikeHelp(in text: String) -> String? {
-  if text.includes(" //") { return "write a comment behind `#`, and not behind `//`" }
+  if text.includes(" //") { return "start comments with `#`, not `//`" }
   for character in text.unicodeScalars where !character.isASCII {
     for (ordinary, signs) in lookalikes where signs.unicodeScalars.contains(character) {
-      return "write `\(ordinary)` in the place of `\(character)`, which only looks like it"
+      return "replace the lookalike character `\(character)` with ASCII `\(ordinary)`"
     }
     if character.properties.generalCategory == .spaceSeparator || "\u{200B}\u{FEFF}".unicodeScalars.contains(character)
     {
       let code = String(character.value, radix: 16, uppercase: true)
-      return
-        "type it again with an ordinary blank or none: U+\(String(repeating: "0", count: max(0, 4 - code.count)))\(code) is in it, "
-        + "which YAML takes for a letter"
+      let padding = String(repeating: "0", count: max(0, 4 - code.count))
+      return "remove the invisible character U+\(padding)\(code) or replace it with a regular space; "
+        + "YAML treats it as part of the text"
     }
   }
   return nil
 }
 
-/// Each sign with those that are taken for it.
+/// Each ASCII character with its Unicode lookalikes.
 private let lookalikes = [
   ("\"", "“”„‟«»＂"), ("'", "‘’‚‛´＇"), ("-", "‐‑‒–—―−－"), (":", "：﹕"), (",", "，"), (".", "．"), ("{", "｛"), ("}", "｝"),
 ]

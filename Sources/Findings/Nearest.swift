@@ -1,14 +1,14 @@
-/// The candidate nearest to a misspelt word, if any is near enough to be what was meant.
+/// The candidate closest to a misspelled word, or nil if none is close enough.
 ///
-/// Distance is Levenshtein's with swapped neighbours as one edit; a third of the word's length may differ, at least
-/// one. A word of more than 100 characters is not compared, as the time grows with the square of the length.
+/// Uses Levenshtein distance, counting a swap of adjacent characters as one edit. The allowed distance is a third of
+/// the word's length, but at least one. Words over 100 characters are skipped, because the cost is quadratic.
 package func nearest(to word: String, in candidates: some Sequence<String>) -> String? {
   var work = Int.max
   return nearest(to: word, in: candidates, work: &work)
 }
 
-/// The same with a bound to the pairs of characters that are compared, which counts down; when it is used up there is no
-/// answer.
+/// Like `nearest(to:in:)`, but subtracts each character comparison from the budget `work` and returns nil when it runs
+/// out.
 func nearest(to word: String, in candidates: some Sequence<String>, work: inout Int) -> String? {
   let letters = Array(word.lowercased().unicodeScalars)
   guard letters.count <= 100 else { return nil }

@@ -6,7 +6,7 @@ import Testing
     SourceMark(source: Source(name: "dev.yaml", text: text), line: line, column: column, length: length)
   }
 
-  @Test func `a finding has heading, line, underline, help and notes`() {
+  @Test func `a diagnostic shows a heading, source line, underline, help and notes`() {
     let text = "nodes:\n  count: many\n"
     let finding = Diagnostic(
       .error,
@@ -33,14 +33,14 @@ import Testing
     )
   }
 
-  @Test func `a finding without a mark has the program's name`() {
+  @Test func `a diagnostic without a location starts with the program name`() {
     #expect(
       Diagnostic(.warning, .unknownKey, "odd", at: nil).text(colour: false, program: "kafka-cloud-init")
         == "kafka-cloud-init: warning: odd [unknown-key]\n"
     )
   }
 
-  @Test func `colour is bold red, yellow or cyan`() {
+  @Test func `errors are bold red, warnings yellow and notes cyan`() {
     let error = Diagnostic(
       .error,
       .unknownKey,
@@ -66,7 +66,7 @@ import Testing
     )
   }
 
-  /// The two lines below the heading.
+  /// The source line and its underline.
   private func excerpt(_ text: String, column: Int, length: Int = 1) -> [String] {
     let finding = Diagnostic(.error, .unknownKey, "m", at: mark(text, column: column, length: length))
     return finding.text(colour: false, program: "kafka-cloud-init").split(separator: "\n").dropFirst().map(String.init)
@@ -81,7 +81,7 @@ import Testing
     ("controls", "a\u{1B}[31m\u{7}\u{202E}b", 9, 1, "  a\u{FFFD}[31m\u{FFFD}\u{FFFD}b", "          ^"),
     ("byte order mark", "\u{FEFF}ab", 2, 1, "  ab", "   ^"),
   ])
-  func `the underline stands below what is meant`(
+  func `the underline lines up with the marked text`(
     _ reason: String,
     _ text: String,
     _ column: Int,
@@ -92,7 +92,7 @@ import Testing
     #expect(excerpt(text, column: column, length: length) == [line, underline], "\(reason)")
   }
 
-  @Test(.timeLimit(.minutes(10))) func `of a line as long as a file only what is shown is looked at`() {
+  @Test(.timeLimit(.minutes(10))) func `only the visible part of a very long line is decoded`() {
     let source = Source(name: "t.yaml", text: String(repeating: "é", count: 100_000))
     for column in stride(from: 1, through: 100_001, by: 5_000) {
       let finding = Diagnostic(.error, .unknownKey, "b", at: SourceMark(source: source, line: 1, column: column))
@@ -101,7 +101,7 @@ import Testing
     }
   }
 
-  @Test func `a long line is cut round the column`() {
+  @Test func `a long line is truncated around the marked column`() {
     let text = String(repeating: "a", count: 200) + "X" + String(repeating: "b", count: 200)
     let cut = "  …" + String(repeating: "a", count: 40) + "X" + String(repeating: "b", count: 59) + "…"
     #expect(excerpt(text, column: 201) == [cut, String(repeating: " ", count: 43) + "^"])
@@ -114,7 +114,7 @@ import Testing
     )
   }
 
-  @Test func `no control character of the input reaches the terminal`() {
+  @Test func `control characters in the input never reach the terminal`() {
     let hostile = "\u{1B}[2J\u{7}\n\r\u{9B}\u{202E}"
     let mark = SourceMark(source: Source(name: hostile, text: hostile), line: 1, column: 1)
     let text = Diagnostic(.error, .unknownKey, hostile, at: mark, help: hostile, notes: [.init(hostile, at: mark)])
@@ -130,7 +130,7 @@ import Testing
     #expect(text.split(separator: "\n").count == 7)
   }
 
-  @Test func `a line that the source lacks is left out`() {
+  @Test func `the excerpt is omitted if the source has no such line`() {
     #expect(
       Diagnostic(.error, .unknownKey, "m", at: mark("a", line: 3, column: 1)).text(
         colour: false,
