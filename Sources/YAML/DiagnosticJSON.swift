@@ -1,7 +1,7 @@
 import Findings
 
 extension Diagnostics {
-  /// Appends the findings as a JSON array of objects, with null for what a finding doesn't have.
+  /// Appends the diagnostics as a JSON array of objects, with null for absent fields.
   package func appendJSON(to output: inout [UInt8]) {
     Node(.sequence(all.map(\.node))).appendJSON(to: &output)
   }

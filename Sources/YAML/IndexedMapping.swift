@@ -1,15 +1,14 @@
 import Text
 
-/// A mapping in which many keys are looked up or set: each takes about the same time, however many there are.
+/// A mapping with constant-time lookups and updates, for mappings with many keys.
 package struct IndexedMapping {
-  /// The mapping, with what was removed since it is indexed.
+  /// All entries, including those marked in `removed`.
   private var all: Mapping
   private var removed: Set<Int> = []
-  /// The places of the keys where there are many; among a few they are found sooner by looking.
+  /// The index of each key, or nil for a small mapping, where a linear search is faster.
   private var places: [[UInt8]: Int]?
   private static let few = 64
 
-  /// Takes over the entries of a mapping.
   package init(_ mapping: Mapping) {
     all = mapping
     places = mapping.entries.count > Self.few ? mapping.places : nil
@@ -19,7 +18,7 @@ package struct IndexedMapping {
     places.map { $0[Array(key.utf8)] } ?? all.place(of: key)
   }
 
-  /// The value of a key; setting one keeps its place or appends it, setting nil removes it.
+  /// Setting a value updates the key in place or appends it; setting nil removes it.
   package subscript(key: String) -> Node? {
     get { place(of: key).map { all.entries[$0].value } }
     set {
@@ -41,7 +40,7 @@ package struct IndexedMapping {
     }
   }
 
-  /// What it has become.
+  /// The mapping with all changes applied.
   package var mapping: Mapping {
     removed.isEmpty ? all : Mapping(all.entries.indices.filter { !removed.contains($0) }.map { all.entries[$0] })
   }

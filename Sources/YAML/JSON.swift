@@ -1,16 +1,16 @@
 import Text
 
 extension Node {
-  /// Appends the node as a JSON text (RFC 8259), indented by two blanks, with a line feed at the end.
+  /// Appends the node as JSON (RFC 8259), with two-space indentation and a final line feed.
   ///
-  /// A plain scalar becomes what the core schema of YAML 1.2 takes it for, as far as JSON has that; every other scalar
-  /// is a string. With `keepsFlow`, what is in flow style stands on one line.
+  /// Plain scalars get their type from the YAML 1.2 core schema, if JSON can represent it. All other scalars become
+  /// strings. With `keepsFlow`, flow-style collections are written on one line.
   package func appendJSON(to output: inout [UInt8], keepsFlow: Bool = false) {
     append(to: &output, depth: 0, keepsFlow: keepsFlow)
     output.append(UInt8(ascii: "\n"))
   }
 
-  /// Appends the node, whose parents are so many; nil for a node on the line of its parent.
+  /// Appends the node at nesting level `depth`, or on the current line if `depth` is nil.
   private func append(to output: inout [UInt8], depth: Int?, keepsFlow: Bool) {
     let inner = keepsFlow && isFlow ? nil : depth.map { $0 + 1 }
     switch content {
@@ -40,7 +40,7 @@ extension Node {
 }
 
 extension [UInt8] {
-  /// Appends a line feed and the indentation of a depth, or a blank behind a comma on the same line.
+  /// Appends a line feed and the indentation for `depth`, or only a space after the comma if `depth` is nil.
   fileprivate mutating func append(lineBreakAt depth: Int?, afterComma: Bool = false) {
     if afterComma { append(UInt8(ascii: ",")) }
     guard let depth else {
@@ -63,7 +63,7 @@ extension Scalar {
     }
   }
 
-  /// Whether a number of YAML is one of JSON too: a digit before and after the point, no plus sign, no leading zero.
+  /// Whether the YAML number is also valid JSON: digits on both sides of the point, no plus sign and no leading zero.
   private var isJSONNumber: Bool {
     let digits = UInt8(ascii: "0")...UInt8(ascii: "9")
     let number = Array(text.utf8.drop { $0 == UInt8(ascii: "-") })

@@ -2,16 +2,16 @@ import Findings
 import Text
 import CLibYAML
 
-/// The length of every line in Unicode scalars; throws at the first that can't stand in a text.
+/// Returns the length of each line in Unicode scalars, and throws at the first invalid character.
 ///
-/// The line breaks that only YAML 1.1 knows (U+0085, U+2028, U+2029) are refused, so that both versions, and the line
-/// numbers, agree.
+/// U+0085, U+2028 and U+2029 are line breaks only in YAML 1.1. They are rejected so that YAML 1.1 and 1.2 parsers agree
+/// on the content and the line numbers.
 func lengthsOfLines(in source: Source, limit: ParserLimit) throws(Diagnostic) -> [Int] {
   var lengths: [Int] = []
   var column = 0
   var here: SourceMark { SourceMark(source: source, line: lengths.count + 1, column: column + 1) }
   guard source.bytes.count <= limit.bytes else {
-    throw Diagnostic(.error, .yamlTooLarge, "a text of more than \(limit.bytes) bytes is not read", at: here)
+    throw Diagnostic(.error, .yamlTooLarge, "the input exceeds the size limit of \(limit.bytes) bytes", at: here)
   }
   var bytes = source.bytes.dropFirst(source.byteOrderMarkLength).makeIterator()
   var parser = Unicode.UTF8.ForwardParser()
@@ -21,7 +21,7 @@ func lengthsOfLines(in source: Source, limit: ParserLimit) throws(Diagnostic) ->
     switch parser.parseScalar(from: &bytes) {
     case .valid(let encoded): character = Unicode.UTF8.decode(encoded)
     case .error:
-      throw Diagnostic(.error, .yamlEncoding, "this is not UTF-8", at: here, help: "save the file as UTF-8")
+      throw Diagnostic(.error, .yamlEncoding, "the file is not valid UTF-8", at: here, help: "save the file as UTF-8")
     case .emptyInput:
       return lengths + [column]
     }
@@ -33,14 +33,14 @@ func lengthsOfLines(in source: Source, limit: ParserLimit) throws(Diagnostic) ->
       throw Diagnostic(
         .error,
         .yamlCharacter,
-        "a carriage return can't stand alone",
+        "found a carriage return without a line feed",
         at: here,
-        help: "end lines with LF or CR LF"
+        help: "use LF or CRLF line endings"
       )
     case "\r": break
-    // The second half of a letter in UTF-16.
+    // A zero byte in this position suggests that the file is UTF-16.
     case "\0" where lengths.isEmpty && column == 1:
-      throw Diagnostic(.error, .yamlEncoding, "this is not UTF-8", at: here, help: "save the file as UTF-8")
+      throw Diagnostic(.error, .yamlEncoding, "the file is not valid UTF-8", at: here, help: "save the file as UTF-8")
     case "\t", " "..."~", "\u{A0}"..."\u{2027}", "\u{202A}"..."\u{FEFE}", "\u{FF00}"..."\u{FFFD}",
       "\u{10000}"..."\u{10FFFF}":
       column += 1
@@ -50,7 +50,7 @@ func lengthsOfLines(in source: Source, limit: ParserLimit) throws(Diagnostic) ->
       throw Diagnostic(
         .error,
         .yamlCharacter,
-        "the character U+\(number) can't stand in YAML as it is",
+        "the character U+\(number) must be escaped in YAML",
         at: here,
         help: "remove it, or write `\\u\(number)` in double quotes"
       )

@@ -1,12 +1,12 @@
 extension Node {
-  /// The node as a YAML document.
+  /// The node serialized as a YAML document.
   package var yamlBytes: [UInt8] {
     var bytes: [UInt8] = []
     appendYAML(to: &bytes)
     return bytes
   }
 
-  /// The node as a JSON document.
+  /// The node serialized as a JSON document.
   package var jsonBytes: [UInt8] {
     var bytes: [UInt8] = []
     appendJSON(to: &bytes)

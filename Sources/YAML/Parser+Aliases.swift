@@ -2,12 +2,12 @@ import Findings
 import Text
 import CLibYAML
 
-/// What aliases, merge keys and tags make of nodes, and how many that may be.
+/// Aliases, merge keys, tags, and the limits on document size.
 extension Parser {
   mutating func entries(toMerge value: Node) -> [Mapping.Entry] {
     let mappings = (value.sequence ?? [value]).map(\.mapping)
     if mappings.contains(where: { $0 == nil }) {
-      diagnostics.error(.yamlMerge, "`<<` takes a mapping or a list of mappings", at: value.mark)
+      diagnostics.error(.yamlMerge, "the value of `<<` must be a mapping or a list of mappings", at: value.mark)
     }
     return mappings.flatMap { $0?.entries ?? [] }
   }
@@ -17,12 +17,22 @@ extension Parser {
     switch anchors[name] {
     case let node??:
       try count(node.count, depth: depth + node.height - 1, at: event.mark)
+      aliasedBytes += node.textSize
+      if aliasedBytes > limit.aliasedBytes {
+        throw Diagnostic(
+          .error,
+          .yamlTooManyNodes,
+          "aliases expand to more than \(limit.aliasedBytes >> 20) MiB of text",
+          at: event.mark,
+          help: "use fewer aliases of long values"
+        )
+      }
       return node.marked(event.mark)
     case .some(nil):
       try count(1, depth: depth, at: event.mark)
       diagnostics.error(
         .yamlRecursiveAlias,
-        "the alias \(quoted("*\(name)")) stands inside what it names",
+        "the alias \(quoted("*\(name)")) is used inside the value it refers to",
         at: event.mark
       )
     case nil:
@@ -30,7 +40,7 @@ extension Parser {
       let meant = diagnostics.nearest(to: name, in: anchorNames, at: event.mark)
       diagnostics.error(
         .yamlUnknownAlias,
-        "there is no anchor \(quoted("&\(name)")) before this alias",
+        "the anchor \(quoted("&\(name)")) is not defined before this alias",
         at: event.mark,
         help: meant.map { "did you mean `*\($0)`?" }
       )
@@ -51,27 +61,30 @@ extension Parser {
       node.content = .scalar(plain)
     case ("!!map", _, _), ("!!seq", _, _), ("!!str", _, _), ("!!null", _, _), ("!!bool", _, _), ("!!int", _, _),
       ("!!float", _, _):
-      diagnostics.error(.yamlTag, "the tag \(quoted(name)) doesn't fit this value", at: node.mark)
+      diagnostics.error(.yamlTag, "the tag \(quoted(name)) doesn't match the type of this value", at: node.mark)
     default:
-      diagnostics.error(.yamlTag, "the tag \(quoted(name)) is not known", at: node.mark, help: "remove the tag")
+      diagnostics.error(.yamlTag, "unknown tag \(quoted(name))", at: node.mark, help: "remove the tag")
     }
   }
 
   mutating func count(_ count: Int, depth: Int, at mark: SourceMark) throws(Diagnostic) {
     nodes += count
     if nodes > limit.nodes {
-      throw Diagnostic(.error, .yamlTooManyNodes, "the document has more than \(limit.nodes) nodes", at: mark)
+      throw Diagnostic(.error, .yamlTooManyNodes, "the document has more than \(limit.nodes) YAML nodes", at: mark)
     }
     if depth > ParserLimit.depth {
-      throw Diagnostic(.error, .yamlTooDeep, "more than \(ParserLimit.depth) nodes are nested", at: mark)
+      throw Diagnostic(
+        .error,
+        .yamlTooDeep,
+        "the document is nested more than \(ParserLimit.depth) levels deep",
+        at: mark
+      )
     }
   }
-
-  // MARK: - Events
 }
 
 extension Node {
-  /// How many nodes it is made of, itself and keys too.
+  /// The number of nodes in the tree, including this node and mapping keys.
   fileprivate var count: Int {
     switch content {
     case .scalar: 1
@@ -80,7 +93,16 @@ extension Node {
     }
   }
 
-  /// How many nodes stand inside one another, itself included.
+  /// The number of bytes in all keys and scalars of the tree.
+  fileprivate var textSize: Int {
+    switch content {
+    case .scalar(let scalar): scalar.text.utf8.count
+    case .sequence(let items): items.reduce(0) { $0 + $1.textSize }
+    case .mapping(let mapping): mapping.entries.reduce(0) { $0 + $1.key.utf8.count + $1.value.textSize }
+    }
+  }
+
+  /// The nesting depth of the tree, including this node.
   fileprivate var height: Int {
     switch content {
     case .scalar: 1

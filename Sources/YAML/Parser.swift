@@ -2,28 +2,30 @@ package import Findings
 import Text
 import CLibYAML
 
-/// How much YAML one text may hold, so that none can take all memory or overflow the stack.
+/// Size limits that keep a document from exhausting memory or overflowing the stack.
 package struct ParserLimit: Sendable {
-  /// The most bytes of a text.
   package let bytes: Int
-  /// The most nodes of a document, with keys and with the nodes that aliases expand to.
+  /// The maximum number of nodes, including keys and expanded aliases.
   package let nodes: Int
-  /// The most nodes inside one another.
+  /// The maximum total size of the text that aliases expand to.
+  var aliasedBytes: Int { 4 * bytes }
+  /// The maximum nesting depth.
   package static let depth = 64
 
-  /// Of a file that people write.
+  /// The limits for hand-written files.
   package static let file = ParserLimit(bytes: 1 << 20, nodes: 100_000)
-  /// Of what a program answers: a cluster with a hundred thousand partitions takes some 15 MiB to tell of them.
+  /// The limits for command output: the metadata of 100,000 partitions is about 15 MiB.
   package static let answer = ParserLimit(bytes: 64 << 20, nodes: 5_000_000)
 }
 
 extension Node {
-  /// Reads the one document of a source; nil when there is an error, which an empty document is too.
+  /// Parses a single YAML document, and returns nil if it is invalid or empty.
   ///
-  /// Aliases become copies of what they name, marked where the alias stands. Merge keys (`<<`) are resolved by the
-  /// rules of YAML 1.1 (https://yaml.org/type/merge.html), the merged entries after the mapping's own.
+  /// Each alias becomes a copy of its anchor's value, with the location of the alias. Merge keys (`<<`) follow YAML 1.1
+  /// (https://yaml.org/type/merge.html); merged entries come after the mapping's own.
   ///
-  /// With `goesOn` a key that stands twice is no reason to give nil: the first is taken, so that all else can be checked.
+  /// With `goesOn`, a duplicate key is reported but parsing continues with its first value, so that the rest of the
+  /// document can be checked.
   package static func parse(
     _ source: Source,
     goesOn: Bool = false,
@@ -45,7 +47,7 @@ extension Node {
   }
 }
 
-/// An event of libyaml in Swift's own types.
+/// A libyaml event converted to Swift types.
 struct Event {
   enum Kind {
     case alias
@@ -66,7 +68,7 @@ struct Event {
   var isFlow = false
 }
 
-/// An owner of libyaml's parser, which must not move in memory and must not outlive the bytes that it reads.
+/// Owns a libyaml parser, which must not move in memory or outlive the bytes it reads.
 @safe
 struct Parser: ~Copyable {
   let parser: UnsafeMutablePointer<yaml_parser_t>
@@ -74,9 +76,11 @@ struct Parser: ~Copyable {
   let lineLengths: [Int]
   let limit: ParserLimit
   var nodes = 0
-  /// What each anchor, whose name is of ASCII alone, names; nil while the parser is still inside it.
+  /// The total size of the text that aliases have expanded to so far.
+  var aliasedBytes = 0
+  /// The value of each anchor, or nil while that value is still being parsed; anchor names are always ASCII.
   var anchors: [String: Node?] = [:]
-  /// The names of the anchors in their order.
+  /// The anchor names in order of definition.
   var anchorNames: [String] = []
   var diagnostics = Diagnostics()
 
@@ -118,15 +122,15 @@ struct Parser: ~Copyable {
           throw Diagnostic(
             .error,
             .yamlDocuments,
-            "a second document begins here",
+            "a second YAML document starts here",
             at: event.mark,
-            help: "keep one document in a file"
+            help: "keep only one document in the file"
           )
         }
       case .streamEnd:
         guard let root, root.scalar != Scalar("", style: .plain) else {
           let start = SourceMark(source: source, line: 1, column: 1)
-          throw Diagnostic(.error, .yamlEmpty, "there is nothing in this document", at: start)
+          throw Diagnostic(.error, .yamlEmpty, "the document is empty", at: start)
         }
         return root
       case .alias, .scalar, .sequence, .mapping, .end:
@@ -182,10 +186,10 @@ struct Parser: ~Copyable {
       if let first = keyMarks[bytes] {
         diagnostics.error(
           .yamlDuplicateKey,
-          "the key \(quoted(scalar.text)) stands here a second time",
+          "duplicate key \(quoted(scalar.text))",
           at: event.mark,
-          help: "keep one of the two",
-          notes: [Diagnostic.Note("the first one is here", at: first)]
+          help: "remove one of the two",
+          notes: [Diagnostic.Note("first defined here", at: first)]
         )
         continue
       }
@@ -266,13 +270,10 @@ struct Parser: ~Copyable {
     }
   }
 
-  /// A mark that ends with its first line when the end is on another one or not given.
+  /// Converts libyaml positions to a mark, which extends to the end of the line if `end` is nil or on a later line.
   func mark(from start: yaml_mark_t, to end: yaml_mark_t? = nil) -> SourceMark {
     let lineEnd = start.line < lineLengths.count ? lineLengths[start.line] : 0
     let end = end.flatMap { $0.line == start.line ? $0.column : nil } ?? lineEnd
     return SourceMark(source: source, line: start.line + 1, column: start.column + 1, length: end - start.column)
   }
-
-  // MARK: - Syntax errors
-
 }

@@ -1,24 +1,21 @@
 import Text
 
-/// What a reader of YAML 1.2 takes a scalar for.
+/// The type that a YAML 1.2 parser infers for a scalar.
 package enum ScalarType: Sendable, Equatable {
-  /// Nothing: `null`, `~` or no text at all.
+  /// `null`, `~` or an empty value.
   case null
-  /// `true` or `false`.
   case boolean(Bool)
-  /// A whole number.
   case integer(Int)
-  /// Any other number, also a whole one that an `Int` can't hold.
+  /// Any other number, including an integer too large for `Int`.
   case float
-  /// A text.
   case string
 }
 
 extension Scalar {
-  /// The type by the core schema of YAML 1.2.2 (section 10.3.2); only a plain scalar can be anything but a string.
+  /// The type under the YAML 1.2.2 core schema (section 10.3.2), where every quoted or block scalar is a string.
   package var type: ScalarType {
     guard style == .plain else { return .string }
-    // Most texts are longer than any of the words.
+    // No keyword is longer than 5 bytes, so most scalars skip this lookup.
     if text.utf8.count <= 5, let typeOfWord { return typeOfWord }
     if let integer { return .integer(integer) }
     return isDecimal ? .float : .string
@@ -34,7 +31,7 @@ extension Scalar {
     }
   }
 
-  /// Whether YAML 1.1 readers take the plain scalar for a boolean and YAML 1.2 readers for a string.
+  /// Whether the scalar is a boolean in YAML 1.1 but a string in YAML 1.2.
   package var isAmbiguousBoolean: Bool {
     style == .plain && text.utf8.count <= 3 && ["y", "yes", "n", "no", "on", "off"].contains(text.lowercased())
   }
@@ -47,7 +44,7 @@ extension Scalar {
 
   /// Whether the text is a decimal number.
   ///
-  /// That is `[-+]? ( \. [0-9]+ | [0-9]+ ( \. [0-9]* )? ) ( [eE] [-+]? [0-9]+ )?`.
+  /// The grammar is `[-+]? ( \. [0-9]+ | [0-9]+ ( \. [0-9]* )? ) ( [eE] [-+]? [0-9]+ )?`.
   private var isDecimal: Bool {
     var rest = text.utf8[...]
     rest.dropSign()
@@ -63,7 +60,7 @@ extension Scalar {
 }
 
 extension Int {
-  /// Makes a number of digits without a sign.
+  /// Parses digits, rejecting a leading sign.
   fileprivate init?(unsigned digits: Substring, radix: Int) {
     if digits.begins(with: "-") || digits.begins(with: "+") { return nil }
     self.init(digits, radix: radix)
@@ -71,7 +68,7 @@ extension Int {
 }
 
 extension Substring.UTF8View {
-  /// Drops that character from the front; false when something else stands there.
+  /// Removes `character` from the front, and returns whether it was there.
   @discardableResult
   fileprivate mutating func drop(_ character: Unicode.Scalar) -> Bool {
     guard first == UInt8(ascii: character) else { return false }
@@ -83,7 +80,7 @@ extension Substring.UTF8View {
     if !drop("-") { drop("+") }
   }
 
-  /// Drops digits from the front and says how many there were.
+  /// Removes leading digits and returns their count.
   fileprivate mutating func dropDigits() -> Int {
     let count = prefix { UInt8(ascii: "0")...UInt8(ascii: "9") ~= $0 }.count
     removeFirst(count)

@@ -11,11 +11,11 @@ import YAML
     return String(decoding: output, as: UTF8.self)
   }
 
-  @Test func `no findings are an empty array`() {
+  @Test func `no diagnostics give an empty array`() {
     #expect(json([]) == "[]\n")
   }
 
-  @Test func `a finding is an object with all its parts`() {
+  @Test func `a diagnostic is an object with every field`() {
     let mark = SourceMark(source: Source(name: "dev.yaml", text: "a: \"b\"\n"), line: 1, column: 4, length: 3)
     let finding = Diagnostic(.error, .wrongType, "`\"b\"`", at: mark, help: "1", notes: [.init("true", at: nil)])
     #expect(

@@ -1,19 +1,19 @@
 import Testing
 import YAML
 
-/// Texts and how the quoting policy writes them in block style.
+/// Strings and their expected form in block style.
 let quotingTable: [(text: String, block: String)] = [
-  // Safe in every reader.
+  // Safe without quotes in every parser.
   ("abc", "abc"), ("a b", "a b"), ("a:b", "a:b"), ("a#b", "a#b"), ("/opt/kafka", "/opt/kafka"), ("./run", "./run"),
   (".env", ".env"), ("-Xmx1g", "-Xmx1g"), ("--config", "--config"), ("a, b", "a, b"), ("{}x", "'{}x'"),
   ("x{}", "x{}"), ("a'b", "a'b"), ("a\"b", "a\"b"), ("a\\b", "a\\b"), ("~/x", "~/x"), ("$X", "$X"), ("=x", "=x"),
   ("<x>", "<x>"), ("2g", "2g"), ("3.9.0-rc1", "3.9.0-rc1"), ("é", "é"), ("日本", "日本"), ("✅", "✅"), ("\u{A0}", "\u{A0}"),
-  // Words.
+  // Keywords.
   ("true", "'true'"), ("True", "'True'"), ("FALSE", "'FALSE'"), ("yes", "'yes'"), ("No", "'No'"), ("on", "'on'"),
   ("OFF", "'OFF'"), ("y", "'y'"), ("N", "'N'"), ("null", "'null'"), ("NULL", "'NULL'"), ("~", "'~'"),
   (".inf", "'.inf'"),
   ("-.INF", "'-.INF'"), ("+.inf", "'+.inf'"), (".NaN", "'.NaN'"), ("<<", "'<<'"), ("=", "'='"),
-  // Numbers, dates and times of either version.
+  // Numbers, dates and times in YAML 1.1 or 1.2.
   ("0", "'0'"), ("-1", "'-1'"), ("+1", "'+1'"), ("0755", "'0755'"), ("0o17", "'0o17'"), ("0x1F", "'0x1F'"),
   ("0b11", "'0b11'"), ("22:22", "'22:22'"), ("1:2:3.5", "'1:2:3.5'"), ("1e3", "'1e3'"), ("1_000", "'1_000'"),
   ("1,000", "'1,000'"), (".5", "'.5'"), ("1.", "'1.'"), ("685.230_15e+03", "'685.230_15e+03'"),
@@ -28,14 +28,14 @@ let quotingTable: [(text: String, block: String)] = [
   ("{", "'{'"), ("}", "'}'"), (",", "','"), ("#", "'#'"), ("# x", "'# x'"), ("x #", "'x #'"), ("x # y", "'x # y'"),
   (":", "':'"), (":x", ":x"), ("x:", "'x:'"), ("x: y", "'x: y'"), ("---", "'---'"), ("--- x", "'--- x'"),
   ("...", "'...'"), ("... go", "'... go'"), ("---x", "'---x'"),
-  // Blanks.
+  // Spaces.
   (" ", "' '"), (" x", "' x'"), ("x ", "'x '"), ("  ", "'  '"),
-  // What needs escapes.
+  // Characters that must be escaped.
   ("\t", #""\t""#), ("a\tb", #""a\tb""#), ("\r", #""\r""#), ("a\r\nb", #""a\r\nb""#), ("\0", #""\0""#),
   ("\u{7}", #""\a""#), ("\u{1B}[0m", #""\e[0m""#), ("\u{1}", #""\x01""#), ("\u{7F}", #""\x7F""#), ("\u{85}", #""\N""#),
   ("\u{9F}", #""\x9F""#), ("\u{2028}", #""\L""#), ("\u{2029}", #""\P""#), ("\u{FEFF}x", #""\uFEFFx""#),
   ("\u{FFFE}", #""\uFFFE""#), ("\u{FFFF}", #""\uFFFF""#), ("🚀", #""\U0001F680""#), ("\u{10FFFF}", #""\U0010FFFF""#),
-  // Several lines.
+  // Multiple lines.
   ("a\n", "|\n  a"), ("a\nb", "|-\n  a\n  b"), ("a\nb\n", "|\n  a\n  b"), ("a\n\n", "|+\n  a\n"),
   ("a\n\nb", "|-\n  a\n\n  b"),
   (" a\nb\n", "|2\n   a\n  b"), ("\na\n", "|2\n\n  a"), ("a\n\tb\n", #""a\n\tb\n""#), ("a\n b\n", "|\n  a\n   b"),
@@ -46,7 +46,7 @@ let quotingTable: [(text: String, block: String)] = [
 
 @Suite struct EmitterTests {
   @Test(arguments: quotingTable)
-  func `the policy gives a string this form in block style`(_ text: String, _ block: String) throws {
+  func `strings are quoted as expected in block style`(_ text: String, _ block: String) throws {
     let node = Node.string(text)
     #expect(node.yaml == block + "\n")
     #expect(try Node.parsed(node.yaml).shape == node.shape)
@@ -56,7 +56,7 @@ let quotingTable: [(text: String, block: String)] = [
     ("abc", "abc"), ("a b", "a b"), ("a:b", "'a:b'"), ("a,b", "'a,b'"), ("a?", "'a?'"), ("x[0]", "'x[0]'"),
     ("x{}", "'x{}'"), ("a#b", "a#b"), ("", "''"), ("yes", "'yes'"), ("a\nb\n", #""a\nb\n""#),
   ])
-  func `the policy gives a string this form in flow style`(_ text: String, _ flow: String) throws {
+  func `strings are quoted as expected in flow style`(_ text: String, _ flow: String) throws {
     let node = Node(.sequence([.string(text)])).inFlow
     #expect(node.yaml == "[\(flow)]\n")
     #expect(try Node.parsed(node.yaml).shape == node.shape)
@@ -68,7 +68,7 @@ let quotingTable: [(text: String, block: String)] = [
     ("log.retention.hours", "log.retention.hours"), ("a: b", "'a: b'"), ("---", "'---'"), ("? a", "'? a'"),
     ("a\tb", #""a\tb""#),
   ])
-  func `the policy gives a key this form`(_ key: String, _ form: String) throws {
+  func `keys are quoted as expected`(_ key: String, _ form: String) throws {
     let node = Node(.mapping(Mapping([Mapping.Entry(key: key, value: 1)])))
     #expect(node.yaml == "\(form): 1\n")
     #expect(node.inFlow.yaml == "{\(form): 1}\n")
@@ -76,7 +76,7 @@ let quotingTable: [(text: String, block: String)] = [
   }
 
   @Test(arguments: ["a\nb", "a\nb\n", "\u{85}", String(repeating: "k", count: 500)])
-  func `a key that is long or has several lines comes back`(_ key: String) throws {
+  func `a long or multi-line key survives a round trip`(_ key: String) throws {
     let node = Node(.mapping(Mapping([Mapping.Entry(key: key, value: ["x": 1])])))
     #expect(try Node.parsed(node.yaml).shape == node.shape)
     #expect(try Node.parsed(node.inFlow.yaml).shape == node.shape)
@@ -90,11 +90,11 @@ let quotingTable: [(text: String, block: String)] = [
     (Scalar("a\n", style: .folded), "|\n  a"), (Scalar("1", style: .plain), "1"), (Scalar("~", style: .plain), "~"),
     (Scalar("0755", style: .plain), "0755"),
   ])
-  func `a style is kept where the text allows it`(_ scalar: Scalar, _ form: String) throws {
+  func `the requested style is kept if the text allows it`(_ scalar: Scalar, _ form: String) throws {
     #expect(Node(.scalar(scalar)).yaml == form + "\n")
   }
 
-  @Test func `collections are indented by two and empty ones are in flow style`() {
+  @Test func `collections are indented by two spaces and empty ones use flow style`() {
     let node: Node = [
       "mapping": ["list": ["a", ["b", "c"], ["k": "v", "l": true]], "script": .literal("x\n  y\n")],
       "empty": [[], [:]],
@@ -123,7 +123,7 @@ let quotingTable: [(text: String, block: String)] = [
     )
   }
 
-  @Test func `lines are as long as they need to be`() {
+  @Test func `long lines are not wrapped`() {
     let words = String(repeating: "word ", count: 2000) + "end"
     for node in [["a": .string(words)], ["a": .string(words + ": #")], ["a": .string("\t" + words)]] as [Node] {
       #expect(node.yaml.split(separator: "\n").count == 1)
@@ -131,7 +131,7 @@ let quotingTable: [(text: String, block: String)] = [
     #expect(Node(.sequence(Array(repeating: "item", count: 500))).inFlow.yaml.split(separator: "\n").count == 1)
   }
 
-  @Test func `a document has no markers, even after a block that ends in empty lines`() {
+  @Test func `no document markers are written, even after a block that ends in empty lines`() {
     #expect(Node.literal("a\n\n\n").yaml == "|+\n  a\n\n\n")
     #expect((["a": .literal("b\n\n")] as Node).yaml == "a: |+\n  b\n\n")
   }
@@ -143,7 +143,7 @@ let quotingTable: [(text: String, block: String)] = [
     #expect(String(decoding: output, as: UTF8.self) == "before\na: 1\nb: 2\n")
   }
 
-  @Test func `a comment stands on a line above its entry, and readers leave it out`() throws {
+  @Test func `a comment is written above its entry and ignored by the parser`() throws {
     func commented(_ node: Node, _ comment: String) -> Node {
       var node = node
       node.comment = comment
@@ -173,7 +173,7 @@ let quotingTable: [(text: String, block: String)] = [
     #expect(try Node.parsed(node.yaml).shape == node.shape)
   }
 
-  @Test func `more than one buffer of libyaml's comes out whole`() throws {
+  @Test func `output larger than libyaml's buffer is complete`() throws {
     let node = Node(.sequence((0..<20_000).map { .string("item \($0)") }))
     #expect(try Node.parsed(node.yaml).shape == node.shape)
   }

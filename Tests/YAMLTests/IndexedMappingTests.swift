@@ -2,11 +2,11 @@ import Testing
 import YAML
 
 @Suite struct IndexedMappingTests {
-  @Test("It becomes what a mapping would become, however many keys it has", arguments: [0, 3, 63, 64, 65, 200])
+  @Test("Behaves like Mapping for any number of keys", arguments: [0, 3, 63, 64, 65, 200])
   func changes(count: Int) {
     var mapping = Mapping((0..<count).map { Mapping.Entry(key: "\($0)", value: .integer($0)) })
     var indexed = IndexedMapping(mapping)
-    // Some that are there, and more than are indexed; what was removed comes back at the end.
+    // Update existing keys and add enough to trigger indexing. A removed key is appended when it is set again.
     for number in Array(0..<count + 70) + Array(0..<count + 70) {
       let value: Node? = number % 3 == 0 ? nil : .integer(number * 2)
       mapping["\(number)"] = value

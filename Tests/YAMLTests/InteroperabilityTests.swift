@@ -2,7 +2,7 @@ import Foundation
 import Testing
 import YAML
 
-/// PyYAML's own reader, which is not libyaml (Debian package python3-yaml); it knows YAML 1.1.
+/// PyYAML's pure-Python YAML 1.1 parser, which is independent of libyaml (Debian package python3-yaml).
 private enum PyYAML {
   static let isInstalled = (try? run("import yaml", input: [])) != nil
 
@@ -24,7 +24,7 @@ private enum PyYAML {
     return String(decoding: output, as: UTF8.self)
   }
 
-  /// The documents that PyYAML reads otherwise than our JSON has them; empty when it reads all alike.
+  /// Lists the documents that PyYAML parses differently from our JSON; empty if all agree.
   static func differences(_ documents: [(yaml: String, json: String)]) throws -> String {
     let pairs = documents.map { Node(.sequence([.string($0.yaml), .string($0.json)])) }
     var input: [UInt8] = []
@@ -44,7 +44,7 @@ private enum PyYAML {
 // Skipped where /usr/bin/python3 has no module yaml (apt-get install python3-yaml).
 @Suite(.enabled(if: PyYAML.isInstalled, "needs /usr/bin/python3 with PyYAML"))
 struct InteroperabilityTests {
-  @Test func `PyYAML reads every string of the quoting table as that string`() throws {
+  @Test func `PyYAML reads back every string in the quoting table`() throws {
     let texts = quotingTable.map(\.text)
     let strings = texts.map(Node.string)
     let keys = Mapping(texts.map { Mapping.Entry(key: $0, value: 1) })
@@ -56,7 +56,7 @@ struct InteroperabilityTests {
     #expect(try PyYAML.differences(nodes.map { ($0.yaml, $0.json) }) == "")
   }
 
-  @Test func `PyYAML reads random documents as they were`() throws {
+  @Test func `PyYAML reads back random documents`() throws {
     var generator = SeededGenerator(state: 4)
     let nodes = (0..<500).map { _ in generator.node() }
     #expect(try PyYAML.differences(nodes.map { ($0.yaml, $0.json) }) == "")
@@ -74,7 +74,7 @@ struct InteroperabilityTests {
     "%YAML 1.1\n--- # c\na: 'it''s' # c\nb: x#y\n...\n",
     "\u{FEFF}a: 1\r\nb: |\r\n  x\r\n  y\r\n",
   ])
-  func `PyYAML reads a document as we do, before and after we write it`(_ text: String) throws {
+  func `PyYAML agrees with our parser before and after a round trip`(_ text: String) throws {
     let node = try Node.parsed(text)
     #expect(try PyYAML.differences([(text, node.json), (node.yaml, node.json)]) == "")
   }

@@ -3,7 +3,7 @@ import Testing
 import YAML
 
 @Suite struct JSONTests {
-  @Test func `collections are indented by two`() {
+  @Test func `collections are indented by two spaces`() {
     let node: Node = ["a": [1, ["b": "c"], [], [:]], "d": Node(.sequence(["flow"])).inFlow]
     #expect(
       node.json == """
@@ -32,7 +32,7 @@ import YAML
     ("1.e3", "\"1.e3\""), ("+1.5", "\"+1.5\""), ("01.5", "\"01.5\""), (".inf", "\".inf\""), (".nan", "\".nan\""),
     ("1_000", "\"1_000\""), ("yes", "\"yes\""), ("a", "\"a\""),
   ])
-  func `a plain scalar is what JSON can say of it`(_ text: String, _ json: String) {
+  func `a plain scalar keeps its type if JSON can represent it`(_ text: String, _ json: String) {
     #expect(Node(.scalar(Scalar(text, style: .plain))).json == json + "\n")
   }
 

@@ -2,30 +2,29 @@ import Findings
 import YAML
 
 extension Node {
-  /// Reads a text that must be right.
+  /// Parses text that is expected to be valid.
   static func parsed(_ text: String) throws -> Node {
     var diagnostics = Diagnostics()
     guard let node = Node.parse(Source(name: "t.yaml", text: text), into: &diagnostics) else {
-      throw diagnostics.all.first ?? Diagnostic(.error, .unknownKey, "no node and no finding", at: nil)
+      throw diagnostics.all.first
+        ?? Diagnostic(.error, .unknownKey, "the parser returned neither a node nor a diagnostic", at: nil)
     }
     return node
   }
 
-  /// The node as a YAML document.
   var yaml: String {
     var output: [UInt8] = []
     appendYAML(to: &output)
     return String(decoding: output, as: UTF8.self)
   }
 
-  /// The node as a JSON text.
   var json: String {
     var output: [UInt8] = []
     appendJSON(to: &output)
     return String(decoding: output, as: UTF8.self)
   }
 
-  /// What a reader sees of the node: scalars by type and exact text, without marks and styles.
+  /// The node's types and exact text, without locations or styles, for comparison.
   var shape: String {
     switch content {
     case .scalar(let scalar):
@@ -42,7 +41,7 @@ extension Node {
   }
 }
 
-/// The findings about a text, rendered as `line:column+length id: message (help) [line:column note]`.
+/// The diagnostics for a source, each formatted as `line:column+length id: message (help) [line:column note]`.
 func findings(in source: Source) -> [String] {
   var diagnostics = Diagnostics()
   _ = Node.parse(source, into: &diagnostics)
@@ -56,7 +55,6 @@ func findings(in source: Source) -> [String] {
   }
 }
 
-/// The findings about a text.
 func findings(in text: String) -> [String] {
   findings(in: Source(name: "t.yaml", text: text))
 }

@@ -2,7 +2,7 @@ import Findings
 import Testing
 import YAML
 
-/// A document with something of everything that a profile may hold.
+/// A document that uses every YAML feature allowed in a profile.
 let exampleDocument = """
   # A profile.
   defaults: &defaults
@@ -34,7 +34,7 @@ let exampleDocument = """
   """
 
 @Suite struct RoundTripTests {
-  @Test(arguments: 0..<40) func `random documents come back as they were`(_ seed: UInt64) throws {
+  @Test(arguments: 0..<40) func `random documents survive a round trip`(_ seed: UInt64) throws {
     var generator = SeededGenerator(state: seed)
     for _ in 0..<50 {
       let node = generator.node()
@@ -42,14 +42,14 @@ let exampleDocument = """
     }
   }
 
-  @Test func `a document that was read and written is stable`() throws {
+  @Test func `a second round trip changes nothing`() throws {
     let once = try Node.parsed(exampleDocument)
     let twice = try Node.parsed(once.yaml)
     #expect(twice.shape == once.shape)
     #expect(twice.yaml == once.yaml)
   }
 
-  /// Broken input ends in a node that can be written and read again, or in an error that can be shown.
+  /// Checks that damaged input yields either a node that survives a round trip or a printable error.
   private func check(_ bytes: [UInt8]) throws {
     var diagnostics = Diagnostics()
     let node = Node.parse(Source(name: "t.yaml", bytes: bytes), into: &diagnostics)
@@ -77,7 +77,7 @@ let exampleDocument = """
     }
   }
 
-  @Test(arguments: 0..<20) func `random texts of indicators give a node or an error`(_ seed: UInt64) throws {
+  @Test(arguments: 0..<20) func `random YAML punctuation gives a node or an error`(_ seed: UInt64) throws {
     var generator = SeededGenerator(state: seed)
     for _ in 0..<100 {
       try check(Array((0..<5).map { _ in generator.text() }.joined(separator: "\n").utf8))

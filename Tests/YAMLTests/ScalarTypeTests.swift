@@ -15,7 +15,7 @@ import YAML
       ("1.2.3", .string), ("1e3x", .string), ("-.nan", .string), ("inf", .string), ("22:22", .string), ("١", .string),
     ] as [(String, ScalarType)]
   )
-  func `a plain scalar has the type of the core schema`(_ text: String, _ type: ScalarType) {
+  func `a plain scalar gets its type from the core schema`(_ text: String, _ type: ScalarType) {
     #expect(Scalar(text, style: .plain).type == type)
   }
 
@@ -30,7 +30,7 @@ import YAML
     ("False", false),
     ("yess", false), ("", false), ("1", false),
   ])
-  func `booleans of YAML 1.1 alone are told`(_ text: String, _ isAmbiguous: Bool) {
+  func `words that are booleans only in YAML 1.1 are detected`(_ text: String, _ isAmbiguous: Bool) {
     #expect(Scalar(text, style: .plain).isAmbiguousBoolean == isAmbiguous)
   }
 }

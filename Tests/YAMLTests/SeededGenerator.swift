@@ -1,6 +1,6 @@
 import YAML
 
-/// A generator of the same numbers for the same seed: SplitMix64 (Steele, Lea, Flood 2014).
+/// A deterministic random number generator: SplitMix64 (Steele, Lea, Flood 2014).
 struct SeededGenerator: RandomNumberGenerator {
   var state: UInt64
 
@@ -12,7 +12,7 @@ struct SeededGenerator: RandomNumberGenerator {
     return word ^ (word >> 31)
   }
 
-  /// A short text of characters that mean something to YAML and some that don't.
+  /// A short random mix of YAML punctuation and ordinary characters.
   mutating func text() -> String {
     let pieces = [
       "a", "b c", "true", "~", "0", "17", "1e3", ".", "-", "- ", "--", "---", "?", "? ", ":", ": ", ",", "[", "]", "{",
@@ -24,7 +24,7 @@ struct SeededGenerator: RandomNumberGenerator {
     return (0..<count).map { _ in pieces.randomElement(using: &self) ?? "" }.joined()
   }
 
-  /// A tree of such texts in every style that keeps them strings.
+  /// A random tree whose strings use a mix of quoting styles.
   mutating func node(depth: Int = 0) -> Node {
     let isFlow = Bool.random(using: &self)
     let count = Int.random(in: 0...3, using: &self)
