@@ -1,7 +1,6 @@
 import Text
 
-/// The bytes of an amount such as `500k`, `2m` or `1g`, by thousands; nil for anything else, for none, and for more than a million
-/// `g`.
+/// Parses a size such as `500k`, `2m` or `1g` in decimal units; nil if it is invalid, zero or more than a million `g`.
 func bytes(in text: String) -> Int? {
   let factors: [UInt8: Int] = [
     UInt8(ascii: "k"): 1_000, UInt8(ascii: "m"): 1_000_000, UInt8(ascii: "g"): 1_000_000_000,
@@ -15,6 +14,6 @@ func bytes(in text: String) -> Int? {
 }
 
 extension Invocation {
-  /// The bytes of the amount given for the option.
+  /// The option's value as a number of bytes.
   package func amount(of option: Option) -> Int? { value(of: option).flatMap(bytes) }
 }

@@ -1,11 +1,10 @@
 import Text
 
-/// An option whose value is a case of a type, or several with commas between.
+/// An option whose value is an enum case, or a comma-separated list of cases.
 package struct Choice<Value: RawRepresentable<String> & CaseIterable & Sendable>: Sendable {
-  /// The option, as the table has it.
   package let option: Option
 
-  /// Makes an option of one value.
+  /// An option that accepts one value.
   package init(_ name: String, value: String, default: Value? = nil, _ summary: String) {
     option = Option(
       name,
@@ -14,23 +13,23 @@ package struct Choice<Value: RawRepresentable<String> & CaseIterable & Sendable>
     )
   }
 
-  /// Makes an option of one value or several.
+  /// An option that accepts a comma-separated list.
   package init(_ name: String, values: String, _ summary: String) {
     option = Option(name, value: Option.Value(values, .choices(Value.allCases.map(\.rawValue))), summary)
   }
 }
 
 extension Invocation {
-  /// The value given for the option, or else its default.
+  /// The option's value, or its default.
   package func value<Value>(of choice: Choice<Value>) -> Value? { value(of: choice.option).flatMap(Value.init) }
 
-  /// The values given for an option of several, in order; nil when it isn't given.
+  /// The values of a list option in order, or nil if the option wasn't given.
   package func values<Value>(of choice: Choice<Value>) -> [Value]? {
     value(of: choice.option).map { items(of: $0).compactMap(Value.init) }
   }
 }
 
-/// What stands between the commas of a value, without blanks before it.
+/// Splits a value at commas and removes the leading spaces of each item.
 func items(of text: String) -> [String] {
   text.split(at: ",", omittingEmptySubsequences: false).map { item in
     String(Substring(item.utf8.drop { $0 == UInt8(ascii: " ") }))

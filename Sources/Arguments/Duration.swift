@@ -1,6 +1,6 @@
 import Text
 
-/// The seconds of a duration such as `90s`, `15m` or `1h30m`; nil for anything else, and for more than a week.
+/// Parses a duration such as `90s`, `15m` or `1h30m` into seconds; nil if it is invalid or longer than a week.
 func seconds(in text: String) -> Int? {
   let units: [(unit: UInt8, seconds: Int)] = [
     (UInt8(ascii: "h"), 3600), (UInt8(ascii: "m"), 60), (UInt8(ascii: "s"), 1),
@@ -13,7 +13,7 @@ func seconds(in text: String) -> Int? {
       hasDigit = true
       if number > 604_800 { return nil }
     } else {
-      // Each unit once, the larger ones first.
+      // Each unit may appear once, in descending order.
       guard hasDigit, let place = units[next...].firstIndex(where: { $0.unit == byte }) else { return nil }
       sum += number * units[place].seconds
       (number, next, hasDigit) = (0, place + 1, false)
@@ -23,6 +23,6 @@ func seconds(in text: String) -> Int? {
 }
 
 extension Invocation {
-  /// The seconds of the duration given for the option, or else of its default.
+  /// The option's value, or its default, as a number of seconds.
   package func seconds(of option: Option) -> Int? { value(of: option).flatMap { Arguments.seconds(in: $0) } }
 }

@@ -1,14 +1,13 @@
 import Text
 
 extension Program {
-  /// The text of `--help`, wrapped at 80 columns, with a line feed at its end.
-  /// - Parameter command: the command; nil for the whole program.
-  /// - Returns: the text.
+  /// The `--help` text for a command, or for the program if `command` is nil, wrapped at 80 columns and ending with a
+  /// line feed.
   package func help(for command: Command?) -> String {
     var sections = ["Usage: \(usage(of: command))", wrapped(command?.summary ?? summary, width: helpWidth)]
     sections += paragraphs(command?.details ?? details).map { wrapped($0, width: helpWidth) }
     if let operand = command?.operand {
-      sections.append(section("Operands", [(operand.name, operand.description)]))
+      sections.append(section("Arguments", [(operand.name, operand.description)]))
     }
     if command == nil {
       sections.append(section("Commands", commands.map { ($0.name, $0.summary) }))
@@ -44,12 +43,12 @@ extension Program {
       .joined(separator: " ")
   }
 
-  /// The summary of an option in a command, with its choices, its default and its rules.
+  /// An option's summary, followed by its choices, default and constraints.
   func description(of option: Option, in command: Command?) -> String {
     var notes: [String] = []
     switch option.value?.kind {
     case .choice(let choices): notes.append(shortList(choices.all()))
-    case .choices(let choices): notes.append("\(choices.joined(separator: ", ")); several with commas")
+    case .choices(let choices): notes.append("comma-separated: \(choices.joined(separator: ", "))")
     default: break
     }
     if let fallback = option.value?.default { notes.append("default: \(fallback)") }
@@ -57,8 +56,8 @@ extension Program {
     for rule in command?.rules ?? [] {
       switch rule {
       case .required(option): notes.append("required")
-      case .needs(option, let other): notes.append("needs `\(other.dashed)`")
-      case .excludes(option, let other), .excludes(let other, option): notes.append("not with `\(other.dashed)`")
+      case .needs(option, let other): notes.append("requires `\(other.dashed)`")
+      case .excludes(option, let other), .excludes(let other, option): notes.append("conflicts with `\(other.dashed)`")
       default: break
       }
     }
@@ -67,30 +66,30 @@ extension Program {
 }
 
 extension Command {
-  /// The options that people are told about.
+  /// The options shown in help.
   var visibleOptions: [Option] { options.filter { !$0.isHidden } }
 }
 
 extension Operand {
-  /// What the operand is, with its choices.
+  /// The operand's summary, followed by its choices.
   var description: String {
     if case .choice(let choices) = kind { "\(summary) (\(shortList(choices.all())))" } else { summary }
   }
 }
 
 extension Option {
-  /// Both forms of the option and its value, the long forms below one another.
+  /// The option's label in help, padded so that the long forms line up.
   fileprivate var label: String { (short.map { "-\($0), " } ?? "    ") + usage }
 }
 
 private let helpWidth = 80
 
-/// The choices, or the first of them where they are more than anybody reads; completion offers all.
+/// Lists the choices, or only the first three if there are more than 12; shell completion offers them all.
 func shortList(_ choices: [String]) -> String {
-  listed(choices.count > 12 ? choices.prefix(3) + ["one of \(choices.count - 3) more"] : choices, "or")
+  listed(choices.count > 12 ? choices.prefix(3) + ["one of \(choices.count - 3) others"] : choices, "or")
 }
 
-/// The paragraphs of a text that separates them by empty lines.
+/// Splits text into paragraphs at empty lines.
 func paragraphs(_ text: String) -> [String] {
   text.split(at: "\n\n").map(String.init)
 }
@@ -99,7 +98,7 @@ private func section(_ title: String, _ rows: [(label: String, text: String)]) -
   let column = 2 + min(rows.map(\.label.count).max() ?? 0, 24) + 2
   let lines = rows.map { row in
     let label = "  " + row.label
-    // A label that leaves no gap stands on a line of its own.
+    // If the label is too long for its column, start the description on the next line.
     let gap =
       label.count + 2 > column
       ? "\n" + String(repeating: " ", count: column)

@@ -1,13 +1,11 @@
 import Text
 
 extension Program {
-  /// The manual page in roff's man macros, section 1.
-  /// - Parameter date: the date of the release, as `2026-01-31`.
-  /// - Returns: the page's source.
+  /// The roff source of the section 1 manual page; `date` is the release date, such as `2026-01-31`.
   package func manualPage(date: String) -> String {
     var lines = [
       ".TH \(name.uppercased()) 1 \(date) \"\(escaped("\(name) \(version)"))\" \"User Commands\"",
-      // Words of commands and file names must survive copying from the page.
+      // Turn off hyphenation so that commands and file names can be copied from the page.
       ".nh",
       ".SH NAME", "\(escaped(name)) \\- \(roff(summary))",
       ".SH SYNOPSIS", ".B \(escaped(name))", escaped(String(usage(of: nil).dropFirst(name.count + 1))),
@@ -50,14 +48,14 @@ extension Option {
 
 private func entry(_ label: String, _ text: String) -> [String] { [".TP", label, roff(text) + "."] }
 
-/// The text as a line for roff, with what stands in backquotes in bold.
+/// Converts text to one line of roff, with text in backticks set in bold.
 private func roff(_ text: String) -> String {
   let parts = text.split(at: "`", omittingEmptySubsequences: false).map { escaped(String($0)) }
   let line = parts.enumerated().map { $0.offset % 2 == 1 ? "\\fB\($0.element)\\fR" : $0.element }.joined()
   return line.begins(with: ".") ? "\\&" + line : line
 }
 
-/// The text with the characters replaced that roff would read as its own or print as others (groff_char(7)).
+/// Escapes the characters that roff would interpret or print differently (groff_char(7)).
 private func escaped(_ text: String) -> String {
   let replacements: [Unicode.Scalar: String] = [
     "\\": "\\e", "-": "\\-", "'": "\\(aq", "`": "\\(ga", "^": "\\(ha", "~": "\\(ti", "\"": "\\(dq", "\n": " ",

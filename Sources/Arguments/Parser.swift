@@ -1,28 +1,24 @@
 import Text
 
-/// What a command line asks for.
+/// The result of parsing a command line.
 package enum Request: Sendable, Equatable {
-  /// The help of a command, or of the whole program.
   case help(Command?)
-  /// The version.
   case version
-  /// To run a command.
   case run(Invocation)
 }
 
-/// A command with its arguments, which keep to the table.
+/// A command with its validated arguments.
 package struct Invocation: Sendable, Equatable {
-  /// The command's place in the table.
+  /// The command's index in `Program.commands`.
   package let place: Int
   /// The operands, in order; `-` stands for standard input or output.
   package let operands: [String]
-  /// The values of the options given, by name; a flag has one that is empty.
+  /// The values of the given options by name, with an empty string for a flag.
   fileprivate let values: [String: [String]]
 
-  /// Whether the option was given.
   package func has(_ option: Option) -> Bool { values[option.name] != nil }
 
-  /// The value given for the option, or else its default.
+  /// The option's value, or its default.
   package func value(of option: Option) -> String? { values[option.name]?.last ?? option.value?.default }
 
   /// All values given for a repeatable option, in order.
@@ -30,12 +26,14 @@ package struct Invocation: Sendable, Equatable {
 }
 
 extension Program {
-  /// Reads the arguments that follow the program's name, by GNU's and POSIX's conventions.
+  /// Parses the arguments after the program name, following GNU and POSIX conventions.
   ///
-  /// Options may stand anywhere until `--`, but those of a command after it. Two things are stricter than in getopt: an
-  /// option is never abbreviated, and a value that begins with a dash is only taken as `--name=-value`, so that a forgotten
-  /// value doesn't swallow the next option. `--help` and `--version` win over whatever follows them.
-  /// - Throws: `UsageError` for the first thing that doesn't keep to the table.
+  /// Options may appear anywhere before `--`, except that a command's options must follow the command. Two rules are
+  /// stricter than getopt: options can't be abbreviated, and a value that starts with a dash must be written as
+  /// `--name=-value`, so that a forgotten value doesn't swallow the next option. `--help` and `--version` ignore all
+  /// later arguments.
+  ///
+  /// - Throws: `UsageError` for the first invalid argument.
   package func parse(_ arguments: [String]) throws(UsageError) -> Request {
     var parser = Parser(program: self, rest: arguments[...])
     return try parser.parse()
@@ -116,7 +114,7 @@ private struct Parser {
       if text == nil, let next = rest.first, next == "-" || !next.begins(with: "-") {
         text = rest.removeFirst()
       }
-      // An empty value is nearly always a variable that a script didn't set.
+      // An empty value almost always comes from an unset variable in a script.
       guard let text, !text.isEmpty else { throw error(.missingValue(option)) }
       try check(text, as: value.kind, of: option.dashed)
     } else if attached != nil {

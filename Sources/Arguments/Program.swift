@@ -1,23 +1,22 @@
-/// A program's command line, as one table: the parser, the help, the completion scripts and the manual page derive from it.
+/// The definition of a command-line interface, which drives the parser, help, shell completion and manual page.
 package struct Program: Sendable {
-  /// The name that people type.
+  /// The executable's name.
   package let name: String
   /// The version, without a leading `v`.
   package let version: String
-  /// What the program does, in one line without a full stop.
+  /// A one-line summary with no final period.
   package let summary: String
-  /// Paragraphs about the whole program, separated by an empty line; names and literals in backquotes.
+  /// A longer description, with empty lines between paragraphs and literals in backticks.
   package let details: String
-  /// The commands, in the order in which help lists them; `help` is added as the last.
+  /// The commands in the order shown in help; `help` is appended automatically.
   package let commands: [Command]
-  /// The options of every command; `--help` and `--version` are added as the last.
+  /// The global options; `--help` and `--version` are appended automatically.
   package let options: [Option]
-  /// The exit codes of every command.
+  /// The exit codes, which are the same for all commands.
   package let exitCodes: [ExitCode]
-  /// Examples of the whole program.
+  /// The examples shown in the top-level help.
   package let examples: [Example]
 
-  /// Makes a program.
   package init(
     name: String,
     version: String,
@@ -36,39 +35,34 @@ package struct Program: Sendable {
       "COMMAND",
       .choice(Kind.Words { commands.map(\.name) }),
       count: .optional,
-      "The command; all commands when there is none"
+      "The command to describe; if omitted, list all commands"
     )
-    self.commands = commands + [Command("help", operand: help, "Print the help of the program or of a command")]
+    self.commands = commands + [Command("help", operand: help, "Print help for the program or for a command")]
     self.options = options + [.help, .version]
     self.exitCodes = exitCodes
     self.examples = examples
   }
 
-  /// The command of that name.
   func command(named name: String) -> Command? { commands.first { $0.name == name } }
 
-  /// The options that may be given with a command, hidden ones included; before the command only those of the program.
+  /// The options accepted with a command, including hidden ones; only global options if `command` is nil.
   func options(of command: Command?) -> [Option] { (command?.options ?? []) + options }
 }
 
-/// A command of a program.
 package struct Command: Sendable, Equatable {
-  /// Its name on the command line.
   package let name: String
-  /// What it takes besides options, if anything.
+  /// The positional argument, if the command has one.
   package let operand: Operand?
-  /// What it does, in one line without a full stop.
+  /// A one-line summary with no final period.
   package let summary: String
-  /// Further paragraphs, separated by an empty line.
+  /// A longer description, with empty lines between paragraphs.
   package let details: String
-  /// Its own options.
+  /// The options specific to this command.
   package let options: [Option]
-  /// How its options depend on one another.
+  /// Constraints between the options.
   package let rules: [Rule]
-  /// Examples.
   package let examples: [Example]
 
-  /// Makes a command.
   package init(
     _ name: String,
     operand: Operand? = nil,
@@ -88,30 +82,26 @@ package struct Command: Sendable, Equatable {
   }
 }
 
-/// How an option of a command depends on another argument.
+/// A constraint between an option and another argument.
 package enum Rule: Sendable, Equatable {
   /// The option must be given.
   case required(Option)
-  /// The first option has no meaning without the second.
+  /// The first option requires the second.
   case needs(Option, Option)
-  /// The two can't be given together.
+  /// The two options can't be used together.
   case excludes(Option, Option)
-  /// The command takes no operand when this option is given.
+  /// The command accepts no operand when this option is given.
   case replacesOperand(Option)
 }
 
-/// An option: a flag, or a name with a value.
+/// A command-line option, with or without a value.
 package struct Option: Sendable, Equatable {
-  /// The value of an option.
   package struct Value: Sendable, Equatable {
-    /// What help calls it, in upper case.
+    /// The uppercase placeholder shown in help.
     package let name: String
-    /// What it may be.
     package let kind: Kind
-    /// What holds when the option is not given.
     package let `default`: String?
 
-    /// Makes a value.
     package init(_ name: String, _ kind: Kind = .text, default: String? = nil) {
       self.name = name
       self.kind = kind
@@ -123,16 +113,15 @@ package struct Option: Sendable, Equatable {
   package let name: String
   /// The letter of the short form, if it has one.
   package let short: Character?
-  /// The value; nil for a flag.
+  /// The value, or nil for a flag.
   package let value: Value?
-  /// What it does, in one line without a full stop.
+  /// A one-line summary with no final period.
   package let summary: String
-  /// Whether it may be given more than once.
+  /// Whether the option may be given more than once.
   package let isRepeatable: Bool
-  /// Whether it is left out of all that people read.
+  /// Whether the option is omitted from help, completion and the manual page.
   package let isHidden: Bool
 
-  /// Makes an option.
   package init(
     _ name: String,
     short: Character? = nil,
@@ -149,41 +138,32 @@ package struct Option: Sendable, Equatable {
     self.isHidden = isHidden
   }
 
-  /// The option's long form, as written.
+  /// The long form with its dashes.
   var dashed: String { "--\(name)" }
 
-  /// The option with its value, as in a usage line.
+  /// The option and its placeholder, as shown in a usage line.
   var usage: String { value.map { "\(dashed) \($0.name)" } ?? dashed }
 
-  /// Prints help; every program has it.
   static let help = Option("help", short: "h", "Print help")
 
-  /// Prints the version; every program has it.
   static let version = Option("version", "Print the version")
 }
 
-/// What a command takes besides options.
+/// A positional argument.
 package struct Operand: Sendable, Equatable {
-  /// How many.
   package enum Count: Sendable {
-    /// None or one.
     case optional
-    /// Exactly one.
     case one
-    /// One or more.
     case oneOrMore
   }
 
-  /// What help calls it, in upper case.
+  /// The uppercase placeholder shown in help.
   package let name: String
-  /// What it may be.
   package let kind: Kind
-  /// How many.
   package let count: Count
-  /// What it is, in one line without a full stop.
+  /// A one-line summary with no final period.
   package let summary: String
 
-  /// Makes an operand.
   package init(_ name: String, _ kind: Kind = .text, count: Count = .one, _ summary: String) {
     self.name = name
     self.kind = kind
@@ -191,7 +171,7 @@ package struct Operand: Sendable, Equatable {
     self.summary = summary
   }
 
-  /// The operand with its count, as in a usage line.
+  /// The operand as shown in a usage line.
   var usage: String {
     switch count {
     case .optional: "[\(name)]"
@@ -201,69 +181,60 @@ package struct Operand: Sendable, Equatable {
   }
 }
 
-/// The kinds of values: the parser checks the choices, and completion offers the values of each kind.
+/// The kind of a value, which determines how it is validated and completed.
 package enum Kind: Sendable, Equatable {
-  /// Anything; nothing is offered.
+  /// Any text, with no completion.
   case text
-  /// A file.
   case file
-  /// A folder.
   case directory
-  /// A time, such as `90s`, `15m` or `1h30m`.
+  /// A duration, such as `90s`, `15m` or `1h30m`.
   case duration
-  /// An amount of bytes, such as `500k` or `2m`.
+  /// A size in bytes, such as `500k` or `2m`.
   case amount
-  /// One of these.
+  /// Exactly one of these words.
   case choice(Words)
-  /// Anything; these are offered.
+  /// Any text, with these words offered for completion.
   case suggestion(Words)
-  /// One of these or several, with commas between.
+  /// A comma-separated list of these words.
   case choices([String])
-  /// A profile: the NAME of a `profiles/NAME.yaml`, or a `.yaml` file.
+  /// A profile: either the NAME in `profiles/NAME.yaml` or the path of a `.yaml` file.
   case profile
-  /// The id of a node of the profile that the command line names.
+  /// The ID of a node in the profile given on the command line.
   case node
   /// `KEY=VALUE`, with one of these keys.
   case assignment(Words)
 
-  /// Words that are made when somebody asks for them: a program that starts needs few of its table's.
+  /// A word list that is computed on demand, because most runs never need it.
   package struct Words: Sendable, Equatable, ExpressibleByArrayLiteral {
-    /// Gives all of them.
     package let all: @Sendable () -> [String]
 
-    /// Makes words of what gives them.
     package init(_ all: @escaping @Sendable () -> [String]) { self.all = all }
 
-    /// Makes the words that are named.
     package init(arrayLiteral words: String...) { all = { words } }
 
-    /// Whether both give the same.
     package static func == (one: Self, other: Self) -> Bool { one.all() == other.all() }
   }
 }
 
-/// An exit code and what it says.
+/// An exit code and its meaning.
 package struct ExitCode: Sendable {
-  /// The code.
   package let code: Int32
-  /// What it says, in one line without a full stop.
+  /// A one-line description with no final period.
   package let meaning: String
 
-  /// Makes an exit code.
   package init(_ code: Int32, _ meaning: String) {
     self.code = code
     self.meaning = meaning
   }
 }
 
-/// An example of use.
+/// A usage example.
 package struct Example: Sendable, Equatable {
-  /// The arguments, without the program's name.
+  /// The arguments after the program name.
   package let arguments: String
-  /// What it does, in one line without a full stop.
+  /// A one-line summary with no final period.
   package let summary: String
 
-  /// Makes an example.
   package init(_ arguments: String, _ summary: String) {
     self.arguments = arguments
     self.summary = summary

@@ -1,49 +1,42 @@
 package import Findings
 import Text
 
-/// Arguments that don't keep to the table; `Program.diagnostic(for:)` has its words.
+/// An invalid command line, which `Program.diagnostic(for:)` turns into a message.
 package struct UsageError: Error, Sendable, Equatable {
-  /// What is wrong.
   package enum Problem: Sendable, Equatable {
-    /// There is no command.
     case missingCommand
-    /// No command has this name.
     case unknownCommand(String)
-    /// No option has this name; the argument is the one that it stands in.
+    /// An unknown option, and the argument it appeared in.
     case unknownOption(String, argument: String)
-    /// The value of the option is missing or empty.
+    /// The option's value is missing or empty.
     case missingValue(Option)
     /// A flag was given a value.
     case unexpectedValue(Option)
-    /// The value isn't one of the choices of an option or operand.
+    /// The value is not one of the choices for the option or operand.
     case invalidValue(String, of: String, choices: [String])
-    /// The value isn't an amount.
+    /// The value is not a valid size.
     case invalidAmount(String, of: String)
-    /// The value isn't a time.
+    /// The value is not a valid duration.
     case invalidDuration(String, of: String)
     /// The option was given more than once.
     case repeated(Option)
-    /// The option was not given.
     case required(Option)
     /// The first option was given without the second.
     case needs(Option, Option)
-    /// The two were given together.
+    /// Two conflicting options were given.
     case excludes(Option, Option)
-    /// The operand is missing.
     case missingOperand(Operand)
-    /// There is one operand too many.
+    /// The first operand beyond those that the command accepts.
     case extraOperand(String)
   }
 
-  /// The exit code of usage errors, EX_USAGE of sysexits.h.
+  /// The exit code for usage errors, EX_USAGE in sysexits.h.
   package static let exitCode: Int32 = 64
 
-  /// What is wrong.
   package let problem: Problem
-  /// The command that it is about; nil before one was named.
+  /// The command being parsed, or nil if the error came before the command.
   package let command: Command?
 
-  /// Makes an error.
   init(_ problem: Problem, in command: Command?) {
     self.problem = problem
     self.command = command
@@ -51,14 +44,14 @@ package struct UsageError: Error, Sendable, Equatable {
 }
 
 extension Program {
-  /// The words for a usage error: one line, and a line of help, which is another than where the manual is if one is given.
+  /// The diagnostic for a usage error; if there is no specific help, it shows `manual` or refers to `--help`.
   package func diagnostic(for error: UsageError, help manual: String? = nil) -> Diagnostic {
     let manual =
       manual ?? "see `\(([name, error.command?.name].compactMap { $0 } + ["--help"]).joined(separator: " "))`"
     let (message, help): (String, String?) =
       switch error.problem {
       case .missingCommand:
-        ("a command is missing", nil)
+        ("no command given", nil)
       case .unknownCommand(let word):
         ("unknown command `\(word)`", suggestion(for: word, among: commands.map(\.name)))
       case .unknownOption(let option, let argument):
@@ -72,37 +65,37 @@ extension Program {
         )
       case .missingValue(let option):
         (
-          "option `\(option.dashed)` needs a value",
-          "write `\(option.usage)`, or `\(option.usage.putting("=", for: " "))` if it begins with a dash"
+          "option `\(option.dashed)` requires a value",
+          "write `\(option.usage)`, or `\(option.usage.putting("=", for: " "))` if the value starts with a dash"
         )
       case .unexpectedValue(let option):
-        ("option `\(option.dashed)` takes no value", nil)
+        ("option `\(option.dashed)` doesn't accept a value", nil)
       case .invalidValue(let value, let owner, let choices):
         (
-          "`\(value)` is not a value of `\(owner)`, which is \(shortList(choices))",
+          "invalid value `\(value)` for `\(owner)`: expected \(shortList(choices))",
           suggestion(for: value, among: choices)
         )
       case .invalidAmount(let value, let owner):
-        ("`\(value)` is not a value of `\(owner)`, which is an amount of bytes", "write it like `500k`, `2m` or `1g`")
+        ("invalid size `\(value)` for `\(owner)`", "use a size in bytes, such as `500k`, `2m` or `1g`")
       case .invalidDuration(let value, let owner):
-        ("`\(value)` is not a value of `\(owner)`, which is a time", "write it like `90s`, `15m` or `1h30m`")
+        ("invalid duration `\(value)` for `\(owner)`", "use a duration such as `90s`, `15m` or `1h30m`")
       case .repeated(let option):
-        ("option `\(option.dashed)` is given more than once", "leave all but one of them out")
+        ("option `\(option.dashed)` was given more than once", "give it only once")
       case .required(let option):
-        ("option `\(option.dashed)` is missing", "add `\(option.usage)`")
+        ("missing required option `\(option.dashed)`", "add `\(option.usage)`")
       case .needs(let option, let other):
-        ("option `\(option.dashed)` needs `\(other.dashed)`", "add `\(other.usage)`")
+        ("option `\(option.dashed)` requires `\(other.dashed)`", "add `\(other.usage)`")
       case .excludes(let option, let other):
-        ("options `\(option.dashed)` and `\(other.dashed)` exclude each other", "leave one of them out")
+        ("options `\(option.dashed)` and `\(other.dashed)` can't be used together", "remove one of them")
       case .missingOperand(let operand):
-        ("operand \(operand.name) is missing", nil)
+        ("missing argument \(operand.name)", nil)
       case .extraOperand(let word):
-        ("unexpected operand `\(word)`", nil)
+        ("unexpected argument `\(word)`", nil)
       }
     return Diagnostic(.error, .usage, message, at: nil, help: help ?? manual)
   }
 
-  /// Names what was meant: the nearest name, or the only one that the word abbreviates.
+  /// Suggests the closest name, or the only name that starts with `word`.
   private func suggestion(for word: String, among names: [String], prefix: String = "") -> String? {
     let longer = names.filter { !word.isEmpty && $0.begins(with: word) }
     let meant = nearest(to: word, in: names) ?? (longer.count == 1 ? longer.first : nil)

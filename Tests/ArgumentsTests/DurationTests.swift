@@ -4,12 +4,12 @@ import Testing
 
 @Suite struct DurationTests {
   @Test(arguments: [("90s", 90), ("15m", 900), ("2h", 7200), ("1h30m", 5400), ("0s", 0), ("168h", 604_800)])
-  func `a time has a number before each unit`(_ text: String, _ seconds: Int) {
+  func `a duration is a sequence of numbers with units`(_ text: String, _ seconds: Int) {
     #expect(Arguments.seconds(in: text) == seconds)
   }
 
   @Test(arguments: ["", "15", "m", "1.5h", "-5s", "30m1h", "5m5m", "5m 5s", "169h", "99999999999999999999s"])
-  func `anything else is none, and so is more than a week`(_ text: String) {
+  func `invalid durations and those over a week are rejected`(_ text: String) {
     #expect(Arguments.seconds(in: text) == nil)
   }
 }

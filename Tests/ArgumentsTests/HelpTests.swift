@@ -19,7 +19,7 @@ import Testing
           compose     Print the compose file of a node
           catalog     List the releases known
           completion  Print a completion script
-          help        Print the help of the program or of a command
+          help        Print help for the program or for a command
 
         Options:
               --color WHEN  Colour the output (auto, always or never; default: auto)
@@ -38,7 +38,7 @@ import Testing
     )
   }
 
-  @Test("A command's help says what the table says of its options, aligned and wrapped")
+  @Test("A command's help lists its options, aligned and wrapped")
   func command() {
     #expect(
       program.help(for: program.commands[0]) == """
@@ -48,21 +48,21 @@ import Testing
 
         Files are written to `DIR/CLUSTER/`.
 
-        Operands:
+        Arguments:
           PROFILE  A file, or NAME for `profiles/NAME.yaml`
 
         Options:
           -o, --output DIR         Write into DIR (default: output)
           -q, --quiet              Say nothing
-              --node ID            Take only the node with this id (needs `--stdout`)
-              --stdout             Print the user-data (not with `--check`)
+              --node ID            Take only the node with this id (requires `--stdout`)
+              --stdout             Print the user-data (conflicts with `--check`)
               --encoding ENCODING  Encode the user-data (plain, gzip, base64 or
                                    gzip+base64)
               --upstream FILE      Start from this compose file instead of the catalog's
                                    own: [docker-compose.yml] of any release
               --set PATH=VALUE     Set a value of the profile (repeatable)
-              --check              Write nothing, and fail when files differ (not with
-                                   `--stdout`)
+              --check              Write nothing, and fail when files differ (conflicts
+                                   with `--stdout`)
 
         Global options:
               --color WHEN  Colour the output (auto, always or never; default: auto)
@@ -81,13 +81,13 @@ import Testing
     )
   }
 
-  @Test("An option of several values says which there are, and how they are written")
+  @Test("A list option shows its choices and says that they are comma-separated")
   func choices() {
     #expect(
       program.help(for: program.commands[1]).contains(
         """
-              --delivery FORMS  What to write (launch-template, terraform,
-                                cloudformation; several with commas)
+              --delivery FORMS  What to write (comma-separated: launch-template,
+                                terraform, cloudformation)
 
         """
       )
@@ -95,7 +95,7 @@ import Testing
   }
 
   @Test(
-    "A usage line shows the operand's count and what is required",
+    "A usage line shows the operand and the required options",
     arguments: zip(
       program.commands,
       [
@@ -111,7 +111,7 @@ import Testing
     #expect(program.help(for: command).prefix { $0 != "\n" } == line)
   }
 
-  @Test("A hidden option is in no text that people read")
+  @Test("A hidden option appears in neither help nor the manual page")
   func hidden() {
     for command in program.commands {
       #expect(!program.help(for: command).contains("Print the manual page"))
@@ -119,7 +119,7 @@ import Testing
     #expect(!program.manualPage(date: "2026-01-31").contains("Print the manual page"))
   }
 
-  @Test("A label that is too long for its column stands on a line of its own")
+  @Test("A label that is too long for its column gets its own line")
   func longLabel() {
     let option = Option("a-name-that-goes-on-and-on", value: .init("VALUE"), "Short")
     let text = Program(name: "x", version: "1", summary: "S", commands: [], options: [option]).help(for: nil)

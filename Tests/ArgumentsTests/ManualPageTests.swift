@@ -6,18 +6,18 @@ import Testing
 @Suite(.waiting) struct ManualPageTests {
   private let page = program.manualPage(date: "2026-01-31")
 
-  @Test("The page carries the release's name, version and date")
+  @Test("The page header has the program's name, version and release date")
   func title() {
     let line = page.prefix { $0 != "\n" }
     #expect(line == #".TH KAFKA-CLOUD-INIT 1 2026-01-31 "kafka\-cloud\-init 1.2.3" "User Commands""#)
   }
 
-  @Test("A text that begins with a dot, has a backslash or backquotes is no request")
+  @Test("Leading dots, backslashes and backticks are escaped for roff")
   func escapes() {
     #expect(page.contains("\n\\&.hidden files and \\fBa\\eb\\fR are read as they are.\n"))
   }
 
-  @Test("A command shows its options with both forms in bold, the value and what the table says of it")
+  @Test("A command's options show both forms in bold, the value and the summary")
   func command() {
     #expect(
       page.contains(
@@ -38,7 +38,7 @@ import Testing
     )
   }
 
-  @Test("The examples of the program and of its commands are shown as they are typed")
+  @Test("Examples are shown exactly as they are typed")
   func examples() {
     #expect(
       page.hasSuffix(

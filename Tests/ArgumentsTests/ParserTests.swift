@@ -27,7 +27,7 @@ import Testing
     #expect(invocation.operands == ["dev"])
   }
 
-  @Test("A value may hold the sign that joins it to its option")
+  @Test("A value may contain an equals sign")
   func joined() throws {
     let invocation = try invocation("render dev --set=a=b=c --set d= -o=x")
     #expect(invocation.values(of: .set) == ["a=b=c", "d="])
@@ -49,14 +49,14 @@ import Testing
     #expect(invocation.values(of: .output).isEmpty)
   }
 
-  @Test("A value that is one of a type's cases is given as that case, and as its default when it isn't given")
+  @Test("A choice option returns its enum case, or the default if it is absent")
   func choice() throws {
     let delivery = Choice<Form>("delivery", value: "FORM", default: .terraform, "What to write")
     #expect(try invocation("compose dev --node 1 --delivery cloudformation").value(of: delivery) == .cloudformation)
     #expect(try invocation("compose dev --node 1").value(of: delivery) == .terraform)
   }
 
-  @Test("Values with commas between are given in their order, blanks behind a comma or none")
+  @Test("Comma-separated values keep their order, with or without spaces after the commas")
   func choices() throws {
     let words = ["compose", "dev", "--node", "1", "--delivery", "terraform, launch-template,cloudformation"]
     guard case .run(let invocation) = try program.parse(words) else { throw Failure(description: "no command") }
@@ -64,14 +64,14 @@ import Testing
     #expect(try self.invocation("compose dev --node 1").values(of: Choice.delivery) == nil)
   }
 
-  @Test("Flags bundle")
+  @Test("Short flags can be combined")
   func bundle() throws {
     #expect(try invocation("render -q dev --check").has(.quiet))
     #expect(try request("render -qh") == .help(program.commands[0]))
   }
 
   @Test(
-    "Operands keep their order, and a lone dash is one",
+    "Operands keep their order, and a lone dash is an operand",
     arguments: [
       ("render dev prod", ["dev", "prod"]),
       ("render - -q prod", ["-", "prod"]),
@@ -91,12 +91,12 @@ import Testing
     #expect(try invocation("render dev --upstream -").value(of: .upstream) == "-")
   }
 
-  @Test("A value that begins with a dash is taken when it is joined")
+  @Test("A value that starts with a dash is accepted after an equals sign")
   func dashedValue() throws {
     #expect(try invocation("render dev --output=-x").value(of: .output) == "-x")
   }
 
-  @Test("An option that replaces the operand is taken without one")
+  @Test("An option that replaces the operand makes the operand unnecessary")
   func replacement() throws {
     let invocation = try invocation("completion --page")
     #expect(invocation.has(.page))
@@ -104,7 +104,7 @@ import Testing
   }
 
   @Test(
-    "Help is given wherever it is asked for, whatever follows or is missing",
+    "Help is shown in any position, even if other arguments are missing or invalid",
     arguments: [
       ("--help", nil), ("-h", nil), ("help", nil), ("--color never -h", nil), ("help render", "render"),
       ("render --help", "render"), ("compose -h", "compose"), ("render a b --help --nonsense", "render"),
@@ -115,7 +115,7 @@ import Testing
     #expect(try request(words) == .help(program.commands.first { $0.name == command }))
   }
 
-  @Test("The version is given wherever it is asked for", arguments: ["--version", "render --version"])
+  @Test("The version is shown in any position", arguments: ["--version", "render --version"])
   func version(words: String) throws {
     #expect(try request(words) == .version)
   }

@@ -1,6 +1,6 @@
 import Arguments
 
-/// A table with one of each thing that a table can say.
+/// A sample program that uses every feature of `Program`.
 let program = Program(
   name: "kafka-cloud-init",
   version: "1.2.3",
@@ -37,7 +37,6 @@ let program = Program(
   examples: [Example("render prod", "Write the files of `profiles/prod.yaml`")]
 )
 
-/// What may be delivered.
 enum Form: String, CaseIterable {
   case launchTemplate = "launch-template"
   case terraform

@@ -3,13 +3,13 @@ import Arguments
 import Testing
 
 @Suite struct UsageErrorTests {
-  private static let valueHelp = "write `--output DIR`, or `--output=DIR` if it begins with a dash"
+  private static let valueHelp = "write `--output DIR`, or `--output=DIR` if the value starts with a dash"
 
   @Test(
-    "Every kind of bad usage has a line that names it and a line that helps",
+    "Every usage error has a message and help",
     arguments: [
-      ("", "a command is missing", "see `kafka-cloud-init --help`"),
-      ("--color never", "a command is missing", "see `kafka-cloud-init --help`"),
+      ("", "no command given", "see `kafka-cloud-init --help`"),
+      ("--color never", "no command given", "see `kafka-cloud-init --help`"),
       ("rendr dev", "unknown command `rendr`", "did you mean `render`?"),
       ("xyzzy", "unknown command `xyzzy`", "see `kafka-cloud-init --help`"),
       ("''", "unknown command ``", "see `kafka-cloud-init --help`"),
@@ -23,58 +23,58 @@ import Testing
       ("render dev -stdout", "unknown option `-s` in `-stdout`", "did you mean `--stdout`?"),
       ("--check render", "unknown option `--check`", "see `kafka-cloud-init --help`"),
       ("completion --pag x", "unknown option `--pag`", "see `kafka-cloud-init completion --help`"),
-      ("render dev --output", "option `--output` needs a value", valueHelp),
-      ("render dev -o --check", "option `--output` needs a value", valueHelp),
-      ("render dev --output=", "option `--output` needs a value", valueHelp),
-      ("render dev -o ''", "option `--output` needs a value", valueHelp),
+      ("render dev --output", "option `--output` requires a value", valueHelp),
+      ("render dev -o --check", "option `--output` requires a value", valueHelp),
+      ("render dev --output=", "option `--output` requires a value", valueHelp),
+      ("render dev -o ''", "option `--output` requires a value", valueHelp),
       (
-        "render dev --set", "option `--set` needs a value",
-        "write `--set PATH=VALUE`, or `--set=PATH=VALUE` if it begins with a dash"
+        "render dev --set", "option `--set` requires a value",
+        "write `--set PATH=VALUE`, or `--set=PATH=VALUE` if the value starts with a dash"
       ),
-      ("render dev --check=yes", "option `--check` takes no value", "see `kafka-cloud-init render --help`"),
-      ("render --help=yes", "option `--help` takes no value", "see `kafka-cloud-init render --help`"),
+      ("render dev --check=yes", "option `--check` doesn't accept a value", "see `kafka-cloud-init render --help`"),
+      ("render --help=yes", "option `--help` doesn't accept a value", "see `kafka-cloud-init render --help`"),
       (
         "render dev --encoding gzp",
-        "`gzp` is not a value of `--encoding`, which is plain, gzip, base64 or gzip+base64", "did you mean `gzip`?"
+        "invalid value `gzp` for `--encoding`: expected plain, gzip, base64 or gzip+base64", "did you mean `gzip`?"
       ),
       (
         "render dev --color=sometimes",
-        "`sometimes` is not a value of `--color`, which is auto, always or never",
+        "invalid value `sometimes` for `--color`: expected auto, always or never",
         "see `kafka-cloud-init render --help`"
       ),
       (
         "compose dev --node 1 --delivery terrafrom",
-        "`terrafrom` is not a value of `--delivery`, which is launch-template, terraform or cloudformation",
+        "invalid value `terrafrom` for `--delivery`: expected launch-template, terraform or cloudformation",
         "did you mean `terraform`?"
       ),
       (
         "compose dev --node 1 --delivery launch-template,terraform]",
-        "`terraform]` is not a value of `--delivery`, which is launch-template, terraform or cloudformation",
+        "invalid value `terraform]` for `--delivery`: expected launch-template, terraform or cloudformation",
         "did you mean `terraform`?"
       ),
       (
         "compose dev --node 1 --delivery terraform,",
-        "`` is not a value of `--delivery`, which is launch-template, terraform or cloudformation",
+        "invalid value `` for `--delivery`: expected launch-template, terraform or cloudformation",
         "see `kafka-cloud-init compose --help`"
       ),
-      ("completion bsh", "`bsh` is not a value of `SHELL`, which is bash, zsh or fish", "did you mean `bash`?"),
+      ("completion bsh", "invalid value `bsh` for `SHELL`: expected bash, zsh or fish", "did you mean `bash`?"),
       (
         "help rendr",
-        "`rendr` is not a value of `COMMAND`, which is render, compose, catalog or completion", "did you mean `render`?"
+        "invalid value `rendr` for `COMMAND`: expected render, compose, catalog or completion", "did you mean `render`?"
       ),
-      ("render dev -o a --output=b", "option `--output` is given more than once", "leave all but one of them out"),
-      ("render dev -qq", "option `--quiet` is given more than once", "leave all but one of them out"),
-      ("compose dev", "option `--node` is missing", "add `--node ID`"),
-      ("render dev --node 2", "option `--node` needs `--stdout`", "add `--stdout`"),
+      ("render dev -o a --output=b", "option `--output` was given more than once", "give it only once"),
+      ("render dev -qq", "option `--quiet` was given more than once", "give it only once"),
+      ("compose dev", "missing required option `--node`", "add `--node ID`"),
+      ("render dev --node 2", "option `--node` requires `--stdout`", "add `--stdout`"),
       (
-        "render dev --check --stdout", "options `--stdout` and `--check` exclude each other", "leave one of them out"
+        "render dev --check --stdout", "options `--stdout` and `--check` can't be used together", "remove one of them"
       ),
-      ("render", "operand PROFILE is missing", "see `kafka-cloud-init render --help`"),
-      ("completion", "operand SHELL is missing", "see `kafka-cloud-init completion --help`"),
-      ("compose dev prod --node=1", "unexpected operand `prod`", "see `kafka-cloud-init compose --help`"),
-      ("catalog dev", "unexpected operand `dev`", "see `kafka-cloud-init catalog --help`"),
-      ("help render compose", "unexpected operand `compose`", "see `kafka-cloud-init help --help`"),
-      ("completion --page bash", "unexpected operand `bash`", "see `kafka-cloud-init completion --help`"),
+      ("render", "missing argument PROFILE", "see `kafka-cloud-init render --help`"),
+      ("completion", "missing argument SHELL", "see `kafka-cloud-init completion --help`"),
+      ("compose dev prod --node=1", "unexpected argument `prod`", "see `kafka-cloud-init compose --help`"),
+      ("catalog dev", "unexpected argument `dev`", "see `kafka-cloud-init catalog --help`"),
+      ("help render compose", "unexpected argument `compose`", "see `kafka-cloud-init help --help`"),
+      ("completion --page bash", "unexpected argument `bash`", "see `kafka-cloud-init completion --help`"),
     ]
   )
   func texts(words: String, message: String, help: String) throws {
@@ -86,7 +86,7 @@ import Testing
     #expect(diagnostic.id == .usage)
   }
 
-  @Test("Bad usage ends the program with EX_USAGE of sysexits.h")
+  @Test("A usage error exits with EX_USAGE from sysexits.h")
   func exitCode() {
     #expect(UsageError.exitCode == 64)
   }
