@@ -1,20 +1,16 @@
-/// What may be done with some of Kafka's resources: entries of its access control lists that allow.
+/// A set of Kafka ACL entries that allow operations on a resource.
 ///
-/// The words are those of org.apache.kafka.common (`ResourceType`, `AclOperation`), and so is which operations a resource
-/// has (`supportedOperations` of AclEntry in github.com/apache/kafka).
+/// The names follow `ResourceType` and `AclOperation` in org.apache.kafka.common. The valid operations for each
+/// resource come from `supportedOperations` in AclEntry (github.com/apache/kafka).
 package struct ACL: Sendable, Equatable {
-  /// A kind of resource.
   package enum Resource: String, Sendable, CaseIterable {
-    /// Topics.
     case topic
-    /// Consumer groups.
+    /// A consumer group.
     case group
-    /// The ids of transactional producers.
     case transactionalID = "transactional_id"
-    /// The cluster as a whole.
     case cluster
 
-    /// What can be done with it.
+    /// The operations that are valid for this resource type.
     package var operations: [Operation] {
       switch self {
       case .topic: [.all, .alter, .alterConfigs, .create, .delete, .describe, .describeConfigs, .read, .write]
@@ -25,7 +21,7 @@ package struct ACL: Sendable, Equatable {
       }
     }
 
-    /// What a client does with it that reads and writes; nothing of the cluster.
+    /// The default operations, which let a client produce and consume; there are none for the cluster resource.
     package var usualOperations: [Operation] {
       switch self {
       case .topic: [.read, .write]
@@ -36,49 +32,39 @@ package struct ACL: Sendable, Equatable {
     }
   }
 
-  /// What can be done with a resource.
   package enum Operation: String, Sendable, CaseIterable {
-    /// Everything.
     case all = "All"
-    /// Change it; of the cluster, its ACLs and users too.
+    /// On the cluster resource, this includes changing ACLs and users.
     case alter = "Alter"
-    /// Change its configuration.
     case alterConfigs = "AlterConfigs"
-    /// What brokers do among themselves.
+    /// Inter-broker requests.
     case clusterAction = "ClusterAction"
-    /// Make it.
     case create = "Create"
-    /// Delete it.
     case delete = "Delete"
-    /// See it.
     case describe = "Describe"
-    /// See its configuration.
     case describeConfigs = "DescribeConfigs"
-    /// Write with an idempotent producer, which is a right of its own up to Kafka 2.7 (KIP-679).
+    /// Required by idempotent producers up to Kafka 2.7 (KIP-679).
     case idempotentWrite = "IdempotentWrite"
-    /// Read from it.
     case read = "Read"
-    /// Write to it.
     case write = "Write"
   }
 
-  /// Whether it lets somebody see every topic: who may read, write, delete or change one sees it (AclAuthorizer and
-  /// StandardAuthorizer of github.com/apache/kafka).
+  /// Whether the ACL makes every topic visible.
+  ///
+  /// Read, Write, Delete and Alter all imply Describe (AclAuthorizer and StandardAuthorizer in
+  /// github.com/apache/kafka).
   package var showsAllTopics: Bool {
     resource == .topic && name == "*"
       && operations.contains { [.all, .alter, .delete, .describe, .read, .write].contains($0) }
   }
 
-  /// The kind of resource.
   package let resource: Resource
-  /// Its name, or what the names begin with; `*` stands for all, and the cluster has none.
+  /// The resource name or prefix, or `*` for all; unused for the cluster resource.
   package let name: String
-  /// Whether `name` is what names begin with.
+  /// Whether `name` is a prefix.
   package let isPrefix: Bool
-  /// What may be done.
   package let operations: [Operation]
 
-  /// Makes an entry.
   package init(_ resource: Resource, _ operations: [Operation], on name: String = "*", isPrefix: Bool = false) {
     self.resource = resource
     self.name = name
@@ -86,10 +72,11 @@ package struct ACL: Sendable, Equatable {
     self.operations = operations
   }
 
-  /// The arguments of each `kafka-acls --add` that gives some to a principal such as `User:orders`, with blanks between: one
-  /// for all that allow the same, since each starts a Java.
+  /// The space-separated arguments for each `kafka-acls --add` call that gives `acls` to a principal such as
+  /// `User:orders`.
   ///
-  /// Kafka refuses a denied operation, also where another right allows it.
+  /// ACLs with the same operations share one call, because each call starts a JVM. In Kafka, a deny ACL overrides any
+  /// allow ACL.
   package static func arguments(for principal: String, _ acls: [ACL], areDenied: Bool = false) -> [String] {
     var rest = acls
     var lines: [String] = []

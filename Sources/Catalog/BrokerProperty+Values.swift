@@ -1,13 +1,13 @@
 import Text
 
-/// What Kafka takes for a property, and what it refuses to start with.
+/// Validates property values the way Kafka does at startup.
 extension BrokerProperty {
   private static let descriptions = [
-    "boolean": "`true` or `false`", "int": "a whole number of 32 bits", "long": "a whole number of 64 bits",
-    "short": "a whole number of 16 bits", "double": "a number",
+    "boolean": "`true` or `false`", "int": "a 32-bit integer", "long": "a 64-bit integer",
+    "short": "a 16-bit integer", "double": "a number",
   ]
 
-  /// What a value should be that isn't of the property's type; nil for one that is.
+  /// A description of the expected type, or nil if `value` already has that type.
   package func typeWanted(insteadOf value: String) -> String? {
     let isOfType =
       switch type {
@@ -15,14 +15,14 @@ extension BrokerProperty {
       case "int": Int32(value) != nil
       case "long": Int64(value) != nil
       case "short": Int16(value) != nil
-      // Swift and Java read the same decimal numbers; each has spellings of its own for infinity and in other bases.
+      // Swift and Java parse decimal numbers alike, but differ on infinity and other bases, so allow only decimals.
       case "double": Double(value) != nil && value.utf8.allSatisfy { "0123456789.+-eE".utf8.contains($0) }
       default: true
       }
     return isOfType ? nil : Self.descriptions[type] ?? type
   }
 
-  /// What a value of the right type should be that Kafka refuses all the same; nil for one that it takes.
+  /// A description of the allowed values, or nil if Kafka accepts `value`, which must already have the right type.
   package func valueWanted(insteadOf value: String) -> String? {
     switch values {
     case .any:
@@ -35,7 +35,7 @@ extension BrokerProperty {
       }
       return isTaken ? nil : ranges.map(\.text).joined(separator: " or ")
     case .choice(let words):
-      // Kafka cuts a list at its commas, with the blanks round them (ConfigDef.parseType).
+      // Kafka splits a list at commas and ignores the spaces around them (ConfigDef.parseType).
       let isList = type == "list"
       let chosen = isList ? value.split(at: ",").map { $0.putting("", for: " ") } : [value]
       if chosen.allSatisfy(words.contains) { return nil }
@@ -45,9 +45,9 @@ extension BrokerProperty {
 }
 
 extension BrokerProperty.Values.Range {
-  /// The range in a sentence.
+  /// The range as a phrase for an error message.
   ///
-  /// One without a least ends at a number that stands for "no bound", as every lower one does.
+  /// A range with no minimum ends at a sentinel that means "unlimited", so only that sentinel is shown.
   fileprivate var text: String {
     switch (least, most) {
     case (let least?, let most?): least == most ? least : "\(least) to \(most)"

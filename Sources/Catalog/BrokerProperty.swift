@@ -1,24 +1,23 @@
 import Text
 
-/// A property of the Kafka broker, as Kafka's own KafkaConfig defines it for some of its versions.
+/// A Kafka broker property, as KafkaConfig defines it for a range of Kafka versions.
 package struct BrokerProperty: Sendable {
-  /// What its value may be beside its type.
+  /// Restrictions on the value in addition to its type.
   package enum Values: Sendable, Equatable {
-    /// Whatever the type allows.
+    /// Any value of the right type.
     case any
-    /// A number in one of these ranges, from the lowest on.
+    /// A number in one of these ranges, which are in ascending order.
     case ranges([Range])
-    /// One of these words, or for a list any of them.
+    /// One of these strings, or any combination of them for a list property.
     case choice([String])
 
-    /// Numbers that are no less than the one and no more than the other.
+    /// An inclusive numeric range.
     package struct Range: Sendable, Equatable {
-      /// The least; nil where there is none.
+      /// The minimum, or nil if there is none.
       package let least: String?
-      /// The most; nil where there is none.
+      /// The maximum, or nil if there is none.
       package let most: String?
 
-      /// Makes a range of its ends.
       package init(least: String?, most: String?) {
         self.least = least
         self.most = most
@@ -26,26 +25,22 @@ package struct BrokerProperty: Sendable {
     }
   }
 
-  /// Its name.
   package let name: String
-  /// Its type, by Kafka's name for it.
+  /// Kafka's name for the type, such as `int` or `list`.
   package let type: String
   /// The first version with this definition.
   package let first: KafkaVersion
-  /// The last version with it; nil when the newest version that the program knows has it.
+  /// The last version with this definition, or nil if it still applies in the newest known version.
   package let last: KafkaVersion?
-  /// What its value may be.
   package let values: Values
 }
 
-/// A version of Apache Kafka, without its patch level.
+/// An Apache Kafka version without its patch number.
 package struct KafkaVersion: Sendable, Comparable, CustomStringConvertible {
-  /// The first number.
   package let major: Int
-  /// The second.
   package let minor: Int
 
-  /// Reads a version such as `2.3` or `2.3.1`.
+  /// Parses a version such as `2.3` or `2.3.1`.
   package init?(_ text: some StringProtocol) {
     let text = String(text)
     let first = text.before(".")
@@ -55,25 +50,22 @@ package struct KafkaVersion: Sendable, Comparable, CustomStringConvertible {
     self.minor = minor
   }
 
-  /// The version as Kafka writes it.
   package var description: String { "\(major).\(minor)" }
 
-  /// Whether a version came out before another.
   package static func < (one: Self, other: Self) -> Bool { (one.major, one.minor) < (other.major, other.minor) }
 
-  /// The version that came after it: 3.0 after 2.8, and 4.0 after 3.9.
+  /// The next version, such as 3.0 after 2.8 and 4.0 after 3.9.
   package var next: Self {
     let endsMajor = Self.lastMinors[major] == minor
     return Self(endsMajor ? major + 1 : major, endsMajor ? 0 : minor + 1)
   }
 
-  /// Whether Kafka has had such a version, or may have.
+  /// Whether this version has been released or could still be.
   package var exists: Bool { minor <= (Self.lastMinors[major] ?? .max) }
 
-  /// The last version of each number that has had its last.
+  /// The final minor version of each completed major version.
   private static let lastMinors = [0: 11, 1: 1, 2: 8, 3: 9]
 
-  /// Makes a version of its numbers.
   package init(_ major: Int, _ minor: Int) {
     self.major = major
     self.minor = minor
@@ -81,47 +73,46 @@ package struct KafkaVersion: Sendable, Comparable, CustomStringConvertible {
 }
 
 extension BrokerProperty {
-  /// The definitions that one version of Kafka has.
+  /// The broker properties of one Kafka version.
   package struct Known: Sendable {
     private let version: KafkaVersion
 
-    /// Makes the list of a version.
     package init(to version: KafkaVersion) { self.version = version }
 
-    /// The definition of a name; nil where the version has none.
+    /// The property's definition, or nil if this version doesn't have it.
     package subscript(name: String) -> BrokerProperty? {
       BrokerProperty.definitions(of: name).last { $0.isKnown(to: version) }
     }
 
-    /// All names, in their order.
+    /// All property names, sorted.
     package var names: [String] { BrokerProperty.all.filter { $0.isKnown(to: version) }.map(\.name).sorted() }
   }
 
-  /// Every definition of the property with a name, the earliest version first; empty if no version has the property.
+  /// Every definition of the named property, oldest first; empty if no Kafka version has it.
   ///
-  /// Only these lines of the table are read: to read all takes longer than the rest of a profile.
+  /// Only the matching lines are parsed, because parsing the whole table takes longer than reading a profile.
   package static func definitions(of name: String) -> [BrokerProperty] {
     table.split(at: "\n\(name) ", omittingEmptySubsequences: false).dropFirst()
       .compactMap { BrokerProperty(line: "\(name) \($0.before("\n"))") }
       .filter { $0.name.isSame(as: name) }
   }
 
-  /// Whether a version of Kafka has this definition.
+  /// Whether this definition applies to the given Kafka version.
   package func isKnown(to version: KafkaVersion) -> Bool {
     first <= version && (last.map { version <= $0 } ?? true)
   }
 
-  /// Every definition of every version: those of KafkaConfig, in the order of the names and then of the versions, and
-  /// those of other parts of the broker.
+  /// All definitions: first those from KafkaConfig, sorted by name and version, then those from other broker
+  /// components.
   package static let all: [BrokerProperty] = table.split(at: "\n").compactMap(BrokerProperty.init)
 
-  private static let table = "\n\(Table.brokerProperties)\(readElsewhere)\n"
+  private static let table = "\n\(Table.brokerProperties)\(definedElsewhere)\n"
 
-  /// Properties that KafkaConfig doesn't define and other parts of the broker read.
+  /// Properties that KafkaConfig doesn't define but that other broker components read.
   ///
-  /// Source: the classes SimpleAclAuthorizer, AclAuthorizer, StandardAuthorizer, AbstractConfig and JmxReporter in the
-  /// jars of each version.
-  private static let readElsewhere = """
+  /// Source: the classes SimpleAclAuthorizer, AclAuthorizer, StandardAuthorizer, AbstractConfig and JmxReporter in each
+  /// version's jars.
+  private static let definedElsewhere = """
     allow.everyone.if.no.acl.found boolean 2.3-
     authorizer.zookeeper.connection.timeout.ms int 2.3-3.9
     authorizer.zookeeper.max.in.flight.requests int 2.3-3.9
@@ -135,15 +126,16 @@ extension BrokerProperty {
     super.users string 2.3-
     """
 
-  /// Whether a version of Kafka hands a property on to what reads names of its own behind a beginning such as
-  /// `config.providers.`.
+  /// Whether the property has a prefix, such as `config.providers.`, that Kafka passes to a plugin or other component.
   package static func isHandedOn(_ name: String, byKafka version: KafkaVersion) -> Bool {
-    beginnings.contains { $0.isKnown(to: version) && name.begins(with: $0.name) && name != $0.name }
+    prefixes.contains { $0.isKnown(to: version) && name.begins(with: $0.name) && name != $0.name }
   }
 
-  /// Source: the classes AclAuthorizer, AbstractConfig, KafkaServer and RemoteLogManagerConfig in the jars of each
-  /// version; up to 2.5 Confluent wraps Kafka in what reads `confluent.support.` (bin/kafka-server-start.sh).
-  private static let beginnings = """
+  /// Property prefixes that Kafka passes to other components.
+  ///
+  /// Source: the classes AclAuthorizer, AbstractConfig, KafkaServer and RemoteLogManagerConfig in each version's jars.
+  /// Up to Kafka 2.5, Confluent's wrapper reads `confluent.support.` (bin/kafka-server-start.sh).
+  private static let prefixes = """
     authorizer.zookeeper. string 2.5-3.9
     config.providers. string 2.3-
     confluent.support. string 2.3-2.5
@@ -152,7 +144,7 @@ extension BrokerProperty {
     rsm.config. string 3.6-
     """.split(at: "\n").compactMap(BrokerProperty.init)
 
-  /// Reads a line of the table: name, type, versions, values.
+  /// Parses a table row: name, type, versions and allowed values.
   private init?(line: Substring) {
     let words = line.split(at: " ")
     guard words.count >= 3 else { return nil }

@@ -1,32 +1,32 @@
 import Text
 
-/// A pair of broker properties of which one bounds the other, as Kafka's own KafkaConfig has it for some of its versions.
+/// A KafkaConfig constraint that one broker property must not exceed another, in a range of Kafka versions.
 package struct BrokerPropertyRelation: Sendable {
-  /// A property, and what it is when it isn't set.
+  /// A property and its default value.
   package struct Side: Sendable {
-    /// The property's name.
     package let name: String
-    /// Its value by default.
+    /// The default value.
     package let standard: Int
   }
 
-  /// The property that must not be more than the other.
+  /// The property that must not be greater than `large`.
   package let small: Side
-  /// The property that must not be less than the other.
+  /// The property that must not be less than `small`.
   package let large: Side
-  /// Whether the two must not be equal either.
+  /// Whether equal values are also rejected.
   package let isStrict: Bool
-  /// The highest value of the large one that bounds nothing, such as -1 for "never"; nil where every value does.
+  /// Values of `large` up to this one, such as -1 for "never", disable the constraint; nil if it always applies.
   package let unbounded: Int?
 
-  /// The relations that some properties have in a version of Kafka, with each other or with more.
+  /// The constraints in a Kafka version that involve any of the named properties.
   package static func relations(of names: [String], inKafka version: KafkaVersion) -> [BrokerPropertyRelation] {
     Table.brokerPropertyRelations.split(at: "\n").filter { line in names.contains { line.includes($0) } }
       .compactMap { BrokerPropertyRelation($0, ofKafka: version) }
   }
 
-  /// Reads a line of the table: versions, the small one, its default, `<` or `<=`, the large one, its default, and perhaps
-  /// `unless` and a value.
+  /// Parses a table row of the form `VERSIONS SMALL DEFAULT OPERATOR LARGE DEFAULT [unless VALUE]`.
+  ///
+  /// The operator is `<` or `<=`.
   private init?(_ line: Substring, ofKafka version: KafkaVersion) {
     let words = line.split(at: " ")
     let versions = words[0].split(at: "-").map { KafkaVersion($0) }

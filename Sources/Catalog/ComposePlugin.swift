@@ -1,8 +1,8 @@
-/// Docker Compose for instances whose distribution has no package of it.
+/// Docker Compose for distributions that don't package it.
 package enum ComposePlugin {
-  /// The image that holds the program alone, for every architecture of the catalog.
+  /// An image that contains only the Compose binary, for every supported architecture.
   ///
-  /// Source: the image's tag `v2.40.3` on Docker Hub (github.com/docker/compose, `Dockerfile`, target `binary`).
+  /// Source: the tag `v2.40.3` on Docker Hub (github.com/docker/compose, `Dockerfile`, target `binary`).
   package static let image =
     "docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf"
 }

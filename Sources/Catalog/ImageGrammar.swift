@@ -1,24 +1,24 @@
 import Text
 
-/// The grammar of a reference to an image: `[registry/]name[:tag][@digest]`.
+/// Validates image references of the form `[registry/]name[:tag][@digest]`.
 ///
-/// Source: reference/reference.go and regexp.go of github.com/distribution/reference, which Docker and Compose read
-/// references with.
+/// Source: reference/reference.go and regexp.go in github.com/distribution/reference, the parser that Docker and
+/// Compose use.
 package enum ImageGrammar {
-  /// How to mend the reference; nil when the grammar allows it, and it says which image, by a tag or a digest.
+  /// Help for fixing the reference, or nil if it is valid and has a tag or digest.
   package static func faultOrMissingTag(in text: String) -> String? {
     if let fault = fault(in: text) { return fault }
     let reference = ImageReference(text)
     return reference.tag == nil && reference.digest == nil
-      ? "write it as repository:tag, such as confluentinc/cp-kafka:5.3.1" : nil
+      ? "use the form repository:tag, such as confluentinc/cp-kafka:5.3.1" : nil
   }
 
-  /// How to mend the reference; nil when the grammar allows it.
+  /// Help for fixing the reference, or nil if it is valid.
   package static func fault(in text: String) -> String? {
     let bytes = Array(text.utf8)
-    guard bytes.allSatisfy({ (0x21...0x7E).contains($0) }) else { return "use ASCII characters without blanks" }
+    guard bytes.allSatisfy({ (0x21...0x7E).contains($0) }) else { return "use only ASCII characters, with no spaces" }
     let atSigns = bytes.split(separator: UInt8(ascii: "@"), omittingEmptySubsequences: false)
-    if atSigns.count > 2 { return "write one digest, behind one `@`" }
+    if atSigns.count > 2 { return "use a single `@`, followed by the digest" }
     var name = atSigns[0]
     var tag: ArraySlice<UInt8>?
     // A colon before the last slash belongs to the registry's port.
@@ -33,11 +33,11 @@ package enum ImageGrammar {
   }
 
   private static func fault(inName name: ArraySlice<UInt8>) -> String? {
-    if name.count > 255 { return "the name before tag and digest can have 255 characters" }
+    if name.count > 255 { return "shorten the name to 255 characters, not counting the tag and digest" }
     var parts = name.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
-    if parts.contains(where: \.isEmpty) { return "write a name before the tag, and one between slashes" }
-    // What Docker takes for a registry: it has a dot or a port, or is localhost. Docker would also take a name with
-    // capitals for one, and find no host of that name.
+    if parts.contains(where: \.isEmpty) { return "add the missing name before the tag or between the slashes" }
+    // Docker treats the first component as a registry if it has a dot or a port, or is localhost. It does the same for
+    // a component with uppercase letters, but then fails to resolve that host.
     if parts.count > 1,
       parts[0].contains(where: { ".:[".utf8.contains($0) }) || parts[0].elementsEqual("localhost".utf8),
       let fault = fault(inRegistry: parts.removeFirst())
@@ -46,15 +46,15 @@ package enum ImageGrammar {
     }
     for part in parts {
       if part.contains(where: isCapital) {
-        return "write the name in lower case; only a registry's and a tag can have capitals"
+        return "write the name in lowercase; only the registry and the tag can contain uppercase letters"
       }
       guard isPathComponent(part) else {
         return
-          "between slashes use lower-case letters and digits, with one `.`, one or two `_`, or some `-` between them"
+          "between slashes, use lowercase letters and digits, optionally separated by `.`, `_`, `__` or hyphens"
       }
     }
     if parts.count == 1, name.count == 64, name.allSatisfy(isHexadecimal) {
-      return "64 hexadecimal digits are the id of an image; write its name"
+      return "use the image's name; 64 hexadecimal digits are an image ID"
     }
     return nil
   }
@@ -65,13 +65,13 @@ package enum ImageGrammar {
       guard let end = registry.firstIndex(of: UInt8(ascii: "]")),
         registry[..<end].dropFirst().allSatisfy({ isHexadecimal($0) || isCapital($0) || $0 == UInt8(ascii: ":") }),
         registry[end...].count == 1 || registry[registry.index(after: end)] == UInt8(ascii: ":")
-      else { return "write an IPv6 address of a registry as [2001:db8::1]:5000" }
+      else { return "put the registry's IPv6 address in brackets, such as [2001:db8::1]:5000" }
       host = registry[registry.index(after: end)...]
       if host.isEmpty { return nil }
-      return isPort(host.dropFirst()) ? nil : "a registry's port is a number from 1 to 65535"
+      return isPort(host.dropFirst()) ? nil : "use a registry port from 1 to 65535"
     }
     if let colon = host.firstIndex(of: UInt8(ascii: ":")) {
-      if !isPort(host[(colon + 1)...]) { return "a registry's port is a number from 1 to 65535" }
+      if !isPort(host[(colon + 1)...]) { return "use a registry port from 1 to 65535" }
       host = host[..<colon]
     }
     let labels = host.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
@@ -79,7 +79,7 @@ package enum ImageGrammar {
       label.first.map(isAlphanumeric) == true && label.last.map(isAlphanumeric) == true
         && label.allSatisfy { isAlphanumeric($0) || $0 == UInt8(ascii: "-") }
     }
-    return areLabels ? nil : "a registry's name has letters, digits, and inner hyphens between its dots"
+    return areLabels ? nil : "use a valid host name for the registry: letters, digits and hyphens, separated by dots"
   }
 
   private static func isPort(_ digits: ArraySlice<UInt8>) -> Bool {
@@ -87,7 +87,7 @@ package enum ImageGrammar {
       && Int(String(decoding: digits, as: UTF8.self)).map { (1...65_535).contains($0) } == true
   }
 
-  /// `[a-z0-9]+` with a separator of `.`, `_`, `__` or any number of `-` between each two.
+  /// Matches runs of `[a-z0-9]+` separated by `.`, `_`, `__` or one or more `-`.
   private static func isPathComponent(_ part: ArraySlice<UInt8>) -> Bool {
     var separator: [UInt8] = []
     var isFirst = true
@@ -107,29 +107,29 @@ package enum ImageGrammar {
   }
 
   private static func fault(inTag tag: ArraySlice<UInt8>) -> String? {
-    if tag.contains(UInt8(ascii: ":")) { return "write one tag, behind one colon" }
-    if tag.isEmpty { return "write a tag behind the colon, such as 5.3.1" }
-    if tag.count > 128 { return "a tag can have 128 characters" }
+    if tag.contains(UInt8(ascii: ":")) { return "use a single colon, followed by the tag" }
+    if tag.isEmpty { return "add a tag after the colon, such as 5.3.1" }
+    if tag.count > 128 { return "shorten the tag to 128 characters" }
     let isWord = tag.allSatisfy { isAlphanumeric($0) || "_.-".utf8.contains($0) }
     if isWord && tag.first != UInt8(ascii: ".") && tag.first != UInt8(ascii: "-") { return nil }
-    return "a tag has letters, digits, `_`, `.` and `-`, and begins with none of the last two"
+    return "use only letters, digits, `_`, `.` and `-` in the tag, and don't start it with `.` or `-`"
   }
 
-  /// The algorithms that are registered, with how many hexadecimal digits each gives (OCI image specification,
-  /// "Registered Algorithms").
+  /// The digest algorithms and their lengths in hexadecimal digits (OCI image specification, "Registered Algorithms").
   private static let algorithms = [("sha256", 64), ("sha384", 96), ("sha512", 128)]
 
   private static func fault(inDigest digest: ArraySlice<UInt8>) -> String? {
     let parts = digest.split(separator: UInt8(ascii: ":"), maxSplits: 1, omittingEmptySubsequences: false)
     guard parts.count == 2, let algorithm = algorithms.first(where: { Array($0.0.utf8) == Array(parts[0]) }) else {
-      return "write a digest as sha256: with 64 hexadecimal digits, as `docker images --digests` prints it"
+      return "write the digest as `sha256:` followed by 64 hexadecimal digits, as printed by `docker images --digests`"
     }
     guard parts[1].count == algorithm.1 else {
       return
-        "a \(algorithm.0) digest has \(algorithm.1) hexadecimal digits, and this one has \(parts[1].count) characters"
+        "use exactly \(algorithm.1) hexadecimal digits for a \(algorithm.0) digest; this one has "
+        + "\(parts[1].count) characters"
     }
     if parts[1].allSatisfy(isHexadecimal) { return nil }
-    return "a digest has the digits 0 to 9 and a to f, in lower case"
+    return "use only 0 to 9 and lowercase a to f in the digest"
   }
 
   private static func isLower(_ byte: UInt8) -> Bool { byte.isLetter && !byte.isCapital }

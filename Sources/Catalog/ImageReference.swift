@@ -1,22 +1,19 @@
 import Text
 
-/// A container image's reference in its parts: `REPOSITORY[:TAG][@DIGEST]` (github.com/distribution/reference).
+/// A parsed image reference: `REPOSITORY[:TAG][@DIGEST]` (github.com/distribution/reference).
 package struct ImageReference: Sendable {
-  /// The registry, if one is named, and the path.
+  /// The path, including the registry if there is one.
   package let repository: String
-  /// The last part of the path, which an image keeps in every mirror.
+  /// The last path component, which stays the same in every mirror.
   package let name: String
-  /// The tag.
   package let tag: String?
-  /// The digest.
   package let digest: String?
 
-  /// Takes a reference apart.
   package init(_ text: some StringProtocol) {
     let bytes = Array(text.utf8)
     let at = bytes.firstIndex(of: UInt8(ascii: "@"))
     let tagged = bytes[..<(at ?? bytes.endIndex)]
-    // A colon before the last slash is that of a registry's port.
+    // A colon before the last slash belongs to the registry's port.
     let last = tagged.lastIndex(of: UInt8(ascii: "/")).map { $0 + 1 } ?? 0
     let colon = tagged[last...].firstIndex(of: UInt8(ascii: ":"))
     repository = String(decoding: tagged[..<(colon ?? tagged.endIndex)], as: UTF8.self)
@@ -25,23 +22,23 @@ package struct ImageReference: Sendable {
     digest = at.map { String(decoding: bytes[($0 + 1)...], as: UTF8.self) }
   }
 
-  /// The repository as Docker takes it, without the name of Docker Hub.
+  /// The repository without the implicit `docker.io/` prefix.
   package var path: String {
     let hub = "docker.io/"
     return repository.utf8.starts(with: hub.utf8)
       ? String(Substring(repository.utf8.dropFirst(hub.utf8.count))) : repository
   }
 
-  /// The parts of the tag between `.`, `-` and `_`.
+  /// The tag split at `.`, `-` and `_`.
   private var words: [Substring.UTF8View] {
     (tag ?? "")[...].utf8.split { ".-_".utf8.contains($0) }
   }
 
   private func says(_ word: String) -> Bool { words.contains { $0.elementsEqual(word.utf8) } }
 
-  /// Whether it stands for whatever image was last given that tag.
+  /// Whether the reference is a floating tag, which can point to a different image at any time.
   ///
-  /// Source: Docker's reference, "docker image tag", for `latest` where there is no tag; the others are those of
+  /// Sources: Docker's "docker image tag" reference for the default `latest`. The other tags are used by
   /// github.com/hleb-albau/kafka-manager-docker, github.com/provectus/kafka-ui and github.com/kafbat/kafka-ui.
   package var isMoving: Bool {
     if digest != nil { return false }
@@ -49,7 +46,7 @@ package struct ImageReference: Sendable {
     return versions.isEmpty && says("latest") || ["stable", "main", "master", "edge", "nightly"].contains(tag)
   }
 
-  /// The versions of three numbers in the tag, such as 8.3.0 in `prod-8.3.0-1-ubi9.amd64`; not dates.
+  /// The three-part versions in the tag, such as 8.3.0 in `prod-8.3.0-1-ubi9.amd64`, excluding dates.
   package var versions: [Version] {
     let runs = (tag ?? "").utf8.split { !Self.isDigit($0) && $0 != UInt8(ascii: ".") }
     return runs.compactMap { run in
@@ -60,13 +57,13 @@ package struct ImageReference: Sendable {
     }
   }
 
-  /// The version that the tag begins with, perhaps behind a `v`.
+  /// The version at the start of the tag, after an optional `v`.
   package var leadingVersion: Version? {
     let first = tag?.utf8.first { $0 != UInt8(ascii: "v") }
     return first.map(Self.isDigit) == true ? versions.first : nil
   }
 
-  /// The line that the tag names without a patch, as `8.3` does.
+  /// The release line, if the tag is a version without a patch number, such as `8.3`.
   package var line: (major: Int, minor: Int)? {
     let numbers = (tag ?? "").utf8.drop { $0 == UInt8(ascii: "v") }.split(
       separator: UInt8(ascii: "."),
@@ -78,7 +75,7 @@ package struct ImageReference: Sendable {
 
   private static func isDigit(_ byte: UInt8) -> Bool { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte) }
 
-  /// The architecture that the tag names.
+  /// The architecture mentioned in the tag, if any.
   package var architecture: Architecture? {
     if says("amd64") || says("x86_64") { return .x86_64 }
     return says("arm64") || says("aarch64") ? .aarch64 : nil

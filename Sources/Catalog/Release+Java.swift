@@ -1,13 +1,13 @@
 import Text
 
 extension Release {
-  /// The version of the Java in its images.
+  /// The major version of Java in the release's images.
   package var java: Int { line.java.split(at: " ").last.flatMap { Int($0) } ?? 8 }
 
-  /// An option of Java's with which the release's ends at once, and what to write in its place if there is anything.
+  /// The first JVM option in `text` that keeps this release's Java from starting, with help if there is a replacement.
   package func refusedJavaOption(in text: String) -> (option: String, help: String?)? {
     let options = text.split(at: " ")
-    // Java then passes over what it doesn't know.
+    // With this flag, the JVM ignores options it doesn't recognize.
     if options.contains(where: { $0 == "-XX:+IgnoreUnrecognizedVMOptions" }) { return nil }
     for option in options {
       let word = option.before("=").putting("", for: "-XX:+").putting("", for: "-XX:-").putting("", for: "-XX:")
@@ -22,9 +22,10 @@ extension Release {
     return nil
   }
 
-  /// Options that a Java took out, by the first of those above that refuses them; a `*` stands for all that begin so.
+  /// Removed JVM options, each with the first Java version we use that rejects it; a trailing `*` matches any suffix.
   ///
-  /// Source: `special_jvm_flags` and the flags themselves in github.com/openjdk at 11, 17, 21 and 25; each was tried with 17 and 25.
+  /// Source: `special_jvm_flags` and the flag definitions in github.com/openjdk at 11, 17, 21 and 25. Each was tested
+  /// with 17 and 25.
   private static let refusals: [(first: Int, names: [String], help: String?)] = [
     (
       11,
@@ -33,17 +34,17 @@ extension Release {
         "PrintTenuringDistribution",
         "PrintAdaptiveSizePolicy", "UseGCLogFileRotation", "NumberOfGCLogFiles", "GCLogFileSize",
       ],
-      "write `-Xlog:gc*:file=/var/log/kafka/gc.log:time,tags:filecount=10,filesize=100M`"
+      "use `-Xlog:gc*:file=/var/log/kafka/gc.log:time,tags:filecount=10,filesize=100M`"
     ),
-    (11, ["UseCGroupMemoryLimitForHeap"], "remove it: Java goes by the container's memory itself"),
-    (11, ["UseParNewGC", "UseCMSCompactAtFullCollection", "CMSIncrementalMode", "-Xincgc"], "write `-XX:+UseG1GC`"),
+    (11, ["UseCGroupMemoryLimitForHeap"], "remove it: Java detects the container's memory limit automatically"),
+    (11, ["UseParNewGC", "UseCMSCompactAtFullCollection", "CMSIncrementalMode", "-Xincgc"], "use `-XX:+UseG1GC`"),
     (
       11,
       ["UnlockCommercialFeatures", "-d64", "-Djava.endorsed.dirs", "-Djava.ext.dirs", "-Xbootclasspath/p:*"], nil
     ),
-    (17, ["UseConcMarkSweepGC", "CMS*", "UseCMS*"], "write `-XX:+UseG1GC`"),
-    (17, ["MaxPermSize", "PermSize"], "remove it: Java has no such memory since 8"),
-    (17, ["TraceClassLoading", "TraceClassUnloading"], "write `-Xlog:class+load,class+unload`"),
+    (17, ["UseConcMarkSweepGC", "CMS*", "UseCMS*"], "use `-XX:+UseG1GC`"),
+    (17, ["MaxPermSize", "PermSize"], "remove it: Java 8 dropped the permanent generation"),
+    (17, ["TraceClassLoading", "TraceClassUnloading"], "use `-Xlog:class+load,class+unload`"),
     (
       17,
       [
@@ -53,7 +54,10 @@ extension Release {
       ], nil
     ),
     (21, ["UseBiasedLocking", "BiasedLocking*"], nil),
-    (25, ["MaxRAMFraction", "MinRAMFraction", "InitialRAMFraction"], "write `-XX:MaxRAMPercentage=50` and the like"),
+    (
+      25, ["MaxRAMFraction", "MinRAMFraction", "InitialRAMFraction"],
+      "use the matching percentage option, such as `-XX:MaxRAMPercentage=50`"
+    ),
     (25, ["UseHugeTLBFS", "UseSHM", "-Djava.security.manager"], nil),
   ]
 }

@@ -1,36 +1,37 @@
-/// How a secured cluster of a release is told apart.
+/// Security features that differ between releases.
 extension Release {
-  /// The class that reads the ACLs.
+  /// The authorizer class that enforces ACLs.
   ///
-  /// Source: `core/src/main/scala/kafka/security` of github.com/apache/kafka at 2.3.1 and 2.4.0; KIP-801 for KRaft.
+  /// Sources: `core/src/main/scala/kafka/security` in github.com/apache/kafka at 2.3.1 and 2.4.0; KIP-801 for KRaft.
   package func authorizer(in mode: Mode) -> String {
     if mode == .kraft { return "org.apache.kafka.metadata.authorizer.StandardAuthorizer" }
     return number < Version(5, 4, 0)
       ? "kafka.security.auth.SimpleAclAuthorizer" : "kafka.security.authorizer.AclAuthorizer"
   }
 
-  /// Whether its brokers keep users of SCRAM; with KRaft they do since Kafka 3.5 (KAFKA-14084).
+  /// Whether brokers support SCRAM, which in KRaft mode requires Kafka 3.5 (KAFKA-14084).
   package func hasScram(in mode: Mode) -> Bool { mode == .zookeeper || Version(7, 5, 0) <= number }
 
-  /// Whether its brokers take users of SCRAM only from ZooKeeper (KIP-554, Kafka 2.7).
+  /// Whether SCRAM users can only be managed directly in ZooKeeper, as they were before Kafka 2.7 (KIP-554).
   package var hasUsersInZooKeeper: Bool { number < Version(6, 1, 0) }
 
-  /// Whether clients can come to a service of its cluster by HTTPS with a certificate.
+  /// Whether companion services can offer HTTPS with client certificates.
   ///
-  /// Of earlier ones the boot tells ZooKeeper of the users, and beside that there is no room for their certificates in the 16,384 bytes
-  /// that EC2 takes of user-data.
+  /// Older releases need extra boot code to create users in ZooKeeper, which leaves no space for these certificates
+  /// within EC2's 16,384-byte user-data limit.
   package var hasCertificatePorts: Bool { !hasUsersInZooKeeper }
 
-  /// Whether the Java of its images reads key stores that are encrypted with AES: seen with 11.0.13, and not with 11.0.10.
+  /// Whether the images' Java can read AES-encrypted key stores, which worked with 11.0.13 and failed with 11.0.10.
   package var readsAES: Bool { Version(7, 0, 0) <= number }
 
-  /// Whether its brokers take TLS 1.0 and 1.1 unless they are told (SslConfigs.java of Kafka 2.4 against 2.5).
+  /// Whether brokers accept TLS 1.0 and 1.1 by default (compare SslConfigs.java between Kafka 2.4 and 2.5).
   package var takesOldTLS: Bool { number < Version(5, 5, 0) }
 
-  /// Whether the image of its ZooKeeper has variables for TLS (zookeeper.properties.template of
-  /// github.com/confluentinc/kafka-images), and its brokers can ask by it (KIP-515, Kafka 2.5).
+  /// Whether both the ZooKeeper image (zookeeper.properties.template in github.com/confluentinc/kafka-images) and the
+  /// brokers (KIP-515, Kafka 2.5) support TLS for ZooKeeper.
   package var hasZooKeeperTLS: Bool { Version(5, 5, 0) <= number }
 
-  /// Whether an idempotent producer needs a right to the cluster, and not only to its topic (KIP-679, Kafka 2.8).
+  /// Whether an idempotent producer needs a cluster ACL in addition to its topic ACL, as it did before Kafka 2.8
+  /// (KIP-679).
   package var hasIdempotentWrite: Bool { number < Version(6, 2, 0) }
 }

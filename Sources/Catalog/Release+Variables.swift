@@ -1,12 +1,12 @@
 import Text
 
-/// How the images' scripts turn variables into properties.
+/// How the images' scripts convert environment variables to properties.
 extension Release {
-  /// Whether `__` and `___` in a variable's name stand for `_` and `-` in the property; otherwise properties with
-  /// those characters can't be set through a variable.
+  /// Whether `__` and `___` in a variable name become `_` and `-` in the property name.
   ///
-  /// Source: the version of docker-utils in each base Dockerfile of github.com/confluentinc/cp-docker-images and
-  /// common-docker; the longer forms came with v0.0.37.
+  /// If not, properties containing those characters can't be set through a variable. Source: the docker-utils version
+  /// in each base Dockerfile in github.com/confluentinc/cp-docker-images and common-docker; support was added in
+  /// v0.0.37.
   package var readsLongUnderscores: Bool { Self.longUnderscores.at(number) ?? true }
 
   private static let longUnderscores = History(
@@ -18,16 +18,16 @@ extension Release {
     (Version(5, 5, 2), true)
   )
 
-  /// Whether a `_` behind a part of one letter stays what it is: the pattern that looks for single ones takes the letters
-  /// round one with it, and so can't find the next.
+  /// Whether the `_` after a one-letter part of a name is left unconverted.
   ///
-  /// Source: `re` in base-java/ub/ub.go of github.com/confluentinc/common-docker, which took the place of docker-utils
-  /// in 8.1.
+  /// The image's regular expression consumes the letters on both sides of a `_`, so it misses the next `_` in a name
+  /// such as `A_B_C`. Source: `re` in base-java/ub/ub.go in github.com/confluentinc/common-docker, which replaced
+  /// docker-utils in 8.1.
   package var skipsAfterOneLetter: Bool { Version(8, 1, 0) <= number }
 
-  /// The property that the images make of a variable's name behind its prefix.
+  /// The property that the images derive from a variable name without its prefix.
   ///
-  /// Source: env_to_props in dub.py of github.com/confluentinc/confluent-docker-utils; ConvertKey in ub.go.
+  /// Sources: env_to_props in dub.py in github.com/confluentinc/confluent-docker-utils; ConvertKey in ub.go.
   package func property(ofVariable name: String) -> String {
     let name = name.lowercased()
     if !readsLongUnderscores { return name.putting(".", for: "_") }
@@ -35,7 +35,7 @@ extension Release {
     let bytes = Array(name.utf8)
     var property: [UInt8] = []
     property.reserveCapacity(bytes.count)
-    // The place before which a letter has been taken.
+    // The image's regular expression has already consumed the bytes before this index.
     var start = 0
     var index = 0
     while index < bytes.count {
@@ -45,7 +45,7 @@ extension Release {
       case 0: property.append(bytes[index])
       case 2: property.append(underscore)
       case 3: property.append(UInt8(ascii: "-"))
-      // What is left of a longer row, stands at an end, or follows a letter that was taken.
+      // A lone `_` stays as it is if it ends a longer run, starts or ends the name, or follows a consumed letter.
       default:
         let isSingle = index > start && index + 1 < bytes.count && bytes[index - 1] != underscore
         property.append(isSingle ? UInt8(ascii: ".") : underscore)
@@ -56,9 +56,9 @@ extension Release {
     return String(decoding: property, as: UTF8.self)
   }
 
-  /// The variable that the images turn into a broker property; nil for one that they can't be told.
+  /// The variable that sets a broker property, or nil if no variable can express it.
   ///
-  /// Source for the one with a capital: kafka.properties.template of github.com/confluentinc/kafka-images.
+  /// The mixed-case special case comes from kafka.properties.template in github.com/confluentinc/kafka-images.
   package func variable(ofBrokerProperty name: String) -> String? {
     if name == "zookeeper.clientCnxnSocket" { return "KAFKA_ZOOKEEPER_CLIENT_CNXN_SOCKET" }
     var variable: [UInt8] = []
@@ -74,9 +74,9 @@ extension Release {
     return property(ofVariable: text).isSame(as: name) ? "KAFKA_" + text : nil
   }
 
-  /// The variables of the broker that its image refuses to start with, as they were meant for other images.
+  /// Variables from other Kafka images, which make Confluent's broker image exit at startup.
   ///
-  /// Source: `configure` of github.com/confluentinc/cp-docker-images and kafka-images.
+  /// Source: `configure` in github.com/confluentinc/cp-docker-images and kafka-images.
   package var refusedBrokerVariables: Set<String> {
     ["KAFKA_ADVERTISED_HOST", "KAFKA_ADVERTISED_PORT", "KAFKA_HOST", "KAFKA_PORT"]
   }

@@ -1,19 +1,17 @@
 import Text
 
-/// A release of Confluent Platform: the facts that the program needs to know about it.
+/// A Confluent Platform release.
 ///
-/// What changes with the line is in `ReleaseLine`, what changes with the version in `Release+Facts.swift`.
+/// Facts shared by a release line are in `ReleaseLine`; facts that vary by version are in `Release+Facts.swift`.
 package struct Release: Sendable {
-  /// Where Confluent keeps the release's cp-all-in-one folder.
+  /// The location of the release's cp-all-in-one directory.
   package struct Checkout: Sendable {
-    /// The git repository.
     package let repository: String
     /// The branch.
     package let ref: String
-    /// The folder that holds docker-compose.yml.
+    /// The directory that contains docker-compose.yml.
     package let directory: String
 
-    /// Makes a checkout.
     package init(repository: String, ref: String, directory: String) {
       self.repository = repository
       self.ref = ref
@@ -21,68 +19,61 @@ package struct Release: Sendable {
     }
   }
 
-  /// The user that owns the data directories: the one that the release's containers run as.
+  /// The user that the release's containers run as, which owns the data directories.
   package struct Owner: Sendable, Equatable {
-    /// The user id.
     package let uid: Int
-    /// The group id.
     package let gid: Int
 
-    /// Makes an owner.
     package init(uid: Int, gid: Int) {
       self.uid = uid
       self.gid = gid
     }
   }
 
-  /// How the cluster keeps its metadata.
+  /// Where the cluster stores its metadata.
   package enum Mode: String, Sendable, CaseIterable {
-    /// By a quorum of Kafka's own controllers.
+    /// In a quorum of Kafka controllers.
     case kraft
     /// In ZooKeeper.
     case zookeeper
   }
 
-  /// Its version, by its numbers.
   package let number: Version
-  /// The line that it belongs to.
   package let line: ReleaseLine
 
-  /// Makes the release of a line with that patch.
   init(_ line: ReleaseLine, patch: Int) {
     number = Version(line.major, line.minor, patch)
     self.line = line
   }
 
-  /// The release, as in the tags of its images.
+  /// The version as it appears in image tags.
   package var version: String { number.text }
-  /// The Apache Kafka release inside it.
+  /// The bundled Apache Kafka version.
   package var kafka: KafkaVersion { line.kafka }
-  /// That release in a sentence, with its patch level where that is known.
+  /// The bundled Kafka version for use in messages, with its patch number if known.
   package var kafkaVersion: String { line.kafkaPatch.map { "\(kafka).\($0)" } ?? kafka.description }
-  /// Whether it was out when the program was made; a later one has the facts of its line.
+  /// Whether the release is in our catalog; a newer patch release inherits the facts of its line.
   package var isKnown: Bool { line.patches.contains(number.patch) }
-  /// The last day, as YYYY-MM-DD, or month of Confluent's longest support.
+  /// The end of Confluent's longest support period, as YYYY-MM-DD or YYYY-MM.
   package var endOfSupport: String { line.endOfSupport }
-  /// What is known to be wrong with it.
   package var knownFaults: [KnownFault] { KnownFault.of(number) }
 }
 
-/// A processor architecture, by the name that `uname -m` prints.
+/// A processor architecture, as printed by `uname -m`.
 package enum Architecture: String, Sendable, CaseIterable {
-  /// Intel's and AMD's 64-bit processors.
+  /// 64-bit Intel and AMD processors.
   case x86_64
-  /// Arm's 64-bit processors, such as Graviton.
+  /// 64-bit Arm processors, such as Graviton.
   case aarch64
 }
 
 extension Release {
-  /// Every release that the program knows, newest first.
+  /// All known releases, newest first.
   package static let all: [Release] = ReleaseLine.all.flatMap { line in
     line.patches.reversed().map { Release(line, patch: $0) }
   }
 
-  /// The release of that version: one that is known, or a later patch of a line that is.
+  /// Looks up a known release, or a newer patch release of a known line.
   package static func named(_ version: String) -> Release? {
     let numbers = version.split(at: ".").compactMap { Int($0) }
     guard numbers.count == 3, Version(numbers[0], numbers[1], numbers[2]).text == version else { return nil }
@@ -90,6 +81,6 @@ extension Release {
     return line.flatMap { $0.patches.lowerBound <= numbers[2] ? Release($0, patch: numbers[2]) : nil }
   }
 
-  /// Whether an image needs an enterprise licence, whichever registry it comes from.
+  /// Whether an image needs an enterprise license, regardless of its registry.
   package func isLicensed(_ image: String) -> Bool { licensedImages[ImageReference(image).name] != nil }
 }

@@ -1,23 +1,21 @@
-/// A line of releases, such as 7.9: what its patches have in common.
+/// A release line, such as 7.9, with the facts that its patch releases share.
 package struct ReleaseLine: Sendable {
-  /// The first number of its versions.
   package let major: Int
-  /// The second number of its versions.
   package let minor: Int
-  /// The patches that have a branch of cp-all-in-one.
+  /// The patch numbers that have a cp-all-in-one branch.
   package let patches: ClosedRange<Int>
-  /// The Apache Kafka release inside it.
+  /// The bundled Apache Kafka version.
   package let kafka: KafkaVersion
-  /// Its patch level, where one release of it is in all of the line.
+  /// Kafka's patch number, if it is the same throughout the line.
   package let kafkaPatch: Int?
-  /// The Java runtime in its images.
+  /// The Java runtime in the line's images.
   package let java: String
-  /// The last day, or month, of Confluent's longest support.
+  /// The end of Confluent's longest support period, as YYYY-MM-DD or YYYY-MM.
   package let endOfSupport: String
-  /// Whether that support had not ended in November 2026, when these facts were collected.
+  /// Whether the line was still supported in November 2026, when this data was collected.
   package let isSupported: Bool
 
-  /// Its first and its last version, for a sentence.
+  /// The range of versions for use in messages, such as "7.9.0 to 7.9.8".
   package var versions: String {
     let first = Version(major, minor, patches.lowerBound).text
     return patches.count == 1 ? first : "\(first) to \(Version(major, minor, patches.upperBound).text)"
@@ -43,14 +41,16 @@ package struct ReleaseLine: Sendable {
     self.isSupported = isSupported
   }
 
-  /// Every line, newest first.
+  /// All release lines, newest first.
   ///
-  /// Sources: the branches `X.Y.Z-post` of github.com/confluentinc/cp-all-in-one and, up to 5.4, of
-  /// github.com/confluentinc/examples for the patches; docs/js/templateData.js of
-  /// github.com/confluentinc/kafka for Kafka; the Dockerfiles of github.com/confluentinc/common-docker and
-  /// cp-docker-images for Java. Support: Confluent's table of supported versions up to 5.5, and for 7.4 and 7.5 its page
-  /// of legacy ksqlDB documentation; the dates between them and after follow the rule of all of these, three years after
-  /// the first release.
+  /// Patch numbers come from the `X.Y.Z-post` branches of github.com/confluentinc/cp-all-in-one and, up to 5.4,
+  /// github.com/confluentinc/examples. Kafka versions come from docs/js/templateData.js in
+  /// github.com/confluentinc/kafka. Java versions come from the Dockerfiles in github.com/confluentinc/common-docker
+  /// and cp-docker-images.
+  ///
+  /// Support dates up to 5.5 come from Confluent's table of supported versions, and those for 7.4 and 7.5 from its
+  /// legacy ksqlDB documentation page. The others are inferred from the same pattern: three years after the first
+  /// release.
   package static let all: [ReleaseLine] = [
     // line, patches, Kafka, Java, end of support
     ReleaseLine(8, 3, 0...0, KafkaVersion(4, 3), "Temurin 25", "2029-06", isSupported: true),

@@ -1,48 +1,48 @@
-/// How Kafka's listeners and clients talk (org.apache.kafka.common.security.auth.SecurityProtocol).
+/// The security protocol of a Kafka listener (org.apache.kafka.common.security.auth.SecurityProtocol).
 package enum SecurityProtocol: String, Sendable, CaseIterable {
-  /// Without keys and passwords.
+  /// No encryption or authentication.
   case plaintext = "PLAINTEXT"
-  /// With TLS.
+  /// TLS.
   case ssl = "SSL"
-  /// With users.
+  /// SASL authentication without encryption.
   case saslPlaintext = "SASL_PLAINTEXT"
-  /// With users and TLS.
+  /// SASL authentication over TLS.
   case saslSSL = "SASL_SSL"
 
-  /// Whether it takes key stores (TLS).
+  /// Whether the protocol uses TLS, and so needs key stores.
   package var hasKeys: Bool { self == .ssl || self == .saslSSL }
 
-  /// Whether it takes users (SASL).
+  /// Whether the protocol uses SASL, and so needs users.
   package var hasUsers: Bool { self == .saslPlaintext || self == .saslSSL }
 }
 
-/// Who still talks plain text to a cluster that is being secured while it runs.
+/// Who still connects in plaintext while a running cluster is being secured.
 package enum PlaintextUse: String, Sendable, CaseIterable {
-  /// Everybody as before, beside the listeners with TLS.
+  /// Both brokers and clients; the TLS listeners are also open.
   case everybody
-  /// Clients alone, and nodes among themselves no more.
+  /// Only clients; inter-broker traffic already uses TLS.
   case clients
 }
 
-/// What keeps strangers from ZooKeeper beside the login that everybody needs who writes there.
+/// How ZooKeeper is protected, in addition to the authentication that all writes require.
 package enum ZooKeeperProtection: String, Sendable, CaseIterable {
-  /// Certificates, among the servers and for their clients.
+  /// Mutual TLS, both between servers and for clients.
   case tls
 }
 
-/// How a client of a secured cluster proves its user: by SASL (org.apache.kafka.common.security), or by TLS itself.
+/// How clients of a secured cluster authenticate: with SASL (org.apache.kafka.common.security) or with mutual TLS.
 package enum ClientMechanism: String, Sendable, CaseIterable {
-  /// With passwords that brokers keep as hashes, and that change while they run.
+  /// Passwords that brokers store as hashes, and that can be changed without a restart.
   case scramSHA512 = "SCRAM-SHA-512"
-  /// With passwords that every broker is started with.
+  /// Passwords that each broker loads at startup.
   case plain = "PLAIN"
-  /// With a certificate that the cluster's authority has signed.
+  /// Client certificates signed by the cluster's CA.
   case certificates
 
-  /// How listeners for clients talk.
+  /// The security protocol of the client listeners.
   package var securityProtocol: SecurityProtocol { self == .certificates ? .ssl : .saslSSL }
 
-  /// The class that a client names in `sasl.jaas.config`; nil without SASL.
+  /// The login module class for the client's `sasl.jaas.config`, or nil without SASL.
   package var loginModule: String? {
     switch self {
     case .certificates: nil

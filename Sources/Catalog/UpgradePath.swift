@@ -1,34 +1,31 @@
 import Text
 
-/// A step of the way from one release to another.
+/// One step in an upgrade from one release to another.
 package enum UpgradeStep: Sendable {
-  /// The nodes change to a release, in the mode they are in.
+  /// Upgrade the nodes to a release without changing the metadata mode.
   case release(Release)
-  /// The cluster's metadata move from ZooKeeper to KRaft, at the release the nodes are at.
+  /// Migrate the metadata from ZooKeeper to KRaft without changing the release.
   case migration
 }
 
-/// What an upgrade of a cluster in ZooKeeper mode has to stop for.
+/// The intermediate releases that a ZooKeeper-mode upgrade must pass through.
 package enum UpgradeStop {
-  /// Why a cluster with ZooKeeper 3.4 stops before it goes to 3.8.
+  /// The reason for an intermediate release between ZooKeeper 3.4 and 3.8.
   ///
-  /// Source: upgrade notes of Confluent for Kubernetes 2.7 about ZooKeeper 3.8. Seen with the servers themselves: three of 3.4.14
-  /// become 3.6.4 and then 3.8.4 one after the other, and each write in between is kept.
-  package static let reason = "ZooKeeper 3.4 becomes 3.8 by way of a release in between"
+  /// Source: the Confluent for Kubernetes 2.7 upgrade notes on ZooKeeper 3.8. In a test, a rolling upgrade of three
+  /// servers from 3.4.14 through 3.6.4 to 3.8.4 kept every write made along the way.
+  package static let reason = "upgrading ZooKeeper from 3.4 to 3.8 requires an intermediate release"
 
-  /// The first release that a cluster can leave ZooKeeper at; the newest that has both modes is the one to do it at.
+  /// The first release that supports migration to KRaft, although the newest release with both modes is preferred.
   ///
-  /// Source: Confluent Platform 8.3, "Upgrade Confluent Platform"; 7.9, "Migrate from ZooKeeper to KRaft".
+  /// Sources: Confluent Platform 8.3, "Upgrade Confluent Platform"; 7.9, "Migrate from ZooKeeper to KRaft".
   package static let firstMigration = Version(7, 7, 1)
 }
 
 extension Release {
-  /// The way from this release to another.
-  /// - Parameters:
-  ///   - mode: how the cluster keeps its metadata now.
-  ///   - target: the release to go to.
-  ///   - targetMode: how it is to keep them then.
-  /// - Returns: the steps in their order, none within one release and mode; nil when there is no way.
+  /// The ordered steps to upgrade from this release in `mode` to `target` in `targetMode`.
+  ///
+  /// The list is empty if nothing changes, and nil if the upgrade is impossible.
   package func steps(in mode: Mode, to target: Release, _ targetMode: Mode) -> [UpgradeStep]? {
     guard number <= target.number, mode == targetMode || mode == .zookeeper else { return nil }
     var steps: [UpgradeStep] = []
@@ -48,8 +45,7 @@ extension Release {
     return steps
   }
 
-  /// Where a cluster in ZooKeeper mode has to stop on its way to a release: the newest between the two whose ZooKeeper takes what this
-  /// one's has written, and gives it to the other's.
+  /// The intermediate release needed on the way to `goal`: the newest one whose ZooKeeper is compatible with both ends.
   private func stop(before goal: Release) -> Release? {
     func has(_ zooKeeper: String, _ release: Release) -> Bool {
       release.zooKeeperVersion?.begins(with: zooKeeper) == true
@@ -58,12 +54,12 @@ extension Release {
     return Self.all.first { $0.number < goal.number && (has("3.5", $0) || has("3.6", $0)) }
   }
 
-  /// The newest release that has both modes.
+  /// The newest release that supports both ZooKeeper and KRaft.
   private static var lastWithZooKeeper: Release { all.first { $0.modes.contains(.zookeeper) } ?? all[0] }
 }
 
 extension Version {
-  /// Whether clusters of that release can leave ZooKeeper.
+  /// Whether this release supports migration from ZooKeeper to KRaft.
   fileprivate var isMigration: Bool {
     UpgradeStop.firstMigration <= self && Release.named(text)?.modes.contains(.zookeeper) == true
   }

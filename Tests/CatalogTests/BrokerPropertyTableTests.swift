@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The table of broker properties: how it is read, and that it is what Kafka says of itself.
+/// Parsing of the broker property table, and its agreement with Kafka's jars.
 @Suite(.waiting) struct BrokerPropertyTableTests {
   private static let versions = [
     "2.3", "2.4", "2.5", "2.6", "2.7", "2.8", "3.0", "3.1", "3.2", "3.3", "3.4", "3.5", "3.6", "3.7", "3.8", "3.9",
@@ -14,7 +14,7 @@ import Testing
     BrokerProperty.Known(to: try #require(KafkaVersion(version)))
   }
 
-  @Test(arguments: versions) func `every broker property has a type that is checked or free`(_ version: String) throws {
+  @Test(arguments: versions) func `every broker property has a known type`(_ version: String) throws {
     let version = try #require(KafkaVersion(version))
     let types = BrokerProperty.all.filter { $0.isKnown(to: version) }.map(\.type)
     #expect(types.count > 180)
@@ -43,7 +43,9 @@ import Testing
     ("node.id", "2.7", "2.8"), ("replica.selector.class", "2.3", "2.4"), ("process.roles", "2.7.2", "2.8.2"),
     ("group.share.max.session.timeout.ms", "3.8", "3.9"),
   ])
-  func `the version that brought a property`(_ name: String, _ before: String, _ first: String) throws {
+  func `a property is unknown before the version that added it`(_ name: String, _ before: String, _ first: String)
+    throws
+  {
     #expect(try properties(ofKafka: before)[name] == nil)
     #expect(try properties(ofKafka: first)[name] != nil)
   }
@@ -52,7 +54,8 @@ import Testing
     ("advertised.host.name", "2.8", "3.0"), ("zookeeper.connect", "3.9.2", "4.0.0"),
     ("inter.broker.protocol.version", "3.9", "4.0"),
   ])
-  func `the version that dropped a property`(_ name: String, _ last: String, _ after: String) throws {
+  func `a property is unknown from the version that removed it`(_ name: String, _ last: String, _ after: String) throws
+  {
     #expect(try properties(ofKafka: last)[name] != nil)
     #expect(try properties(ofKafka: after)[name] == nil)
   }
@@ -69,7 +72,9 @@ import Testing
       ("broker.rack", .any),
     ] as [(String, BrokerProperty.Values)]
   )
-  func `what Kafka checks beside the type`(_ name: String, _ values: BrokerProperty.Values) throws {
+  func `properties have the ranges and choices that Kafka enforces`(_ name: String, _ values: BrokerProperty.Values)
+    throws
+  {
     #expect(try properties(ofKafka: "3.9")[name]?.values == values)
   }
 
@@ -82,7 +87,7 @@ import Testing
       ("4.3", "group.streams.num.standby.replicas", "group.streams.max.standby.replicas", 2, false, nil),
     ] as [(String, String, String, Int, Bool, Int?)]
   )
-  func `properties that bound each other`(
+  func `constraints between properties are parsed`(
     _ version: String,
     _ small: String,
     _ large: String,
@@ -95,7 +100,7 @@ import Testing
     #expect(relation.large.standard == standard && relation.isStrict == isStrict && relation.unbounded == unbounded)
   }
 
-  @Test(arguments: ["", "2", "a.b", "latest"]) func `what is no version of Kafka`(_ text: String) {
+  @Test(arguments: ["", "2", "a.b", "latest"]) func `invalid Kafka versions are rejected`(_ text: String) {
     #expect(KafkaVersion(text) == nil)
   }
 
@@ -104,13 +109,13 @@ import Testing
   }
 
   @Test(arguments: [("2.3", "2.4"), ("2.8", "3.0"), ("3.8", "3.9"), ("3.9", "4.0"), ("4.0", "4.1")])
-  func `the version after`(_ version: String, _ next: String) throws {
+  func `next returns the following Kafka version`(_ version: String, _ next: String) throws {
     let version = try #require(KafkaVersion(version))
     #expect(version.next.description == next && version < version.next)
   }
 
   @Test(.enabled(if: ReleaseParser.runtime != nil, "needs kafka-runtime beside the package, Java, Python and zstd"))
-  func `the table is what Kafka's own jars say; make goldens writes it anew`() throws {
+  func `the table matches Kafka's jars; make goldens regenerates it`() throws {
     let rows = try ReleaseParser.shared.brokerProperties()
     for (name, isRelation) in [("broker-properties", false), ("broker-property-relations", true)] {
       try expectTable(name, rows.filter { $0.contains("<") == isRelation }.map { "\($0)\n" }.joined())

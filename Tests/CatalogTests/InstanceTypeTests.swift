@@ -3,7 +3,6 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The facts about instance types.
 @Suite struct InstanceTypeTests {
   @Test(arguments: [
     ("t3.nano", 512), ("t3.micro", 1024), ("t3.small", 2048), ("t3.medium", 4096), ("t3.large", 8192),
@@ -13,7 +12,7 @@ import Testing
     ("r5.large", 16_384), ("r5.16xlarge", 524_288), ("i3en.3xlarge", 98_304), ("m7a.medium", 4096),
     ("m7a.48xlarge", 786_432), ("m7i-flex.8xlarge", 131_072), ("i4i.16xlarge", 524_288), ("t4g.medium", 4096),
   ])
-  func `the memory of a type in MiB, as EC2 gives it`(_ name: String, _ memory: Int) {
+  func `memory sizes match EC2`(_ name: String, _ memory: Int) {
     #expect(InstanceType.named(name)?.memory == memory)
   }
 
@@ -23,11 +22,11 @@ import Testing
     "p4d.24xlarge", "c5.8xlarge", "c5.16xlarge", "i3en.4xlarge", "m5zn.4xlarge", "m5.32xlarge", "m6i.medium",
     "r7iz.24xlarge",
   ])
-  func `a type that EC2 hasn't got, or that is outside the rule, isn't guessed`(_ name: String) {
+  func `nonexistent and unlisted instance types are unknown`(_ name: String) {
     #expect(InstanceType.named(name) == nil)
   }
 
-  @Test func `the types that are proposed are there, the smallest first`() {
+  @Test func `suggested instance types exist and are sorted by size`() {
     #expect(
       InstanceType.sizes(of: "m5zn").map(\.name)
         == ["m5zn.large", "m5zn.xlarge", "m5zn.2xlarge", "m5zn.3xlarge", "m5zn.6xlarge", "m5zn.12xlarge"]
@@ -37,7 +36,7 @@ import Testing
   }
 
   @Test(.enabled(if: LocalAWS.has("moto_server"), "needs moto: Scripts/install-python-tools"))
-  func `the table is what EC2 says of its types; make goldens writes it anew`() throws {
+  func `the table matches EC2's data; make goldens regenerates it`() throws {
     let script = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "instance_types.py").path
     let outcome = try Scratch().shell(
       "\"$(dirname \"$(type -P moto_server)\")/python3\" '\(script)'",
@@ -53,7 +52,7 @@ import Testing
     ("a1.large", .aarch64), ("x2gd.large", .aarch64), ("im4gn.large", .aarch64), ("is4gen.large", .aarch64),
     ("g5g.xlarge", .aarch64), ("hpc7g.4xlarge", .aarch64), ("hpc6a.48xlarge", .x86_64), ("inf2.xlarge", .x86_64),
   ])
-  func `the letter behind the generation says whose processor it is`(_ name: String, _ architecture: Architecture) {
+  func `the letter after the generation determines the architecture`(_ name: String, _ architecture: Architecture) {
     #expect(InstanceType.architecture(of: name) == architecture)
   }
 }

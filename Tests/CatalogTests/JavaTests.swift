@@ -1,7 +1,7 @@
 import Catalog
 import Testing
 
-/// Options of Java by the release that refuses them.
+/// JVM options that each release rejects.
 @Suite struct JavaTests {
   @Test(
     arguments: [
@@ -15,7 +15,11 @@ import Testing
       ("8.3.0", "-XX:+IgnoreUnrecognizedVMOptions -XX:MaxPermSize=1g", nil),
     ] as [(String, String, String?)]
   )
-  func `an option is refused from the Java on that took it out`(_ release: String, _ text: String, _ option: String?)
+  func `an option is rejected from the Java version that removed it`(
+    _ release: String,
+    _ text: String,
+    _ option: String?
+  )
     throws
   {
     #expect(try #require(Release.named(release)).refusedJavaOption(in: text)?.option == option)

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Expects a table of Sources/Catalog/Tables to have these rows; `make goldens` writes them there.
+/// Expects a table in Sources/Catalog/Tables to contain `rows`, or rewrites it during `make goldens`.
 func expectTable(_ name: String, _ rows: String, sourceLocation: SourceLocation = #_sourceLocation) throws {
   let file = Scratch.checkout.appending(path: "Sources/Catalog/Tables/\(name).txt")
   if ProcessInfo.processInfo.environment["RENEW_GOLDENS"] != nil {

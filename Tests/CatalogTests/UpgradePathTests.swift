@@ -2,7 +2,6 @@ import Catalog
 import Foundation
 import Testing
 
-/// The way from one release to another.
 @Suite struct UpgradePathTests {
   private func path(_ from: String, _ mode: Release.Mode, _ to: String, _ target: Release.Mode) throws -> [String]? {
     let (release, next) = (try #require(Release.named(from)), try #require(Release.named(to)))
@@ -17,7 +16,7 @@ import Testing
     ("5.3.1", "7.9.8", ["7.5.2", "7.9.8"]), ("5.3.1", "7.4.15", ["7.4.3", "7.4.15"]),
     ("5.4.0", "7.9.8", ["7.9.8"]), ("6.0.0", "7.7.0", ["7.7.0"]),
   ])
-  func `ZooKeeper 3.4 becomes 3.8 by way of another release, and any later one directly`(
+  func `only ZooKeeper 3.4 needs an intermediate release to reach 3.8`(
     from: String,
     to: String,
     steps: [String]
@@ -32,7 +31,7 @@ import Testing
     ("7.7.1", "8.3.0", ["migration", "8.3.0"]), ("7.7.0", "8.3.0", ["7.9.8", "migration", "8.3.0"]),
     ("7.9.8", "7.9.8", ["migration"]), ("7.4.0", "7.8.2", ["7.8.2", "migration"]),
   ])
-  func `a cluster leaves ZooKeeper at 7.7.1 to 7.9, before anything later`(
+  func `migration to KRaft happens between 7.7.1 and 7.9, before any later release`(
     from: String,
     to: String,
     steps: [String]
@@ -49,11 +48,16 @@ import Testing
     ("7.9.0", Release.Mode.kraft, "7.9.0", Release.Mode.zookeeper), ("6.2.0", .zookeeper, "6.1.0", .zookeeper),
     ("8.3.0", .kraft, "8.2.0", .kraft),
   ])
-  func `no way leads back`(from: String, mode: Release.Mode, to: String, target: Release.Mode) throws {
+  func `downgrades and migration back to ZooKeeper are impossible`(
+    from: String,
+    mode: Release.Mode,
+    to: String,
+    target: Release.Mode
+  ) throws {
     #expect(try path(from, mode, to, target) == nil)
   }
 
-  @Test func `every release in ZooKeeper mode has a way to the newest, which only stops at releases of both sides`()
+  @Test func `every ZooKeeper release has a valid upgrade path to the newest release`()
     throws
   {
     let newest = try #require(Release.all.first)
@@ -75,13 +79,13 @@ import Testing
     }
   }
 
-  @Test func `the page about upgrades has every stop`() throws {
+  @Test func `the upgrade page lists every intermediate release`() throws {
     let page = try String(
       contentsOf: URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../docs/upgrade.md"),
       encoding: .utf8
     )
-    #expect(page.contains("| 5.3, in ZooKeeper | 7.5.3 and later | 7.5.2 | \(UpgradeStop.reason) |"))
+    #expect(page.contains("| 5.3 | 7.5.3 and later | 7.5.2 | \(UpgradeStop.reason) |"))
     let newest = try #require(Release.all.first { $0.modes.count == 2 })
-    #expect(page.contains("| \(newest.version), or another from \(UpgradeStop.firstMigration.text) on |"))
+    #expect(page.contains("| \(newest.version) (at least \(UpgradeStop.firstMigration.text)) |"))
   }
 }

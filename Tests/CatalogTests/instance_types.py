@@ -1,6 +1,6 @@
-"""Prints the families of EC2 instance types that are Nitro and have no accelerator: MiB of memory of the size `large`, sizes, families.
+"""Prints the Nitro instance families without accelerators: memory of size `large` in MiB, sizes, families.
 
-The facts are the answer of `aws ec2 describe-instance-types` that moto carries. Families whose memory doesn't double from size to size are left out.
+The data is moto's copy of `aws ec2 describe-instance-types`. Families whose memory isn't proportional to size are omitted.
 """
 import gzip
 import json
@@ -12,7 +12,7 @@ SMALL = {"nano": 1 / 16, "micro": 1 / 8, "small": 1 / 4, "medium": 1 / 2, "large
 
 
 def multiple(size):
-    """How many times the size `large` a size is."""
+    """The size as a multiple of `large`."""
     return SMALL.get(size) or 2 * int(size.removesuffix("xlarge"))
 
 
@@ -25,7 +25,7 @@ for name, facts in json.loads(gzip.decompress(file.read_bytes())).items():
         families.setdefault(family, {})[size] = facts["MemoryInfo"]["SizeInMiB"] / multiple(size)
 groups = {}
 for family, sizes in sorted(families.items()):
-    # Types for clusters of computers, and those with terabytes of memory, are no brokers.
+    # HPC and high-memory types aren't used for brokers.
     if len(set(sizes.values())) == 1 and not family.startswith(("hpc", "u")):
         large = int(next(iter(sizes.values())))
         groups.setdefault(f"{large} {' '.join(sorted(sizes, key=multiple))}", []).append(family)
