@@ -2,18 +2,17 @@ import Findings
 import Text
 import YAML
 
-/// How a connection went.
+/// The result of a TCP connection attempt.
 package enum Connection: Sendable, Equatable {
-  /// Somebody listens.
   case open
-  /// The machine is there, and nobody listens.
+  /// The host is reachable, but nothing is listening on the port.
   case refused
-  /// Nothing came back.
+  /// The attempt timed out.
   case silent
-  /// The system knows no way there; its own words.
+  /// The attempt failed for another reason, given in the operating system's words.
   case failed(String)
 
-  /// What was seen, for people.
+  /// The result as shown in the report.
   var text: String {
     switch self {
     case .open: "open"
@@ -24,16 +23,15 @@ package enum Connection: Sendable, Equatable {
   }
 }
 
-/// What a program wrote, and how it ended.
+/// The output and exit status of an external command.
 package struct Reply: Sendable {
-  /// The exit code; nil when it was stopped after `Question.patience`.
+  /// The exit status, or nil if the command timed out and was killed.
   package let status: Int32?
   /// Standard output.
   package let output: [UInt8]
   /// Standard error.
   package let errors: [UInt8]
 
-  /// Makes a reply.
   package init(status: Int32?, output: [UInt8], errors: [UInt8]) {
     self.status = status
     self.output = output
@@ -41,37 +39,35 @@ package struct Reply: Sendable {
   }
 }
 
-/// What came back for a URL.
+/// The result of an HTTP request.
 struct Page {
-  /// The status code; nil where nobody answered.
+  /// The status code, or nil if there was no response.
   let status: Int?
-  /// The body, where it is JSON.
+  /// The body, if it is JSON.
   let body: Node?
-  /// What was seen, for people.
+  /// The result as shown in the report.
   let text: String
 }
 
-/// What a running cluster answered.
+/// The results collected so far from a running cluster.
 package struct Answers: Sendable {
   private(set) var addresses: [String: [String]] = [:]
   private(set) var connections: [Endpoint: Connection] = [:]
-  private(set) var metadata: [Endpoint: Result<ClusterMetadata, Refusal>] = [:]
+  private(set) var metadata: [Endpoint: Result<ClusterMetadata, MetadataError>] = [:]
   private(set) var pages: [String: Page] = [:]
-  /// What brokers tell of their disks, at the first and at the second look; nil where they tell nothing.
+  /// The first and second disk usage samples from each broker, with nil for a failed sample.
   private(set) var disks: [Endpoint: [LogDirectories?]] = [:]
 
-  /// No answers.
   package init() {}
 
-  /// Takes how a connection went.
   package mutating func take(_ connection: Connection, to endpoint: Endpoint) { connections[endpoint] = connection }
 
-  /// Takes what a broker tells of its disks.
+  /// Records one disk usage sample from a broker.
   package mutating func take(_ disks: LogDirectories?, of endpoint: Endpoint) {
     self.disks[endpoint, default: []].append(disks)
   }
 
-  /// Takes what a program replied to a question.
+  /// Parses and records the output of an external command.
   package mutating func take(_ reply: Reply, to question: Question) {
     switch question {
     case .addresses(let host): addresses[host] = reply.addresses
@@ -81,7 +77,6 @@ package struct Answers: Sendable {
     }
   }
 
-  /// Whether a question was answered.
   func has(_ question: Question) -> Bool {
     switch question {
     case .addresses(let host): addresses[host] != nil
@@ -92,13 +87,15 @@ package struct Answers: Sendable {
     }
   }
 
-  /// The address by which a host is connected to: the first, as the system orders them.
+  /// The address used to connect to a host, which is the first one that the resolver returned.
   package func address(of host: String) -> String? { addresses[host]?.first }
 }
 
 extension Reply {
-  /// The addresses of a name: `getent ahosts` begins a line with each for every kind of socket, and macOS's `dscacheutil`
-  /// names each behind `ip_address:`.
+  /// The IP addresses in the resolver's output.
+  ///
+  /// `getent ahosts` prints one line per address and socket type, starting with the address. On macOS, `dscacheutil`
+  /// prints each address after `ip_address:`.
   fileprivate var addresses: [String] {
     var addresses: [String] = []
     for line in String(decoding: output, as: UTF8.self).split(at: "\n") {
@@ -111,7 +108,7 @@ extension Reply {
     return addresses
   }
 
-  /// What curl wrote: the body, and behind it the status code.
+  /// Parses curl's output, which is the body followed by a line with the status code.
   fileprivate var page: Page {
     let line = UInt8(ascii: "\n")
     let end = output.lastIndex(of: line) ?? 0
@@ -120,7 +117,7 @@ extension Reply {
     // Exit codes of curl(1).
     let seen =
       switch self.status {
-      case 6: "its name has no address"
+      case 6: "host name doesn't resolve"
       case 7: "refused"
       case 28, nil: "no answer"
       default: String(decoding: errors.prefix { $0 != line }, as: UTF8.self)
@@ -130,7 +127,7 @@ extension Reply {
 }
 
 extension Node {
-  /// Reads what a program or a service answered in JSON, which is YAML too; nil for anything else.
+  /// Parses a JSON response with the YAML parser; nil if it is invalid.
   static func answer(_ bytes: ArraySlice<UInt8>) -> Node? {
     var diagnostics = Diagnostics()
     return parse(Source(name: "answer", bytes: Array(bytes)), limit: .answer, into: &diagnostics)
@@ -138,11 +135,9 @@ extension Node {
 
   subscript(key: String) -> Node? { mapping?[key] }
 
-  /// The number, if it is one.
   var integer: Int? {
     if case .integer(let value) = scalar?.type { value } else { nil }
   }
 
-  /// The text of a string.
   var string: String? { scalar?.type == .string ? scalar?.text : nil }
 }

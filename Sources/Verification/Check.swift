@@ -1,29 +1,38 @@
-/// One thing that the plan says of a cluster, and what was seen of it.
+import Text
+
+/// One expectation from the profile, compared with what was observed on the cluster.
 package struct Check: Sendable, Equatable {
-  /// How the two compare.
+  /// The outcome; the raw values appear in the JSON report.
   package enum State: String, Sendable {
-    /// It is as planned.
+    /// The cluster matches the profile.
     case holds
-    /// It isn't.
+    /// The cluster differs from the profile.
     case fails
-    /// It can't be told from outside.
+    /// The check can't be done from outside the cluster.
     case untold
   }
 
-  /// What is looked at, such as `host name`.
+  /// The subject of the check, such as `host name`, which also identifies it in the JSON report.
   package let what: String
-  /// Whose, such as `broker 2`.
+  /// What the subject belongs to, such as `broker 2`.
   package let of: String
-  /// How it is.
   package let state: State
-  /// What the plan says.
+  /// The expected value.
   package let planned: String
-  /// What was seen.
+  /// The observed value.
   package let seen: String
-  /// What to do about it, where it doesn't hold.
+  /// What to do if the check did not pass.
   package let help: String?
-  /// Whether it stays as it is until somebody acts.
-  var isLasting = false
+  /// Whether a failure needs manual action, so that waiting won't fix it.
+  var needsManualAction = false
+
+  /// The subject as shown in the text report.
+  ///
+  /// Scripts select JSON rows by `what`, so it keeps the wording of earlier releases.
+  var title: String {
+    what.putting("replicas of", for: "copies of").putting("cluster ID on", for: "cluster id, by")
+      .putting("that accept writes", for: "that take writes")
+  }
 
   init(_ what: String, of owner: String, _ state: State, planned: String, seen: String, help: String? = nil) {
     self.what = what

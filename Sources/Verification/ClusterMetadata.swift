@@ -1,56 +1,49 @@
 import Text
 import YAML
 
-/// Why a broker told nothing, in the words of librdkafka.
-package struct Refusal: Error, Sendable {
+/// The reason for a failed metadata request, as reported by librdkafka.
+package struct MetadataError: Error, Sendable {
   let reason: String
 }
 
-/// What a broker tells its clients of the cluster.
+/// A broker's response to a metadata request.
 struct ClusterMetadata: Sendable {
-  /// A partition of a topic.
   struct Partition: Sendable {
-    /// Its number.
     let id: Int
-    /// The broker that leads it; nil when none does.
+    /// The leader's broker ID, or nil if the partition is offline.
     let leader: Int?
-    /// The brokers that have a copy.
+    /// The IDs of the brokers that hold a replica.
     let replicas: [Int]
-    /// Those of them that are in sync.
+    /// The IDs of the in-sync replicas.
     let inSync: [Int]
   }
 
-  /// A topic.
   struct Topic: Sendable {
-    /// Its name.
     let name: String
-    /// Its partitions.
     let partitions: [Partition]
-    /// The copies that every partition has at least.
-    var copies: Int { partitions.map(\.replicas.count).min() ?? 0 }
+    /// The lowest replica count of any partition.
+    var replicationFactor: Int { partitions.map(\.replicas.count).min() ?? 0 }
   }
 
-  /// The id of the cluster.
   let clusterID: String?
-  /// The broker that is called the controller; nil when none is.
+  /// The broker ID reported as the controller, if any.
   let controllerID: Int?
-  /// The brokers that are registered, with what the listener advertises for each.
+  /// The registered brokers, with the address each advertises on this listener.
   let brokers: [Int: Endpoint]
-  /// All topics.
   let topics: [Topic]
 
-  /// Reads what `kcat -L -J -d metadata` wrote.
-  static func read(_ reply: Reply) -> Result<ClusterMetadata, Refusal> {
+  /// Parses the output of `kcat -L -J -d metadata`.
+  static func read(_ reply: Reply) -> Result<ClusterMetadata, MetadataError> {
     let log = String(decoding: reply.errors, as: UTF8.self).split(at: "\n")
     guard reply.status == 0, let answer = Node.answer(reply.output[...]) else {
-      return .failure(Refusal(reason: reason(in: log)))
+      return .failure(MetadataError(reason: reason(in: log)))
     }
     let brokers = (answer["brokers"]?.sequence ?? []).compactMap { broker -> (Int, Endpoint)? in
       guard let id = broker["id"]?.integer, let name = broker["name"]?.string, let endpoint = Endpoint(name)
       else { return nil }
       return (id, endpoint)
     }
-    // The first is the one of the broker that was asked; others it may have sent on to.
+    // The first ID comes from the broker we asked. Later ones may come from other brokers that kcat contacted.
     let clusterID = log.lazy.compactMap { line in
       let parts = line.split(at: " ClusterId: ", maxSplits: 1)
       return parts.count == 2 ? String(parts[1].before(",")) : nil
@@ -80,7 +73,7 @@ struct ClusterMetadata: Sendable {
     )
   }
 
-  /// What librdkafka says of a connection that failed (`…|FAIL|CLIENT| BROKER: REASON (after …)`), or else kcat itself.
+  /// Extracts librdkafka's connection error (`…|FAIL|CLIENT| BROKER: REASON (after …)`), or else kcat's own error.
   private static func reason(in log: [Substring]) -> String {
     for line in log {
       let parts = line.split(at: "|", maxSplits: 4, omittingEmptySubsequences: false)

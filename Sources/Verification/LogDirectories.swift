@@ -1,22 +1,23 @@
-/// What a broker tells of its disks: a request and an answer of Kafka's own protocol, since no client that systems have asks for it.
+/// A broker's disk usage, fetched with a hand-encoded DescribeLogDirs request because no commonly packaged client can
+/// send one.
 ///
-/// Sources: DescribeLogDirsRequest.json and DescribeLogDirsResponse.json of github.com/apache/kafka, version 4, which brokers have since
-/// Kafka 3.3 (KIP-827).
+/// Sources: DescribeLogDirsRequest.json and DescribeLogDirsResponse.json in github.com/apache/kafka, version 4, which
+/// brokers support since Kafka 3.3 (KIP-827).
 package struct LogDirectories: Sendable {
-  /// The request, which names no topic, behind its length.
+  /// The length-prefixed request, which lists no topics.
   package static let request: [UInt8] =
     [0, 0, 0, 13]
-    // The key and version of the request, a number that comes back, no name of a client, no tags.
+    // API key, API version, correlation ID, empty client ID and no tagged fields.
     + [0, 35, 0, 4, 0, 0, 0, 1, 0, 0, 0]
-    // A list of no topics, no tags.
+    // An empty topic list and no tagged fields.
     + [1, 0]
 
-  /// The size of the disk with the fullest directory, in bytes.
+  /// The size in bytes of the disk with the least free space.
   let size: Int
-  /// The bytes that are left there.
+  /// The free space on that disk in bytes.
   let left: Int
 
-  /// Reads the answer, behind its length; nil for another one.
+  /// Parses a response without its length prefix; nil if it is malformed or reports an error.
   package init?(_ answer: [UInt8]) {
     var rest = answer[...]
     func integer(_ count: Int) -> Int? {
@@ -24,9 +25,9 @@ package struct LogDirectories: Sendable {
       defer { rest = rest.dropFirst(count) }
       return rest.prefix(count).reduce(0) { $0 << 8 | Int($1) }
     }
-    // The length of a text or a list, plus one; one byte is enough for those that a node of ours has.
+    // Compact strings and arrays store their length plus one. On our nodes that always fits in one byte.
     func length() -> Int? { integer(1).flatMap { $0 == 0 || $0 > 127 ? nil : $0 - 1 } }
-    // The number, tags, throttling and an error.
+    // Correlation ID, tagged fields, throttle time and error code.
     guard integer(4) == 1, integer(1) == 0, integer(4) != nil, integer(2) == 0, let count = length() else { return nil }
     var found: [(size: Int, left: Int)] = []
     for _ in 0..<count {
@@ -39,6 +40,5 @@ package struct LogDirectories: Sendable {
     (size, left) = fullest
   }
 
-  /// How much of the disk is used, in percent.
   var usedPercent: Int { 100 - Int(Double(left) / Double(size) * 100) }
 }

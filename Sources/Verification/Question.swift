@@ -1,20 +1,17 @@
 package import Catalog
 import Text
 
-/// A host with a port.
 package struct Endpoint: Sendable, Hashable {
-  /// The name or address.
+  /// A host name or IP address.
   package let host: String
-  /// The port.
   package let port: Int
 
-  /// Makes an endpoint.
   package init(host: String, port: Int) {
     self.host = host
     self.port = port
   }
 
-  /// Reads `HOST:PORT`, in which an IPv6 address may have colons of its own; nil for anything else.
+  /// Parses `HOST:PORT`, where HOST may be an IPv6 address that contains colons.
   init?(_ text: String) {
     guard let colon = text.utf8.lastIndex(of: UInt8(ascii: ":")),
       let port = Int(text[text.utf8.index(after: colon)...])
@@ -26,53 +23,50 @@ package struct Endpoint: Sendable, Hashable {
   package var text: String { "\(host):\(port)" }
 }
 
-/// Something that is asked of a running cluster from outside; none changes anything.
+/// A read-only probe of a running cluster, made from outside it.
 package enum Question: Sendable, Hashable {
-  /// Which addresses a name has.
+  /// Resolves a host name.
   case addresses(of: String)
-  /// Whether a port takes connections.
+  /// Opens a TCP connection.
   case connection(to: Endpoint)
-  /// What the broker behind a listener tells its clients of the cluster.
+  /// Requests cluster metadata from a listener.
   case metadata(from: Endpoint, SecurityProtocol)
-  /// What is at a URL.
+  /// Fetches a URL.
   case page(String)
-  /// How full a broker's disks are; `isRepeated` is for the second answer, which shows how fast they fill.
+  /// Samples a broker's disk usage; `isRepeated` marks the second sample, which gives the growth rate.
   case disks(of: Endpoint, isRepeated: Bool)
 }
 
-/// A program of the system's that is asked.
+/// An external command that we run.
 package struct Tool: Sendable, Equatable {
-  /// Its name.
   package let name: String
-  /// How to get it.
+  /// Installation instructions, shown if the command is missing.
   package let installation: String
 
-  /// The client of Kafka that every distribution has; it is built on librdkafka.
-  package static let kcat = Tool(name: "kcat", installation: "sudo apt install kcat, or brew install kcat")
-  /// The one that asks AWS.
+  /// A Kafka client built on librdkafka, which every distribution packages.
+  package static let kcat = Tool(name: "kcat", installation: "run `sudo apt install kcat` or `brew install kcat`")
   package static let aws = Tool(name: "aws", installation: "see docs.aws.amazon.com/cli")
-  /// The one that speaks HTTP.
-  package static let curl = Tool(name: "curl", installation: "sudo apt install curl, or brew install curl")
+  package static let curl = Tool(name: "curl", installation: "run `sudo apt install curl` or `brew install curl`")
   #if canImport(Darwin)
-    /// The one that asks the system's resolver.
+    /// Queries the system resolver.
     package static let resolver = Tool(name: "dscacheutil", installation: "it comes with macOS")
   #else
-    /// The one that asks the system's resolver.
-    package static let resolver = Tool(name: "getent", installation: "sudo apt install libc-bin")
+    /// Queries the system resolver.
+    package static let resolver = Tool(name: "getent", installation: "run `sudo apt install libc-bin`")
   #endif
 }
 
 extension Question {
-  /// How many seconds an answer may take; a connection within a region takes milliseconds.
+  /// The timeout for each probe in seconds, which is generous because connections within a Region take milliseconds.
   package static let patience = 5
 
-  /// How many seconds lie between two looks at a disk that is nearly full.
+  /// The seconds between the two samples of a nearly full disk.
   package static let timeBetweenDisks = 10
 
-  /// The program that answers with its arguments; nil for a connection, which is tried without one.
+  /// The external command that performs the probe, or nil if we use a socket directly.
   ///
-  /// `clientProperties` is a file with properties of librdkafka, for listeners with TLS or users. A secret in it stays there,
-  /// and none is ever an argument.
+  /// `clientProperties` is the path of a librdkafka properties file for TLS or SASL listeners. Secrets stay in that
+  /// file and are never passed as arguments.
   package func command(clientProperties: String?) -> (tool: Tool, arguments: [String])? {
     switch self {
     case .addresses(let host):
@@ -83,8 +77,8 @@ extension Question {
       #endif
     case .connection, .disks: return nil
     case .metadata(let endpoint, let securityProtocol):
-      // Without a file kcat would read the operator's own, which may be for another cluster. librdkafka tells the
-      // cluster's id in its log alone.
+      // Without `-F`, kcat would read the user's own configuration, which may be for another cluster. Debug logging is
+      // on because librdkafka only reports the cluster ID there.
       let properties = securityProtocol == .plaintext ? nil : clientProperties
       return (
         .kcat,
@@ -95,8 +89,8 @@ extension Question {
         ]
       )
     case .page(let url):
-      // The nodes are asked themselves, as Kafka's clients do, and no proxy for them. Nothing secret is sent, so any
-      // certificate will do.
+      // Bypass any proxy and connect directly, as Kafka clients do. We send no secrets, so the certificate doesn't need
+      // to be verified.
       return (
         .curl,
         (url.begins(with: "https:") ? ["--insecure"] : []) + [

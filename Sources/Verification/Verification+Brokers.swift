@@ -5,32 +5,31 @@ import Services
 import Text
 import YAML
 
-/// Who is registered, and what clients are told.
+/// Checks of broker registration and advertised addresses.
 extension Verification {
-  /// What the first broker that answers by a listener tells of the planned cluster; of another one only where none else
-  /// answers.
+  /// The metadata from the first broker that responds on a listener, preferring one with the expected cluster ID.
   func view(by listener: Listener, _ answers: Answers) -> ClusterMetadata? {
     let all = cluster.nodes.compactMap { try? answers.metadata[endpoint(of: listener, on: $0)]?.get() }
     return all.first { $0.clusterID == plannedID } ?? all.first
   }
 
-  /// What is known of the cluster by any listener.
+  /// The metadata from the first listener that responded.
   func view(_ answers: Answers) -> ClusterMetadata? { listeners.lazy.compactMap { view(by: $0, answers) }.first }
 
-  /// The cluster's id, where the plan has it: with ZooKeeper, Kafka chooses one itself.
+  /// The expected cluster ID, or nil in ZooKeeper mode, where Kafka generates it.
   private var plannedID: String? { cluster.metadata.id }
 
-  /// Listeners, ids, addresses, racks, controller.
+  /// Checks listeners, broker IDs, advertised addresses, racks and the controller.
   func brokers(_ answers: Answers) -> [Check] {
-    // What isn't asked is said, so that nobody takes it for checked.
-    let closed = listeners.filter { !canAsk($0) }.map { listener in
+    // Report skipped listeners so that nobody assumes they were checked.
+    let closed = listeners.filter { !canQuery($0) }.map { listener in
       Check(
         "listener \(listener.name.value)",
         of: "cluster",
         .untold,
-        planned: "a broker tells of the cluster",
-        seen: "not asked: it is \(listener.securityProtocol.value.rawValue)",
-        help: "give its keys or a user by `--client-properties FILE`"
+        planned: "a broker returns metadata",
+        seen: "not checked: \(listener.securityProtocol.value.rawValue) needs credentials",
+        help: "pass a client certificate or user name and password with `--client-properties FILE`"
       )
     }
     let answering = closed + listening(answers)
@@ -41,9 +40,10 @@ extension Verification {
           "Kafka",
           of: "cluster",
           false,
-          planned: "a broker tells of the cluster",
-          seen: "none does",
-          help: "mend what stands above; what brokers, topics and controller are like isn't known without"
+          planned: "a broker returns metadata",
+          seen: "no broker responded",
+          help: "fix the failures above first; brokers, topics and the controller can't be checked until a "
+            + "broker responds"
         )
       ]
     }
@@ -51,7 +51,7 @@ extension Verification {
       + racks(view, answers) + [controller(view)]
   }
 
-  /// Whether the broker behind each open port speaks Kafka, and of which cluster it is.
+  /// Checks that each open listener port is a Kafka broker in the expected cluster.
   private func listening(_ answers: Answers) -> [Check] {
     let expected = plannedID ?? view(answers)?.clusterID
     return cluster.nodes.flatMap { node in
@@ -68,14 +68,14 @@ extension Verification {
             planned: planned,
             seen: refusal.reason,
             help: listener.securityProtocol.value == .plaintext
-              ? "the port is open and no broker answers: it still starts, or another one has its id; "
-                + "`sudo docker logs broker` on the instance says which"
-              : "see that `--client-properties` has keys or a user that the listener takes"
+              ? "the port is open but no broker responds: it is still starting, or another broker has its ID. "
+                + "Run `sudo docker logs broker` on the instance"
+              : "check that the listener accepts the credentials in `--client-properties`"
           )
         case .success(let metadata):
-          // librdkafka may not say it; then a broker that answers is all that is known.
+          // If librdkafka doesn't log the cluster ID, we only know that a broker responded.
           guard let id = metadata.clusterID else {
-            return Check(what, of: named(node), .untold, planned: planned, seen: "not told by this kcat")
+            return Check(what, of: named(node), .untold, planned: planned, seen: "not reported by this kcat version")
           }
           return Check(
             what,
@@ -84,15 +84,16 @@ extension Verification {
             planned: planned,
             seen: id,
             help:
-              "a broker of another cluster is at \(endpoint(of: listener, on: node).text): mend the name, or the profile's "
-              + "`cluster` and `cluster_id`"
+              "the broker at \(endpoint(of: listener, on: node).text) belongs to another cluster: fix the "
+              + "DNS record, or "
+              + "`cluster` and `cluster_id` in the profile"
           )
         }
       }
     }
   }
 
-  /// Whether the planned ids are registered, and none besides.
+  /// Checks that exactly the brokers in the profile are registered.
   private func registered(_ view: ClusterMetadata) -> [Check] {
     let planned = Set(cluster.nodes.map(\.id))
     return cluster.nodes.map { node in
@@ -102,7 +103,7 @@ extension Verification {
         view.brokers[node.id] != nil,
         planned: "registered",
         seen: view.brokers[node.id] == nil ? "not registered" : "registered",
-        help: "the broker is down, or never joined: `sudo kafka-node status` on its instance says why"
+        help: "the broker is down or never joined the cluster: run `sudo kafka-node status` on its instance"
       )
     }
       + view.brokers.filter { !planned.contains($0.key) }.sorted { $0.key < $1.key }.map { id, endpoint in
@@ -112,19 +113,19 @@ extension Verification {
           false,
           planned: "no such broker",
           seen: "registered from \(endpoint.text)",
-          help: "add it to the profile, or move its partitions away and stop it"
+          help: "add the broker to the profile, or reassign its partitions and stop it"
         )
       }
   }
 
-  /// What a listener of a registered broker advertises.
+  /// The address that a registered broker advertises on one listener.
   struct Advertised {
     let node: ClusterNode
     let listener: Listener
     let endpoint: Endpoint
   }
 
-  /// What clients are told to connect to, for each planned broker and listener.
+  /// The advertised address of each broker in the profile, on each listener.
   func advertised(in answers: Answers) -> [Advertised] {
     listeners.flatMap { listener -> [Advertised] in
       guard let view = view(by: listener, answers) else { return [] }
@@ -134,11 +135,11 @@ extension Verification {
     }
   }
 
-  /// Whether it is what the plan says, and can be reached from here.
+  /// Checks that an advertised address matches the profile and is reachable from here.
   private func check(_ advertised: Advertised, _ answers: Answers) -> Check {
     let (node, listener, endpoint) = (advertised.node, advertised.listener, advertised.endpoint)
     let connection = answers.connections[endpoint]
-    let reached = connection.map { $0 == .open ? "" : ", which is \($0.text)" } ?? ", which has no address"
+    let reached = connection.map { $0 == .open ? "" : " (\($0.text))" } ?? " (doesn't resolve)"
     let what = "advertised by \(listener.name.value)"
     let seen = endpoint.text + reached
     guard case .name(let host) = listener.advertisedHost(on: node) else {
@@ -146,41 +147,45 @@ extension Verification {
         what,
         of: named(node),
         connection == .open,
-        planned: "what EC2 calls it, port \(listener.port.value)",
+        planned: "the instance's EC2 address, port \(listener.port.value)",
         seen: seen,
-        help: "clients are sent there: see that its security group takes port \(listener.port.value) from this machine"
+        help: "clients connect to this address: check that the security group allows port \(listener.port.value) "
+          + "from this machine"
       )
     }
     let planned = Endpoint(host: host, port: listener.port.value)
     if endpoint == planned {
-      // Whether its port is open has a row of its own.
+      // A separate check covers whether the port is open.
       return Check(what, of: named(node), .holds, planned: planned.text, seen: endpoint.text)
     }
-    let isThere = (try? answers.metadata[planned]?.get()) != nil
+    let expectedAddressResponds = (try? answers.metadata[planned]?.get()) != nil
     return Check(
       what,
       of: named(node),
       false,
       planned: planned.text,
       seen: seen,
-      help: isThere
-        ? "clients are sent to the wrong place: put the rendered compose file on the instance, and restart it"
-        : "another machine has taken the id \(node.id): stop the broker at \(endpoint.text), or give it an id of its own; "
-          + "two of one id keep each other out"
+      help: expectedAddressResponds
+        ? "the broker advertises the wrong address: copy the rendered compose file to the instance and "
+          + "restart the broker"
+        : "another machine is using broker ID \(node.id): stop the broker at \(endpoint.text) or give it "
+          + "a unique ID; "
+          + "only one broker per ID can register"
     )
   }
 
   // MARK: Racks and controller
 
-  /// Where a service tells of the brokers with their racks; nil without one that answers, or while the cluster's id isn't
-  /// known.
+  /// The URL of a service endpoint that lists brokers and their racks.
+  ///
+  /// Nil if no such service responds or the cluster ID is not yet known.
   func brokersPage(_ answers: Answers) -> String? {
     guard let id = view(answers)?.clusterID else { return nil }
     return pages.lazy.filter { answers.pages[$0.url]?.status == 200 }
       .compactMap { page in page.service.brokersPath(cluster.release, id).map { "\(page.root)/\($0)" } }.first
   }
 
-  /// Whether each broker is in the rack of its zone; clients of librdkafka aren't told, so REST Proxy is asked.
+  /// Checks that each broker's rack is its zone, using REST Proxy because librdkafka doesn't expose racks.
   private func racks(_ view: ClusterMetadata, _ answers: Answers) -> [Check] {
     let nodes = cluster.nodes.filter { $0.zone != nil && view.brokers[$0.id] != nil }
     if nodes.isEmpty { return [] }
@@ -192,8 +197,8 @@ extension Verification {
           of: "cluster",
           .untold,
           planned: "each broker's zone",
-          seen: "only REST Proxy from 6.0 on would tell",
-          help: "on an instance: sudo kafka-node tool kafka-broker-api-versions --bootstrap-server "
+          seen: "not checked: needs REST Proxy 6.0 or later",
+          help: "run on an instance: sudo kafka-node tool kafka-broker-api-versions --bootstrap-server "
             + "\(cluster.bootstrapOfTools) | grep rack"
         )
       ]
@@ -206,22 +211,22 @@ extension Verification {
         rack == node.zone?.value,
         planned: node.zone?.value ?? "",
         seen: rack ?? "none",
-        help: "the instance runs in another zone, or with an older compose file: its copies may all be in one zone"
+        help: "check the instance's zone and that its compose file is current; all replicas of a partition may "
+          + "be in one zone"
       )
     }
   }
 
-  /// Whether a controller is active.
   private func controller(_ view: ClusterMetadata) -> Check {
     if cluster.mode == .kraft && view.controllerID != nil {
-      // KRaft's brokers name any broker that is alive (Kafka's KIP-631, "Metadata").
+      // In KRaft mode, brokers report an arbitrary live broker as the controller (KIP-631, "Metadata").
       return Check(
         "controller",
         of: "cluster",
         .untold,
         planned: "one is active",
-        seen: "brokers don't tell their clients with KRaft",
-        help: "on an instance: sudo kafka-node tool kafka-metadata-quorum --bootstrap-server "
+        seen: "not visible to clients in KRaft mode",
+        help: "run on an instance: sudo kafka-node tool kafka-metadata-quorum --bootstrap-server "
           + "\(cluster.bootstrapOfTools) describe --status"
       )
     }
@@ -231,7 +236,7 @@ extension Verification {
       view.controllerID != nil,
       planned: "one is active",
       seen: view.controllerID.map { "broker \($0)" } ?? "none",
-      help: "see that more than half of the \(cluster.mode == .kraft ? "controllers" : "ZooKeeper servers") run"
+      help: "check that a majority of the \(cluster.mode == .kraft ? "controllers" : "ZooKeeper servers") are running"
     )
   }
 }

@@ -4,19 +4,19 @@ import Findings
 import Services
 import Text
 
-/// How full the brokers' disks are.
+/// Checks of the brokers' disk usage.
 extension Verification {
-  /// From how much on somebody must make room, in percent.
+  /// The usage at which the check fails.
   private static let fullPercent = 80
 
-  /// The listener by which brokers are asked: one in plain text, of a release whose brokers tell.
-  private var listenerOfDisks: Listener? {
+  /// A plaintext listener to query, or nil if there is none or the release doesn't report disk usage.
+  private var diskListener: Listener? {
     cluster.release.number < Version(7, 3, 0) ? nil : listeners.first { $0.securityProtocol.value == .plaintext }
   }
 
-  /// Every broker that answers is asked, and one with little room left a second time.
-  func questionsOfDisks(after answers: Answers) -> [Question] {
-    guard let listener = listenerOfDisks else { return [] }
+  /// Samples every responding broker once, and a nearly full one twice.
+  func diskQuestions(after answers: Answers) -> [Question] {
+    guard let listener = diskListener else { return [] }
     return cluster.nodes.flatMap { node -> [Question] in
       let endpoint = endpoint(of: listener, on: node)
       guard (try? answers.metadata[endpoint]?.get()) != nil else { return [] }
@@ -25,30 +25,30 @@ extension Verification {
     }
   }
 
-  /// Whether each has room for some time.
+  /// Checks that each broker has enough free disk space.
   func disks(_ answers: Answers) -> [Check] {
-    guard let listener = listenerOfDisks else { return [] }
+    guard let listener = diskListener else { return [] }
     return cluster.nodes.compactMap { node -> Check? in
       guard let disks = answers.disks[endpoint(of: listener, on: node)]?.compactMap(\.self), let first = disks.first,
         let last = disks.last
       else { return nil }
-      var seen = "\(last.usedPercent) %"
+      var seen = "\(last.usedPercent)% used"
       if disks.count > 1 {
         let growth = (first.left - last.left) / Question.timeBetweenDisks
         seen +=
-          growth > 0 ? ", full in \(duration(seconds: last.left / growth)) at the present rate" : ", not growing now"
+          growth > 0 ? ", full in \(duration(seconds: last.left / growth)) at the current rate" : ", not growing"
       }
       var check = Check(
         "disk",
         of: named(node),
         last.usedPercent < Self.fullPercent,
-        planned: "less than \(Self.fullPercent) % used",
+        planned: "less than \(Self.fullPercent)% used",
         seen: seen,
         help:
-          "a broker stops when its disk is full: enlarge the volumes of all brokers, as the cluster's README says, or keep records "
-          + "for a shorter time"
+          "a broker stops when its disk is full: enlarge the data volumes of all brokers (see the cluster's README) "
+          + "or reduce retention"
       )
-      check.isLasting = true
+      check.needsManualAction = true
       return check
     }
   }

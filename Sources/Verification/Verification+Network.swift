@@ -2,48 +2,48 @@ import Cluster
 import Services
 import Text
 
-/// Names, ports and the services that answer HTTP.
+/// Checks of host names, ports and HTTP services.
 extension Verification {
-  /// Whether each node's name leads to it.
+  /// Checks that each node's host name resolves to that node.
   func names(_ answers: Answers) -> [Check] {
     var owners: [String: ClusterNode] = [:]
     return cluster.nodes.map { node in
       let found = answers.addresses[node.host] ?? []
-      let seen = found.isEmpty ? "no address" : listed(found)
-      let record = "mend the record of `\(node.host)` in your DNS or hosts file"
+      let seen = found.isEmpty ? "doesn't resolve" : listed(found)
+      let record = "fix the record for `\(node.host)` in your DNS or hosts file"
       if let address = node.address {
         return Check(
           "host name",
           of: named(node),
           found.contains(address),
-          planned: "\(node.host) is \(address)",
+          planned: "\(node.host) resolves to \(address)",
           seen: seen,
           help: record
         )
       }
-      // An address that another node has is at least for one of them the wrong one.
+      // If two nodes resolve to the same address, at least one record is wrong.
       let other = found.compactMap { owners[$0] }.first
       for address in found where owners[address] == nil { owners[address] = node }
       return Check(
         "host name",
         of: named(node),
         !found.isEmpty && other == nil,
-        planned: "an address of its own",
-        seen: other.map { "\(seen), which is broker \($0.id)'s" } ?? seen,
-        help: "\(record): it must lead to the instance's private address"
-          + (found.isEmpty ? "; names of a private hosted zone are known in its VPC alone, so run this there" : "")
+        planned: "a unique address",
+        seen: other.map { "\(seen), same as broker \($0.id)" } ?? seen,
+        help: "\(record): it must resolve to the instance's private IP address"
+          + (found.isEmpty ? ". If it is in a private hosted zone, run this command inside the VPC" : "")
       )
     }
   }
 
-  /// Whether each port takes connections.
+  /// Checks that each port accepts connections.
   func connections(_ answers: Answers) -> [Check] {
     ports.compactMap { port in
       let what = "port \(port.endpoint.port) (\(port.what))"
       guard let connection = answers.connections[port.endpoint] else {
-        // That the node's own name has no address is said already.
+        // The host name check has already reported that the node's name doesn't resolve.
         if port.endpoint.host.isSame(as: port.node.host) { return nil }
-        return Check(what, of: named(port.node), false, planned: "open", seen: "\(port.endpoint.host) has no address")
+        return Check(what, of: named(port.node), false, planned: "open", seen: "\(port.endpoint.host) doesn't resolve")
       }
       return Check(
         what,
@@ -56,14 +56,14 @@ extension Verification {
     }
   }
 
-  /// What to do where a connection isn't made.
+  /// Help for a failed connection.
   private func help(_ connection: Connection, port: Int) -> String {
     connection == .refused
-      ? "the machine is there and nothing listens: `sudo kafka-node status` on it says why"
-      : "see that the instance runs, and that its security group takes port \(port) from this machine"
+      ? "the instance is up but nothing is listening on this port: run `sudo kafka-node status` on it"
+      : "check that the instance is running and that its security group allows port \(port) from this machine"
   }
 
-  /// Whether the services answer that speak HTTP.
+  /// Checks that each HTTP service responds.
   func services(_ answers: Answers) -> [Check] {
     pages.compactMap { page in
       let what = "\(page.service.title) (port \(page.port))"
@@ -76,7 +76,7 @@ extension Verification {
         planned: "HTTP 200",
         seen: answer.text,
         help: answer.status == nil
-          ? help(connection, port: page.port) : "`sudo docker logs` of it on the instance says why"
+          ? help(connection, port: page.port) : "run `sudo docker logs` for this service's container on the instance"
       )
     }
   }

@@ -1,9 +1,9 @@
 import Cluster
 import Text
 
-/// Topics and their partitions.
+/// Checks of topics and partitions.
 extension Verification {
-  /// What keeps a partition from being as safe as it should be, the worst first.
+  /// The problems that a partition can have, most severe first.
   private enum Fault: CaseIterable {
     case offline, underMinimum, underReplicated
 
@@ -18,20 +18,21 @@ extension Verification {
     func planned(_ minimum: Int) -> String {
       switch self {
       case .offline: "each has a leader"
-      case .underMinimum: "\(minimum) copies in sync, or all"
-      case .underReplicated: "all copies in sync"
+      case .underMinimum: "at least \(minimum) in-sync replicas, or all"
+      case .underReplicated: "all replicas in sync"
       }
     }
 
     var help: String {
       switch self {
-      case .offline: "bring back the brokers that have them: \(Self.status)"
-      case .underMinimum: "producers with acks=all are refused until a broker with a copy is back: \(Self.status)"
-      case .underReplicated: "a broker is down or catching up; replace or restart no other meanwhile"
+      case .offline: "restore the brokers that host these partitions: \(Self.status)"
+      case .underMinimum: "writes with acks=all fail until another replica is back in sync: \(Self.status)"
+      case .underReplicated:
+        "a broker is down or catching up: do not restart or replace another broker until it is in sync"
       }
     }
 
-    private static let status = "`sudo kafka-node status` on their instances says what is wrong"
+    private static let status = "run `sudo kafka-node status` on the affected instances"
   }
 
   private func fault(of partition: ClusterMetadata.Partition) -> Fault? {
@@ -40,10 +41,10 @@ extension Verification {
     return partition.inSync.count < partition.replicas.count ? .underReplicated : nil
   }
 
-  /// Whether every partition is online and in sync, and has as many copies as it should.
+  /// Checks that every partition is online, in sync and sufficiently replicated.
   func topics(_ answers: Answers) -> [Check] {
     guard let view = view(answers) else { return [] }
-    // Each partition counts for the worst that is wrong with it.
+    // Each partition is counted only under its most severe problem.
     var places: [Fault: [String]] = [:]
     var count = 0
     for topic in view.topics {
@@ -59,48 +60,50 @@ extension Verification {
         of: "cluster",
         found.isEmpty,
         planned: fault.planned(cluster.minInSyncReplicas),
-        seen: found.isEmpty ? "all \(count)" : "not \(shortened(found))",
+        seen: found.isEmpty ? "all \(count)" : "failing: \(shortened(found))",
         help: fault.help
       )
     }
-    let checks = partitions + copies(view)
-    return seesAllTopics ? checks : checks.map(asFarAsSeen)
+    let checks = partitions + replication(view)
+    return seesAllTopics ? checks : checks.map(limitedToVisibleTopics)
   }
 
-  /// What holds of the topics that the client may see says nothing of the others.
-  private func asFarAsSeen(_ check: Check) -> Check {
+  /// Marks a passed check as inconclusive, because the user's ACLs may hide some topics.
+  private func limitedToVisibleTopics(_ check: Check) -> Check {
     if check.state != .holds { return check }
     return Check(
       check.what,
       of: check.of,
       .untold,
       planned: check.planned,
-      seen: "\(check.seen), of topics that this user may see",
+      seen: "\(check.seen) (only topics visible to this user)",
       help:
-        "ask as a user that may read all topics, or on a node: sudo kafka-node tool kafka-topics --bootstrap-server "
-        + "\(cluster.bootstrapOfTools) --describe --under-replicated-partitions"
+        "verify as a user that can describe all topics, or run on an instance: "
+        + "sudo kafka-node tool kafka-topics --bootstrap-server \(cluster.bootstrapOfTools) "
+        + "--describe --under-replicated-partitions"
     )
   }
 
-  /// The topics that Kafka and the services make for themselves begin so, or have the name of Connect's.
+  /// Internal topics start with an underscore or with the cluster's Kafka Connect prefix.
   private func isInternal(_ topic: ClusterMetadata.Topic) -> Bool {
     topic.name.begins(with: "_") || topic.name.begins(with: "\(cluster.name)-connect-")
   }
 
-  /// Whether topics have the copies that keep them when an instance is lost.
-  private func copies(_ view: ClusterMetadata) -> [Check] {
+  /// Checks that topics have enough replicas to survive the loss of an instance.
+  private func replication(_ view: ClusterMetadata) -> [Check] {
     if cluster.nodes.count == 1 { return [] }
     func check(_ what: String, _ topics: [ClusterMetadata.Topic], least: Int, _ planned: String) -> Check {
-      let few = topics.filter { $0.copies < least }
+      let few = topics.filter { $0.replicationFactor < least }
       return Check(
         what,
         of: "cluster",
         few.isEmpty,
         planned: planned,
         seen: few.isEmpty
-          ? topics.isEmpty ? "there is none yet" : "all \(topics.count)"
-          : shortened(few.map { "\($0.name) has \($0.copies)" }),
-        help: "give them more with kafka-reassign-partitions: what has one copy is lost with its instance"
+          ? topics.isEmpty ? "no topics yet" : "all \(topics.count)"
+          : shortened(few.map { "\($0.name) has \($0.replicationFactor)" }),
+        help:
+          "add replicas with kafka-reassign-partitions: a partition with one replica is lost if its instance is lost"
       )
     }
     let least = max(2, cluster.minInSyncReplicas)
@@ -115,7 +118,7 @@ extension Verification {
     ]
   }
 
-  /// The first of many, and how many more there are.
+  /// Lists the names, or the first three and a count of the rest if there are more than four.
   private func shortened(_ names: [String]) -> String {
     names.count > 4 ? names.prefix(3).joined(separator: ", ") + " and \(names.count - 3) more" : listed(names)
   }

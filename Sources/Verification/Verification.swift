@@ -4,30 +4,28 @@ import Catalog
 import Services
 import Text
 
-/// A running cluster set against its plan, from outside: what is to be asked, and what the answers mean.
+/// Compares a running cluster with its profile from outside, by choosing probes and interpreting their results.
 package struct Verification: Sendable {
-  /// The plan.
   let cluster: Cluster
-  /// Whether there is a file with the properties of clients, for listeners that take keys or users.
+  /// Whether client credentials are available for TLS or SASL listeners.
   let hasClientProperties: Bool
-  /// The user that they are of, if they tell it.
+  /// The user in the client properties, if it can be determined.
   private let user: String?
-  /// The listeners that a client elsewhere can use.
+  /// The listeners that remote clients can use.
   let listeners: [Listener]
 
-  /// Sets out to verify a cluster, with librdkafka's properties of a client where there is a file of them.
+  /// `clientProperties` is the content of a librdkafka properties file, if the user supplied one.
   package init(of cluster: Cluster, clientProperties: String? = nil) {
     self.cluster = cluster
     hasClientProperties = clientProperties != nil
     user = clientProperties.flatMap(Self.user)
     listeners = cluster.listeners.filter { listener in
-      // The one by certificates is the nodes' own.
+      // Skip the inter-broker listener, which requires a node certificate.
       !listener.isLocal && listener.name.value != cluster.nodesListener?.name.value
     }
   }
 
-  /// The user whose password or certificate is in a client's properties; a certificate has its user's name, as the cluster's README
-  /// says.
+  /// The SASL user name, or else the client certificate's file name, which the cluster's README sets to the user name.
   private static func user(in properties: String) -> String? {
     let lines = properties.split(at: "\n").map { $0.putting("", for: " ").putting("", for: "\r") }
     func value(_ name: String) -> String? { lines.lazy.compactMap { $0.rest(after: "\(name)=") }.last.map(String.init) }
@@ -37,20 +35,20 @@ package struct Verification: Sendable {
       }
   }
 
-  /// Whether the client sees every topic: Kafka leaves the others out of its answers without a word.
+  /// Whether the user can see every topic; Kafka silently omits unauthorized topics from metadata.
   var seesAllTopics: Bool {
     guard let security = cluster.security else { return true }
     return security.users.contains { $0.name == user && $0.acls.contains(where: \.showsAllTopics) }
   }
 
-  /// What is to be asked next, some of which follows from answers; nothing when all is known that can be.
+  /// The next probes to run, which can depend on earlier results; empty when verification is complete.
   package func questions(after answers: Answers) -> [Question] {
     var questions = hosts.map { Question.addresses(of: $0) }
     let endpoints = ports.map(\.endpoint) + advertised(in: answers).map(\.endpoint)
     questions += endpoints.map { .addresses(of: $0.host) }
     questions += endpoints.filter { answers.address(of: $0.host) != nil }.map { .connection(to: $0) }
     for node in cluster.nodes {
-      for listener in listeners where canAsk(listener) {
+      for listener in listeners where canQuery(listener) {
         let endpoint = endpoint(of: listener, on: node)
         if answers.connections[endpoint] == .open {
           questions.append(.metadata(from: endpoint, listener.securityProtocol.value))
@@ -59,19 +57,19 @@ package struct Verification: Sendable {
     }
     questions += pages.filter { answers.address(of: $0.host) != nil }.map { .page($0.url) }
     if let url = brokersPage(answers) { questions.append(.page(url)) }
-    questions += questionsOfDisks(after: answers)
+    questions += diskQuestions(after: answers)
     var asked: Set<Question> = []
     return questions.filter { !answers.has($0) && asked.insert($0).inserted }
   }
 
-  /// How the cluster compares with its plan.
+  /// Compares the collected results with the profile.
   package func checks(of answers: Answers) -> [Check] {
     names(answers) + connections(answers) + brokers(answers) + topics(answers) + disks(answers) + services(answers)
   }
 
-  // MARK: What there is
+  // MARK: Hosts, ports and services to probe
 
-  /// The names that clients resolve: those of the nodes, and what listeners advertise instead.
+  /// The host names that clients resolve: each node's name and any other advertised names.
   var hosts: [String] {
     var hosts: [String] = []
     for node in cluster.nodes {
@@ -82,25 +80,25 @@ package struct Verification: Sendable {
     return hosts
   }
 
-  /// Where a node's listener is asked: at what it advertises, or, where only the instance knows that, at the node's name.
+  /// The address to probe: the advertised one, or the node's host name if the address is only determined at boot.
   func endpoint(of listener: Listener, on node: ClusterNode) -> Endpoint {
     let host = if case .name(let name) = listener.advertisedHost(on: node) { name } else { node.host }
     return Endpoint(host: host, port: listener.port.value)
   }
 
-  /// Whether a listener answers this machine's client: without a file, one that takes keys or users doesn't.
-  func canAsk(_ listener: Listener) -> Bool {
+  /// Whether we can query the listener; TLS and SASL listeners need client properties.
+  func canQuery(_ listener: Listener) -> Bool {
     listener.securityProtocol.value == .plaintext || hasClientProperties
   }
 
-  /// A port of a node that somebody elsewhere connects to.
+  /// A node port that remote clients or administrators connect to.
   struct Port {
     let node: ClusterNode
     let endpoint: Endpoint
     let what: String
   }
 
-  /// The ports that clients or administrators connect to, without those that answer HTTP; the rest is for the nodes alone.
+  /// The non-HTTP ports that are open to clients or administrators.
   var ports: [Port] {
     cluster.nodes.flatMap { node in
       let pages = Set(cluster.services(on: node).filter { $0.facts.service.statusPath != nil }.compactMap(\.facts.port))
@@ -116,20 +114,20 @@ package struct Verification: Sendable {
     }
   }
 
-  /// A service that answers HTTP.
+  /// An HTTP service on a node.
   struct ServicePage {
     let node: ClusterNode
     let service: Service
     let host: String
     let port: Int
-    /// Where its paths begin.
+    /// The base URL.
     let root: String
 
-    /// Where it tells that it serves.
+    /// The health check URL.
     var url: String { "\(root)/\(service.statusPath ?? "")" }
   }
 
-  /// The services that answer HTTP, and not the nodes alone.
+  /// The HTTP services that are open to clients or administrators.
   var pages: [ServicePage] {
     cluster.nodes.flatMap { node in
       let open = cluster.openings(on: node).filter { $0.forClients || $0.forAdministrators }.map(\.port)
@@ -143,5 +141,5 @@ package struct Verification: Sendable {
   }
 }
 
-/// What rows call a node.
+/// The node's label in the report.
 func named(_ node: ClusterNode) -> String { "broker \(node.id)" }

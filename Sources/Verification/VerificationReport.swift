@@ -3,49 +3,46 @@ import Findings
 import Text
 package import YAML
 
-/// The checks of a cluster as people and programs read them.
+/// The results of `verify`, formatted as text or JSON.
 package struct VerificationReport: Sendable {
   /// The cluster's name.
   let cluster: String
-  /// The checks.
   package let checks: [Check]
-  /// Whether any broker could be asked; without, nothing is known of the cluster itself, and waiting doesn't help.
-  package let couldAsk: Bool
+  /// Whether any listener could be queried; if not, the cluster's state is unknown and waiting won't help.
+  package let couldQuery: Bool
 
-  /// Makes a report.
   package init(_ verification: Verification, _ answers: Answers) {
     cluster = verification.cluster.name
     checks = verification.checks(of: answers)
-    couldAsk = verification.listeners.contains(where: verification.canAsk)
+    couldQuery = verification.listeners.contains(where: verification.canQuery)
   }
 
-  /// Whether nothing is otherwise than planned.
-  package var holds: Bool { couldAsk && !checks.contains { $0.state == .fails } }
+  /// Whether the cluster could be queried and no check failed.
+  package var holds: Bool { couldQuery && !checks.contains { $0.state == .fails } }
 
-  /// Whether something can still become as planned by itself.
-  package var canImprove: Bool { couldAsk && checks.contains { $0.state == .fails && !$0.isLasting } }
+  /// Whether any failed check might pass later without manual action.
+  package var canImprove: Bool { couldQuery && checks.contains { $0.state == .fails && !$0.needsManualAction } }
 
-  /// How many checks hold, and what doesn't yet: a line while somebody waits.
+  /// A progress line shown while waiting, with the number of passed checks and the first failures.
   package var progress: String {
     let failing = checks.filter { $0.state == .fails }
-    let names = failing.prefix(3).map { "\($0.what) of \($0.of)" }
+    let names = failing.prefix(3).map { "\($0.title) (\($0.of))" }
     let rest = failing.count > 3 ? " and \(failing.count - 3) more" : ""
     return printable(
-      "\(checks.count - failing.count) of \(checks.count) as planned"
+      "\(checks.count - failing.count) of \(checks.count) checks passed"
         + (failing.isEmpty ? "" : "; waiting for \(names.joined(separator: ", "))\(rest)")
     )
   }
 
-  // MARK: For people
+  // MARK: Text
 
-  private static let titles = ["", "what", "of", "planned", "seen"]
+  private static let titles = ["", "check", "target", "expected", "actual"]
 
-  /// A table: first what isn't as planned, each with what to do; then what can't be told, and in one row for all nodes what
-  /// holds.
+  /// A table of failed checks with their help, then inconclusive checks, then passed checks with one row for all nodes.
   package var text: String {
     var rows: [(cells: [String], help: String?)] = []
     for (state, word) in [(Check.State.fails, "WRONG"), (.untold, "?")] {
-      rows += checks.filter { $0.state == state }.map { ([word, $0.what, $0.of, $0.planned, $0.seen], $0.help) }
+      rows += checks.filter { $0.state == state }.map { ([word, $0.title, $0.of, $0.planned, $0.seen], $0.help) }
     }
     let holding = checks.filter { $0.state == .holds }
     var kinds: [String: [Check]] = [:]
@@ -54,10 +51,10 @@ package struct VerificationReport: Sendable {
     for check in holding where shown.insert(check.what).inserted {
       let all = kinds[check.what] ?? []
       func common(_ text: (Check) -> String) -> String {
-        all.allSatisfy { text($0).isSame(as: text(check)) } ? text(check) : "each its own"
+        all.allSatisfy { text($0).isSame(as: text(check)) } ? text(check) : "varies by broker"
       }
       let owner = all.count == 1 ? check.of : "\(all.count) brokers"
-      rows.append((["ok", check.what, owner, common(\.planned), common(\.seen)], nil))
+      rows.append((["ok", check.title, owner, common(\.planned), common(\.seen)], nil))
     }
     let table = ([(Self.titles, nil)] + rows).map { (cells: $0.0.map(printable), help: $0.1.map(printable)) }
     let widths = Self.titles.indices.map { column in table.map { $0.cells[column].unicodeScalars.count }.max() ?? 0 }
@@ -74,18 +71,18 @@ package struct VerificationReport: Sendable {
 
   private var summary: String {
     let (failing, untold) = (checks.count { $0.state == .fails }, checks.count { $0.state == .untold })
-    if !couldAsk {
-      return "no broker of \(cluster) could be asked: give the properties of a client by `--client-properties FILE`"
+    if !couldQuery {
+      return "can't query any broker in \(cluster): pass client credentials with `--client-properties FILE`"
     }
     let head =
       failing == 0
-      ? "\(cluster) is as planned" : "\(cluster) isn't as planned: \(failing) of \(checks.count) checks fail"
-    return head + (untold == 0 ? "" : "; \(untold) can't be told from here")
+      ? "\(cluster) matches its profile"
+      : "\(cluster) doesn't match its profile: \(failing) of \(checks.count) checks failed"
+    return head + (untold == 0 ? "" : "; \(untold) \(untold == 1 ? "check" : "checks") can't be done from here")
   }
 
-  // MARK: For programs
+  // MARK: JSON
 
-  /// The same as JSON.
   package var json: Node {
     let rows = checks.map { check -> Node in
       [

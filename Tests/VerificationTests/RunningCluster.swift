@@ -5,8 +5,8 @@ import TestSupport
 import Testing
 import Verification
 
-/// A cluster that answers as real ones did (kcat 1.7.1, librdkafka 2.0.2, Kafka 4.3.1), with something else to say where a test
-/// wants it.
+/// A fake cluster whose responses are modeled on real ones (kcat 1.7.1, librdkafka 2.0.2, Kafka 4.3.1) and can be
+/// overridden by tests.
 struct RunningCluster {
   static let three = """
     cluster: shop
@@ -18,25 +18,25 @@ struct RunningCluster {
 
   let cluster: Cluster
   var clientProperties: String?
-  /// The addresses of names; others have none.
+  /// The address of each host name; other names don't resolve.
   var addresses: [String: String] = [:]
-  /// How connections go that aren't open.
+  /// The result for each endpoint that isn't open.
   var connections: [String: Connection] = [:]
-  /// What the brokers tell, by id: the address without the port.
+  /// The host that each broker advertises, by broker ID.
   var brokers: [Int: String] = [:]
-  /// The ids of clusters that aren't the planned one, by the host that tells them.
+  /// Unexpected cluster IDs, by the host that reports them.
   var clusterIDs: [String: String] = [:]
-  /// The listeners that don't answer, with what librdkafka says.
+  /// The librdkafka error for each listener that doesn't respond.
   var refusals: [String: String] = [:]
   /// Topics as kcat prints them.
   var topics: [String] = []
-  /// The broker that is called the controller.
+  /// The broker ID reported as the controller.
   var controller = 1
-  /// What URLs answer that don't answer well: the status code.
+  /// The status code for each failing URL, or 0 for a refused connection.
   var pages: [String: Int] = [:]
-  /// How much is left of the disks of 100 bytes, by host: at the first and at the second look.
+  /// The percentage of free disk space in the first and second sample, by host.
   var disks: [String: [Int]] = [:]
-  /// The racks that REST Proxy tells.
+  /// The racks that REST Proxy reports.
   var racks: [Int: String] = [:]
 
   init(_ profile: String = Self.three) throws {
@@ -49,7 +49,7 @@ struct RunningCluster {
     }
   }
 
-  /// A topic as kcat prints it, each partition with its leader, its copies and those in sync.
+  /// A topic as kcat prints it, with each partition's leader, replicas and in-sync replicas.
   static func topic(_ name: String, _ partitions: [(leader: Int, replicas: [Int], inSync: [Int])]) -> String {
     func ids(_ ids: [Int]) -> String { "[\(ids.map { "{\"id\":\($0)}" }.joined(separator: ","))]" }
     let texts = partitions.enumerated().map { index, partition in
@@ -101,7 +101,8 @@ struct RunningCluster {
     return reply(0, "{\"data\":[\(rows.joined(separator: ","))]}\n200")
   }
 
-  /// What a broker answers that has one directory on a disk of 100,000 GB (captured from Kafka 4.3.1, with other numbers).
+  /// A DescribeLogDirs response for one directory with `left` percent free (captured from Kafka 4.3.1, with the sizes
+  /// changed).
   static func disk(left: Int) -> [UInt8] {
     func bytes(_ number: Int) -> [UInt8] { (0..<8).reversed().map { UInt8(truncatingIfNeeded: number >> (8 * $0)) } }
     let head: [UInt8] = [0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 2, 0, 0]
@@ -109,10 +110,9 @@ struct RunningCluster {
     return head + [UInt8(name.count + 1)] + name + [1] + bytes(100_000_000) + bytes(left * 1_000_000) + [0, 0]
   }
 
-  /// The checks, after all is asked.
   func checks() -> [Check] { report().checks }
 
-  /// The report, after all is asked.
+  /// Runs all probes and returns the report.
   func report() -> VerificationReport {
     let verification = Verification(of: cluster, clientProperties: clientProperties)
     var answers = Answers()
@@ -134,7 +134,7 @@ struct RunningCluster {
     return VerificationReport(verification, answers)
   }
 
-  /// What fails, each as `what of whom: seen`.
+  /// The failed checks, each formatted as `WHAT of OWNER: SEEN`.
   func failures() -> [String] {
     checks().filter { $0.state == .fails }.map { "\($0.what) of \($0.of): \($0.seen)" }
   }

@@ -2,9 +2,9 @@ import TestSupport
 import Testing
 import Verification
 
-/// What is found of a running cluster, each fault by its own row.
+/// The checks that `verify` reports for a running cluster.
 struct VerificationTests {
-  @Test func `a cluster that is as planned has nothing wrong, and what can't be told is said`() throws {
+  @Test func `a healthy cluster has no failures and lists the checks that can't be done`() throws {
     var running = try RunningCluster()
     running.topics = [
       RunningCluster.topic("__consumer_offsets", [(1, [1, 2, 3], [1, 2, 3])]),
@@ -23,15 +23,15 @@ struct VerificationTests {
     }
   }
 
-  @Test func `a disk that is nearly full is told of, with how long it lasts`() throws {
+  @Test func `a nearly full disk is reported with the time remaining`() throws {
     var running = try RunningCluster()
     running.disks = ["k2.shop.test": [15, 14], "k3.shop.test": [20, 20]]
     #expect(
       running.failures() == [
-        "disk of broker 2: 86 %, full in 2 minutes at the present rate", "disk of broker 3: 80 %, not growing now",
+        "disk of broker 2: 86% used, full in 2 minutes at the current rate", "disk of broker 3: 80% used, not growing",
       ]
     )
-    // Nobody waits for it.
+    // Waiting doesn't fix a full disk.
     #expect(!running.report().canImprove)
     running.addresses["k1.shop.test"] = nil
     #expect(running.report().canImprove)
@@ -40,17 +40,17 @@ struct VerificationTests {
   @Test(
     arguments: [[], [0, 0, 0, 1], RunningCluster.disk(left: 101), RunningCluster.disk(left: 5).dropLast(3)] as [[UInt8]]
   )
-  func `what isn't the answer of such a broker says nothing of disks`(_ answer: [UInt8]) {
+  func `a malformed DescribeLogDirs response is rejected`(_ answer: [UInt8]) {
     #expect(LogDirectories(answer) == nil)
   }
 
-  @Test func `a name that doesn't resolve is the one thing wrong with what stands behind it`() throws {
+  @Test func `a host name that doesn't resolve causes a single failure`() throws {
     var running = try RunningCluster()
     running.addresses["k2.shop.test"] = nil
-    #expect(running.failures() == ["host name of broker 2: no address"])
+    #expect(running.failures() == ["host name of broker 2: doesn't resolve"])
   }
 
-  @Test func `a name that leads to another address than the profile's is found`() throws {
+  @Test func `a host name that resolves to the wrong address fails`() throws {
     var running = try RunningCluster(
       """
       cluster: shop
@@ -68,22 +68,22 @@ struct VerificationTests {
     #expect(running.failures() == ["host name of broker 2: 10.9.9.9"])
   }
 
-  @Test func `two names that lead to one machine are found without addresses in the profile`() throws {
+  @Test func `two host names with the same address fail, even without addresses in the profile`() throws {
     var running = try RunningCluster()
     running.addresses["k2.shop.test"] = "10.0.0.1"
-    #expect(running.failures() == ["host name of broker 2: 10.0.0.1, which is broker 1's"])
+    #expect(running.failures() == ["host name of broker 2: 10.0.0.1, same as broker 1"])
   }
 
-  @Test func `a port that a firewall closes is told from one where nobody listens`() throws {
+  @Test func `a blocked port and a refused connection get different help`() throws {
     var running = try RunningCluster()
     running.connections = ["k2.shop.test:9092": .silent, "k3.shop.test:9092": .refused]
     let failing = running.checks().filter { $0.state == .fails }
     #expect(failing.map(\.seen) == ["no answer", "refused"])
-    #expect(failing[0].help?.contains("its security group takes port 9092 from this machine") == true)
-    #expect(failing[1].help?.contains("nothing listens") == true)
+    #expect(failing[0].help?.contains("its security group allows port 9092 from this machine") == true)
+    #expect(failing[1].help?.contains("nothing is listening") == true)
   }
 
-  @Test func `a broker that is down isn't registered, and what it had is under-replicated`() throws {
+  @Test func `a broker that is down is unregistered and its partitions are under-replicated`() throws {
     var running = try RunningCluster()
     for port in [9092, 29092] { running.connections["k2.shop.test:\(port)"] = .refused }
     running.brokers[2] = nil
@@ -92,21 +92,21 @@ struct VerificationTests {
       running.failures() == [
         "port 29092 (listener PLAINTEXT) of broker 2: refused",
         "port 9092 (listener PLAINTEXT_HOST) of broker 2: refused",
-        "registration of broker 2: not registered", "partitions in sync of cluster: not orders-0",
+        "registration of broker 2: not registered", "partitions in sync of cluster: failing: orders-0",
       ]
     )
   }
 
-  @Test func `a wrong advertised name is found where the broker itself answers`() throws {
+  @Test func `a responding broker with the wrong advertised address fails`() throws {
     var running = try RunningCluster()
     running.brokers[2] = "k2.old.test"
     let failing = running.checks().filter { $0.state == .fails }
-    #expect(failing.map(\.seen).allSatisfy { $0.hasPrefix("k2.old.test:") && $0.hasSuffix(", which has no address") })
+    #expect(failing.map(\.seen).allSatisfy { $0.hasPrefix("k2.old.test:") && $0.hasSuffix(" (doesn't resolve)") })
     #expect(failing.map(\.planned) == ["k2.shop.test:29092", "k2.shop.test:9092"])
-    #expect(failing[0].help?.hasPrefix("clients are sent to the wrong place") == true)
+    #expect(failing[0].help?.hasPrefix("the broker advertises the wrong address") == true)
   }
 
-  @Test func `another machine under a planned id is told from a wrong name by who answers`() throws {
+  @Test func `a duplicate broker ID is distinguished from a wrong advertised address`() throws {
     var running = try RunningCluster()
     running.brokers[2] = "stray.test"
     running.addresses["stray.test"] = "10.0.0.9"
@@ -114,11 +114,11 @@ struct VerificationTests {
     let failing = running.checks().filter { $0.state == .fails && $0.what == "advertised by PLAINTEXT_HOST" }
     #expect(failing.map(\.seen) == ["stray.test:9092"])
     #expect(
-      failing[0].help?.hasPrefix("another machine has taken the id 2: stop the broker at stray.test:9092") == true
+      failing[0].help?.hasPrefix("another machine is using broker ID 2: stop the broker at stray.test:9092") == true
     )
   }
 
-  @Test func `a broker of another cluster behind a planned name is found by the cluster's id`() throws {
+  @Test func `a broker from another cluster is detected by its cluster ID`() throws {
     var running = try RunningCluster()
     running.clusterIDs["k3.shop.test"] = "AnotherClusterAAAAAAAA"
     #expect(
@@ -127,13 +127,13 @@ struct VerificationTests {
     )
   }
 
-  @Test func `a broker that isn't planned is found`() throws {
+  @Test func `a broker that isn't in the profile fails`() throws {
     var running = try RunningCluster()
     running.brokers[7] = "k7.shop.test"
     #expect(running.failures() == ["registration of broker 7: registered from k7.shop.test:29092"])
   }
 
-  @Test func `topics with too few copies are found, internal ones and the operator's`() throws {
+  @Test func `internal and user topics with too few replicas fail`() throws {
     var running = try RunningCluster()
     running.topics = [
       RunningCluster.topic("__consumer_offsets", [(1, [1, 2], [1, 2])]), RunningCluster.topic("once", [(1, [1], [1])]),
@@ -143,22 +143,25 @@ struct VerificationTests {
         "copies of internal topics of cluster: __consumer_offsets has 2", "copies of topics of cluster: once has 1",
       ]
     )
+    // The text says "replicas", while the JSON keeps the names above.
+    let text = running.report().text
+    #expect(text.contains("replicas of internal topics") && !text.contains("copies"))
   }
 
-  @Test func `a partition counts for the worst that is wrong with it`() throws {
+  @Test func `a partition is counted only under its most severe problem`() throws {
     var running = try RunningCluster()
     running.topics = [
       RunningCluster.topic("t", [(-1, [1, 2, 3], [1]), (1, [1, 2, 3], [1]), (1, [1, 2, 3], [1, 2])])
     ]
     #expect(
       running.failures() == [
-        "partitions online of cluster: not t-0", "partitions that take writes of cluster: not t-1",
-        "partitions in sync of cluster: not t-2",
+        "partitions online of cluster: failing: t-0", "partitions that take writes of cluster: failing: t-1",
+        "partitions in sync of cluster: failing: t-2",
       ]
     )
   }
 
-  @Test func `a service that answers badly, and one that doesn't, are found`() throws {
+  @Test func `HTTP errors and refused connections fail`() throws {
     var running = try RunningCluster()
     running.pages = ["http://k1.shop.test:8081/subjects": 500, "http://k2.shop.test:8081/subjects": 0]
     #expect(
@@ -168,7 +171,7 @@ struct VerificationTests {
     )
   }
 
-  @Test func `the web UI of a secured cluster is asked by HTTPS, whose certificate this machine needn't know`() throws {
+  @Test func `a secured cluster's web UI is checked over HTTPS without verifying its certificate`() throws {
     let url = "https://k1.shop.test:8080/actuator/health"
     var running = try RunningCluster(
       RunningCluster.three.replacing("rest-proxy]", with: "kafka-ui]\nsecurity: {}")
@@ -178,20 +181,20 @@ struct VerificationTests {
     #expect(Question.page(url).command(clientProperties: nil)?.arguments.first == "--insecure")
   }
 
-  @Test func `a secured cluster whose brokers nobody asked isn't as planned, and the missing option is named`() throws {
+  @Test func `a secured cluster fails without credentials and the report names the option`() throws {
     var running = try RunningCluster(RunningCluster.three.replacing("rest-proxy]", with: "kafka-ui]\nsecurity: {}"))
     let report = running.report()
-    #expect(!report.holds && !report.couldAsk)
+    #expect(!report.holds && !report.couldQuery)
     #expect(
       report.text.hasPrefix(
-        "no broker of shop could be asked: give the properties of a client by `--client-properties FILE`\n"
+        "can't query any broker in shop: pass client credentials with `--client-properties FILE`\n"
       )
     )
     running.clientProperties = "sasl.username=client"
-    #expect(running.report().couldAsk)
+    #expect(running.report().couldQuery)
   }
 
-  @Test func `a user that may not see all topics can't tell that all are in sync`() throws {
+  @Test func `the in-sync check is inconclusive for a user who can't see all topics`() throws {
     var running = try RunningCluster(
       RunningCluster.three.replacing(
         "rest-proxy]",
@@ -208,13 +211,13 @@ struct VerificationTests {
     #expect(untold("ssl.certificate.location=/home/me/shop.pem"))
   }
 
-  @Test func `a broker in another rack than its zone is found`() throws {
+  @Test func `a broker whose rack differs from its zone fails`() throws {
     var running = try RunningCluster()
     running.racks[3] = "us-east-1a"
     #expect(running.failures() == ["rack of broker 3: us-east-1a"])
   }
 
-  @Test func `without REST Proxy the racks can't be told, which isn't a fault`() throws {
+  @Test func `without REST Proxy the rack check is inconclusive and doesn't fail`() throws {
     let running = try RunningCluster(
       RunningCluster.three.replacing("[broker, schema-registry, rest-proxy]", with: "[broker]")
     )
@@ -222,7 +225,7 @@ struct VerificationTests {
     #expect(running.report().holds)
   }
 
-  @Test func `with ZooKeeper the controller is known, and none is a fault`() throws {
+  @Test func `in ZooKeeper mode the controller is reported and a missing one fails`() throws {
     var running = try RunningCluster(
       RunningCluster.three.replacing("8.3.0", with: "7.9.2").replacing("[broker", with: "[zookeeper, broker")
     )
@@ -231,7 +234,7 @@ struct VerificationTests {
     #expect(running.failures() == ["controller of cluster: none"])
   }
 
-  @Test func `a listener with TLS is asked with a client's properties, and without them said to be unasked`() throws {
+  @Test func `a TLS listener is checked with client properties and skipped without them`() throws {
     let tls = """
       cluster: shop
       release: 8.3.0
@@ -244,20 +247,20 @@ struct VerificationTests {
     var running = try RunningCluster(tls)
     let untold = running.checks().filter { $0.state == .untold }
     #expect(untold.map(\.what) == ["listener TLS", "controller"])
-    #expect(untold.first?.help == "give its keys or a user by `--client-properties FILE`")
+    #expect(untold.first?.help == "pass a client certificate or user name and password with `--client-properties FILE`")
     running.clientProperties = "sasl.username=client"
     #expect(running.checks().filter { $0.state == .untold }.map(\.what) == ["controller"])
     running.refusals["k.shop.test:9094"] = "SSL handshake failed: certificate verify failed"
     #expect(running.failures() == ["cluster id, by TLS of broker 1: SSL handshake failed: certificate verify failed"])
   }
 
-  @Test func `when no broker answers, that is said once and nothing is guessed`() throws {
+  @Test func `when no broker responds, one failure is reported and dependent checks are omitted`() throws {
     var running = try RunningCluster()
     for node in 1...3 {
       for port in [9092, 29092] { running.connections["k\(node).shop.test:\(port)"] = .silent }
     }
     let checks = running.checks()
-    #expect(checks.filter { $0.what == "Kafka" }.map(\.seen) == ["none does"])
+    #expect(checks.filter { $0.what == "Kafka" }.map(\.seen) == ["no broker responded"])
     #expect(!checks.contains { ["registration", "partitions online", "controller"].contains($0.what) })
   }
 }
