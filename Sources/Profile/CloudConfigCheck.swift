@@ -3,10 +3,10 @@ import Text
 import YAML
 
 extension Reader {
-  /// Checks a key of the operator's cloud-config that the program has no rules of its own for.
+  /// Checks a `cloud_config` key that has no dedicated validation.
   ///
-  /// Of what is known to be harmless the types are checked; what is known to do harm is refused; and of the rest is said
-  /// that it isn't checked.
+  /// Keys known to be safe are type-checked, and keys known to be harmful are rejected. Any other key gets a warning
+  /// that it is not validated.
   mutating func checkCloudConfig(_ entry: Mapping.Entry, mount: String) {
     let path = "cloud_config.\(entry.key)"
     if let reason = CloudConfigKey.reasonToRefuse(entry.key) {
@@ -17,20 +17,20 @@ extension Reader {
       check(entry.value, type, path: path, mount: mount)
       return
     }
-    if let type = CloudConfigKey.unjudged(entry.key) {
+    if let type = CloudConfigKey.unassessed(entry.key) {
       check(entry.value, type, path: path, mount: mount)
       warnUnchecked(
         path,
         at: entry.keyMark,
-        help: "the program doesn't know whether this key can harm the data volume, Docker or the boot"
+        help: "make sure that this key doesn't interfere with the data volume, Docker or the boot steps"
       )
       return
     }
-    if isMisplaced(entry, at: "", among: "cloud-init's keys") { return }
+    if isMisplaced(entry, at: "", among: "a cloud-init key") { return }
     checkUnknown(entry, CloudConfigKey.names, path: path)
   }
 
-  /// A key that is nearly one of cloud-init's was meant for that; of any other nothing is known.
+  /// Reports an error if the key looks like a misspelled cloud-init key, and otherwise a warning.
   private mutating func checkUnknown(_ entry: Mapping.Entry, _ known: [String], path: String) {
     if let near = diagnostics.nearest(to: entry.key, in: known, at: entry.keyMark) {
       diagnostics.error(
@@ -40,23 +40,28 @@ extension Reader {
         help: "did you mean `\(near)`?"
       )
     } else {
-      warnUnchecked(path, at: entry.keyMark, help: "cloud-init has no such key, so it may do nothing")
+      warnUnchecked(path, at: entry.keyMark, help: "check the spelling: cloud-init has no such key and may ignore it")
     }
   }
 
   private mutating func warnUnchecked(_ path: String, at mark: SourceMark?, help: String) {
-    diagnostics.warning(.uncheckedKey, "\(quoted(path)) is passed on unchecked", at: mark, help: help)
+    diagnostics.warning(
+      .uncheckedKey,
+      "\(quoted(path)) is passed to cloud-init without validation",
+      at: mark,
+      help: help
+    )
   }
 
   private mutating func refuseKey(_ path: String, at mark: SourceMark?, _ reason: String) {
-    diagnostics.error(.refusedKey, "`\(path)` is refused", at: mark, help: reason)
+    diagnostics.error(.refusedKey, "`\(path)` is not allowed", at: mark, help: "remove it: \(reason)")
   }
 
-  /// Checks a value by cloud-init's schema.
+  /// Validates a value against cloud-init's schema.
   mutating func check(_ node: Node, _ type: CloudConfigType, path: String, mount: String) {
     switch type {
     case .anything:
-      // What is refused by its path is so below anything.
+      // Forbidden nested keys are rejected even inside a value that is otherwise unchecked.
       for entry in node.mapping?.entries ?? [] { checkRefused(entry, path: path) }
       return
     case .either(let types):
@@ -102,21 +107,21 @@ extension Reader {
     let count = diagnostics.count
     for entry in entries {
       if checkRefused(entry, path: path) { continue }
-      // The older names have hyphens.
+      // Older versions of cloud-init spell these keys with hyphens.
       if let type = fields[entry.key] ?? fields[entry.key.putting("_", for: "-")] {
         check(entry.value, type, path: "\(path).\(entry.key)", mount: mount)
       } else {
         checkUnknown(entry, fields.keys.sorted(), path: "\(path).\(entry.key)")
       }
     }
-    // A key that is missing may be one of those misspelt.
+    // Don't also report a key as missing when it may just be misspelled.
     if diagnostics.count > count { return }
     for group in required where !entries.contains(where: { group.contains($0.key) }) {
       diagnostics.error(
         .missingKey,
-        "`\(path).\(group[0])` is missing",
+        "missing required key `\(path).\(group[0])`",
         at: node.mark.map(\.firstCharacter),
-        help: "cloud-init does nothing without it"
+        help: "add it; without it, cloud-init skips this entry"
       )
     }
   }
@@ -134,7 +139,7 @@ extension Reader {
 
   // MARK: Paths
 
-  /// cloud-init opens the file, or the program behind `|`.
+  /// Checks the file that output is redirected to; a command after `|` is not checked.
   private mutating func checkRedirection(_ node: Node, path: String, mount: String) {
     let text = node.scalar?.text ?? ""
     var rest = text.utf8[...]
@@ -143,16 +148,16 @@ extension Reader {
     checkPath(node, String(decoding: rest, as: UTF8.self), path: path, mount: mount)
   }
 
-  /// Checks where something of the operator's would be; gives whether it may be there.
+  /// Checks that a user-supplied path is allowed, and returns whether it is.
   @discardableResult
   mutating func checkPath(_ node: Node, _ text: String, path: String, mount: String) -> Bool {
     let place = NodePath(text, mount: mount)
-    if place.leadsUp {
+    if place.hasParentReference {
       diagnostics.error(
         .badPath,
-        "`\(path)` is \(quoted(text)), which has `..` in it",
+        "invalid path \(quoted(text)) for `\(path)`: it contains `..`",
         at: node.mark,
-        help: "leave out `..`"
+        help: "write the path without `..`"
       )
       return false
     }
@@ -160,20 +165,26 @@ extension Reader {
     case .own:
       diagnostics.error(
         .takenPath,
-        "`\(path)` is \(quoted(text)), where this program has a file of its own",
+        "path \(quoted(text)) in `\(path)` is reserved for kafka-cloud-init's own files",
         at: node.mark,
         help: "choose another path"
       )
     case .belowMount:
       diagnostics.error(
         .pathBelowMount,
-        "`\(path)` is below the mount point `\(mount)`",
+        "`\(path)` is inside the data volume's mount point `\(mount)`",
         at: node.mark,
         help:
-          "cloud-init writes files before the data volume is mounted, and the volume would hide this one; write it in `runcmd`"
+          "create the file in `runcmd` instead: cloud-init writes files before the data volume is mounted, so "
+          + "the mount would hide this one"
       )
     case .refused(let reason):
-      diagnostics.error(.refusedPath, "`\(path)` is \(quoted(text)), and that is refused", at: node.mark, help: reason)
+      diagnostics.error(
+        .refusedPath,
+        "path \(quoted(text)) is not allowed in `\(path)`",
+        at: node.mark,
+        help: "choose another path: \(reason)"
+      )
     case nil: return true
     }
     return false
@@ -181,7 +192,7 @@ extension Reader {
 }
 
 extension Node {
-  /// Whether cloud-init would find that kind of value, whatever is in it.
+  /// Whether cloud-init would read the node as `type`, ignoring any nested values.
   fileprivate func hasForm(of type: CloudConfigType) -> Bool {
     switch type {
     case .text, .path, .redirection: return pyYAMLType == .text
@@ -202,7 +213,7 @@ extension Node {
 }
 
 extension CloudConfigType {
-  /// Whether a scalar would be right in quotes, and nothing but a scalar would be.
+  /// Whether the type accepts only scalars, including strings, so that quoting would fix a mismatch.
   fileprivate var takesText: Bool {
     switch self {
     case .text, .path, .redirection: true

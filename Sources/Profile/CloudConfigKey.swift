@@ -1,39 +1,39 @@
 import Text
 import YAML
 
-/// The keys of a cloud-config, and what is known of each.
+/// The cloud-config keys, with their types and whether they are safe to use.
 ///
-/// Source of names and types: cloudinit/config/schemas/schema-cloud-config-v1.json of github.com/canonical/cloud-init,
-/// the union of 22.4.2 and 26.1; the oldest that the program's operating systems have is 22.2, but for Amazon Linux 2.
+/// Names and types come from cloudinit/config/schemas/schema-cloud-config-v1.json in github.com/canonical/cloud-init,
+/// combining versions 22.4.2 and 26.1. Every supported operating system except Amazon Linux 2 ships 22.2 or later.
 enum CloudConfigKey {
-  /// The type of a key that is known to leave the volume, Docker and the boot alone; nil for any other.
+  /// The type of a key known not to affect the data volume, Docker or the boot steps; nil for other keys.
   static func harmless(_ name: String) -> CloudConfigType? { harmless[name] }
 
-  /// The type of a key that cloud-init has and whose effect isn't judged; nil for any other.
-  static func unjudged(_ name: String) -> CloudConfigType? { unjudged[name] }
+  /// The type of a valid cloud-init key whose effects we haven't assessed; nil for other keys.
+  static func unassessed(_ name: String) -> CloudConfigType? { unassessed[name] }
 
-  /// Why a key, by its path, is refused.
+  /// The reason that the key at `path` is forbidden, or nil if it is allowed.
   static func reasonToRefuse(_ path: String) -> String? { refused[path] }
 
-  /// All that cloud-init has.
-  static let names = (Array(harmless.keys) + unjudged.keys + refused.keys.filter { !$0.includes(".") }).sorted()
+  /// All top-level cloud-init keys.
+  static let names = (Array(harmless.keys) + unassessed.keys + refused.keys.filter { !$0.includes(".") }).sorted()
 
-  private static let modules = "it replaces the list of cloud-init's modules, which the boot needs"
+  private static let modules = "it replaces cloud-init's list of modules, which the node needs in order to boot"
 
   private static let refused = [
-    "fs_setup": "it formats disks by rules that lose data; the boot step `disk` does this work",
-    "disk_setup": "it writes partition tables; the boot step `disk` does this work",
-    "mounts": "it runs before the data volume is formatted; the boot step `mount` does this work",
-    "bootcmd": "it runs at each boot before the network is up; use `runcmd`, or a systemd unit in `write_files`",
-    "power_state": "it would stop the instance while the broker starts",
-    "disable_ec2_metadata": "the boot steps read the instance metadata",
-    "manual_cache_clean": "cloud-init would not notice that it runs on a new instance",
+    "fs_setup": "it can format a disk that holds data, and the `disk` boot step already formats the data volume",
+    "disk_setup": "it writes partition tables, and the `disk` boot step already prepares the data volume",
+    "mounts": "it runs before the data volume is formatted, and the `mount` boot step already mounts the volume",
+    "bootcmd": "it runs on every boot before the network is up; use `runcmd` or a systemd unit in `write_files`",
+    "power_state": "it would shut down the instance while the broker is starting",
+    "disable_ec2_metadata": "the boot steps need the instance metadata service",
+    "manual_cache_clean": "cloud-init would not detect that it is running on a new instance",
     "cloud_init_modules": modules,
     "cloud_config_modules": modules,
     "cloud_final_modules": modules,
     "lxd.init.storage_create_device": "LXD would format the device",
-    "lxd.preseed": "LXD would format what devices it names",
-    "system_info.paths": "cloud-init would not find its records, and do everything again",
+    "lxd.preseed": "LXD would format any devices listed in it",
+    "system_info.paths": "cloud-init would lose its saved state and run every module again",
   ]
 
   private static let settingsOfUser: [String: CloudConfigType] =
@@ -72,7 +72,7 @@ enum CloudConfigKey {
 
   private static let certificates: CloudConfigType = .fields(["remove_defaults": .boolean, "trusted": .texts])
 
-  /// An item of `write_files`, whose path has rules of its own.
+  /// An entry in `write_files`, whose `path` is validated separately.
   static let file: CloudConfigType = .fields([
     "path": .anything, "content": .text, "owner": .text, "permissions": .either([.text, .integer]),
     "encoding": .choice([
@@ -82,7 +82,7 @@ enum CloudConfigKey {
   ])
 
   private static let harmless: [String: CloudConfigType] = [
-    // These three are the program's too, and are read by rules of their own.
+    // The generated user-data also uses these three keys, so they are validated separately.
     "packages": .anything, "write_files": .anything, "runcmd": .anything,
     "allow_public_ssh_keys": .boolean, "apt": apt,
     "apt_pipelining": .either([.integer, .boolean, .choice(["none", "unchanged", "os"])]),
@@ -149,7 +149,7 @@ enum CloudConfigKey {
     .redirection, .list(.redirection), .fields(["output": .redirection, "error": .redirection]),
   ])
 
-  private static let unjudged: [String: CloudConfigType] = [
+  private static let unassessed: [String: CloudConfigType] = [
     "ansible": mapping, "apk_repos": mapping, "autoinstall": mapping, "chef": mapping, "device_aliases": mapping,
     "disable_piwiz": .boolean, "drivers": mapping, "enable_rpi_connect": .boolean, "fan": mapping,
     "grub-dpkg": mapping, "grub_dpkg": mapping, "landscape": mapping, "launch-index": .integer, "lxd": mapping,

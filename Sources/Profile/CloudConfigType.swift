@@ -1,41 +1,35 @@
 import Text
 
-/// What a value of a cloud-config may be, as far as cloud-init's schema says.
+/// The type of a cloud-config value, according to cloud-init's schema.
 indirect enum CloudConfigType: Sendable {
-  /// A text.
   case text
-  /// A text that names a file or folder which cloud-init writes to or makes.
+  /// The path of a file or directory that cloud-init creates or writes to.
   case path
-  /// A text that says where output goes: a path behind `>` or `>>`, or a command behind `|`.
+  /// An output destination: `>` or `>>` followed by a path, or `|` followed by a command.
   case redirection
-  /// `true` or `false`.
   case boolean
-  /// A whole number.
   case integer
-  /// Nothing.
   case null
-  /// One of some texts.
+  /// One of a fixed set of strings.
   case choice([String])
-  /// A list.
   case list(Self)
-  /// A mapping with keys of cloud-init's; of each group of `required` one must be there.
+  /// A mapping with fixed keys, which must include at least one key from each group in `required`.
   case fields([String: Self], required: [[String]] = [])
-  /// A mapping with keys of the operator's.
+  /// A mapping with user-defined keys.
   case names(Self)
-  /// Any of some.
+  /// A value of any one of these types.
   case either([Self])
-  /// Anything.
   case anything
 
   static let texts = list(text)
 
-  /// In words that follow "must be".
+  /// The phrase that follows "must be" in an error message.
   var description: String {
     switch self {
-    case .text, .path, .redirection: "text"
+    case .text, .path, .redirection: "a string"
     case .boolean: "`true` or `false`"
-    case .integer: "a whole number"
-    case .null: "nothing"
+    case .integer: "an integer"
+    case .null: "empty"
     case .choice(let texts): listed(texts.map { "`\($0)`" }, "or")
     case .list: "a list"
     case .fields, .names: "a mapping of keys to values"

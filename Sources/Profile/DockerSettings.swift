@@ -2,27 +2,27 @@ import Findings
 import Text
 import YAML
 
-/// A person's settings of Docker, which take the place of the program's: with a mistake Docker doesn't start, nor does any broker.
+/// Validates a user-supplied daemon.json, since an error in it would keep Docker, and so every broker, from starting.
 extension Reader {
-  /// The file that Docker reads them from.
   static let dockerSettings = "/etc/docker/daemon.json"
 
-  /// Settings of Docker that a cluster can't do without, each with what it has it for.
+  /// Docker settings that must not be overridden, each with the reason.
   private static let refused = [
-    "data-root": "the boot steps keep images where Docker has them by default",
-    "exec-root": "the boot steps look for Docker where it is by default",
-    "hosts": "Docker's unit says where it listens, and Docker doesn't start when both do",
-    "iptables": "containers would reach neither each other nor other nodes",
-    "ip-forward": "containers would reach no other node",
+    "data-root": "the boot steps expect images in Docker's default directory",
+    "exec-root": "the boot steps expect Docker's runtime state in its default directory",
+    "hosts": "Docker's systemd unit already sets the listening socket, and Docker won't start if it is set twice",
+    "iptables": "containers could not reach each other or other nodes",
+    "ip-forward": "containers could not reach other nodes",
     "bridge": "containers would have no network",
-    "userns-remap": "the data directories belong to the users of the containers",
-    "authorization-plugins": "the boot steps ask Docker without a plug-in",
+    "userns-remap": "the data directories are owned by the containers' original user IDs",
+    "authorization-plugins": "the boot steps need unrestricted access to the Docker API",
   ]
 
-  /// All of its settings by their type in JSON (`Config` in daemon/config of github.com/moby/moby, and `ServiceOptions` in its registry).
+  /// All daemon.json settings by JSON type (`Config` in daemon/config and `ServiceOptions` in registry, both in
+  /// github.com/moby/moby).
   private static let types: [(type: String, names: [String])] = [
     (
-      "text",
+      "a string",
       """
       api-cors-header bip bip6 bridge bridge-accept-fwmark cgroup-parent cluster-advertise cluster-store containerd \
       containerd-namespace containerd-plugin-namespace data-root default-cgroupns-mode default-gateway default-gateway-v6 \
@@ -58,13 +58,13 @@ extension Reader {
     ),
   ].map { ($0.0, $0.1.split(at: " ").map(String.init)) }
 
-  /// What the program's own file has, with what is lost without it.
+  /// The settings in the generated daemon.json, each with the consequence of omitting it.
   private static let own: KeyValuePairs = [
-    "live-restore": "an update of Docker stops the broker", "log-driver": "logs fill the root volume",
-    "default-address-pools": "containers can't reach hosts that have the addresses of Docker's networks",
+    "live-restore": "a Docker upgrade stops the broker", "log-driver": "container logs fill the root volume",
+    "default-address-pools": "containers can't reach hosts whose addresses overlap Docker's default networks",
   ]
 
-  /// The same, as another file can have it.
+  /// The generated settings as JSON, for users to copy into their own file.
   private static let settings =
     #""live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "#
     + #""default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]"#
@@ -74,9 +74,9 @@ extension Reader {
     if let append = file["append"], append.scalar?.type == .boolean(true) {
       diagnostics.error(
         .badFile,
-        "`\(path)` would append to the program's own file, and Docker doesn't start with two objects in one",
+        "`\(path)` appends to the generated daemon.json, and Docker won't start if that file has two JSON objects",
         at: append.mark,
-        help: "remove `append`, and write the whole file"
+        help: "remove `append` and provide the whole file"
       )
       return
     }
@@ -87,33 +87,35 @@ extension Reader {
     else {
       diagnostics.error(
         .badFile,
-        "`\(path).content` is no JSON object, and Docker doesn't start with it",
+        "`\(path).content` is not a valid JSON object, so Docker won't start",
         at: content.mark,
         help:
-          #"write it as Docker's documentation has `daemon.json`, such as {"registry-mirrors": ["https://mirror.example"]}"#
+          #"use Docker's `daemon.json` format, such as {"registry-mirrors": ["https://mirror.example"]}"#
       )
       return
     }
     let count = diagnostics.count
     for entry in settings.entries { check(entry, path: path, at: content.mark) }
-    // Its docker.service passes `--default-ulimit`, and Docker takes no setting from both (`findConfigurationConflicts`).
-    let isAmazons = system?.scalar.map { $0.text.begins(with: "amazon-") } ?? true
-    if isAmazons, settings["default-ulimits"] != nil {
+    // Amazon Linux's docker.service passes `--default-ulimit`, and Docker rejects a setting given both as a flag and in
+    // the file (`findConfigurationConflicts`).
+    let isAmazonLinux = system?.scalar.map { $0.text.begins(with: "amazon-") } ?? true
+    if isAmazonLinux, settings["default-ulimits"] != nil {
       diagnostics.error(
         .dockerSettings,
-        "Amazon Linux starts Docker with `--default-ulimit`, and Docker refuses `default-ulimits` in `\(path).content` beside it",
+        "`default-ulimits` in `\(path).content` conflicts with the `--default-ulimit` flag that Amazon Linux "
+          + "passes to Docker",
         at: content.mark,
-        help: "remove it; brokers have limits of their own, and other services take `ulimits` in their compose file"
+        help: "remove it; brokers set their own limits, and other services can set `ulimits` in the compose file"
       )
     }
     let lost = Self.own.filter { settings[$0.key] == nil }
     if lost.isEmpty || diagnostics.count != count { return }
     diagnostics.warning(
       .dockerSettings,
-      "`\(path)` takes the place of the program's file, and lacks \(listed(lost.map { "`\($0.key)`" })): "
+      "`\(path)` replaces the generated daemon.json but omits \(listed(lost.map { "`\($0.key)`" })); as a result, "
         + listed(lost.map(\.value)),
       at: content.mark,
-      help: "add what it lacks of \(Self.settings)"
+      help: "add the missing settings from this list: \(Self.settings)"
     )
   }
 
@@ -121,7 +123,7 @@ extension Reader {
     if let reason = Self.refused[entry.key] {
       diagnostics.error(
         .refusedKey,
-        "`\(entry.key)` in `\(path).content` is refused",
+        "`\(entry.key)` is not allowed in `\(path).content`",
         at: mark,
         help: "remove it: \(reason)"
       )
@@ -131,7 +133,7 @@ extension Reader {
       let near = diagnostics.nearest(to: entry.key, in: Self.types.flatMap(\.names), at: mark)
       diagnostics.error(
         .dockerSettings,
-        "Docker has no setting \(quoted(entry.key)), and doesn't start with it in `\(path).content`",
+        "unknown Docker setting \(quoted(entry.key)) in `\(path).content`; Docker won't start with it",
         at: mark,
         help: near.map { "did you mean `\($0)`?" } ?? "remove it"
       )
@@ -143,7 +145,7 @@ extension Reader {
       case .mapping: type == "an object"
       case .scalar(let scalar):
         switch scalar.type {
-        case .string: type == "text"
+        case .string: type == "a string"
         case .boolean: type == "true or false"
         case .integer: type == "a number" || entry.key == "default-shm-size"
         case .null: true
@@ -153,16 +155,18 @@ extension Reader {
     if isRight { return }
     diagnostics.error(
       .dockerSettings,
-      "`\(entry.key)` in `\(path).content` must be \(type), and Docker doesn't start with anything else",
+      "`\(entry.key)` in `\(path).content` must be \(type), or Docker won't start",
       at: mark,
-      help: "write it as Docker's documentation has `daemon.json`"
+      help: "see Docker's `daemon.json` reference for the format"
     )
   }
 }
 
 extension String {
-  /// Whether a text that can be read as YAML's `{…}` is JSON too (RFC 8259): all but numbers, `true`, `false` and `null` is in double quotes,
-  /// and no comma stands before an end.
+  /// Whether a valid YAML flow mapping is also valid JSON (RFC 8259).
+  ///
+  /// Everything except numbers, `true`, `false` and `null` must be in double quotes, and trailing commas are not
+  /// allowed.
   fileprivate var isJSON: Bool {
     var isQuoted = false
     var isEscaped = false

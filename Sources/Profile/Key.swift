@@ -1,21 +1,20 @@
 import Text
 import YAML
 
-/// A key of the profile: what may stand there, and what holds without it.
+/// A profile key, with its allowed values and its default.
 ///
-/// What it says is in its row of docs/profile.md.
+/// Its description is in docs/profile.md.
 struct Key: Sendable {
-  /// Its name; `*` stands for names of the operator's own.
+  /// The key's name, or `*` for any user-defined name.
   let name: String
-  /// The values that the key allows.
   let shape: Shape
-  /// The value that holds if the key is missing; nil where there is none, or where it follows from other keys.
+  /// The default value; nil if there is none or if it depends on other keys.
   let standard: Node?
-  /// What to write if the key is missing; nil if a profile can do without it.
+  /// The help text shown when the key is missing; nil if the key is optional.
   let need: String?
-  /// A value that may stand there, in YAML's flow style.
+  /// An example value in YAML flow style.
   let example: String?
-  /// The unit of a number.
+  /// The unit of a numeric value.
   let unit: String?
 
   init(
@@ -37,32 +36,29 @@ struct Key: Sendable {
 
 /// The values that a key allows.
 indirect enum Shape: Sendable {
-  /// A text, by a rule where it has one.
+  /// A string, optionally validated by a rule.
   case text(NameRule?)
-  /// A text, a number or a boolean, all of which end up as text.
+  /// A string, number or boolean, which is converted to a string.
   case setting(NameRule?)
-  /// One of some words.
+  /// One of a fixed set of strings.
   case choice([String])
-  /// A whole number.
   case integer(ClosedRange<Int>)
-  /// `true` or `false`.
   case boolean
   /// An amount of memory such as `512m`.
   case memory
-  /// A list, which may have to hold something.
+  /// A list with a minimum length.
   case list(Shape, least: Int = 0)
-  /// A mapping.
   case mapping(Section)
-  /// Either of two, of different types, and what that is called.
+  /// Either of two shapes of different types; `wanted` describes both in error messages.
   case either(Shape, Shape, wanted: String)
-  /// Something, or nothing behind the colon.
+  /// The given shape or an empty value.
   case orNothing(Shape)
-  /// A text of several lines.
+  /// A multi-line string.
   case content
-  /// A value for another program.
+  /// Any value, passed through to another program.
   case anything
 
-  /// The words of an enumeration.
+  /// A choice among the raw values of an enum.
   static func choice<Choice: RawRepresentable & CaseIterable>(of type: Choice.Type) -> Self
   where Choice.RawValue == String { .choice(type.allCases.map(\.rawValue)) }
 
@@ -85,10 +81,10 @@ indirect enum Shape: Sendable {
     }
   }
 
-  /// Whether it is a mapping or a list.
-  var isComposed: Bool { section != nil || item != nil }
+  /// Whether the shape allows a mapping or a list.
+  var isCollection: Bool { section != nil || item != nil }
 
-  /// The rule of a text.
+  /// The validation rule, if the shape is a string that has one.
   var rule: NameRule? {
     switch self {
     case .text(let rule), .setting(let rule): rule
@@ -96,11 +92,11 @@ indirect enum Shape: Sendable {
     }
   }
 
-  /// The allowed values, in the words of a message.
+  /// The phrase that follows "must be" in an error message.
   var description: String {
     switch self {
-    case .text, .setting, .choice, .memory, .content, .anything: "text"
-    case .integer(let range): "a whole number from \(range.lowerBound) to \(range.upperBound)"
+    case .text, .setting, .choice, .memory, .content, .anything: "a string"
+    case .integer(let range): "an integer from \(range.lowerBound) to \(range.upperBound)"
     case .boolean: "`true` or `false`"
     case .list: "a list"
     case .mapping: "a mapping of keys to values"
@@ -110,14 +106,13 @@ indirect enum Shape: Sendable {
   }
 }
 
-/// The keys of a mapping.
+/// The keys allowed in a mapping.
 struct Section: Sendable {
-  /// The keys by name.
   let keys: [Key]
-  /// The names of the operator's own that may stand there, by a rule where they have one, and what stands behind them.
+  /// The definition shared by all user-defined keys, whose names must satisfy `nameRule`; nil if only `keys` are
+  /// allowed.
   let others: Key?
   let nameRule: NameRule?
-  /// Whether it may have no keys.
   let isEmptyAllowed: Bool
 
   init(_ keys: [Key], others: Key? = nil, names nameRule: NameRule? = nil, isEmptyAllowed: Bool = true) {
@@ -127,25 +122,25 @@ struct Section: Sendable {
     self.isEmptyAllowed = isEmptyAllowed
   }
 
-  /// The key of that name; what reads one that isn't in the table is a fault of the program.
+  /// Looking up a key that is not in the schema is a programming error.
   subscript(name: String) -> Key {
     guard let key = keys.first(where: { $0.name == name }) else {
-      preconditionFailure("the table has no key `\(name)`")
+      preconditionFailure("the schema has no key `\(name)`")
     }
     return key
   }
 
-  /// Whether a key of that name is in the table, names of the operator's own aside.
+  /// Whether the schema defines this key, not counting user-defined names.
   func has(_ name: String) -> Bool { keys.contains { $0.name.isSame(as: name) } }
 
-  /// The keys, each below the one before, that a path such as `instance.type` leads through; nil where it leads nowhere.
+  /// Splits a dotted path such as `instance.type` into nested keys, or returns nil if the schema has no such path.
   func keys(on path: String) -> [String]? {
     let name = String(path.before("."))
     guard let rest = path.rest(after: "\(name).").map(String.init), !rest.isEmpty else {
       return has(path) ? [path] : nil
     }
     guard let key = keys.first(where: { $0.name.isSame(as: name) }) else {
-      // Below a name of the operator's, such as a service's, are keys again.
+      // A user-defined name, such as a service name, can have keys of its own.
       return others?.shape.section.flatMap { $0.keys(on: rest) }.map { [name] + $0 }
     }
     guard let inner = key.shape.section else { return nil }
@@ -155,13 +150,13 @@ struct Section: Sendable {
 }
 
 extension Key {
-  /// How to write it, by the example of the table.
-  var form: String? { example.map { "write it like `\(name == "*" ? "" : "\(name): ")\($0)`" } }
+  /// Help text that shows the key with its example value.
+  var form: String? { example.map { "write it in the form `\(name == "*" ? "" : "\(name): ")\($0)`" } }
 
-  /// The value that holds without it, as its type reads it; the table has one for each key that is read so.
+  /// The default value parsed by `read`; call this only for a key that has a default.
   func standard<Value>(_ read: (String) -> Value?) -> Value {
     guard let value = standard?.scalar.flatMap({ read($0.text) }) else {
-      preconditionFailure("the table has no such value for `\(name)`")
+      preconditionFailure("the schema has no valid default for `\(name)`")
     }
     return value
   }

@@ -2,15 +2,15 @@ import Findings
 import Text
 import YAML
 
-/// The mount options of an xfs volume in /etc/fstab.
+/// The /etc/fstab mount options for an XFS volume.
 ///
-/// Sources: mount(8) and fstab(5) of util-linux, xfs(5) of xfsprogs, systemd.mount(5).
+/// Sources: mount(8) and fstab(5) from util-linux, xfs(5) from xfsprogs, and systemd.mount(5).
 private enum MountOption {
-  /// The value behind an option's `=`.
+  /// The kind of value allowed after an option's `=`.
   enum Value {
     case none
     case integer(ClosedRange<Int>)
-    /// Bytes, perhaps with k, m or g, and one of a power of two in a range.
+    /// A size in bytes with an optional k, m or g suffix, which must be a power of two within the range.
     case powerOfTwo(ClosedRange<Int>)
     case time
     case text
@@ -18,16 +18,16 @@ private enum MountOption {
     var description: String {
       switch self {
       case .none: "nothing"
-      case .integer(let range): "a whole number from \(range.lowerBound) to \(range.upperBound)"
+      case .integer(let range): "an integer from \(range.lowerBound) to \(range.upperBound)"
       case .powerOfTwo(let range):
         "a power of two from \(range.lowerBound >> 10)k to \(range.upperBound >> 10)k, such as \(range.lowerBound >> 10)k"
-      case .time: "a time, such as 30s"
-      case .text: "a text"
+      case .time: "a duration, such as 30s"
+      case .text: "a string"
       }
     }
   }
 
-  /// Options that change neither the volume nor the time of its mount.
+  /// Options that affect neither the volume's contents nor when it is mounted.
   static let harmless: [String: Value] = {
     var options: [String: Value] = [
       "allocsize": .powerOfTwo(4 << 10...1 << 30), "logbufs": .integer(2...8),
@@ -52,8 +52,8 @@ private enum MountOption {
     return options
   }()
 
-  /// Options that exist, and whose effect on the volume the program doesn't know.
-  static let unjudged: Set<String> = [
+  /// Valid options whose effect on the volume we haven't assessed.
+  static let unassessed: Set<String> = [
     "_netdev", "context", "fscontext", "defcontext", "rootcontext", "attr2", "noattr2", "ikeep", "noikeep", "mand",
     "nomand",
     "nosymfollow", "symfollow", "shared", "slave", "private", "unbindable", "rshared", "rslave", "rprivate",
@@ -65,35 +65,37 @@ private enum MountOption {
     "X-mount.mkdir", "X-mount.mode", "X-mount.owner", "X-mount.group", "X-mount.auto-fstypes",
   ]
 
-  private static let other = "it would mount something else than the data volume"
-  private static let anybody = "every user of the node could unmount the volume"
-  private static let foreign = "xfs has no such option, and the volume would not be mounted"
+  private static let other = "it would mount something other than the data volume"
+  private static let anyUser = "any user on the node could unmount the volume"
+  private static let notXFS = "XFS doesn't support it, so the volume would fail to mount"
 
   static let refused = [
-    "ro": "Kafka could write nothing", "fail": "without the volume the machine would wait for help at its console",
+    "ro": "Kafka could not write to the volume",
+    "fail": "if the volume were missing, the instance would boot into emergency mode",
     "noauto": "the volume would not be mounted at boot",
-    "x-systemd.automount": "the mount point would look mounted before the volume is there",
-    "x-systemd.makefs": "systemd would format the volume; the boot step `disk` does this work",
-    "x-initrd.mount": "the volume would be waited for before the system is up",
+    "x-systemd.automount": "the mount point would appear to be mounted before the volume is attached",
+    "x-systemd.makefs": "systemd would format the volume, which is the job of the `disk` boot step",
+    "x-initrd.mount": "the instance would wait for the volume before the system has started",
     "bind": other, "rbind": other, "move": other, "remount": other, "loop": other, "offset": other, "sizelimit": other,
     "X-mount.subdir": other,
-    "X-mount.idmap": "Kafka's files would belong to somebody else",
-    "user": anybody, "users": anybody, "owner": anybody, "group": anybody,
-    "norecovery": "the last writes would be missing, and xfs allows it with `ro` only",
-    "nouuid": "xfs would take a second volume with the UUID of the first",
-    "logdev": "the volume was made without a log elsewhere", "rtdev": "the volume was made without a realtime part",
-    "barrier": foreign, "nobarrier": foreign, "delaylog": foreign, "nodelaylog": foreign, "data": foreign,
-    "errors": foreign, "commit": foreign, "delalloc": foreign, "nodelalloc": foreign, "user_xattr": foreign,
-    "compress": foreign, "subvol": foreign,
+    "X-mount.idmap": "Kafka's files would appear to belong to another user",
+    "user": anyUser, "users": anyUser, "owner": anyUser, "group": anyUser,
+    "norecovery": "the most recent writes would be missing, and XFS only allows it with `ro`",
+    "nouuid": "XFS would allow a second volume with the same UUID to be mounted",
+    "logdev": "the volume is formatted without an external log device",
+    "rtdev": "the volume is formatted without a realtime section",
+    "barrier": notXFS, "nobarrier": notXFS, "delaylog": notXFS, "nodelaylog": notXFS, "data": notXFS,
+    "errors": notXFS, "commit": notXFS, "delalloc": notXFS, "nodelalloc": notXFS, "user_xattr": notXFS,
+    "compress": notXFS, "subvol": notXFS,
   ]
 
-  /// Whether mount and systemd leave an option alone: mount(8), "FILESYSTEM-INDEPENDENT MOUNT OPTIONS", on `x-*`.
+  /// Whether mount and systemd ignore the option (see `x-*` in mount(8), "FILESYSTEM-INDEPENDENT MOUNT OPTIONS").
   static func isComment(_ name: String) -> Bool {
     ["x-", "X-"].contains { name.begins(with: $0) }
       && !["x-systemd.", "x-initrd.", "x-mount.", "X-mount."].contains { name.begins(with: $0) }
   }
 
-  /// Whether a value may stand behind an option.
+  /// Whether `text` is a valid value of the given kind.
   static func allows(_ value: Value, _ text: String?) -> Bool {
     guard let text else { if case .none = value { return true } else { return false } }
     switch value {
@@ -117,7 +119,7 @@ private enum MountOption {
     !text.isEmpty && text.allSatisfy { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }
   }
 
-  /// Numbers, each with a unit or none (systemd.time(7)).
+  /// Whether the text is a time span: one or more numbers, each with an optional unit (systemd.time(7)).
   private static func isTime(_ text: Substring.UTF8View) -> Bool {
     let units = [
       "", "us", "usec", "ms", "msec", "s", "sec", "second", "seconds", "m", "min", "minute", "minutes", "h", "hr",
@@ -137,8 +139,7 @@ private enum MountOption {
 }
 
 extension Reader {
-  /// The mount options of the data volume; those that would harm are refused, and of those that aren't known is said
-  /// that they aren't checked.
+  /// Reads the data volume's mount options, rejecting harmful ones and warning about unrecognized ones.
   mutating func mountOptions(_ name: String, in object: Object) -> Sourced<String> {
     let options = textOrDefault(name, in: object)
     let path = object.path(of: name)
@@ -154,7 +155,8 @@ extension Reader {
     return options
   }
 
-  /// Xfs takes the two sizes of a stripe together or not at all (`xfs_fs_validate_params` of the kernel's fs/xfs/xfs_super.c).
+  /// XFS requires `sunit` and `swidth` to be set together (`xfs_fs_validate_params` in the kernel's
+  /// fs/xfs/xfs_super.c).
   private mutating func checkStripes(_ options: Sourced<String>, path: String) {
     let items = options.value.split(at: ",")
     let sizes = ["sunit=", "swidth="].map { name in
@@ -165,55 +167,61 @@ extension Reader {
     if fits && Set(items).isDisjoint(with: ["noalign"]) { return }
     diagnostics.error(
       .badOption,
-      "`\(path)` has values of `sunit` and `swidth` that xfs doesn't accept",
+      "XFS rejects the combination of `sunit` and `swidth` in `\(path)`",
       at: options.mark,
-      help: "give both, `swidth` as a multiple of `sunit`, without `noalign`; or neither"
+      help: "remove both, or set both with `swidth` a multiple of `sunit` and don't use `noalign`"
     )
   }
 
   private mutating func checkMountOption(_ name: String, _ value: String?, path: String, at mark: SourceMark?) {
-    // An older way to write those of systemd (systemd-fstab-generator).
+    // `comment=systemd.NAME` is the old spelling of `x-systemd.NAME` (systemd-fstab-generator).
     if name == "comment", let option = value?.rest(after: "systemd.") {
       checkMountOption("x-systemd.\(option)", nil, path: path, at: mark)
     } else if let reason = MountOption.refused[name] {
-      diagnostics.error(.refusedOption, "`\(path)` has `\(name)`, which is refused", at: mark, help: reason)
+      diagnostics.error(
+        .refusedOption,
+        "mount option `\(name)` is not allowed in `\(path)`",
+        at: mark,
+        help: "remove it: \(reason)"
+      )
     } else if let known = MountOption.harmless[name] {
       if MountOption.allows(known, value) { return }
       let message =
         switch (value, known) {
-        case (_, .none): "`\(name)` in `\(path)` takes no value"
-        case (nil, _): "`\(name)` in `\(path)` has no value"
-        case (let value?, _): "`\(name)` in `\(path)` is \(quoted(value))"
+        case (_, .none): "mount option `\(name)` in `\(path)` doesn't accept a value"
+        case (nil, _): "mount option `\(name)` in `\(path)` requires a value"
+        case (let value?, _): "invalid value \(quoted(value)) for mount option `\(name)` in `\(path)`"
         }
       var help = "write it without `=`"
-      if case .none = known {} else { help = "write \(known.description), behind `=`" }
+      if case .none = known {} else { help = "set it to \(known.description)" }
       diagnostics.error(.badOption, message, at: mark, help: help)
     } else if MountOption.isComment(name) {
       return
-    } else if !MountOption.unjudged.contains(name),
+    } else if !MountOption.unassessed.contains(name),
       let near = diagnostics.nearest(to: name, in: MountOption.harmless.keys.sorted(), at: mark)
     {
       diagnostics.error(
         .unknownOption,
-        "`\(path)` has `\(name)`, which is no mount option",
+        "unknown mount option `\(name)` in `\(path)`",
         at: mark,
         help: "did you mean `\(near)`?"
       )
     } else {
       diagnostics.warning(
         .uncheckedOption,
-        "`\(quoted(name).dropFirst().dropLast())` in `\(path)` is passed on unchecked",
+        "mount option `\(quoted(name).dropFirst().dropLast())` in `\(path)` is used without validation",
         at: mark,
         help:
-          "see that the node's system knows it: with an unknown option the volume isn't mounted"
+          "make sure that the node's operating system supports it; otherwise the volume will fail to mount"
       )
     }
   }
 }
 
 extension SourceMark {
-  /// The place of a part of an ASCII text, where the source has the text as it is, perhaps in quotes; otherwise the
-  /// place of the whole.
+  /// The location of a substring of an ASCII value.
+  ///
+  /// Falls back to the whole value if the source spells it differently, apart from surrounding quotes.
   fileprivate func part(_ start: Int, _ count: Int, of whole: Int) -> SourceMark {
     let quotes = length - whole
     if quotes != 0 && quotes != 2 { return self }

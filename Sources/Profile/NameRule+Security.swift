@@ -2,25 +2,26 @@ import Findings
 import Text
 
 extension NameRule {
-  /// A client's user: what needs no quotes in a JAAS file, in a list of arguments and in a principal, which `CN=` would make
-  /// that of a certificate.
+  /// A client user name, limited to characters that need no quoting in a JAAS file, a command line or a principal.
+  ///
+  /// This also excludes `CN=`, which would make it look like a certificate's principal.
   static let user = NameRule(
     id: .badUserName,
-    noun: "name for a client's user",
+    noun: "user name",
     pattern: "^(?!ANONYMOUS$)[A-Za-z0-9][A-Za-z0-9._-]{0,63}$",
-    help: "use up to 64 letters, digits, `.`, `_` and `-`, beginning with a letter or digit"
+    help: "use up to 64 letters, digits, `.`, `_` and `-`, starting with a letter or digit; ANONYMOUS is reserved"
   ) { text in
-    // The principal of whoever has proven none (KafkaPrincipal.java of github.com/apache/kafka).
+    // ANONYMOUS is the principal of unauthenticated clients (KafkaPrincipal.java in github.com/apache/kafka).
     text != "ANONYMOUS" && text.isMade(1...64, with: "._-")
       && text.utf8.first.map { $0.isLetter || $0.isDigit } == true
   }
 
-  /// A topic, or every topic (org.apache.kafka.common.internals.Topic).
+  /// A topic name, or `*` for all topics (org.apache.kafka.common.internals.Topic).
   static let topic = NameRule(
     id: .badTopic,
-    noun: "topic",
+    noun: "topic name",
     pattern: #"^(?:\*|(?!\.{1,2}$)[A-Za-z0-9._][A-Za-z0-9._-]{0,248})$"#,
-    help: "use up to 249 letters, digits, `.`, `_` and `-`, or `*` for every topic",
+    help: "use up to 249 letters, digits, `.`, `_` and `-`, or `*` for all topics",
     allows: { text in
       text == "*"
         || text.isMade(1...249, with: "._-") && text != "." && text != ".." && !text.begins(with: "-")
@@ -28,22 +29,23 @@ extension NameRule {
     advice: beginning
   )
 
-  /// Advice for a name with `*` in it: Kafka knows whole names and beginnings of names, but no other pattern.
+  /// Help for a name that contains `*`: Kafka ACLs match literal names and prefixes, but no other patterns.
   @Sendable private static func beginning(of text: String) -> String? {
     if !text.includes("*") { return nil }
     let start = text.before("*")
     return !start.isEmpty && start + "*" == text
-      ? "for all names that begin so, write `\(start)`, and `prefix: true` beside it"
-      : "Kafka knows whole names and beginnings of names, but no other pattern"
+      ? "to match all names with this prefix, write `\(start)` and add `prefix: true`"
+      : "use a full name, or a prefix with `prefix: true`; Kafka ACLs support no other patterns"
   }
 
-  /// A consumer group or transactional id, or all: of what Kafka takes, the names without blanks that no tool takes for an option,
-  /// nor a reader for a pattern.
+  /// A consumer group or transactional ID, or `*` for all.
+  ///
+  /// This is stricter than Kafka: it excludes spaces and names that could be mistaken for an option or a pattern.
   static let group = NameRule(
     id: .badGroup,
-    noun: "name of a consumer group or transactional id",
+    noun: "consumer group or transactional ID",
     pattern: #"^(?:\*|[!-)+,.-~][!-)+-~]{0,248})$"#,
-    help: "use up to 249 letters, digits and signs of ASCII, without blanks, not beginning with `-`, or `*` for all",
+    help: "use up to 249 printable ASCII characters, with no spaces and no leading `-`, or `*` to match all",
     allows: { text in
       text == "*"
         || (1...249).contains(text.utf8.count) && !text.begins(with: "-") && !text.includes("*")
@@ -52,12 +54,12 @@ extension NameRule {
     advice: beginning
   )
 
-  /// A parameter of Systems Manager with its path (Systems Manager API, PutParameter).
+  /// The full path of a Systems Manager parameter (Systems Manager API, PutParameter).
   static let parameter = NameRule(
     id: .badParameter,
-    noun: "parameter of Systems Manager",
+    noun: "Systems Manager parameter name",
     pattern: #"^(?=.{2,900}$)(?!/(?:[Aa][Ww][Ss]|[Ss][Ss][Mm]))(?:/[A-Za-z0-9._-]+){1,15}$"#,
-    help: "write a path of up to 15 names that doesn't begin with `/aws` or `/ssm`, such as /kafka/prod/authority"
+    help: "use a path of up to 15 levels that doesn't start with `/aws` or `/ssm`, such as /kafka/prod/authority"
   ) { text in
     let names = text.split(at: "/", omittingEmptySubsequences: false)
     let first = text.lowercased()
@@ -66,12 +68,13 @@ extension NameRule {
       && names.dropFirst().allSatisfy { $0.isMade(1...900, with: "._-") }
   }
 
-  /// The id of a key of KMS, which policies know it by; an alias is none (KMS developer guide, "Key identifiers").
+  /// A KMS key ID; aliases are rejected because IAM policies can't identify a key by alias (KMS developer guide, "Key
+  /// identifiers").
   static let kmsKey = NameRule(
     id: .badKMSKey,
-    noun: "id of a KMS key",
+    noun: "KMS key ID",
     pattern: "^(?:mrk-[0-9a-f]{32}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$",
-    help: "write the key's id, such as 1234abcd-12ab-34cd-56ef-1234567890ab, and not its alias or ARN"
+    help: "use the key ID, such as 1234abcd-12ab-34cd-56ef-1234567890ab, not an alias or ARN"
   ) { text in
     func isHexadecimal(_ text: Substring) -> Bool { text.utf8.allSatisfy { "0123456789abcdef".utf8.contains($0) } }
     if let rest = text.rest(after: "mrk-") { return rest.utf8.count == 32 && isHexadecimal(rest) }

@@ -2,66 +2,67 @@ import Findings
 import Text
 
 extension NameRule {
-  /// The name of a service of the operator's own: a name of a container and a host name in the compose network (Compose
-  /// specification, "Services top-level element"; Docker takes container names of two characters or more).
+  /// The name of a custom service, which is also its container name and its host name on the Compose network.
+  ///
+  /// See the Compose specification, "Services top-level element". Docker requires at least two characters.
   package static let service = NameRule(
     id: .badServiceName,
-    noun: "name for a service",
+    noun: "service name",
     pattern: "^[a-z][a-z0-9-]*[a-z0-9]$",
-    help: "use 2 to 63 lower-case letters, digits and hyphens, beginning with a letter"
+    help: "use 2 to 63 lowercase letters, digits and hyphens, starting with a letter"
   ) { text in
     (2...63).contains(text.utf8.count) && text.utf8.first.map { $0.isLetter } == true && text.utf8.last != hyphen
       && text.utf8.allSatisfy { $0.isLetter && !$0.isCapital || $0.isDigit || $0 == hyphen }
   }
 
-  /// A user and group as numbers.
   static let serviceUser = NameRule(
     id: .badUser,
-    noun: "user and group id",
+    noun: "user and group ID",
     pattern: "^[0-9]{1,10}(:[0-9]{1,10})?$",
-    help: "write numbers, uid or uid:gid, such as '1000:1000'"
+    help: "use a numeric UID or UID:GID, such as '1000:1000'"
   ) { text in
     let ids = text.split(at: ":", omittingEmptySubsequences: false)
     return (1...2).contains(ids.count)
       && ids.allSatisfy { id in id.utf8.allSatisfy { $0.isDigit } && Int32(id) != nil }
   }
 
-  /// A path in a container that compose's short forms take as it is.
+  /// A container path that needs no escaping in Compose's short syntax.
   static let containerPath = NameRule(
     id: .badContainerPath,
-    noun: "path of a file in a container",
+    noun: "container path",
     pattern: "^/[A-Za-z0-9._/-]+$",
-    help: "use an absolute path of letters, digits, `.`, `_` and `-`, without `..`"
+    help: "use an absolute path made of letters, digits, `.`, `_` and `-`, without `..`"
   ) { text in
     text.utf8.count <= 200 && isAbsolute(text)
   }
 
-  /// A file of the instance, by the same letters.
+  /// A file path on the instance, with the same restrictions as `containerPath`.
   static let instanceFile = NameRule(
     id: .badPath,
-    noun: "path of a file",
+    noun: "file path",
     pattern: containerPath.pattern,
     help: containerPath.help,
     allows: containerPath.allows
   )
 
-  /// What a service mounts: `SOURCE:TARGET[:OPTIONS]` (Compose specification, "volumes", short syntax).
+  /// A volume mount in the form `SOURCE:TARGET[:OPTIONS]` (Compose specification, "volumes", short syntax).
   static let serviceVolume = NameRule(
     id: .badVolume,
-    noun: "volume of a service",
+    noun: "volume mount",
     pattern: "^[A-Za-z0-9._/-]+:/[A-Za-z0-9._/-]+(:[a-z,]+)?$",
-    help: "write SOURCE:TARGET or SOURCE:TARGET:ro, with an absolute path or a name, a colon and an absolute path"
+    help: "use SOURCE:TARGET or SOURCE:TARGET:ro, where SOURCE is an absolute path or a name and TARGET is an "
+      + "absolute path"
   ) { text in
     let parts = text.split(at: ":", omittingEmptySubsequences: false)
     guard (2...3).contains(parts.count), text.utf8.count <= 400 else { return false }
     let options = parts.count == 3 ? parts[2].split(at: ",", omittingEmptySubsequences: false) : []
-    // The program's own files on the data volume begin with a dot.
+    // Names that start with a dot are reserved for our own files on the data volume.
     let isSource =
       parts[0] == "/" || isAbsolute(String(parts[0])) || isPathName(parts[0]) && !parts[0].begins(with: ".")
     return isSource && isAbsolute(String(parts[1])) && options.allSatisfy(volumeOptions.contains)
   }
 
-  /// Docker documentation, "Bind mounts": access and propagation.
+  /// Access modes and propagation settings (Docker documentation, "Bind mounts").
   private static let volumeOptions: [Substring] = ["ro", "rw", "rslave", "rprivate", "slave", "private"]
 
   private static let hyphen = UInt8(ascii: "-")

@@ -2,70 +2,72 @@ package import Findings
 import Catalog
 import Text
 
-/// A rule that a name in a profile must keep.
+/// A validation rule for a name or other string in a profile.
 package struct NameRule: Sendable {
-  /// The id of the diagnostic when it is broken.
+  /// The diagnostic to report for an invalid value.
   package let id: Diagnostic.ID
-  /// The words for an allowed name in a message.
+  /// The noun in the message "invalid NOUN `value` for `key`".
   package let noun: String
-  /// A regular expression of ECMA-262 for the JSON Schema.
+  /// An ECMA-262 regular expression for the JSON Schema.
   ///
-  /// It allows every text that the rule allows, and perhaps more.
+  /// It must match every valid value, and may also match some invalid ones.
   let pattern: String
-  /// How to write one.
+  /// Help text that describes the valid format.
   package let help: String
-  /// Whether the rule allows a name.
   package let allows: @Sendable (String) -> Bool
-  /// How to mend a name that it doesn't allow, where that can be told better than by `help`.
+  /// Returns more specific help than `help` for an invalid value, if there is any.
   var advice: @Sendable (String) -> String? = { _ in nil }
 }
 
 extension NameRule {
-  /// A cluster's name: it becomes a folder, part of file names and a tag.
+  /// The cluster name is used in a directory name, in file names and in a tag.
   static let cluster = NameRule(
     id: .badClusterName,
     noun: "cluster name",
     pattern: #"^(?=.{1,40}$)[a-z](?:[a-z0-9-]*[a-z0-9])?$"#,
-    help: "use up to 40 lower-case letters, digits and hyphens, beginning with a letter"
+    help: "use up to 40 lowercase letters, digits and hyphens, starting with a letter"
   ) { text in
     text.utf8.count <= 40 && isLabel(text) && !text.utf8.contains(where: \.isCapital)
       && text.utf8.first.map(\.isLetter) == true
   }
 
-  /// A cluster's id in KRaft mode: 16 bytes in URL-safe base64, which Kafka's tool must not take for an option
-  /// (org.apache.kafka.common.Uuid); not the one in cp-all-in-one, which would let clusters be mixed up.
+  /// A KRaft cluster ID: 16 bytes in URL-safe base64 (org.apache.kafka.common.Uuid).
+  ///
+  /// Kafka's tools would parse a leading `-` as an option. The sample ID from cp-all-in-one is rejected, because
+  /// clusters that share an ID can be mixed up.
   static let clusterID = NameRule(
     id: .badClusterID,
-    noun: "cluster id of your own",
+    noun: "cluster ID",
     pattern: #"^(?!MkU3OEVBNTcwNTJENDM2Qk$)[A-Za-z0-9_][A-Za-z0-9_-]{21}$"#,
-    help: "write the 22 characters that `kafka-storage random-uuid` prints, or remove the key"
+    help: "generate a unique 22-character ID with `kafka-storage random-uuid`, or remove the key"
   ) { text in
     text.isMade(22...22, with: "-_") && !text.begins(with: "-") && text != "MkU3OEVBNTcwNTJENDM2Qk"
   }
 
-  /// A host name by RFC 1123, section 2.1: labels of letters, digits and inner hyphens, up to 63 and 253 characters.
+  /// A host name as defined in RFC 1123, section 2.1: at most 253 characters, in labels of at most 63.
   package static let host = NameRule(
     id: .badHostName,
-    noun: "host name (RFC 1123)",
+    noun: "host name",
     pattern: #"^(?=.{1,253}$)(?!(?:.*\.)?[0-9]+$)\#(label)(?:\.\#(label))*$"#,
-    help: "use letters, digits, hyphens and dots; up to 63 characters between dots, no hyphen beside a dot, no address",
+    help: "use a DNS name (RFC 1123), not an IP address; each part between dots can have up to 63 letters, digits "
+      + "and hyphens, and can't start or end with a hyphen",
     allows: isHostName
   ) { text in
     let isAddress = text.includes("://") || text.split(at: ":").count == 2
     let name = (text.split(at: "://", maxSplits: 1).last ?? "").before("/").before(":")
-    return isAddress && isHostName(name.putting("1", for: "{id}")) ? "write the name alone: `\(name)`" : nil
+    return isAddress && isHostName(name.putting("1", for: "{id}")) ? "use only the host name: `\(name)`" : nil
   }
 
   private static func isHostName(_ text: String) -> Bool {
     let labels = text.split(at: ".", omittingEmptySubsequences: false)
-    // A last label of digits alone would make it look like an address, which RFC 1123 keeps apart from names.
-    let namesSomething = labels.last?.utf8.contains { !$0.isDigit } == true
-    return text.utf8.count <= 253 && namesSomething && labels.allSatisfy { isLabel(String($0)) }
+    // RFC 1123 forbids an all-numeric last label, which would look like an IP address.
+    let hasNonNumericEnd = labels.last?.utf8.contains { !$0.isDigit } == true
+    return text.utf8.count <= 253 && hasNonNumericEnd && labels.allSatisfy { isLabel(String($0)) }
   }
 
-  /// A host name with `{id}` for the broker id.
+  /// A host name that may contain `{id}` as a placeholder for the broker ID.
   ///
-  /// `Reader.hostPattern` reports what is wrong with one.
+  /// `Reader.hostPattern` reports the errors.
   static let hostPattern = NameRule(
     id: .badHostName,
     noun: host.noun,
@@ -73,7 +75,7 @@ extension NameRule {
     help: host.help
   ) { host.allows($0.putting("1", for: "{id}")) }
 
-  /// What a listener advertises: a word for it, or such a name.
+  /// A listener's advertised address: a keyword such as `localhost`, or a host name pattern.
   static let advertised = NameRule(
     id: .badHostName,
     noun: host.noun,
@@ -81,97 +83,98 @@ extension NameRule {
     help: host.help
   ) { host.allows($0.putting("1", for: "{id}")) }
 
-  /// A user's id, or a user's and a group's; to chown(2) the highest number means no change.
+  /// A UID or UID:GID, excluding the maximum value, which chown(2) treats as "no change".
   static let owner = NameRule(
     id: .badOwner,
-    noun: "user and group id",
+    noun: "user and group ID",
     pattern: "^[0-9]{1,10}(?::[0-9]{1,10})?$",
-    help: "write numbers, uid or uid:gid, such as 1000:1000"
+    help: "use a numeric UID or UID:GID, such as 1000:1000"
   ) { text in
     let ids = text.split(at: ":", omittingEmptySubsequences: false).map { UInt32($0) }
     return (1...2).contains(ids.count) && !ids.contains(nil) && !ids.contains(.max) && !text.includes("+")
   }
 
-  /// An IPv4 address that an instance can have, in dotted decimal form.
+  /// A dotted-decimal IPv4 address that can be assigned to an instance.
   static let address = NameRule(
     id: .badAddress,
-    noun: "IPv4 address of an instance",
+    noun: "IP address",
     pattern: #"^(?!127\.|169\.254\.)(?:[1-9]|[1-9][0-9]|1[0-9]{2}|2[01][0-9]|22[0-3])(?:\.\#(octet)){3}$"#,
-    help: "write it as four numbers from 0 to 255 with dots between, such as 10.0.1.11"
+    help: "use an IPv4 address that can be assigned to an instance, such as 10.0.1.11"
   ) { text in
     guard let number = AddressRange.number(text) else { return false }
     return (1..<224).contains(number >> 24) && number >> 24 != 127 && number >> 16 != 169 << 8 | 254
   }
 
-  /// A listener's name, which Kafka turns into capitals and puts into property names.
+  /// A listener name, which Kafka converts to uppercase and uses in property names.
   static let listener = NameRule(
     id: .badListenerName,
     noun: "listener name",
     pattern: #"^[A-Z][A-Z0-9_]{0,39}$"#,
-    help: "use up to 40 capital letters, digits and underscores, beginning with a letter"
+    help: "use up to 40 uppercase letters, digits and underscores, starting with a letter"
   ) { text in
     text.utf8.count <= 40 && text.utf8.first.map(\.isLetter) == true
       && text.utf8.allSatisfy { $0.isCapital || $0.isDigit || $0 == UInt8(ascii: "_") }
   }
 
-  /// A device name that EC2 takes in a block device mapping of a data volume ("Device names on Linux instances").
+  /// A device name for the data volume's block device mapping (EC2 user guide, "Device names on Linux instances").
   static let device = NameRule(
     id: .badDevice,
-    noun: "device name for a data volume",
+    noun: "device name",
     pattern: #"^/dev/sd[f-p]$"#,
-    help: "EC2 recommends /dev/sdf to /dev/sdp; the name on the instance is found at boot"
+    help: "use /dev/sdf to /dev/sdp, as EC2 recommends; the actual device is detected at boot"
   ) { text in
     guard let letters = text.rest(after: "/dev/sd")?.utf8 else { return false }
     return letters.count == 1 && letters.allSatisfy { $0 >= UInt8(ascii: "f") && $0 <= UInt8(ascii: "p") }
   }
 
-  /// An absolute path that fstab, a systemd unit and compose all take as it is.
+  /// An absolute path that needs no escaping in fstab, a systemd unit or a compose file.
   static let mount = NameRule(
     id: .badMount,
     noun: "mount point",
     pattern:
       #"^(?=.{2,100}$)(?!/(?:bin|boot|dev|etc|home|lib|lib64|proc|root|run|sbin|sys|tmp|usr)(?:/|$))(?!/opt/kafka-node)(?:/\#(pathName))+$"#,
-    help: "use an absolute path of letters, digits, `.`, `_` and `-`, not a system directory, such as /data"
+    help: "use an absolute path such as /data, made of letters, digits, `.`, `_` and `-`; system directories "
+      + "are not allowed"
   ) { text in
     let names = text.split(at: "/", omittingEmptySubsequences: false).dropFirst()
-    // A mount hides what is below it: the system, or the home folder with the SSH keys.
+    // Mounting over these directories would hide system files or the SSH keys in a home directory.
     let system: [Substring] = [
       "bin", "boot", "dev", "etc", "home", "lib", "lib64", "proc", "root", "run", "sbin", "sys", "tmp", "usr",
     ]
     let hiding = ["/opt", "/srv", "/var", "/var/cache", "/var/lib", "/var/lib/cloud", "/var/lib/docker", "/var/log"]
     return text.begins(with: "/") && text.utf8.count <= 100 && names.allSatisfy { isPathName($0) }
       && names.first.map { !system.contains($0) } == true && !hiding.contains(text)
-      // The boot step `checkout` makes and removes folders of this name (Steps/checkout.sh).
+      // The `checkout` boot step creates and deletes directories with this prefix (Steps/checkout.sh).
       && !text.begins(with: "/opt/kafka-node")
   }
 
-  /// A relative path.
+  /// A relative path inside a repository.
   static let directory = NameRule(
     id: .badDirectory,
-    noun: "folder of a repository",
+    noun: "repository directory",
     pattern: #"^(?=.{1,200}$)\#(pathName)(?:/\#(pathName))*$"#,
-    help: "use a relative path of letters, digits, `.`, `_` and `-`, without `..`"
+    help: "use a relative path made of letters, digits, `.`, `_` and `-`, without `..`"
   ) { text in
     text.utf8.count <= 200 && text.split(at: "/", omittingEmptySubsequences: false).allSatisfy { isPathName($0) }
   }
 
-  /// A git branch or tag that needs no quoting anywhere (git-check-ref-format allows more).
+  /// A Git branch or tag that never needs quoting, which is stricter than git-check-ref-format.
   static let ref = NameRule(
     id: .badRef,
     noun: "branch or tag",
     pattern: #"^(?=.{1,200}$)(?!.*\.\.)\#(pathName)(?:/\#(pathName))*$"#,
-    help: "use letters, digits, `.`, `_`, `/` and `-`, not beginning with `-`"
+    help: "use letters, digits, `.`, `_`, `/` and `-`, with no leading `-`"
   ) { text in
     text.utf8.count <= 200 && !text.includes("..")
       && text.split(at: "/", omittingEmptySubsequences: false).allSatisfy { isPathName($0) }
   }
 
-  /// A repository address that git can clone without a password.
+  /// A repository URL that Git can clone without credentials.
   static let repository = NameRule(
     id: .badRepository,
-    noun: "repository address",
+    noun: "repository URL",
     pattern: #"^(?=.{1,300}$)https://[A-Za-z0-9._~/:%+-]*/[A-Za-z0-9._~/:%+-]*$"#,
-    help: "use an https:// address without user name or password"
+    help: "use an https:// URL with no user name or password"
   ) { text in
     text.rest(after: "https://").map { $0.includes("/") && $0.isMade(1...292, with: "-._~/:%+") } == true
   }
@@ -179,60 +182,60 @@ extension NameRule {
   /// A full SHA-1 or SHA-256 object name.
   package static let commit = NameRule(
     id: .badCommit,
-    noun: "full commit id",
+    noun: "commit hash",
     pattern: #"^(?:[0-9a-f]{40}|[0-9a-f]{64})$"#,
-    help: "write all 40 (or 64) hexadecimal digits in lower case, as `git rev-parse HEAD` prints them"
+    help: "use the full hash of 40 or 64 lowercase hexadecimal digits, as printed by `git rev-parse HEAD`"
   ) { text in
     [40, 64].contains(text.utf8.count)
       && text.utf8.allSatisfy { $0.isDigit || (UInt8(ascii: "a")...UInt8(ascii: "f")).contains($0) }
   }
 
-  /// An image reference: a name, perhaps with registry, and a tag or digest.
+  /// An image reference with an optional registry and a required tag or digest.
   static let image = NameRule(
     id: .badImage,
-    noun: "image with a tag or digest",
+    noun: "image reference",
     pattern: #"^[^\s]+[:@][^\s]+$"#,
-    help: "write it as repository:tag, such as confluentinc/cp-kafka:5.3.1",
+    help: "use the form repository:tag, such as confluentinc/cp-kafka:5.3.1",
     allows: { ImageGrammar.faultOrMissingTag(in: $0) == nil },
     advice: { ImageGrammar.faultOrMissingTag(in: $0) }
   )
 
-  /// A variable's name in a container's environment.
+  /// The name of an environment variable in a container.
   static let variable = NameRule(
     id: .badVariable,
     noun: "variable name",
     pattern: #"^[A-Za-z_][A-Za-z0-9_]{0,199}$"#,
-    help: "use letters, digits and underscores, not beginning with a digit"
+    help: "use letters, digits and underscores, and don't start with a digit"
   ) { text in
     text.isMade(1...200, with: "_") && text.utf8.first.map(\.isDigit) == false
   }
 
-  /// A property of a Kafka broker.
+  /// The name of a Kafka broker property.
   static let property = NameRule(
     id: .badProperty,
     noun: "property name",
     pattern: #"^[A-Za-z][A-Za-z0-9._-]{0,199}$"#,
-    help: "use Kafka's own name for it, such as log.retention.hours"
+    help: "use the Kafka property name, such as log.retention.hours"
   ) { text in
     text.isMade(1...200, with: "-._") && text.utf8.first.map(\.isLetter) == true
   }
 
-  /// A package of a distribution.
+  /// The name of an operating system package.
   static let package = NameRule(
     id: .badPackage,
     noun: "package name",
     pattern: #"^[A-Za-z0-9][A-Za-z0-9+._:-]{0,99}$"#,
-    help: "use letters, digits, `+`, `.`, `_` and `-`, not beginning with `-`"
+    help: "use letters, digits, `+`, `.`, `_` and `-`, with no leading `-`"
   ) { text in
     text.isMade(1...100, with: "+-._:") && text.utf8.first.map { $0.isLetter || $0.isDigit } == true
   }
 
-  /// Mount options as fstab(5) has them.
+  /// Mount options in the format of fstab(5).
   static let mountOptions = NameRule(
     id: .badMountOptions,
-    noun: "list of mount options",
+    noun: "mount options",
     pattern: #"^(?=.{1,200}$)[A-Za-z_][A-Za-z0-9._=/:@-]*(?:,[A-Za-z_][A-Za-z0-9._=/:@-]*)*$"#,
-    help: "write them with commas and no blanks, such as defaults,noatime,nofail"
+    help: "separate the options with commas and no spaces, such as defaults,noatime,nofail"
   ) { text in
     text.utf8.count <= 200
       && text.split(at: ",", omittingEmptySubsequences: false).allSatisfy { option in
@@ -241,46 +244,45 @@ extension NameRule {
       }
   }
 
-  /// An EC2 instance type.
   static let instanceType = NameRule(
     id: .badInstanceType,
     noun: "EC2 instance type",
     pattern: #"^[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?\.[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?$"#,
-    help: "write family and size with a dot between, such as m5.large"
+    help: "use the form family.size, such as m5.large"
   ) { text in
     let parts = text.split(at: ".", omittingEmptySubsequences: false)
     return parts.count == 2 && parts.allSatisfy { isLabel(String($0)) } && !text.utf8.contains(where: \.isCapital)
   }
 }
 
-/// A label of a host name, a number of an address and a name in a path, as parts of regular expressions.
+/// Regular expression fragments for a host name label, an IPv4 octet and a path component.
 private let label = "[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?"
 private let octet = "(?:25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])"
 private let pathName = #"(?!\.{1,2}(?:/|$))[A-Za-z0-9._][A-Za-z0-9._-]*"#
 
-/// A host name with the broker id in it; `{id}` counts as one character.
+/// Matches a host name that may contain `{id}`, which counts as one character.
 private let hostWithID: String = {
   let end = #"(?:[A-Za-z0-9]|\{id\})"#
   let label = #"\#(end)(?:(?:[A-Za-z0-9-]|\{id\}){0,61}\#(end))?"#
   return #"(?=(?:[^{]|\{id\}){1,253}$)(?!(?:.*\.)?(?:[0-9]|\{id\})+$)\#(label)(?:\.\#(label))*"#
 }()
 
-/// The names that every machine takes for itself, in any case.
+/// Matches `localhost` and `localhost.localdomain`, ignoring case.
 private let localhost = #"[Ll][Oo][Cc][Aa][Ll][Hh][Oo][Ss][Tt](?:\.[Ll][Oo][Cc][Aa][Ll][Dd][Oo][Mm][Aa][Ii][Nn])?"#
 
 extension StringProtocol {
-  /// Whether the text has so many bytes, and only letters and digits of ASCII and the signs given.
+  /// Whether the length is within `lengths` and every byte is an ASCII letter, a digit or one of `signs`.
   func isMade(_ lengths: ClosedRange<Int>, with signs: String = "") -> Bool {
     lengths.contains(utf8.count) && utf8.allSatisfy { $0.isLetter || $0.isDigit || signs.utf8.contains($0) }
   }
 }
 
-/// A label of a host name (RFC 1123, section 2.1).
+/// Whether the text is a valid host name label (RFC 1123, section 2.1).
 private func isLabel(_ text: String) -> Bool {
   text.isMade(1...63, with: "-") && text.utf8.first != UInt8(ascii: "-") && text.utf8.last != UInt8(ascii: "-")
 }
 
-/// A name in a path that no tool takes for an option or for a way out of its folder.
+/// Whether `name` is a safe path component, which can't be mistaken for an option or escape its directory.
 func isPathName(_ name: Substring) -> Bool {
   name.isMade(1...1_000, with: "-._") && name != "." && name != ".." && !name.begins(with: "-")
 }

@@ -1,37 +1,36 @@
 import Text
 
-/// A path on a node that cloud-init would write to, in the one form that leads to its file.
+/// The canonical form of a path that cloud-init would write to on a node.
 ///
-/// Everything here works on bytes, as the file system does.
+/// Paths are compared byte by byte, as the file system does.
 struct NodePath {
-  /// Why nothing of the operator's may be there.
+  /// The reason that users can't write to a path.
   enum Fault {
-    /// The program has a file of its own there.
+    /// The path is reserved for a generated file.
     case own
-    /// The path is the mount point, or below it.
+    /// The path is the data volume's mount point or is inside it.
     case belowMount
-    /// Something else that the broker depends on is there.
+    /// The broker depends on something else at this path.
     case refused(String)
   }
 
-  /// The names between the slashes.
+  /// The path components.
   private let names: [String]
   private let mount: [String]
 
-  /// Reads a path; one that doesn't begin with a slash is taken from the root, where cloud-init runs.
+  /// A relative path is resolved against `/`, which is cloud-init's working directory.
   init(_ path: String, mount: String) {
     names = Self.resolved(Self.names(in: path))
     self.mount = Self.names(in: mount)
   }
 
-  /// Whether the path has `..` in it.
-  var leadsUp: Bool { names.contains { $0.isSame(as: "..") } }
+  var hasParentReference: Bool { names.contains { $0.isSame(as: "..") } }
 
   private static func names(in path: String) -> [String] {
     path.split(at: "/").map(String.init).filter { !$0.isSame(as: ".") }
   }
 
-  /// The path behind the symbolic links that the operating systems have: merged /usr, and what moved out of /var.
+  /// Resolves the standard symbolic links of the supported operating systems: merged /usr, /var/run and /var/lock.
   private static func resolved(_ names: [String]) -> [String] {
     if let first = names.first, ["bin", "sbin", "lib", "lib32", "lib64", "libx32"].contains(first) {
       return ["usr"] + names
@@ -41,26 +40,27 @@ struct NodePath {
     return names
   }
 
-  private static let programFolders = [
+  private static let programDirectories = [
     ["usr", "bin"], ["usr", "sbin"], ["usr", "local", "bin"], ["usr", "local", "sbin"],
   ]
 
-  /// The files of the user-data itself (UserData.swift in Bootstrap) and what the boot steps make of them.
+  /// Files written by the user-data (Bootstrap/NodeFiles.swift) or by the boot steps.
   private static let ownFiles = [
     ["etc", "systemd", "system", "kafka-node.service"],
+    ["etc", "systemd", "system", "kafka-node-boot.service"],
     ["etc", "systemd", "system", "docker.service.d", "kafka-node.conf"],
   ]
 
   private static let docker =
-    "the boot sets up Docker's data, networks and start there"
-  private static let cloudInit = "cloud-init keeps its records there"
-  private static let kernel = "files there are devices or settings of the kernel"
-  private static let partitions = "systemd-repart changes partition tables by these files"
+    "this one holds Docker's data or configuration, which the boot steps manage"
+  private static let cloudInit = "this one holds cloud-init's configuration or state"
+  private static let kernel = "this one holds devices or kernel settings"
+  private static let partitions = "systemd-repart would use the file to change partition tables"
 
   private static let refused: [(names: [String], reason: String)] = [
-    (["etc", "fstab"], "the boot step `mount` writes the volume's line there"),
-    (["etc", "fstab.orig"], "the boot step `mount` keeps the first state of fstab there"),
-    (["etc", "crypttab"], "the next boot formats or opens the devices that it names"),
+    (["etc", "fstab"], "the `mount` boot step adds the data volume to this file"),
+    (["etc", "fstab.orig"], "the `mount` boot step saves the original fstab here"),
+    (["etc", "crypttab"], "the next boot would format or unlock the devices listed in this file"),
     (["etc", "docker"], docker), (["etc", "containerd"], docker), (["etc", "default", "docker"], docker),
     (["etc", "sysconfig", "docker"], docker), (["etc", "sysconfig", "docker-storage"], docker),
     (["var", "lib", "docker"], docker), (["var", "lib", "containerd"], docker),
@@ -70,32 +70,34 @@ struct NodePath {
     (["usr", "local", "lib", "repart.d"], partitions),
   ]
 
-  /// Paths that are allowed although their folder is refused: certificates of registries, and the kernel's random numbers.
+  /// Allowed paths inside forbidden directories: registry certificates and the kernel's random number devices.
   private static let free = [["etc", "docker", "certs.d"], ["dev", "random"], ["dev", "urandom"]]
 
-  /// Why nothing of the operator's may be there; nil when it may.
+  /// The reason that users can't write to this path, or nil if they can.
   var fault: Fault? {
     if names.isEmpty { return nil }
-    let isProgram = names.last == "kafka-node" && Self.programFolders.contains(Array(names.dropLast()))
-    let isOwnFolder =
+    let isProgram = names.last == "kafka-node" && Self.programDirectories.contains(Array(names.dropLast()))
+    let isOwnDirectory =
       names.starts(with: ["etc", "kafka-node"])
       || names.first == "opt" && names.dropFirst().first?.begins(with: "kafka-node") == true
     let isOwnState = names.starts(with: ["run", "kafka-node"])
-    if isProgram || isOwnFolder || isOwnState || Self.ownFiles.contains(names) { return .own }
+    if isProgram || isOwnDirectory || isOwnState || Self.ownFiles.contains(names) { return .own }
     if names.starts(with: mount) { return .belowMount }
-    // A file in the place of a folder that it needs keeps the program from making its own.
+    // A file at the path of a parent directory would keep the generated file from being written.
     if Self.ownFiles.contains(where: { $0.starts(with: names) }) { return .own }
-    if mount.starts(with: names) { return .refused("it is a folder on the way to the mount point") }
+    if mount.starts(with: names) { return .refused("this one is a parent directory of the mount point") }
     if Self.free.contains(where: { names.starts(with: $0) && names.count >= $0.count }) { return nil }
     if let entry = Self.refused.first(where: { names.starts(with: $0.names) }) { return .refused(entry.reason) }
-    if unit != nil { return .refused("it would change a systemd unit that the volume, Docker or the boot needs") }
+    if unit != nil {
+      return .refused("the file would change a systemd unit that the data volume, Docker or the boot steps depend on")
+    }
     return nil
   }
 
   // MARK: Units
 
   /// Where systemd looks for units (systemd.unit(5), "Unit File Load Path").
-  private static let unitFolders = [
+  private static let unitDirectories = [
     ["etc", "systemd", "system"], ["etc", "systemd", "system.control"], ["etc", "systemd", "system.attached"],
     ["run", "systemd", "system"], ["run", "systemd", "system.control"], ["run", "systemd", "system.attached"],
     ["run", "systemd", "transient"], ["run", "systemd", "generator"], ["run", "systemd", "generator.early"],
@@ -105,12 +107,12 @@ struct NodePath {
 
   private static let unitTypes = ["service", "socket", "mount", "automount"]
 
-  /// The name in the path that makes it a part of one of the units that the broker depends on.
+  /// The path component that refers to a systemd unit the broker depends on, if there is one.
   private var unit: String? {
-    guard let folder = Self.unitFolders.first(where: names.starts(with:)) else { return nil }
+    guard let folder = Self.unitDirectories.first(where: names.starts(with:)) else { return nil }
     let names = names.dropFirst(folder.count)
     return names.first { name in
-      // A drop-in of every unit of a type, or of one or of all whose names begin so.
+      // A drop-in directory can apply to all units of a type, to one unit, or to all units with a name prefix.
       Self.unitTypes.contains { "\($0).d" == name }
         || (["kafka-node", "docker", "containerd", mountUnit].flatMap(Self.withPrefixes)).contains { unit in
           Self.unitTypes.contains { type in
@@ -120,13 +122,13 @@ struct NodePath {
     }
   }
 
-  /// The name of the mount's unit: systemd-escape(1).
+  /// The name of the data volume's mount unit, escaped as in systemd-escape(1).
   private var mountUnit: String {
     mount.map { $0.utf8.first == UInt8(ascii: ".") && $0 == mount[0] ? "\\x2e\($0.dropFirst())" : $0 }
       .map { $0.putting("\\x2d", for: "-") }.joined(separator: "-")
   }
 
-  /// A unit's name, and what drop-ins for units with the same beginning are called by.
+  /// The unit name and each of its prefixes that ends in a dash, since systemd reads drop-ins for all of them.
   private static func withPrefixes(_ unit: String) -> [String] {
     let bytes = Array(unit.utf8)
     return [unit]
@@ -134,7 +136,7 @@ struct NodePath {
       .map { String(decoding: bytes[...$0], as: UTF8.self) }
   }
 
-  /// Whether it is a drop-in of one of the services that the broker depends on, which may say what proxy there is.
+  /// Whether the path is a drop-in for a service the broker depends on, which users may need to configure a proxy.
   var isServiceDropIn: Bool {
     guard let unit, names.count >= 2, names.last?.ends(with: ".conf") == true else {
       return false

@@ -4,10 +4,10 @@ import Text
 package import YAML
 
 extension Node {
-  /// This profile with another laid over it, which extends it.
+  /// Merges this base profile with `upper`, the profile that extends it.
   package func extended(by upper: Node) -> Node { taken(by: upper).overlaid(with: upper) }
 
-  /// This profile as another one extends it: without `cluster_id` if the other one is of another cluster.
+  /// This base profile as `upper` inherits it, which omits `cluster_id` if `upper` defines a different cluster.
   fileprivate func taken(by upper: Node) -> Node {
     guard var taken = mapping, upper.mapping?["cluster"] != nil, !upper.isOfSameCluster(as: self) else { return self }
     taken["cluster_id"] = nil
@@ -19,7 +19,7 @@ extension Node {
     return names[0].isSame(as: names[1])
   }
 
-  /// Whether this profile extends one of another cluster and keeps its host names.
+  /// Whether this profile defines a different cluster from `base` but uses some of the same host names.
   package func sharesHosts(with base: Node) -> Bool {
     func hosts(_ profile: Node) -> [String] {
       let nodes = profile.mapping?["nodes"]
@@ -29,7 +29,7 @@ extension Node {
       && !Set(hosts(self)).isDisjoint(with: hosts(base))
   }
 
-  /// This profile with another laid over it: mappings key by key, everything else replaced whole.
+  /// Merges `upper` into this node: mappings are merged key by key, and all other values are replaced.
   package func overlaid(with upper: Node) -> Node {
     guard var mapping, let changes = upper.mapping else { return upper }
     let places = mapping.places
@@ -45,9 +45,9 @@ extension Node {
   }
 }
 
-/// A value given on the command line, with `--set PATH=VALUE` or an option of its own.
+/// A profile value set on the command line, with `--set PATH=VALUE` or a dedicated option.
 package struct Override: Sendable {
-  /// A step of the path.
+  /// One component of the path.
   private enum Step {
     case key(String)
     case index(Int)
@@ -57,9 +57,10 @@ package struct Override: Sendable {
   private let value: Node
   private let mark: SourceMark
 
-  /// Reads `PATH=VALUE`: a dotted path such as `nodes.count` or `nodes[0].host`, and a value in YAML.
+  /// Parses `PATH=VALUE`, where PATH is a dotted path such as `nodes[0].host` and VALUE is YAML.
   ///
-  /// What follows `broker.` is one property name, dots and all. Gives nil after it has reported why.
+  /// Everything after `broker.` is a single property name, including its dots. Reports an error and returns nil if the
+  /// argument is invalid.
   package init?(_ argument: String, into diagnostics: inout Diagnostics) {
     let source = Source(name: "--set", text: argument)
     mark = SourceMark(source: source, line: 1, column: 1, length: argument.unicodeScalars.count)
@@ -67,18 +68,18 @@ package struct Override: Sendable {
     guard parts.count == 2, let steps = Self.steps(parts[0]) else {
       diagnostics.error(
         .badOverride,
-        "\(quoted("--set \(argument)")) is not PATH=VALUE",
+        "\(quoted("--set \(argument)")) is not in the form PATH=VALUE",
         at: mark,
-        help: "write it like `--set nodes.count=3` or `--set nodes[0].host=kafka.example.com`"
+        help: "write it as in `--set nodes.count=3` or `--set nodes[0].host=kafka.example.com`"
       )
       return nil
     }
     if case .key("extends") = steps[0] {
       diagnostics.error(
         .badOverride,
-        "`extends` can't be set",
+        "`extends` can't be changed with `--set`",
         at: mark,
-        help: "name the profile that extends the other one instead"
+        help: "put `extends` in a profile and pass that profile instead"
       )
       return nil
     }
@@ -87,7 +88,7 @@ package struct Override: Sendable {
     self.steps = steps
   }
 
-  /// The forms that `--delivery` names, in the place of the profile's.
+  /// Replaces the profile's `delivery` with the value of `--delivery`.
   package init(delivery forms: [DeliveryForm]) {
     let names = forms.map(\.rawValue)
     let text = names.joined(separator: ",")
@@ -104,14 +105,14 @@ package struct Override: Sendable {
     value = Node(.sequence(items), mark: mark)
   }
 
-  /// The value in YAML, in which `#` begins no comment: nobody comments within an argument.
+  /// Parses the value as YAML, except that `#` is an ordinary character and doesn't start a comment.
   private static func value(
     _ text: Substring,
     behind path: Substring,
     in source: Source,
     into diagnostics: inout Diagnostics
   ) -> Node? {
-    // Blanks instead of the path keep the value at its column in the argument.
+    // Replace the path with spaces so that diagnostics point at the right column of the argument.
     let column = path.unicodeScalars.count + 1
     let blanks = String(repeating: " ", count: column)
     let mark = SourceMark(source: source, line: 1, column: column + 1, length: text.unicodeScalars.count)
@@ -121,11 +122,11 @@ package struct Override: Sendable {
     let yaml = Source(name: "--set", text: blanks + (hasLines ? String(text) : text.putting(noComment, for: "#")))
     let node = Node.parse(yaml, into: &found)?.moved(to: source)
     for finding in found.all { diagnostics.append(finding.moved(to: source)) }
-    // YAML would make one line of several.
+    // YAML would fold the lines of a plain scalar into one.
     return hasLines && node?.scalar?.style == .plain ? .string(String(text)).marked(mark) : node
   }
 
-  /// Stands for `#` while YAML is read: a character that no text has (Unicode 16, 23.7, "Noncharacters").
+  /// A stand-in for `#` during parsing, chosen because it never occurs in text (Unicode 16, 23.7, "Noncharacters").
   fileprivate static let noComment = "\u{10FFFF}"
 
   private static func steps(_ path: Substring) -> [Step]? {
@@ -152,7 +153,7 @@ package struct Override: Sendable {
     if case .key("cluster") = steps[0] { steps.count == 1 } else { false }
   }
 
-  /// The profile with this value in its place; what is wrong with the place is reported.
+  /// Returns the profile with this value set, or reports an error if the path is invalid.
   package func applied(to profile: Node, into diagnostics: inout Diagnostics) -> Node {
     set(steps[...], in: isName ? profile.taken(by: ["cluster": value]) : profile, path: "", &diagnostics)
   }
@@ -163,11 +164,11 @@ package struct Override: Sendable {
     switch step {
     case .key(let key):
       guard var mapping = node.map({ $0.scalar?.type == .null ? Mapping() : $0.mapping }) ?? Mapping() else {
-        let kind = node?.sequence == nil ? "a value" : "a list"
+        let kind = node?.sequence == nil ? "a single value" : "a list"
         return refused(
           node,
-          "`\(path)` is \(kind), and has no key \(quoted(key))",
-          "set all of `\(path)` at once",
+          "can't set key \(quoted(key)) because `\(path)` is \(kind)",
+          "set `\(path)` as a whole",
           &diagnostics
         )
       }
@@ -183,14 +184,19 @@ package struct Override: Sendable {
       guard var items = node?.sequence else {
         return refused(
           node,
-          "`\(path)` is no list, and has no item \(index)",
-          "set all of `\(path)` at once",
+          "can't set item \(index) because `\(path)` is not a list",
+          "set `\(path)` as a whole",
           &diagnostics
         )
       }
       guard items.indices.contains(index) else {
-        let help = "items are counted from 0"
-        return refused(node, "`\(path)` has \(items.count) items, and no item \(index)", help, &diagnostics)
+        let help = "use the index of an existing item; the first is 0"
+        return refused(
+          node,
+          "index \(index) is out of range for `\(path)`, whose length is \(items.count)",
+          help,
+          &diagnostics
+        )
       }
       items[index] = set(rest, in: items[index], path: "\(path)[\(index)]", &diagnostics)
       return Node(.sequence(items), mark: node?.mark)
@@ -204,7 +210,7 @@ package struct Override: Sendable {
 }
 
 extension Node {
-  /// The same tree with its marks in another source that has it at the same lines and columns, and its `#` back.
+  /// The tree with `#` restored and its locations moved to the same lines and columns of `source`.
   fileprivate func moved(to source: Source) -> Node {
     let content: Content =
       switch self.content {

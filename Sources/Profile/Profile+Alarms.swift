@@ -2,24 +2,24 @@ import YAML
 package import Findings
 
 extension Schema {
-  /// The receiver of alarms, by one of these two keys.
+  /// Where alarm notifications go: an email address or an SNS topic.
   static let alarms = Section([
     Key("email", .text(.email), example: "ops@example.com"),
     Key("sns", .text(.snsTopic), example: "arn:aws:sns:eu-west-1:123456789012:ops"),
   ])
 
-  /// The daily snapshots of the data volumes, which may be kept for up to 100 years (Data Lifecycle Manager API reference, "RetainRule").
+  /// Daily snapshots of the data volumes, which can be kept for up to 100 years (Data Lifecycle Manager API reference,
+  /// "RetainRule").
   static let backup = Section([Key("days", .integer(1...36_500), default: 7, example: "30")])
 }
 
 extension Profile {
-  /// Who is told when something is wrong.
+  /// Where alarm notifications go.
   package struct Alarms: Sendable {
-    /// Where the profile asks for it.
+    /// The location of the `alarms` section.
     package let mark: SourceMark?
-    /// An address to which mails go.
     package let email: Sourced<String>?
-    /// The ARN of a topic of SNS.
+    /// The ARN of an SNS topic.
     package let topic: Sourced<String>?
   }
 }

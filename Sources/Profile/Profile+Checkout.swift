@@ -1,7 +1,7 @@
 package import Findings
 
 extension Schema {
-  /// Where cp-all-in-one is checked out from.
+  /// The source of the cp-all-in-one checkout.
   static let checkout = Section([
     Key("repository", .text(.repository), example: "https://git.example.com/cp-all-in-one.git"),
     Key("ref", .text(.ref), example: "8.3.0-post"),
@@ -11,15 +11,14 @@ extension Schema {
 }
 
 extension Profile {
-  /// Where cp-all-in-one is checked out from; nil means the release's own.
+  /// The source of the cp-all-in-one checkout; a nil field means the default for the release.
   package struct Checkout: Sendable {
-    /// The git repository.
     package let repository: Sourced<String>?
     /// The branch or tag.
     package let ref: Sourced<String>?
-    /// The folder that holds docker-compose.yml.
+    /// The directory that contains docker-compose.yml.
     package let directory: Sourced<String>?
-    /// The commit that must be there, in full.
+    /// The full hash of the commit that the checkout must match.
     package let commit: Sourced<String>?
   }
 }

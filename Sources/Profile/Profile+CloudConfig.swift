@@ -3,7 +3,7 @@ import Text
 package import YAML
 
 extension Schema {
-  /// What else cloud-init does.
+  /// Additional cloud-init configuration.
   static let cloudConfig = Section(
     [
       Key("packages", .list(.text(.package)), example: "[jq]"),
@@ -15,11 +15,11 @@ extension Schema {
 }
 
 extension Profile {
-  /// The operator's own additions to the user-data.
+  /// The user's additions to the user-data.
   package struct CloudConfig: Sendable {
-    /// Packages that the boot installs with its own.
+    /// Extra packages to install at boot.
     package let packages: [Sourced<String>]
-    /// Every other key as it is written: `write_files` and `runcmd` are added to the program's own.
+    /// All other keys, unchanged; `write_files` and `runcmd` are added to the generated entries.
     package let others: Mapping
   }
 }
@@ -36,7 +36,7 @@ extension Reader {
         checkDockerSettings(file.node, path: file.path, on: top.mapping["instance"]?.mapping?["operating_system"])
       }
     }
-    checkFolders(of: object.mapping)
+    checkParentDirectories(of: object.mapping)
     checkOwners(in: object.mapping)
     for command in list("runcmd", in: object) ?? [] { checkCommand(command.node, path: command.path) }
     _ = entries(of: object)
@@ -49,57 +49,60 @@ extension Reader {
     others["packages"] = nil
     for index in others.entries.indices {
       let isCommands = others.entries[index].key.isSame(as: "runcmd")
-      others.entries[index].value = others.entries[index].value.readableByPyYAML(isText: isCommands)
+      others.entries[index].value = others.entries[index].value.quotedForPyYAML(isText: isCommands)
     }
     return Profile.CloudConfig(packages: packages, others: others)
   }
 
-  /// cloud-init's schema: an item of write_files is a mapping with a path; ours adds where a file may go.
+  /// Checks a `write_files` entry against cloud-init's schema and our restrictions on paths.
   private mutating func checkFile(_ file: Node, path: String, _ mount: String) {
     guard let mapping = file.mapping, let target = mapping["path"] else {
       diagnostics.error(
         .badFile,
         "`\(path)` must be a mapping with a `path`",
         at: file.mark.map(\.firstCharacter),
-        help: "write it as cloud-init's `write_files` has it"
+        help: "use cloud-init's `write_files` format"
       )
       return
     }
     check(file, CloudConfigKey.file, path: path, mount: mount)
-    if let content = mapping["content"] { warnAboutKey(content, path: "\(path).content") }
+    if let content = mapping["content"] { warnAboutPrivateKey(content, path: "\(path).content") }
     guard let text = string(target, path: "\(path).path") else { return }
     let names = text.value.split(at: "/", omittingEmptySubsequences: false)
     if names.first != "" || names.count < 2 || names.dropFirst().contains(where: { ["", ".", ".."].contains($0) }) {
       diagnostics.error(
         .badPath,
-        "`\(path).path` is \(quoted(text.value)), which is no plain absolute path",
+        "invalid path \(quoted(text.value)) for `\(path).path`",
         at: text.mark,
-        help: "begin it with `/`, and leave out `.`, `..` and empty names"
+        help: "use an absolute path with no `.`, `..` or empty components"
       )
       return
     }
     let place = NodePath(text.value, mount: mount)
-    // How a service reaches the Internet is the operator's to say.
+    // Allow drop-ins that only set environment variables, so that users can configure a proxy.
     if place.isServiceDropIn, case .refused = place.fault, setsOnlyEnvironment(mapping) { return }
     if text.value.isSame(as: Self.dockerSettings) { return }
     checkPath(target, text.value, path: "\(path).path", mount: mount)
   }
 
-  /// A file can't be a folder too, and where one is to, cloud-init writes neither it nor any behind it.
-  private mutating func checkFolders(of config: Mapping) {
+  /// Rejects a file whose parent directory is also listed as a file, because cloud-init would skip it and all later
+  /// files.
+  private mutating func checkParentDirectories(of config: Mapping) {
     let paths = (config["write_files"]?.sequence ?? []).compactMap { $0.mapping?["path"] }
     for (path, file) in filesInFiles(paths.compactMap { path in path.scalar.map { Sourced($0.text, at: path.mark) } }) {
       diagnostics.error(
         .badPath,
-        "`\(path.value)` is below `\(file.value)`, which is a file too",
+        "`\(path.value)` is inside `\(file.value)`, which is a file, not a directory",
         at: path.mark,
-        help: "write one of them elsewhere"
+        help: "change one of the two paths"
       )
     }
   }
 
-  /// Files are written before users are made, and one that belongs to nobody ends the module with all that follow
-  /// (`cc_write_files.py` of github.com/canonical/cloud-init).
+  /// Warns about files whose owner doesn't exist yet.
+  ///
+  /// cloud-init writes files before it creates users, and an unknown owner makes it skip all remaining files
+  /// (`cc_write_files.py` in github.com/canonical/cloud-init).
   private mutating func checkOwners(in config: Mapping) {
     let named = (config["users"]?.sequence ?? []).compactMap { ($0.mapping?["name"] ?? $0).scalar?.text }
     let users = Set(named + ["ec2-user", "ubuntu", "admin", "debian"])
@@ -109,26 +112,28 @@ extension Reader {
       else { continue }
       diagnostics.warning(
         .lateUser,
-        "user \(quoted(String(text.before(":")))) doesn't exist yet when cloud-init writes files, and would stop at this one",
+        "user \(quoted(String(text.before(":")))) doesn't exist yet when cloud-init writes files, so "
+          + "cloud-init would fail here and skip the remaining files",
         at: owner.mark,
         help:
-          "add `defer: true`, which Amazon Linux 2 doesn't know; or leave `owner` out, and `chown` the file in `runcmd`"
+          "add `defer: true` (not supported on Amazon Linux 2), or remove `owner` and `chown` the file in `runcmd`"
       )
     }
   }
 
-  /// User-data is no place for a secret: whoever may describe the instance can read it, and so can every process on it.
-  mutating func warnAboutKey(_ content: Node, path: String) {
+  /// Warns about private keys, because user-data is readable by every process on the instance and by anyone who can
+  /// describe it.
+  mutating func warnAboutPrivateKey(_ content: Node, path: String) {
     guard content.scalar?.text.includes("PRIVATE KEY-----") == true else { return }
     diagnostics.warning(
       .secretsInUserData,
-      "`\(path)` has a private key, and everybody who may describe the instances can read it",
+      "`\(path)` contains a private key, which anyone with permission to describe the instances can read",
       at: content.mark,
-      help: "bring it with the machine image, or have the instance fetch it by its role"
+      help: "put the key in the AMI, or have the instance download it using its IAM role"
     )
   }
 
-  /// Whether a drop-in says nothing but variables of the service's environment, such as `HTTPS_PROXY`.
+  /// Whether a systemd drop-in only sets environment variables, such as `HTTPS_PROXY`, or the open file limit.
   private func setsOnlyEnvironment(_ file: Mapping) -> Bool {
     guard file["encoding"].map({ $0.scalar?.text == "text/plain" }) ?? true, file["source"] == nil,
       file["append"] == nil,
@@ -136,7 +141,7 @@ extension Reader {
     else { return false }
     return content.utf8.split(separator: UInt8(ascii: "\n")).allSatisfy { line in
       let line = line.drop { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") }
-      // A backslash at the end joins the next line to this one.
+      // A trailing backslash continues the setting on the next line.
       if line.last == UInt8(ascii: "\\") { return false }
       return line.isEmpty
         || ["#", ";", "Environment=", "EnvironmentFile=", "LimitNOFILE="].contains { line.starts(with: $0.utf8) }
@@ -144,7 +149,7 @@ extension Reader {
     }
   }
 
-  /// cloud-init's schema: an item of runcmd is a string or a list of strings.
+  /// cloud-init's schema requires each `runcmd` entry to be a string or a list of strings.
   private mutating func checkCommand(_ command: Node, path: String) {
     let words = command.sequence ?? [command]
     if words.isEmpty || !words.allSatisfy({ $0.scalar.map { $0.type == .string } == true }) {
@@ -154,7 +159,7 @@ extension Reader {
         at: command.mark,
         help: command.mapping == nil
           ? "put numbers and booleans in quotes"
-          : "put the whole command in quotes: YAML reads a colon with a blank as a mapping"
+          : "put the whole command in quotes: YAML reads a colon followed by a space as a mapping"
       )
     }
   }
@@ -170,14 +175,14 @@ extension Reader {
     if names.contains(where: { $0.isSame(as: "default") }) { return }
     diagnostics.error(
       .noDefaultUser,
-      "`cloud_config.users` leaves out `default`, so the user of your SSH key would not be created",
+      "`cloud_config.users` omits `default`, so the account for your SSH key would not be created",
       at: entry.keyMark,
-      help: "make `default` its first item"
+      help: "add `default` as the first item"
     )
   }
 }
 
-/// The paths below another path of the same list, each with that other path.
+/// Finds each path that is inside another path in the list, and returns the pairs.
 package func filesInFiles(_ paths: [Sourced<String>]) -> [(path: Sourced<String>, file: Sourced<String>)] {
   let files = Dictionary(paths.map { (Array($0.value.utf8), $0) }) { first, _ in first }
   return paths.compactMap { path in
@@ -188,25 +193,25 @@ package func filesInFiles(_ paths: [Sourced<String>]) -> [(path: Sourced<String>
 }
 
 extension Node {
-  /// The node with quotes round texts that PyYAML can't read or, in a command, reads as something else.
-  fileprivate func readableByPyYAML(isText: Bool) -> Node {
+  /// Quotes the strings that PyYAML would fail to parse or, if `isText` is set, would read as another type.
+  fileprivate func quotedForPyYAML(isText: Bool) -> Node {
     switch content {
     case .mapping(var mapping):
       for index in mapping.entries.indices {
-        // A mode is in octal digits, with quotes or without.
+        // File modes are octal whether or not they are quoted.
         let isMode = mapping.entries[index].key.isSame(as: "permissions")
         let value = mapping.entries[index].value
         mapping.entries[index].value =
           isMode
           ? value.scalar.map { Node.string($0.text).marked(value.mark) } ?? value
-          : value.readableByPyYAML(isText: isText)
+          : value.quotedForPyYAML(isText: isText)
       }
       return holding(.mapping(mapping))
     case .sequence(let items):
-      return holding(.sequence(items.map { $0.readableByPyYAML(isText: isText) }))
+      return holding(.sequence(items.map { $0.quotedForPyYAML(isText: isText) }))
     case .scalar(let scalar):
       let type = PyYAMLType(plain: scalar.text)
-      // A date need not exist.
+      // PyYAML fails on a value that looks like a date but isn't a valid one.
       guard scalar.style == .plain, scalar.type == .string, isText || type == .date || type == .unreadable else {
         return self
       }

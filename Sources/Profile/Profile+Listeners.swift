@@ -5,58 +5,57 @@ import YAML
 
 extension Schema {
   static let listener = Section([
-    Key("name", .text(.listener), needed: "name the listener, such as PLAINTEXT", example: "CLIENTS"),
-    Key("port", ports, needed: "write the port, such as 29092", example: "9094"),
+    Key("name", .text(.listener), needed: "add a listener name, such as PLAINTEXT", example: "CLIENTS"),
+    Key("port", ports, needed: "add a port, such as 29092", example: "9094"),
     Key("protocol", .choice(of: SecurityProtocol.self), example: "PLAINTEXT"),
     Key("advertise", .text(.advertised), default: "host", example: "local-ipv4"),
   ])
 }
 
 extension Profile {
-  /// A listener of every broker.
+  /// A listener that every broker opens.
   package struct Listener: Sendable {
-    /// What clients are told to connect to.
+    /// The address that the listener advertises to clients.
     package enum Advertise: Sendable, Equatable {
       /// The node's host name.
       case host
-      /// `localhost`: for clients on the instance itself.
+      /// `localhost`, for clients on the same instance.
       case localhost
-      /// What EC2's instance metadata gives under that path at boot, such as `local-ipv4`.
+      /// A value read from the EC2 instance metadata at boot, such as `local-ipv4`.
       case instanceMetadata(String)
-      /// A host name of the operator's, in which `{id}` stands for the broker id.
+      /// A user-defined host name, in which `{id}` is replaced by the broker ID.
       case name(String)
 
-      /// The categories of instance metadata that are an address of the instance (Amazon EC2 user guide, "Instance
+      /// The instance metadata categories that contain an address of the instance (Amazon EC2 user guide, "Instance
       /// metadata categories").
       static let categories = ["local-ipv4", "local-hostname", "public-ipv4", "public-hostname"]
 
-      /// The words for what isn't a host name.
+      /// The keywords that `advertise` accepts in addition to host names.
       package static let words = ["host", "localhost"] + categories
     }
 
-    /// Its name, in capitals.
+    /// The listener name, in uppercase.
     package let name: Sourced<String>
-    /// Its port, the same inside and outside.
+    /// The port, which is the same in the container and on the host.
     package let port: Sourced<Int>
-    /// Kafka's security protocol.
     package let securityProtocol: Sourced<SecurityProtocol>
-    /// What clients are told to connect to.
     package let advertise: Sourced<Advertise>
   }
 }
 
 extension Profile.Listener {
-  /// Whether the listener has the port or the name of a standard one.
+  /// Whether the two listeners have the same port or the same name.
   fileprivate func isLike(_ other: Profile.Listener) -> Bool {
     port.value == other.port.value || name.value.isSame(as: other.name.value)
   }
 }
 
 extension Reader {
-  /// The listeners that the profile lists.
+  /// Reads `listeners` and adds the default listeners that a secured cluster needs.
   ///
-  /// Those of a secured cluster are for clients, and the nodes' own is put before them where none has TLS alone. While plain
-  /// text is kept, the list is the one from before, and clients' own is put before it too.
+  /// In a secured cluster the listed entries are for clients, so the inter-broker listener is added first unless the
+  /// list already has a suitable SSL listener. While plaintext is still enabled during a migration, the list holds the
+  /// old listeners, so the secured client listener is added too.
   mutating func listeners(in top: Object, _ secured: [Profile.Listener], _ keepsPlaintext: Bool) -> [Profile.Listener]?
   {
     guard let items = list("listeners", in: top) else { return nil }
@@ -65,7 +64,7 @@ extension Reader {
         .noListeners,
         "`listeners` is an empty list",
         at: top.mapping["listeners"]?.mark,
-        help: "list at least one, or remove the key"
+        help: "add at least one listener, or remove the key"
       )
     }
     let standard = keepsPlaintext ? SecurityProtocol.plaintext : secured.last?.securityProtocol.value ?? .plaintext
@@ -76,7 +75,7 @@ extension Reader {
       let written = choice("protocol", in: object, as: SecurityProtocol.self)
       let advertise = advertise(in: object)
       guard let name, let port else { return nil }
-      // The nodes' own may be written out as it is by default.
+      // An entry with the name and port of a default listener inherits its protocol.
       let own = secured.first { $0.name.value.isSame(as: name.value) && $0.port.value == port.value }
       let securityProtocol =
         written ?? own.map { Sourced($0.securityProtocol.value, at: name.mark) } ?? Sourced(standard)
@@ -86,7 +85,8 @@ extension Reader {
     let isNew = keepsPlaintext && !listeners.contains { $0.securityProtocol.value.hasKeys }
     if isNew { return secured + listeners }
     guard let forNodes = secured.first, let forClients = secured.last else { return listeners }
-    // The nodes' own is the one at their port or of its name, or else the first that has keys; any other is for clients.
+    // The inter-broker listener is the one with the default port or name, or else the first that uses TLS. The rest are
+    // for clients.
     let first = listeners.firstIndex { $0.securityProtocol.value.hasKeys }
     let candidates = listeners.indices.filter { index in
       let listener = listeners[index]
@@ -96,15 +96,15 @@ extension Reader {
     guard
       let own = candidates.first(where: { listeners[$0].isLike(forNodes) }) ?? candidates.first(where: { $0 == first })
     else { return [forNodes] + listeners }
-    // Of those with certificates alone the nodes take the first.
+    // Brokers use the first SSL listener, so move the inter-broker listener ahead of any others.
     let isFirst = !listeners[..<own].contains { $0.securityProtocol.value == .ssl }
     return isFirst ? listeners : [listeners[own]] + listeners[..<own] + listeners[(own + 1)...]
   }
 
-  /// One listener for the cluster and its clients, and one for clients on the instance, as cp-all-in-one names them.
+  /// The two listeners of cp-all-in-one: one for brokers and remote clients, and one for clients on the instance.
   ///
-  /// Kafka takes an advertised address from one broker only (KafkaServer's check of end points at registration), so
-  /// only a single broker can advertise localhost.
+  /// Kafka rejects two brokers that advertise the same address (KafkaServer checks endpoints at registration), so only
+  /// a single-broker cluster can advertise localhost.
   static func defaultListeners(isSingle: Bool) -> [Profile.Listener] {
     [
       Profile.Listener(
@@ -122,9 +122,9 @@ extension Reader {
     ]
   }
 
-  /// The listener by which the nodes of a secured cluster talk, and whoever has a certificate of theirs.
+  /// The inter-broker listener of a secured cluster, also usable by any client that has a node certificate.
   ///
-  /// No port of a secured cluster is one of a cluster in plain text, so that both can be open while one becomes the other.
+  /// Secured and plaintext listeners use different ports, so both can be open during a migration.
   private static let internalListener = Profile.Listener(
     name: Sourced("INTERNAL"),
     port: Sourced(29094),
@@ -132,7 +132,7 @@ extension Reader {
     advertise: Sourced(.host)
   )
 
-  /// The listeners of a secured cluster whose profile lists none: the nodes' own, then the clients'.
+  /// The default listeners of a secured cluster: the inter-broker listener, then the client listener.
   static func securedListeners(_ security: Profile.Security?) -> [Profile.Listener] {
     [
       internalListener,

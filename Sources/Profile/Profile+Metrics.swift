@@ -9,19 +9,19 @@ extension Schema {
 extension Profile {
   /// Metrics for Prometheus.
   package struct Metrics: Sendable {
-    /// A service that watches the cluster.
+    /// A monitoring service.
     package enum Service: String, Sendable, CaseIterable {
-      /// Collects the metrics, and knows the alerts.
+      /// Collects metrics and evaluates alert rules.
       case prometheus
-      /// Shows the board.
+      /// Serves the dashboard.
       case grafana
-      /// Has the metrics of the machines.
+      /// Exports host metrics.
       case nodeExporter = "node-exporter"
-      /// Has the lag of consumers.
+      /// Exports consumer lag.
       case kminion
     }
 
-    /// The services that run on the nodes.
+    /// The monitoring services to run on the nodes.
     package let services: [Service]
   }
 }

@@ -3,26 +3,26 @@ import Text
 import YAML
 
 extension Schema {
-  /// Nodes that differ only by id and zone.
+  /// The short form of `nodes`, for nodes that differ only in ID and zone.
   static let nodePattern = Section([
-    Key("count", .integer(brokerCounts), needed: "write the number of nodes, or a list of them", example: "3"),
+    Key("count", .integer(brokerCounts), needed: "add the number of nodes, or write `nodes` as a list", example: "3"),
     Key("first_id", brokerIDs, default: 1, example: "101"),
     Key(
       "host",
       .text(.hostPattern),
-      needed: "write the name that clients resolve; {id} is the broker id",
+      needed: "add the host name that clients connect to; {id} is replaced by the broker ID",
       example: "'kafka-{id}.example.internal'"
     ),
     Key("zones", .list(.text(.zone)), example: "[ap-northeast-2a, ap-northeast-2b]"),
   ])
 
-  /// A node that is written out.
+  /// One entry in the list form of `nodes`.
   static let node = Section([
-    Key("id", brokerIDs, needed: "give each node of a list its broker id", example: "1"),
+    Key("id", brokerIDs, needed: "give each node in the list a broker ID", example: "1"),
     Key(
       "host",
       .text(.hostPattern),
-      needed: "write the name that clients resolve",
+      needed: "add the host name that clients connect to",
       example: "kafka-1.example.internal"
     ),
     Key("zone", .text(.zone), example: "ap-northeast-2a"),
@@ -34,41 +34,36 @@ extension Schema {
 extension Profile {
   /// The nodes, in either of the two forms of `nodes`.
   package enum Nodes: Sendable {
-    /// So many nodes of one pattern.
+    /// A number of nodes generated from one pattern.
     case pattern(NodePattern)
-    /// Each node written out.
+    /// Nodes listed individually.
     case list([ListedNode])
   }
 
-  /// Nodes that differ only by id and zone.
+  /// Nodes that differ only in ID and zone.
   package struct NodePattern: Sendable {
-    /// How many.
     package let count: Sourced<Int>
-    /// The id of the first; the others count up.
+    /// The ID of the first node; the others are numbered consecutively.
     package let firstID: Sourced<Int>
-    /// The host name, in which `{id}` stands for the id.
+    /// The host name, in which `{id}` is replaced by the broker ID.
     package let host: Sourced<String>
-    /// Availability Zones, taken in turn.
+    /// Availability Zones, assigned round-robin.
     package let zones: [Sourced<String>]
   }
 
-  /// A node that is written out.
+  /// One entry in the list form of `nodes`.
   package struct ListedNode: Sendable {
-    /// The broker id.
     package let id: Sourced<Int>
-    /// The host name.
     package let host: Sourced<String>
-    /// The Availability Zone.
     package let zone: Sourced<String>?
     /// The fixed private IPv4 address.
     package let address: Sourced<String>?
-    /// The EC2 instance type, if it differs from the profile's.
+    /// Overrides the profile's EC2 instance type for this node.
     package let instanceType: Sourced<String>?
   }
 }
 
 extension Profile.Nodes {
-  /// How many nodes there are.
   package var count: Int {
     switch self {
     case .pattern(let pattern): pattern.count.value
@@ -81,12 +76,12 @@ extension Reader {
   mutating func nodes(in top: Object) -> Profile.Nodes? {
     guard let node = node("nodes", in: top) else { return nil }
     guard let items = node.sequence else { return nodePattern(node, in: top) }
-    // Dashes before the keys of a pattern make a list of them, and would be a mistake in every item.
+    // Dashes before the keys of a pattern turn it into a list. Report that once, not once per item.
     let entries = items.prefix(Schema.mostItems).flatMap { $0.mapping?.entries ?? [] }
     guard let count = entries.first(where: { $0.key.isSame(as: "count") }) else { return nodeList(node, in: top) }
     diagnostics.error(
       .wrongType,
-      "`nodes` with a `count` is a mapping and no list",
+      "`nodes` must be a mapping, not a list, when it has a `count`",
       at: count.keyMark,
       help: "remove the dashes before its keys"
     )
@@ -109,7 +104,7 @@ extension Reader {
   private mutating func nodeList(_ node: Node, in top: Object) -> Profile.Nodes? {
     guard let items = list("nodes", in: top) else { return nil }
     if items.isEmpty {
-      diagnostics.error(.noNodes, "`nodes` is an empty list", at: node.mark, help: "list at least one node")
+      diagnostics.error(.noNodes, "`nodes` is an empty list", at: node.mark, help: "add at least one node")
     }
     var nodes: [Profile.ListedNode] = []
     for item in items {
@@ -130,14 +125,14 @@ extension Reader {
     string(name, in: object).flatMap { hostPattern($0, path: object.path(of: name)) }
   }
 
-  /// A host name in which `{id}` may stand.
+  /// Validates a host name that may contain `{id}`.
   mutating func hostPattern(_ text: Sourced<String>, path: String) -> Sourced<String>? {
     if text.value.includes("${") {
       diagnostics.error(
         .unknownPlaceholder,
-        "`\(path)` has a variable of a shell, and not {id}",
+        "`\(path)` contains a shell variable, which is not expanded",
         at: text.mark,
-        help: "write {id}, without a dollar, for the broker id"
+        help: "for the broker ID, write {id} without a dollar sign"
       )
       return nil
     }
@@ -147,16 +142,16 @@ extension Reader {
         .unknownPlaceholder,
         "`\(path)` has an unknown placeholder",
         at: text.mark,
-        help: "only {id}, the broker id, can stand in a host name"
+        help: "use {id} for the broker ID; no other placeholder is supported in host names"
       )
       return nil
     }
     if ["localhost", "localhost.localdomain"].contains(text.value.lowercased()) {
       diagnostics.error(
         .localhostName,
-        "`\(path)` is `\(text.value)`, which leads every machine to itself",
+        "`\(path)` can't be `\(text.value)`: clients and other nodes would connect to themselves",
         at: text.mark,
-        help: "write a name that clients and the other nodes resolve to this node"
+        help: "use a host name that clients and the other nodes resolve to this node"
       )
       return nil
     }

@@ -3,87 +3,77 @@ import Text
 import YAML
 
 extension Profile {
-  /// What a profile says of a service of the operator's own, beside what it may say of any.
+  /// The settings that only a custom service has.
   package struct OwnService: Sendable {
     /// Who may connect to a port.
     package enum Audience: String, Sendable, CaseIterable {
-      /// Those in `network.clients`.
+      /// The sources listed in `network.clients`.
       case clients
       /// The other nodes.
       case nodes
-      /// Those in `network.administrators`.
+      /// The sources listed in `network.administrators`.
       case administrators
     }
 
-    /// A port that it publishes on the instance.
+    /// A port published on the instance.
     package struct Port: Sendable {
-      /// The instance's port.
+      /// The host port.
       package let port: Sourced<Int>
-      /// The container's port.
+      /// The container port.
       package let target: Int
-      /// Who may connect beside the instance itself.
+      /// Who may connect, in addition to the instance itself.
       package let openTo: [Sourced<Audience>]
     }
 
-    /// A folder of the instance, or of the data volume, that it mounts.
+    /// A directory on the instance or the data volume that is mounted into the container.
     package struct Volume: Sendable {
-      /// The path on the instance, or the name of a folder of the data volume.
+      /// An absolute path on the instance, or the name of a directory on the data volume.
       package let source: String
       /// The path in the container.
       package let target: Sourced<String>
-      /// How it is mounted, such as `ro`.
+      /// Mount options, such as `ro`.
       package let options: [String]
 
-      /// Whether nothing is written by way of it.
-      ///
-      /// Of several options the last holds (format/volume.go of github.com/compose-spec/compose-go).
+      /// If both `ro` and `rw` are given, the last one wins (format/volume.go in github.com/compose-spec/compose-go).
       package var isReadOnly: Bool { options.last { ["ro", "rw"].contains($0) } == "ro" }
     }
 
-    /// A file that it brings.
+    /// A file whose content is given in the profile.
     package struct File: Sendable {
       /// The path in the container.
       package let path: Sourced<String>
-      /// What is in it.
       package let content: String
     }
 
-    /// What it runs in the place of the image's command: words, or a line that compose takes apart.
+    /// Overrides the image's command, either as a list of arguments or as one string that Compose splits.
     package enum Command: Sendable {
-      /// Words.
       case words([Sourced<String>])
-      /// A line.
       case line(Sourced<String>)
     }
 
-    /// The ports that it publishes.
     package var ports: [Port] = []
-    /// What it mounts.
     package var volumes: [Volume] = []
-    /// The files that it brings.
     package var files: [File] = []
-    /// What it runs.
     package var command: Command?
-    /// The services that start before it.
+    /// The services that must start first.
     package var dependsOn: [Sourced<String>] = []
-    /// The user that it runs as.
     package var user: Sourced<String>?
-    /// Whether it is in the instance's network.
+    /// Whether `network_mode` is `host`.
     package var usesHostNetwork = false
-    /// Whether it sees the instance's processes.
+    /// Whether `pid` is `host`.
     package var usesHostProcesses = false
-    /// The keys that say any of it.
+    /// The custom-service keys that the profile sets, with their locations.
     package var keys: [Sourced<String>] = []
   }
 }
 
-/// The one network and the one space of process ids that a service may share: the instance's.
+/// The only value allowed for `network_mode` and `pid`.
 private enum Host: String, CaseIterable {
   case host
 }
 
 extension Schema {
-  /// The keys of a service of the operator's own.
+  /// The keys that only a custom service accepts.
   static let ownService: [Key] = [
     Key(
       "ports",
@@ -104,7 +94,7 @@ extension Schema {
     ),
     Key(
       "command",
-      .either(.text(nil), .list(.text(nil)), wanted: "text or a list of words"),
+      .either(.text(nil), .list(.text(nil)), wanted: "a string or a list of strings"),
       example: "['--path.rootfs=/host']"
     ),
     Key("depends_on", .list(.text(nil)), example: "[broker]"),
@@ -114,14 +104,14 @@ extension Schema {
   ]
 
   private static let ownPort = Section([
-    Key("port", ports, needed: "write the port, such as 9100", example: "9100"),
+    Key("port", ports, needed: "add a port, such as 9100", example: "9100"),
     Key("target", ports, example: "80"),
     Key("open_to", .list(.choice(of: Profile.OwnService.Audience.self)), example: "[administrators]"),
   ])
 }
 
 extension Reader {
-  /// What a service says that only one of the operator's own can.
+  /// Reads the settings that only a custom service has.
   mutating func ownService(_ object: Object) -> Profile.OwnService {
     var own = Profile.OwnService()
     let names = Schema.ownService.map(\.name)
@@ -164,24 +154,24 @@ extension Reader {
     }
   }
 
-  /// A text of several lines, with nothing in it that a terminal or a YAML reader would take for something else.
+  /// Reads a multi-line string, rejecting control characters that a terminal or YAML parser could misinterpret.
   private mutating func content(_ node: Node, path: String) -> String? {
     guard let scalar = node.scalar, scalar.type != .null else {
-      wrongType(node, path, "text", help: "write it behind `|`, line by line")
+      wrongType(node, path, "a string", help: "write `|` and put the content on indented lines below it")
       return nil
     }
     let isReadable = scalar.text.unicodeScalars.allSatisfy {
       $0.properties.generalCategory != .control || $0 == "\n" || $0 == "\t"
     }
     if isReadable {
-      warnAboutKey(node, path: path)
+      warnAboutPrivateKey(node, path: path)
       return scalar.text
     }
     diagnostics.error(
       .controlCharacter,
-      "`\(path)` has a control character in it",
+      "`\(path)` contains a control character",
       at: node.mark,
-      help: "only line breaks and tabs can stand in a file that a profile brings"
+      help: "remove it; line breaks and tabs are the only control characters allowed in file content"
     )
     return nil
   }
@@ -199,7 +189,7 @@ extension Reader {
 }
 
 extension Profile.OwnService.Volume {
-  /// Takes an item apart that the rule allows.
+  /// Parses a volume mount that has already passed `NameRule.serviceVolume`.
   fileprivate init(_ text: Sourced<String>) {
     let parts = text.value.split(at: ":").map(String.init)
     source = parts[0]

@@ -4,7 +4,7 @@ package import Catalog
 import YAML
 
 extension Schema {
-  /// Who may use the cluster, and how that is proven.
+  /// Authentication and authorization settings.
   static let security = Section([
     Key("authority_parameter", .text(.parameter), example: "/kafka/prod/authority"),
     Key("kms_key", .text(.kmsKey), example: "1234abcd-12ab-34cd-56ef-1234567890ab"),
@@ -25,7 +25,7 @@ extension Schema {
     ),
   ])
 
-  /// What a user may do with a resource.
+  /// One ACL entry: a resource and the operations allowed on it.
   private static let acl = Section([
     Key("topic", .text(.topic), example: "orders"),
     Key("group", .text(.group), example: "orders"),
@@ -37,31 +37,29 @@ extension Schema {
 }
 
 extension Profile {
-  /// Who may use the cluster, and how that is proven.
+  /// Authentication and authorization settings.
   package struct Security: Sendable {
-    /// A client's user.
+    /// A Kafka user that clients authenticate as.
     package struct User: Sendable {
-      /// Its name.
       package let name: Sourced<String>
-      /// What it may do.
       package let acls: [Sourced<ACL>]
     }
 
-    /// Where the profile asks for it.
+    /// The location of the `security` section.
     package let mark: SourceMark?
-    /// The parameter of Systems Manager that has the authority.
+    /// The Systems Manager parameter that stores the CA.
     package let parameter: Sourced<String>?
-    /// The KMS key that it is encrypted with.
+    /// The KMS key that encrypts the parameter.
     package let kmsKey: Sourced<String>?
-    /// The file of the instance that has the authority.
+    /// The path of a file on the instance that contains the CA.
     package let file: Sourced<String>?
-    /// How clients prove their user.
+    /// How clients authenticate.
     package let mechanism: Sourced<ClientMechanism>
-    /// Who still talks plain text to it; nil for nobody.
+    /// Who still connects in plaintext; nil if plaintext is disabled.
     package let plaintext: Sourced<PlaintextUse>?
-    /// What protects ZooKeeper beside a login.
+    /// How ZooKeeper is protected, in addition to authentication.
     package let zookeeper: Sourced<ZooKeeperProtection>?
-    /// The clients' users; nil for the program's one.
+    /// The client users; nil means the single default user.
     package let users: [User]?
   }
 }
@@ -96,13 +94,13 @@ extension Reader {
 
   private mutating func items(of node: Node, path: String) -> [(node: Node, path: String)]? {
     guard let items = node.sequence else {
-      wrongType(node, path, "a list", help: "write what the user may do, such as `[{topic: orders}, {group: orders}]`")
+      wrongType(node, path, "a list", help: "list the user's ACLs, such as `[{topic: orders}, {group: orders}]`")
       return nil
     }
     return bounded(items, of: node, path: path)?.enumerated().map { ($1, "\(path)[\($0)]") }
   }
 
-  /// What an item allows, which is about one resource.
+  /// Reads one ACL entry, which must specify exactly one resource.
   private mutating func acl(in object: Object) -> Sourced<ACL>? {
     var resources: [(resource: ACL.Resource, name: Sourced<String>)] = []
     for resource in ACL.Resource.allCases where resource != .cluster {
@@ -116,47 +114,49 @@ extension Reader {
       string(item.node, path: item.path).flatMap { choice($0, path: item.path, as: ACL.Operation.self) }
     }
     guard let first = resources.first else {
-      // One that can't be has been reported.
+      // An invalid resource name has already been reported.
       if ACL.Resource.allCases.contains(where: { $0 != .cluster && object.mapping[$0.rawValue] != nil }) { return nil }
       diagnostics.error(
         .aclResource,
-        "`\(object.path)` names no resource",
+        "the ACL `\(object.path)` doesn't specify a resource",
         at: object.mark,
-        help: "name a `topic`, a `group` or a `transactional_id`, or write `cluster: true`"
+        help: "add `topic`, `group`, `transactional_id` or `cluster: true`"
       )
       return nil
     }
     if resources.count > 1 {
       diagnostics.error(
         .aclResource,
-        "`\(object.path)` names both a \(first.resource.rawValue) and a \(resources[1].resource.rawValue)",
+        "the ACL `\(object.path)` specifies both `\(first.resource.rawValue)` and "
+          + "`\(resources[1].resource.rawValue)`",
         at: resources[1].name.mark,
-        help: "write an item for each"
+        help: "write a separate entry for each resource"
       )
     }
     let (resource, name) = first
     for operation in operations where !resource.operations.contains(operation.value) {
       diagnostics.error(
         .aclOperation,
-        "Kafka has no `\(operation.value.rawValue)` for a \(resource.rawValue)",
+        "invalid operation `\(operation.value.rawValue)` for a `\(resource.rawValue)` ACL",
         at: operation.mark,
-        help: "it has \(listed(resource.operations.map { "`\($0.rawValue)`" }))"
+        help: "use \(listed(resource.operations.map { "`\($0.rawValue)`" }, "or"))"
       )
     }
-    // An empty list would be taken for none, which gives the usual ones.
+    // An empty list would otherwise be treated as a missing key and grant the default operations.
     if operations.isEmpty, resource == .cluster || object.mapping["operations"]?.sequence?.isEmpty == true {
       diagnostics.error(
         .aclOperation,
-        "`\(object.path)` names no operations for the \(resource.rawValue)",
+        "the `\(resource.rawValue)` ACL `\(object.path)` lists no operations",
         at: name.mark,
         help:
-          "name the `operations`, such as `[Describe]`\(resource == .cluster ? "" : ", or remove the key for the usual ones")"
+          "set `operations`, such as "
+          + "`[Describe]`\(resource == .cluster ? "" : ", or remove the key to use the defaults")"
       )
     }
     if isPrefix.value, resource == .cluster || name.value == "*" {
       diagnostics.error(
         .aclPrefix,
-        "`\(object.path)` has a `prefix`, but no name",
+        "the ACL `\(object.path)` sets `prefix` but has no resource name to use as the prefix",
         at: isPrefix.mark,
         help: "remove `prefix`"
       )

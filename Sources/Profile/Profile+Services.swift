@@ -25,19 +25,19 @@ extension Schema {
 }
 
 extension Profile {
-  /// A service that is asked for.
+  /// A service listed in the profile.
   package struct ServiceSettings: Sendable {
-    /// Its name, as in the compose file.
+    /// The service name in the compose file.
     package let name: Sourced<String>
-    /// The ids of the nodes it runs on; nil leaves the choice to the program.
+    /// The IDs of the nodes that run the service; nil means automatic placement.
     package let on: [Sourced<Int>]?
-    /// Another image.
+    /// Overrides the default image.
     package let image: Sourced<String>?
-    /// The heap of its Java process in MiB.
+    /// The JVM heap size in MiB.
     package let heap: Sourced<Int>?
-    /// Variables added to the container.
+    /// Extra environment variables for the container.
     package let environment: [Setting]
-    /// What it says of a service of the operator's own.
+    /// The settings that only a custom service has.
     package let own: OwnService
   }
 }
@@ -50,15 +50,15 @@ extension Reader {
         .noServices,
         "`services` is empty",
         at: node.mark,
-        help: "remove the key, and the release's own run"
+        help: "remove the key to run the release's default services"
       )
     }
     if let items = node.sequence {
       guard let index = items.firstIndex(where: { $0.mapping != nil }) else {
         return texts("services", in: top).map { Profile.ServiceSettings(name: $0) }
       }
-      let help = "write `services` as a mapping: each name with its settings, or with nothing, behind a colon"
-      wrongType(items[index], "services[\(index)]", "a name", help: help)
+      let help = "write `services` as a mapping, with each service name followed by a colon and any settings"
+      wrongType(items[index], "services[\(index)]", "a service name", help: help)
       return []
     }
     let shape = top.section["services"].shape
@@ -67,10 +67,10 @@ extension Reader {
     else { return [] }
     let settings = section.others?.shape.section
     return object.mapping.entries.compactMap { entry in
-      // `services: {heap: 4g}` names no service.
+      // Catch a setting with no service name above it, as in `services: {heap: 4g}`.
       let isSetting =
         settings?.has(entry.key) == true && entry.value.mapping == nil && entry.value.scalar?.type != .null
-      if isSetting && isMisplaced(entry, at: "services", among: "the services") { return nil }
+      if isSetting && isMisplaced(entry, at: "services", among: "a service") { return nil }
       return service(Sourced(entry.key, at: entry.keyMark), entry.value, in: object)
     }
   }
@@ -82,8 +82,8 @@ extension Reader {
     if case .boolean(let value) = settings.scalar?.type {
       let help =
         value
-        ? "write nothing behind the colon"
-        : "to leave it out, list those that run, such as `services: [broker, schema-registry]`"
+        ? "remove the value after the colon"
+        : "to disable a service, list only the ones you want, such as `services: [broker, schema-registry]`"
       wrongType(settings, services.path(of: name.value), "a mapping of keys to values", help: help)
       return Profile.ServiceSettings(name: name)
     }
@@ -111,9 +111,9 @@ extension Reader {
     for entry in object.mapping.entries where service.section.has(entry.key) {
       diagnostics.warning(
         .misplacedKey,
-        "`\(object.path(of: entry.key))` is a variable, and no setting of the service",
+        "`\(object.path(of: entry.key))` sets an environment variable, not the service setting of the same name",
         at: entry.keyMark,
-        help: "for the setting, write `\(entry.key)` beside `environment`, indented as that is"
+        help: "if you meant the setting, move `\(entry.key)` to the same indentation level as `environment`"
       )
     }
     return settings(in: object)
@@ -124,13 +124,13 @@ extension Reader {
     var properties = object.mapping
     properties.entries.removeAll { entry in
       BrokerProperty.definitions(of: entry.key).isEmpty
-        && isMisplaced(entry, at: "services", among: "Kafka's properties")
+        && isMisplaced(entry, at: "services", among: "a Kafka property")
     }
     object.mapping = properties
     return settings(in: object)
   }
 
-  /// The names and values of a mapping whose names the operator chooses, by the rules that the table has for them.
+  /// Reads a mapping with user-defined keys, validating names and values against the schema.
   mutating func settings(in object: Object) -> [Setting] {
     let rule = object.section.others?.shape.rule
     return entries(of: object).compactMap { entry in
@@ -140,16 +140,17 @@ extension Reader {
       if entry.value.scalar?.style == .plain, ["“", "”", "„", "‘", "’", "«"].contains(where: text.value.begins) {
         diagnostics.warning(
           .typographicQuotes,
-          "`\(entry.path)` begins with a typographic quote, which is a part of the value",
+          "`\(entry.path)` starts with a curly quote, which YAML treats as part of the value",
           at: text.mark,
-          help: "write `'` or `\"`; or put all of it in those, if it is to have such quotes"
+          help:
+            "use straight quotes (`'` or `\"`); to keep the curly quotes, put straight quotes around the whole value"
         )
       }
       return value.map { Setting(name, $0) }
     }
   }
 
-  /// A value that ends up as text whatever its type, a boolean as Java writes it: a variable's or a property's.
+  /// Reads the value of a variable or property as a string, with booleans spelled as in Java.
   private mutating func settingText(_ node: Node, path: String) -> Sourced<String>? {
     if let scalar = node.scalar, case .boolean(let value) = scalar.type {
       return Sourced(value ? "true" : "false", at: node.mark)
@@ -157,7 +158,7 @@ extension Reader {
     if node.mapping != nil, var name = path.rest(after: "broker.").map(String.init) {
       var value = node
       while let inner = value.mapping?.entries.first { (name, value) = ("\(name).\(inner.key)", inner.value) }
-      wrongType(node, path, "text", help: "write a property's name in one line, such as `\(name)`")
+      wrongType(node, path, "a string", help: "write the full property name as one key, such as `\(name)`")
       return nil
     }
     return string(node, path: path)
@@ -165,12 +166,12 @@ extension Reader {
 }
 
 extension Profile.ServiceSettings {
-  /// The same service on other nodes.
+  /// A copy of the service that runs on the given nodes.
   package func placed(on: [Sourced<Int>]?) -> Self {
     Self(name: name, on: on, image: image, heap: heap, environment: environment, own: own)
   }
 
-  /// A service with nothing set but its place.
+  /// A service with default settings.
   package init(name: Sourced<String>, on: [Sourced<Int>]? = nil) {
     self.init(name: name, on: on, image: nil, heap: nil, environment: [], own: Profile.OwnService())
   }

@@ -1,7 +1,8 @@
 import Text
 
-/// What PyYAML, which cloud-init reads with, takes a scalar for: by YAML 1.1, where it differs from the program's own
-/// reader (yaml/resolver.py of github.com/yaml/pyyaml).
+/// The type that PyYAML, cloud-init's parser, infers for a scalar.
+///
+/// PyYAML follows YAML 1.1 (yaml/resolver.py in github.com/yaml/pyyaml), whereas our parser follows YAML 1.2.
 enum PyYAMLType {
   case null
   case boolean
@@ -9,10 +10,10 @@ enum PyYAMLType {
   case float
   case date
   case text
-  /// A word that YAML 1.1 has a meaning for, with which PyYAML can't do anything in the place of a value.
+  /// A special YAML 1.1 token that makes PyYAML fail when it is used as a value.
   case unreadable
 
-  /// Reads the text of a plain scalar.
+  /// Infers the type of an unquoted scalar.
   init(plain text: String) {
     switch text {
     case "", "~", "null", "Null", "NULL": self = .null
@@ -42,13 +43,13 @@ enum PyYAMLType {
   private static let colon = UInt8(ascii: ":")
   private static let dot = UInt8(ascii: ".")
 
-  private static func isDigitOrLine(_ byte: UInt8) -> Bool { byte.isDigit || byte == UInt8(ascii: "_") }
+  private static func isDigitOrUnderscore(_ byte: UInt8) -> Bool { byte.isDigit || byte == UInt8(ascii: "_") }
 
   private static func isInteger(_ number: ArraySlice<UInt8>) -> Bool {
     guard let first = number.first, first.isDigit else { return false }
     if first != UInt8(ascii: "0") {
       let parts = number.split(separator: colon, omittingEmptySubsequences: false)
-      return parts[0].allSatisfy(isDigitOrLine) && parts.dropFirst().allSatisfy(isSixtieth)
+      return parts[0].allSatisfy(isDigitOrUnderscore) && parts.dropFirst().allSatisfy(isBase60Component)
     }
     let digits = number.dropFirst()
     switch digits.first {
@@ -60,8 +61,8 @@ enum PyYAMLType {
     }
   }
 
-  /// A part of a number to the base of 60, such as an hour's minutes.
-  private static func isSixtieth(_ part: ArraySlice<UInt8>) -> Bool {
+  /// Whether `part` is one component of a base-60 number, such as the minutes in `1:30`.
+  private static func isBase60Component(_ part: ArraySlice<UInt8>) -> Bool {
     (1...2).contains(part.count) && part.allSatisfy(\.isDigit)
       && (part.count == 1 || part.first.map { $0 < 54 } == true)
   }
@@ -72,12 +73,12 @@ enum PyYAMLType {
     guard let point = number.firstIndex(of: dot) else { return false }
     let parts = number[..<point].split(separator: colon, omittingEmptySubsequences: false)
     let isWhole =
-      parts[0].first.map(\.isDigit) == true && parts[0].allSatisfy(isDigitOrLine)
-      && parts.dropFirst().allSatisfy(isSixtieth)
+      parts[0].first.map(\.isDigit) == true && parts[0].allSatisfy(isDigitOrUnderscore)
+      && parts.dropFirst().allSatisfy(isBase60Component)
     var fraction = number[(point + 1)...]
     if !isWhole && !(number.startIndex == point && fraction.first.map(\.isDigit) == true) { return false }
-    fraction = fraction.drop(while: isDigitOrLine)
-    // An exponent has a sign.
+    fraction = fraction.drop(while: isDigitOrUnderscore)
+    // YAML 1.1 requires a sign in the exponent.
     guard let e = fraction.first else { return true }
     fraction = fraction.dropFirst()
     guard [UInt8(ascii: "e"), UInt8(ascii: "E")].contains(e), let sign = fraction.first, sign == plus || sign == minus
@@ -87,7 +88,7 @@ enum PyYAMLType {
     return fraction.count > 1 && fraction.dropFirst().allSatisfy(\.isDigit)
   }
 
-  /// A date, perhaps with a time behind it.
+  /// Whether the text is a date, optionally followed by a time.
   private static func isDate(_ text: ArraySlice<UInt8>) -> Bool {
     let parts = text.split(separator: minus, maxSplits: 2, omittingEmptySubsequences: false)
     guard parts.count == 3, parts[0].count == 4, (1...2).contains(parts[1].count),

@@ -3,9 +3,9 @@ import Findings
 import Text
 import YAML
 
-/// Findings about keys and values at the wrong place.
+/// Diagnostics for unknown keys, misplaced keys and values of the wrong type.
 extension Reader {
-  /// Puts keys that stand beside a key with nothing behind it, and belong below it, where they belong, and reports that once.
+  /// Reports keys that should be nested under another key, and moves them there so that checking can continue.
   mutating func indent(_ mapping: inout Mapping, in section: Section) {
     var index = 0
     while index < mapping.entries.count {
@@ -14,36 +14,37 @@ extension Reader {
       guard entry.value.scalar?.type == .null, section.has(entry.key),
         let inner = section[entry.key].shape.section
       else { continue }
-      let strayed = mapping.entries[index...].prefix { !section.has($0.key) && inner.has($0.key) }
-      guard let first = strayed.first else { continue }
-      let names = strayed.map { "`\($0.key)`" }
+      let misplaced = mapping.entries[index...].prefix { !section.has($0.key) && inner.has($0.key) }
+      guard let first = misplaced.first else { continue }
+      let names = misplaced.map { "`\($0.key)`" }
       diagnostics.error(
         .badIndentation,
-        "\(listed(names)) \(names.count == 1 ? "stands" : "stand") beside `\(entry.key)`, and \(names.count == 1 ? "belongs" : "belong") below it",
+        "\(listed(names)) must be nested under `\(entry.key)`",
         at: first.keyMark,
-        help: "indent \(names.count == 1 ? "it" : "them") by two blanks"
+        help: "indent \(names.count == 1 ? "it" : "them") by two spaces"
       )
-      mapping.entries[index - 1].value = Node(.mapping(Mapping(Array(strayed))), mark: first.keyMark)
-      mapping.entries.removeSubrange(index..<(index + strayed.count))
+      mapping.entries[index - 1].value = Node(.mapping(Mapping(Array(misplaced))), mark: first.keyMark)
+      mapping.entries.removeSubrange(index..<(index + misplaced.count))
     }
     for key in section.keys where key.need != nil && mapping[key.name] == nil {
       guard let inner = key.shape.section else { continue }
-      let strayed = mapping.entries.filter { !section.has($0.key) && inner.has($0.key) }
-      guard let first = strayed.first else { continue }
-      let names = listed(strayed.map { "`\($0.key)`" })
+      let misplaced = mapping.entries.filter { !section.has($0.key) && inner.has($0.key) }
+      guard let first = misplaced.first else { continue }
+      let names = listed(misplaced.map { "`\($0.key)`" })
       diagnostics.error(
         .badIndentation,
-        "\(names) \(strayed.count == 1 ? "belongs" : "belong") below `\(key.name)`, which isn't there",
+        "\(names) must be nested under `\(key.name)`, which is missing",
         at: first.keyMark,
-        help: "write `\(key.name):` on a line before that, and indent what belongs there by two blanks"
+        help: "add a `\(key.name):` line above, and indent the keys under it by two spaces"
       )
-      mapping.entries.removeAll { entry in strayed.contains { $0.key.isSame(as: entry.key) } }
-      mapping.entries.append(Mapping.Entry(key: key.name, value: Node(.mapping(Mapping(strayed)), mark: first.keyMark)))
+      mapping.entries.removeAll { entry in misplaced.contains { $0.key.isSame(as: entry.key) } }
+      mapping.entries.append(
+        Mapping.Entry(key: key.name, value: Node(.mapping(Mapping(misplaced)), mark: first.keyMark))
+      )
     }
   }
 
-  /// Puts keys such as `instance.type` into the mappings that they are written without, and reports them once, with the lines
-  /// to write.
+  /// Reports dotted keys such as `instance.type` in a single error, and expands them into nested mappings.
   mutating func unfold(_ mapping: inout Mapping, in section: Section) {
     let folded = mapping.entries.filter { !section.has($0.key) && section.keys(on: $0.key) != nil }
     guard let first = folded.first else { return }
@@ -57,81 +58,84 @@ extension Reader {
         .unknownKey,
         "unknown \(folded.count == 1 ? "key" : "keys") \(listed(folded.map { quoted($0.key) }))",
         at: first.keyMark,
-        help: "each word between dots is a key of its own, below the one before: write",
+        help: "use nested keys instead of dots:",
         example: unfolded.yamlLines
       )
     )
     mapping = Node(.mapping(mapping)).overlaid(with: unfolded).mapping ?? mapping
   }
 
-  /// Reports a key of the profile that stands among names of other things; gives whether it is one.
+  /// Reports a profile key that appears among other names, such as Kafka properties, and returns whether it did.
   mutating func isMisplaced(_ entry: Mapping.Entry, at place: String, among others: String) -> Bool {
     let isPath = entry.key.includes(".") && Schema.profile.keys(on: entry.key) != nil
-    let home = isPath ? "at the top of the profile" : Schema.home(of: entry.key, seenFrom: place)
-    guard let help = home.map({ "it belongs \($0)" }) ?? Self.synonym(entry, at: place).map({ "here that is `\($0)`" })
+    let home = isPath ? "to the top level of the profile" : Schema.home(of: entry.key, seenFrom: place)
+    guard let help = home.map({ "move it \($0)" }) ?? Self.synonym(entry, at: place).map({ "use `\($0)` instead" })
     else { return false }
     diagnostics.error(
       .misplacedKey,
-      "\(quoted(entry.key)) is a key of the profile, and none of \(others)",
+      "\(quoted(entry.key)) is a profile key, not \(others)",
       at: entry.keyMark,
       help: help
     )
     return true
   }
 
-  /// The key of this section that an unknown one was meant for: another tool's word for it, or a slip of the pen.
+  /// The key in this section that the user probably meant, based on other tools' names for it or on spelling.
   mutating func meant(by entry: Mapping.Entry, in section: Section, from absent: [String], at place: String) -> String?
   {
     if let path = Self.synonym(entry, at: place) {
       let name = path.rest(after: place.isEmpty ? "" : place + ".").map(String.init)
-      // A key with keys of its own has another form there.
-      if let name, absent.contains(name), !section[name].shape.isComposed { return name }
-      // At the top `brokers` is their number, and no slip for `broker`.
+      // A key that holds a list or mapping can't reuse the value, which would have the wrong form.
+      if let name, absent.contains(name), !section[name].shape.isCollection { return name }
+      // At the top level, `brokers` means the broker count and is not a typo for `broker`.
       if place.isEmpty { return nil }
     }
     return diagnostics.nearest(to: entry.key, in: absent, at: entry.keyMark)
   }
 
-  /// The path of the key that another tool's word stands for; nil if the value is a mapping and that key takes none.
+  /// The path of the profile key for another tool's key; nil if the value is a mapping and the profile key is a scalar.
   private static func synonym(_ entry: Mapping.Entry, at place: String) -> String? {
     guard let path = Schema.synonym(entry.key, at: place), !path.isSame(as: place) else { return nil }
     let shape = Schema.entries.first { $0.path.isSame(as: path) }?.key.shape
-    return entry.value.mapping != nil && shape?.isComposed == false ? nil : path
+    return entry.value.mapping != nil && shape?.isCollection == false ? nil : path
   }
 
   mutating func reportUnknown(_ entry: Mapping.Entry, in section: Section, place: String, meant: String?) {
     let known = section.keys.map(\.name)
     let synonym = Self.synonym(entry, at: place)
     let help: String
+    var suggestsSynonym = false
     if let nodes = Self.namedNodes(entry) {
       let message = "unknown key \(quoted(entry.key))"
-      let help = "with host names of their own the nodes are a list: write"
+      let help = "to give each node its own host name, write `nodes` as a list:"
       diagnostics.append(Diagnostic(.error, .unknownKey, message, at: entry.keyMark, help: help, example: nodes))
       return
     }
-    // What is none of the profile's words can be a slip for one further down.
-    if place.isEmpty || place == "nodes", let instead = Schema.notOfTheProfile[entry.key.lowercased()] {
+    // Check unsupported keys first, because they can resemble a misspelling of a real key.
+    if place.isEmpty || place == "nodes", let instead = Schema.unsupportedKeys[entry.key.lowercased()] {
       help = instead
     } else if let meant {
       help = "did you mean `\(meant)`?"
     } else if let synonym, place.isEmpty {
-      help = "here that is `\(synonym)`"
+      help = "use `\(synonym)` instead"
+      suggestsSynonym = true
     } else if let near = diagnostics.nearest(to: entry.key, in: known, at: entry.keyMark) {
       help = "did you mean `\(near)`?"
     } else if let elsewhere = Schema.home(of: entry.key, seenFrom: place) {
-      help = "it belongs \(elsewhere)"
+      help = "move it \(elsewhere)"
     } else if entry.key.includes("."), !BrokerProperty.definitions(of: entry.key).isEmpty {
-      help = "it belongs under `broker`"
+      help = "move it under `broker`"
     } else if let synonym {
-      help = "here that is `\(synonym)`"
+      help = "use `\(synonym)` instead"
+      suggestsSynonym = true
     } else {
-      help = "the keys here are \(listed(known.map { "`\($0)`" }))"
+      help = "use one of the keys allowed here: \(listed(known.map { "`\($0)`" }, "or"))"
     }
-    // The lines that say the same, where a path alone would have to be understood.
-    let keys = help.begins(with: "here") ? synonym.flatMap(Schema.profile.keys) ?? [] : []
+    // Show the nested YAML too, which is easier to follow than a dotted path.
+    let keys = suggestsSynonym ? synonym.flatMap(Schema.profile.keys) ?? [] : []
     let synonymHasName = keys.contains { $0.isSame(as: "*") }
     let isScalar = entry.value.scalar.map { $0.type != .null } ?? false
-    // A mapping of names to values needs a name.
+    // If the key holds user-defined names, the example needs a placeholder name.
     let wantsName =
       keys.isEmpty
       ? false : Schema.entries.first { $0.path.isSame(as: synonym ?? "") }?.key.shape.section?.others != nil
@@ -142,17 +146,17 @@ extension Reader {
     diagnostics.append(Diagnostic(.error, .unknownKey, message, at: entry.keyMark, help: help, example: lines))
   }
 
-  /// The lines for nodes whose host names are listed, as a pattern can't have them; nil for any other key.
+  /// An example `nodes` list for a key that lists host names, which the pattern form can't express; nil for other keys.
   private static func namedNodes(_ entry: Mapping.Entry) -> [String]? {
     let hosts = entry.value.sequence?.compactMap(\.scalar?.text) ?? []
     guard Schema.synonym(entry.key, at: "nodes") == "nodes.host", !hosts.isEmpty else { return nil }
     return ["nodes:"] + hosts.prefix(9).enumerated().map { "- {id: \($0 + 1), host: \($1)}" }
   }
 
-  /// The right form of a value of the wrong type, where it can be told from what is written.
+  /// Help for a value of the wrong type, if the intended value can be inferred.
   func hint(_ node: Node, for key: Key) -> String? {
     guard let scalar = node.scalar else { return key.form }
-    if scalar.type == .null, key.shape.isComposed { return key.form }
+    if scalar.type == .null, key.shape.isCollection { return key.form }
     if scalar.type == .null || scalar.text.utf8.count > 60 { return nil }
     let text = scalar.text
     switch key.shape {
@@ -172,18 +176,18 @@ extension Reader {
     case .list, .either: return key.form
     case .mapping(let section):
       if let form = key.form { return form }
-      // The key that the value could be of.
+      // Find a nested key that would accept the value.
       for inner in section.keys {
         let value =
           switch inner.shape {
-          // So few of anything large are a number of things.
+          // A single digit is more likely a count than a size in GiB.
           case .integer: inner.unit == "GiB" && text.utf8.count < 2 ? nil : Self.number(text, for: inner)
           case .text(let rule?): text.utf8.first?.isDigit == false && rule.allows(text) ? text : nil
           default: nil as String?
           }
         if let value { return "write it as `\(key.name): {\(inner.name): \(value)}`" }
       }
-      return section.keys.isEmpty ? nil : "its keys are \(listed(section.keys.map { "`\($0.name)`" }))"
+      return section.keys.isEmpty ? nil : "use the keys \(listed(section.keys.map { "`\($0.name)`" }))"
     case .integer:
       let digits = text.utf8.prefix { $0.isDigit }
       let rest = text.utf8.dropFirst(digits.count).drop { $0 == UInt8(ascii: " ") }
@@ -193,8 +197,8 @@ extension Reader {
       }
       guard rest.allSatisfy(\.isLetter) else { return nil }
       guard let number = Self.number(text, for: key) else { return key.form }
-      return "write the number alone, without `\(Substring(rest))`: `\(key.name): \(number)`"
-        + (key.unit.map { "; it counts \($0)" } ?? "")
+      return "remove the unit `\(Substring(rest))` and write `\(key.name): \(number)`"
+        + (key.unit.map { "; the value is in \($0)" } ?? "")
     case .boolean:
       switch text.lowercased() {
       case "yes", "on", "y", "true": return "write `\(key.name): true`"
@@ -205,7 +209,7 @@ extension Reader {
     }
   }
 
-  /// The number that an amount with a unit is for a key, no less than what was meant; nil where the key can't have it.
+  /// Converts an amount with a unit to the key's unit, rounding up; nil if the result is out of range.
   private static func number(_ text: String, for key: Key) -> String? {
     guard case .integer(let range) = key.shape else { return nil }
     let digits = text.utf8.prefix { $0.isDigit }
@@ -216,7 +220,7 @@ extension Reader {
     let power = letters.first.flatMap { powers.firstIndex(of: $0 | 0x20) }
     var number = amount
     if let unit, let power {
-      // What is too much already would be too much for an integer soon.
+      // Stop multiplying once the number is out of range, to avoid overflow.
       for _ in unit..<max(unit, power) where range.upperBound >= number { number *= 1024 }
       for _ in power..<max(unit, power) { number = (number + 1023) / 1024 }
     }
@@ -228,7 +232,7 @@ extension Reader {
       switch node.content {
       case .mapping: "a mapping"
       case .sequence: "a list"
-      case .scalar(let scalar): scalar.type == .null ? "nothing" : quoted(scalar.text)
+      case .scalar(let scalar): scalar.type == .null ? "empty" : quoted(scalar.text)
       }
     let place = path.isEmpty ? "a profile" : "`\(path)`"
     diagnostics.error(.wrongType, "\(place) must be \(expected), not \(found)", at: node.mark, help: help)
@@ -236,7 +240,7 @@ extension Reader {
 }
 
 extension Mapping.Entry {
-  /// The value below keys that lead to it.
+  /// The entry's value nested under `keys`.
   fileprivate func unfolded(_ keys: [String]) -> Node {
     keys.reversed().reduce(value) { inner, key in
       Node(.mapping(Mapping([Mapping.Entry(key: key, keyMark: keyMark, value: inner)])), mark: keyMark)
@@ -245,7 +249,6 @@ extension Mapping.Entry {
 }
 
 extension Node {
-  /// The node in YAML, line by line.
   fileprivate var yamlLines: [String] {
     var bytes: [UInt8] = []
     appendYAML(to: &bytes)

@@ -3,21 +3,21 @@ import Findings
 import Text
 import YAML
 
-/// Texts, numbers and words.
+/// Readers for scalar values.
 extension Reader {
-  /// The text at a key, by the rule that the table has for it.
+  /// Reads a string and validates it against the key's rule.
   mutating func text(_ name: String, in object: Object) -> Sourced<String>? {
     guard let text = string(name, in: object) else { return nil }
     guard let rule = object.section[name].shape.rule else { return text }
     return check(text, rule, path: object.path(of: name))
   }
 
-  /// The same, or what the table has for it where it isn't there.
+  /// Like `text`, but falls back to the key's default.
   mutating func textOrDefault(_ name: String, in object: Object) -> Sourced<String> {
     text(name, in: object) ?? Sourced(object.section[name].standard { $0 })
   }
 
-  /// The texts of the list at a key, each by the rule that the table has for them.
+  /// Reads a list of strings and validates each against the key's rule.
   mutating func texts(_ name: String, in object: Object) -> [Sourced<String>] {
     let rule = object.section[name].shape.item?.rule
     return (list(name, in: object) ?? []).compactMap { item in
@@ -26,42 +26,42 @@ extension Reader {
     }
   }
 
-  /// The text at a key, not set against any rule.
+  /// Reads a string without applying the key's rule.
   mutating func string(_ name: String, in object: Object) -> Sourced<String>? {
     node(name, in: object).flatMap { string($0, path: object.path(of: name)) }
   }
 
-  /// The text of a node: any scalar but null and, unquoted, a boolean.
+  /// Reads any scalar as a string, except null and unquoted booleans.
   mutating func string(_ node: Node, path: String) -> Sourced<String>? {
     guard let scalar = node.scalar else {
-      wrongType(node, path, "text")
+      wrongType(node, path, "a string")
       return nil
     }
     switch scalar.type {
     case .null:
-      diagnostics.error(.missingValue, "`\(path)` has no value", at: node.mark, help: "give it one, or remove the key")
+      diagnostics.error(.missingValue, "`\(path)` has no value", at: node.mark, help: "add a value, or remove the key")
       return nil
     case .boolean:
-      return quotedOnly(node, scalar, path)
+      return reportUnquotedBoolean(node, scalar, path)
     default:
-      if scalar.isAmbiguousBoolean { return quotedOnly(node, scalar, path) }
+      if scalar.isAmbiguousBoolean { return reportUnquotedBoolean(node, scalar, path) }
     }
     if scalar.text.unicodeScalars.contains(where: { $0.properties.generalCategory == .control }) {
       diagnostics.error(
         .controlCharacter,
-        "`\(path)` has a control character or a line break in it",
+        "`\(path)` contains a control character or a line break",
         at: node.mark,
-        help: "write it on one line; after `>-`, YAML makes one line of several"
+        help: "write it on one line, or use `>-` so that YAML joins the lines"
       )
       return nil
     }
     return Sourced(scalar.text, at: node.mark)
   }
 
-  private mutating func quotedOnly(_ node: Node, _ scalar: Scalar, _ path: String) -> Sourced<String>? {
+  private mutating func reportUnquotedBoolean(_ node: Node, _ scalar: Scalar, _ path: String) -> Sourced<String>? {
     diagnostics.error(
       .wrongType,
-      "`\(path)` must be text, and YAML readers take `\(scalar.text)` for a boolean",
+      "`\(path)` must be a string, but YAML parsers read `\(scalar.text)` as a boolean",
       at: node.mark,
       help: path.begins(with: "broker.")
         ? "write `true` or `false`" : "put it in quotes: '\(scalar.text)'"
@@ -69,27 +69,26 @@ extension Reader {
     return nil
   }
 
-  /// The whole number at a key, in the range that the table has for it.
+  /// Reads an integer and checks it against the key's range.
   mutating func integer(_ name: String, in object: Object) -> Sourced<Int>? {
     guard let node = node(name, in: object), case .integer(let range) = object.section[name].shape else { return nil }
     return integer(node, path: object.path(of: name), range, help: hint(node, for: object.section[name]))
   }
 
-  /// The same, or what the table has for it where it isn't there.
+  /// Like `integer`, but falls back to the key's default.
   mutating func integerOrDefault(_ name: String, in object: Object) -> Sourced<Int> {
     integer(name, in: object) ?? Sourced(object.section[name].standard { Int($0) })
   }
 
-  /// A whole number in a range.
   mutating func integer(_ node: Node, path: String, _ range: ClosedRange<Int>, help: String? = nil) -> Sourced<Int>? {
     guard let scalar = node.scalar, case .integer(let value) = scalar.type else {
-      wrongType(node, path, "a whole number from \(range.lowerBound) to \(range.upperBound)", help: help)
+      wrongType(node, path, "an integer from \(range.lowerBound) to \(range.upperBound)", help: help)
       return nil
     }
     guard range.contains(value) else {
       diagnostics.error(
         .outOfRange,
-        "`\(path)` is \(scalar.text), and must be from \(range.lowerBound) to \(range.upperBound)",
+        "`\(path)` must be between \(range.lowerBound) and \(range.upperBound), but is \(scalar.text)",
         at: node.mark
       )
       return nil
@@ -97,7 +96,6 @@ extension Reader {
     return Sourced(value, at: node.mark)
   }
 
-  /// The boolean at a key.
   mutating func boolean(_ name: String, in object: Object) -> Sourced<Bool>? {
     guard let node = node(name, in: object) else { return nil }
     guard let scalar = node.scalar, case .boolean(let value) = scalar.type else {
@@ -112,12 +110,12 @@ extension Reader {
     return Sourced(value, at: node.mark)
   }
 
-  /// The same, or what the table has for it where it isn't there.
+  /// Like `boolean`, but falls back to the key's default.
   mutating func booleanOrDefault(_ name: String, in object: Object) -> Sourced<Bool> {
     boolean(name, in: object) ?? Sourced(object.section[name].standard { Bool($0) })
   }
 
-  /// An amount of memory such as `512m` or `2g`, in MiB.
+  /// Reads a memory size such as `512m` or `2g`, and returns it in MiB.
   mutating func memory(_ name: String, in object: Object) -> Sourced<Int>? {
     guard let text = string(name, in: object) else { return nil }
     let units = ["m": 1, "M": 1, "g": 1024, "G": 1024]
@@ -129,14 +127,14 @@ extension Reader {
     }
     diagnostics.error(
       .badMemory,
-      "`\(object.path(of: name))` is \(quoted(text.value)), which is no amount of memory",
+      "invalid memory size \(quoted(text.value)) for `\(object.path(of: name))`",
       at: text.mark,
-      help: "write a whole number with `m` (MiB) or `g` (GiB), such as 512m"
+      help: "use an integer followed by `m` (MiB) or `g` (GiB), such as 512m"
     )
     return nil
   }
 
-  /// The text, if the rule allows it, or a sample of what it stands for.
+  /// Returns `text` if it satisfies `rule`; for a pattern, pass an expanded `sample` to validate instead.
   mutating func check(
     _ text: Sourced<String>,
     _ rule: NameRule,
@@ -149,28 +147,29 @@ extension Reader {
     }
     diagnostics.error(
       rule.id,
-      "`\(path)` is \(quoted(text.value)), which is no \(rule.noun)",
+      "invalid \(rule.noun) \(quoted(text.value)) for `\(path)`",
       at: text.mark,
       help: rule.advice(text.value) ?? rule.help
     )
     return nil
   }
 
-  /// A region that isn't known may be new, or misspelt: commands would be about it.
+  /// Warns about an unknown Region, which may be new or may be a typo that would end up in generated commands.
   private mutating func checkRegion(of zone: Sourced<String>, path: String) {
     guard let region = Region.ofZone(zone.value), !Region.all.contains(region) else { return }
     let area = Substring(region.utf8.dropLast(region.utf8.reversed().prefix { $0 != UInt8(ascii: "-") }.count))
     let near = Region.all.filter { $0.begins(with: area) }
     diagnostics.warning(
       .unknownRegion,
-      "`\(path)` is in region `\(region)`, which is not known here",
+      "unknown Region `\(region)` in `\(path)`",
       at: zone.mark,
       help: near.isEmpty
-        ? "see that AWS has it" : "see that AWS has it; known are \(listed(near.map { "`\($0)`" }))"
+        ? "check that this AWS Region exists"
+        : "check that this AWS Region exists; known Regions include \(listed(near.map { "`\($0)`" }))"
     )
   }
 
-  /// The word of an enumeration at a key.
+  /// Reads a key whose value is one of an enum's cases.
   mutating func choice<Choice: RawRepresentable & CaseIterable>(
     _ name: String,
     in object: Object,
@@ -179,7 +178,7 @@ extension Reader {
     string(name, in: object).flatMap { choice($0, path: object.path(of: name), as: type) }
   }
 
-  /// The same, or what the table has for it where it isn't there.
+  /// Like `choice`, but falls back to the key's default.
   mutating func choiceOrDefault<Choice: RawRepresentable & CaseIterable>(
     _ name: String,
     in object: Object,
@@ -188,7 +187,7 @@ extension Reader {
     choice(name, in: object, as: type) ?? Sourced(object.section[name].standard(Choice.init))
   }
 
-  /// The word of an enumeration that a text is.
+  /// Converts a string to an enum case, or reports the valid values.
   mutating func choice<Choice: RawRepresentable & CaseIterable>(
     _ text: Sourced<String>,
     path: String,
@@ -196,14 +195,14 @@ extension Reader {
   ) -> Sourced<Choice>? where Choice.RawValue == String {
     if let choice = Choice(rawValue: text.value) { return Sourced(choice, at: text.mark) }
     let known = Choice.allCases.map(\.rawValue)
-    // Of several versions the reader says which.
+    // If the text is a prefix of several values, list them all rather than guess.
     let versions = known.filter { $0.begins(with: text.value) }
     let help =
       versions.count > 1 && !text.value.isEmpty
-      ? "it can be \(listed(versions.map { "`\($0)`" }, "or"))"
+      ? "use \(listed(versions.map { "`\($0)`" }, "or"))"
       : diagnostics.nearest(to: text.value, in: known, at: text.mark).map { "did you mean `\($0)`?" }
-        ?? "it can be \(listed(known.map { "`\($0)`" }, "or"))"
-    diagnostics.error(.unknownValue, "`\(path)` can't be \(quoted(text.value))", at: text.mark, help: help)
+        ?? "use \(listed(known.map { "`\($0)`" }, "or"))"
+    diagnostics.error(.unknownValue, "invalid value \(quoted(text.value)) for `\(path)`", at: text.mark, help: help)
     return nil
   }
 }

@@ -2,24 +2,23 @@ import Findings
 import Text
 import YAML
 
-/// Reads values out of a profile's tree and collects what is wrong with them.
+/// Reads typed values from a profile's YAML tree and collects diagnostics.
 ///
-/// Each function gives nil after it has reported why, or when the key isn't there.
+/// Each function returns nil if the key is absent, or after reporting an invalid value.
 struct Reader: Examination {
-  /// A mapping of the profile, with its keys in the table and its path from the top.
+  /// A mapping in the profile, with its schema section and its path.
   struct Object {
     var mapping: Mapping
     let mark: SourceMark?
     let section: Section
     let path: String
-    /// The path in the table, where `*` stands for a name and `[]` for a place in a list.
+    /// The path in the schema, where `*` stands for a user-defined name and `[]` for a list index.
     let place: String
 
     func path(of key: String) -> String { path.isEmpty ? key : "\(path).\(key)" }
 
     func place(of key: String) -> String { place.isEmpty ? key : "\(place).\(key)" }
 
-    /// An empty mapping.
     static func empty(_ section: Section, _ path: String) -> Self {
       Object(mapping: Mapping(), mark: nil, section: section, path: path, place: path)
     }
@@ -27,19 +26,17 @@ struct Reader: Examination {
 
   var diagnostics = Diagnostics()
 
-  /// The result of a function, or nil if the function reported anything: half a value would cause wrong findings later.
+  /// Returns nil if `read` reports any diagnostic, because a partial value would cause misleading errors later.
   mutating func ifClean<Value>(_ read: (inout Reader) -> Value) -> Value? {
     let count = diagnostics.count
     let value = read(&self)
     return diagnostics.count == count ? value : nil
   }
 
-  /// The keys at the top of the profile about whose values something was reported.
+  /// The top-level keys whose values produced diagnostics.
   private(set) var doubts: Set<String> = []
 
-  /// The result of a function that reads a key at the top.
-  ///
-  /// The key is in doubt if the function reported anything.
+  /// Reads a top-level key with `read`, and records the key if that reports any diagnostic.
   mutating func noting<Value>(_ key: String, _ read: (inout Reader) -> Value) -> Value {
     let count = diagnostics.count
     let value = read(&self)
@@ -47,24 +44,24 @@ struct Reader: Examination {
     return value
   }
 
-  /// How a profile begins, for a text that is none.
+  /// Help for a document that is not a mapping.
   private static func beginning(insteadOf node: Node) -> String {
     let name = node.scalar?.text.split(at: "=").first?.split(at: " ").last ?? ""
     return Schema.profile.has(String(name))
-      ? "write `\(name): …`: between a key and its value stand a colon and a blank"
-      : "begin it with its keys side by side, the first of them such as `cluster: prod`"
+      ? "write `\(name): …`, with a colon and a space between the key and its value"
+      : "start the profile with unindented keys, such as `cluster: prod`"
   }
 
   // MARK: Mappings and lists
 
-  /// The node at a key; when nothing goes without it, its absence is reported.
+  /// Returns the value of a key, and reports an error if a required key is missing.
   mutating func node(_ name: String, in object: Object) -> Node? {
     let key = object.section[name]
     if let node = object.mapping[name] { return node }
     if let help = key.need {
       diagnostics.error(
         .missingKey,
-        "`\(object.path(of: name))` is missing",
+        "missing required key `\(object.path(of: name))`",
         at: object.mark.map(\.firstCharacter),
         help: help
       )
@@ -72,9 +69,9 @@ struct Reader: Examination {
     return nil
   }
 
-  /// Opens a mapping and reports the keys that don't belong there.
+  /// Opens a mapping and reports unknown keys.
   ///
-  /// A key that is nearly one that isn't there was meant for it, and is read as if it were it.
+  /// A misspelled key is reported and then read as the key it resembles, unless that key is also present.
   mutating func open(_ node: Node, _ section: Section, path: String, place: String, shape: Shape? = nil) -> Object? {
     guard var mapping = node.mapping else {
       let key = Schema.entries.first { $0.path.isSame(as: place) }?.key
@@ -98,7 +95,7 @@ struct Reader: Examination {
         reportUnknown(entry, in: section, place: place, meant: meant)
         guard let meant else { continue }
         absent.removeAll { $0 == meant }
-        // Host names in a list have been reported, and any name is good enough to go on with.
+        // The list of host names has already been reported, so continue with a placeholder.
         let isList = meant == "host" && entry.value.sequence != nil
         let value = isList ? Node.string("kafka-{id}.example") : entry.value
         mapping.entries[index] = Mapping.Entry(key: meant, keyMark: entry.keyMark, value: value)
@@ -107,13 +104,13 @@ struct Reader: Examination {
     return Object(mapping: mapping, mark: node.mark, section: section, path: path, place: place)
   }
 
-  /// Opens the mapping at a key, if the key is there.
+  /// Opens the mapping at a key, if the key is present.
   mutating func section(_ name: String, in object: Object) -> Object? {
     guard let node = node(name, in: object), let section = object.section[name].shape.section else { return nil }
     return open(node, section, path: object.path(of: name), place: object.place(of: name))
   }
 
-  /// The entries of a mapping whose names the operator chooses, each with its path.
+  /// The entries of a mapping with user-defined keys, each with its path.
   func entries(of object: Object) -> [(name: Sourced<String>, value: Node, path: String)] {
     object.mapping.entries.map {
       (Sourced($0.key, at: $0.keyMark), $0.value, object.path(of: $0.key))
@@ -131,20 +128,20 @@ struct Reader: Examination {
     return bounded(items, of: node, path: path)?.enumerated().map { ($1, "\(path)[\($0)]") }
   }
 
-  /// Opens an item of a list of mappings.
+  /// Opens one item in a list of mappings.
   mutating func item(_ item: (node: Node, path: String), of name: String, in object: Object) -> Object? {
     guard let section = object.section[name].shape.item?.section else { return nil }
     return open(item.node, section, path: item.path, place: object.place(of: name) + "[]")
   }
 
-  /// The items of a list or mapping, if there aren't more than a profile may have.
+  /// Returns `items`, or reports an error if there are more than a profile allows.
   mutating func bounded<Item>(_ items: [Item], of node: Node, path: String) -> [Item]? {
     if items.count <= Schema.mostItems { return items }
     diagnostics.error(
       .tooManyItems,
-      "`\(path)` has \(items.count) items, and the limit is \(Schema.mostItems)",
+      "`\(path)` has \(items.count) items, but the limit is \(Schema.mostItems)",
       at: node.mark.map(\.firstCharacter),
-      help: "see whether a program made it wrongly"
+      help: "remove items; if a script generated this profile, check the script"
     )
     return nil
   }

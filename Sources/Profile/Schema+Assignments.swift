@@ -1,10 +1,9 @@
 import Catalog
 import Text
 
-/// What `--set` may be given beyond the keys that every profile can have: completion asks for it.
+/// Shell completion for `--set`, beyond the fixed key paths.
 extension Schema {
-  /// What can follow a beginning: of `PATH=` the values known there, each as `PATH=VALUE`, and of `broker.` Kafka's
-  /// properties, each as `PATH=`.
+  /// The completions of `text`: known values after `PATH=`, or Kafka property names after `broker.`.
   package static func assignments(beginningWith text: String) -> [String] {
     let parts = text.split(at: "=", maxSplits: 1, omittingEmptySubsequences: false)
     let words =
@@ -15,7 +14,7 @@ extension Schema {
   }
 
   private static func values(at path: String) -> [String] {
-    // Any place of a list is like the first.
+    // All list indices share one schema entry.
     let parts = path.split(at: "[", omittingEmptySubsequences: false)
     let path = parts.dropFirst().reduce(String(parts[0])) { path, part in
       let rest = part.split(at: "]", maxSplits: 1, omittingEmptySubsequences: false)

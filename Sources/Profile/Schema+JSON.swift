@@ -4,16 +4,17 @@ import Text
 package import YAML
 
 extension Schema {
-  /// Kafka's names of all properties of a broker.
+  /// The names of all Kafka broker properties.
   static let brokerProperties = Set(BrokerProperty.all.map(\.name)).sorted()
 
-  /// The JSON Schema of a profile, of 2020-12: for editors and for whoever makes profiles by program.
+  /// The JSON Schema (draft 2020-12) for profiles, for use in editors and profile generators.
   ///
-  /// Whatever `check` takes it takes as well. Of a profile with `extends` it doesn't ask for what the other one may have.
+  /// It accepts every profile that `check` accepts. A profile with `extends` may omit required keys, since it can
+  /// inherit them.
   package static var json: Node {
     var document: Mapping = [
       "$schema": "https://json-schema.org/draft/2020-12/schema",
-      "title": "Profile of kafka-cloud-init",
+      "title": "kafka-cloud-init profile",
     ]
     let writer = SchemaWriter()
     document.entries += writer.section(profile, at: "", isWhole: false).entries
@@ -28,9 +29,9 @@ extension Schema {
   }
 }
 
-/// The work of `Schema.json`.
+/// Builds `Schema.json`.
 private struct SchemaWriter {
-  /// The schema of a mapping; with `isWhole` its keys can't be in a profile that this one extends.
+  /// The schema of a mapping; `isWhole` means that its required keys can't be inherited through `extends`.
   func section(_ section: Section, at path: String, isWhole: Bool) -> Mapping {
     var schema: Mapping = ["type": "object"]
     var properties = Mapping(
@@ -58,7 +59,7 @@ private struct SchemaWriter {
     return schema
   }
 
-  /// What must be there in a profile that extends no other.
+  /// The required keys of a profile without `extends`.
   func needs(of section: Section) -> Mapping {
     var schema = Mapping()
     let needed = section.keys.filter { $0.need != nil }.map { Node.string($0.name) }
@@ -75,7 +76,7 @@ private struct SchemaWriter {
     var schema = shape(key.shape, at: path, isWhole: isWhole)
     switch path {
     case "release":
-      // An editor offers the known ones, and takes later patches of their lines.
+      // Editors suggest the known releases but also accept later patch versions.
       var lines: [String] = []
       let releases = Release.all.map(\.version)
       for release in releases {
@@ -89,7 +90,7 @@ private struct SchemaWriter {
         ]
       ]
     case "instance.type", "nodes[].instance_type":
-      // An editor offers the known ones, and takes any.
+      // Editors suggest the common instance types but accept any.
       schema = ["anyOf": [["$ref": "#/$defs/instanceType"], Node(.mapping(schema))]]
     default: break
     }
@@ -121,7 +122,7 @@ private struct SchemaWriter {
       return schema
     case .mapping(let section): return self.section(section, at: path, isWhole: isWhole)
     case .either(let first, let second, _):
-      // Each of them has keywords of its own, which leave values of the other's type alone.
+      // The two schemas can be merged, because each keyword only applies to values of its own type.
       var schema = self.shape(first, at: path, isWhole: isWhole)
       let other = self.shape(second, at: path, isWhole: isWhole)
       let types = [schema["type"], other["type"]].compactMap(\.self).flatMap { $0.sequence ?? [$0] }
@@ -137,13 +138,13 @@ private struct SchemaWriter {
     }
   }
 
-  /// A text, and a number where the rule takes one for a text.
+  /// The schema of a string, which also allows a number if the rule accepts numeric text.
   private func text(_ rule: NameRule?, takesBoolean: Bool) -> Mapping {
     let digits = ["1", "1.5", String(repeating: "1", count: 22), String(repeating: "1", count: 40)]
     let takesNumber = rule.map { rule in digits.contains(where: rule.allows) } ?? true
     let types: [Node] = ["string"] + (takesNumber ? ["number"] : []) + (takesBoolean ? ["boolean"] : [])
     var schema: Mapping = ["type": types.count == 1 ? types[0] : Node(.sequence(types))]
-    // No control character gets into a text.
+    // Strings can't contain control characters.
     schema["pattern"] = .string(rule?.pattern ?? #"^[^\u0000-\u001f\u007f-\u009f]*$"#)
     return schema
   }

@@ -2,13 +2,13 @@ import Findings
 import Text
 
 extension Schema {
-  /// A key with its path from the top.
+  /// A key and its full path.
   struct Entry: Sendable {
     let path: String
     let key: Key
   }
 
-  /// Every key with its path, `*` for a name of the operator's and `[]` for a place in a list.
+  /// Every key and its path, where `*` stands for a user-defined name and `[]` for a list index.
   static let entries: [Entry] = {
     var entries: [Entry] = []
     func add(_ shape: Shape, at path: String) {
@@ -31,18 +31,16 @@ extension Schema {
     return entries
   }()
 
-  /// The path of every key.
   package static var paths: [String] { entries.map(\.path) }
 
-  /// The paths that can be written as they are, with the first place for any in a list: what `--set` can be given.
+  /// The paths that `--set` accepts as written, with `[0]` for each list index.
   package static var concretePaths: [String] {
     paths.filter { $0 != "extends" && !$0.includes("*") }.map { $0.putting("[0]", for: "[]") }
   }
 
-  /// The keys at the top of a profile.
   package static var topLevel: [String] { profile.keys.map(\.name) }
 
-  /// The sections that have a key of each name.
+  /// For each key name, the paths of the sections that define it.
   private static let homes: [String: [String]] = {
     var homes: [String: [String]] = [:]
     for entry in entries where entry.key.name != "*" {
@@ -53,17 +51,20 @@ extension Schema {
     return homes
   }()
 
-  /// Where a key belongs that stands elsewhere, such as "under `instance`": below the place where it stands if there is
-  /// such a place.
+  /// The phrase that follows "move it" for a misplaced key, such as "under `instance`".
+  ///
+  /// Sections nested inside `place` are preferred.
   static func home(of name: String, seenFrom place: String) -> String? {
     guard let homes = homes[name] else { return nil }
     let near = place.isEmpty ? [] : homes.filter { $0.begins(with: place + ".") }
     let chosen = near.isEmpty ? homes : near
     func words(_ home: String) -> String {
-      if home.isEmpty { return "at the top of the profile" }
-      if home == "services.*" { return "under the service that it is about, such as `services.broker`" }
+      if home.isEmpty { return "to the top level of the profile" }
+      if home == "under the service it applies to, such as `services.broker`" {
+        return "under the service that it is about, such as `services.broker`"
+      }
       return home.ends(with: "[]")
-        ? "in the items of `\(Substring(home.utf8.dropLast(2)))`" : "under `\(home)`"
+        ? "into an item of `\(Substring(home.utf8.dropLast(2)))`" : "under `\(home)`"
     }
     return listed(chosen.map(words), "or")
   }

@@ -1,16 +1,16 @@
 import CTexts
 import Text
 
-/// What docs/profile.md says of the keys.
+/// Key descriptions, taken from docs/profile.md.
 extension Schema {
-  /// The table of that page.
+  /// The Markdown table of keys on that page.
   package static var reference: String {
     let heading = "| key | description | default |\n"
     let parts = unsafe String(cString: profile_page()).split(at: heading, maxSplits: 1)
     return heading + parts[parts.count - 1].before("\n\n") + "\n"
   }
 
-  /// What each key says, by its path, without Markdown's links, which nobody follows elsewhere.
+  /// The description of each key by path, with Markdown links removed because they only work on that page.
   static let descriptions: [String: String] = {
     let rows = reference.split(at: "\n").compactMap { $0.rest(after: "| `")?.split(at: " | ") }
     return Dictionary(uniqueKeysWithValues: rows.map { (String($0[0].before("`")), plain($0[1])) })

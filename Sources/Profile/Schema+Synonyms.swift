@@ -1,10 +1,10 @@
 import Text
 
-/// Names that Docker Compose, Helm charts, Terraform modules and kops have for keys of the profile.
+/// The names that Docker Compose, Helm charts, Terraform modules and kops use for our profile keys.
 extension Schema {
-  /// The path of the key that a word of another tool means, seen from the place where it stands; nil when it is nobody's word.
+  /// The path of the profile key that corresponds to another tool's key, preferring a match inside `place`.
   ///
-  /// Case and what stands between the words don't count: `clusterName` is `cluster-name`.
+  /// Case and separators are ignored, so `clusterName` matches `cluster-name`.
   static func synonym(_ word: String, at place: String) -> String? {
     guard word.utf8.count <= 40 else { return nil }
     let plain = String(decoding: word.lowercased().utf8.filter { $0.isLetter || $0.isDigit }, as: UTF8.self)
@@ -12,22 +12,24 @@ extension Schema {
     return paths.first { parent(of: $0) == place } ?? paths[0]
   }
 
-  /// The path of the section that a key is in; empty at the top.
+  /// The path of the section that contains a key, which is empty for a top-level key.
   static func parent(of path: String) -> String {
     path.utf8.lastIndex(of: UInt8(ascii: ".")).map { String(path[..<$0]) } ?? ""
   }
 
-  /// Words that no key stands for, each with what to do instead.
-  static let notOfTheProfile = [
-    "topics": "make topics on the cluster that runs; its README has the command",
+  /// Keys that users often try but that don't exist, each with its help text.
+  static let unsupportedKeys = [
+    "topics": "create topics once the cluster is running; the cluster's README shows the command",
     "secure": "write `security: {}`",
     "secured": "write `security: {}`",
-    "zookeeper": "releases up to 7.9 have ZooKeeper if `services` names it; later ones keep their metadata in Kafka",
-    "kraft": "a release has KRaft unless `services` names `zookeeper`",
-    "region": "the region is that of the zones: write `zones` below `nodes`, such as `zones: [us-east-1a, us-east-1b]`",
+    "zookeeper":
+      "to use ZooKeeper (releases up to 7.9), list `zookeeper` under `services`; later releases only support KRaft",
+    "kraft": "remove it: KRaft is used unless `services` lists `zookeeper`",
+    "region":
+      "set `zones` under `nodes`, such as `zones: [us-east-1a, us-east-1b]`; the Region is derived from the zones",
   ]
 
-  /// The paths by word, those first that are meant where nothing else tells.
+  /// The key paths for each synonym, with the default match first.
   private static let synonyms: [String: [String]] = {
     var synonyms: [String: [String]] = [:]
     for (path, words) in synonymTable {
@@ -36,7 +38,7 @@ extension Schema {
     return synonyms
   }()
 
-  /// Each path with the words for it, in lower case and without what stands between their parts.
+  /// Each key path with its synonyms, in lowercase and without separators.
   static let synonymTable = [
     ("cluster", "name clustername"),
     ("release", "version confluentversion cpversion kafkaversion platformversion tag"),

@@ -4,7 +4,6 @@ import TestSupport
 import Testing
 import YAML
 
-/// What is known of the keys of a cloud-config.
 struct CloudConfigTests {
   // MARK: Types
 
@@ -25,7 +24,7 @@ struct CloudConfigTests {
     "write_files: [{path: /a, source: {uri: 'http://b', headers: {c: d}}}]", "disable_root: false", "runcmd: [[a, b]]",
     "ssh_genkeytypes: [rsa, ed25519]", "apt_pipelining: 5", "apt_pipelining: none", "keyboard: {layout: de}",
   ])
-  func `what cloud-init's schema allows and what harms nothing`(_ key: String) throws {
+  func `safe keys that match cloud-init's schema are accepted`(_ key: String) throws {
     let mapping = "{" + key + "}"
     _ = try profile(minimal + "cloud_config: \(mapping)\n")
   }
@@ -39,17 +38,17 @@ struct CloudConfigTests {
     "swap: {filename: /swap, size: «1.5»}", "ssh_genkeytypes: [«x25519»]", "write_files: [{path: /a, content: «5»}]",
     "write_files: [{path: /a, append: «'true'»}]", "puppet: «5»",
   ])
-  func `a value of a type that cloud-init's schema doesn't have`(_ key: String) {
-    let isUnjudged = key.hasPrefix("puppet")
+  func `a value of the wrong type for cloud-init's schema is rejected`(_ key: String) {
+    let isUnassessed = key.hasPrefix("puppet")
     let error = Finding.error("wrong-type")
-    if isUnjudged {
+    if isUnassessed {
       expect(minimal + "cloud_config: {«puppet»: «5»}\n", gives: .warning("unchecked-key"), error)
     } else {
       expect(minimal + "cloud_config: {\(key)}\n", gives: error)
     }
   }
 
-  @Test func `an encoding that cloud-init doesn't have`() {
+  @Test func `an unsupported encoding is rejected`() {
     expect(minimal + "cloud_config: {write_files: [{path: /a, encoding: «base32»}]}\n", gives: .error("wrong-type"))
   }
 
@@ -57,7 +56,7 @@ struct CloudConfigTests {
     "users: [default, «{»gecos: a}]", "phone_home: «{»tries: 5}", "keyboard: «{»model: a}",
     "apt: {primary: [«{»uri: a}]}",
   ])
-  func `a key that cloud-init does nothing without`(_ key: String) {
+  func `a missing required cloud-init key is reported`(_ key: String) {
     expect(minimal + "cloud_config: {\(key)}\n", gives: .error("missing-key"))
   }
 
@@ -68,47 +67,42 @@ struct CloudConfigTests {
     "users: [default, {«nmae»: x}]", "ntp: {«server»: [a]}", "write_files: [{path: /a, «permision»: '0644'}]",
     "apt: {sources: {a: {«sorce»: b}}}",
   ])
-  func `a misspelt key is told the right one`(_ key: String) {
+  func `a misspelled key gets a suggestion`(_ key: String) {
     expect(minimal + "cloud_config: {\(key)}\n", gives: .error("unknown-key"))
   }
 
   @Test(arguments: [
     "ansible", "chef", "lxd", "puppet", "snap", "zypper", "system_info", "reporting", "ubuntu_pro", "salt_minion",
   ])
-  func `a key whose effect isn't judged is passed on, and that is said`(_ key: String) throws {
+  func `a key with unassessed effects is passed through with a warning`(_ key: String) throws {
     expect(minimal + "cloud_config: {«\(key)»: {a: b}}\n", gives: .warning("unchecked-key"))
   }
 
   @Test(arguments: ["«x-ours»: 5", "users: [default, {name: a, «zzzzzzzz»: 5}]"])
-  func `a key that cloud-init doesn't have is passed on, and that is said`(_ key: String) {
+  func `a key unknown to cloud-init is passed through with a warning`(_ key: String) {
     expect(minimal + "cloud_config: {\(key)}\n", gives: .warning("unchecked-key"))
   }
 
-  // MARK: Harm
+  // MARK: Harmful keys
 
   @Test(arguments: ["cloud_init_modules", "cloud_config_modules", "cloud_final_modules"])
-  func `the lists of what cloud-init does are not replaced`(_ key: String) {
+  func `cloud-init's module lists can't be replaced`(_ key: String) {
     expect(minimal + "cloud_config: {«\(key)»: [runcmd]}\n", gives: .error("refused-key"))
   }
 
   @Test(arguments: [
     ("lxd", "{init: {«storage_create_device»: /dev/sdf}}"), ("lxd", "{«preseed»: a}"), ("system_info", "{«paths»: {}}"),
   ])
-  func `a key that would harm is refused wherever it stands`(_ key: String, _ value: String) {
+  func `harmful nested keys are rejected`(_ key: String, _ value: String) {
     expect(minimal + "cloud_config: {«\(key)»: \(value)}\n", gives: .warning("unchecked-key"), .error("refused-key"))
   }
 
   @Test(arguments: ["users: ann", "users: []", "users: {ann: {}}", "users: ['default ', ann]"])
-  func `users without the default one lock out the operator's SSH key, in every form`(_ key: String) {
+  func `every form of users must include the default user`(_ key: String) {
     expect(minimal + "cloud_config: {«users»\(key.dropFirst(5))}\n", gives: .error("no-default-user"))
   }
 
   // MARK: Paths
-
-  private static let docker =
-    "the boot sets up Docker's data, networks and start there"
-  private static let unit = "it would change a systemd unit that the volume, Docker or the boot needs"
-  private static let kernel = "files there are devices or settings of the kernel"
 
   @Test(arguments: [
     "/etc/fstab", "/etc/crypttab", "/etc/containerd/config.toml", "/etc/default/docker", "/etc/sysconfig/docker",
@@ -121,7 +115,7 @@ struct CloudConfigTests {
     "/etc/cloud/cloud.cfg", "/var/lib/cloud/scripts/per-boot/a", "/dev/nvme1n1", "/dev/sdf", "/proc/sysrq-trigger",
     "/sys/a", "/etc/repart.d/a.conf",
   ])
-  func `a file that would take the ground from under the broker is refused with the reason`(_ path: String) {
+  func `a file that would break the broker is rejected with a reason`(_ path: String) {
     expect(minimal + "cloud_config: {write_files: [{path: «\(path)»}]}\n", gives: .error("refused-path"))
   }
 
@@ -129,7 +123,7 @@ struct CloudConfigTests {
     "/sbin/kafka-node", "/bin/kafka-node", "/usr/local/sbin/kafka-node", "/usr/local/bin/kafka-node", "/etc/kafka-node",
     "/run/kafka-node/disk", "/var/run/kafka-node/disk", "/opt/kafka-node.new/a", "/etc", "/etc/systemd/system",
   ])
-  func `a file is in the program's place also by another name or in front of it`(_ path: String) {
+  func `reserved paths are also rejected through symbolic links and as parent directories`(_ path: String) {
     expect(minimal + "cloud_config: {write_files: [{path: «\(path)»}]}\n", gives: .error("taken-path"))
   }
 
@@ -139,11 +133,11 @@ struct CloudConfigTests {
     ("{path: /etc/systemd/system/docker.service.d/limits.conf, content: \"[Service]\\nLimitNOFILE=100000\\n\"}"),
     ("{path: /a, permissions: 0755}"),
   ])
-  func `what leaves the cluster alone may be set about Docker, and a mode needs no quotes`(file: String) {
+  func `harmless Docker settings and unquoted file modes are accepted`(file: String) {
     expect(minimal + "cloud_config: {write_files: [\(file)]}\n")
   }
 
-  @Test func `a single setting of Docker that the cluster can't do without is refused`() {
+  @Test func `daemon.json must be JSON and can't override settings that the cluster needs`() {
     expect(
       minimal + "cloud_config: {write_files: [{path: /etc/docker/daemon.json, content: «'{\"iptables\": false}'»}]}\n",
       gives: .error("refused-key")
@@ -157,25 +151,25 @@ struct CloudConfigTests {
   private static let all = #""live-restore": true, "log-driver": "local", "default-address-pools": []"#
 
   @Test(arguments: [#""debug": 1"#, #""registry-miror": []"#, #""default-ulimits": {}"#])
-  func `settings with which Docker doesn't start are refused`(_ setting: String) {
+  func `settings that keep Docker from starting are rejected`(_ setting: String) {
     let path = "/etc/docker/daemon.json"
     let file = "cloud_config: {write_files: [{path: \(path), content: «'{\(setting), \(Self.all)}'»}]}\n"
     expect(minimal + file, gives: .error("docker-settings"))
     if setting.contains("ulimits") {
-      // Amazon Linux alone starts Docker with some.
+      // Only Amazon Linux passes `--default-ulimit` to Docker.
       expect(minimal + MarkedText(file).text + "instance: {operating_system: debian-13}\n")
     }
   }
 
   @Test(arguments: ["{'a': 1}", #"{"debug": true,}"#, #"{debug: true}"#, "{} # none"])
-  func `what only YAML takes is no JSON`(_ text: String) {
+  func `YAML-only syntax is rejected as JSON`(_ text: String) {
     let file = "{path: /etc/docker/daemon.json, content: \"\(text.replacing("\"", with: "\\\""))\"}"
     let findings = read(Source(name: "p", text: minimal + "cloud_config: {write_files: [\(file)]}\n")).diagnostics
       .findings
     #expect(findings.map(\.id) == ["bad-file"])
   }
 
-  @Test func `what one's own settings of Docker lose of the program's is named`() {
+  @Test func `custom Docker settings get a warning that lists the omitted defaults`() {
     expect(
       minimal
         + "cloud_config: {write_files: [{path: /etc/docker/daemon.json, content: «'{\"live-restore\": true}'»}]}\n",
@@ -183,14 +177,14 @@ struct CloudConfigTests {
     )
   }
 
-  @Test func `a file in the place of a folder of the mount point's keeps the volume away`() {
+  @Test func `a file can't replace a parent directory of the mount point`() {
     expect(
       minimal + "data: {mount: /mnt/a/kafka}\ncloud_config: {write_files: [{path: «/mnt/a»}]}\n",
       gives: .error("refused-path")
     )
   }
 
-  @Test func `the mount's unit is known by its escaped name`() {
+  @Test func `the mount unit is recognized by its escaped name`() {
     expect(
       minimal
         + "data: {mount: /mnt/a-b/.c}\ncloud_config: {write_files: [{path: «'/etc/systemd/system/mnt-a\\x2db-.c.mount'»}]}\n",
@@ -199,7 +193,7 @@ struct CloudConfigTests {
   }
 
   @Test(arguments: ["/etc/\u{301}/../kafka-node/a", "/etc/a\u{600}/../fstab", "/a/..\u{200D}/../x"])
-  func `a way back hides behind no character`(_ path: String) {
+  func `combining characters can't hide a parent directory reference`(_ path: String) {
     expect(minimal + "cloud_config: {write_files: [{path: «'\(path)'»}]}\n", gives: .error("bad-path"))
   }
 
@@ -208,12 +202,12 @@ struct CloudConfigTests {
     "/etc/systemd/system/kafka-node-exporter.service", "/etc/fstab.d", "/usr/local/bin/kafka-node-tool", "/database",
     "/etc/systemd/system/multi-user.target.wants/docker-prune.timer", "/etc/ssh/sshd_config.d/a.conf", "/opt/kafka/a",
   ])
-  func `a file elsewhere is the operator's`(_ path: String) {
+  func `files at other paths are accepted`(_ path: String) {
     expect(minimal + "cloud_config: {write_files: [{path: \(path)}]}\n")
   }
 
   @Test(arguments: ["docker", "containerd", "kafka-node"])
-  func `a drop-in may say what proxy there is`(_ service: String) {
+  func `a systemd drop-in may configure a proxy`(_ service: String) {
     let content = "# Ours.\\n[Service]\\nEnvironment=HTTPS_PROXY=http://proxy.example:3128\\n\\n"
     let path = "/etc/systemd/system/\(service).service.d/proxy.conf"
     expect(minimal + "cloud_config: {write_files: [{path: \(path), content: \"\(content)\"}]}\n")
@@ -222,7 +216,7 @@ struct CloudConfigTests {
   @Test(arguments: [
     "[Unit]\\nEnvironment=A=b\\n", "[Service]\\nExecStart=\\n", "[Service]\\nEnvironment=A=\\\\\\nExecStart=b\\n",
   ])
-  func `a drop-in that says more is refused`(_ content: String) {
+  func `a drop-in with other settings is rejected`(_ content: String) {
     let path = "/etc/systemd/system/docker.service.d/proxy.conf"
     expect(
       minimal + "cloud_config: {write_files: [{path: «\(path)», content: \"\(content)\"}]}\n",
@@ -231,7 +225,7 @@ struct CloudConfigTests {
   }
 
   @Test(arguments: ["encoding: b64", "append: true", "source: {uri: a}"])
-  func `a drop-in that doesn't show what it says is refused`(_ more: String) {
+  func `a drop-in whose full content can't be inspected is rejected`(_ more: String) {
     let path = "/etc/systemd/system/docker.service.d/proxy.conf"
     expect(
       minimal + "cloud_config: {write_files: [{path: «\(path)», content: '[Service]', \(more)}]}\n",
@@ -247,19 +241,19 @@ struct CloudConfigTests {
     ("ntp: {config: {confpath: «/data/a»}}", "ntp.config.confpath"),
     ("apt: {sources: {a: {filename: «/data/a»}}}", "apt.sources.a.filename"),
   ])
-  func `nothing that cloud-init makes is below the mount point`(_ key: String, _ path: String) {
+  func `cloud-init can't create anything inside the mount point`(_ key: String, _ path: String) {
     expect(minimal + "cloud_config: {\(key)}\n", gives: .error("path-below-mount"))
   }
 
-  @Test func `a swap file is no disk, which cloud-init would write over`() {
+  @Test func `a block device is rejected as a swap file`() {
     expect(minimal + "cloud_config: {swap: {filename: «/dev/nvme1n1»}}\n", gives: .error("refused-path"))
   }
 
-  @Test func `a path of another key has no way back in it`() {
+  @Test func `paths in other keys can't contain parent directory references`() {
     expect(minimal + "cloud_config: {swap: {filename: «/a/../data/swap»}}\n", gives: .error("bad-path"))
   }
 
-  @Test func `cloud-init's own output doesn't go below the mount point`() {
+  @Test func `cloud-init's output can't be redirected inside the mount point`() {
     expect(
       minimal + "cloud_config: {«output»: {all: «'>> /data/log'»}}\n",
       gives: .warning("unchecked-key"),
@@ -267,7 +261,7 @@ struct CloudConfigTests {
     )
   }
 
-  @Test func `a file of a user who isn't there yet would keep others from being written`() {
+  @Test func `a file owned by a user that doesn't exist yet gets a warning`() {
     func ids(_ more: String) -> [String] {
       let file = "{path: /home/ec2-user/.vimrc, content: a, owner: 'ec2-user:ec2-user'\(more)}"
       return findings(Array((minimal + "cloud_config: {write_files: [\(file)]}\n").utf8)).map(\.id)
@@ -275,16 +269,15 @@ struct CloudConfigTests {
     #expect(ids("") == ["late-user"] && ids(", defer: true") == [])
   }
 
-  // PyYAML, which cloud-init reads with, has no value for the first two, ends at a date that never was, and makes `True` of
-  // the last.
+  // cloud-init's parser, PyYAML, fails on the first two values and on the invalid date, and turns the last into `True`.
   @Test(arguments: ["=", "<<", "2024-02-30", "yes"])
-  func `a command has its words as they are written, by YAML 1_1 too`(_ word: String) throws {
+  func `command arguments are quoted so that PyYAML reads them as strings`(_ word: String) throws {
     let profile = try profile(minimal + "cloud_config: {runcmd: [[test, \(word)]]}\n")
     let text = String(decoding: Node(.mapping(profile.cloudConfig.others)).yamlBytes, as: UTF8.self)
     #expect(text == "runcmd: [[test, '\(word)']]\n")
   }
 
-  @Test func `a file can't be the folder of another`() {
+  @Test func `a file can't be the parent directory of another file`() {
     expect(
       minimal + "cloud_config: {write_files: [{path: /a/b, content: x}, {path: «/a/b/c», content: y}]}\n",
       gives: .error("bad-path")

@@ -2,19 +2,19 @@ import Findings
 import TestSupport
 import Testing
 
-/// One test for each kind of finding about a profile by itself.
+/// One test for each diagnostic that needs only the profile.
 @Suite struct FindingTests {
   // MARK: Keys
 
-  @Test func `a profile without a cluster name has nowhere to go`() {
+  @Test func `the cluster name is required`() {
     expect("«r»elease: 5.3.1\nnodes: {count: 1, host: kafka.example.com}\n", gives: .error("missing-key"))
   }
 
-  @Test func `a profile without a release is not guessed`() {
+  @Test func `the release is required`() {
     expect("«c»luster: dev\nnodes: {count: 1, host: kafka.example.com}\n", gives: .error("missing-key"))
   }
 
-  @Test func `a profile without nodes is told both ways to say them`() {
+  @Test func `the nodes key is required`() {
     expect("«c»luster: dev\nrelease: 5.3.1\n", gives: .error("missing-key"))
   }
 
@@ -30,7 +30,7 @@ import Testing
     expect("cluster: dev\nrelease: 5.3.1\nnodes: «{»count: 1}\n", gives: .error("missing-key"))
   }
 
-  @Test func `a listed node needs its id, as a place in a list is no identity`() {
+  @Test func `a listed node needs an ID`() {
     expect("cluster: dev\nrelease: 5.3.1\nnodes:\n- «h»ost: kafka.example.com\n", gives: .error("missing-key"))
   }
 
@@ -49,15 +49,15 @@ import Testing
     expect(minimal + "listeners:\n- «n»ame: PLAINTEXT\n", gives: .error("missing-key"))
   }
 
-  @Test func `a misspelt key is an error that names the nearest known one`() {
+  @Test func `a misspelled key gets a suggestion`() {
     expect(minimal + "«servces»: [broker]\n", gives: .error("unknown-key"))
   }
 
-  @Test func `a key that is like no other is told those that can stand there`() {
+  @Test func `an unknown key with no close match gets the list of valid keys`() {
     expect(minimal + "checkout: {«xyzzy»: 1}\n", gives: .error("unknown-key"))
   }
 
-  @Test func `keys are known by their place, and not just by their name`() {
+  @Test func `a key is only valid in its own section`() {
     expect(minimal + "data: {«type»: gp3}\n", gives: .error("unknown-key"))
   }
 
@@ -77,15 +77,15 @@ import Testing
     expect(profile, gives: .error("wrong-type"))
   }
 
-  @Test func `a number of nodes alone doesn't say their names`() {
+  @Test func `nodes can't be just a number`() {
     expect("cluster: dev\nrelease: 5.3.1\nnodes: «3»\n", gives: .error("wrong-type"))
   }
 
-  @Test func `services are no text`() {
+  @Test func `services can't be a string`() {
     expect(minimal + "services: «broker»\n", gives: .error("wrong-type"))
   }
 
-  @Test func `the settings of a listed service don't fit a list`() {
+  @Test func `a list of services can't contain settings`() {
     expect(minimal + "services: [zookeeper, «{»broker: {heap: 1g}}]\n", gives: .error("wrong-type"))
   }
 
@@ -96,36 +96,36 @@ import Testing
   }
 
   @Test(arguments: ["cloud_config: {runcmd: «{»a: b}}", "cloud_config: {write_files: «~»}", "delivery: «~»"])
-  func `a list is wanted`(_ text: String) {
+  func `a key that expects a list rejects other types`(_ text: String) {
     expect(minimal + text + "\n", gives: .error("wrong-type"))
   }
 
   @Test(arguments: ["instance: {type: «[»]}", "data: {device: «{»}}", "broker: {log.dirs: «[»a, b]}"])
-  func `text is wanted`(_ text: String) {
+  func `a key that expects a string rejects collections`(_ text: String) {
     expect(minimal + text + "\n", gives: .error("wrong-type"))
   }
 
   @Test(arguments: ["x", "1.5", "'1'", "1e3", "99999999999999999999", "''", "true", "0b1"])
-  func `a number in quotes, with a fraction or of too many digits is no port`(_ text: String) {
+  func `a port must be an unquoted integer`(_ text: String) {
     expect(minimal + "listeners: [{name: A, port: «\(text)»}]\n", gives: .error("wrong-type"))
   }
 
   @Test(arguments: ["yes", "1", "'true'"])
-  func `only true and false say whether to encrypt`(_ text: String) {
+  func `encrypted accepts only true or false`(_ text: String) {
     expect(minimal + "data: {volume: {encrypted: «\(text)»}}\n", gives: .error("wrong-type"))
   }
 
   @Test(arguments: ["true", "FALSE", "yes", "No", "on", "y"])
-  func `a name that YAML readers take for a boolean needs quotes`(_ text: String) {
+  func `a name that YAML parsers read as a boolean needs quotes`(_ text: String) {
     expect("cluster: «\(text)»\nrelease: 5.3.1\nnodes: {count: 1, host: a.example}\n", gives: .error("wrong-type"))
   }
 
-  @Test func `a key without a value is an accident`() {
+  @Test func `a key without a value is an error`() {
     expect(minimal + "instance:\n  type: «~»\n", gives: .error("missing-value"))
   }
 
   @Test(arguments: [#""a\nb""#, #""a\0b""#, #""\e[31m""#, #""a\tb""#, #""\x7f""#, #""\x9b""#])
-  func `a control character can't get into a setting`(_ text: String) {
+  func `control characters are rejected in settings`(_ text: String) {
     expect(minimal + "broker: {compression.type: «\(text)»}\n", gives: .error("control-character"))
   }
 
@@ -136,7 +136,7 @@ import Testing
     "nodes: {count: «-1», host: k.example}", "nodes: {count: 1, first_id: «-1», host: k.example}",
     "nodes: {count: 1, first_id: «2147483648», host: k.example}", "nodes: [{id: «2147483648», host: k.example}]",
   ])
-  func `a number of nodes or an id out of range`(_ text: String) {
+  func `a node count or ID out of range is rejected`(_ text: String) {
     expect("cluster: dev\nrelease: 5.3.1\n\(text)\n", gives: .error("out-of-range"))
   }
 
@@ -146,12 +146,12 @@ import Testing
     "data: {volume: {throughput: «124»}}", "data: {volume: {throughput: «2001»}}",
     "instance: {metadata_hop_limit: «0»}", "instance: {metadata_hop_limit: «65»}", "services: {broker: {on: [«-1»]}}",
   ])
-  func `a number out of range`(_ text: String) {
+  func `a number out of range is rejected`(_ text: String) {
     expect(minimal + text + "\n", gives: .error("out-of-range"))
   }
 
   @Test(arguments: ["512", "0m", "1.5g", "-1g", "+1g", "1t", "m", "g", "512 m", "512mb", "99999999999999999999g", "１g"])
-  func `an amount of memory is a whole number with its unit`(_ text: String) {
+  func `a memory size must be an integer with a unit`(_ text: String) {
     expect(
       minimal + "services: {broker: {heap: «\(text)»}}\ninstance: {memory: «\(text)»}\n",
       gives: .error("bad-memory"),
@@ -159,11 +159,11 @@ import Testing
     )
   }
 
-  @Test func `a value that isn't among the known ones gets the nearest`() {
+  @Test func `an unknown value gets a suggestion`() {
     expect(minimal + "instance: {operating_system: «amazon-linux-2024»}\n", gives: .error("unknown-value"))
   }
 
-  @Test func `a value that is like none of the known ones is told them`() {
+  @Test func `an unknown value with no close match gets the list of valid values`() {
     expect(
       minimal + "data: {volume: {type: «standard»}}\nlisteners: [{name: A, port: 1, protocol: «HTTP»}]\n",
       gives: .error("unknown-value"),
@@ -172,32 +172,32 @@ import Testing
   }
 
   @Test(arguments: ["kafka", "1000:", ":0", "1:2:3", "-1", "+1", "1:+1", "4294967295", "4294967296", "1 :1", "1.0"])
-  func `an owner is written in numbers, as the instance has no name for it`(_ text: String) {
+  func `the data owner must be numeric`(_ text: String) {
     expect(minimal + "data: {owner: «'\(text)'»}\n", gives: .error("bad-owner"))
   }
 
   // MARK: Nodes, listeners and services
 
   @Test(arguments: ["«[»]", "«{»}"])
-  func `no services at all`(_ services: String) {
+  func `empty services are rejected`(_ services: String) {
     expect(minimal + "services: \(services)\n", gives: .error("no-services"))
   }
 
-  @Test func `an empty list of nodes`() {
+  @Test func `an empty list of nodes is rejected`() {
     expect("cluster: dev\nrelease: 5.3.1\nnodes: «[»]\n", gives: .error("no-nodes"))
   }
 
-  @Test func `an empty list of listeners leaves a broker that nobody reaches`() {
+  @Test func `an empty list of listeners is rejected`() {
     expect(minimal + "listeners: «[»]\n", gives: .error("no-listeners"))
   }
 
   @Test(arguments: ["kafka-{number}.example", "kafka-{ID}.example", "kafka-{id.example", "kafka-id}.example", "{}"])
-  func `only the broker id can stand for itself in a host name`(_ text: String) {
+  func `the broker ID is the only placeholder allowed in a host name`(_ text: String) {
     expect("cluster: dev\nrelease: 5.3.1\nnodes: {count: 1, host: «'\(text)'»}\n", gives: .error("unknown-placeholder"))
   }
 
   @Test(arguments: ["localhost", "LocalHost", "localhost.localdomain"])
-  func `a node can't go by a name that every machine takes for itself`(_ name: String) {
+  func `localhost is rejected as a node's host name`(_ name: String) {
     expect("cluster: dev\nrelease: 5.3.1\nnodes: {count: 1, host: «\(name)»}\n", gives: .error("localhost-name"))
   }
 
@@ -211,22 +211,23 @@ import Testing
   @Test(arguments: [
     "/etc/kafka-node/node.env", "/usr/sbin/kafka-node", "/etc/systemd/system/kafka-node.service",
     "/etc/systemd/system/docker.service.d/kafka-node.conf", "/opt/kafka-node/docker-compose.yml",
+    "/etc/systemd/system/kafka-node-boot.service",
   ])
-  func `a file can't take the place of the program's own`(_ path: String) {
+  func `a file can't overwrite a generated file`(_ path: String) {
     expect(minimal + "cloud_config: {write_files: [{path: «\(path)»}]}\n", gives: .error("taken-path"))
   }
 
-  @Test func `a file that only begins like the program's own is the operator's`() {
+  @Test func `a path that only shares a prefix with a generated file is accepted`() {
     expect(minimal + "cloud_config: {write_files: [{path: /etc/systemd/system/kafka-node-exporter.service}]}\n")
   }
 
   @Test(arguments: ["etc/motd", "/etc//kafka-node/node.env", "/etc/./motd", "/etc/../motd", "/"])
-  func `a file's path has no way round a rule about paths`(_ path: String) {
+  func `a file path must be absolute and normalized`(_ path: String) {
     expect(minimal + "cloud_config: {write_files: [{path: «\(path)»}]}\n", gives: .error("bad-path"))
   }
 
   @Test(arguments: ["/srv/kafka", "/srv/kafka/x"])
-  func `a file below the mount point would be hidden by the data volume`(_ path: String) {
+  func `a file inside the mount point is rejected`(_ path: String) {
     expect(
       minimal + "data: {mount: /srv/kafka}\ncloud_config: {write_files: [{path: «\(path)»}]}\n",
       gives: .error("path-below-mount")
@@ -234,24 +235,24 @@ import Testing
   }
 
   @Test(arguments: ["«[»]", "«1»", "«{»a: b}", "«[»sleep, 5]", "«~»", "«true»"])
-  func `a command is a string or a list of strings, as cloud-init's schema has it`(_ item: String) {
+  func `a command must be a string or a list of strings`(_ item: String) {
     expect(minimal + "cloud_config:\n  runcmd:\n  - \(item)\n", gives: .error("bad-command"))
   }
 
   @Test(arguments: [
     "fs_setup", "disk_setup", "mounts", "bootcmd", "power_state", "disable_ec2_metadata", "manual_cache_clean",
   ])
-  func `a cloud-config key that would harm the node is refused with the reason`(_ key: String) {
+  func `a harmful cloud-config key is rejected with a reason`(_ key: String) {
     expect(minimal + "cloud_config: {«\(key)»: []}\n", gives: .error("refused-key"))
   }
 
-  @Test func `users without the default one lock out the operator's SSH key`() {
+  @Test func `users must include the default user`() {
     expect(minimal + "cloud_config: {«users»: [{name: ann}]}\n", gives: .error("no-default-user"))
   }
 
-  // MARK: What follows from a finding
+  // MARK: Error recovery
 
-  @Test func `a value that is refused stands in no further check's way`() {
+  @Test func `an invalid value doesn't prevent further checks`() {
     expect(
       minimal + "data: {volume: {type: io2, iops: «1»}}\nlisteners: [{name: «a», port: 1}, {name: B, port: 2}]\n",
       gives: .error("out-of-range"),
@@ -259,7 +260,7 @@ import Testing
     )
   }
 
-  @Test func `a message shows no more of a long value than fits a terminal`() {
+  @Test func `long values are truncated in messages`() {
     let long = String(repeating: "x", count: 1000)
     expect(minimal + "«\(long)»: 1\n", gives: .error("unknown-key"))
     expect(minimal + "data: {mount: «\(long)»}\n", gives: .error("bad-mount"))
@@ -268,26 +269,26 @@ import Testing
   // MARK: Delivery
 
   @Test(arguments: ["a#b", " a", "a ", "aws:name", "AWS:name", "a\\b", "${a}"])
-  func `a tag's key must be one that AWS takes`(_ key: String) {
+  func `a tag key must be valid for AWS`(_ key: String) {
     expect(minimal + "instance: {tags: {«'\(key)'»: x}}\n", gives: .error("bad-tag-key"))
   }
 
   @Test(arguments: ["Name", "kafka-cluster", "kafka-cluster-id", "kafka-broker-id"])
-  func `the program's own tags can't be changed`(_ key: String) {
+  func `generated tags can't be overridden`(_ key: String) {
     expect(minimal + "instance: {tags: {«\(key)»: x}}\n", gives: .error("owned-tag"))
   }
 
-  @Test func `a tag's value has an end`() {
+  @Test func `a tag value over 256 characters is rejected`() {
     let value = String(repeating: "a", count: 257)
     expect(minimal + "instance: {tags: {a: «\(value)»}}\n", gives: .error("bad-tag-value"))
   }
 
-  @Test func `more tags than EC2 takes`() {
+  @Test func `more tags than EC2 allows are rejected`() {
     let tags = (0..<48).map { $0 == 45 ? "«t\($0)»: x" : "t\($0): x" }.joined(separator: ", ")
     expect(minimal + "instance: {tags: {\(tags)}}\n", gives: .error("too-many-tags"))
   }
 
-  @Test func `a cluster id takes a tag of its own`() {
+  @Test func `the cluster ID counts toward the tag limit`() {
     let tags = (0..<47).map { $0 == 44 ? "«t\($0)»: x" : "t\($0): x" }.joined(separator: ", ")
     expect(
       minimal + "cluster_id: 4L6g3nShT-eMCtK--X86sw\ninstance: {tags: {\(tags)}}\n",
@@ -295,7 +296,7 @@ import Testing
     )
   }
 
-  @Test func `a form of delivery that isn't known is not guessed`() {
+  @Test func `an unknown delivery method is rejected`() {
     expect(minimal + "delivery: [launch-template, «terrafrom»]\n", gives: .error("unknown-value"))
   }
 
@@ -305,7 +306,7 @@ import Testing
     ("delivery", "delivery: «[»#]\n"), ("cloud_config.packages", "cloud_config: {packages: «[»#]}\n"),
     ("network.clients", "network: {clients: «[»#]}\n"), ("listeners", "listeners: «[»#]\n"),
   ])
-  func `a list of more items than a cluster or its user-data can have is refused`(_ path: String, _ text: String) {
+  func `a list over the item limit is rejected`(_ path: String, _ text: String) {
     let items = String(repeating: "1,", count: 1_001)
     let head = path == "nodes" ? "cluster: dev\nrelease: 5.3.1\n" : minimal
     expect(head + text.replacing("#", with: items), gives: .error("too-many-items"))
@@ -315,13 +316,13 @@ import Testing
     "broker: «{»#}\n", "services: {broker: {environment: «{»#}}}\n", "instance: {tags: «{»#}}\n",
     "network: {subnets: «{»#}}\n", "services: «{»#}\n", "cloud_config: «{»#}\n",
   ])
-  func `a mapping of more names than a cluster or its user-data can have is refused`(_ text: String) {
+  func `a mapping over the item limit is rejected`(_ text: String) {
     let items = (0...1_000).map { "a\($0): 1," }.joined()
     expect(minimal + text.replacing("#", with: items), gives: .error("too-many-items"))
   }
 
   @Test(.timeLimit(.minutes(10)), arguments: ["", "data", "instance", "checkout", "network", "route53"])
-  func `a profile of nothing but unknown keys has bounded findings`(_ path: String) {
+  func `the diagnostics are capped for a profile full of unknown keys`(_ path: String) {
     let indent = path.isEmpty ? "" : "  "
     let keys = (0..<1_000).map { "\(indent)mount\($0): 1\n" }.joined()
     let findings = findings(Array((minimal + (path.isEmpty ? "" : "\(path):\n") + keys).utf8))

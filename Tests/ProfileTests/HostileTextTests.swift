@@ -4,8 +4,8 @@ import Profile
 import TestSupport
 import Testing
 
-/// Values that some reader further down might take for more than text: each is refused where a name is wanted, and
-/// carried as it is where text is free.
+/// Values that a downstream program could interpret as syntax, which must be rejected in names and preserved in free
+/// text.
 @Suite struct HostileTextTests {
   private static let texts = [
     "a'b", "a\"b", "$(id)", "`id`", "${X}", "$X", "%s%n", "-rf", "--help", "a;id", "a|b", "a&b", "a>b", "a\\b", "a#b",
@@ -13,7 +13,7 @@ import Testing
     String(repeating: "x", count: 100_000),
   ]
 
-  /// A text in YAML's double quotes, in which every character can be written.
+  /// The text as a double-quoted YAML string, which can represent any character.
   private static func quoted(_ text: String) -> String {
     "\"" + text.putting("\\\\", for: "\\").putting("\\\"", for: "\"").putting("\\uFEFF", for: "\u{FEFF}") + "\""
   }
@@ -57,7 +57,7 @@ import Testing
     minimal + "cloud_config: {packages: [#]}\n",
   ]
 
-  @Test(arguments: names) func `no name can be more than a name`(_ profile: String) {
+  @Test(arguments: names) func `names reject shell and YAML metacharacters`(_ profile: String) {
     for text in Self.texts {
       let findings = findings(Array(profile.replacing("#", with: Self.quoted(text)).utf8))
       #expect(findings.count == 1, "\(text.prefix(40))")
@@ -65,7 +65,7 @@ import Testing
   }
 
   @Test(arguments: names.filter { !$0.contains("count: #") && !$0.contains("on: [#]") })
-  func `no name has a line break, a NUL or an escape in it`(_ profile: String) {
+  func `names reject line breaks, NUL and escape characters`(_ profile: String) {
     for text in [#""a\nb""#, #""a\0b""#, #""a\eb""#, #""a\rb""#, "\"a\\x85b\"", "|\n  a\n  b\n"]
     where !profile.contains("{") || text.first == "\"" {
       #expect(findings(Array(profile.replacing("#", with: text).utf8)).map(\.id) == ["control-character"], "\(text)")
@@ -75,7 +75,7 @@ import Testing
   @Test(arguments: [
     minimal + "broker: {compression.type: #}\n", minimal + "services: {broker: {environment: {A: #}}}\n",
   ])
-  func `free text is carried as it is`(_ text: String) throws {
+  func `free text is preserved exactly`(_ text: String) throws {
     for value in Self.texts {
       let profile = try profile(text.replacing("#", with: Self.quoted(value)))
       let carried =
@@ -85,7 +85,7 @@ import Testing
   }
 
   @Test(arguments: ["\u{600}", "\u{301}", "\u{200D}", "\u{FEFF}", "\u{212A}", "٣"])
-  func `no character of another script is part of a name, whatever Swift takes it for`(_ mark: String) {
+  func `names reject non-ASCII characters, even those that Swift treats as equivalent`(_ mark: String) {
     for text in Self.names where !text.contains("count: #") && !text.contains("on: [#]") && !text.contains("id: #") {
       for name in ["a\(mark)", "\(mark)a", "K\(mark)", "/dev/sdf\(mark)", "/data\(mark)", "/\(mark)data", "1g\(mark)"] {
         let findings = findings(Array(text.putting(Self.quoted(name), for: "#").utf8))
@@ -95,7 +95,7 @@ import Testing
   }
 
   @Test(arguments: ["\u{600}", "\u{301}", "\u{200D}", "\u{FEFF}"])
-  func `a path leads nowhere else, whatever stands beside its slashes`(_ mark: String) {
+  func `combining characters next to slashes don't bypass the path checks`(_ mark: String) {
     for path in ["/a\(mark)/../etc/shadow", "/a/../\(mark)", "/\(mark)/..", "/a\(mark)//b", "\(mark)/a"] {
       let text = minimal + "cloud_config: {write_files: [{path: \(Self.quoted(path))}]}\n"
       #expect(findings(Array(text.utf8)).map(\.id) == ["bad-path"], "\(path.debugDescription)")
@@ -109,21 +109,25 @@ import Testing
   }
 
   @Test(arguments: ["{id\u{301}}", "{\u{301}id}", "\u{600}{x}", "{x}\u{301}", "\u{600}{"])
-  func `a placeholder is known byte by byte`(_ host: String) {
+  func `placeholders are matched byte by byte`(_ host: String) {
     let text = "cluster: dev\nrelease: 5.3.1\nnodes: {count: 1, host: \(Self.quoted(host))}\n"
     #expect(findings(Array(text.utf8)).map(\.id) == ["unknown-placeholder"])
   }
 
-  @Test func `a profile that is not UTF-8 is refused where it stops being so`() {
+  @Test func `invalid UTF-8 in a profile is reported at its location`() {
     let findings = findings(Array(minimal.utf8) + Array("broker: {a: ".utf8) + [0xFF, 0xFE] + Array("}\n".utf8))
-    #expect(findings.map(\.description) == ["4:13+1 error yaml-encoding: this is not UTF-8 (save the file as UTF-8)"])
+    #expect(
+      findings.map(\.description) == [
+        "4:13+1 error yaml-encoding: the file is not valid UTF-8 (save the file as UTF-8)"
+      ]
+    )
   }
 
-  @Test func `a NUL in the file itself is refused`() {
+  @Test func `a NUL byte in the file is rejected`() {
     #expect(findings(Array(minimal.utf8) + [0x61, 0x00]).map(\.id) == ["yaml-character"])
   }
 
-  @Test func `cut off anywhere, a profile gives findings and no crash`() {
+  @Test func `a truncated profile never causes a crash`() {
     let whole = Array(
       (minimal + "listeners: [{name: A, port: 1}]\nservices: {broker: {on: [1], heap: 1g}, zookeeper: }\n"
         + "broker: {a.b: \"é\"}\ndata: {volume: {type: gp3}}\ncloud_config: {runcmd: [[a]]}\n").utf8
@@ -132,7 +136,7 @@ import Testing
     #expect(findings(whole) == [])
   }
 
-  @Test func `with any byte replaced, a profile gives findings and no crash`() {
+  @Test func `a profile with any one byte replaced never causes a crash`() {
     let whole = Array(
       (minimal + "services: {broker: {on: [1], heap: 1g}}\nbroker: {a.b: 1}\ndata: {owner: 1:2}\n").utf8
     )

@@ -3,7 +3,6 @@ import Profile
 import TestSupport
 import Testing
 
-/// The grammar of image references.
 struct ImageTests {
   private static func a(_ count: Int) -> String { String(repeating: "a", count: count) }
 
@@ -13,16 +12,10 @@ struct ImageTests {
     "[::1]/a:1",
     "a.b/c_d/e__f/g--h.i:_1.2-X", "10.0.0.1:65535/a:1", "\(a(255)):1", "a:\(a(128))", "\(a(63)):1",
   ])
-  func `a reference to an image that Docker takes`(_ image: String) throws {
+  func `valid Docker image references are accepted`(_ image: String) throws {
     let profile = try profile(minimal + "services: {broker: {image: '\(image)'}}\n")
     #expect(profile.services?.first?.image?.value == image)
   }
-
-  private static let tag = "a tag has letters, digits, `_`, `.` and `-`, and begins with none of the last two"
-  private static let digest =
-    "write a digest as sha256: with 64 hexadecimal digits, as `docker images --digests` prints it"
-  private static let port = "a registry's port is a number from 1 to 65535"
-  private static let registry = "a registry's name has letters, digits, and inner hyphens between its dots"
 
   @Test(arguments: [
     "", ":b", "/a:b", "a//b:1", "a/:1", "@sha256:\(a(64))", "a", "a/b", "registry.example:5000/a/b", "a:",
@@ -34,7 +27,7 @@ struct ImageTests {
     "a@sha256:\(a(65))", "a@sha512:\(a(64))", "a@sha256:\(a(63))A", "a@sha256:\(a(63))g", "\(a(64)):1", "\(a(256)):1",
     "a b:1", "a:1\u{301}", "\u{2060}a:1", "a:1\u{200D}", "a\u{600}:1",
   ])
-  func `a slip in a reference to an image, with how to mend it`(_ image: String) {
+  func `an invalid image reference is rejected with help`(_ image: String) {
     expect(minimal + "services: {broker: {image: «'\(image)'»}}\n", gives: .error("bad-image"))
   }
 }

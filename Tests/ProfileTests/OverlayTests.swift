@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 import YAML
 
-/// A profile over the one that it extends, and values from the command line over both.
+/// Merging of profiles through `extends` and `--set`.
 @Suite struct OverlayTests {
   private func parsed(_ text: String, name: String = "t.yaml") throws -> Node {
     var diagnostics = Diagnostics()
@@ -33,7 +33,7 @@ import YAML
     ("{a: 1}", "{}", "{a: 1}"),
     ("{é: 1}", "{e\u{301}: 2}", "{é: 1, e\u{301}: 2}"),
   ])
-  func `mappings are laid over key by key, everything else whole`(
+  func `mappings are merged key by key and other values are replaced`(
     _ lower: String,
     _ upper: String,
     _ result: String
@@ -41,7 +41,7 @@ import YAML
     #expect(json(try parsed(lower).overlaid(with: parsed(upper))) == json(try parsed(result)))
   }
 
-  @Test func `a finding is about the file that the value came from`() throws {
+  @Test func `a diagnostic points to the file that the value came from`() throws {
     let lower = try parsed("cluster: Base\nrelease: 5.3.1\ndata: {mount: /etc}\n", name: "base.yaml")
     let upper = try parsed("nodes: {count: 0, host: a.example}\ndata: {device: /dev/sda}\n", name: "top.yaml")
     var diagnostics = Diagnostics()
@@ -56,7 +56,7 @@ import YAML
 
   // MARK: --set
 
-  /// The profile after an override that must be right.
+  /// Applies an override that is expected to be valid.
   private func applying(_ argument: String, to profile: String) throws -> Node {
     var diagnostics = Diagnostics()
     let override = try #require(Override(argument, into: &diagnostics))
@@ -89,11 +89,11 @@ import YAML
     ("a=one\ntwo # three\n", "{}", "{a: \"one\\ntwo # three\\n\"}"),
     ("a=\n- 1 # one\n- 2\n", "{}", "{a: [1, 2]}"),
   ])
-  func `a value takes its place`(_ argument: String, _ profile: String, _ result: String) throws {
+  func `the value is set at its path`(_ argument: String, _ profile: String, _ result: String) throws {
     #expect(json(try applying(argument, to: profile)) == json(try parsed(result)))
   }
 
-  @Test func `a finding about a value is about its place in the argument`() throws {
+  @Test func `a diagnostic about a value points into the argument`() throws {
     let text = MarkedText("nodes.count=«0»")
     let profile = try applying(text.text, to: minimal)
     var diagnostics = Diagnostics()
@@ -104,7 +104,7 @@ import YAML
   }
 
   @Test(arguments: ["\u{600}", "\u{301}", "\u{200D}"])
-  func `a path ends at its equals sign, and its steps at their dots and brackets`(_ mark: String) throws {
+  func `combining characters don't hide the separators in an argument`(_ mark: String) throws {
     var diagnostics = Diagnostics()
     let base = try parsed("{a: [x]}")
     for argument in ["b=\(mark)", "\(mark).c=\(mark)", "a[0]=\(mark)y"] {
@@ -115,7 +115,7 @@ import YAML
     #expect(Override("a[\(mark)0]=1", into: &diagnostics) == nil)
   }
 
-  @Test func `a finding about a key is about the whole argument`() throws {
+  @Test func `a diagnostic about a key points to the whole argument`() throws {
     let text = MarkedText("«nodes.cuont=3»")
     let profile = try applying("nodes.cuont=3", to: minimal)
     var diagnostics = Diagnostics()
@@ -125,7 +125,7 @@ import YAML
     #expect(finding.mark?.source.name == "--set" && [finding.mark?.place] == text.places)
   }
 
-  /// The findings about an argument of `--set`, all of which it is marked with in whole or in part.
+  /// Expects one diagnostic for a `--set` argument, at the marked location.
   private func expect(
     _ argument: String,
     to profile: String = "{}",
@@ -145,32 +145,32 @@ import YAML
     "nodes.count", "=3", ".=3", "a.=3", ".a=3", "a..b=3", "a[=3", "a[]=3", "a[x]=3", "a[-1]=3", "a[0=3", "[0]=3",
     "a[99999999999999999999]=1", "a[0]b=1",
   ])
-  func `what is not PATH=VALUE`(_ argument: String) throws {
+  func `a malformed argument is rejected`(_ argument: String) throws {
     try expect("«\(argument)»", gives: .error("bad-override"))
   }
 
-  @Test func `a base can't be set, as files are read before`() throws {
+  @Test func `extends can't be set on the command line`() throws {
     try expect("«extends=base.yaml»", gives: .error("bad-override"))
   }
 
-  @Test func `a key doesn't replace a whole list by accident`() throws {
+  @Test func `setting a key inside a list is rejected`() throws {
     try expect("«services.connect.heap=1g»", to: "{services: [zookeeper, broker]}", gives: .error("bad-override"))
   }
 
-  @Test func `a key doesn't replace a value by accident`() throws {
+  @Test func `setting a key inside a scalar is rejected`() throws {
     try expect("«instance.type.size=large»", to: "{instance: {type: m5.large}}", gives: .error("bad-override"))
   }
 
-  @Test func `an item beyond a list's end`() throws {
+  @Test func `an index past the end of a list is rejected`() throws {
     try expect("«nodes[2].host=a»", to: "{nodes: [{}, {}]}", gives: .error("bad-override"))
   }
 
   @Test(arguments: ["{nodes: {count: 1}}", "{nodes: 1}", "{}"])
-  func `an item of what is no list`(_ profile: String) throws {
+  func `indexing a value that isn't a list is rejected`(_ profile: String) throws {
     try expect("«nodes[0].host=a»", to: profile, gives: .error("bad-override"))
   }
 
-  @Test func `a value that is no YAML is shown in its place`() throws {
+  @Test func `invalid YAML is reported at its location in the argument`() throws {
     try expect("nodes.zones=«[a»", gives: .error("yaml-syntax"))
   }
 }

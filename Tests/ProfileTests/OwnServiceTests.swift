@@ -3,7 +3,7 @@ import Profile
 import TestSupport
 import Testing
 
-/// What a profile says of services of the operator's own, each value by itself.
+/// Validation of individual custom service settings.
 @Suite struct OwnServiceTests {
   private func service(_ text: String) throws -> Profile.ServiceSettings {
     try #require(try profile(minimal + "services:\n  proxy: {image: 'nginx:1', \(text)}\n").services?.first)
@@ -17,7 +17,7 @@ import Testing
     )
   }
 
-  @Test func `a port is a number, or says more`() throws {
+  @Test func `a port is a number or a mapping`() throws {
     let ports = try service(
       "ports: [80, {port: 8443, target: 443, open_to: [clients, nodes]}, {port: 9}]"
     ).own.ports
@@ -25,7 +25,7 @@ import Testing
     #expect(ports.map { $0.openTo.map(\.value) } == [[], [.clients, .nodes], []])
   }
 
-  @Test func `files, volumes and all else are read as they stand`() throws {
+  @Test func `files, volumes and the other settings are read as written`() throws {
     let own = try service(
       """
       user: '101:102', network_mode: host, pid: host, depends_on: [broker], volumes: ['/:/host:ro,rslave', 'a-b:/c'],
@@ -44,38 +44,35 @@ import Testing
     #expect(own.keys.map(\.value) == ["user", "network_mode", "pid", "depends_on", "volumes", "command", "files"])
   }
 
-  @Test func `a command of one line stays one`() throws {
+  @Test func `a command given as a string is not split`() throws {
     guard case .line(let line) = try service("command: 'a b'").own.command else { return #expect(Bool(false)) }
     #expect(line.value == "a b")
   }
-
-  private static let volume =
-    "write SOURCE:TARGET or SOURCE:TARGET:ro, with an absolute path or a name, a colon and an absolute path"
 
   @Test(arguments: [
     "x", "a:b", "/a", "/a:/b:ro:x", "/a:/b:exec", "/a:/b:", "../a:/b", "./a:/b", "/a/../b:/c", "/a:/b/..", ".a:/b",
     "-a:/b", "a b:/c", "a:/b c", "$a:/b", "a:/$b", "a/b:/c", "/a/:/b", "/a:/", "a:/b,ro", "\\u0301a:/b",
   ])
-  func `a volume that compose would take for something else`(_ text: String) {
+  func `a volume that Compose would misinterpret is rejected`(_ text: String) {
     expect("volumes: [«\"\(text)\"»]", gives: .error("bad-volume"))
   }
 
   @Test(arguments: ["a", "/", "/a/", "//a", "/a/../b", "/a:b", "/a b", "/$a", "/-a"])
-  func `a file's path that isn't one in a container`(_ path: String) {
+  func `an invalid container path is rejected`(_ path: String) {
     expect("files: {«'\(path)'»: a}", gives: .error("bad-container-path"))
   }
 
   @Test(arguments: [#""a\u0000""#, #""a\r\n""#, #""\u001b[1m""#, #""\u0085""#])
-  func `a file with characters that no text has`(_ content: String) {
+  func `file content with control characters is rejected`(_ content: String) {
     expect("files: {/a: «\(content)»}", gives: .error("control-character"))
   }
 
   @Test(arguments: ["-1", "1000:", ":1", "root", "1:2:3", "4294967296", "+1"])
-  func `a user by anything but numbers`(_ user: String) {
+  func `a non-numeric user is rejected`(_ user: String) {
     expect("user: «'\(user)'»", gives: .error("bad-user"))
   }
 
-  @Test func `other forms of ports, files and commands than there are`() {
+  @Test func `unsupported forms of ports, files and commands are rejected`() {
     expect("ports: [«'80:80'»]", gives: .error("wrong-type"))
     expect("ports: [«0»]", gives: .error("out-of-range"))
     expect("ports: [{port: 1, open_to: [«world»]}]", gives: .error("unknown-value"))

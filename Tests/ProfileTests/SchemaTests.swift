@@ -5,9 +5,9 @@ import YAML
 
 @testable import Profile
 
-/// The one table of keys.
+/// The schema of profile keys.
 @Suite struct SchemaTests {
-  /// What is found about a profile that has a value at a path of the table.
+  /// The diagnostics for a profile that has `value` at a schema path.
   private static func findings(_ path: String, _ value: String) throws -> [Finding] {
     var document = """
       cluster: dev
@@ -20,7 +20,7 @@ import YAML
       document += "services: {broker: {\(path.contains("ports[]") ? "ports: [{port: 1}]" : "")}}\n"
     }
     if path.hasPrefix("security.users.*[]") {
-      // An item is about one resource, which some keys say and others need.
+      // An ACL entry needs exactly one resource, so supply one unless the key under test is the resource.
       let item = ["prefix", "operations"].contains { path.hasSuffix($0) } ? "topic: a" : ""
       document += "security: {users: {some: [{\(path.hasSuffix("cluster") ? "operations: [Describe]" : item)}]}}\n"
     }
@@ -37,19 +37,19 @@ import YAML
     return diagnostics.findings
   }
 
-  // A profile is laid over the one that it extends before it is read.
+  // `extends` is resolved before the profile is read.
   @Test(arguments: Schema.paths.filter { $0 != "extends" })
-  func `a key that nobody reads would be taken without a word, whatever it has`(_ path: String) throws {
+  func `every key in the schema is read and validated`(_ path: String) throws {
     #expect(try Self.findings(path, "[[[]]]") != [])
   }
 
   @Test(arguments: Schema.entries.compactMap { entry in entry.key.example.map { (entry.path, $0) } })
-  func `each example is taken`(_ path: String, _ example: String) throws {
+  func `every example is valid`(_ path: String, _ example: String) throws {
     #expect(try Self.findings(path, example) == [])
   }
 
-  /// A row is `| key | says | default |`.
-  @Test func `docs/profile.md has a row for each key, with the default that holds`() {
+  /// The columns are key, description and default.
+  @Test func `docs/profile.md has a row with the correct default for each key`() {
     let rows = Schema.reference.split(separator: "\n").dropFirst(2).map { $0.split(separator: " | ") }
     #expect(rows.map { "\($0[0])" } == Schema.paths.map { "| `\($0)`" })
     for (row, entry) in zip(rows, Schema.entries) {
@@ -60,9 +60,9 @@ import YAML
     }
   }
 
-  /// Every profile of this target's tests is set against the schema too, by `expect` and `profile`.
+  /// `expect` and `profile` also validate every other test profile in this target against the JSON Schema.
   @Test(.enabled(if: SchemaValidator.shared != nil, "needs Python's jsonschema"))
-  func `a schema that takes everything, or nothing, would be noticed`() throws {
+  func `the JSON Schema accepts valid profiles and rejects invalid ones`() throws {
     let validator = try #require(SchemaValidator.shared)
     func fault(_ text: String) throws -> String {
       var diagnostics = Diagnostics()
@@ -78,12 +78,12 @@ import YAML
     ("", "key_name"), ("", "port"), ("", "zone"), ("instance", "lifecycle_hook"), ("instance", "mount"),
     ("data", "iops"), ("checkout", "device"), ("network", "encrypted"),
   ])
-  func `a key that is known elsewhere is told where it belongs`(_ section: String, _ key: String) {
+  func `a key from another section gets help on where to move it`(_ section: String, _ key: String) {
     let text = section.isEmpty ? "«\(key)»: 1\n" : "\(section): {«\(key)»: 1}\n"
     expect(minimal + text, gives: .error("unknown-key"))
   }
 
-  @Test func `a key that is nearly one that is missing is that one, and what stands there is read`() {
+  @Test func `the value of a misspelled key is still validated`() {
     expect(
       "«clustr»: dev\n«relase»: 5.3.1\nnodes: {«cuont»: «x», host: k.example}\n",
       gives: .error("unknown-key"),
@@ -93,7 +93,7 @@ import YAML
     )
   }
 
-  @Test func `of two slips for one key only the first is read as it`() {
+  @Test func `only the first of two misspellings is read as the intended key`() {
     expect(
       "«clustr»: dev\n«clustre»: Bad\nrelease: 5.3.1\nnodes: {count: 1, host: k.example}\n",
       gives: .error("unknown-key"),
@@ -103,40 +103,40 @@ import YAML
 
   // MARK: One cause, one error
 
-  @Test func `keys that stand beside the key that they belong below are one mistake`() {
+  @Test func `unindented nested keys cause a single error`() {
     expect(
       "cluster: dev\nrelease: 5.3.1\nnodes:\n«count»: 1\nhost: k.example\ninstance:\n  type: m5.large\n",
       gives: .error("bad-indentation")
     )
   }
 
-  @Test func `keys without the one that they belong below are one mistake`() {
+  @Test func `nested keys without their parent key cause a single error`() {
     expect("cluster: dev\nrelease: 5.3.1\n«count»: 1\nhost: k.example\n", gives: .error("bad-indentation"))
   }
 
-  @Test func `what is indented in thought is checked too`() {
+  @Test func `the values of unindented keys are still validated`() {
     expect(minimal + "data:\n«device»: «/dev/xvdf»\n", gives: .error("bad-indentation"), .error("bad-device"))
   }
 
-  // MARK: The right form
+  // MARK: Suggested corrections
 
   @Test(arguments: [
     "data: {volume: {size: «100GB»}}", "data: {volume: {throughput: «250 MB»}}", "data: {volume: {size: «1TB»}}",
     "data: {volume: {size: «512000MiB»}}", "data: {volume: {throughput: «1GB»}}",
     "nodes: {count: «3x», host: k.example}",
   ])
-  func `a number with its unit is shown without`(_ text: String) {
+  func `a number with a unit gets a suggestion without the unit`(_ text: String) {
     expect(
       (text.hasPrefix("nodes") ? "cluster: dev\nrelease: 5.3.1\n" : minimal) + text + "\n",
       gives: .error("wrong-type")
     )
   }
 
-  @Test func `a value that is wrong in a list too gets an example`() {
+  @Test func `a scalar that would also be invalid in a list gets an example`() {
     expect(minimal + "network: {clients: «10.0.0.0»}\n", gives: .error("wrong-type"))
   }
 
-  @Test func `an amount that a key can't have isn't proposed`() {
+  @Test func `an out-of-range amount is not suggested`() {
     expect(minimal + "data: {volume: «1TB»}\n", gives: .error("wrong-type"))
     expect(minimal + "data: {volume: {size: «70368744177663PB»}}\n", gives: .error("wrong-type"))
     expect(minimal + "data: {volume: {iops: «3k»}}\n", gives: .error("wrong-type"))
@@ -146,11 +146,11 @@ import YAML
     ("kafka-{id}.example:9092", "kafka-{id}.example"), ("kafka.example:9092", "kafka.example"),
     ("https://kafka.example/", "kafka.example"),
   ])
-  func `of an address only the name is a host`(_ address: String, _ name: String) {
+  func `a host with a port or scheme gets the bare name as a suggestion`(_ address: String, _ name: String) {
     expect("cluster: dev\nrelease: 5.3.1\nnodes: {count: 1, host: «'\(address)'»}\n", gives: .error("bad-host-name"))
   }
 
-  @Test func `one value in the place of a list is shown in a list`() {
+  @Test func `a scalar given for a list gets a list as a suggestion`() {
     expect(
       minimal + "network: {clients: «10.0.0.0/16»}\ndelivery: «terraform»\nlisteners: «9092»\n"
         + "cloud_config: {packages: «jq»}\nservices: {broker: {on: «1»}}\n",
@@ -162,7 +162,7 @@ import YAML
     )
   }
 
-  @Test func `a word for a boolean is shown as one`() {
+  @Test func `yes gets true as a suggestion`() {
     expect(minimal + "lifecycle_hook: «yes»\n", gives: .error("wrong-type"))
   }
 }

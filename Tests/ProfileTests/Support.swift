@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 import YAML
 
-/// What every profile needs.
+/// A profile with only the required keys.
 let minimal = """
   cluster: dev
   release: 5.3.1
@@ -12,7 +12,7 @@ let minimal = """
 
   """
 
-/// Expects the findings about a profile to be these, and no others, at the marked places.
+/// Expects exactly these diagnostics, at the marked locations.
 func expect(
   _ profile: String,
   gives expected: Finding...,
@@ -24,12 +24,12 @@ func expect(
   #expect(diagnostics.findings == text.findings(expected), sourceLocation: sourceLocation)
 }
 
-/// Reads a profile that must be right.
+/// Reads a profile that is expected to be valid.
 func profile(_ text: String, sourceLocation: SourceLocation = #_sourceLocation) throws -> Profile {
   try profile(MarkedText(text), sourceLocation: sourceLocation)
 }
 
-/// Reads a profile that must be right.
+/// Reads a profile that is expected to be valid.
 func profile(_ text: MarkedText, sourceLocation: SourceLocation = #_sourceLocation) throws -> Profile {
   let (document, profile, diagnostics) = read(text.source)
   if let document { expectSchemaAgrees(document, diagnostics, sourceLocation) }
@@ -37,7 +37,7 @@ func profile(_ text: MarkedText, sourceLocation: SourceLocation = #_sourceLocati
   return try #require(profile, sourceLocation: sourceLocation)
 }
 
-/// Expects the schema to judge a profile as the program did.
+/// Expects the JSON Schema to agree with the reader about whether a profile is valid.
 private func expectSchemaAgrees(_ document: Node, _ diagnostics: Diagnostics, _ sourceLocation: SourceLocation) {
   guard let validator = SchemaValidator.shared else { return }
   #expect(throws: Never.self, sourceLocation: sourceLocation) {
@@ -46,26 +46,22 @@ private func expectSchemaAgrees(_ document: Node, _ diagnostics: Diagnostics, _ 
   }
 }
 
-/// The findings about a profile, as they are printed.
 func findings(of text: String) -> [Diagnostic] { read(Source(name: "t.yaml", text: text)).diagnostics.all }
 
-/// The findings about the bytes of a profile.
 func findings(_ bytes: [UInt8]) -> [Finding] {
   read(Source(name: "t.yaml", bytes: bytes)).diagnostics.findings
 }
 
 extension Sourced {
-  /// Where it was read; nil for a default.
+  /// The source location, or nil for a default value.
   var place: Place? { mark?.place }
 }
 
 extension Profile.Nodes {
-  /// The pattern, if it is one.
   var pattern: Profile.NodePattern? {
     if case .pattern(let pattern) = self { pattern } else { nil }
   }
 
-  /// The nodes, if they are listed.
   var list: [Profile.ListedNode]? {
     if case .list(let nodes) = self { nodes } else { nil }
   }

@@ -4,9 +4,9 @@ import Testing
 
 @testable import Profile
 
-/// What people write who know another tool, or had another form in mind.
+/// Help for users who write another tool's key names or use the wrong structure.
 @Suite struct SynonymTests {
-  @Test func `another tool's word for a key is that key, and what stands there is read`() {
+  @Test func `another tool's key gets a suggestion and its value is still validated`() {
     expect(
       "«cluster-name»: dev\n«Version»: 5.3.1\nnodes: {«hostname»: k.example, «replicas»: «x»}\n",
       gives: .error("unknown-key"),
@@ -17,18 +17,18 @@ import Testing
     )
   }
 
-  @Test func `a word for a number doesn't stand for what has keys`() {
+  @Test func `a mapping is not matched to a synonym for a number`() {
     expect(minimal + "«instances»: {type: m5.large}\n", gives: .error("unknown-key"))
   }
 
   @Test(arguments: [
     "brokers", "volume_size", "heap_size", "tls", "zookeeper", "instance-type", "log.retention.hours", "topics",
   ])
-  func `what is said elsewhere in a profile is told its place`(_ word: String) {
+  func `a setting that belongs elsewhere gets help on where to put it`(_ word: String) {
     expect(minimal + "«\(word)»: 1\n", gives: .error("unknown-key"))
   }
 
-  /// The lines that the only finding about a profile shows.
+  /// The example lines of the profile's only diagnostic.
   private func example(_ text: String) throws -> [String] {
     let found = findings(of: minimal + text + "\n")
     #expect(found.count == 1)
@@ -45,7 +45,7 @@ import Testing
     ("instance-type: m5.large", ["instance:", "  type: m5.large"]),
     ("disk: 200", ["data:", "  volume:", "    size: 200"]),
   ])
-  func `a key that is written as a path, or elsewhere, is shown in the lines to write`(
+  func `a dotted or misplaced key gets the nested YAML as an example`(
     _ text: String,
     _ lines: [String]
   )
@@ -54,7 +54,7 @@ import Testing
     #expect(try example(text) == lines)
   }
 
-  @Test func `keys with dots are one mistake, and what stands there is read`() {
+  @Test func `dotted keys cause a single error and their values are still validated`() {
     expect(
       "cluster: dev\nrelease: 5.3.1\n«nodes.count»: 1\nnodes.host: k.example\ninstance: {type: m5.large}\ninstance.memory: «lots»\n",
       gives: .error("unknown-key"),
@@ -67,44 +67,44 @@ import Testing
     ("broker: {«instance.type»: m5.large}", "instance.type"), ("broker: {«disk_size»: 100}", "disk_size"),
     ("services: {broker: {}, «heap»: 4g}", "heap"), ("cloud_config: {«key_name»: ops}", "key_name"),
   ])
-  func `a key of the profile among names of other things is told its place`(_ text: String, _ key: String) {
+  func `a profile key among user-defined names gets help on where to move it`(_ text: String, _ key: String) {
     expect(minimal + text + "\n", gives: .error("misplaced-key"))
   }
 
-  @Test func `a property in several levels is shown in one`() {
+  @Test func `a nested broker property gets its dotted name as a suggestion`() {
     expect(minimal + "broker: {log: «{»retention: {hours: 72}}}\n", gives: .error("wrong-type"))
   }
 
-  @Test func `a setting of a service among its variables is told`() {
+  @Test func `a service setting under environment gets a warning`() {
     expect(minimal + "services: {broker: {environment: {«heap»: 4g}}}\n", gives: .warning("misplaced-key"))
   }
 
-  @Test func `a region is that of the zones`() {
+  @Test func `a region key gets help pointing to zones`() {
     expect(minimal + "«region»: us-east-1\n", gives: .error("unknown-key"))
   }
 
-  @Test func `a region that isn't known may be new, or misspelt`() {
+  @Test func `an unknown Region gets a warning`() {
     expect(
       "cluster: dev\nrelease: 5.3.1\nnodes: {count: 1, host: a.example, zones: [us-west-2a, «us-west-3a»]}\n",
       gives: .warning("unknown-region")
     )
   }
 
-  // MARK: Signs of other programs
+  // MARK: Lookalike characters
 
   @Test(arguments: [
     "instance: {type: «“m5.large”»}", "instance: {type: «‘m5.large’»}", "instance: {type: «m5–large»}",
     "instance: {type: «m5.large\u{A0}»}", "instance: {type: «m5.large // small»}",
   ])
-  func `a sign that only looks like YAML's is named`(_ text: String) {
+  func `a lookalike character is pointed out`(_ text: String) {
     expect(minimal + text + "\n", gives: .error("bad-instance-type"))
   }
 
-  @Test func `a typographic quote is a part of a free text, which is told`() {
+  @Test func `a curly quote at the start of an unquoted value gets a warning`() {
     expect(minimal + "instance: {tags: {team: «“data”», note: '“so”'}}\n", gives: .warning("typographic-quotes"))
   }
 
-  @Test func `every synonym is of a key that there is, and is no key itself where it is one`() {
+  @Test func `every synonym resolves to an existing key`() {
     let paths = Set(Schema.paths)
     for (path, words) in Schema.synonymTable {
       #expect(paths.contains(path) || path == "broker.log.retention.hours", "\(path)")
@@ -117,18 +117,18 @@ import Testing
   @Test(arguments: [
     "instance: «m5.large»", "data: {volume: «100GB»}", "data: «/kafka»", "data: «100»", "security: «true»",
   ])
-  func `a value in the place of a mapping is shown in one`(_ text: String) {
+  func `a scalar given for a mapping gets a mapping as a suggestion`(_ text: String) {
     expect(minimal + text + "\n", gives: .error("wrong-type"))
   }
 
-  @Test func `dashes before the keys of a pattern are one mistake`() {
+  @Test func `dashes before the keys of a node pattern cause a single error`() {
     expect(
       "cluster: dev\nrelease: 8.3.0\nnodes:\n- «count»: 3\n- host: kafka-{id}.example\n",
       gives: .error("wrong-type")
     )
   }
 
-  @Test func `several values in the place of a list, and slips in them, are shown as they should be`() {
+  @Test func `comma-separated or misspelled values given for a list get a corrected list`() {
     expect(
       "cluster: dev\nrelease: 8.3.0\nnodes: {count: 1, host: k.example, zones: «'eu-west-1a, eu-west-1b'»}\n"
         + "delivery: «terrafrom»\n",
@@ -137,14 +137,14 @@ import Testing
     )
   }
 
-  @Test func `a shell's way to write the id is shown ours`() {
+  @Test func `a shell variable in a host name gets the placeholder as a suggestion`() {
     expect(
       "cluster: dev\nrelease: 8.3.0\nnodes: {count: 1, host: «'k-${id}.example'»}\n",
       gives: .error("unknown-placeholder")
     )
   }
 
-  @Test func `a region in the place of a zone gets a letter`() {
+  @Test func `a Region given for a zone gets a zone as a suggestion`() {
     expect(
       "cluster: dev\nrelease: 8.3.0\nnodes: {count: 1, host: k.example, zones: [«eu-west-1»]}\n",
       gives: .error("bad-zone")

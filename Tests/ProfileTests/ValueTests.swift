@@ -5,16 +5,16 @@ import TestSupport
 import Testing
 import YAML
 
-/// What good profiles say, and where each value was read.
+/// The values read from valid profiles, and their source locations.
 @Suite struct ValueTests {
-  @Test func `the shortest profile gets every default, none of which has a place`() throws {
+  @Test func `a minimal profile gets every default, without source locations`() throws {
     let profile = try profile(minimal)
     #expect(profile.cluster.value == "dev" && profile.release.value == "5.3.1")
     #expect(profile.listeners.map(\.name.value) == ["PLAINTEXT", "PLAINTEXT_HOST"])
     #expect(profile.listeners.map(\.port.value) == [29092, 9092])
     #expect(profile.listeners.map(\.advertise.value) == [.host, .localhost])
     #expect(profile.listeners.allSatisfy { $0.securityProtocol.value == .plaintext && $0.name.place == nil })
-    // The release says which.
+    // The default services depend on the release.
     #expect(profile.services == nil && profile.clusterID == nil)
     #expect(profile.broker.isEmpty)
     #expect(profile.data.device.value == "/dev/sdf" && profile.data.device.place == nil)
@@ -29,7 +29,7 @@ import YAML
     #expect(profile.cloudConfig.packages.isEmpty && profile.cloudConfig.others.entries.isEmpty)
   }
 
-  @Test func `a pattern of nodes`() throws {
+  @Test func `a node pattern is read`() throws {
     let text = MarkedText(
       """
       cluster: «prod»
@@ -53,12 +53,12 @@ import YAML
     #expect(places + pattern.zones.map(\.place) == text.places)
   }
 
-  @Test func `the first id of a pattern is 1 when it isn't said`() throws {
+  @Test func `first_id defaults to 1`() throws {
     let pattern = try #require(try profile(minimal).nodes.pattern)
     #expect(pattern.firstID.value == 1 && pattern.firstID.place == nil && pattern.zones.isEmpty)
   }
 
-  @Test func `a list of nodes, each with what is its own`() throws {
+  @Test func `a node list is read with each node's settings`() throws {
     let text = MarkedText(
       """
       cluster: prod
@@ -91,7 +91,7 @@ import YAML
     #expect(services.map(\.name.place) == text.places)
   }
 
-  @Test func `services as a mapping of names to settings, or to nothing`() throws {
+  @Test func `services as a mapping of names to optional settings`() throws {
     let text = MarkedText(
       minimal + """
         services:
@@ -122,7 +122,7 @@ import YAML
   @Test(arguments: [
     ("1m", 1), ("512m", 512), ("2g", 2048), ("2G", 2048), ("16777216m", 1 << 24), ("16777216g", 1 << 34),
   ])
-  func `an amount of memory in MiB`(_ text: String, _ memory: Int) throws {
+  func `memory sizes are converted to MiB`(_ text: String, _ memory: Int) throws {
     #expect(try profile(minimal + "instance: {memory: \(text)}\n").instance.memory?.value == memory)
   }
 
@@ -132,7 +132,7 @@ import YAML
     ("local-hostname", .instanceMetadata("local-hostname")), ("public-ipv4", .instanceMetadata("public-ipv4")),
     ("public-hostname", .instanceMetadata("public-hostname")), ("'k-{id}.example'", .name("k-{id}.example")),
   ])
-  func `what a listener advertises`(_ text: String, _ advertise: Profile.Listener.Advertise) throws {
+  func `every form of advertise is read`(_ text: String, _ advertise: Profile.Listener.Advertise) throws {
     let text = MarkedText(minimal + "listeners: [{name: «A», port: «65535», advertise: «\(text)»}]\n")
     let listener = try #require(try profile(text).listeners.first)
     #expect(listener.advertise.value == advertise && listener.name.value == "A" && listener.port.value == 65_535)
@@ -143,13 +143,13 @@ import YAML
     ("PLAINTEXT", SecurityProtocol.plaintext), ("SSL", .ssl), ("SASL_PLAINTEXT", .saslPlaintext),
     ("SASL_SSL", .saslSSL),
   ])
-  func `Kafka's security protocols`(_ name: String, _ securityProtocol: SecurityProtocol) throws {
+  func `every security protocol is read`(_ name: String, _ securityProtocol: SecurityProtocol) throws {
     let text = MarkedText(minimal + "listeners: [{name: A, port: 1, protocol: «\(name)»}]\n")
     let listener = try #require(try profile(text).listeners.first)
     #expect(listener.securityProtocol.value == securityProtocol && [listener.securityProtocol.place] == text.places)
   }
 
-  @Test func `broker properties keep their dots and their text, whatever type it looks like`() throws {
+  @Test func `broker properties keep their dotted names and literal values`() throws {
     let text = MarkedText(
       minimal + """
         broker:
@@ -172,7 +172,7 @@ import YAML
     #expect([properties[0].name.place, properties[0].value.place] == text.places)
   }
 
-  @Test func `the data volume`() throws {
+  @Test func `the data volume settings are read`() throws {
     let text = MarkedText(
       minimal + """
         data:
@@ -196,21 +196,21 @@ import YAML
   }
 
   @Test(arguments: [("0", 0, 0), ("1000", 1000, 1000), ("'1000'", 1000, 1000), ("0:4294967294", 0, 4_294_967_294)])
-  func `an owner of one number is user and group`(_ text: String, _ uid: Int, _ gid: Int) throws {
+  func `a single number sets both the UID and the GID`(_ text: String, _ uid: Int, _ gid: Int) throws {
     #expect(
       try profile(minimal + "data: {owner: \(text)}\n").data.owner.map { [$0.value.uid, $0.value.gid] } == [uid, gid]
     )
   }
 
   @Test(arguments: [(1, 100, 125), (65_536, 256_000, 2_000)])
-  func `the ends of the volume's ranges`(_ size: Int, _ iops: Int, _ throughput: Int) throws {
+  func `the volume's minimum and maximum values are accepted`(_ size: Int, _ iops: Int, _ throughput: Int) throws {
     let volume = try profile(
       minimal + "data: {volume: {size: \(size), iops: \(iops), throughput: \(throughput)}}\n"
     ).data.volume
     #expect([volume.size.value, volume.iops?.value, volume.throughput?.value] == [size, iops, throughput])
   }
 
-  @Test func `where the compose file comes from`() throws {
+  @Test func `the checkout settings are read`() throws {
     let commit = "22c78d174b0974e79910890866965fffd55caa52"
     let checkout = try profile(
       minimal + "checkout: {repository: 'https://git.example/a', ref: main, directory: a/b, commit: \(commit)}\n"
@@ -220,12 +220,12 @@ import YAML
   }
 
   @Test(arguments: OperatingSystem.allCases)
-  func `every operating system by its name`(_ system: OperatingSystem) throws {
+  func `every operating system name is accepted`(_ system: OperatingSystem) throws {
     let profile = try profile(minimal + "instance: {operating_system: \(system.rawValue)}\n")
     #expect(profile.instance.operatingSystem.value == system)
   }
 
-  @Test func `the operator's own cloud-config stays as it was written`() throws {
+  @Test func `custom cloud-config is preserved as written`() throws {
     let config = try profile(
       minimal + """
         cloud_config:
@@ -246,7 +246,7 @@ import YAML
     #expect(config.others.entries.map(\.key) == ["write_files", "runcmd", "users", "timezone"])
   }
 
-  @Test func `an alias and a merge key stand for what they name`() throws {
+  @Test func `aliases and merge keys are expanded`() throws {
     let profile = try profile(
       """
       cluster: &name prod
