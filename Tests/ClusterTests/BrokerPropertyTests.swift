@@ -61,17 +61,19 @@ import Testing
   @Test(arguments: [
     ("auto.leader.rebalance.enable", "1", "`true` or `false`"),
     ("auto.leader.rebalance.enable", "'TRUE'", "`true` or `false`"),
-    ("num.io.threads", "a", "a whole number of 32 bits"), ("num.io.threads", "2147483648", "a whole number of 32 bits"),
-    ("num.io.threads", "-2147483649", "a whole number of 32 bits"),
-    ("num.io.threads", "1.0", "a whole number of 32 bits"),
-    ("num.io.threads", "0x10", "a whole number of 32 bits"), ("num.io.threads", "''", "a whole number of 32 bits"),
-    ("num.io.threads", "' 8'", "a whole number of 32 bits"),
-    ("log.retention.ms", "9223372036854775808", "a whole number of 64 bits"),
+    ("num.io.threads", "a", "a 32-bit integer"), ("num.io.threads", "2147483648", "a 32-bit integer"),
+    ("num.io.threads", "-2147483649", "a 32-bit integer"),
+    ("num.io.threads", "1.0", "a 32-bit integer"),
+    ("num.io.threads", "0x10", "a 32-bit integer"), ("num.io.threads", "''", "a 32-bit integer"),
+    ("num.io.threads", "' 8'", "a 32-bit integer"),
+    ("log.retention.ms", "9223372036854775808", "a 64-bit integer"),
     ("log.cleaner.min.cleanable.ratio", "half", "a number"), ("log.cleaner.min.cleanable.ratio", "inf", "a number"),
     ("log.cleaner.min.cleanable.ratio", "nan", "a number"), ("log.cleaner.min.cleanable.ratio", "0x1p-1", "a number"),
   ])
   func `a value of the wrong type is rejected`(_ name: String, _ value: String, _ type: String) {
-    expect(profile(nodes: 1, "broker: {\(name): «\(value)»}"), gives: .error("property-type"))
+    let text = profile(nodes: 1, "broker: {\(name): «\(value)»}")
+    expect(text, gives: .error("property-type"))
+    #expect(resolve(MarkedText(text).source).findings.first?.description.contains("Kafka requires \(type)") == true)
   }
 
   @Test(arguments: [

@@ -4,7 +4,7 @@ import Testing
 /// Values that Kafka or an image would reject only at startup.
 @Suite struct PropertyRuleTests {
   private func refused(_ release: String, _ name: String, _ value: String) {
-    let quorum = release < "7.4" ? "zooquorum" : "controller"
+    let quorum = release < "7.4" ? "zookeeper" : "controller"
     let mode = release < "8" ? "services: [\(quorum), broker]\n" : ""
     expect(
       profile(nodes: 3, release: release, "\(mode)broker: {\(name): «'\(value)'»}"),
