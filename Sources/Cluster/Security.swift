@@ -165,18 +165,22 @@ extension Cluster {
 
   /// The kafka-acls arguments for a principal.
   ///
-  /// If a wildcard or prefix would allow changes to Schema Registry's topic, a deny ACL is added for that topic.
+  /// If a wildcard or prefix would allow changing Schema Registry's topic or joining its group, a deny ACL is added.
+  /// A client in that group would disrupt Schema Registry's leader election.
   private func arguments(for principal: String, _ acls: [ACL]) -> [String] {
     let all = ACL.arguments(for: principal, acls)
     guard let keeper = Service.all.first(where: { $0.ownTopic != nil }), let topic = keeper.ownTopic,
       let registry = placement(of: keeper)
     else { return all }
-    let schemas = ACL(.topic, [.alterConfigs, .delete, .write], on: topic).named(as: registry)
-    let writesThem = acls.contains { acl in
-      acl.resource == .topic && (acl.name == "*" || acl.isPrefix && schemas.name.begins(with: acl.name))
-        && acl.operations.contains { $0 == .all || schemas.operations.contains($0) }
+    let groups = keeper.acls(self).filter { $0.resource == .group }.map { ACL(.group, [.read], on: $0.name) }
+    let reserved = ([ACL(.topic, [.alterConfigs, .delete, .write], on: topic)] + groups).map { $0.named(as: registry) }
+    let denied = reserved.filter { reserved in
+      acls.contains { acl in
+        acl.resource == reserved.resource && (acl.name == "*" || acl.isPrefix && reserved.name.begins(with: acl.name))
+          && acl.operations.contains { $0 == .all || reserved.operations.contains($0) }
+      }
     }
-    return writesThem ? all + ACL.arguments(for: principal, [schemas], areDenied: true) : all
+    return all + ACL.arguments(for: principal, denied, areDenied: true)
   }
 }
 

@@ -230,6 +230,25 @@ import Testing
     #expect(acls[1].contains("--topic shop-schemas --group shop"))
   }
 
+  @Test func `a wildcard or prefix ACL does not let a user join Schema Registry's group`() throws {
+    func denied(_ security: String, _ environment: String = "") throws -> [String] {
+      let services = "services: {broker: , schema-registry: {environment: {\(environment)}}}"
+      return try cluster(profile(security, services)).acls.filter { $0.hasPrefix("--deny-principal ") }
+    }
+    #expect(
+      try denied("{}").filter { $0.contains("--group") } == [
+        "--deny-principal User:client --operation Read --group schema-registry"
+      ]
+    )
+    let users = "{users: {a: [{group: shop-, prefix: true}], b: [{group: shop-registry}], c: [{group: other}]}}"
+    #expect(try denied(users).isEmpty)
+    #expect(
+      try denied(users, "SCHEMA_REGISTRY_SCHEMA_REGISTRY_GROUP_ID: shop-registry") == [
+        "--deny-principal User:a --operation Read --group shop-registry"
+      ]
+    )
+  }
+
   @Test func `writers on old releases get the IdempotentWrite ACL`() throws {
     let users = "{users: {a: [{topic: a}], b: [{topic: a, operations: [Read]}]}}"
     let acls = try cluster(profile(release: "5.5.0", users, "services: [zookeeper, broker]")).acls
