@@ -4,9 +4,9 @@ import Catalog
 import Cluster
 import YAML
 
-/// What may be wrong with an upstream file although the edit goes through.
+/// Checks for problems in an upstream file that don't prevent editing it.
 extension ComposeFile {
-  /// A port of the instance can be published once, and is open to others where the program lets them in.
+  /// Reports host ports that are published twice, or on an address that the generated security groups don't cover.
   static func checkPorts(_ services: Mapping, _ diagnostics: inout Diagnostics) {
     var owners = PortOwners()
     if let ssh = PortMapping("22:22") { _ = owners.add(ssh, of: "sshd", at: nil) }
@@ -22,7 +22,8 @@ extension ComposeFile {
             ? "service `\(entry.key)` publishes port \(number) twice"
             : "services `\(owner.service)` and `\(entry.key)` both publish port \(number)",
           at: item.mark ?? owner.mark,
-          help: "choose another port, or leave one of them out of the compose file or of `services`"
+          help: "choose another port, or remove one of the services from the compose file "
+            + "or from `services` in the profile"
         )
       }
     }
@@ -37,21 +38,24 @@ extension ComposeFile {
     guard let address = port.address, !port.isLocal else { return }
     diagnostics.warning(
       .openPort,
-      "service `\(service)` publishes port \(port.published ?? port.target) on \(quoted(address)), and no security group that "
-        + "this program makes lets anyone in there",
+      "service `\(service)` publishes port \(port.published ?? port.target) on \(quoted(address)), but the generated "
+        + "security groups don't allow traffic to that port",
       at: mark,
-      help: "without the address the port is the instance's own; with it, let in who needs it yourself"
+      help: "remove the address to bind the port to localhost, or add your own security group rule for it"
     )
   }
 
-  /// What a file publishes without an address, such as the samples' port of JMX, is the instance's own: what the profile
-  /// doesn't ask for is open to nobody else.
-  static func narrowPorts(of service: inout Mapping) {
+  /// Binds ports that have no address, such as the JMX port in Confluent's samples, to localhost.
+  ///
+  /// Only ports that the profile asks for are reachable from other hosts.
+  static func bindPortsToLocalhost(of service: inout Mapping) {
     guard let ports = service["ports"], let items = ports.sequence else { return }
-    service["ports"] = ports.holding(.sequence(items.map { PortMapping($0)?.narrowed ?? $0 }))
+    service["ports"] = ports.holding(.sequence(items.map { PortMapping($0)?.boundToLocalhost ?? $0 }))
   }
 
-  /// A relative path begins in the checkout's folder, and Docker makes an empty directory of what isn't there.
+  /// Reports relative paths that may not exist on the node.
+  ///
+  /// They are resolved against the checkout directory, and Docker mounts an empty directory in place of a missing path.
   static func checkPaths(
     of entry: Mapping.Entry,
     of file: Mapping,
@@ -66,7 +70,7 @@ extension ComposeFile {
     let volumes = (service?["volumes"]?.sequence ?? []).map { $0.mapping?["source"] ?? $0 }
     let files = (service?["env_file"].map { $0.sequence ?? [$0] } ?? [])
       .filter { $0.mapping?["required"]?.scalar?.type != .boolean(false) }.map { $0.mapping?["path"] ?? $0 }
-    // A URL has a colon, and is none of a folder.
+    // A build context with a colon is a URL, not a directory.
     let builds = [service?["build"].map { $0.mapping?["context"] ?? $0 }].compactMap(\.self)
       .filter { $0.scalar.map { !$0.text.includes(":") } ?? false }
     let contents = ["secrets", "configs"].flatMap { key in
@@ -78,25 +82,25 @@ extension ComposeFile {
     let relative =
       volumes.filter { $0.scalar?.text.begins(with: ".") ?? false }.map { ($0, false) }
       + files.filter(isRelative).map { ($0, true) } + (builds + contents).filter(isRelative).map { ($0, false) }
-    for (path, isNeededByAll) in relative {
+    for (path, blocksAllServices) in relative {
       let name = String((path.scalar?.text ?? "").before(":"))
       if name == ".env" || name == "./.env" {
         diagnostics.error(
           .nodesSecrets,
-          "`.env` on a node has the node's own passwords, and service `\(entry.key)` would get them",
+          "service `\(entry.key)` would read `.env`, which contains the node's passwords",
           at: path.mark,
-          help: "write its variables into `environment`, or give the path of another file on the node"
+          help: "move the variables to `environment`, or give the path of another file on the node"
         )
         continue
       }
       let message =
-        "service `\(entry.key)` needs \(quoted(name)), which isn't known to be in the checkout's folder "
-        + "`\(checkout.directory)`"
-      let help = "give its path on the node, or the repository that has it under `checkout`"
-      if isNeededByAll {
+        "service `\(entry.key)` needs \(quoted(name)), "
+        + "which may not exist in the checkout directory `\(checkout.directory)`"
+      let help = "use an absolute path on the node, or set `checkout` to the repository that contains it"
+      if blocksAllServices {
         diagnostics.error(
           .relativePath,
-          "\(message), and without it compose starts nothing at all",
+          "\(message); without it, Docker Compose starts none of the services",
           at: path.mark,
           help: help
         )
@@ -106,7 +110,9 @@ extension ComposeFile {
     }
   }
 
-  /// Compose takes a variable without a value from the shell of whoever calls it, and on a node that has none.
+  /// Reports variables without a value.
+  ///
+  /// Compose takes those from the calling shell, where they are unset on a node.
   static func checkPassedVariables(of service: Mapping.Entry, known: [String], _ diagnostics: inout Diagnostics) {
     for variable in service.value.mapping?["environment"]?.mapping?.entries ?? [] {
       guard variable.value.scalar?.type == .null, let mark = variable.keyMark ?? variable.value.mark,
@@ -114,14 +120,16 @@ extension ComposeFile {
       else { continue }
       diagnostics.error(
         .unsetVariable,
-        "variable `\(variable.key)` has no value on the node",
+        "variable `\(variable.key)` is not set on the node",
         at: mark,
-        help: "write the value into the file, or remove the variable"
+        help: "give the variable a value in the compose file, or remove it"
       )
     }
   }
 
-  /// Compose puts nothing in the place of a variable that has no value, and says so only on the node.
+  /// Reports references to unset variables.
+  ///
+  /// Compose substitutes an empty string, and its warning only appears on the node.
   static func checkVariables(in node: Node, known: [String], _ diagnostics: inout Diagnostics) {
     switch node.content {
     case .mapping(let mapping):
@@ -129,15 +137,16 @@ extension ComposeFile {
     case .sequence(let items):
       for item in items { checkVariables(in: item, known: known, &diagnostics) }
     case .scalar(let scalar):
-      // What has no mark is the program's own.
+      // Values without a source location were generated by this program.
       guard let mark = node.mark else { return }
       for name in unsetVariables(in: scalar.text) where !known.contains(name) {
         diagnostics.error(
           .unsetVariable,
-          "variable `\(name)` has no value on the node",
+          "variable `\(name)` is not set on the node",
           at: mark,
           help:
-            "write the value into the file, or one to fall back on, such as `${\(name):-value}`; `$$` is a dollar"
+            "write the value in the compose file, or add a default such as `${\(name):-value}`; "
+            + "for a literal dollar sign, write `$$`"
         )
       }
     }

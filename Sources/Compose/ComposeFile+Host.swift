@@ -5,9 +5,11 @@ import Services
 import Text
 import YAML
 
-/// What a file says that held on the host that it was written for, and is otherwise on the nodes of a cluster.
+/// Checks for settings that work on the single host that a compose file was written for, but not on a cluster's nodes.
 extension ComposeFile {
-  /// A container's name is its own on a host, as the boot steps and the README call those of the cluster.
+  /// Reports duplicate container names.
+  ///
+  /// Names must be unique on a host, and the boot steps and the README rely on those of the cluster's services.
   static func checkContainerNames(_ services: Mapping, _ diagnostics: inout Diagnostics) {
     var owners: [String: Mapping.Entry] = [:]
     for entry in services.entries {
@@ -23,7 +25,7 @@ extension ComposeFile {
     }
   }
 
-  /// The kernel ends a process that takes more than its container may have.
+  /// Warns if the heap exceeds the container's memory limit, because the kernel would kill the process.
   static func checkMemory(
     of service: Mapping,
     _ placed: PlacedService,
@@ -36,14 +38,15 @@ extension ComposeFile {
       let name = placed.facts.service.name
       diagnostics.warning(
         .memoryLimit,
-        "container `\(name)` may have \(quoted(limit.scalar?.text ?? "")) of memory, and its heap alone grows to \(heap) MiB",
+        "container `\(name)` has a memory limit of \(quoted(limit.scalar?.text ?? "")), "
+          + "which is less than its \(heap) MiB heap",
         at: limit.mark,
-        help: "raise the limit or remove it, or set `services.\(name).heap` in the profile"
+        help: "raise or remove the limit, or lower `services.\(name).heap` in the profile"
       )
     }
   }
 
-  /// What holds the data of the cluster's services isn't written by others, nor are a secured cluster's keys read without a word.
+  /// Rejects writable mounts of the cluster's data, and warns about mounts that expose a secured cluster's keys.
   static func checkSources(of service: Mapping.Entry, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
     let mount = cluster.data.mount.value
     let folders = cluster.services.flatMap(\.facts.volumes).map(\.directory)
@@ -56,16 +59,17 @@ extension ComposeFile {
       } else if isAbove || folder.begins(with: ".") || folders.contains(String(folder)) {
         diagnostics.error(
           .dataMountedForWriting,
-          "service `\(service.key)` could write to \(quoted(source)), where the broker's data are",
+          "service `\(service.key)` has write access to \(quoted(source)), which contains the broker's data",
           at: item.mark,
-          help: "add `:ro`, or give it a folder of its own, such as `\(mount)/\(service.key)-data`"
+          help: "add `:ro`, or give the service its own directory, such as `\(mount)/\(service.key)-data`"
         )
       }
     }
   }
 
-  /// In a secured cluster, what isn't of it has neither a user nor the instance's role, unless somebody gives it these.
-  static func checkStranger(_ service: Mapping.Entry, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
+  /// Warns if a third-party service in a secured cluster can reach the instance role, or connects to Kafka without
+  /// credentials.
+  static func checkThirdPartyAccess(_ service: Mapping.Entry, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
     guard let settings = service.value.mapping, let security = cluster.security else { return }
     if let network = settings["network_mode"], network.scalar?.text == "host", security.parameter != nil,
       cluster.placement(ofName: service.key) == nil
@@ -74,7 +78,7 @@ extension ComposeFile {
     }
     if security.plaintext != nil { return }
     let client = cluster.clientListeners.first { $0.securityProtocol.value.hasKeys } ?? cluster.interBrokerListener
-    // Those that brokers in plain text would have are meant too.
+    // Include the default plaintext ports, which the compose file probably still uses.
     let ports = Set(cluster.listeners.map(\.port.value) + [9092, 29092]).subtracting([client.port.value])
     let brokers = Set([Service.broker.name] + cluster.nodes.map(\.host))
     let texts = ["environment", "command", "entrypoint"].flatMap { key -> [Node] in
@@ -82,7 +86,7 @@ extension ComposeFile {
       return value.mapping?.entries.map(\.value) ?? value.sequence ?? [value]
     }
     let asking = texts.first { text in
-      let words = text.scalar?.text.utf8.split { !HostReferences.isOfName($0) && $0 != UInt8(ascii: ":") } ?? []
+      let words = text.scalar?.text.utf8.split { !HostReferences.isHostNameByte($0) && $0 != UInt8(ascii: ":") } ?? []
       return words.contains { word in
         let parts = String(Substring(word)).split(at: ":")
         return parts.count == 2 && brokers.contains(String(parts[0])) && Int(parts[1]).map(ports.contains) == true
@@ -91,14 +95,14 @@ extension ComposeFile {
     guard let asking else { return }
     diagnostics.warning(
       .strangerAsks,
-      "service `\(service.key)` asks the brokers, which let nobody in without a user",
+      "service `\(service.key)` connects to the brokers without credentials, but they require authentication",
       at: asking.mark ?? service.keyMark,
-      help: "send it to `\(Service.broker.name):\(client.port.value)` with a user of `security.users`, and mount "
-        + "\(cluster.data.mount.value)/\(Certificate.directory)/ca.pem for it"
+      help: "connect it to `\(Service.broker.name):\(client.port.value)` as a user from `security.users`, and mount "
+        + "\(cluster.data.mount.value)/\(Certificate.directory)/ca.pem in its container"
     )
   }
 
-  /// A service loses the variables that name services that the cluster doesn't have.
+  /// Reports variables that were removed because they refer to services that the node doesn't run.
   static func reportDropped(
     _ variables: [Mapping.Entry],
     of entry: Mapping.Entry,
@@ -107,14 +111,17 @@ extension ComposeFile {
     for variable in variables where variable.keyMark ?? variable.value.mark != nil {
       diagnostics.warning(
         .droppedVariable,
-        "`\(variable.key)` of service `\(entry.key)` names a service that the node doesn't run, and is left out",
+        "`\(variable.key)` is removed from service `\(entry.key)` "
+          + "because it refers to a service that the node doesn't run",
         at: variable.keyMark ?? variable.value.mark,
-        help: "ask for that one under `services` in the profile, or give the variable another value"
+        help: "add the missing service to `services` in the profile, or change the variable"
       )
     }
   }
 
-  /// A command and a configuration of several lines stay as they are, whomever they ask.
+  /// Reports commands and multi-line variables that refer to a removed service.
+  ///
+  /// They are kept unchanged.
   static func reportCommands(
     of entry: Mapping.Entry,
     naming gone: Set<String>,
@@ -127,51 +134,54 @@ extension ComposeFile {
     guard let (what, text) = texts.first(where: { names(gone, in: $0.1.scalar?.text ?? "") }) else { return }
     diagnostics.warning(
       .goneHost,
-      "\(what) of service `\(entry.key)` asks a service that the node doesn't run",
+      "\(what) of service `\(entry.key)` refers to a service that the node doesn't run",
       at: text.mark ?? entry.keyMark,
-      help: "ask for that one under `services` in the profile, or change \(what)"
+      help: "add the missing service to `services` in the profile, or change \(what)"
     )
   }
 
-  /// A topic that a command makes with one copy is gone with its broker, whatever the brokers do by default.
-  static func reportSingleCopies(_ entry: Mapping.Entry, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
+  /// Warns about commands that create a topic with one replica.
+  ///
+  /// That overrides the brokers' default, and the topic would be lost with its broker.
+  static func reportSingleReplicaTopics(_ entry: Mapping.Entry, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
     if cluster.nodes.count == 1 { return }
     let service = entry.value.mapping ?? Mapping()
-    let command = withFallbacks(ServiceRecognition.command(of: service))
-    let makesOne = command.split(at: "--replication-factor").dropFirst().contains { rest in
+    let command = resolvingDefaults(ServiceRecognition.command(of: service))
+    let hasOneReplica = command.split(at: "--replication-factor").dropFirst().contains { rest in
       rest.utf8.drop { " =\"'".utf8.contains($0) }.prefix(while: \.isDigit).elementsEqual("1".utf8)
     }
-    if !makesOne { return }
+    if !hasOneReplica { return }
     diagnostics.warning(
       .topicOfOneCopy,
-      "the command of service `\(entry.key)` makes a topic with one copy, and the cluster has \(cluster.nodes.count) brokers",
+      "service `\(entry.key)` creates a topic with replication factor 1, "
+        + "but the cluster has \(cluster.nodes.count) brokers",
       at: (service.entry("command") ?? service.entry("entrypoint"))?.keyMark ?? entry.keyMark,
-      help: "write `--replication-factor \(min(3, cluster.nodes.count))`"
+      help: "use `--replication-factor \(min(3, cluster.nodes.count))`"
     )
   }
 
-  /// What isn't Kafka's runs on every node.
+  /// Reports that a third-party service runs on every node, or on none if it has `profiles`.
   static func reportOnEveryNode(_ entry: Mapping.Entry, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
     if let profiles = entry.value.mapping?.entry("profiles"), profiles.value.sequence?.isEmpty == false {
       diagnostics.warning(
         .serviceLeftOut,
-        "the nodes don't run `\(entry.key)` of the compose file, since it has `profiles`",
+        "service `\(entry.key)` in the compose file will not run on the nodes, because it sets `profiles`",
         at: profiles.keyMark,
-        help: "remove `profiles`, if it should run"
+        help: "to run the service, remove its `profiles` key"
       )
       return
     }
-    // A job of Kafka's own tools ends when it is done.
+    // Jobs that run Kafka's command-line tools exit when they finish.
     if cluster.nodes.count == 1 || isJob(entry) { return }
     diagnostics.note(
       .onEveryNode,
-      "service `\(entry.key)` runs on each of the \(cluster.nodes.count) nodes, by itself",
+      "a separate instance of service `\(entry.key)` will run on each of the \(cluster.nodes.count) nodes",
       at: entry.keyMark,
-      help: "for a single one, move it to `services` in the profile, with `on`"
+      help: "to run only one, move the service to `services` in the profile and choose its node with `on`"
     )
   }
 
-  /// Whether a service does something once with the tools of Kafka's images.
+  /// Whether a service is a one-off job that runs Kafka's command-line tools.
   private static func isJob(_ entry: Mapping.Entry) -> Bool {
     let service = entry.value.mapping ?? Mapping()
     return ["kafka-topics", "kafka-configs", "kafka-acls"].contains {

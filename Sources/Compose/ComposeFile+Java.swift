@@ -6,14 +6,14 @@ import Text
 import YAML
 
 extension ComposeFile {
-  /// Reports options with which the release's Java ends before it has started anything.
+  /// Reports JVM options that prevent the release's Java version from starting.
   static func checkJava(
     of written: Mapping.Entry,
     _ placed: PlacedService,
     in release: Release,
     _ diagnostics: inout Diagnostics
   ) {
-    // Others have a Java of their own.
+    // Other vendors' images ship their own Java version.
     guard placed.facts.image.begins(with: "confluentinc/") else { return }
     let settings = placed.environment.map { (name: $0.name.value, text: $0.value.value, mark: $0.value.mark) }
     let others = variables(of: written.value.mapping ?? Mapping()).entries.filter { variable in
@@ -24,10 +24,10 @@ extension ComposeFile {
       guard let (option, help) = release.refusedJavaOption(in: text) else { continue }
       diagnostics.error(
         .javaOption,
-        "`\(name)` of service `\(placed.facts.service.name)` has \(quoted(option)), with which Java \(release.java) of release "
-          + "\(release.version) doesn't start",
+        "`\(name)` of service `\(placed.facts.service.name)` contains \(quoted(option)), which prevents Java "
+          + "\(release.java) (release \(release.version)) from starting",
         at: mark,
-        help: help ?? "remove it"
+        help: help ?? "remove the option"
       )
     }
   }

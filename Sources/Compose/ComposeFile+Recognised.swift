@@ -6,19 +6,21 @@ import Text
 package import YAML
 
 extension ComposeFile {
-  /// Makes of somebody's compose file one that calls Kafka's services as the cluster does, with one of each: several
-  /// brokers on one host are the one broker of every node.
+  /// Renames the Kafka services in a user's compose file to the cluster's names, and merges duplicates into one
+  /// service.
   ///
-  /// A service is known by its image or its variables (`ServiceRecognition`). What names another one follows: keys such
-  /// as `depends_on`, and hosts with their ports in the environment and in commands. A file that calls all as
-  /// cp-all-in-one does comes back as it is. What can't be known is reported at its line; nil where that hides what the
-  /// services are.
+  /// For example, several brokers on one host become the single broker that each node runs.
+  ///
+  /// Services are identified by their image or variables (`ServiceRecognition`). References to them are updated too:
+  /// keys such as `depends_on`, and hosts and ports in the environment and in commands. A file that uses the
+  /// cp-all-in-one names is returned unchanged. Anything ambiguous is reported at its line. Returns nil if the services
+  /// can't be identified.
   package static func recognised(_ file: Node, in cluster: Cluster, into diagnostics: inout Diagnostics) -> Node? {
-    let base = withFallbacks(in: file)
+    let base = resolvingDefaults(in: file)
     guard var file = base.mapping, let services = file["services"]?.mapping else { return base }
-    if isSpread(file, services, &diagnostics) { return nil }
+    if reportIncludesAndExtends(file, services, &diagnostics) { return nil }
     guard let groups = groups(of: services, in: cluster, &diagnostics) else { return nil }
-    let hosts = Set(services.entries.flatMap(names(of:)) + namesOfHostItself)
+    let hosts = Set(services.entries.flatMap(names(of:)) + localHostNames)
     var references = HostReferences(hosts: [:])
     for group in groups {
       let ports = group.ports(in: cluster)
@@ -41,11 +43,11 @@ extension ComposeFile {
         continue
       }
       let name = group?.service.name ?? entry.key
-      var followed = references.followed(in: service, of: name)
+      var rewritten = references.rewriting(in: service, of: name)
       if let group {
         group.reportDifferences(references, in: cluster, &diagnostics)
         group.reportPublishedPorts(besides: hosts, in: cluster, &diagnostics)
-        group.adopt(&followed, in: cluster, &diagnostics)
+        group.adopt(&rewritten, in: cluster, &diagnostics)
       } else if let broker = groups.first(where: { $0.service == .broker && $0.isRenamed }) {
         reportFiles(of: entry, naming: broker.first.key, references, &diagnostics)
       }
@@ -53,19 +55,19 @@ extension ComposeFile {
         .init(
           key: name,
           keyMark: entry.keyMark,
-          value: entry.value.holding(.mapping(followed))
+          value: entry.value.holding(.mapping(rewritten))
         )
       )
     }
     file["services"] = Node(.mapping(edited), mark: file["services"]?.mark)
-    // Some have their `content` here.
+    // A config can have inline `content` that mentions hosts.
     file["configs"] = file["configs"].map(references.texts(in:))
-    // What was for its own anchors alone: aliases are copies already, and what they say has other names now.
+    // Extension fields only hold anchors. Their aliases are already expanded, and the fields still use the old names.
     if groups.contains(where: \.isRenamed) { file.entries.removeAll { $0.key.begins(with: "x-") } }
     return base.holding(.mapping(file))
   }
 
-  /// What a service reads from files of its own keeps the names of the compose file.
+  /// Notes that a service's own configuration files still use the broker's old name.
   private static func reportFiles(
     of entry: Mapping.Entry,
     naming broker: String,
@@ -84,33 +86,36 @@ extension ComposeFile {
       port.map { ("\(broker):\($0)", "\(target.service):\(target.ports[$0] ?? $0)") } ?? (broker, target.service)
     diagnostics.note(
       .nameInFiles,
-      "service `\(entry.key)` reads a file of its own, in which `\(old)` has to be `\(new)`",
+      "service `\(entry.key)` reads its own configuration file; replace any `\(old)` in that file with `\(new)`",
       at: file.mark ?? entry.keyMark
     )
   }
 
-  /// Reports what comes from other files, or from services that have other names on a node.
-  private static func isSpread(_ file: Mapping, _ services: Mapping, _ diagnostics: inout Diagnostics) -> Bool {
-    let include = file.entry("include").map { ("the services that `include` brings aren't", $0.keyMark) }
+  /// Reports `include` and `extends`, which refer to other files or to services that are renamed on a node.
+  private static func reportIncludesAndExtends(_ file: Mapping, _ services: Mapping, _ diagnostics: inout Diagnostics)
+    -> Bool
+  {
+    let include = file.entry("include").map { ("`include` is not supported", $0.keyMark) }
     let extending = services.entries.compactMap { entry in
       entry.value.mapping?.entry("extends").map {
-        ("what service `\(entry.key)` takes over by `extends` isn't", $0.keyMark)
+        ("`extends` in service `\(entry.key)` is not supported", $0.keyMark)
       }
     }
-    let spread = [include].compactMap(\.self) + extending
-    for (what, mark) in spread {
+    let unsupported = [include].compactMap(\.self) + extending
+    for (what, mark) in unsupported {
       diagnostics.error(
         .spreadComposeFile,
-        "\(what) known here",
+        what,
         at: mark,
-        help: "give what `docker compose config --no-path-resolution` prints"
+        help: "use the output of `docker compose config --no-path-resolution` as the compose file"
       )
     }
-    return !spread.isEmpty
+    return !unsupported.isEmpty
   }
 
-  /// The services of the file by what they are, in the order of the first of each; nil where one of another program has a
-  /// service's name.
+  /// Groups the file's services by kind, in order of first appearance.
+  ///
+  /// Returns nil if an unrelated service has a reserved name, or if the brokers belong to different clusters.
   private static func groups(
     of services: Mapping,
     in cluster: Cluster,
@@ -120,7 +125,7 @@ extension ComposeFile {
     var groups: [RecognisedService] = []
     for entry in services.entries where !isDropped(entry, cluster.release) {
       guard let service = Service.named(entry.key) ?? recognition.service(entry.value) else { continue }
-      let entry = inOwnWords(entry, of: service, &diagnostics)
+      let entry = translatingVariables(entry, of: service, &diagnostics)
       if let index = groups.firstIndex(where: { $0.service == service }) {
         groups[index].entries.append(entry)
       } else {
@@ -128,42 +133,49 @@ extension ComposeFile {
       }
     }
     for group in groups where group.count > 1 {
-      if group.isRenamed, let stranger = group.entries.first(where: { recognition.isOther($0.value) }) {
-        let own = group.entries.first { !$0.key.isSame(as: stranger.key) }
+      if group.isRenamed, let outsider = group.entries.first(where: { recognition.isOther($0.value) }) {
+        let own = group.entries.first { !$0.key.isSame(as: outsider.key) }
         diagnostics.error(
           .otherServiceOfName,
-          "service `\(stranger.key)` would have the name of the nodes' own `\(group.service.name)`, and runs something else",
-          at: stranger.keyMark,
-          help: "rename it",
-          notes: own.map { [Diagnostic.Note("that is `\($0.key)` here", at: $0.keyMark)] } ?? []
+          "service `\(outsider.key)` runs an unrelated image, "
+            + "but the nodes reserve that name for their own `\(group.service.name)` service",
+          at: outsider.keyMark,
+          help: "rename the service",
+          notes: own.map { [Diagnostic.Note("`\($0.key)` will be renamed to `\(group.service.name)`", at: $0.keyMark)] }
+            ?? []
         )
         return nil
       }
-      if group.service == .broker, let stranger = ofOtherCluster(in: group, beside: groups) {
+      if group.service == .broker, let outsider = brokerOfOtherCluster(in: group, beside: groups) {
         diagnostics.error(
           .severalClusters,
-          "brokers `\(group.first.key)` and `\(stranger.key)` belong to two clusters, and would become one",
-          at: stranger.keyMark,
-          help: "give a file with one of them",
-          notes: [Diagnostic.Note("the other is here", at: group.first.keyMark)]
+          "brokers `\(group.first.key)` and `\(outsider.key)` belong to different clusters, "
+            + "but a profile describes only one",
+          at: outsider.keyMark,
+          help: "use a compose file that contains only one of the clusters",
+          notes: [Diagnostic.Note("the other broker is defined here", at: group.first.keyMark)]
         )
         return nil
       }
       if group.service == .broker, group.count != cluster.nodes.count {
         diagnostics.warning(
           .otherNumberOfBrokers,
-          "the compose file has \(group.count) brokers, and the cluster has \(cluster.nodes.count), one on each node",
+          "the compose file has \(group.count) brokers, "
+            + "but the cluster will have \(cluster.nodes.count) (one per node)",
           at: (group.others.first ?? group.first).keyMark,
-          help: "`nodes` in the profile says how many there are"
+          help: "set the number of brokers with `nodes` in the profile"
         )
       }
     }
     return groups
   }
 
-  /// The first broker whose metadata are kept by none of the services that keep the others'; nil where some are kept elsewhere,
-  /// since nothing tells then what belongs together.
-  private static func ofOtherCluster(in brokers: RecognisedService, beside all: [RecognisedService]) -> Mapping.Entry? {
+  /// Finds a broker that shares no ZooKeeper server or controller with the first broker.
+  ///
+  /// A broker that uses a server outside the file is skipped, because its cluster can't be determined.
+  private static func brokerOfOtherCluster(in brokers: RecognisedService, beside all: [RecognisedService]) -> Mapping
+    .Entry?
+  {
     let names = [
       "KAFKA_CONTROLLER_QUORUM_VOTERS", "KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS", "KAFKA_ZOOKEEPER_CONNECT",
     ]
@@ -171,28 +183,30 @@ extension ComposeFile {
     let owners = Dictionary(entries.flatMap { entry in Self.names(of: entry).map { ($0, entry.key) } }) { first, _ in
       first
     }
-    /// The keepers with the path that several clusters of one ensemble have.
-    func keepers(of entry: Mapping.Entry) -> Set<String>? {
+    /// The broker's metadata servers, each with the chroot path that distinguishes clusters on one ensemble.
+    func metadataServers(of entry: Mapping.Entry) -> Set<String>? {
       let variables = variables(of: entry.value.mapping ?? Mapping())
       let text = names.lazy.compactMap { variables[$0]?.scalar?.text }.first ?? ""
       let path = text.rest(after: text.before("/")) ?? ""
       let hosts = text.before("/").split(at: ",").map { String(($0.split(at: "@").last ?? "").before(":")) }
-      // Services in the host's own network share its `localhost`.
+      // Services that use host networking share one `localhost`.
       let isOnHost = entry.value.mapping?["network_mode"]?.scalar?.text == "host"
-      let keepers = hosts.compactMap { host in host == "localhost" ? (isOnHost ? host : entry.key) : owners[host] }
-      return keepers.count == hosts.count && !hosts.isEmpty ? Set(keepers.map { "\($0)\(path)" }) : nil
+      let metadataServers = hosts.compactMap { host in
+        host == "localhost" ? (isOnHost ? host : entry.key) : owners[host]
+      }
+      return metadataServers.count == hosts.count && !hosts.isEmpty ? Set(metadataServers.map { "\($0)\(path)" }) : nil
     }
-    // Each broker may ask another server of one ensemble.
+    // Brokers of one cluster may each connect to a different server of the same ensemble.
     let servers = all.first { $0.service == .zookeeper }?.entries ?? []
     if servers.contains(where: { variables(of: $0.value.mapping ?? Mapping())["ZOOKEEPER_SERVERS"] != nil }) {
       return nil
     }
-    guard let first = keepers(of: brokers.first) else { return nil }
-    return brokers.others.first { keepers(of: $0).map(first.isDisjoint) ?? false }
+    guard let first = metadataServers(of: brokers.first) else { return nil }
+    return brokers.others.first { metadataServers(of: $0).map(first.isDisjoint) ?? false }
   }
 
-  /// An entry with its variables as the service's own image calls them.
-  private static func inOwnWords(
+  /// Translates a service's variables to the names that the nodes' image reads.
+  private static func translatingVariables(
     _ entry: Mapping.Entry,
     of service: Service,
     _ diagnostics: inout Diagnostics
@@ -206,7 +220,7 @@ extension ComposeFile {
       if let help = service.replacement(ofVariable: variable.key) {
         diagnostics.warning(
           .unreadVariable,
-          "the nodes' image of `\(service.name)` ignores `\(variable.key)`",
+          "the `\(service.name)` image on the nodes ignores `\(variable.key)`",
           at: variable.keyMark ?? variable.value.mark,
           help: help
         )
@@ -223,23 +237,24 @@ extension ComposeFile {
     return entry
   }
 
-  /// The names by which a file's services know each other and the host: those that its brokers advertise too, and the nodes' own.
+  /// All host names that refer to the file's own services or their host, including advertised listeners and the nodes'
+  /// names.
   static func hosts(of file: Node, in cluster: Cluster) -> Set<String> {
-    let services = withFallbacks(in: file).mapping?["services"]?.mapping?.entries ?? []
+    let services = resolvingDefaults(in: file).mapping?["services"]?.mapping?.entries ?? []
     let advertised = services.flatMap { entry in
       let variables = variables(of: entry.value.mapping ?? Mapping())
       return ["KAFKA_ADVERTISED_LISTENERS", "KAFKA_CFG_ADVERTISED_LISTENERS"].compactMap { variables[$0]?.scalar?.text }
         .flatMap(hosts(in:))
     }
     return Set(
-      services.flatMap(names(of:)) + advertised + namesOfHostItself + cluster.nodes.map(\.host)
+      services.flatMap(names(of:)) + advertised + localHostNames + cluster.nodes.map(\.host)
         + cluster.services.map(\.facts.service.name)
     )
   }
 
-  private static let namesOfHostItself = ["", "localhost", "127.0.0.1", "0.0.0.0", "host.docker.internal"]
+  private static let localHostNames = ["", "localhost", "127.0.0.1", "0.0.0.0", "host.docker.internal"]
 
-  /// The names by which other services reach one.
+  /// The host names at which other services can reach this one.
   private static func names(of entry: Mapping.Entry) -> [String] {
     let service = entry.value.mapping
     let networks = service?["networks"]?.mapping?.entries.compactMap(\.value.mapping) ?? []

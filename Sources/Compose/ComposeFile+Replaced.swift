@@ -5,14 +5,14 @@ import Services
 import Text
 import YAML
 
-/// The one rule for somebody's compose file: each of its lines is in the node's file, or a finding names it.
+/// Enforces that every line of a user's compose file either reaches the node's file or is mentioned in a diagnostic.
 ///
-/// The program takes over what `ServiceEdit` sets. Nothing has to say so a second time: a line that isn't there any more is found by its
-/// place, which what stays keeps, also where a host or a port in it has another name on a node.
+/// `ServiceEdit` overrides settings without listing them a second time here. Instead, a lost line is detected by its
+/// source location, which every kept value retains even if a host or port in it is rewritten.
 extension ComposeFile {
-  /// Reports what a file says of one of the cluster's services and a node has in another way, or not at all.
+  /// Reports the settings of a cluster service that the nodes override or remove.
   ///
-  /// `gone` are variables that went with a service which the node doesn't run.
+  /// `gone` lists the variables that were removed because they refer to a service that the node doesn't run.
   static func reportReplaced(
     in service: Mapping,
     without gone: [Mapping.Entry],
@@ -22,7 +22,7 @@ extension ComposeFile {
     _ diagnostics: inout Diagnostics
   ) {
     let own = edit.placed.facts.service
-    let kept = Places(in: edited)
+    let kept = SourceLocations(in: edited)
     var replaced = gone
     let chosen = Set(
       edit.placed.environment.map(\.name.value) + (own.makesBroker ? cluster.brokerVariables.map(\.name) : [])
@@ -32,8 +32,8 @@ extension ComposeFile {
     for variable in service["environment"]?.mapping?.entries ?? [] {
       guard let mark = variable.keyMark ?? variable.value.mark, let text = variable.value.scalar?.text else { continue }
       let value = settings[variable.key]
-      if kept.have(variable.value) || value?.scalar?.says(text) == true { continue }
-      if addresses.contains(variable.key) && edit.isOfFile(text) { continue }
+      if kept.contains(variable.value) || value?.scalar?.startsWithItem(text) == true { continue }
+      if addresses.contains(variable.key) && edit.refersOnlyToFile(text) { continue }
       if own.withoutLicensedParts(variable) == nil { reportLicensed(variable.key, text, at: mark, &diagnostics) }
       let owner = own.owner(of: variable.key, in: cluster.release)
       guard chosen.contains(variable.key) || owner == .heap else {
@@ -42,14 +42,14 @@ extension ComposeFile {
       }
       diagnostics.warning(
         .replacedSetting,
-        "`\(variable.key)` of service `\(own.name)` is \(quoted(text)) here, and "
-          + (value?.scalar.map { "\(quoted($0.text)) on the nodes" } ?? "left out on the nodes"),
+        "`\(variable.key)` of service `\(own.name)` is \(quoted(text)) in the compose file, but "
+          + (value?.scalar.map { "\(quoted($0.text)) on the nodes" } ?? "unset on the nodes"),
         at: mark,
         help: help(owner, of: variable.key, own.name)
       )
     }
-    // Of ports `RecognisedService` and `reportNarrowedPorts` tell who reaches them now.
-    for entry in service.entries where !["environment", "ports"].contains(entry.key) && !kept.have(entry) {
+    // `RecognisedService` and `reportLocalhostPorts` report changes to ports.
+    for entry in service.entries where !["environment", "ports"].contains(entry.key) && !kept.contains(entry) {
       guard let mark = entry.keyMark ?? entry.value.mark, entry.value.scalar?.text != own.name else { continue }
       if let value = edited[entry.key] {
         if !value.isWritten(as: entry.value) { replaced.append(entry) }
@@ -57,45 +57,47 @@ extension ComposeFile {
       }
       diagnostics.warning(
         .replacedSetting,
-        "`\(entry.key)` of service `\(own.name)` is left out on the nodes",
+        "`\(entry.key)` of service `\(own.name)` is ignored on the nodes",
         at: mark,
         help: "remove it from the compose file"
       )
     }
-    // One node tells it for all.
+    // Report this for the first node only.
     guard let first = replaced.first, cluster.nodes[edit.placed.firstIndex].id == edit.context.node.id else { return }
-    // Kafka would make one copy, and wait for one.
-    let copies = ["KAFKA_DEFAULT_REPLICATION_FACTOR", "KAFKA_MIN_INSYNC_REPLICAS"].filter { name in
+    // Kafka's default for both is 1, so the nodes also differ from a file that omits them.
+    let replicationDefaults = ["KAFKA_DEFAULT_REPLICATION_FACTOR", "KAFKA_MIN_INSYNC_REPLICAS"].filter { name in
       own == .broker && service["environment"]?.mapping?[name] == nil && settings[name]?.scalar?.text != "1"
     }
     diagnostics.note(
       .nodesOwnSetting,
-      "the nodes set these of service `\(own.name)` themselves: \(listed((replaced.map(\.key) + copies).map { "`\($0)`" }))",
+      "the nodes override these settings of service `\(own.name)`: "
+        + "\(listed((replaced.map(\.key) + replicationDefaults).map { "`\($0)`" }))",
       at: first.keyMark ?? first.value.mark,
-      help: "`kafka-cloud-init compose` prints what they have"
+      help: "run `kafka-cloud-init compose` to see the values that the nodes use"
     )
   }
 
-  /// Reports that applications have to make their topics, where the file leaves that to Kafka (`auto.create.topics.enable` of its
-  /// documentation, "Broker Configs").
-  static func reportTopics(of broker: Mapping.Entry, by edited: Mapping, _ diagnostics: inout Diagnostics) {
+  /// Warns that applications must create their topics, if the file relies on Kafka's default.
+  ///
+  /// Source: `auto.create.topics.enable` in the Kafka documentation, "Broker Configs".
+  static func reportTopicAutoCreation(of broker: Mapping.Entry, by edited: Mapping, _ diagnostics: inout Diagnostics) {
     let name = "KAFKA_AUTO_CREATE_TOPICS_ENABLE"
     let written = broker.value.mapping ?? Mapping()
-    // One that can't be read may say it.
+    // An unreadable environment might set the variable.
     if written["environment"] != nil && readableEnvironment(of: written) == nil { return }
     guard variables(of: written)[name] == nil,
       let value = edited["environment"]?.mapping?[name], value.mark == nil, value.scalar?.text == "false"
     else { return }
     diagnostics.warning(
       .otherDefault,
-      "the nodes' brokers make no topic by themselves, as Kafka does where a file says nothing of it",
+      "topic auto-creation is off on the nodes, but your compose file leaves it on (Kafka's default)",
       at: broker.keyMark,
-      help: "if applications rely on it, write `\(name): 'true'` into the compose file"
+      help: "if your applications rely on auto-creation, add `\(name): 'true'` to the compose file"
     )
   }
 
-  /// Reports ports that a file publishes to everybody and a node to itself.
-  static func reportNarrowedPorts(
+  /// Reports ports that the file publishes on all interfaces but a node binds to localhost.
+  static func reportLocalhostPorts(
     in service: Mapping,
     by edited: Mapping,
     of name: String,
@@ -103,23 +105,25 @@ extension ComposeFile {
   ) {
     let written = (service["ports"]?.sequence ?? []).filter { $0.mark != nil }
     if written.isEmpty { return }
-    // What a variable opens, such as JMX, asks nobody for a password.
+    // Don't suggest exposing ports that a variable opens, such as JMX: they have no authentication.
     let opened = OpenedPort.all(in: edited["environment"]?.mapping ?? Mapping(), portVariables: []).map {
       String($0.port)
     }
-    let kept = Places(in: edited)
-    for item in written where kept.have(item) {
-      guard let port = PortMapping(item), port.narrowed != nil, !opened.contains(port.target) else { continue }
+    let kept = SourceLocations(in: edited)
+    for item in written where kept.contains(item) {
+      guard let port = PortMapping(item), port.boundToLocalhost != nil, !opened.contains(port.target) else { continue }
       diagnostics.note(
         .replacedSetting,
-        "port \(port.published ?? port.target) of service `\(name)` is open to the instance alone on the nodes",
+        "port \(port.published ?? port.target) of service `\(name)` is bound to localhost on the nodes",
         at: item.mark,
-        help: "to let others in, move the service to `services` in the profile, with its `ports`"
+        help: "to reach it from other hosts, move the service and its `ports` to `services` in the profile"
       )
     }
   }
 
-  /// Settings of licensed features do nothing where the feature isn't on.
+  /// Warns about a licensed feature that is enabled.
+  ///
+  /// The other settings of such a feature have no effect on their own.
   private static func reportLicensed(
     _ variable: String,
     _ value: String,
@@ -129,24 +133,24 @@ extension ComposeFile {
     if value.lowercased() != "true" || variable == "CONFLUENT_METRICS_ENABLE" { return }
     diagnostics.warning(
       .licensedFeature,
-      "`\(variable)` turns on a feature of Confluent Server, which the nodes' Kafka doesn't have",
+      "`\(variable)` enables a Confluent Server feature, which the Kafka image on the nodes doesn't have",
       at: mark,
-      help: "remove it, and see that nothing depends on the feature"
+      help: "check that nothing depends on the feature, then remove the variable"
     )
   }
 
   private static func help(_ owner: VariableOwner?, of variable: String, _ service: String) -> String {
     switch owner {
-    case .heap: "set `services.\(service).heap` in the profile, which gives each instance type its own without"
-    case .key(let key): "`\(key)` in the profile decides it"
+    case .heap: "set `services.\(service).heap` in the profile; by default, the heap is sized for the instance type"
+    case .key(let key): "change `\(key)` in the profile instead"
     case .brokerProperty: "set the property under `broker` in the profile"
     case nil: "set it under `services.\(service).environment` in the profile"
     }
   }
 }
 
-/// The places of a source that a tree still has.
-private struct Places {
+/// The source locations that are still present in an edited tree.
+private struct SourceLocations {
   private struct Place: Hashable {
     let source: ObjectIdentifier
     let line: Int
@@ -172,30 +176,30 @@ private struct Places {
     }
   }
 
-  /// Whether all texts of a node are there.
-  func have(_ node: Node) -> Bool {
+  /// Whether every scalar of the node was kept.
+  func contains(_ node: Node) -> Bool {
     switch node.content {
     case .scalar: node.mark.map { all.contains(Place($0)) } ?? true
-    case .sequence(let items): items.allSatisfy(have)
-    case .mapping(let mapping): mapping.entries.allSatisfy(have)
+    case .sequence(let items): items.allSatisfy(contains)
+    case .mapping(let mapping): mapping.entries.allSatisfy(contains)
     }
   }
 
-  /// The same of an entry; of one without a value by its key.
-  func have(_ entry: Mapping.Entry) -> Bool {
-    entry.value.scalar?.type == .null ? entry.keyMark.map { all.contains(Place($0)) } ?? true : have(entry.value)
+  /// Whether an entry was kept, judged by its key if it has no value.
+  func contains(_ entry: Mapping.Entry) -> Bool {
+    entry.value.scalar?.type == .null ? entry.keyMark.map { all.contains(Place($0)) } ?? true : contains(entry.value)
   }
 }
 
 extension Scalar {
-  /// Whether it is a text, or begins with it and has more behind.
-  fileprivate func says(_ other: String) -> Bool {
+  /// Whether this equals `other`, or is a space- or comma-separated list that starts with it.
+  fileprivate func startsWithItem(_ other: String) -> Bool {
     text.isSame(as: other) || [" ", ","].contains { !other.isEmpty && text.begins(with: other + $0) }
   }
 }
 
 extension Node {
-  /// Whether another node is written just so.
+  /// Whether both nodes serialize to the same YAML.
   fileprivate func isWritten(as other: Node) -> Bool {
     func bytes(of node: Node) -> [UInt8] {
       var bytes: [UInt8] = []

@@ -5,10 +5,11 @@ import Services
 import Text
 import YAML
 
-/// Which services of a compose file a node runs.
+/// Selects the services of a compose file that a node runs.
 extension ComposeFile {
-  /// The base's services that the node runs, and behind them those that the base doesn't have; each with its placement if
-  /// it is one of the cluster's.
+  /// The base file's services that the node runs, followed by those that the base file lacks.
+  ///
+  /// Services that belong to the cluster come with their placement.
   static func keptServices(
     _ services: Mapping,
     _ own: IndexedMapping,
@@ -20,42 +21,43 @@ extension ComposeFile {
     var kept: [(entry: Mapping.Entry, placed: PlacedService?)] = []
     for entry in services.entries {
       if let placed = cluster.placement(ofName: entry.key) {
-        if Service.named(entry.key) == nil && entry.value.mark != nil { reportTwice(placed, entry, &diagnostics) }
+        if Service.named(entry.key) == nil && entry.value.mark != nil { reportDuplicate(placed, entry, &diagnostics) }
         if placed.runs(on: node) { kept.append((entry, placed)) }
       } else if isDropped(entry, release) || isLicensed(entry.value, release) {
         if entry.keyMark == nil { continue }
         diagnostics.warning(
           .licensedService,
-          "the nodes don't run `\(entry.key)` of the compose file: it "
-            + (isLicensed(entry.value, release) ? "needs a licence from Confluent" : "is one of Confluent's samples"),
+          "service `\(entry.key)` in the compose file will not run on the nodes, because it "
+            + (isLicensed(entry.value, release) ? "needs a Confluent licence" : "is one of Confluent's demo services"),
           at: entry.keyMark,
-          help: "remove it, or give it another name and image"
+          help: "remove the service, or give it a different name and image"
         )
       } else if Service.named(entry.key) == nil {
         kept.append((entry, nil))
       } else if ServiceRecognition(release: release).isOther(entry.value) {
         diagnostics.warning(
           .serviceLeftOut,
-          "the nodes don't run `\(entry.key)` of the compose file: it has the name of a service that the profile lacks",
+          "service `\(entry.key)` in the compose file will not run on the nodes, because its name is reserved for a "
+            + "built-in service that the profile doesn't enable",
           at: entry.keyMark,
-          help: "rename it, if it should run"
+          help: "to run the service, rename it"
         )
       } else if entry.keyMark != nil && Service.named(entry.key) != .zookeeper {
         diagnostics.note(
           .serviceLeftOut,
-          "the nodes don't run `\(entry.key)` of the compose file, because the profile doesn't name it",
+          "service `\(entry.key)` in the compose file will not run on the nodes, because the profile doesn't list it",
           at: entry.keyMark,
-          help: "if it should go on, name it under `services` in the profile, beside all others that should run"
+          help: "to keep it, list it under `services` in the profile, along with every other service that should run"
         )
       }
     }
     if cluster.mode == .kraft, let keeper = services.entry(Service.zookeeper.name), keeper.keyMark != nil {
       diagnostics.warning(
         .serviceLeftOut,
-        "the nodes don't run `zookeeper` of the compose file: their Kafka keeps its metadata itself (KRaft)",
+        "service `zookeeper` in the compose file will not run on the nodes, because the cluster uses KRaft",
         at: keeper.keyMark,
         help: release.modes.contains(.zookeeper)
-          ? "to keep ZooKeeper, name `zookeeper` under `services` in the profile" : "remove it"
+          ? "to keep ZooKeeper, add `zookeeper` to `services` in the profile" : "remove the service"
       )
     }
     let found = IndexedMapping(Mapping(kept.map(\.entry)))
@@ -66,8 +68,8 @@ extension ComposeFile {
         diagnostics.error(
           .noBroker,
           "the compose file has no service that runs a Kafka broker",
-          at: (services.entries.first { runsKafkasImage($0) } ?? services.entries.first)?.keyMark,
-          help: "give one that has, such as the docker-compose.yml of cp-all-in-one, release \(release.version)"
+          at: (services.entries.first { runsKafkaImage($0) } ?? services.entries.first)?.keyMark,
+          help: "use a compose file with a broker, such as docker-compose.yml from cp-all-in-one \(release.version)"
         )
       }
       let properties = placed.facts.service == .controller ? services[Service.broker.name] : nil
@@ -77,19 +79,20 @@ extension ComposeFile {
     return kept
   }
 
-  private static func runsKafkasImage(_ entry: Mapping.Entry) -> Bool {
+  private static func runsKafkaImage(_ entry: Mapping.Entry) -> Bool {
     let image = entry.value.mapping?["image"]?.scalar.map { ImageReference($0.text).name }
     return image.map { Release.isKnown(image: $0) } == true
   }
 
-  /// The properties with classes that act in controllers (ControllerServer.scala of github.com/apache/kafka).
-  private static let classesOfControllers = [
+  /// Class-valued properties that take effect on controllers (ControllerServer.scala in github.com/apache/kafka).
+  private static let controllerClassProperties = [
     "alter.config.policy.class.name", "authorizer.class.name", "create.topic.policy.class.name",
     "principal.builder.class",
   ]
 
-  /// The controller's service with the properties that the file has for the broker, where one process was both: controllers make the
-  /// topics, delete them and choose leaders.
+  /// Copies the broker's properties to the controller, for a file in which one process had both roles.
+  ///
+  /// The controller needs them because it creates and deletes topics and elects leaders.
   private static func adding(
     propertiesOf broker: Node?,
     to controller: Node,
@@ -105,22 +108,23 @@ extension ComposeFile {
         continue
       }
       let name = release.property(ofVariable: String(variable))
-      // Files of classes and keys are in the broker's container alone.
+      // Custom classes and key files exist only in the broker's container.
       let isOthers = known[name]?.type == "class" && entry.value.scalar?.text.begins(with: "org.apache.kafka.") != true
       let isForFiles = name == "metric.reporters" || name.begins(with: "ssl.") || name.begins(with: "sasl.")
-      // Brokers alone coordinate groups and transactions.
+      // Only brokers coordinate consumer groups and transactions.
       let isForBrokers = ["offsets.", "transaction.", "group."].contains { name.begins(with: $0) }
-      if isOthers && classesOfControllers.contains(name) {
+      if isOthers && controllerClassProperties.contains(name) {
         diagnostics.warning(
           .replacedSetting,
-          "`\(entry.key)` has no effect on the nodes: their controllers go by it, and lack the class",
+          "`\(entry.key)` has no effect on the nodes: it applies to the controllers, whose image lacks the class",
           at: entry.keyMark ?? entry.value.mark,
           help:
-            "build an image with the class, name it under `services` for `controller`, and write `broker: {\(name): …}`"
+            "build an image with the class, set it as `services.controller.image`, and add `broker: {\(name): "
+            + "…}` to the profile"
         )
       }
       if isOthers || isForFiles || isForBrokers { continue }
-      // Kafka's authorizer reads these two, and its table doesn't have them.
+      // Kafka's authorizer reads these two, but they aren't in Kafka's table of broker properties.
       if known[name] != nil || ["super.users", "allow.everyone.if.no.acl.found"].contains(name) {
         environment[entry.key] = entry.value
       }
@@ -129,15 +133,17 @@ extension ComposeFile {
     return Node(.mapping(service))
   }
 
-  /// A service of the operator's own is the profile's alone.
-  private static func reportTwice(_ placed: PlacedService, _ entry: Mapping.Entry, _ diagnostics: inout Diagnostics) {
+  /// Reports a service that both the compose file and the profile define.
+  private static func reportDuplicate(_ placed: PlacedService, _ entry: Mapping.Entry, _ diagnostics: inout Diagnostics)
+  {
     let isOwn = placed.facts.service.isOwn
     diagnostics.error(
       .serviceGivenTwice,
-      "service `\(entry.key)` of the compose file has the name of one \(isOwn ? "of your own in the profile" : "that `metrics` brings")",
+      "service `\(entry.key)` in the compose file has the same name as "
+        + "\(isOwn ? "a custom service in the profile" : "a service that `metrics` adds")",
       at: entry.keyMark,
-      help: isOwn ? "rename or remove one of them" : "rename it, or leave `\(entry.key)` out by `metrics.services`",
-      notes: isOwn ? [Diagnostic.Note("its image is named here", at: placed.image.mark)] : []
+      help: isOwn ? "rename or remove one of them" : "rename it, or omit `\(entry.key)` from `metrics.services`",
+      notes: isOwn ? [Diagnostic.Note("the profile sets the service's image here", at: placed.image.mark)] : []
     )
   }
 }

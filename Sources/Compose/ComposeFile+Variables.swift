@@ -1,38 +1,38 @@
 import Text
 import YAML
 
-/// What a compose file says by variables: a node has none but those of its own `.env`, which no file from elsewhere knows.
+/// Variable interpolation in compose files.
+///
+/// A node only has the variables in its own `.env`, so a user's variables always resolve to their defaults.
 extension ComposeFile {
-  /// A file with what its texts fall back on in the place of their variables, so that all who read it see what compose will.
+  /// Replaces each variable in a file with its default, so that later checks see what Compose will see.
   ///
-  /// What would then be a number, a boolean or nothing stays: compose makes of it what its place wants, once it has filled it
-  /// in (`interpolateTypeCastMapping` of github.com/compose-spec/compose-go).
-  static func withFallbacks(in node: Node) -> Node {
+  /// A value that would become a number, a boolean or null is left alone, because Compose casts it to the key's type
+  /// after interpolation (`interpolateTypeCastMapping` in github.com/compose-spec/compose-go).
+  static func resolvingDefaults(in node: Node) -> Node {
     node.replacingScalars { node, scalar in
-      let text = withFallbacks(scalar.text)
+      let text = resolvingDefaults(scalar.text)
       let plain = Scalar(text, style: .plain)
       if text.isSame(as: scalar.text) || plain.type != .string || plain.isAmbiguousBoolean { return node }
       return Node.string(text).marked(node.mark)
     }
   }
 
-  /// The names of the variables of a text that have nothing to fall back on, in compose's notation.
+  /// The names of the `$NAME` and `${NAME}` variables in the text that have no default.
   static func unsetVariables(in text: String) -> [String] { interpolated(text).unset }
 
-  /// A text with what its variables fall back on in their place; those without stay as they are.
-  ///
-  /// A node has no variables but those of its own `.env`, which no file from elsewhere knows.
-  static func withFallbacks(_ text: String) -> String { interpolated(text).text }
+  /// Replaces each variable in the text with its default, and leaves those without a default unchanged.
+  static func resolvingDefaults(_ text: String) -> String { interpolated(text).text }
 
-  /// How deep fallbacks may stand in each other.
-  private static let deepest = 16
+  /// The maximum nesting depth of defaults.
+  private static let maximumDepth = 16
 
   private static func interpolated(_ text: String, depth: Int = 0) -> (text: String, unset: [String]) {
-    if !text.includes("$") || depth > deepest { return (text, []) }
+    if !text.includes("$") || depth > maximumDepth { return (text, []) }
     var names: [String] = []
     var result: [UInt8] = []
     var rest = Array(text.utf8)[...]
-    // Looked for once, or each `${` would go through all behind it.
+    // Search once, or every `${` would scan the rest of the text.
     let lastBrace = rest.lastIndex(of: UInt8(ascii: "}")) ?? rest.startIndex
     while let dollar = rest.firstIndex(of: UInt8(ascii: "$")) {
       result += rest[..<dollar]
@@ -67,11 +67,12 @@ extension ComposeFile {
     return (String(decoding: result + rest, as: UTF8.self), names)
   }
 
-  /// The brace that ends what a fallback is, with pairs of others in it (`getFirstBraceClosingIndex` of
-  /// github.com/compose-spec/compose-go); the first one where they aren't in pairs.
+  /// Finds the brace that closes a default, skipping nested pairs, or the first closing brace if they are unbalanced.
+  ///
+  /// Source: `getFirstBraceClosingIndex` in github.com/compose-spec/compose-go.
   private static func closingBrace(in rest: ArraySlice<UInt8>) -> Int? {
     var depth = 1
-    // A value is no longer than that.
+    // No real value is longer, and the limit bounds the scan.
     for (index, byte) in zip(rest.indices, rest).prefix(4_096) {
       if byte == UInt8(ascii: "{") { depth += 1 }
       if byte == UInt8(ascii: "}") { depth -= 1 }

@@ -5,19 +5,19 @@ package import Cluster
 package import Services
 package import YAML
 
-/// The compose file of a node.
+/// Builds and checks the compose file that a node runs.
 package enum ComposeFile {
-  /// The keys of a compose file (the Compose specification).
+  /// The top-level keys in the Compose specification.
   package static let keys = [
     "version", "name", "services", "networks", "volumes", "configs", "secrets", "include", "models",
   ]
 
   /// Edits a cp-all-in-one compose file into the one that a node runs.
   ///
-  /// It starts from any upstream file given with `--upstream`, or from the release's own. Services that the node doesn't run,
-  /// need a licence or make sample data go, with every reference to them; identity, listeners, replication, volumes,
-  /// ports and what keeps a service running are set; all else stays as it is, in its order. Gives nil after it has
-  /// reported why.
+  /// The input is the file given with `--upstream`, or the release's built-in file. Services that the node doesn't run,
+  /// that need a licence or that generate sample data are removed, along with every reference to them. Identity,
+  /// listeners, replication, volumes, ports, restart policy and health checks are set. Everything else is kept, in
+  /// order. Returns nil after reporting an error.
   package static func edited(
     _ upstream: Node?,
     for node: ClusterNode,
@@ -32,9 +32,9 @@ package enum ComposeFile {
     guard var file = base.mapping, let services = file["services"]?.mapping else {
       diagnostics.error(
         .composeWithoutServices,
-        "the compose file has no mapping `services`",
+        "the compose file has no `services` mapping",
         at: base.mark,
-        help: "give a docker-compose.yml of cp-all-in-one, release \(cluster.release.version)"
+        help: "use a compose file such as docker-compose.yml from cp-all-in-one \(cluster.release.version)"
       )
       return nil
     }
@@ -51,17 +51,17 @@ package enum ComposeFile {
           .badService,
           "service `\(entry.key)` is not a mapping",
           at: entry.value.mark,
-          help: notCompose
+          help: validateWithCompose
         )
         continue
       }
       service["environment"] = environment(of: service, &diagnostics)
       setImage(of: &service, entry.key, as: placed, on: node, in: cluster, &diagnostics)
-      orderAfterAdded(&service, entry.key, own, services)
-      // What names services that are gone goes with them, and has findings of its own.
+      dependOnAddedServices(&service, entry.key, own, services)
+      // References to removed services are removed too, and reported separately.
       let gone = dropReferences(to: dropped, in: &service)
       let asWritten = service
-      narrowPorts(of: &service)
+      bindPortsToLocalhost(of: &service)
       if let placed {
         let edit = ServiceEdit(placed, on: node, in: cluster, beside: hosts)
         let replaced = gone.filter { edit.sets($0) }
@@ -72,7 +72,7 @@ package enum ComposeFile {
         checkJava(of: entry, placed, in: cluster.release, &diagnostics)
         if entry.keyMark != nil, upstream != nil {
           reportReplaced(in: asWritten, without: replaced, by: service, of: edit, in: cluster, &diagnostics)
-          if placed.facts.service == .broker { reportTopics(of: entry, by: service, &diagnostics) }
+          if placed.facts.service == .broker { reportTopicAutoCreation(of: entry, by: service, &diagnostics) }
         }
       } else {
         reportDropped(gone, of: entry, &diagnostics)
@@ -81,22 +81,23 @@ package enum ComposeFile {
         checkSources(of: entry, in: cluster, &diagnostics)
       }
       if upstream != nil, entry.keyMark != nil { diagnostics.lend(to: &hostCheck) { $0.check(entry, as: service) } }
-      reportNarrowedPorts(in: asWritten, by: service, of: entry.key, &diagnostics)
+      reportLocalhostPorts(in: asWritten, by: service, of: entry.key, &diagnostics)
       var entry = entry
       entry.value = Node(.mapping(service), mark: entry.value.mark, isFlow: placed == nil && entry.value.isFlow)
       if placed?.facts.service.isOwn != false {
-        checkStranger(entry, in: cluster, &diagnostics)
-        reportSingleCopies(entry, in: cluster, &diagnostics)
+        checkThirdPartyAccess(entry, in: cluster, &diagnostics)
+        reportSingleReplicaTopics(entry, in: cluster, &diagnostics)
       }
       edited.entries.append(entry)
     }
-    // Compose reads every file by one specification since 1.27, and newer ones warn of the key.
+    // Compose has ignored `version` since 1.27, and newer releases warn about it.
     file["version"] = nil
-    // Containers of another project would stand in the way of its own, by their names and by their network's addresses.
+    // Containers left from a project with another name would conflict with this one's container names and subnet.
     if let name = file.entry("name"), name.keyMark != nil {
       diagnostics.note(
         .nodesOwnSetting,
-        "the nodes call the compose project by its folder, and not \(quoted(name.value.scalar?.text ?? ""))",
+        "project name \(quoted(name.value.scalar?.text ?? "")) is ignored: "
+          + "the nodes name the compose project after its directory",
         at: name.keyMark
       )
     }
@@ -109,7 +110,7 @@ package enum ComposeFile {
     }
     checkNetworks(of: file, in: cluster, &diagnostics)
     checkExternal(of: file, services: edited, &diagnostics)
-    checkContents(of: file, services: edited, &diagnostics)
+    checkSecretsAndConfigs(of: file, services: edited, &diagnostics)
     if let broker = edited[Service.broker.name]?.mapping {
       var check = ListenerCheck(cluster: cluster, broker: broker)
       diagnostics.lend(to: &check) { $0.check() }
@@ -127,8 +128,9 @@ package enum ComposeFile {
     return diagnostics.hasErrors ? nil : Node(.mapping(file))
   }
 
-  /// A file of the other mode says of no service that it starts after one that is added.
-  private static func orderAfterAdded(
+  /// Adds `depends_on` for a service that the file lacks because it was written for the other mode (ZooKeeper or
+  /// KRaft).
+  private static func dependOnAddedServices(
     _ service: inout Mapping,
     _ name: String,
     _ own: IndexedMapping,
@@ -139,7 +141,8 @@ package enum ComposeFile {
     if isAdded { service["depends_on"] = order }
   }
 
-  /// Adds the command and the variables of the program's own file that a service lacks: without some its image doesn't start.
+  /// Adds the command and variables from the built-in file that a service lacks, because its image needs some of them
+  /// to start.
   private static func addSettings(of own: Node?, to service: inout Mapping) {
     if service["command"] == nil { service["command"] = own?.mapping?["command"] }
     guard let settings = own?.mapping?["environment"]?.mapping else { return }
@@ -156,16 +159,16 @@ package enum ComposeFile {
     release.drops(entry.key, image: entry.value.mapping?["image"]?.scalar?.text)
   }
 
-  /// The environment as a mapping, whichever of compose's two forms it is in.
+  /// The environment as a mapping, whether the file writes it as a mapping or as a list.
   static func environment(of service: Mapping, _ diagnostics: inout Diagnostics) -> Node? {
     guard let environment = service["environment"] else { return nil }
     if environment.mapping != nil { return environment }
     guard let items = environment.scalar?.type == .null ? [] : environment.sequence else {
       diagnostics.error(
         .badEnvironment,
-        "`environment` is neither a mapping nor a list",
+        "`environment` must be a mapping or a list",
         at: environment.mark,
-        help: notCompose
+        help: validateWithCompose
       )
       return nil
     }
@@ -176,9 +179,9 @@ package enum ComposeFile {
       guard let name = parts.first, !name.isEmpty else {
         diagnostics.error(
           .badEnvironment,
-          "an item of `environment` is not NAME=value",
+          "items in `environment` must have the form NAME=value",
           at: item.mark,
-          help: notCompose
+          help: validateWithCompose
         )
         continue
       }
@@ -193,5 +196,5 @@ package enum ComposeFile {
     return Node(.mapping(variables), mark: environment.mark)
   }
 
-  static let notCompose = "see that `docker compose config` takes the file"
+  static let validateWithCompose = "check the file with `docker compose config`"
 }

@@ -2,9 +2,9 @@ import Findings
 import Text
 import YAML
 
-/// The keys of a compose file, and what their values can be.
+/// The keys that a compose file may have, and the types of their values.
 extension ConsistencyCheck {
-  /// What a file defines beside its services, with the keys of each.
+  /// The top-level sections other than `services`, with the keys that their entries may have.
   static let sections = [
     (
       "networks", "network",
@@ -14,14 +14,14 @@ extension ConsistencyCheck {
     ("configs", "config", "name file environment content external template_driver labels"),
   ]
 
-  static let keysOfHealthCheck = [
+  static let healthCheckKeys = [
     "disable", "interval", "retries", "start_interval", "start_period", "test", "timeout",
   ]
 
-  /// The keys of a service, by what their values can be.
-  static let shapes: [(kind: String, keys: [String])] = [
+  /// The keys of a service, grouped by the type of their value.
+  static let valueTypes: [(kind: String, keys: [String])] = [
     (
-      "a text",
+      "a string",
       """
       attach cgroup cgroup_parent container_name cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime \
       cpu_shares cpus cpuset domainname hostname image init ipc isolation mac_address mem_limit mem_reservation mem_swappiness \
@@ -39,34 +39,34 @@ extension ConsistencyCheck {
     ),
     ("a mapping", "blkio_config credential_spec deploy develop healthcheck logging provider storage_opt ulimits"),
     ("a list or a mapping", "annotations depends_on environment extra_hosts labels models networks sysctls"),
-    ("a text or a list", "command dns dns_search entrypoint env_file gpus label_file tmpfs"),
-    ("a text or a mapping", "build extends"),
+    ("a string or a list", "command dns dns_search entrypoint env_file gpus label_file tmpfs"),
+    ("a string or a mapping", "build extends"),
   ].map { ($0.0, $0.1.split(at: " ").map(String.init)) }
 
   mutating func checkKeys(of mapping: Mapping, _ keys: [String], _ place: String) {
     for entry in mapping.entries where !entry.key.begins(with: "x-") && !keys.contains(entry.key) {
       guard let mark = entry.keyMark else { continue }
       let meant = diagnostics.nearest(to: entry.key, in: keys, at: mark)
-      refuse(
-        "compose takes no key \(quoted(entry.key)) \(place)",
+      reject(
+        "unknown key \(quoted(entry.key)) \(place)",
         at: mark,
-        help: meant.map { "did you mean `\($0)`?" } ?? "remove it"
+        help: meant.map { "did you mean `\($0)`?" } ?? "remove the key"
       )
     }
   }
 
-  mutating func checkShapes(of service: Mapping) {
-    for (kind, keys) in Self.shapes {
+  mutating func checkValueTypes(of service: Mapping) {
+    for (kind, keys) in Self.valueTypes {
       for entry in service.entries where keys.contains(entry.key) && entry.value.scalar?.type != .null {
         let word =
           switch entry.value.content {
-          case .scalar: "text"
+          case .scalar: "string"
           case .sequence: "list"
           case .mapping: "mapping"
           }
-        // `environment` has a finding of its own.
+        // `environment(of:)` reports this key.
         if kind.includes(word) || entry.key == "environment" { continue }
-        refuse("`\(entry.key)` must be \(kind), and compose refuses a \(word)", at: entry.keyMark)
+        reject("`\(entry.key)` must be \(kind), not a \(word)", at: entry.keyMark)
       }
     }
   }
@@ -74,8 +74,8 @@ extension ConsistencyCheck {
   mutating func checkName(of service: Mapping.Entry) {
     let isName = service.key.utf8.allSatisfy { $0.isLetter || $0.isDigit || "._-".utf8.contains($0) }
     if isName && !service.key.isEmpty { return }
-    refuse(
-      "compose takes no service of the name \(quoted(service.key))",
+    reject(
+      "invalid service name \(quoted(service.key))",
       at: service.keyMark,
       help: "use letters, digits, `.`, `_` and `-`"
     )
@@ -85,10 +85,10 @@ extension ConsistencyCheck {
     for item in service["ports"]?.sequence ?? [] {
       guard item.mark != nil, ComposeFile.unsetVariables(in: item.scalar?.text ?? "").isEmpty else { continue }
       if PortMapping(item)?.isValid == true { continue }
-      refuse(
-        "compose takes no port \(quoted(item.scalar?.text ?? "of this form"))",
+      reject(
+        "invalid port mapping \(item.scalar.map { quoted($0.text) } ?? "in `ports`")",
         at: item.mark,
-        help: "write the instance's port and the container's, such as `8080:80`, each up to 65535"
+        help: "write the host port and the container port, such as `8080:80`; the maximum is 65535"
       )
     }
   }

@@ -5,62 +5,61 @@ import Services
 import Text
 import YAML
 
-/// What a compose file takes from the host that it was written for, and the nodes or their images don't have.
+/// Finds files, devices, drivers and tools that a compose file expects but the nodes or their images don't have.
 struct HostCheck: Examination {
   let cluster: Cluster
-  /// The whole file.
   let file: Mapping
   var diagnostics = Diagnostics()
 
   private let mount: String
-  /// What the profile brings to the nodes in ways of its own: files, commands, mounts.
-  private let brought: [String]
-  /// Whether the machine image is the operator's own, which may have anything.
+  /// Every string in the profile's `cloud_config`, which may add files, commands and mounts to the nodes.
+  private let cloudConfigTexts: [String]
+  /// Whether the nodes use a custom AMI, which may contain anything.
   private let hasOwnImage: Bool
 
   init(cluster: Cluster, file: Mapping) {
     self.cluster = cluster
     self.file = file
     mount = cluster.data.mount.value
-    brought = Node(.mapping(cluster.cloudConfig)).texts
+    cloudConfigTexts = Node(.mapping(cluster.cloudConfig)).texts
     hasOwnImage = cluster.launches.contains { $0.imageParameter == nil }
   }
 
-  /// Checks a service: as the compose file has it, and as a node runs it.
+  /// Checks a service, given both as the compose file defines it and as the node runs it.
   mutating func check(_ written: Mapping.Entry, as service: Mapping) {
     guard let settings = written.value.mapping else { return }
     checkVolumes(of: written.key, service)
     checkFiles(of: written.key, service)
     checkDrivers(of: written.key, service)
-    guard isConfluents(service["image"]) else { return }
+    guard isConfluent(service["image"]) else { return }
     checkAgents(of: written.key, ComposeFile.variables(of: settings), service)
     checkTools(of: written.key, service)
   }
 
   // MARK: Paths
 
-  /// Folders that every distribution has, with all in them.
+  /// Directories that every distribution has, including their contents.
   private static let folders = [
     "/bin", "/boot", "/dev", "/lib", "/lib64", "/proc", "/run", "/sbin", "/sys", "/usr/bin", "/usr/lib", "/usr/lib64",
     "/usr/share", "/var/lib/docker", "/var/log", "/var/run", "/etc/pki", "/etc/ssl", "/etc/kafka-node",
     "/opt/kafka-node",
   ]
-  /// Paths that every distribution has, but not what people keep in them.
+  /// Paths that every distribution has, although their contents vary.
   private static let paths: Set = [
     "/", "/etc", "/etc/group", "/etc/hostname", "/etc/hosts", "/etc/localtime", "/etc/machine-id", "/etc/os-release",
     "/etc/passwd", "/etc/resolv.conf", "/etc/timezone", "/home", "/mnt", "/opt", "/root", "/srv", "/tmp", "/usr",
     "/usr/local", "/var", "/var/lib", "/var/tmp",
   ]
 
-  /// Whether a node has a path from its distribution, from this program or from the profile.
+  /// Whether the distribution, this program or the profile provides the path.
   private func isOnNode(_ path: String) -> Bool {
     let isKnown = Self.paths.contains(path) || (Self.folders + [mount]).contains { "\(path)/".begins(with: "\($0)/") }
     if isKnown { return true }
-    // What brings a folder, such as a checkout, brings what is in it.
+    // A command that creates a directory, such as a git checkout, also creates its contents.
     let names = path.split(at: "/")
     return (min(2, names.count)...max(2, names.count)).contains { count in
       let folder = "/" + names.prefix(count).joined(separator: "/")
-      return brought.contains { $0.includes(folder) }
+      return cloudConfigTexts.contains { $0.includes(folder) }
     }
   }
 
@@ -69,26 +68,26 @@ struct HostCheck: Examination {
     for item in settings["volumes"]?.sequence ?? [] where item.mark != nil {
       guard let path = item.containerPath else { continue }
       let volume = item.namedVolume.flatMap { file["volumes"]?.mapping?[$0] }
-      // One of Docker's own can stand for a folder of the host.
+      // A named volume can be backed by a host directory.
       let source = volume?.mapping?["driver_opts"]?.mapping?["device"]?.scalar?.text ?? item.hostPath
       if let source, source.begins(with: "/") || source.begins(with: "~") {
         let name = source.split(at: "/").last ?? ""
-        // What a service is given, and doesn't write.
+        // Guess whether the service only reads the path.
         let isGiven =
           item.isMountedReadOnly || name.includes(".") && !name.begins(with: ".")
           || ["/docker-entrypoint", "/etc/"].contains { path.begins(with: $0) }
         if isOnNode(source) { continue }
         if makesBroker || isGiven {
-          report("`\(source)`", of: service, "Docker makes an empty folder there", at: item.mark)
+          report("`\(source)`", of: service, "Docker will mount an empty directory instead", at: item.mark)
         } else {
-          warnOfData("`\(source)`", path, of: service, name: String(name), at: item.mark)
+          warnAboutRootVolume("`\(source)`", path, of: service, name: String(name), at: item.mark)
         }
       } else if !makesBroker, !item.isMountedReadOnly {
         let name = item.namedVolume
         if let volume, !volume.isKeptByDocker { continue }
         if name == nil && item.hostPath != nil { continue }
-        warnOfData(
-          name.map { "volume `\($0)`" } ?? "a volume without a name",
+        warnAboutRootVolume(
+          name.map { "volume `\($0)`" } ?? "an anonymous volume",
           path,
           of: service,
           name: name,
@@ -98,8 +97,8 @@ struct HostCheck: Examination {
     }
   }
 
-  /// Docker keeps a volume beside its images, on the disk that goes with the instance.
-  private mutating func warnOfData(
+  /// Warns about data on the root volume, which holds Docker's volumes and is deleted with the instance.
+  private mutating func warnAboutRootVolume(
     _ place: String,
     _ path: String,
     of service: String,
@@ -109,36 +108,36 @@ struct HostCheck: Examination {
     let folder = name.map { $0 == service ? service : "\(service)-\($0)" } ?? service
     diagnostics.warning(
       .dataOnRootVolume,
-      "the data of service `\(service)` in \(place) would go with the instance when it is replaced",
+      "service `\(service)` stores data in \(place), which is lost when the instance is replaced",
       at: mark,
       help:
-        "write `\(mount)/\(folder):\(path)`, a folder of the data volume, and give that to the user of the image, if it isn't "
-        + "root: sudo chown"
+        "mount a directory on the data volume instead: `\(mount)/\(folder):\(path)`; if the image doesn't run as root, "
+        + "give its user that directory with `sudo chown`"
     )
   }
 
-  /// Files of variables, secrets and configs, and devices.
+  /// Checks `env_file`, secrets, configs and devices.
   private mutating func checkFiles(of service: String, _ settings: Mapping) {
     let variables = settings["env_file"].map { $0.sequence ?? [$0] } ?? []
     for item in variables where item.mapping?["required"]?.scalar?.type != .boolean(false) {
       let path = item.mapping?["path"] ?? item
-      check(path, of: service, "without it compose starts nothing at all")
+      check(path, of: service, "Docker Compose will start none of the services")
     }
     for key in ["secrets", "configs"] {
       for item in settings[key]?.sequence ?? [] {
         guard let name = (item.mapping?["source"] ?? item).scalar?.text else { continue }
         if let path = file[key]?.mapping?[name]?.mapping?["file"] {
-          check(path, of: service, "its container doesn't start")
+          check(path, of: service, "the container will not start")
         }
       }
     }
     for item in settings["devices"]?.sequence ?? [] {
       guard let path = item.scalar?.text.before(":"), !Self.devices.contains(String(path)) else { continue }
-      report("device `\(path)`", of: service, "its container doesn't start", at: item.mark)
+      report("device `\(path)`", of: service, "the container will not start", at: item.mark)
     }
   }
 
-  /// Devices that instances of all types have.
+  /// Devices that exist on every instance type.
   private static let devices: Set = [
     "/dev/fuse", "/dev/kmsg", "/dev/net/tun", "/dev/null", "/dev/random", "/dev/urandom", "/dev/zero",
   ]
@@ -156,14 +155,16 @@ struct HostCheck: Examination {
       .notOnNode,
       "service `\(service)` needs \(what), which the nodes don't have: \(loss)",
       at: mark,
-      help: "bring it by `cloud_config` in the profile, or remove it"
+      help: "provide it with `cloud_config` in the profile, or remove it from the compose file"
     )
   }
 
   // MARK: Drivers
 
-  /// The drivers that work on a node without more, by what they are for (Docker's documentation, "Network drivers", "docker volume
-  /// create", "Supported logging drivers" and "Container runtimes").
+  /// The drivers that work on a node without extra setup, by purpose.
+  ///
+  /// Source: the Docker documentation, "Network drivers", "docker volume create", "Supported logging drivers" and
+  /// "Container runtimes".
   private static let drivers: [String: Set<String>] = [
     "networks": ["bridge", "default", "host", "none", "null"], "volumes": ["local", "default"],
     "logging": [
@@ -172,7 +173,7 @@ struct HostCheck: Examination {
   ]
 
   private static let needs = [
-    "overlay": "a swarm", "macvlan": "a network card of its own", "ipvlan": "a network card of its own",
+    "overlay": "swarm mode", "macvlan": "a dedicated network interface", "ipvlan": "a dedicated network interface",
   ]
 
   private mutating func checkDrivers(of service: String, _ settings: Mapping) {
@@ -182,34 +183,40 @@ struct HostCheck: Examination {
       } ?? []
     let volumes = (settings["volumes"]?.sequence ?? []).compactMap(\.namedVolume)
     let named = [("networks", networks.isEmpty ? ["default"] : networks), ("volumes", volumes)].flatMap { key, names in
-      names.map { (key, "`\($0)` of `\(key)`", file[key]?.mapping?[$0]) }
+      names.map { (key, "`\($0)` under `\(key)`", file[key]?.mapping?[$0]) }
     }
-    let drivers = (named + [("logging", "the log", settings["logging"])]).map { ($0, $1, $2?.mapping?["driver"]) }
-    for (key, what, driver) in drivers + [("runtime", "the container", settings["runtime"])] {
+    let drivers = (named + [("logging", "its `logging`", settings["logging"])]).map { ($0, $1, $2?.mapping?["driver"]) }
+    for (key, what, driver) in drivers + [("runtime", "its `runtime`", settings["runtime"])] {
       guard let driver, let name = driver.scalar?.text, Self.drivers[key]?.contains(name) == false else { continue }
-      if brought.contains(where: { $0.includes("docker plugin") || $0.includes(name) }) || hasOwnImage { continue }
-      // EC2 carries nothing for addresses that an instance doesn't have, and Docker makes no swarm beside `live-restore`.
+      if cloudConfigTexts.contains(where: { $0.includes("docker plugin") || $0.includes(name) }) || hasOwnImage {
+        continue
+      }
+      // EC2 drops traffic for addresses that the instance doesn't own, and swarm mode is incompatible with
+      // `live-restore`.
       let need = Self.needs[name] ?? "a plug-in"
       diagnostics.warning(
         .notOnNode,
-        "\(what) has the driver \(quoted(name)), which needs \(need): service `\(service)` doesn't start on the nodes",
+        "service `\(service)` will not start on the nodes: \(what) uses driver \(quoted(name)), which needs \(need)",
         at: driver.mark,
         help:
-          Self.needs[name] == nil ? "remove it, or install the plug-in by `cloud_config` in the profile" : "remove it"
+          Self.needs[name] == nil
+          ? "remove the driver, or install the plug-in with `cloud_config` in the profile" : "remove the driver"
       )
     }
   }
 
   // MARK: Images
 
-  /// Whether an image is just Confluent's, and nobody has put more into it.
-  private func isConfluents(_ image: Node?) -> Bool {
+  /// Whether this is an unmodified Confluent image, whose contents are therefore known.
+  private func isConfluent(_ image: Node?) -> Bool {
     image?.scalar.map { ImageReference($0.text).path.begins(with: "confluentinc/") } ?? false
   }
 
-  /// Java ends at once without an agent's file.
+  /// Reports Java agents and classes that the image doesn't contain.
+  ///
+  /// The JVM exits at startup if an agent's file is missing.
   private mutating func checkAgents(of service: String, _ variables: Mapping, _ settings: Mapping) {
-    // What the program mounts has no mark.
+    // Mounts that this program adds have no source location.
     let places = (settings["volumes"]?.sequence ?? []).filter { $0.mark != nil }.compactMap(\.containerPath)
     for variable in variables.entries {
       for option in variable.value.scalar?.text.split(at: " ") ?? [] {
@@ -218,10 +225,11 @@ struct HostCheck: Examination {
         else { continue }
         diagnostics.warning(
           .notInImage,
-          "`\(variable.key)` of service `\(service)` names \(quoted(String(path))), which no volume brings: Java ends at once",
+          "`\(variable.key)` of service `\(service)` loads the agent \(quoted(String(path))), "
+            + "which no volume provides, so Java will not start",
           at: variable.value.mark ?? variable.keyMark,
           help: places.isEmpty
-            ? "mount it from a folder of the node, or remove the option"
+            ? "mount the file from the node, or remove the option"
             : "correct the path: the service has volumes at \(listed(places.map { "`\($0)`" }))"
         )
       }
@@ -237,35 +245,38 @@ struct HostCheck: Examination {
       else { continue }
       diagnostics.warning(
         .notInImage,
-        "`\(variable.key)` of service `\(service)` names the class \(quoted(String(missing))), which nothing brings into its image",
+        "`\(variable.key)` of service `\(service)` refers to class \(quoted(String(missing))), "
+          + "which is not in the image or in a volume",
         at: variable.value.mark ?? variable.keyMark,
-        help: "mount its file below `/usr/share/java/kafka`, or build an image with it"
+        help: "mount the JAR under `/usr/share/java/kafka`, or build an image that contains it"
       )
     }
   }
 
-  /// The programs that Confluent's images have lost, with the first release without them and what does the same (the Dockerfiles of
-  /// github.com/confluentinc/common-docker).
+  /// Programs that were removed from Confluent's images, each with the first release without it and an alternative.
+  ///
+  /// Source: the Dockerfiles in github.com/confluentinc/common-docker.
   private static let tools: [(names: [String], last: Version, help: String)] = [
-    (["nc", "ncat"], Version(8, 1, 0), "write `bash -c '</dev/tcp/HOST/PORT'` to see whether a port is open"),
+    (["nc", "ncat"], Version(8, 1, 0), "test the port with `bash -c '</dev/tcp/HOST/PORT'` instead"),
     (
       ["cub", "dub"], Version(8, 1, 0),
-      "write `until kafka-topics --bootstrap-server broker:PORT --list; do sleep 1; done` to wait for it"
+      "wait for Kafka with `until kafka-topics --bootstrap-server broker:PORT --list; do sleep 1; done` instead"
     ),
-    (["wget", "python", "python3"], Version(8, 1, 0), "use `curl`, or an image that has it"),
-    (["curl", "awk"], Version(8, 3, 0), "use `bash` with `/dev/tcp`, or an image that has it"),
+    (["wget", "python", "python3"], Version(8, 1, 0), "use `curl`, or an image that includes the tool"),
+    (["curl", "awk"], Version(8, 3, 0), "use `bash` with `/dev/tcp`, or an image that includes the tool"),
   ]
 
   private mutating func checkTools(of service: String, _ settings: Mapping) {
-    // What has no mark is the program's own.
+    // Values without a source location were generated by this program.
     let texts = ["entrypoint", "command", "post_start", "pre_stop", "healthcheck"].compactMap { settings[$0] }
     for text in texts.flatMap(\.leaves) where text.mark != nil {
-      let words = text.scalar?.text.utf8.split { !HostReferences.isOfName($0) }.map { String(Substring($0)) } ?? []
+      let words =
+        text.scalar?.text.utf8.split { !HostReferences.isHostNameByte($0) }.map { String(Substring($0)) } ?? []
       for (names, first, help) in Self.tools where first <= cluster.release.number {
         guard let name = names.first(where: words.contains) else { continue }
         diagnostics.warning(
           .notInImage,
-          "service `\(service)` runs `\(name)`, which Confluent's images lack from \(first.text) on",
+          "service `\(service)` runs `\(name)`, which was removed from Confluent's images in \(first.text)",
           at: text.mark,
           help: help
         )
@@ -275,7 +286,6 @@ struct HostCheck: Examination {
 }
 
 extension Node {
-  /// The scalars of a tree.
   fileprivate var leaves: [Node] {
     switch content {
     case .scalar: [self]
@@ -284,10 +294,9 @@ extension Node {
     }
   }
 
-  /// Their texts.
   fileprivate var texts: [String] { leaves.compactMap { $0.scalar?.text } }
 
-  /// Whether a named volume is one of Docker's own, and neither a place that it names nor another's.
+  /// Whether a named volume lives in Docker's data directory, with no custom driver, device or external source.
   fileprivate var isKeptByDocker: Bool {
     (mapping?.entries ?? []).allSatisfy { entry in
       ["name", "labels"].contains(entry.key) || entry.key == "driver" && entry.value.scalar?.text == "local"

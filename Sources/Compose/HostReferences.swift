@@ -2,23 +2,24 @@ import Findings
 import Text
 import YAML
 
-/// The hosts of a compose file that are called otherwise on a node, and what the file says with their new names.
+/// Rewrites a compose file's references to hosts that have a different name on a node.
 struct HostReferences {
-  /// What a host becomes.
+  /// The service and ports that replace a host.
   struct Target {
-    /// The service that it is on a node.
     let service: String
-    /// The ports on which that one listens, by those of the file.
+    /// Maps each port in the file to the port that the service uses on a node.
     let ports: [Int: Int]
   }
 
-  /// The hosts by their names: services, host names, names of containers, aliases in networks.
+  /// The targets by old name: service names, host names, container names and network aliases.
   var hosts: [String: Target]
-  /// What the ports lead to that the file publishes on its host, whom containers there know by a name of Docker's.
+  /// The service behind each published port, for containers that connect through `host.docker.internal`.
   var published: [Int: (service: String, port: Int)] = [:]
 
-  /// A service with all that it says of the hosts; `name` is its own, which it doesn't wait for.
-  func followed(in service: Mapping, of name: String) -> Mapping {
+  /// Rewrites every host reference in a service.
+  ///
+  /// `name` is the service's new name, which is removed from its own dependencies.
+  func rewriting(in service: Mapping, of name: String) -> Mapping {
     var aliases: [String: Target] = [:]
     for link in service["links"]?.sequence ?? [] {
       let words = (link.scalar?.text ?? "").split(at: ":")
@@ -40,7 +41,7 @@ struct HostReferences {
       service[key] = Node.string("service:\(target.service)").marked(value.mark)
     }
     if let environment = ComposeFile.readableEnvironment(of: service), let variables = environment.mapping {
-      service["environment"] = environment.holding(.mapping(followed(inVariables: variables)))
+      service["environment"] = environment.holding(.mapping(rewriting(inVariables: variables)))
     }
     for index in service.entries.indices where !Self.keysWithoutHosts.contains(service.entries[index].key) {
       service.entries[index].value = texts(in: service.entries[index].value)
@@ -48,10 +49,11 @@ struct HostReferences {
     return service
   }
 
-  /// Keys whose values may look like a host with its port, such as `kafka:3`, and the environment, which has been seen to.
+  /// Keys whose values only look like `host:port`, such as `kafka:3`, plus `environment`, which is rewritten
+  /// separately.
   private static let keysWithoutHosts = ["build", "environment", "extra_hosts", "image", "user"]
 
-  /// Names of services: items such as `kafka1:alias`, or keys; nil where none is left.
+  /// Rewrites a list (with items such as `kafka1:alias`) or mapping of service names, and returns nil if none remain.
   private func references(in value: Node, of name: String) -> Node? {
     func target(_ text: some StringProtocol) -> String { hosts[String(text)]?.service ?? String(text) }
     switch value.content {
@@ -75,16 +77,17 @@ struct HostReferences {
     }
   }
 
-  /// Variables with their hosts' new names, also where the port is in a variable of its own.
-  private func followed(inVariables variables: Mapping) -> Mapping {
+  /// Rewrites the hosts in variables, including those whose port is in a separate variable.
+  private func rewriting(inVariables variables: Mapping) -> Mapping {
     let places = variables.places
-    var followed = variables
-    for index in followed.entries.indices {
-      followed.entries[index].value = texts(in: followed.entries[index].value)
+    var rewritten = variables
+    for index in rewritten.entries.indices {
+      rewritten.entries[index].value = texts(in: rewritten.entries[index].value)
     }
     for (index, entry) in variables.entries.enumerated() {
-      // `SERVER_NAME` is a name for people, and `HOST_NAME` one for clients.
-      guard let word = Self.wordsOfHosts.first(where: { entry.key.includes($0) }), let text = entry.value.scalar?.text,
+      // `SERVER_NAME` is a display name, whereas `HOST_NAME` is an address.
+      guard let word = Self.hostVariableWords.first(where: { entry.key.includes($0) }),
+        let text = entry.value.scalar?.text,
         !entry.key.includes("NAME") || entry.key.includes("HOST")
       else { continue }
       let names = text.putting("", for: " ").split(at: ",")
@@ -92,35 +95,36 @@ struct HostReferences {
       guard let target = targets.first, targets.count == names.count else { continue }
       var services: [String] = []
       for target in targets where !services.contains(target.service) { services.append(target.service) }
-      followed.entries[index].value = Node.string(services.joined(separator: ",")).marked(entry.value.mark)
-      // `KAFKA_PORT` or `KAFKA_HOST_PORT` beside `KAFKA_HOST`; a `PORT` by itself is the service's own.
+      rewritten.entries[index].value = Node.string(services.joined(separator: ",")).marked(entry.value.mark)
+      // `KAFKA_PORT` or `KAFKA_HOST_PORT` goes with `KAFKA_HOST`. A bare `PORT` is the service's own port.
       let start = entry.key.before(word)
       for name in [start.isEmpty ? nil : "\(start)PORT", "\(entry.key)_PORT"].compactMap(\.self) {
         guard let place = places[Array(name.utf8)], let value = variables.entries[place].value.scalar,
           let port = Int(value.text).flatMap({ target.ports[$0] })
         else { continue }
-        followed.entries[place].value = Node.string(String(port)).marked(variables.entries[place].value.mark)
+        rewritten.entries[place].value = Node.string(String(port)).marked(variables.entries[place].value.mark)
       }
     }
-    return followed
+    return rewritten
   }
 
-  /// A node with the hosts' new names and ports in all its texts.
+  /// Rewrites the hosts and ports in every scalar of a tree.
   func texts(in node: Node) -> Node {
     node.replacingScalars { node, scalar in
-      followed(in: scalar.text).map { Node(.scalar(Scalar($0, style: scalar.style)), mark: node.mark) } ?? node
+      rewriting(in: scalar.text).map { Node(.scalar(Scalar($0, style: scalar.style)), mark: node.mark) } ?? node
     }
   }
 
-  /// A text with the hosts' new names and ports; nil where it says nothing of them.
+  /// Rewrites the hosts and ports in a string, and returns nil if it mentions none.
   ///
-  /// A name counts as a host before a port (`kafka1:9092`), and behind what `marks` has; a path or a word is none, nor are a user
-  /// (`://kafka:secret@`) and a bucket. Where several brokers of the file become the one of the node, a list names it once.
-  func followed(in text: String) -> String? {
+  /// A name counts as a host if a port follows it (`kafka1:9092`) or one of `hostPrefixes` precedes it. Paths, plain
+  /// words, user names (`://kafka:secret@`) and bucket names don't count. If several brokers in a list are merged into
+  /// one, the list mentions it once.
+  func rewriting(in text: String) -> String? {
     var seen = Set<String>()
     var hasChanged = false
     let items = text.split(at: ",", omittingEmptySubsequences: false).compactMap { item -> String? in
-      let changed = followed(item)
+      let changed = rewriting(item)
       hasChanged = hasChanged || changed != nil
       let isRepeated = !seen.insert(changed ?? String(item)).inserted
       return changed != nil && isRepeated ? nil : changed ?? String(item)
@@ -128,31 +132,32 @@ struct HostReferences {
     return hasChanged ? items.joined(separator: ",") : nil
   }
 
-  private func followed(_ text: Substring) -> String? {
+  private func rewriting(_ text: Substring) -> String? {
     var result: [UInt8] = []
     var rest = text.utf8
     var hasChanged = false
-    while let start = rest.firstIndex(where: Self.isOfName) {
+    while let start = rest.firstIndex(where: Self.isHostNameByte) {
       result += rest[..<start]
-      let name = rest[start...].prefix(while: Self.isOfName)
+      let name = rest[start...].prefix(while: Self.isHostNameByte)
       rest = rest[name.endIndex...]
       let separator = rest.first
-      // `nc -z kafka 9092` has them as two words.
+      // In `nc -z kafka 9092`, host and port are separate words.
       let hasPort = separator == UInt8(ascii: ":") || separator == UInt8(ascii: " ")
       let port = hasPort ? rest.dropFirst().prefix(while: \.isDigit) : rest.prefix(0)
-      func isBehind(_ mark: String) -> Bool { result.suffix(mark.utf8.count).elementsEqual(mark.utf8) }
+      func follows(_ mark: String) -> Bool { result.suffix(mark.utf8.count).elementsEqual(mark.utf8) }
       let isUser =
-        isBehind("://") && rest.prefix { !" /?#".utf8.contains($0) }.contains(UInt8(ascii: "@"))
+        follows("://") && rest.prefix { !" /?#".utf8.contains($0) }.contains(UInt8(ascii: "@"))
       if separator == UInt8(ascii: ":"), let number = Int(Substring(port)), let target = published[number],
-        name.elementsEqual(Self.hostItself.utf8)
+        name.elementsEqual(Self.dockerHost.utf8)
       {
         hasChanged = true
         result += "\(target.service):\(target.port)".utf8
         rest = rest[port.endIndex...]
         continue
       }
-      let isHost = !port.isEmpty || Self.marks.contains(where: isBehind)
-      guard isHost, !isUser, !Self.buckets.contains(where: isBehind), let target = hosts[String(Substring(name))] else {
+      let isHost = !port.isEmpty || Self.hostPrefixes.contains(where: follows)
+      guard isHost, !isUser, !Self.bucketSchemes.contains(where: follows), let target = hosts[String(Substring(name))]
+      else {
         result += name
         continue
       }
@@ -166,19 +171,18 @@ struct HostReferences {
     return hasChanged ? String(decoding: result + rest, as: UTF8.self) : nil
   }
 
-  private static let marks = ["://", "@", "java.rmi.server.hostname="]
+  private static let hostPrefixes = ["://", "@", "java.rmi.server.hostname="]
 
-  /// What stands before a bucket in the place of a host.
-  private static let buckets = ["s3://", "s3a://", "s3n://", "gs://"]
+  /// URL schemes that are followed by a bucket name instead of a host.
+  private static let bucketSchemes = ["s3://", "s3a://", "s3n://", "gs://"]
 
-  /// The host of a container, as Docker Desktop calls it, and `extra_hosts` with `host-gateway` elsewhere.
-  private static let hostItself = "host.docker.internal"
+  /// The name of the Docker host, provided by Docker Desktop or by `extra_hosts` with `host-gateway`.
+  private static let dockerHost = "host.docker.internal"
 
-  /// Parts of the names of variables that hold a host without a port.
-  private static let wordsOfHosts = ["HOST", "SERVER", "BROKER", "ADDRESS"]
+  /// A variable whose name contains one of these may hold a host without a port.
+  private static let hostVariableWords = ["HOST", "SERVER", "BROKER", "ADDRESS"]
 
-  /// Whether a byte can be one of a host's name.
-  static func isOfName(_ byte: UInt8) -> Bool {
+  static func isHostNameByte(_ byte: UInt8) -> Bool {
     byte.isLetter || byte.isDigit || byte == UInt8(ascii: "-") || byte == UInt8(ascii: "_") || byte == UInt8(ascii: ".")
   }
 }

@@ -5,25 +5,27 @@ import Cluster
 import Services
 import YAML
 
-/// Sets the listeners with TLS or SASL against what reaches the broker's container: without `security` this program makes
-/// neither key stores nor users, and mounts no file.
+/// Checks that the broker's container has the files and settings that its TLS and SASL listeners need.
+///
+/// Without `security`, this program creates no key stores or users and mounts no files.
 struct ListenerCheck: Examination {
   let cluster: Cluster
-  /// The broker's service, as the node runs it.
+  /// The broker service after editing.
   let broker: Mapping
   var diagnostics = Diagnostics()
 
-  /// Reports the listeners with which no node would work.
+  /// Reports listeners that can't work on any node.
   mutating func check() {
     for listener in cluster.listeners {
       let securityProtocol = listener.securityProtocol
       let isPlain = securityProtocol.value == .plaintext
       let mark = isPlain ? listener.name.mark : securityProtocol.mark
-      let subject = "listener `\(listener.name.value)` uses \(securityProtocol.value.rawValue), and"
-      if let demand = demandOfImage(listener.name.value) {
+      let subject = "listener `\(listener.name.value)` uses \(securityProtocol.value.rawValue), but"
+      if let demand = imageRequirement(listener.name.value) {
         diagnostics.error(
           .listenerName,
-          "the image treats every listener with `\(demand.text)` in its name as one with \(demand.what), and exits without "
+          "the Kafka image assumes that a listener with `\(demand.text)` in its name uses \(demand.what), "
+            + "and exits without "
             + demand.missing,
           at: mark,
           help: "choose a name without `\(demand.text)`, such as \(cluster.isSecured ? "CLIENT" : "INTERNAL")"
@@ -40,9 +42,10 @@ struct ListenerCheck: Examination {
       } else {
         diagnostics.warning(
           .secretsInUserData,
-          "\(subject) its key stores or users aren't made by this program",
+          "\(subject) this program doesn't create its key stores or users",
           at: mark,
-          help: "whoever can read the user-data can read the passwords and keys that are written under `broker`"
+          help: "restrict access to the user-data: anyone who can read it can read the passwords "
+            + "and keys under `broker`"
         )
       }
     }
@@ -55,7 +58,9 @@ struct ListenerCheck: Examination {
     checkValues()
   }
 
-  /// The variables that an upstream file sets, with what they are to Kafka; the profile's properties are checked as such.
+  /// The broker properties that the upstream file sets as variables.
+  ///
+  /// The profile's properties are checked elsewhere.
   lazy var propertiesOfFile: [(property: String, entry: Mapping.Entry, mark: SourceMark)] = {
     let release = cluster.release
     let own = Set(cluster.brokerVariables.map(\.name))
@@ -67,21 +72,23 @@ struct ListenerCheck: Examination {
     }
   }()
 
-  /// An upstream file's authorizer may be one that the node's image hasn't got, or know nobody who talks plain text.
+  /// Rejects an authorizer that the node's image lacks, or that would deny the brokers' own unauthenticated
+  /// connections.
   private mutating func checkAuthorizer() {
     guard let (_, entry, mark) = propertiesOfFile.first(where: { $0.property == "authorizer.class.name" }),
       let name = entry.value.scalar?.text
     else { return }
-    let isConfluents = name.begins(with: "io.confluent.")
-    let isZooKeepers = name.begins(with: "kafka.security.")
-    guard isConfluents || isZooKeepers || name == cluster.release.authorizer(in: cluster.mode) else { return }
-    let help = "remove it; `security: {}` in the profile lets in nobody but users"
-    if isConfluents || isZooKeepers && cluster.mode == .kraft {
+    let isConfluent = name.begins(with: "io.confluent.")
+    let needsZooKeeper = name.begins(with: "kafka.security.")
+    guard isConfluent || needsZooKeeper || name == cluster.release.authorizer(in: cluster.mode) else { return }
+    let help = "remove the authorizer; to require authentication, add `security: {}` to the profile"
+    if isConfluent || needsZooKeeper && cluster.mode == .kraft {
       diagnostics.error(
         .brokersShutOut,
-        isConfluents
-          ? "the nodes' image has no authorizer \(quoted(name)), which is Confluent Server's"
-          : "Kafka \(cluster.release.kafkaVersion) has no authorizer `\(name)` without ZooKeeper",
+        isConfluent
+          ? "authorizer \(quoted(name)) is part of Confluent Server and is not in the nodes' image"
+          : "authorizer `\(name)` needs ZooKeeper, but this cluster runs Kafka \(cluster.release.kafkaVersion) in "
+            + "KRaft mode",
         at: entry.value.mark ?? mark,
         help: help
       )
@@ -94,13 +101,15 @@ struct ListenerCheck: Examination {
     }
     diagnostics.error(
       .brokersShutOut,
-      "the authorizer would shut out the brokers, which meet in plain text and are `User:ANONYMOUS` to it",
+      "the authorizer would deny the brokers' own requests, because they connect in plaintext as `User:ANONYMOUS`",
       at: entry.value.mark ?? mark,
       help: help
     )
   }
 
-  /// What a file says of TLS and SASL stays, and Kafka leaves it unread where no listener has them: it would look secured.
+  /// Warns about TLS and SASL settings that no listener uses.
+  ///
+  /// Kafka ignores them, so the cluster only looks secured.
   private mutating func checkProtocols() {
     let listeners = cluster.listeners.map(\.securityProtocol.value)
     let unread = propertiesOfFile.first { property, entry, _ in
@@ -111,14 +120,15 @@ struct ListenerCheck: Examination {
     guard let unread else { return }
     diagnostics.warning(
       .listenerProtocol,
-      "`\(unread.entry.key)` keeps nobody out: the listeners of the nodes are those of the profile, in plain text",
+      "`\(unread.entry.key)` does not secure the cluster: the nodes use the profile's listeners, which are plaintext",
       at: unread.mark,
       help:
-        "write `security: {}` in the profile, which secures the cluster, or remove what the file says of TLS and SASL"
+        "add `security: {}` to the profile to secure the cluster, "
+        + "or remove the TLS and SASL settings from the compose file"
     )
   }
 
-  /// Kafka doesn't start with a value that its property can't have.
+  /// Rejects invalid property values, which would prevent Kafka from starting.
   private mutating func checkValues() {
     let properties = propertiesOfFile
     if properties.isEmpty { return }
@@ -127,19 +137,21 @@ struct ListenerCheck: Examination {
       guard let scalar = entry.value.scalar, scalar.type != .null, let property = known[name],
         ComposeFile.unsetVariables(in: scalar.text).isEmpty
       else { continue }
-      // Java reads a boolean in any case, and what stands between blanks (ConfigDef.parseType).
-      let value = ComposeFile.withFallbacks(scalar.text).putting("", for: " ")
+      // Kafka trims whitespace and parses booleans case-insensitively (ConfigDef.parseType).
+      let value = ComposeFile.resolvingDefaults(scalar.text).putting("", for: " ")
       let text = property.type == "boolean" ? value.lowercased() : value
       guard let wanted = property.typeWanted(insteadOf: text) ?? property.valueWanted(insteadOf: text) else { continue }
       diagnostics.error(
         .propertyValue,
-        "`\(entry.key)` is \(quoted(scalar.text)), and Kafka \(cluster.release.kafkaVersion) wants \(wanted)",
+        "invalid value \(quoted(scalar.text)) for `\(entry.key)`: "
+          + "Kafka \(cluster.release.kafkaVersion) requires \(wanted)",
         at: entry.value.mark ?? mark
       )
     }
   }
 
-  /// A variable for one listener whose name another one begins with, or that no node has, would keep nobody out.
+  /// Rejects per-listener variables that match no listener, because Kafka would silently ignore their security
+  /// settings.
   private mutating func checkNames() {
     let controllers =
       cluster.mode == .kraft ? KRaft.listeners(isSecured: cluster.isSecured, cluster.security?.plaintext) : []
@@ -157,23 +169,24 @@ struct ListenerCheck: Examination {
       }
       diagnostics.error(
         .unknownListener,
-        "`\(entry.key)` is `\(property)` to the image, and no listener of the nodes is called so",
+        "`\(entry.key)` sets the property `\(property)`, which matches no listener on the nodes",
         at: mark,
-        help: written.map { "write `\($0)`" }
-          ?? "their listeners are \(listed(listeners.map { "`\($0)`" })); give one that name in the profile, or remove the variable"
+        help: written.map { "rename the variable to `\($0)`" }
+          ?? "the listeners are \(listed(listeners.map { "`\($0)`" })); rename one in the profile, "
+          + "or remove the variable"
       )
     }
   }
 
-  /// The services and the boot's questions need a listener in plain text.
+  /// Requires a plaintext listener for the companion services and the boot-time checks.
   private mutating func checkClients() {
     let listener = cluster.clientListener
     if listener.securityProtocol.value != .plaintext {
       diagnostics.error(
         .noPlainListener,
-        "no listener uses PLAINTEXT, and the boot step `verify` and the services have neither keys nor passwords",
+        "no listener uses PLAINTEXT, but the `verify` boot step and the companion services have no credentials",
         at: cluster.listeners.first?.securityProtocol.mark,
-        help: "add one for the inside of the VPC, such as `{name: INTERNAL, port: 29092}`"
+        help: "add a PLAINTEXT listener for use inside the VPC, such as `{name: INTERNAL, port: 29092}`"
       )
       return
     }
@@ -181,28 +194,30 @@ struct ListenerCheck: Examination {
     if listener.isLocal, let client {
       diagnostics.error(
         .noPlainListener,
-        "the only listener that uses PLAINTEXT advertises `localhost`, and `\(client.facts.service.name)` has neither "
-          + "keys nor passwords for another",
+        "the only PLAINTEXT listener advertises `localhost`, "
+          + "and `\(client.facts.service.name)` has no credentials for the other listeners",
         at: listener.advertisedHosts.mark,
-        help: "add one for the inside of the VPC, such as `{name: INTERNAL, port: 29092}`"
+        help: "add a PLAINTEXT listener for use inside the VPC, such as `{name: INTERNAL, port: 29092}`"
       )
     }
   }
 
-  // MARK: What reaches the container
+  // MARK: Container settings
 
   private func variable(_ name: String) -> String? {
     let text = broker["environment"]?.mapping?[name]?.scalar?.text
     return text?.isEmpty == false ? text : nil
   }
 
-  /// A property that the container has for a listener, by itself or for all.
+  /// The value of a property for a listener: its per-listener override, or else the broker-wide value.
   private func property(_ name: String, of listener: Listener) -> String? {
     let own = "listener.name.\(listener.name.value.lowercased()).\(name)"
     return [own, name].lazy.compactMap(cluster.release.variable(ofBrokerProperty:)).compactMap(variable).first
   }
 
-  /// Whether a file can be there, below what an upstream file mounts; the data volume is blank at first.
+  /// Whether the path is under one of the upstream file's mounts.
+  ///
+  /// The data volume doesn't count, because it starts empty.
   private func isMounted(_ path: String) -> Bool {
     let data = Set(cluster.placement(of: .broker)?.facts.volumes.map(\.path) ?? [])
     return (broker["volumes"]?.sequence ?? []).compactMap(\.containerPath).contains { place in
@@ -210,18 +225,18 @@ struct ListenerCheck: Examination {
     }
   }
 
-  // MARK: What is missing
+  // MARK: Missing settings
 
-  /// What the image's script asks for because of a listener's name, whatever its protocol is.
+  /// The settings that the image's start script requires because of a listener's name, regardless of its protocol.
   ///
-  /// Source: `configure` of github.com/confluentinc/cp-docker-images and kafka-images.
-  private func demandOfImage(_ name: String) -> (what: String, text: String, missing: String)? {
+  /// Source: `configure` in github.com/confluentinc/cp-docker-images and kafka-images.
+  private func imageRequirement(_ name: String) -> (what: String, text: String, missing: String)? {
     let files = ["KAFKA_SSL_KEYSTORE_FILENAME", "KAFKA_SSL_KEYSTORE_CREDENTIALS", "KAFKA_SSL_KEY_CREDENTIALS"]
     if name.ends(with: "SSL"), !isMounted("/etc/kafka/secrets") || files.contains(where: { variable($0) == nil }) {
-      return ("TLS", "SSL", "`\(files[0])` and its kin, which name files in /etc/kafka/secrets")
+      return ("TLS", "SSL", "`\(files[0])` and the related variables for files in /etc/kafka/secrets")
     }
     if name.includes("SASL_"), variable("KAFKA_OPTS") == nil {
-      return ("SASL", "SASL_", "`KAFKA_OPTS`, which names a JAAS file")
+      return ("SASL", "SASL_", "a JAAS file in `KAFKA_OPTS`")
     }
     return nil
   }
@@ -234,14 +249,15 @@ struct ListenerCheck: Examination {
     {
       return nil
     }
-    let help = "give `--upstream` a compose file that mounts the stores into `broker`, and name them under `broker`"
+    let help =
+      "mount the key stores into the broker with an `--upstream` compose file, and set their paths under `broker`"
     let image = variable("KAFKA_SSL_KEYSTORE_FILENAME").map { "/etc/kafka/secrets/\($0)" }
     guard let location = property("ssl.keystore.location", of: listener) ?? image else {
-      return ("no key store reaches the broker: \(store) is missing", help)
+      return ("the broker has no key store: \(store) is not set", help)
     }
     for location in [location, property("ssl.truststore.location", of: listener)].compactMap(\.self)
     where !isMounted(location) {
-      return ("\(quoted(location)) is not in the broker's container, into which no file gets", help)
+      return ("\(quoted(location)) is not mounted in the broker's container", help)
     }
     return nil
   }
@@ -257,20 +273,23 @@ struct ListenerCheck: Examination {
       let name = "\(mechanism.lowercased()).sasl.jaas.config"
       if property(name, of: listener) == nil {
         let full = "`listener.name.\(listener.name.value.lowercased()).\(name)`"
-        return ("nothing tells the broker its users: \(full) is missing", "set it under `broker`")
+        return ("the broker has no users: \(full) is not set", "set that property under `broker`")
       }
     }
     if listener.name.value != cluster.interBrokerListener.name.value { return nil }
     let between = property("sasl.mechanism.inter.broker.protocol", of: listener) ?? "GSSAPI"
     if !mechanisms.contains(between) {
       return (
-        "the brokers would use \(between) among themselves, which isn't enabled",
+        "the inter-broker mechanism \(between) is not enabled",
         "set `sasl.mechanism.inter.broker.protocol` under `broker`"
       )
     }
-    // Users of SCRAM are records that a running cluster keeps.
+    // SCRAM users are stored in cluster metadata, so they can only be created on a running cluster.
     if between.begins(with: "SCRAM-") {
-      return ("the brokers' user of \(between) can't be made before they run", "put a listener for the brokers first")
+      return (
+        "the inter-broker \(between) user can't be created before the brokers start",
+        "list a separate inter-broker listener first"
+      )
     }
     return nil
   }

@@ -4,8 +4,8 @@ import Text
 import YAML
 
 extension ComposeFile {
-  /// The networks that Docker gives addresses of the node's range when a file's services start.
-  static func madeNetworks(in file: Mapping) -> [Mapping.Entry] {
+  /// The networks for which Docker allocates a subnet from the node's container range.
+  static func createdNetworks(in file: Mapping) -> [Mapping.Entry] {
     let services = file["services"]?.mapping?.entries ?? []
     let used = services.flatMap { service in
       let networks = service.value.mapping?["networks"]
@@ -21,9 +21,9 @@ extension ComposeFile {
     }
   }
 
-  /// The range of a node's networks has room for some, unless the operator's own settings of Docker say otherwise.
-  private static func checkNumber(of file: Mapping, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
-    let made = madeNetworks(in: file)
+  /// Checks that the container range has a subnet for every network, unless the profile supplies its own daemon.json.
+  private static func checkNetworkCount(of file: Mapping, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
+    let made = createdNetworks(in: file)
     let isOwn = cluster.cloudConfig["write_files"]?.sequence?.contains {
       $0.mapping?["path"]?.scalar?.text == "/etc/docker/daemon.json"
     }
@@ -31,15 +31,16 @@ extension ComposeFile {
     if made.count <= most || isOwn == true { return }
     diagnostics.error(
       .tooManyNetworks,
-      "the compose file has \(made.count) networks, and the nodes' range \(cluster.network.containers.range) has room for \(most)",
+      "the compose file has \(made.count) networks, "
+        + "but the container range \(cluster.network.containers.range) only fits \(most)",
       at: made.lazy.compactMap(\.keyMark).first,
-      help: "leave some out, or choose a larger range that no host has, such as `network: {containers: 198.18.0.0/20}`"
+      help: "remove some networks, or choose a larger unused range, such as `network: {containers: 198.18.0.0/20}`"
     )
   }
 
-  /// What a file says of its networks' addresses hides hosts that have the same.
+  /// Rejects subnets that overlap the addresses of real hosts, which containers could then no longer reach.
   static func checkNetworks(of file: Mapping, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
-    checkNumber(of: file, in: cluster, &diagnostics)
+    checkNetworkCount(of: file, in: cluster, &diagnostics)
     for network in file["networks"]?.mapping?.entries ?? [] {
       for item in network.value.mapping?["ipam"]?.mapping?["config"]?.sequence ?? [] {
         guard let subnet = item.mapping?["subnet"], let text = subnet.scalar?.text,
@@ -47,17 +48,20 @@ extension ComposeFile {
         else { continue }
         diagnostics.error(
           .containerRange,
-          "network `\(network.key)` has `\(range)`, and containers could not reach `\(host.value)` behind it",
+          "subnet `\(range)` of network `\(network.key)` overlaps `\(host.value)`, "
+            + "which containers would be unable to reach",
           at: subnet.mark,
-          help: "choose a range that no host has, or remove `ipam`",
-          notes: [Diagnostic.Note("the addresses stand here", at: host.mark)]
+          help: "choose an unused range, or remove `ipam`",
+          notes: [Diagnostic.Note("the overlapping address is set here", at: host.mark)]
         )
       }
     }
   }
 
-  /// Compose by itself has no secrets or configs but those of files and texts (`create.go` of github.com/docker/compose).
-  static func checkContents(of file: Mapping, services: Mapping, _ diagnostics: inout Diagnostics) {
+  /// Rejects secrets and configs that aren't files or inline content, because nothing on a node provides them.
+  ///
+  /// Source: `create.go` in github.com/docker/compose.
+  static func checkSecretsAndConfigs(of file: Mapping, services: Mapping, _ diagnostics: inout Diagnostics) {
     for (key, what) in [("secrets", "secret"), ("configs", "config")] {
       let used = Set(
         services.entries.flatMap { $0.value.mapping?[key]?.sequence ?? [] }.compactMap {
@@ -65,18 +69,18 @@ extension ComposeFile {
         }
       )
       for entry in file[key]?.mapping?.entries ?? [] where used.contains(entry.key) {
-        let help = "write `file:` with its path on the node"
+        let help = "use `file:` with a path on the node"
         if let external = entry.value.mapping?.entry("external"), external.value.scalar?.type != .boolean(false) {
           diagnostics.error(
             .externalResource,
-            "\(what) `\(entry.key)` is `external`, and nobody makes it on a node",
+            "\(what) `\(entry.key)` is `external`, but nothing creates it on the nodes",
             at: external.keyMark,
             help: help
           )
         } else if let variable = entry.value.mapping?["environment"]?.scalar {
           diagnostics.error(
             .unsetVariable,
-            "\(what) `\(entry.key)` is in variable \(quoted(variable.text)), which has no value on the node",
+            "\(what) `\(entry.key)` comes from variable \(quoted(variable.text)), which is not set on the node",
             at: entry.value.mapping?["environment"]?.mark,
             help: help
           )
@@ -85,7 +89,9 @@ extension ComposeFile {
     }
   }
 
-  /// Compose makes nothing that is `external`, and on a node nobody has made it before.
+  /// Rejects `external` networks and volumes.
+  ///
+  /// Compose doesn't create them, and they don't exist on a new node.
   static func checkExternal(of file: Mapping, services: Mapping, _ diagnostics: inout Diagnostics) {
     let used = Set(
       services.entries.flatMap { entry -> [String] in
@@ -95,18 +101,20 @@ extension ComposeFile {
       }
     )
     let networks = (file["networks"]?.mapping?.entries ?? []).filter { used.contains($0.key) }
-    let help = "leave it out, also where services name it: those of a node share a network anyway"
+    let help = "remove the network and all references to it; the services on a node already share a network"
     for (entry, what, help) in networks.map({ ($0, "network", help) })
-      + (file["volumes"]?.mapping?.entries ?? []).map({ ($0, "volume", "remove `external`, and compose makes it") })
+      + (file["volumes"]?.mapping?.entries ?? []).map({
+        ($0, "volume", "remove `external` so that Docker Compose creates it")
+      })
     {
       guard let external = entry.value.mapping?.entry("external"),
         external.value.mapping != nil || external.value.scalar?.type == .boolean(true)
       else { continue }
-      // These two are Docker's own.
+      // Docker predefines these two networks.
       if ["host", "none"].contains(entry.value.mapping?["name"]?.scalar?.text) { continue }
       diagnostics.error(
         .externalResource,
-        "\(what) `\(entry.key)` is `external`, and nobody makes it on a node",
+        "\(what) `\(entry.key)` is `external`, but nothing creates it on the nodes",
         at: external.keyMark,
         help: help
       )

@@ -4,21 +4,20 @@ import Text
 package import Services
 package import YAML
 
-/// A port that a node publishes beside those that the cluster's services are reached by: one that the profile's
-/// environment or an upstream file brings in.
+/// An extra port that a node publishes because of the profile's `environment` or an upstream file.
 package struct OtherPort: Sendable, Equatable {
-  /// The instance's port; nil for one that Docker chooses.
+  /// The host port, or nil if Docker chooses it.
   package let port: String?
-  /// The container's port.
+  /// The container port.
   package let target: String
-  /// The address that it is published on.
+  /// The host address that the port is bound to.
   package let address: String
-  /// The service, and the variable that opens it if one does.
+  /// The service's name, followed by the variable that opens the port, if any.
   package let what: String
-  /// Whether only the instance itself reaches it.
+  /// Whether the port is bound to localhost.
   package let isLocal: Bool
 
-  /// The other ports of a node's compose file.
+  /// The ports in a node's compose file other than the standard ports of the cluster's services.
   package static func all(in file: Node, of node: ClusterNode, in cluster: Cluster) -> [OtherPort] {
     let services = file.mapping?["services"]?.mapping ?? Mapping()
     return services.entries.flatMap { entry -> [OtherPort] in
@@ -26,7 +25,7 @@ package struct OtherPort: Sendable, Equatable {
       guard let ports = service?["ports"]?.sequence else { return [] }
       let placed = cluster.placement(ofName: entry.key)
       let own = placed.map { $0.facts.service.publishedPorts(cluster.context(of: $0, on: node)) } ?? []
-      // What one of the operator's own publishes for the instance alone is among the others.
+      // A custom service's localhost-only ports count as extra ports.
       let isOwn = placed?.facts.service.isOwn == true
       let ownTexts = Set(own.map(\.composeText).filter { !isOwn || !$0.begins(with: "127.0.0.1:") })
       return ports.compactMap { item in

@@ -4,24 +4,24 @@ import YAML
 
 /// An item of a service's `ports` (the Compose specification, "ports").
 struct PortMapping {
-  /// The instance's address; nil for every one.
+  /// The host address, or nil for all interfaces.
   let address: String?
-  /// The instance's port or range of ports; nil for one that Docker chooses.
+  /// The host port or port range, or nil if Docker chooses it.
   let published: String?
-  /// The container's port or range of ports.
+  /// The container port or port range.
   let target: String
-  /// Its transport protocol.
+  /// `tcp`, `udp` or `sctp`.
   let transport: String
-  /// The first and the last port of the instance.
+  /// `published` as numbers.
   let range: ClosedRange<Int>?
   private let mark: SourceMark?
 
-  /// Reads an item in either of its forms; nil when it is neither.
+  /// Parses the short or the long syntax, and returns nil for anything else.
   init?(_ item: Node) {
     mark = item.mark
     if let mapping = item.mapping {
       func text(_ key: String) -> String? {
-        mapping[key]?.scalar.map { ComposeFile.withFallbacks($0.text) }.flatMap { $0.isEmpty ? nil : $0 }
+        mapping[key]?.scalar.map { ComposeFile.resolvingDefaults($0.text) }.flatMap { $0.isEmpty ? nil : $0 }
       }
       guard let target = text("target") else { return nil }
       self.target = target
@@ -32,10 +32,10 @@ struct PortMapping {
       return
     }
     guard let scalar = item.scalar else { return nil }
-    let parts = ComposeFile.withFallbacks(scalar.text).split(at: "/", maxSplits: 1)
+    let parts = ComposeFile.resolvingDefaults(scalar.text).split(at: "/", maxSplits: 1)
     guard let ports = parts.first else { return nil }
     transport = parts.count > 1 ? String(parts[1]) : "tcp"
-    // An IPv6 address has colons of its own, in brackets or not.
+    // An IPv6 address contains colons, and its brackets are optional.
     let words = ports.split(at: ":", omittingEmptySubsequences: false)
     target = String(words[words.count - 1])
     published = words.count > 1 && !words[words.count - 2].isEmpty ? String(words[words.count - 2]) : nil
@@ -49,7 +49,7 @@ struct PortMapping {
     }
   }
 
-  /// Whether compose takes it: ports are numbers, or ranges of the same length.
+  /// Whether Compose accepts the mapping: the ports must be numbers, or ranges of equal length.
   var isValid: Bool {
     guard let container = Self.range(of: target), (1...65_535).contains(container.lowerBound),
       container.upperBound <= 65_535,
@@ -59,11 +59,11 @@ struct PortMapping {
       || range.map { $0.upperBound <= 65_535 && ($0.count == container.count || container.count == 1) } == true
   }
 
-  /// Whether only the instance itself reaches it.
+  /// Whether the port is bound to localhost.
   var isLocal: Bool { address.map { $0 == "::1" || $0.utf8.starts(with: "127.".utf8) } ?? false }
 
-  /// The item for the instance alone, unless it says an address: what the profile doesn't ask for is open to nobody else.
-  var narrowed: Node? {
+  /// The same mapping bound to localhost, or nil if it already has an address.
+  var boundToLocalhost: Node? {
     if address != nil { return nil }
     let suffix = transport == "tcp" ? "" : "/\(transport)"
     return Node.string("127.0.0.1:\(published ?? ""):\(target)\(suffix)").marked(mark)
@@ -77,7 +77,7 @@ struct PortMapping {
     return first...last
   }
 
-  /// Whether both ask for the same port of the instance.
+  /// Whether both mappings need the same host port.
   func collides(with other: PortMapping) -> Bool {
     guard let range, let taken = other.range, range.overlaps(taken), transport == other.transport else { return false }
     let everywhere: Set<String?> = [nil, "0.0.0.0", "::"]
@@ -85,17 +85,18 @@ struct PortMapping {
   }
 }
 
-/// Who has published which port of the instance.
+/// Tracks which service has published each host port.
 struct PortOwners {
-  /// One who has.
   typealias Owner = (service: String, port: PortMapping, mark: SourceMark?)
 
   private var all: [Owner] = []
-  /// The places in `all` by port; of long ranges beside it.
+  /// Indexes into `all`, by port.
+  ///
+  /// Long ranges are listed in `withLongRange` instead.
   private var byPort: [Int: [Int]] = [:]
   private var withLongRange: [Int] = []
 
-  /// Adds one; gives the first who has the port already.
+  /// Records a mapping, and returns the first earlier owner of the same port.
   mutating func add(_ port: PortMapping, of service: String, at mark: SourceMark?) -> Owner? {
     guard let range = port.range else { return nil }
     let isLong = range.count > 16
@@ -112,9 +113,8 @@ struct PortOwners {
 }
 
 extension Node {
-  /// The ports of the instance that an item of `ports` opens to others; nil where it opens none that is known.
+  /// The host ports that an item of `ports` exposes to other hosts, or nil if there are none or they are unknown.
   package var publishedPorts: ClosedRange<Int>? { PortMapping(self).flatMap { $0.isLocal ? nil : $0.range } }
 
-  /// The container's port in an item of `ports`.
   var containerPort: String? { PortMapping(self)?.target }
 }

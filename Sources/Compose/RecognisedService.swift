@@ -4,12 +4,12 @@ import Services
 import Text
 import YAML
 
-/// A service of the cluster with what a compose file has of it.
+/// One of the cluster's services, with the compose file entries that were identified as that service.
 struct RecognisedService {
   let service: Service
   var entries: [Mapping.Entry]
 
-  /// The one that the others are taken for: what has the service's own name, else what stands first.
+  /// The entry that represents all of them: the one with the service's standard name, or else the first.
   var first: Mapping.Entry { entries.first { $0.key.isSame(as: service.name) } ?? entries[0] }
 
   var others: [Mapping.Entry] {
@@ -17,22 +17,22 @@ struct RecognisedService {
     return entries.filter { !$0.key.isSame(as: name) }
   }
 
-  /// Whether the file calls it otherwise, or has several.
+  /// Whether the file uses a different name for the service, or defines it more than once.
   var isRenamed: Bool { !others.isEmpty || !first.key.isSame(as: service.name) }
 
-  /// How many containers of it the file makes.
+  /// The number of containers that the file runs for this service.
   var count: Int {
     entries.reduce(0) { sum, entry in
       let service = entry.value.mapping
       let scale = service?["scale"] ?? service?["deploy"]?.mapping?["replicas"]
-      let number = scale?.scalar.flatMap { Int(ComposeFile.withFallbacks($0.text)) } ?? 1
+      let number = scale?.scalar.flatMap { Int(ComposeFile.resolvingDefaults($0.text)) } ?? 1
       return sum + min(max(number, 1), 1000)
     }
   }
 
   // MARK: Ports
 
-  /// The ports of the file's services that are others on a node, each with the one that stands for it.
+  /// Maps each port that the file uses and the nodes don't to the port that replaces it.
   func ports(in cluster: Cluster) -> [Int: Int] {
     guard let placed = cluster.placement(of: service) else { return [:] }
     let own = cluster.context(of: placed, on: cluster.nodes[placed.firstIndex]).containerPorts
@@ -40,13 +40,13 @@ struct RecognisedService {
     let others = entries.flatMap { entry in
       let found = listenedPorts(entry, in: cluster)
       if service.portVariables(ofFilesIn: cluster.release).isEmpty { return found }
-      // One that listens where it should may have other doors; else its first is meant.
+      // If the service already listens on the standard port, its other ports are extras. Otherwise remap the first.
       return found.contains(port) ? [] : Array(found.prefix(1))
     }
     return Dictionary(others.filter { !own.contains($0) }.map { ($0, port) }) { first, _ in first }
   }
 
-  /// What stands on a node for the ports that the file publishes; `ports` are those that are others there.
+  /// Maps each host port that the file publishes to its service and port on a node, given the remapped `ports`.
   func published(_ ports: [Int: Int]) -> [Int: (service: String, port: Int)] {
     let items = entries.flatMap { $0.value.mapping?["ports"]?.sequence ?? [] }.compactMap { PortMapping($0) }
     return Dictionary(
@@ -57,24 +57,26 @@ struct RecognisedService {
     ) { first, _ in first }
   }
 
-  /// The ports on which one of the file's services listens for clients.
+  /// The ports on which an entry accepts client connections.
   private func listenedPorts(_ entry: Mapping.Entry, in cluster: Cluster) -> [Int] {
     listeners(of: entry, in: cluster).filter { !$0.isForControllers }.map(\.port)
   }
 
-  /// The addresses at which one of the file's services listens; `host` is what a broker tells those who come by one.
+  /// The listeners of an entry.
+  ///
+  /// `host` is the host that a broker advertises for that listener.
   private func listeners(
     of entry: Mapping.Entry,
     in cluster: Cluster
   ) -> [(port: Int, isForControllers: Bool, host: String?)] {
     let variables = ComposeFile.variables(of: entry.value.mapping ?? Mapping())
     func items(_ variable: String) -> [Substring] {
-      variables[variable]?.scalar.map { ComposeFile.withFallbacks($0.text).split(at: ",") } ?? []
+      variables[variable]?.scalar.map { ComposeFile.resolvingDefaults($0.text).split(at: ",") } ?? []
     }
     let addresses = service.portVariables.flatMap(items)
     if addresses.isEmpty { return [service.usualPort(in: cluster.release)].compactMap(\.self).map { ($0, false, nil) } }
     let named = items("KAFKA_CONTROLLER_LISTENER_NAMES")
-    // The name that everybody gives them.
+    // Fall back on the conventional name.
     let controllers = named.isEmpty ? ["CONTROLLER"] : named
     let hosts = Dictionary(
       items("KAFKA_ADVERTISED_LISTENERS").map { ($0.before("://"), ComposeFile.hosts(in: String($0)).first) }
@@ -87,46 +89,49 @@ struct RecognisedService {
     }
   }
 
-  /// Takes out what tells one of the file's services from the others, and has it listen where the cluster says.
-  func adopt(_ followed: inout Mapping, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
+  /// Removes settings that are specific to one entry, and moves the service to the cluster's ports.
+  func adopt(_ rewritten: inout Mapping, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
     let ports = ports(in: cluster)
-    if isRenamed, let hostname = followed["hostname"] {
-      followed["hostname"] = Node.string(service.name).marked(hostname.mark)
+    if isRenamed, let hostname = rewritten["hostname"] {
+      rewritten["hostname"] = Node.string(service.name).marked(hostname.mark)
     }
-    if let items = followed["ports"], let sequence = items.sequence {
-      // The nodes publish the controllers' listener where other nodes need it.
+    if let items = rewritten["ports"], let sequence = items.sequence {
+      // The nodes publish the controller listener themselves when other nodes need it.
       let controllers = entries.flatMap { listeners(of: $0, in: cluster) }.filter(\.isForControllers).map(\.port)
       let left = sequence.filter { item in
         item.containerPort.flatMap { Int($0) }.map { ports[$0] == nil && !controllers.contains($0) } ?? true
       }
-      followed["ports"] = items.holding(.sequence(left))
+      rewritten["ports"] = items.holding(.sequence(left))
     }
-    guard let environment = followed["environment"], var variables = environment.mapping else { return }
+    guard let environment = rewritten["environment"], var variables = environment.mapping else { return }
     for name in service.portVariables(ofFilesIn: cluster.release) {
       guard let value = variables[name], let text = value.scalar?.text else { continue }
       let items = text.split(at: ",", omittingEmptySubsequences: false).map { item in
         let text = item.split(at: ":").last.map(String.init) ?? ""
         guard let number = Int(text) else { return String(item) }
-        // By a name it would listen to that alone, and not to its own health check or to who comes by the published port.
+        // Bind to all interfaces: bound to a host name, the service would be unreachable for its health check and
+        // through the published port.
         let start = item.includes("://") ? "\(item.before("://"))://0.0.0.0:" : String(item.before(text))
         guard let port = ports[number] else { return start + text }
         diagnostics.note(
           .otherPort,
-          "`\(first.key)` listens on \(number) here, and `\(service.name)` on \(port) of every node that runs it",
+          "`\(first.key)` listens on port \(number) in the compose file, "
+            + "but `\(service.name)` listens on port \(port) on the nodes",
           at: value.mark
         )
         return "\(start)\(port)"
       }
-      // Two addresses can have become one, which can't be taken twice.
+      // Two addresses may now be identical, and a port can't be bound twice.
       var seen = Set<String>()
       let left = items.filter { seen.insert($0).inserted }
       variables[name] = Node.string(left.joined(separator: ",")).marked(value.mark)
     }
-    followed["environment"] = environment.holding(.mapping(variables))
+    rewritten["environment"] = environment.holding(.mapping(variables))
   }
 
-  /// Reports the ports by which clients know the file's services, where a node publishes others; `hosts` are the names that the file's
-  /// services have for each other.
+  /// Reports client ports that the nodes publish under a different number.
+  ///
+  /// `hosts` are the names that the file's services use for each other.
   func reportPublishedPorts(besides hosts: Set<String>, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
     guard let placed = cluster.placement(of: service) else { return }
     let own = ServiceEdit(placed, on: cluster.nodes[placed.firstIndex], in: cluster).ports.compactMap {
@@ -136,26 +141,27 @@ struct RecognisedService {
     for entry in entries {
       let listeners = listeners(of: entry, in: cluster).filter { !$0.isForControllers }
       for item in entry.value.mapping?["ports"]?.sequence ?? [] {
-        // Others are no clients' ports, such as JMX's.
+        // Skip ports that aren't for clients, such as JMX.
         guard let port = PortMapping(item), let published = port.published, let target = Int(port.target),
           let listener = listeners.first(where: { $0.port == target })
         else { continue }
-        // A broker that tells clients a name of the world's has them on other machines.
+        // A broker that advertises an external host name has clients on other machines.
         let isForOthers = !port.isLocal && listener.host.map { !hosts.contains($0) } ?? false
         let reachable = isForOthers ? own.filter { !$0.isLocal } : own
-        // The last of the broker's listeners is that of clients.
+        // The broker's last listener is the one for clients.
         let new =
           (service == .broker ? reachable.last : reachable.first { $0.target == String(others[target] ?? target) })
         guard let new = new?.published, !reachable.contains(where: { $0.published == published }) else { continue }
         let help =
           isForOthers
-          ? "change the clients, or write `listeners: [{name: CLIENT, port: \(published)}]` in the profile"
-          : "change the clients, or set the port under `listeners` in the profile"
+          ? "update the clients, or add `listeners: [{name: CLIENT, port: \(published)}]` to the profile"
+          : "update the clients, or set the port under `listeners` in the profile"
         diagnostics.warning(
           .otherPort,
-          "clients reach `\(entry.key)` at port \(published) here, and at port \(new) on the nodes",
+          "clients connect to `\(entry.key)` on port \(published) in the compose file, "
+            + "but must use port \(new) on the nodes",
           at: item.mark,
-          help: service == .broker ? help : "change the clients"
+          help: service == .broker ? help : "update the clients"
         )
       }
     }
@@ -163,7 +169,7 @@ struct RecognisedService {
 
   // MARK: Differences
 
-  /// Reports what the services of the file do differently, although one is to stand for all.
+  /// Reports settings that differ between entries that are merged into one service.
   func reportDifferences(_ references: HostReferences, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
     guard !others.isEmpty, let placed = cluster.placement(of: service) else { return }
     let decided = ServiceEdit(placed, on: cluster.nodes[placed.firstIndex], in: cluster).decided
@@ -174,17 +180,18 @@ struct RecognisedService {
         let place = found[key]?.mark ?? expected[key]?.mark
         diagnostics.error(
           .differentServices,
-          "services `\(first.key)` and `\(other.key)` become the one `\(service.name)` of every node, and differ in `\(key)`",
+          "services `\(first.key)` and `\(other.key)` are merged into one `\(service.name)` per node, "
+            + "but differ in `\(key)`",
           at: place,
-          help: "make them the same, or take it out of both and set it in the profile",
+          help: "use the same value in both, or remove it from both and set it in the profile",
           notes: found[key] == nil
-            ? [] : expected[key].map { [Diagnostic.Note("the other is here", at: $0.mark)] } ?? []
+            ? [] : expected[key].map { [Diagnostic.Note("the other value is set here", at: $0.mark)] } ?? []
         )
       }
     }
   }
 
-  /// What one says that the program doesn't set itself, by the key or the variable.
+  /// The settings of an entry that this program doesn't override, by key or variable name.
   private func comparable(
     _ entry: Mapping.Entry,
     _ references: HostReferences,
@@ -192,14 +199,14 @@ struct RecognisedService {
     in cluster: Cluster
   ) -> [String: (text: String, mark: SourceMark?)] {
     guard let service = entry.value.mapping else { return [:] }
-    let followed = references.followed(in: service, of: self.service.name)
+    let rewritten = references.rewriting(in: service, of: self.service.name)
     var parts: [String: (text: String, mark: SourceMark?)] = [:]
-    for part in followed.entries where !Self.keysOfOne.contains(part.key) {
+    for part in rewritten.entries where !Self.perContainerKeys.contains(part.key) {
       parts[part.key] = (text(of: part.value), part.keyMark)
     }
-    for variable in ComposeFile.variables(of: followed).entries
+    for variable in ComposeFile.variables(of: rewritten).entries
     where !decided.contains(variable.key) && !self.service.replaces(variable.key, in: cluster)
-      && !Self.endsOfOne.contains(where: { variable.key.ends(with: $0) })
+      && !Self.perContainerSuffixes.contains(where: { variable.key.ends(with: $0) })
     {
       parts[variable.key] = (text(of: variable.value), variable.keyMark ?? variable.value.mark)
     }
@@ -212,12 +219,12 @@ struct RecognisedService {
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  /// Keys that the program sets, or that can't be the same for two containers on one host.
-  private static let keysOfOne = [
+  /// Keys that this program sets, or that must differ between two containers on one host.
+  private static let perContainerKeys = [
     "container_name", "depends_on", "environment", "expose", "healthcheck", "hostname", "links", "networks", "ports",
     "profiles", "restart", "scale", "volumes",
   ]
 
-  /// Ends of the names of variables that can't be the same for two containers on one host.
-  private static let endsOfOne = ["_HOST_NAME", "_HOSTNAME", "JMX_PORT", "JMX_OPTS"]
+  /// Suffixes of variables that must differ between two containers on one host.
+  private static let perContainerSuffixes = ["_HOST_NAME", "_HOSTNAME", "JMX_PORT", "JMX_OPTS"]
 }

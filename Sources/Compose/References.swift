@@ -3,7 +3,7 @@ import Text
 import YAML
 
 extension ComposeFile {
-  /// Takes out of a service what would point to services that are gone; gives the variables that were among it.
+  /// Removes a service's references to dropped services, and returns the variables that it removed.
   static func dropReferences(to dropped: Set<String>, in service: inout Mapping) -> [Mapping.Entry] {
     for key in ["depends_on", "links", "external_links", "volumes_from"] {
       guard let value = service[key] else { continue }
@@ -24,11 +24,11 @@ extension ComposeFile {
     }
     guard let environment = service["environment"], var variables = environment.mapping else { return [] }
     let named = variables.entries.filter { entry in
-      // A whole configuration in one variable says more than that.
+      // Keep multi-line variables: they hold a whole configuration, not just the reference.
       entry.value.scalar.map { !$0.text.includes("\n") && names(dropped, in: $0.text) } ?? false
     }.map(\.key)
     if named.isEmpty { return [] }
-    // Without its registry a converter can't be made.
+    // A converter can't start without its schema registry, so remove the converter too.
     let left = Set(named + named.compactMap { $0.ends(with: registry) ? String($0.before(registry)) : nil })
     let gone = variables.entries.filter { left.contains($0.key) }
     variables.entries.removeAll { left.contains($0.key) }
@@ -36,7 +36,7 @@ extension ComposeFile {
     return gone
   }
 
-  /// Ends the name of a variable that says where a converter of Connect finds its schemas.
+  /// The suffix of the variable that holds a Connect converter's schema registry URL.
   private static let registry = "_SCHEMA_REGISTRY_URL"
 
   /// The service in an item such as `broker`, `broker:alias` or `broker:ro`.
@@ -44,12 +44,12 @@ extension ComposeFile {
     String((item.scalar?.text ?? "").before(":"))
   }
 
-  /// Whether a variable's value has one of the services as a host.
+  /// Whether a value uses one of the services as a host.
   static func names(_ services: Set<String>, in value: String) -> Bool {
     hosts(in: value).contains(where: services.contains)
   }
 
-  /// The hosts of a variable's value: what stands before a port or behind a scheme, as in `connect:8083` and `http://connect/`.
+  /// The hosts in a value: names before a port or after a scheme, as in `connect:8083` and `http://connect/`.
   static func hosts(in value: String) -> [String] {
     if !value.includes(":") { return [] }
     return value.putting(" ", for: ",").putting(" ", for: ";").split(at: " ").compactMap { item in
@@ -62,7 +62,7 @@ extension ComposeFile {
     }
   }
 
-  /// Takes out the named volumes that no service mounts any more.
+  /// Removes named volumes that no remaining service mounts.
   static func dropUnusedVolumes(in file: inout Mapping, services: Mapping) {
     guard var volumes = file["volumes"]?.mapping else { return }
     let used = Set(

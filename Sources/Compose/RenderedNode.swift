@@ -3,28 +3,32 @@ package import Services
 import Text
 package import YAML
 
-/// A node with its compose file; a class, because it is handed on often.
+/// A node and its compose file.
+///
+/// This is a class to avoid copying it between stages.
 package final class RenderedNode: Sendable {
-  /// The node.
+  /// The node that runs the compose file.
   package let node: ClusterNode
-  /// The bytes of its compose file.
+  /// The compose file as YAML.
   package let composeFile: [UInt8]
-  /// The ports that it publishes beside the cluster's own.
+  /// The ports that the node publishes in addition to the cluster's standard ports.
   package let otherPorts: [OtherPort]
-  /// The services that make a broker, by their names in the compose file.
+  /// The compose names of the services that a working broker consists of.
   package let brokerServices: [String]
-  /// Whether it has services beside those.
+  /// Whether the node runs any services other than `brokerServices`.
   package let hasOtherServices: Bool
-  /// How many networks Docker makes for its containers.
+  /// The number of networks that Docker creates on the node.
   package let networkCount: Int
-  /// The images that it pulls.
+  /// The images that the node pulls.
   package let images: [String]
-  /// Whether its compose file names files of the checkout, which must be there before any service starts.
+  /// Whether the compose file refers to files in the checkout, which must then exist before any service starts.
   package let needsCheckout: Bool
-  /// The topic that a service would make with fewer copies while other brokers are still starting, with their number.
+  /// A topic to create first, with its replication factor.
+  ///
+  /// Otherwise a service would create it with too few replicas while other brokers are still starting.
   package let firstTopic: (name: String, copies: String)?
 
-  /// Makes a node of its compose file.
+  /// Collects what later stages need to know about a node's compose file.
   package init(_ node: ClusterNode, composeFile: Node, in cluster: Cluster) {
     self.node = node
     self.composeFile = composeFile.yamlBytes
@@ -33,7 +37,7 @@ package final class RenderedNode: Sendable {
     brokerServices = services.filter { Service.named($0)?.makesBroker == true }
     hasOtherServices = services.count > brokerServices.count
     needsCheckout = composeFile.namesRelativeFile
-    networkCount = ComposeFile.madeNetworks(in: composeFile.mapping ?? Mapping()).count
+    networkCount = ComposeFile.createdNetworks(in: composeFile.mapping ?? Mapping()).count
     images = (composeFile.mapping?["services"]?.mapping?.entries ?? []).compactMap {
       $0.value.mapping?["image"]?.scalar?.text
     }
@@ -49,7 +53,7 @@ package final class RenderedNode: Sendable {
 }
 
 extension Node {
-  /// Whether a compose file has a path that begins in its own folder (Compose specification, "Relative path values").
+  /// Whether a compose file contains a relative path (the Compose specification, "Relative path values").
   fileprivate var namesRelativeFile: Bool {
     switch content {
     case .scalar(let scalar):

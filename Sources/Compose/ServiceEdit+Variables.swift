@@ -5,9 +5,9 @@ import Services
 import Text
 import YAML
 
-/// The variables of a service: the file's, the program's and the profile's.
+/// Merges a service's variables from the compose file, this program and the profile.
 extension ServiceEdit {
-  /// What the file says, the service's own in its place, and before both what the profile says.
+  /// The merged environment: this program's values override the file's, and the profile's override both.
   func environment(over file: Mapping) -> Mapping {
     var file = file
     file.entries = file.entries.compactMap(facts.service.withoutLicensedParts)
@@ -18,9 +18,9 @@ extension ServiceEdit {
     var variables = IndexedMapping(file)
     for variable in own {
       switch variable.value {
-      case .set where givenWay.contains(variable.name) && variables[variable.name]?.mark != nil: break
+      case .set where overridableByFile.contains(variable.name) && variables[variable.name]?.mark != nil: break
       case .set(let value): variables[variable.name] = value
-      case .address(let value) where !isElsewhere(variables[variable.name]): variables[variable.name] = value
+      case .address(let value) where !isExternalAddress(variables[variable.name]): variables[variable.name] = value
       case .unlessSaid(let value) where variables[variable.name] == nil: variables[variable.name] = value
       case .unlessWritten(let value) where variables[variable.name]?.mark == nil: variables[variable.name] = value
       case .whereSaid(let value) where variables[variable.name] != nil: variables[variable.name] = value
@@ -44,11 +44,13 @@ extension ServiceEdit {
     return variables.mapping
   }
 
-  /// The service's own variables; of one that the file sends to another cluster, none that follow from this one.
+  /// The variables that this program sets for the service.
+  ///
+  /// If the file points the service at another Kafka cluster, variables that are derived from this cluster are omitted.
   private func variables(beside file: Mapping) -> [Variable] {
     let own = facts.service.variables(context)
     let elsewhere = own.filter { variable in
-      if case .address = variable.value { return isElsewhere(file[variable.name]) }
+      if case .address = variable.value { return isExternalAddress(file[variable.name]) }
       return false
     }
     if elsewhere.isEmpty { return own }
@@ -59,19 +61,19 @@ extension ServiceEdit {
     var context = context
     if isOfOtherKafka { context.client = ClientSettings(securityProtocol: .plaintext, port: context.client.port) }
     return facts.service.variables(context).filter { variable in
-      // What is only taken out goes with an address, as the name of a Connect cluster does.
+      // Keep the variables that would only be removed: like a Connect cluster's name, they belong with an address.
       if case .set(nil) = variable.value { return false }
       return !isOfOtherKafka || !variable.name.includes("_REPLICA")
     }
   }
 
-  /// Whether the program says or leaves out a variable whatever a file has.
+  /// Whether this program sets or removes the variable regardless of the file.
   func sets(_ variable: Mapping.Entry) -> Bool {
     facts.service.withoutLicensedParts(variable) == nil || facts.service.replaces(variable.key, in: context.cluster)
       || facts.service.variables(context).contains { $0.name.isSame(as: variable.key) }
   }
 
-  /// The variables that say where other services are.
+  /// The variables that hold the addresses of other services.
   var addresses: Set<String> {
     let addresses = facts.service.variables(context).filter { variable in
       if case .address(_?) = variable.value { return true }
@@ -80,14 +82,14 @@ extension ServiceEdit {
     return Set(addresses.map(\.name))
   }
 
-  /// Whether a text names services of the file alone, so that an address of the node's means the same.
-  func isOfFile(_ text: String) -> Bool {
+  /// Whether every host in the text is one of the file's services, so that the node's address is equivalent.
+  func refersOnlyToFile(_ text: String) -> Bool {
     let named = ComposeFile.hosts(in: text)
     return !named.isEmpty && named.allSatisfy(hosts.contains)
   }
 
-  /// Whether a file's own value names hosts, and none of them is of the file.
-  private func isElsewhere(_ value: Node?) -> Bool {
+  /// Whether a value from the file refers only to hosts outside the file.
+  private func isExternalAddress(_ value: Node?) -> Bool {
     guard let value, value.mark != nil, let text = value.scalar?.text, ComposeFile.unsetVariables(in: text).isEmpty
     else { return false }
     let named = ComposeFile.hosts(in: text)

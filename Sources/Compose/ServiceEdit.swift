@@ -5,28 +5,30 @@ import Cluster
 import Services
 import YAML
 
-/// The merge of what a service says of itself on a node into what a compose file says of it.
+/// Merges a service's settings for one node into its entry in the compose file.
 struct ServiceEdit {
   let placed: PlacedService
   let context: ServiceContext
-  /// The folder of the data volume.
+  /// The mount point of the data volume.
   let mount: String
-  /// The heap of the service's process, in MiB, if it has one.
+  /// The JVM heap in MiB, or nil if the service has none.
   let heap: Int?
-  /// The user and group that it runs as in the place of its image's, as compose has them.
+  /// The `uid:gid` that overrides the image's user.
   let user: String?
-  /// The nodes whose names the container must know without DNS.
+  /// The nodes that the container must resolve without DNS.
   let peers: [(address: String, host: String)]
-  /// The names that the compose file's own services have; what it says of others stays.
+  /// The host names of the compose file's own services.
+  ///
+  /// References to other hosts are kept.
   let hosts: Set<String>
-  /// The variables for which the compose file goes before the profile.
-  let givenWay: Set<String>
+  /// The variables for which the compose file takes precedence over the profile.
+  let overridableByFile: Set<String>
 
   init(_ placed: PlacedService, on node: ClusterNode, in cluster: Cluster, beside hosts: Set<String> = []) {
     self.placed = placed
     self.context = cluster.context(of: placed, on: node)
     self.hosts = hosts
-    givenWay = cluster.variablesOfNewProfile
+    overridableByFile = cluster.variablesOfNewProfile
     mount = cluster.data.mount.value
     heap = placed.heap(on: node)
     peers = cluster.namedPeers(of: node)
@@ -38,7 +40,7 @@ struct ServiceEdit {
 
   var facts: ServiceFacts { placed.facts }
 
-  /// The variables that the program or the profile sets, whatever a compose file says of them.
+  /// The variables that this program or the profile sets regardless of the compose file.
   var decided: Set<String> {
     let own = facts.service.variables(context).filter { variable in
       switch variable.value {
@@ -50,11 +52,11 @@ struct ServiceEdit {
     return Set(own + settings + facts.service.portVariables + [facts.heapVariable].compactMap(\.self))
   }
 
-  /// Sets what the program decides; the rest of the service stays.
+  /// Applies the generated settings, and leaves the rest of the service unchanged.
   func apply(to service: inout Mapping) {
     setImage(in: &service)
     runOnce(&service)
-    // The boot steps, and the commands of the README, ask the container by this name.
+    // The boot steps and the README's commands address the container by this name.
     if service["container_name"]?.scalar?.text != facts.service.name {
       service["container_name"] = .string(facts.service.name)
     }
@@ -62,20 +64,20 @@ struct ServiceEdit {
     if let agent = facts.service.metricsAgent(in: context.cluster) {
       service["command"] = agent.command(before: service["command"], in: context.cluster.release)
     }
-    joinOthers(&service)
+    joinDefaultNetwork(&service)
     if let names = facts.service.hostNames?(context) { setNames(names, in: &service) }
     if facts.service.makesBroker || facts.service.isOwnedByData {
-      // Its folders belong to the image's own user unless the profile says otherwise.
+      // The service's directories belong to the image's user unless the profile sets another owner.
       service["user"] = user.map(Node.string)
     }
     if !facts.service.isOwn {
-      // Their scripts write the configuration at each start.
+      // The images' start scripts write the configuration on every start.
       service["read_only"] = nil
     }
-    dropTemporaryFiles(from: &service)
+    dropConflictingTmpfs(from: &service)
     var environment = environment(over: service["environment"]?.mapping ?? Mapping())
-    // Compose hands on the name alone, and Docker then takes the variable out of the image's (`ReplaceOrAppendEnvVars` of
-    // github.com/moby/moby).
+    // Compose passes a name without a value to Docker, which then unsets the image's variable (`ReplaceOrAppendEnvVars`
+    // in github.com/moby/moby).
     for name in unwanted { environment[name] = .null }
     service["environment"] = environment.entries.isEmpty ? nil : Node(.mapping(environment))
     service["ports"] = merged(ports, into: service["ports"], containerPart: \.containerPort)
@@ -102,13 +104,14 @@ struct ServiceEdit {
   private func setImage(in service: inout Mapping) {
     if placed.image.mark != nil || service["image"] == nil {
       service["image"] = Node.string(placed.image.value).marked(placed.image.mark)
-      // Compose would build one in its place.
+      // Otherwise Compose would build the image instead of pulling it.
       service["build"] = nil
     }
   }
 
-  /// Puts the service's own command before the image's start script, unless the file or whoever built the image has another; gives the
-  /// variables that are still to be taken away then.
+  /// Sets the command that runs before the image's start script, unless the file or a custom image has its own.
+  ///
+  /// In that case, returns the variables that must be unset some other way.
   private func setStart(of service: inout Mapping) -> [String] {
     let release = context.cluster.release
     let image = service["image"]?.scalar?.text ?? placed.image.value
@@ -118,21 +121,21 @@ struct ServiceEdit {
     return []
   }
 
-  /// A node has one of each service that the profile places there, and always starts it.
+  /// Ensures that the node always runs exactly one container of the service.
   private func runOnce(_ service: inout Mapping) {
     service["scale"] = nil
     service["profiles"] = nil
     guard let deploy = service["deploy"], var settings = deploy.mapping else { return }
     settings["mode"] = nil
     settings["replicas"] = nil
-    // It would go before `restart` (getRestartPolicy of github.com/docker/compose).
+    // It would override `restart` (getRestartPolicy in github.com/docker/compose).
     settings["restart_policy"] = nil
     service["deploy"] =
       settings.entries.isEmpty ? nil : deploy.holding(.mapping(settings))
   }
 
-  /// Services of the stack find each other in compose's own network, whichever others a file has.
-  private func joinOthers(_ service: inout Mapping) {
+  /// Adds the service to the default network, where the built-in services find each other.
+  private func joinDefaultNetwork(_ service: inout Mapping) {
     if facts.service.isOwn { return }
     if service["network_mode"]?.scalar?.text == "host" { service["network_mode"] = nil }
     guard let networks = service["networks"] else { return }
@@ -144,8 +147,10 @@ struct ServiceEdit {
     }
   }
 
-  /// Docker starts no container that has two things at one path (`registerMountPoints` of github.com/moby/moby).
-  private func dropTemporaryFiles(from service: inout Mapping) {
+  /// Removes `tmpfs` mounts that collide with a volume.
+  ///
+  /// Docker rejects two mounts at one path (`registerMountPoints` in github.com/moby/moby).
+  private func dropConflictingTmpfs(from service: inout Mapping) {
     guard let items = service["tmpfs"] else { return }
     let paths = facts.volumes.map(\.path)
     let left = (items.sequence ?? [items]).filter { item in
@@ -156,7 +161,7 @@ struct ServiceEdit {
 
   private func setNames(_ names: HostNames, in service: inout Mapping) {
     service["hostname"] = names.hostName.map(Node.string)
-    // A container that shares another's network has no names of its own.
+    // A container that shares another container's network can't have aliases.
     if names.aliases.isEmpty || service["network_mode"] != nil { return }
     let networkNames = (service["networks"]?.sequence ?? ["default"]).map {
       Mapping.Entry(key: $0.scalar?.text ?? "", keyMark: $0.mark, value: .null)
@@ -182,29 +187,29 @@ struct ServiceEdit {
     service["extra_hosts"] = merged(hosts, into: base, containerPart: \.hostName)
   }
 
-  /// Restarts, stops and health: what a stack that is left alone needs.
+  /// Sets the restart policy, shutdown behaviour and health check for unattended operation.
   private func keepRunning(_ service: inout Mapping) {
     service["restart"] = "unless-stopped"
     for (key, value) in facts.service.runtime where service[key] == nil { service[key] = value }
     if context.isBesideController, service["depends_on"] == nil {
-      // Compose then stops the broker first, which needs a controller to hand over its partitions.
+      // Compose then stops the broker first, while the controller can still move its partition leadership.
       service["depends_on"] = ([.string(Service.controller.name)] as Node).inFlow
     }
     setHealthCheck(of: &service)
   }
 
-  /// A file's health check asks at its own ports, and by tools that another image may lack.
+  /// Replaces the file's health check, which may use other ports, or tools that the node's image lacks.
   private func setHealthCheck(of service: inout Mapping) {
     var check = service["healthcheck"]?.mapping ?? Mapping()
     let isOff = check["disable"]?.scalar?.text == "true" || check["test"]?.sequence?.first?.scalar?.text == "NONE"
     if isOff || service["healthcheck"] == nil && !facts.service.hasFaultyHealthCheck { return }
     guard let probe = facts.service.probe(context) else { return }
-    // How often it asks is the file's, or else the image's.
+    // Keep the interval from the file, or else from the image.
     check["test"] = .string(probe)
     service["healthcheck"] = Node(.mapping(check), isFlow: true)
   }
 
-  /// The containers of a secured cluster may do no more than they need, and each reads its keys as the user that these belong to.
+  /// Drops a secured container's privileges, and runs it as the user that owns its keys.
   private func confine(_ service: inout Mapping) {
     if !facts.service.makesBroker && !facts.service.isOwnedByData {
       service["user"] = facts.service.uid.map { .string("\($0):\($0)") }
@@ -215,9 +220,9 @@ struct ServiceEdit {
 
   // MARK: Ports and volumes
 
-  /// What the environment opens is published for the instance alone.
+  /// Publishes the ports that the environment opens, on localhost only.
   private func addOpenedPorts(of variables: Mapping, to service: inout Mapping) {
-    // The profile says which ports one of the operator's own has.
+    // The profile lists the ports of a custom service.
     if facts.service.isOwn { return }
     let all = OpenedPort.all(
       in: variables,
@@ -227,7 +232,7 @@ struct ServiceEdit {
     let published = Set((service["ports"]?.sequence ?? []).compactMap(\.containerPort))
     let own = Set(ports.compactMap(\.containerPort))
     let opened = all.filter {
-      // A port that the service listens on is taken for anything else, which is found when the ports are checked.
+      // If something else opens the service's own port, publish it twice so that `checkPorts` reports the conflict.
       !published.contains(String($0.port)) || !$0.isListener && own.contains(String($0.port))
     }.map { Node.string("127.0.0.1:\($0.port):\($0.port)").marked($0.mark) }
     if opened.isEmpty { return }
@@ -235,7 +240,7 @@ struct ServiceEdit {
     service["ports"] = Node(.sequence((items?.sequence ?? []) + opened), isFlow: items?.isFlow ?? true)
   }
 
-  /// What is published on the instance, in compose's short form.
+  /// The published ports, in Compose's short syntax.
   var ports: [Node] {
     facts.service.publishedPorts(context).map { Node.string($0.composeText).marked($0.mark) }
   }
@@ -251,7 +256,7 @@ struct ServiceEdit {
       + service.files(context.cluster).map { .string("\(service.place(of: $0)):\($0.path):ro") }
   }
 
-  /// Our items, and behind them the items of the base that are about another port or path of the container.
+  /// The generated items, followed by the base file's items for other container ports or paths.
   private func merged(_ own: [Node], into base: Node?, containerPart: (Node) -> String?) -> Node? {
     let taken = Set(own.compactMap(containerPart))
     let others = (base?.sequence ?? []).filter { item in containerPart(item).map { !taken.contains($0) } ?? true }

@@ -1,19 +1,19 @@
 import Text
 package import YAML
 
-/// The parts of what compose has in a short form.
+/// Accessors for Compose's short and long syntax.
 extension Node {
   /// The name in an item of `extra_hosts`.
   var hostName: String? { scalar.map { String($0.text.before(":").before("=")) } }
 
-  /// The instance's path in an item of `volumes`: the first of several parts of the short form, or `source`.
+  /// The host path in an item of `volumes`: the first part of the short syntax, or `source`.
   package var hostPath: String? {
     if let source = mapping?["source"]?.scalar?.text { return cleaned(source[...]) }
     let parts = scalar?.text.split(at: ":") ?? []
     return parts.count > 1 ? cleaned(parts[0]) : nil
   }
 
-  /// The container's path in an item of `volumes`: the second part of the short form, or `target`.
+  /// The container path in an item of `volumes`: the second part of the short syntax, or `target`.
   package var containerPath: String? {
     if let target = mapping?["target"]?.scalar?.text { return cleaned(target[...]) }
     let parts = scalar?.text.split(at: ":") ?? []
@@ -21,8 +21,9 @@ extension Node {
   }
 }
 
-/// An absolute path as compose has it, for which two are the same where they lead to the same place (`path.Clean` of Go, which
-/// github.com/compose-spec/compose-go calls for every volume).
+/// Normalizes an absolute path as Compose does, so that equivalent paths compare equal.
+///
+/// Source: Go's `path.Clean`, which github.com/compose-spec/compose-go calls for every volume.
 private func cleaned(_ path: Substring) -> String {
   if !path.begins(with: "/") || !path.ends(with: "/") && !path.includes("//") && !path.includes("/.") {
     return String(path)
@@ -35,7 +36,9 @@ private func cleaned(_ path: Substring) -> String {
 }
 
 extension Node {
-  /// Whether nothing is written by way of an item of `volumes`; of several options the last holds.
+  /// Whether an item of `volumes` is read-only.
+  ///
+  /// If it has both `ro` and `rw`, the last one wins.
   package var isMountedReadOnly: Bool {
     if let mapping { return mapping["read_only"]?.scalar?.text == "true" }
     let options = scalar?.text.split(at: ":").dropFirst(2).last?.split(at: ",") ?? []
@@ -44,7 +47,7 @@ extension Node {
 
   /// An amount of memory in bytes (the Compose specification, "Specifying byte values").
   var byteCount: Double? {
-    guard let text = scalar.map({ ComposeFile.withFallbacks($0.text).lowercased() }) else { return nil }
+    guard let text = scalar.map({ ComposeFile.resolvingDefaults($0.text).lowercased() }) else { return nil }
     let number = text.utf8.prefix { $0.isDigit || $0 == UInt8(ascii: ".") }
     let shifts = ["": 0, "b": 0, "k": 10, "kb": 10, "m": 20, "mb": 20, "g": 30, "gb": 30]
     guard let shift = shifts[String(Substring(text.utf8[number.endIndex...]))] else { return nil }

@@ -2,11 +2,11 @@ import Findings
 import TestSupport
 import Testing
 
-/// What compose refuses is refused before an instance finds out.
+/// Files that Compose would reject are rejected at render time instead of on the instance.
 @Suite struct ConsistencyTests {
   private static let one = profile(nodes: 1, release: "8.3.0", "services: [broker]")
 
-  /// A compose file with a broker that has more settings, another service, and more at its end.
+  /// A compose file with a broker and an `app` service; the arguments are added to each and to the end of the file.
   private func file(_ broker: String = "", app: String = "image: 'shop:1'", _ end: String = "") -> String {
     """
     services:
@@ -21,7 +21,7 @@ import Testing
     "networks: [«shop»]", "networks: {«shop»: {aliases: [a]}}", "volumes: [«'pg:/var/lib/postgresql/data:ro'»]",
     "secrets: [«key»]", "configs: [«{»source: settings, target: /a}]", "models: [«llm»]",
   ])
-  func `what a service names has to be defined`(_ setting: String) throws {
+  func `an undefined network, volume, secret, config or model is rejected`(_ setting: String) throws {
     try expect(
       file(app: "image: 'shop:1', \(setting)"),
       for: Self.one,
@@ -29,7 +29,7 @@ import Testing
     )
   }
 
-  @Test func `a service needs an image`() throws {
+  @Test func `a service without an image is rejected`() throws {
     try expect(
       file().replacing("  app: {image: 'shop:1'}", with: "  «app»: {restart: always}"),
       for: Self.one,
@@ -41,7 +41,7 @@ import Testing
     "links: [«nobody»]", "network_mode: «service:nobody»", "volumes_from: [«'nobody:ro'»]",
     "depends_on: {«nobody»: {condition: service_started}}",
   ])
-  func `a service that another needs has to be there`(_ setting: String) throws {
+  func `a dependency on an undefined service is rejected`(_ setting: String) throws {
     try expect(
       file(app: "image: 'shop:1', \(setting)"),
       for: Self.one,
@@ -49,7 +49,7 @@ import Testing
     )
   }
 
-  @Test func `services can't wait for each other in a circle`() throws {
+  @Test func `a dependency cycle is rejected`() throws {
     try expect(
       file(
         app: "image: 'shop:1', depends_on: [web]",
@@ -65,7 +65,7 @@ import Testing
     "«mem_limit»: 1g, deploy: {resources: {limits: {cpus: '2'}}}", "scale: 2, container_name: «app»",
     "volumes: ['/data/app:/d'], tmpfs: [«/d»]", "«ports»: 8080", "«restart»: [always]",
   ])
-  func `what contradicts itself is refused`(_ setting: String) throws {
+  func `conflicting keys and wrong value types are rejected`(_ setting: String) throws {
     try expect(
       file(app: "image: 'shop:1', \(setting)"),
       for: Self.one,
@@ -73,7 +73,7 @@ import Testing
     )
   }
 
-  @Test func `so is what it doesn't know of volumes, secrets and health checks`() throws {
+  @Test func `unknown keys in volumes and health checks, and secrets without a source, are rejected`() throws {
     try expect(
       file(
         app: "image: 'shop:1', healthcheck: {«intervall»: 5s}, volumes: ['a:/a:ro']",
@@ -91,7 +91,7 @@ import Testing
     "volumes: ['/data/x:/x', 'C:\\data:/y:ro']", "depends_on: [kafka]", "command: ",
     "healthcheck: {test: [CMD, 'true']}",
   ])
-  func `what compose takes stays`(_ setting: String) throws {
+  func `settings that Compose accepts are not reported`(_ setting: String) throws {
     try expect(file(app: "image: 'shop:1', \(setting)"), for: Self.one)
   }
 }

@@ -5,12 +5,10 @@ import TestSupport
 import Testing
 import YAML
 
-/// docker-compose itself: every file is one that it takes, and reads as it was meant.
+/// Checks that the real docker-compose accepts every generated file and reads it as intended.
 @Suite(.waiting, .enabled(if: isInstalled("docker-compose"), "docker-compose is not installed"))
 struct DockerComposeTests {
-  /// Runs `docker-compose config` in folders.
-  ///
-  /// The one in Python starts for much longer than it takes a file.
+  /// Runs `docker-compose config` in several directories from one process, because the Python version starts slowly.
   private static let program = """
     import gc, os, subprocess, sys
     gc.disable()
@@ -24,12 +22,12 @@ struct DockerComposeTests {
         with open("config.yaml", "w") as sys.stdout:
             try: status = main()
             except SystemExit as exit: status = exit.code
-        if status: sys.exit(f"{folder} is refused")
-    # Without the end of the interpreter, which takes longer than a file.
+        if status: sys.exit(f"{folder} was rejected")
+    # Skip interpreter shutdown, which takes longer than checking a file.
     os._exit(0)
     """
 
-  /// What docker-compose understands of files beside which the node's variables lie.
+  /// The output of `docker-compose config` for each file, given a node's `.env`.
   private func configs(_ files: [ComposedFile], sourceLocation: SourceLocation = #_sourceLocation) throws -> [Node] {
     let folder = try TemporaryFolder()
     let variables = [
@@ -54,14 +52,14 @@ struct DockerComposeTests {
     try configs([file], sourceLocation: sourceLocation)[0]
   }
 
-  /// Expects docker-compose to see the services that are in the files.
+  /// Expects docker-compose to list the same services as the files define.
   private func expectServices(of files: [ComposedFile], sourceLocation: SourceLocation = #_sourceLocation) throws {
     for (file, config) in zip(files, try configs(files, sourceLocation: sourceLocation)) {
       #expect(ComposedFile(config).services.sorted() == file.services.sorted(), sourceLocation: sourceLocation)
     }
   }
 
-  @Test func `docker-compose takes the file of every node, and sees its services`() throws {
+  @Test func `docker-compose accepts every node's file and lists its services`() throws {
     let profiles = [
       (profile(nodes: 1), 1), (profile(nodes: 3), 3), (profile(nodes: 1, everything), 1),
       (profile(nodes: 4, everything), 4),
@@ -72,7 +70,7 @@ struct DockerComposeTests {
     try expectServices(of: profiles.flatMap { text, nodes in try (0..<nodes).map { try composed(text, node: $0) } })
   }
 
-  @Test func `docker-compose takes the edited files of every line of branches`() throws {
+  @Test func `docker-compose accepts the edited upstream files of every release line`() throws {
     let files = try ReleaseLine.all.flatMap { line in
       let release = try #require(Release.all.first { $0.version.hasPrefix("\(line.major).\(line.minor).") })
       let profile = try #require(everyService(of: release).last)
@@ -82,12 +80,12 @@ struct DockerComposeTests {
     try expectServices(of: files)
   }
 
-  @Test func `docker-compose takes what becomes of a file with services of other names`() throws {
-    let file = try RecognitionTests.ofWritten()
+  @Test func `docker-compose accepts a file whose services were renamed`() throws {
+    let file = try RecognitionTests.generatedFile()
     try expectServices(of: [file])
   }
 
-  @Test func `every value of the profile comes back from docker-compose as it was`() throws {
+  @Test func `profile values survive docker-compose unchanged`() throws {
     let values = [
       "a'b", "a\"b", "$(id)", "`id`", "${X}", "${X:-y}", "${", "$X", "$$", "$", "%s", "-rf", "a: b", "a #b", "yes",
       "0755",
@@ -103,7 +101,7 @@ struct DockerComposeTests {
       nodes: 1,
       "broker: {\(entries("com.example.v"))}\nservices: {broker: {environment: {\(entries("V"))}}, zookeeper: }"
     )
-    // What docker-compose prints is a compose file again, in which a dollar is doubled.
+    // docker-compose prints a compose file, so dollar signs are still doubled.
     let environment = ComposedFile(try config(try composed(text))).containerEnvironment("broker")
     for (index, value) in values.enumerated() {
       #expect(environment["KAFKA_COM_EXAMPLE_V\(index)"] == value)
@@ -111,7 +109,7 @@ struct DockerComposeTests {
     }
   }
 
-  @Test func `the node's variables come from the file beside it`() throws {
+  @Test func `docker-compose reads the node's variables from the env file`() throws {
     let file = try composed(profile(nodes: 1, "listeners: [{name: A, port: 1, advertise: local-ipv4}]"))
     let config = ComposedFile(try config(file))
     #expect(config.environment("kafka-manager")["APPLICATION_SECRET"] == "s")

@@ -3,11 +3,11 @@ import TestSupport
 import Testing
 import YAML
 
-/// What the edit sets, for the release's own compose file.
+/// The settings that are generated for a release's built-in compose file.
 @Suite struct EditTests {
   // MARK: Listeners
 
-  @Test func `one broker advertises its name, and localhost to the instance`() throws {
+  @Test func `a single broker advertises its host name, and localhost for local clients`() throws {
     let environment = try composed(profile(nodes: 1)).environment("broker")
     #expect(
       environment["KAFKA_ADVERTISED_LISTENERS"]
@@ -19,7 +19,7 @@ import YAML
     )
   }
 
-  @Test func `no two brokers advertise the same address, since Kafka takes it from the first only`() throws {
+  @Test func `no two brokers advertise the same address, because Kafka rejects duplicates`() throws {
     let advertised = try (0..<3).flatMap { node in
       try composed(profile(nodes: 3), node: node).environment("broker")["KAFKA_ADVERTISED_LISTENERS"]?
         .split(separator: ",").map(String.init) ?? []
@@ -27,11 +27,11 @@ import YAML
     #expect(advertised.count == 6 && Set(advertised).count == 6, "\(advertised)")
   }
 
-  @Test func `every advertised port is published, localhost's on the instance alone`() throws {
+  @Test func `every advertised port is published, and the localhost listener only on localhost`() throws {
     #expect(try composed(profile(nodes: 1)).list("broker", "ports") == ["29092:29092", "127.0.0.1:9092:9092"])
   }
 
-  @Test func `listeners of the profile, each with its own protocol, name and port`() throws {
+  @Test func `each listener in the profile keeps its protocol, name and port`() throws {
     let cluster = try cluster(
       profile(
         nodes: 3,
@@ -53,7 +53,7 @@ import YAML
     #expect(file.list("broker", "ports") == ["29092:29092", "19092:19092"])
   }
 
-  @Test func `brokers go by the first listener that is not for the instance alone`() throws {
+  @Test func `the inter-broker listener is the first one that doesn't advertise localhost`() throws {
     let file = try composed(
       profile(nodes: 1, "listeners: [{name: LOCAL, port: 9092, advertise: localhost}, {name: INTERNAL, port: 29092}]")
     )
@@ -65,7 +65,7 @@ import YAML
       ("PLAINTEXT", "PLAINTEXT", nil), ("PLAINTEXT", "SSL", "PLAINTEXT"), ("INTERNAL", "PLAINTEXT", "INTERNAL"),
     ] as [(String, String, String?)]
   )
-  func `the inter-broker listener is named unless Kafka's defaults find it`(
+  func `the inter-broker listener name is omitted only if Kafka's default matches`(
     _ name: String,
     _ securityProtocol: String,
     _ variable: String?
@@ -86,13 +86,13 @@ import YAML
   }
 
   @Test(arguments: ["5.3.1", "5.5.0", "7.9.0"])
-  func `Schema Registry starts with one broker, and its topic has three copies`(_ release: String) throws {
+  func `Schema Registry needs only one broker to start, and its topic has three replicas`(_ release: String) throws {
     let environment = try composed(profile(nodes: 3, release: release)).environment("schema-registry")
     #expect(!environment.keys.contains { $0.contains("MIN_BROKERS") })
     #expect(environment["SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR"] == "3")
   }
 
-  @Test func `what is known only at boot comes from the file of variables beside the compose file`() throws {
+  @Test func `addresses that are only known at boot come from the env file`() throws {
     let listeners = """
       listeners:
       - {name: INSIDE, port: 29092, advertise: local-ipv4}
@@ -103,13 +103,13 @@ import YAML
       file.environment("broker")["KAFKA_ADVERTISED_LISTENERS"]
         == "INSIDE://${LOCAL_IPV4}:29092,OUTSIDE://${PUBLIC_HOSTNAME}:9092"
     )
-    // No other node's address is known, so clients begin at their own broker.
+    // The other nodes' addresses are unknown, so clients bootstrap from the local broker.
     #expect(file.environment("rest-proxy")["KAFKA_REST_BOOTSTRAP_SERVERS"] == "broker:29092")
   }
 
   // MARK: Names
 
-  @Test func `the broker goes by the node's name and by every name it advertises`() throws {
+  @Test func `the broker has network aliases for the node's name and every advertised name`() throws {
     let file = try composed(
       profile(nodes: 1, "listeners: [{name: A, port: 1, advertise: a.example.com}, {name: B, port: 2}]")
     )
@@ -120,21 +120,21 @@ import YAML
     )
   }
 
-  @Test func `without DNS every container knows the other nodes, and none its own`() throws {
+  @Test func `with fixed addresses, every container lists the other nodes but not its own`() throws {
     let file = try composed(addressed + everything, node: 1)
     for service in file.services {
       #expect(file.list(service, "extra_hosts") == ["kafka-1:10.0.1.11", "kafka-3:10.0.3.11"], "\(service)")
     }
   }
 
-  @Test func `with DNS no container has addresses of its own`() throws {
+  @Test func `with DNS, no container has extra hosts`() throws {
     let file = try composed(profile(nodes: 3))
     for service in file.services { #expect(file[service, "extra_hosts"] == nil) }
   }
 
   // MARK: Nodes
 
-  @Test func `nodes differ by id, rack, server id and name`() throws {
+  @Test func `nodes differ in broker id, rack, server id and host name`() throws {
     let text = """
       cluster: a
       release: 5.3.1
@@ -157,7 +157,7 @@ import YAML
     #expect(files.map { $0.services.contains("kafka-manager") } == [true, false, false])
   }
 
-  @Test func `all servers of an ensemble have the same list, in the order of their ids`() throws {
+  @Test func `all ZooKeeper servers have the same server list, ordered by server id`() throws {
     let text = profile(nodes: 3, "services: {broker: , zookeeper: {on: [3, 1, 2]}}")
     let files = try (0..<3).map { try composed(text, node: $0).environment("zookeeper") }
     let list = ["3", "1", "2"].map { "kafka-\($0).example.internal:2888:3888" }.joined(separator: ";")
@@ -166,7 +166,7 @@ import YAML
     #expect(files.allSatisfy { $0["ZOOKEEPER_QUORUM_LISTEN_ON_ALL_IPS"] == "true" })
   }
 
-  @Test func `one ZooKeeper server has no list and no id`() throws {
+  @Test func `a standalone ZooKeeper server has no server list or id`() throws {
     let environment = try composed(profile(nodes: 1)).environment("zookeeper")
     #expect(environment["ZOOKEEPER_SERVERS"] == nil && environment["ZOOKEEPER_SERVER_ID"] == nil)
   }
@@ -174,7 +174,7 @@ import YAML
   @Test(arguments: [
     (1, ["127.0.0.1:2181:2181"]), (2, ["2181:2181"]), (3, ["2181:2181", "2888:2888", "3888:3888"]),
   ])
-  func `ZooKeeper is open as far as other nodes need it`(_ nodes: Int, _ ports: [String]) throws {
+  func `ZooKeeper exposes only the ports that other nodes need`(_ nodes: Int, _ ports: [String]) throws {
     #expect(try composed(profile(nodes: nodes)).list("zookeeper", "ports") == ports)
   }
 
@@ -183,7 +183,7 @@ import YAML
     #expect(environment["ZOOKEEPER_AUTOPURGE_PURGE_INTERVAL"] == "24")
   }
 
-  @Test func `a node without ZooKeeper has nothing that points to one of its own`() throws {
+  @Test func `a node without ZooKeeper doesn't refer to a local server`() throws {
     let file = try composed(profile(nodes: 4), node: 3)
     #expect(!file.services.contains("zookeeper") && file["broker", "depends_on"] == nil)
     #expect(
@@ -192,7 +192,7 @@ import YAML
     )
   }
 
-  @Test func `a service that runs elsewhere is reached there`() throws {
+  @Test func `a service on another node is addressed by that node's name`() throws {
     let text = profile(nodes: 3, "services: {zookeeper: , broker: , rest-proxy: , schema-registry: {on: [3, 2]}}")
     let urls = try (0..<3).map {
       try composed(text, node: $0).environment("rest-proxy")["KAFKA_REST_SCHEMA_REGISTRY_URL"]
@@ -204,26 +204,26 @@ import YAML
     )
   }
 
-  @Test func `a service that runs nowhere is not mentioned`() throws {
+  @Test func `a service that no node runs is not mentioned`() throws {
     let text = profile(nodes: 1, "services: [zookeeper, broker, connect, rest-proxy, ksql-server]")
     #expect(!(try composed(text).yaml.contains("schema-registry")))
   }
 
   @Test(arguments: [(1000, nil), (1001, "false")] as [(Int, String?)])
-  func `an id among those that Kafka might make up needs a word`(_ id: Int, _ value: String?) throws {
+  func `a broker id above 1000 disables broker id generation`(_ id: Int, _ value: String?) throws {
     let text = "cluster: a\nrelease: 5.3.1\nnodes: {count: 1, first_id: \(id), host: a.example}\n"
     #expect(try composed(text).environment("broker")["KAFKA_BROKER_ID_GENERATION_ENABLE"] == value)
   }
 
-  // MARK: Copies
+  // MARK: Replication
 
   @Test(arguments: [(1, "1", "1"), (2, "2", "1"), (3, "3", "2"), (5, "3", "2")])
-  func `copies of everything by the number of brokers`(_ nodes: Int, _ copies: String, _ least: String) throws {
+  func `replication factors follow the number of brokers`(_ nodes: Int, _ copies: String, _ least: String) throws {
     let file = try composed(profile(nodes: nodes, everything))
     let broker = file.environment("broker")
     #expect(broker["KAFKA_DEFAULT_REPLICATION_FACTOR"] == copies)
     #expect(broker["KAFKA_MIN_INSYNC_REPLICAS"] == least)
-    // With three brokers Kafka does so by itself.
+    // With three brokers, Kafka's defaults are already right.
     let isSaid = nodes < 3
     #expect(broker["KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR"] == (isSaid ? copies : nil))
     #expect(broker["KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR"] == (isSaid ? copies : nil))
@@ -237,7 +237,7 @@ import YAML
     #expect(file.environment("ksql-server")["KSQL_KSQL_STREAMS_REPLICATION_FACTOR"] == (nodes == 1 ? nil : copies))
   }
 
-  @Test func `fewer copies by the profile's wish leave topics that can be written to`() throws {
+  @Test func `a lower replication factor in the profile also lowers min ISR`() throws {
     let text = profile(
       nodes: 3,
       "broker: {default.replication.factor: 1, transaction.state.log.replication.factor: 2}"
@@ -250,13 +250,13 @@ import YAML
 
   // MARK: Properties, variables and images
 
-  @Test func `a broker property becomes the variable that the image makes it from`() throws {
+  @Test func `a broker property becomes the variable that the image expects`() throws {
     let broker = try composed(profile(nodes: 1, "broker: {log.retention.hours: 72, log.cleanup.policy: 'compact'}"))
       .environment("broker")
     #expect(broker["KAFKA_LOG_RETENTION_HOURS"] == "72" && broker["KAFKA_LOG_CLEANUP_POLICY"] == "compact")
   }
 
-  @Test func `a broker property of the profile goes before the program's own choice`() throws {
+  @Test func `a broker property in the profile overrides the generated value`() throws {
     let broker = try composed(
       profile(nodes: 3, "broker: {auto.create.topics.enable: true, group.initial.rebalance.delay.ms: 5}")
     ).environment("broker")
@@ -264,7 +264,7 @@ import YAML
     #expect(broker["KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS"] == "5")
   }
 
-  @Test func `topics aren't made by accident, and nothing phones home`() throws {
+  @Test func `topic auto-creation and Confluent support metrics are off`() throws {
     let broker = try composed(profile(nodes: 1)).environment("broker")
     #expect(broker["KAFKA_AUTO_CREATE_TOPICS_ENABLE"] == "false")
     #expect(broker["KAFKA_CONFLUENT_SUPPORT_METRICS_ENABLE"] == "false")
@@ -274,7 +274,7 @@ import YAML
     "a'b", "a\"b", "$(id)", "`id`", "${X}", "$X", "$$", "$", "%s", "-rf", "a: b", "a #b", "yes", "0755", "1e3", "~", "",
     " a ", "{}", "é", "日本", "🙂", String(repeating: "$", count: 100_000),
   ])
-  func `a value of the profile reaches the container as it is`(_ value: String) throws {
+  func `a profile value reaches the container unchanged`(_ value: String) throws {
     let quoted = "\"" + value.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"") + "\""
     let text = profile(
       nodes: 1,
@@ -284,24 +284,24 @@ import YAML
     #expect(environment["KAFKA_AUTHORIZER_CLASS_NAME"] == value && environment["TZ"] == value)
   }
 
-  @Test func `every dollar of the profile is doubled, as compose would take one for a variable`() throws {
+  @Test func `dollar signs in profile values are doubled to prevent interpolation`() throws {
     let file = try composed(profile(nodes: 1, "broker: {authorizer.class.name: 'a$b${c}$$'}"))
     #expect(file.environment("broker")["KAFKA_AUTHORIZER_CLASS_NAME"] == "a$$b$${c}$$$$")
   }
 
-  @Test func `a value keeps the place in the profile that it came from`() throws {
+  @Test func `a value keeps its source location in the profile`() throws {
     let text = MarkedText(profile(nodes: 1, "broker: {compression.type: «zstd»}"))
     let file = try composed(text.text)
     let value = file["broker", "environment"]?.mapping?["KAFKA_COMPRESSION_TYPE"]
     #expect([value?.mark?.place] == text.places)
   }
 
-  @Test func `a variable of the profile is added to its service alone`() throws {
+  @Test func `a profile variable is added only to its own service`() throws {
     let file = try composed(profile(nodes: 1, "services: {zookeeper: , broker: {environment: {KAFKA_OPTS: -Da=b}}}"))
     #expect(file.environment("broker")["KAFKA_OPTS"] == "-Da=b" && file.environment("zookeeper")["KAFKA_OPTS"] == nil)
   }
 
-  @Test func `images are the release's, or those of the profile`() throws {
+  @Test func `images come from the release unless the profile overrides them`() throws {
     let file = try composed(
       profile(nodes: 1, "services: {zookeeper: , broker: {image: 'mirror.example:5000/cp-kafka:5.3.1'}}")
     )
@@ -309,7 +309,7 @@ import YAML
     #expect(file.text("zookeeper", "image") == "confluentinc/cp-zookeeper:5.3.1")
   }
 
-  @Test func `each process gets its heap, and the broker its whole heap at once`() throws {
+  @Test func `each JVM gets its heap size, and the broker allocates its heap up front`() throws {
     let file = try composed(
       profile(nodes: 1, "services: {zookeeper: , broker: {heap: 2g}, schema-registry: , kafka-manager: {heap: 300m}}")
     )
@@ -321,7 +321,7 @@ import YAML
 
   // MARK: Services
 
-  @Test(arguments: [1, 3]) func `Connect has every variable that its image demands`(_ nodes: Int) throws {
+  @Test(arguments: [1, 3]) func `Connect has every variable that its image requires`(_ nodes: Int) throws {
     let connect = try composed(profile(nodes: nodes, everything)).environment("connect")
     for name in [
       "BOOTSTRAP_SERVERS", "GROUP_ID", "CONFIG_STORAGE_TOPIC", "OFFSET_STORAGE_TOPIC", "STATUS_STORAGE_TOPIC",
@@ -333,7 +333,7 @@ import YAML
     #expect(connect["CONNECT_REST_ADVERTISED_HOST_NAME"] == (nodes == 1 ? "connect" : "kafka-1.example.internal"))
   }
 
-  @Test func `Connect is the release's own, and its group and topics have the cluster's name`() throws {
+  @Test func `Connect uses the release's image, and its group and topics are named after the cluster`() throws {
     let file = try composed(profile(nodes: 3, everything))
     #expect(file.text("connect", "image") == "confluentinc/cp-kafka-connect:5.3.1")
     let connect = file.environment("connect")
@@ -344,7 +344,7 @@ import YAML
   }
 
   @Test(arguments: ["", "{environment: {CONNECT_GROUP_ID: own, CONNECT_PLUGIN_PATH: /own}}"])
-  func `Connect looks for plug-ins on the data volume, and the profile's variables go before`(_ more: String) throws {
+  func `Connect loads plug-ins from the data volume, and profile variables take precedence`(_ more: String) throws {
     let file = try composed(profile(nodes: 1, "services: {zookeeper: , broker: , connect: \(more)}"))
     #expect(file.list("connect", "volumes") == ["/data/connect-plugins:/connect-plugins"])
     let connect = file.environment("connect")
@@ -355,13 +355,13 @@ import YAML
     #expect(connect["CONNECT_GROUP_ID"] == (more.isEmpty ? "test-connect" : "own"))
   }
 
-  @Test func `Connect without a schema registry converts to JSON`() throws {
+  @Test func `Connect without Schema Registry uses the JSON converter`() throws {
     let connect = try composed(profile(nodes: 1, "services: [zookeeper, broker, connect]")).environment("connect")
     #expect(connect["CONNECT_VALUE_CONVERTER"] == "org.apache.kafka.connect.json.JsonConverter")
     #expect(connect["CONNECT_VALUE_CONVERTER_SCHEMA_REGISTRY_URL"] == nil)
   }
 
-  @Test func `KSQL knows Connect where there is one`() throws {
+  @Test func `KSQL gets the Connect URL only if Connect runs`() throws {
     let with = try composed(profile(nodes: 1, everything)).environment("ksql-server")
     #expect(with["KSQL_KSQL_CONNECT_URL"] == "http://connect:8083")
     #expect(try composed(profile(nodes: 1)).environment("ksql-server")["KSQL_KSQL_CONNECT_URL"] == nil)
@@ -374,11 +374,11 @@ import YAML
     #expect(manager["KAFKA_MANAGER_PASSWORD"] == "${KAFKA_MANAGER_PASSWORD}")
   }
 
-  @Test func `Kafka Manager leaves no pid file that keeps it from starting`() throws {
+  @Test func `Kafka Manager writes no pid file, which would block a restart`() throws {
     #expect(try composed(profile(nodes: 1)).text("kafka-manager", "command") == "-Dpidfile.path=/dev/null")
   }
 
-  @Test func `data are on the data volume, at the paths that the images mount`() throws {
+  @Test func `data directories are mounted from the data volume at the images' paths`() throws {
     let file = try composed(profile(nodes: 1, "data: {mount: /srv/kafka}"))
     #expect(file.list("broker", "volumes") == ["/srv/kafka/kafka-data:/var/lib/kafka/data"])
     #expect(
@@ -389,23 +389,23 @@ import YAML
     #expect(file["schema-registry", "volumes"] == nil)
   }
 
-  @Test func `every service comes back after a crash`() throws {
+  @Test func `every service restarts after a crash`() throws {
     let file = try composed(profile(nodes: 1, everything))
     #expect(file.services.count == 7)
     for service in file.services {
       #expect(file.text(service, "restart") == "unless-stopped", "\(service)")
-      // Docker's own settings have the log driver.
+      // Docker's daemon configuration sets the log driver.
       #expect(file[service, "logging"] == nil, "\(service)")
     }
   }
 
-  @Test func `a broker has time for a controlled shutdown, and files enough`() throws {
+  @Test func `the broker has time for a controlled shutdown, and a high open file limit`() throws {
     let file = try composed(profile(nodes: 1))
     #expect(file.text("broker", "stop_grace_period") == "6m")
     #expect(file["broker", "ulimits"]?.mapping?["nofile"]?.scalar?.text == "100000")
   }
 
-  @Test func `comments say what looks odd`() throws {
+  @Test func `comments explain surprising settings`() throws {
     let yaml = try composed(profile(nodes: 3)).yaml
     #expect(
       yaml.contains(
@@ -415,13 +415,13 @@ import YAML
         """
       )
     )
-    #expect(yaml.contains("    # For other containers.\n    networks: {"))
-    #expect(yaml.contains("      # Not KAFKA_REST_.\n      KAFKAREST_HEAP_OPTS: "))
+    #expect(yaml.contains("    # Aliases for containers.\n    networks: {"))
+    #expect(yaml.contains("      # Not a typo.\n      KAFKAREST_HEAP_OPTS: "))
     let one = try composed(profile(nodes: 1, "listeners: [{name: ONLY, port: 9092}]")).yaml
     #expect(!one.contains("Clients"))
   }
 
-  @Test func `services stand in the release's order`() throws {
+  @Test func `services appear in the release's order`() throws {
     #expect(
       try composed(profile(nodes: 1, everything)).services
         == ["zookeeper", "broker", "schema-registry", "connect", "rest-proxy", "ksql-server", "kafka-manager"]

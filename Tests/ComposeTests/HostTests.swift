@@ -2,11 +2,11 @@ import Findings
 import TestSupport
 import Testing
 
-/// What a compose file takes from its author's host or from an image, and the nodes don't have.
+/// Paths, drivers and tools that a compose file expects but the nodes or their images don't have.
 @Suite struct HostTests {
   private static let one = profile(nodes: 1, release: "8.3.0", "services: [broker]")
 
-  /// A compose file with a broker that has more settings, another service, and more at its end.
+  /// A compose file with a broker and an `app` service; the arguments are added to each and to the end of the file.
   private static func file(_ broker: String = "", app: String = "", _ end: String = "") -> String {
     """
     services:
@@ -17,7 +17,7 @@ import Testing
     """
   }
 
-  /// What is found to be missing, by the ids of the findings.
+  /// The ids of the diagnostics about missing resources.
   private static func missing(in upstream: String, for profile: String = one) throws -> [String] {
     edit(try cluster(profile), node: 0, upstream: MarkedText(upstream).source).findings.map(\.id)
       .filter { ["not-on-node", "not-in-image", "data-on-root-volume"].contains($0) }
@@ -29,11 +29,11 @@ import Testing
     "volumes: [«'/home/me/conf:/etc/app:ro'»]", "volumes: [«{»type: bind, source: /srv/app.yml, target: /app.yml}]",
     "volumes: [«'/home/me/etc:/etc/app'»]", "devices: [«'/dev/ttyUSB0:/dev/ttyUSB0'»]", "env_file: [«/srv/a.env»]",
   ])
-  func `a path of the author's host is named`(_ setting: String) throws {
+  func `a host path that the nodes lack gets a warning`(_ setting: String) throws {
     try expect(Self.file(app: ", \(setting)"), for: Self.one, gives: .warning("not-on-node"))
   }
 
-  @Test func `so is one behind a secret`() throws {
+  @Test func `a secret file that the nodes lack gets a warning`() throws {
     let text = Self.file(app: ", secrets: [key]", "secrets: {key: {file: «/srv/key»}}")
     try expect(text, for: Self.one, gives: .warning("not-on-node"))
   }
@@ -42,9 +42,9 @@ import Testing
     "/var/run/docker.sock:/var/run/docker.sock", "/proc:/host/proc:ro", "/etc/localtime:/etc/localtime:ro",
     "/data/app:/d", "/opt/app/conf:/etc/app:ro",
   ])
-  func `what every node has, or the profile brings, is there`(_ volume: String) throws {
-    let brought = "\ncloud_config: {runcmd: [git clone https://git.example/app /opt/app]}"
-    #expect(try Self.missing(in: Self.file(app: ", volumes: ['\(volume)']"), for: Self.one + brought) == [])
+  func `paths that every node has or that the profile provides are accepted`(_ volume: String) throws {
+    let cloudConfigTexts = "\ncloud_config: {runcmd: [git clone https://git.example/app /opt/app]}"
+    #expect(try Self.missing(in: Self.file(app: ", volumes: ['\(volume)']"), for: Self.one + cloudConfigTexts) == [])
   }
 
   // MARK: Data
@@ -53,7 +53,7 @@ import Testing
     ("/opt/pg:/var/lib/postgresql/data", ""), ("/var/lib/postgresql/data", ""),
     ("pg:/data", "volumes: {pg: {driver: local, driver_opts: {type: none, o: bind, device: /opt/pg}}}"),
   ])
-  func `data beside the data volume would go with the instance`(_ volume: String, _ end: String) throws {
+  func `data outside the data volume gets a warning`(_ volume: String, _ end: String) throws {
     let text = Self.file(app: ", volumes: [«'\(volume)'»]", end)
     try expect(text, for: Self.one, gives: .warning("data-on-root-volume"))
   }
@@ -65,13 +65,13 @@ import Testing
     (", networks: [mesh]", "networks: {mesh: {driver: «overlay»}}"),
     (", volumes: ['nfs:/d']", "volumes: {nfs: {driver: «rexray»}}"),
   ])
-  func `a driver that doesn't come with Docker is named`(_ setting: String, _ end: String) throws {
+  func `a driver that Docker doesn't include gets a warning`(_ setting: String, _ end: String) throws {
     try expect(Self.file(app: setting, end), for: Self.one, gives: .warning("not-on-node"))
   }
 
   // MARK: Images
 
-  @Test func `an agent that no volume brings ends Java at once`() throws {
+  @Test func `a Java agent that no volume provides gets a warning`() throws {
     func file(_ path: String) -> String {
       Self.file(
         ", volumes: ['/data/jmx:/opt/jmx_exporter:ro'], environment: {KAFKA_OPTS: «'-javaagent:\(path)=7101:/a.yml'»}"
@@ -87,7 +87,7 @@ import Testing
     }
   }
 
-  @Test func `a class that nothing brings is named`() throws {
+  @Test func `a class that is not in the image gets a warning`() throws {
     try expect(
       Self.file(", environment: {KAFKA_METRIC_REPORTERS: «com.acme.Reporter»}"),
       for: Self.one,
@@ -98,7 +98,7 @@ import Testing
   @Test(arguments: [
     ("8.3.0", "curl -s kafka:9092"), ("8.1.0", "cub kafka-ready 1 60"), ("8.1.0", "nc -z kafka 9092"),
   ])
-  func `a program that later images lack is named`(_ release: String, _ command: String) throws {
+  func `a tool that newer images lack gets a warning`(_ release: String, _ command: String) throws {
     func missing(_ release: String) throws -> [String] {
       let job = "  job: {image: 'confluentinc/cp-kafka:8.3.0', command: bash -c '\(command)'}"
       let text = Self.file("", job).replacing("8.3.0", with: release)

@@ -1,7 +1,7 @@
 import Catalog
 import Testing
 
-/// Kafka without ZooKeeper.
+/// Compose files for KRaft mode.
 @Suite struct KRaftTests {
   private static func isolated(_ more: String = "", nodes: Int = 3, release: String = "8.3.0") -> String {
     profile(nodes: nodes, release: release, "services: [controller, broker, schema-registry]\n\(more)")
@@ -10,7 +10,7 @@ import Testing
   private static let voters =
     "10001@kafka-1.example.internal:9093,10002@kafka-2.example.internal:9093,10003@kafka-3.example.internal:9093"
 
-  @Test func `one process is broker and controller where controllers aren't asked for`() throws {
+  @Test func `without a controller service, one process is both broker and controller`() throws {
     let file = try composed(profile(nodes: 3, release: "8.3.0", "services: [broker]"), node: 1)
     let environment = file.environment("broker")
     #expect(file.services == ["broker"])
@@ -25,7 +25,7 @@ import Testing
     #expect(file.list("broker", "ports")?.last == "9093:9093")
   }
 
-  @Test func `more than five nodes have five controllers, and the others only ask them`() throws {
+  @Test func `a cluster of more than five nodes has five controllers`() throws {
     let text = profile(nodes: 6, release: "8.3.0", "services: [broker]")
     let file = try composed(text, node: 5)
     #expect(file.environment("broker")["KAFKA_PROCESS_ROLES"] == "broker")
@@ -35,7 +35,7 @@ import Testing
     #expect(try composed(text, node: 4).environment("broker")["KAFKA_PROCESS_ROLES"] == "broker,controller")
   }
 
-  @Test func `a controller in a container of its own is another node, on the same data volume`() throws {
+  @Test func `a separate controller has its own node id and shares the data volume`() throws {
     let file = try composed(Self.isolated(), node: 1)
     let controller = file.environment("controller"), broker = file.environment("broker")
     #expect(file.services == ["controller", "broker", "schema-registry"])
@@ -47,26 +47,26 @@ import Testing
       #expect(environment["CLUSTER_ID"] == broker["CLUSTER_ID"])
     }
     #expect(controller["KAFKA_LISTENERS"] == "CONTROLLER://:9093")
-    // Confluent's image refuses a controller that has any.
+    // Confluent's image rejects a controller with advertised listeners.
     #expect(controller["KAFKA_ADVERTISED_LISTENERS"] == nil)
     #expect(file.list("controller", "volumes") == ["/data/controller-data:/var/lib/kafka/data"])
     #expect(file.list("controller", "ports") == ["9093:9093"])
   }
 
-  @Test func `a broker reaches the controller beside it through the instance, since their name is its own`() throws {
+  @Test func `a broker reaches the local controller through the host, because they share a name`() throws {
     let file = try composed(Self.isolated(), node: 1)
     #expect(file.list("broker", "extra_hosts") == ["kafka-2.example.internal:host-gateway"])
     #expect(file.text("broker", "hostname") == nil && file["controller", "networks"] == nil)
-    // A controller that leads registers with itself, by the name that the quorum knows.
+    // The active controller registers with itself under the name that the quorum uses.
     #expect(file.list("controller", "extra_hosts") == ["kafka-2.example.internal:host-gateway"])
     #expect(file.list("broker", "depends_on") == ["controller"])
-    // Docker 25 and later would resolve it to the controller too.
+    // Docker 25 and later would also resolve that host name to the controller.
     #expect(file.text("controller", "hostname") == nil)
     #expect(file.list("schema-registry", "extra_hosts") == nil)
   }
 
   @Test(arguments: ["7.9.0", "8.0.4", "8.1.2", "8.2.0"])
-  func `controllers that tell their container's host name have the node's, which stays the broker's for others`(
+  func `a controller that advertises its container's host name gets the node's name`(
     _ release: String
   ) throws {
     let file = try composed(Self.isolated(release: release), node: 1)
@@ -80,20 +80,20 @@ import Testing
     #expect(combined.text("broker", "hostname") == host && combined.list("schema-registry", "extra_hosts") == nil)
   }
 
-  @Test func `a broker on a node without controller needs no other way`() throws {
+  @Test func `a broker on a node without a controller needs no extra hosts`() throws {
     let text = profile(nodes: 4, release: "8.3.0", "services: {controller: {on: [1, 2, 3]}, broker: }")
     let file = try composed(text, node: 3)
     #expect(file.services == ["broker"] && file.list("broker", "extra_hosts") == nil)
   }
 
-  @Test func `on one node the broker finds the controller by its service name`() throws {
+  @Test func `on a single node, the broker finds the controller by its service name`() throws {
     let file = try composed(Self.isolated(nodes: 1))
     #expect(file.environment("broker")["KAFKA_CONTROLLER_QUORUM_VOTERS"] == "10001@controller:9093")
     #expect(file.list("broker", "extra_hosts") == nil && file.text("controller", "hostname") == nil)
     #expect(file.list("controller", "ports") == ["127.0.0.1:9093:9093"])
   }
 
-  @Test func `topics are made by the controllers, so they have the profile's broker properties too`() throws {
+  @Test func `controllers get the profile's broker properties, because they create topics`() throws {
     let file = try composed(Self.isolated("broker: {num.partitions: 8, min.insync.replicas: 1}"))
     for service in ["controller", "broker"] {
       let environment = file.environment(service)
@@ -102,7 +102,7 @@ import Testing
     }
   }
 
-  @Test func `a release of both modes runs ZooKeeper where the profile asks for it, and else KRaft`() throws {
+  @Test func `a release with both modes uses KRaft unless the profile lists ZooKeeper`() throws {
     let kept = try composed(profile(nodes: 1, release: "7.9.7", "services: [zookeeper, broker]"))
     #expect(kept.environment("broker")["KAFKA_BROKER_ID"] == "1")
     #expect(kept.environment("broker")["KAFKA_PROCESS_ROLES"] == nil && kept.environment("broker")["CLUSTER_ID"] == nil)
@@ -114,7 +114,7 @@ import Testing
   @Test(
     arguments: [("8.1.4", 1, nil), ("8.2.0", 1, "1"), ("8.2.0", 2, "2"), ("8.2.0", 3, nil)] as [(String, Int, String?)]
   )
-  func `the state of share groups can't have more copies than there are brokers`(
+  func `the share group state topic has no more replicas than there are brokers`(
     _ release: String,
     _ nodes: Int,
     _ copies: String?
@@ -124,7 +124,7 @@ import Testing
     #expect(environment["KAFKA_SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR"] == copies.map { _ in "1" })
   }
 
-  @Test func `ksqlDB servers forward queries to each other by the nodes' names`() throws {
+  @Test func `ksqlDB servers forward queries to each other using the nodes' names`() throws {
     let text = profile(nodes: 3, release: "7.9.7", "services: [broker, ksqldb-server]")
     #expect(
       try composed(text).environment("ksqldb-server")["KSQL_KSQL_ADVERTISED_LISTENER"]
@@ -132,7 +132,7 @@ import Testing
     )
   }
 
-  @Test func `the web UI has a login, whose password is made on the node`() throws {
+  @Test func `the web UI has a login whose password is generated on the node`() throws {
     let file = try composed(profile(nodes: 3, release: "8.3.0", "services: [broker, kafka-ui]"))
     #expect(file.environment("kafka-ui")["AUTH_TYPE"] == "LOGIN_FORM")
     #expect(file.environment("kafka-ui")["SPRING_SECURITY_USER_PASSWORD"] == "${KAFKA_UI_PASSWORD}")

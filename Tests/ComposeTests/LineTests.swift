@@ -2,11 +2,11 @@ import Findings
 import TestSupport
 import Testing
 
-/// Each line of a compose file is in the node's file, or a finding names it.
+/// Every line of a compose file either reaches the node's file or is mentioned in a diagnostic.
 @Suite struct LineTests {
   private static func one(_ more: String = "services: [broker]") -> String { profile(nodes: 1, release: "8.3.0", more) }
 
-  /// A compose file with a Kafka by itself, with more in its environment and in its service, and with more services.
+  /// A compose file with one broker; the arguments are added to its environment, its service and `services`.
   private static func file(_ environment: String = "", _ broker: String = "", _ services: String = "") -> String {
     """
     services:
@@ -27,7 +27,7 @@ import Testing
 
   // MARK: The rule
 
-  /// Settings of every kind: each has to come out as it went in, or to be named.
+  /// Covers every kind of setting.
   @Test(arguments: [
     "cap_add: [SYS_NICE]", "command: /etc/confluent/docker/run", "container_name: kafka-prod", "cpus: 2",
     "dns: [10.0.0.2]",
@@ -42,7 +42,7 @@ import Testing
     "environment: {KAFKA_HEAP_OPTS: -Xmx5g}", "environment: {CLUSTER_ID: abcdefghijklmnopqrstuv}",
     "environment: {TZ: Asia/Seoul}",
   ])
-  func `a line stays or is named`(_ line: String) throws {
+  func `every setting is kept or reported`(_ line: String) throws {
     let (key, value) = (String(line.prefix { $0 != ":" }), String(line.drop { $0 != ":" }.dropFirst(2)))
     let variable = key == "environment" ? value.dropFirst().split(separator: ":").first.map(String.init) : nil
     let text = key == "environment" ? Self.file(String(value.dropFirst().dropLast())) : Self.file("", line)
@@ -56,7 +56,7 @@ import Testing
     #expect(isKept || isNamed, "\(node)\n\(findings)")
   }
 
-  @Test func `what the nodes set themselves is told once, and by its names`() throws {
+  @Test func `overridden settings are listed in a single note`() throws {
     try expect(
       Self.file("KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1", "container_name: broker")
         .replacing("KAFKA_LISTENERS", with: "«KAFKA_LISTENERS»"),
@@ -65,7 +65,7 @@ import Testing
     )
   }
 
-  @Test func `a service that the profile doesn't name is named`() throws {
+  @Test func `a service that the profile doesn't list is reported`() throws {
     try expect(
       Self.file("", "", "«connect»: {image: 'confluentinc/cp-kafka-connect:8.3.0'}"),
       for: Self.one(),
@@ -91,7 +91,7 @@ import Testing
     ("ksqldb-server", "cp-ksqldb-server", "KSQL_KSQL_SCHEMA_REGISTRY_URL", "http://registry.example.com:8081"),
     ("ksqldb-server", "cp-ksqldb-server", "KSQL_KSQL_CONNECT_URL", "http://connect.example.com:8083"),
   ])
-  func `an address that is no service of the file stays`(
+  func `an address outside the compose file is kept`(
     _ service: String,
     _ image: String,
     _ variable: String,
@@ -100,13 +100,13 @@ import Testing
     let other = "\(service): {image: 'confluentinc/\(image):8.3.0', environment: {\(variable): '\(address)'}}"
     let names = "services: [broker, schema-registry, connect, rest-proxy, ksqldb-server]"
     #expect(try composed(Self.one(names), upstream: Self.file("", "", other)).environment(service)[variable] == address)
-    // One of the file follows.
+    // The address of one of the file's services is rewritten.
     let own = other.replacing(address, with: "kafka:9092")
     let environment = try composed(Self.one(names), upstream: Self.file("", "", own)).environment(service)
     #expect(environment[variable]?.contains("kafka:9092") == false)
   }
 
-  @Test func `what follows from this cluster doesn't go to another`() throws {
+  @Test func `a service that points at another cluster doesn't get this cluster's settings`() throws {
     let connect = """
       connect: {image: 'confluentinc/cp-kafka-connect:8.3.0', environment: {CONNECT_BOOTSTRAP_SERVERS: 'b-1.example.com:9092',
           CONNECT_CONFIG_STORAGE_REPLICATION_FACTOR: 2}}
@@ -119,7 +119,7 @@ import Testing
     #expect(!environment.keys.contains { $0.contains("SECURITY_PROTOCOL") || $0.contains("SSL_") }, "\(environment)")
   }
 
-  @Test func `hosts in hooks and labels follow too, and users don't`() throws {
+  @Test func `hosts in hooks and labels are rewritten, but the user key is not`() throws {
     let more =
       "post_start: [{command: 'kafka-topics --bootstrap-server kafka:9092 --list'}]\n    labels: {at: 'kafka:9092'}"
     let file = try composed(Self.one(), upstream: Self.file("", more, "app: {image: 'shop:1', user: 'kafka:9092'}"))
@@ -130,7 +130,7 @@ import Testing
   // MARK: Ports
 
   @Test(arguments: [9092, 9094, 19092])
-  func `clients of other machines are told where the port goes`(_ port: Int) throws {
+  func `a changed port for remote clients gets a warning`(_ port: Int) throws {
     let text = Self.file("", "ports: [«'\(port):\(port)'»]")
       .replacing("PLAINTEXT://:9092", with: "PLAINTEXT://:9090,OUT://:\(port)")
       .replacing("PLAINTEXT://kafka:9092", with: "PLAINTEXT://kafka:9090,OUT://kafka.example.org:\(port)")
@@ -139,13 +139,13 @@ import Testing
       for: Self.one(),
       gives: .warning("other-port")
     )
-    // With that line nothing is left to say.
+    // The suggested listener resolves the warning.
     let listeners = "services: [broker]\nlisteners: [{name: CLIENT, port: \(port)}]"
     let findings = edit(try cluster(Self.one(listeners)), node: 0, upstream: MarkedText(text).source).findings
     #expect(!findings.contains { $0.id == "other-port" })
   }
 
-  @Test func `the controllers' port is theirs`() throws {
+  @Test func `only the controller publishes the controller port`() throws {
     let file = try composed(
       profile(nodes: 3, release: "8.3.0", "services: [controller, broker]"),
       upstream: Self.file("KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER", "ports: ['9092:9092', '9093:9093']")
@@ -156,7 +156,7 @@ import Testing
 
   // MARK: Values
 
-  @Test func `the file goes before what init writes into every profile, and not before what somebody chose`() throws {
+  @Test func `the compose file overrides the values that init writes, but not values that the user chose`() throws {
     let said = Self.file("KAFKA_NUM_PARTITIONS: 12\n      KAFKA_OFFSETS_RETENTION_MINUTES: 100000")
     let written = "services: [broker]\nbroker: {num.partitions: 3, offsets.retention.minutes: 43200}"
     let environment = try composed(Self.one(written), upstream: said).environment("broker")
@@ -168,7 +168,7 @@ import Testing
     )
   }
 
-  @Test func `applications that leave their topics to Kafka are told of`() throws {
+  @Test func `a file that relies on topic auto-creation gets a warning`() throws {
     try expect(
       Self.file().replacing("      KAFKA_AUTO_CREATE_TOPICS_ENABLE: true\n", with: "").replacing(
         "  kafka:\n",

@@ -4,7 +4,7 @@ import Cluster
 import TestSupport
 import Testing
 
-/// Listeners with TLS or SASL: what can't work is refused, and what clients and the boot ask is one listener.
+/// TLS and SASL listeners that can't work are rejected, and services and boot checks share one listener.
 @Suite struct ListenerTests {
   private static let inside = "{name: INTERNAL, port: 29092}"
 
@@ -17,7 +17,7 @@ import Testing
     ComposeTests.profile(nodes: 1, release: release, "listeners: [\(listeners)]\nbroker: {\(broker)}\n\(services)")
   }
 
-  /// Expects the findings about the listeners of a profile to be these, at its marked places.
+  /// Expects exactly these listener diagnostics, at the locations marked in the profile.
   private func expect(
     _ profile: String,
     upstream: String? = nil,
@@ -27,7 +27,10 @@ import Testing
     let text = MarkedText(profile)
     let source = upstream.map { Source(name: "docker-compose.yml", text: $0) }
     let findings = edit(try cluster(text.text), node: 0, upstream: source).findings
-    #expect(findings.filter { !asides.contains($0.id) } == text.findings(expected), sourceLocation: sourceLocation)
+    #expect(
+      findings.filter { !incidentalIDs.contains($0.id) } == text.findings(expected),
+      sourceLocation: sourceLocation
+    )
   }
 
   /// An upstream file whose broker has these lines.
@@ -48,17 +51,14 @@ import Testing
     .error("listener-needs-keys")
   }
 
-  private static let stores =
-    "give `--upstream` a compose file that mounts the stores into `broker`, and name them under `broker`"
-
   // MARK: TLS
 
-  @Test(arguments: ["SSL", "SASL_SSL"]) func `TLS without a key store stops the broker`(_ name: String) throws {
+  @Test(arguments: ["SSL", "SASL_SSL"]) func `TLS without a key store is rejected`(_ name: String) throws {
     try expect(profile("\(Self.inside), {name: CLIENT, port: 9094, protocol: «\(name)»}"), gives: needsKeys("CLIENT"))
   }
 
   @Test(arguments: ["ssl.keystore.location", "listener.name.client.ssl.keystore.location"])
-  func `a key store in no mounted folder is not in the container`(_ name: String) throws {
+  func `a key store outside every mount is rejected`(_ name: String) throws {
     try expect(
       profile(
         "\(Self.inside), {name: CLIENT, port: 9094, protocol: «SSL»}",
@@ -69,7 +69,7 @@ import Testing
   }
 
   @Test(arguments: ["/var/lib/kafka/data/k.p12", "/etc/kafka/secretsk.p12"])
-  func `the blank data volume and a folder's name-sake have no key store`(_ path: String) throws {
+  func `a key store on the empty data volume, or next to a mounted directory, is rejected`(_ path: String) throws {
     try expect(
       profile("\(Self.inside), {name: CLIENT, port: 9094, protocol: «SSL»}", broker: "ssl.keystore.location: \(path)"),
       upstream: upstream("volumes: ['/etc/kafka-stores:/etc/kafka/secrets:ro']"),
@@ -77,11 +77,8 @@ import Testing
     )
   }
 
-  private static let warning =
-    "whoever can read the user-data can read the passwords and keys that are written under `broker`"
-
   @Test(arguments: ["/etc/kafka-stores:/etc/kafka/secrets:ro", "/etc/k.p12:/etc/kafka/secrets/k.p12"])
-  func `a key store that an upstream file mounts works`(_ volume: String) throws {
+  func `a key store that an upstream file mounts is accepted`(_ volume: String) throws {
     try expect(
       profile(
         "\(Self.inside), {name: CLIENT, port: 9094, protocol: «SSL»}",
@@ -92,7 +89,7 @@ import Testing
     )
   }
 
-  @Test func `a trust store must be there like the key store`() throws {
+  @Test func `the trust store must be mounted too`() throws {
     let names = "ssl.keystore.location: /a/k.p12, ssl.truststore.location: /b/t.jks"
     try expect(
       profile("\(Self.inside), {name: CLIENT, port: 9094, protocol: «SSL»}", broker: names),
@@ -101,7 +98,7 @@ import Testing
     )
   }
 
-  @Test func `keys written into properties need no file`() throws {
+  @Test func `inline PEM keys need no file`() throws {
     let keys = "ssl.keystore.type: PEM, ssl.keystore.key: k, ssl.keystore.certificate.chain: c"
     try expect(
       profile("\(Self.inside), {name: CLIENT, port: 9094, protocol: «SSL»}", broker: keys),
@@ -115,14 +112,14 @@ import Testing
     "", "sasl.enabled.mechanisms: PLAIN",
     "sasl.enabled.mechanisms: 'PLAIN, SCRAM-SHA-256', listener.name.client.plain.sasl.jaas.config: x",
   ])
-  func `SASL without users stops the broker`(_ broker: String) throws {
+  func `SASL without users is rejected`(_ broker: String) throws {
     try expect(
       profile("\(Self.inside), {name: CLIENT, port: 9094, protocol: «SASL_PLAINTEXT»}", broker: broker),
       gives: needsKeys("CLIENT")
     )
   }
 
-  @Test func `users written into properties need no file`() throws {
+  @Test func `inline JAAS configuration needs no file`() throws {
     let users = "sasl.enabled.mechanisms: SCRAM-SHA-512, listener.name.client.scram-sha-512.sasl.jaas.config: x"
     try expect(
       profile("\(Self.inside), {name: CLIENT, port: 9094, protocol: «SASL_PLAINTEXT»}", broker: users),
@@ -131,7 +128,7 @@ import Testing
   }
 
   @Test(arguments: [("/secrets/jaas.conf", true), ("/other/jaas.conf", false)])
-  func `a JAAS file works where an upstream file mounts it`(_ path: String, _ works: Bool) throws {
+  func `a JAAS file is accepted only if an upstream file mounts it`(_ path: String, _ works: Bool) throws {
     try expect(
       profile("\(Self.inside), {name: CLIENT, port: 9094, protocol: «SASL_PLAINTEXT»}"),
       upstream: upstream(
@@ -151,7 +148,7 @@ import Testing
     "sasl.enabled.mechanisms: SCRAM-SHA-256, sasl.mechanism.inter.broker.protocol: SCRAM-SHA-256, "
       + "listener.name.client.scram-sha-256.sasl.jaas.config: x",
   ])
-  func `brokers need a mechanism and users among themselves`(_ broker: String) throws {
+  func `an inter-broker SASL listener needs an enabled mechanism and existing users`(_ broker: String) throws {
     try expect(
       profile("{name: CLIENT, port: 9094, protocol: «SASL_PLAINTEXT»}, \(Self.inside)", broker: broker),
       gives: needsKeys("CLIENT")
@@ -161,11 +158,11 @@ import Testing
   // MARK: Names
 
   @Test(arguments: ["CLIENT_SSL", "SASL_CLIENT"])
-  func `a name by which the image asks for files stops it, whatever the protocol is`(_ name: String) throws {
+  func `a listener name that makes the image require files is rejected, whatever the protocol`(_ name: String) throws {
     try expect(profile("{name: «\(name)», port: 9094}"), gives: .error("listener-name"))
   }
 
-  @Test func `a name by which the image asks for files is right where they are`() throws {
+  @Test func `a listener name that makes the image require files is accepted if they are mounted`() throws {
     let listeners = "\(Self.inside), {name: CLIENT_SSL, port: 9094, protocol: «SSL»}"
     let environment = ["KEYSTORE_FILENAME", "KEYSTORE_CREDENTIALS", "KEY_CREDENTIALS"].map { "KAFKA_SSL_\($0): k" }
     let upstream = upstream(
@@ -178,7 +175,7 @@ import Testing
 
   private static let keys = "ssl.keystore.type: PEM, ssl.keystore.key: k, ssl.keystore.certificate.chain: c"
 
-  @Test func `without a listener in plain text the boot would wait for ever`() throws {
+  @Test func `a cluster without a plaintext listener is rejected, because the boot would hang`() throws {
     try expect(
       profile("{name: CLIENT, port: 9094, protocol: «SSL»}", broker: Self.keys),
       gives: .warning("secrets-in-user-data"),
@@ -186,7 +183,7 @@ import Testing
     )
   }
 
-  @Test func `services can't use a listener of the instance alone`() throws {
+  @Test func `services can't use a listener that advertises localhost`() throws {
     let listeners = "{name: CLIENT, port: 9094, protocol: «SSL»}, {name: LOCAL, port: 9092, advertise: «localhost»}"
     try expect(
       profile(listeners, broker: Self.keys, services: "services: [zookeeper, broker, rest-proxy]"),
@@ -199,7 +196,7 @@ import Testing
     )
   }
 
-  @Test func `clients and verify ask the same listener, and brokers each other by the first`() throws {
+  @Test func `services and verify share a plaintext listener, while brokers use the first listener`() throws {
     let text = profile(
       "{name: CLIENT, port: 9094, protocol: SSL}, {name: LOCAL, port: 9092, advertise: localhost}, \(Self.inside)",
       broker: Self.keys,

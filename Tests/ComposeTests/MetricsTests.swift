@@ -3,10 +3,10 @@ import Compose
 import TestSupport
 import Testing
 
-/// Metrics of Kafka and ZooKeeper in the nodes' compose files.
+/// Kafka and ZooKeeper metrics in the nodes' compose files.
 @Suite struct MetricsTests {
   private static let agent = """
-    # Serves metrics for Prometheus, if the agent for it is there.
+    # Load the Prometheus JMX exporter if it is installed.
     for agent in /usr/share/java/cp-base-new/jmx_prometheus_javaagent-*.jar; do
       if [ -f "$$agent" ] && [ -f /etc/kafka-metrics/agent.yml ]; then metrics="-javaagent:$$agent=9404:/etc/kafka-metrics/agent.yml"; fi
     done
@@ -14,7 +14,7 @@ import Testing
 
     """
 
-  @Test func `broker and controller serve theirs at ports of their own, by the agent of the image`() throws {
+  @Test func `the broker and controller serve metrics on separate ports with the image's agent`() throws {
     let file = try composed(
       profile(nodes: 3, release: "8.3.0", "services: [controller, broker, rest-proxy]\nmetrics: {services: []}")
     )
@@ -30,7 +30,7 @@ import Testing
     #expect(file["rest-proxy", "command"] == nil)
   }
 
-  @Test func `images before 6 point 2 take the agent that the node has fetched`() throws {
+  @Test func `images before 6 point 2 use the agent that the node downloads`() throws {
     let file = try composed(profile(nodes: 1, release: "6.1.0", "services: [zookeeper, broker]\nmetrics: {}"))
     let script = try #require(file.list("zookeeper", "command")?.last)
     #expect(script.contains("for agent in /etc/kafka-metrics/jmx_prometheus_javaagent-*.jar;"))
@@ -47,7 +47,7 @@ import Testing
       ),
     ]
   )
-  func `the command of an upstream file runs behind the agent's`(_ command: String, _ expected: [String]) throws {
+  func `an upstream file's command runs after the agent setup`(_ command: String, _ expected: [String]) throws {
     let upstream = """
       services:
         broker:
@@ -64,7 +64,7 @@ import Testing
     #expect(file.list("broker", "command") == ["bash", "-c"] + expected)
   }
 
-  @Test func `a service of an upstream file can't have the name of one that watches the cluster`() throws {
+  @Test func `an upstream service can't have the name of a monitoring service`() throws {
     let upstream =
       "services:\n  broker: {image: 'confluentinc/cp-kafka:8.3.0'}\n  «grafana»: {image: 'grafana/grafana:12.0.0'}\n"
     try expect(

@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 import YAML
 
-/// The addresses of the compose file's networks.
+/// The subnets of a compose file's networks.
 @Suite struct NetworkTests {
   private static let small = profile(nodes: 1, "services: [zookeeper, broker]")
 
@@ -22,7 +22,7 @@ import YAML
     """
   }
 
-  @Test func `Docker's own settings say which addresses networks have`() throws {
+  @Test func `the generated file leaves subnets to Docker's daemon configuration`() throws {
     #expect(try composed(Self.small).node.mapping?["networks"] == nil)
   }
 
@@ -31,22 +31,22 @@ import YAML
     "networks: {default: {external: true, name: host}}",
     "networks: {default: {driver: macvlan}}",
   ])
-  func `what a file says of the default network's addresses stays`(_ top: String) throws {
+  func `a file's own settings for the default network are kept`(_ top: String) throws {
     #expect(try composed(Self.small, upstream: upstream(top)).yaml.hasSuffix("\n\(top)\n"))
   }
 
   @Test(arguments: ["default", "front"])
-  func `a file's network that hides a node is refused`(_ name: String) throws {
+  func `a subnet that overlaps a node's address is rejected`(_ name: String) throws {
     let node = "{id: 1, host: kafka.example.com, address: 10.9.7.5}"
     let profile = "cluster: test\nrelease: 5.3.1\nnodes: [\(node)]\nservices: [zookeeper, broker]\n"
     let text = MarkedText(upstream("networks: {\(name): {ipam: {config: [{subnet: «10.9.0.0/16»}]}}}"))
     let expected = Finding.error("container-range", notes: 1)
     let findings = edit(try cluster(profile), node: 0, upstream: text.source).findings
-    #expect(findings.withoutRemarks.map(\.withoutNotes) == text.findings([expected]).map(\.withoutNotes))
+    #expect(findings.withoutRoutineNotes.map(\.withoutNotes) == text.findings([expected]).map(\.withoutNotes))
   }
 
   @Test(arguments: ["", "container_name: kafka1"])
-  func `a container has its service's name, by which the boot asks it`(_ line: String) throws {
+  func `a container is named after its service, as the boot steps expect`(_ line: String) throws {
     let services = try composed(Self.small, upstream: upstream("", broker: line)).node.mapping?["services"]?.mapping
     #expect(services?["broker"]?.mapping?["container_name"]?.scalar?.text == "broker")
     #expect(services?["zookeeper"]?.mapping?["container_name"]?.scalar?.text == "zookeeper")

@@ -3,20 +3,20 @@ import TestSupport
 import Testing
 import YAML
 
-/// What a compose file says that held on the host that it was written for, and wouldn't on a node.
+/// Settings that work on the single host that a compose file was written for, but not on a node.
 @Suite struct OneHostTests {
   private static let one = profile(nodes: 1, release: "8.3.0", "services: [broker]")
   private static let withZooKeeper = profile(nodes: 1, release: "7.9.0", "services: [zookeeper, broker]")
 
-  /// A file with a broker called `kafka`, more of it, and more services.
+  /// A compose file with a broker named `kafka`, an extra setting for it, and more services.
   private static func file(_ kafka: String = "", _ more: String = "") -> String {
     "services:\n  kafka:\n    image: confluentinc/cp-kafka:8.3.0\n\(kafka.isEmpty ? "" : "    \(kafka)\n")\(more)"
   }
 
-  // MARK: What an image demands
+  // MARK: Settings that an image requires
 
   @Test(arguments: ["", ", environment: {ZOOKEEPER_CLIENT_PORT: 12181}", ", environment: {ZOO_PORT_NUMBER: 1}"])
-  func `ZooKeeper has its port whatever the file says, as its image doesn't start without one`(_ more: String) throws {
+  func `ZooKeeper always gets its client port, which its image requires`(_ more: String) throws {
     let upstream = """
       services:
         zookeeper: {image: 'confluentinc/cp-zookeeper:7.9.0'\(more)}
@@ -28,11 +28,11 @@ import YAML
       node: 0,
       upstream: Source(name: "c.yaml", text: upstream)
     )
-    #expect(findings.withoutRemarks.allSatisfy { $0.severity == .note })
+    #expect(findings.withoutRoutineNotes.allSatisfy { $0.severity == .note })
     #expect(file?.environment("zookeeper")["ZOOKEEPER_CLIENT_PORT"] == "2181")
   }
 
-  @Test func `Connect has converters, which its image wants to be told, and keeps the file's own`() throws {
+  @Test func `Connect gets the converters that its image requires, unless the file sets them`() throws {
     let profile = profile(nodes: 1, release: "8.3.0", "services: [broker, schema-registry, connect]")
     func connect(_ environment: String) throws -> [String: String] {
       let more = "  connect: {image: 'confluentinc/cp-kafka-connect:8.3.0', environment: {\(environment)}}\n"
@@ -44,7 +44,7 @@ import YAML
     #expect(try connect("CONNECT_VALUE_CONVERTER: a.Own")["CONNECT_VALUE_CONVERTER"] == "a.Own")
   }
 
-  @Test func `Kafka Manager starts again after it was killed, as it leaves no pid file`() throws {
+  @Test func `Kafka Manager writes no pid file, so it can restart after being killed`() throws {
     let upstream = """
       services:
         broker: {image: 'confluentinc/cp-kafka:5.3.1'}
@@ -61,7 +61,7 @@ import YAML
     ("kafka", "environment: {KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://kafka:9092'}"), ("kafka", ""),
     ("broker", "environment: {KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://broker:9092'}"),
   ])
-  func `a client in a container doesn't get the listener that sends it to localhost`(
+  func `a client in a container is not given the listener that advertises localhost`(
     _ name: String,
     _ kafka: String
   ) throws {
@@ -70,7 +70,7 @@ import YAML
     #expect(try composed(Self.one, upstream: upstream).environment("app") == ["BOOTSTRAP": "broker:29092"])
   }
 
-  @Test func `a port that a service has beside its own stays`() throws {
+  @Test func `a service's additional listener is kept`() throws {
     let listeners = "http://0.0.0.0:8081,https://0.0.0.0:8443"
     let more = "  schema-registry: {image: 'confluentinc/cp-schema-registry:8.3.0', "
     let file = try composed(
@@ -80,9 +80,9 @@ import YAML
     #expect(file.environment("schema-registry")["SCHEMA_REGISTRY_LISTENERS"] == listeners)
   }
 
-  // MARK: What others make
+  // MARK: External resources
 
-  @Test func `what a service takes over from another isn't known`() throws {
+  @Test func `extends is rejected`() throws {
     try expect(
       Self.file("", "  app:\n    «extends»: {file: common.yml, service: app}\n"),
       for: Self.one,
@@ -91,7 +91,7 @@ import YAML
   }
 
   @Test(arguments: ["true", "{name: other}"])
-  func `an external network or volume is one that nobody makes on a node`(_ external: String) throws {
+  func `an external network or volume is rejected`(_ external: String) throws {
     try expect(
       Self.file("networks: [inside]", "  app: {image: 'shop:1', volumes: ['data:/data']}\n")
         + "networks: {inside: {«external»: \(external)}, unused: {external: true}}\n"
@@ -103,21 +103,21 @@ import YAML
   }
 
   @Test(arguments: ["{external: false}", "{external: true, name: host}", "{driver: bridge}"])
-  func `a network that compose makes, or Docker has, is taken`(_ network: String) throws {
+  func `a network that Compose creates or Docker predefines is accepted`(_ network: String) throws {
     let more = "  app: {image: 'shop:1', networks: [inside]}\nnetworks: {inside: \(network)}\n"
     _ = try composed(Self.one, upstream: Self.file("", more))
   }
 
-  // MARK: How often, and whether, a service runs
+  // MARK: Scaling and profiles
 
   @Test(arguments: ["scale: 1", "deploy: {mode: replicated, replicas: 1}", "profiles: [kafka]"])
-  func `a service of the cluster runs once, and always`(_ line: String) throws {
+  func `scaling and profiles are removed from a cluster service`(_ line: String) throws {
     let file = try composed(Self.one, upstream: Self.file(line))
     #expect(!file.yaml.contains(line.prefix { $0 != ":" }))
   }
 
   @Test(arguments: ["scale: 3", "deploy: {replicas: 3}"])
-  func `a broker that runs several times counts as several`(_ line: String) throws {
+  func `a scaled broker counts as several brokers`(_ line: String) throws {
     try expect(
       Self.file(line).replacing("  kafka:\n", with: "  «kafka»:\n"),
       for: Self.one,
@@ -126,7 +126,7 @@ import YAML
   }
 
   @Test(arguments: [("command", "[start-kafka.sh]"), ("entrypoint", "bash -c 'exec /etc/kafka/docker/run'")])
-  func `a command of another image than the node's is left out`(_ key: String, _ command: String) throws {
+  func `a command for a different image is removed`(_ key: String, _ command: String) throws {
     let text = Self.file("«\(key)»: \(command)")
     try expect(text, for: Self.one, gives: .warning("other-command"))
     let file = edit(try cluster(Self.one), node: 0, upstream: MarkedText(text).source).file
@@ -134,7 +134,7 @@ import YAML
   }
 
   @Test(arguments: ["[bash, -c, 'prepare; exec /etc/confluent/docker/run']", "[/scripts/start-kafka.sh]"])
-  func `a command that the image has, or the file mounts, stays`(_ command: String) throws {
+  func `a command that the image contains or the file mounts is kept`(_ command: String) throws {
     #expect(try composed(Self.one, upstream: Self.file("command: \(command)"))["broker", "command"] != nil)
   }
 
@@ -142,7 +142,7 @@ import YAML
     ("mem_limit: ", "512m", ""), ("mem_limit: ", "536870912", ""),
     ("deploy: {resources: {limits: {memory: ", "0.5GB", "}}}"),
   ])
-  func `a container with less memory than its heap is told of`(
+  func `a memory limit below the heap size gets a warning`(
     _ start: String,
     _ limit: String,
     _ end: String
@@ -150,7 +150,7 @@ import YAML
     try expect(Self.file("\(start)«\(limit)»\(end)"), for: Self.one, gives: .warning("memory-limit"))
   }
 
-  @Test func `two containers can't have one name`() throws {
+  @Test func `duplicate container names are rejected`() throws {
     try expect(
       Self.file("", "  other: {image: 'a/b:1', container_name: «broker»}\n"),
       for: Self.one,
@@ -158,7 +158,7 @@ import YAML
     )
   }
 
-  @Test func `what isn't Kafka's runs on every node, which is said`() throws {
+  @Test func `a note explains that a third-party service runs on every node`() throws {
     try expect(
       Self.file("", "  «db»: {image: 'postgres:16'}\n"),
       for: profile(nodes: 3, release: "8.3.0", "services: [broker]"),
@@ -166,7 +166,7 @@ import YAML
     )
   }
 
-  @Test func `data in a volume of Docker's would go with the instance`() throws {
+  @Test func `data in a named volume gets a warning`() throws {
     let volumes = "volumes: {pg: , shared: {driver: nfs}}\n"
     func file(_ item: String) -> String {
       Self.file("", "  db: {image: 'postgres:16', volumes: [\(item)]}\n") + volumes
@@ -177,7 +177,7 @@ import YAML
 
   // MARK: Other images' variables
 
-  @Test func `variables of bitnami's image go by Kafka's names, and brokers may differ in their ids`() throws {
+  @Test func `Bitnami variables are translated, and brokers may differ in their ids`() throws {
     func broker(_ id: Int) -> String {
       """
         kafka-\(id):
@@ -203,7 +203,7 @@ import YAML
     #expect(file.list("broker", "ports") == ["29092:29092", "9092:9092", "9093:9093"])
   }
 
-  @Test func `servers of Docker Hub's ZooKeeper may differ in their ids, which go`() throws {
+  @Test func `server ids of Docker Hub's ZooKeeper image may differ and are removed`() throws {
     func server(_ id: Int) -> String {
       "  zoo\(id): {image: 'confluentinc/cp-zookeeper:7.9.0', environment: {ZOO_MY_ID: \(id), ZOO_SERVERS: 'server.1=zoo1:1:2'}}\n"
     }
@@ -214,7 +214,7 @@ import YAML
     #expect(file.environment("zookeeper").keys.allSatisfy { !$0.contains("SERVERS") && !$0.contains("MY_ID") })
   }
 
-  @Test func `topics that another image would make are told of`() throws {
+  @Test func `a topic list that only other images read gets a warning`() throws {
     try expect(
       Self.file("environment: {«KAFKA_CREATE_TOPICS»: 'a:1:1'}"),
       for: Self.one,
@@ -229,7 +229,7 @@ import YAML
     ("{BROKER: kafka, PORT: 9092}", ["BROKER": "broker", "PORT": "9092"]),
     ("{KAFKA_HOSTS: 'kafka, kafka', DB_HOST: db}", ["KAFKA_HOSTS": "broker", "DB_HOST": "db"]),
   ])
-  func `a host's name by itself follows in either form, with the port beside it`(
+  func `a bare host name and its port variable are rewritten in list and mapping form`(
     _ environment: String,
     _ expected: [String: String]
   ) throws {
@@ -237,7 +237,7 @@ import YAML
     #expect(try composed(Self.one, upstream: upstream).environment("app") == expected)
   }
 
-  @Test func `hosts in a config's own text follow`() throws {
+  @Test func `hosts in a config's inline content are rewritten`() throws {
     let more = "  app: {image: 'shop:1', configs: [c]}\nconfigs: {c: {content: 'bootstrap: kafka:9092'}}\n"
     let file = try composed(Self.one, upstream: Self.file("", more))
     #expect(

@@ -4,19 +4,19 @@ import TestSupport
 import Testing
 import YAML
 
-/// What a compose file has from the host that it was written for, and a node hasn't or has otherwise.
+/// Assumptions about the original host that don't hold on a node.
 @Suite struct OtherHostTests {
   private static let one = profile(nodes: 1, release: "8.3.0", "services: [broker]")
 
-  /// A compose file with a broker that has more settings, and more below its services.
+  /// A compose file with a broker, extra settings for it, and text to append.
   private func file(_ broker: String = "", _ more: String = "") -> String {
     "services:\n  kafka: {image: 'confluentinc/cp-kafka:8.3.0'\(broker)}\n\(more)"
   }
 
-  /// The same with a service of another program.
+  /// The same file with a third-party service.
   private func file(with other: String) -> String { file("", "  app: {image: 'shop:1', \(other)}\n") }
 
-  @Test func `settings for TLS and SASL keep nobody out of listeners in plain text`() throws {
+  @Test func `TLS and SASL settings that no listener uses get a warning`() throws {
     try expect(
       file(", environment: {KAFKA_LISTENERS: 'SASL_SSL://:9092', «KAFKA_SSL_CLIENT_AUTH»: required}"),
       for: Self.one,
@@ -27,7 +27,7 @@ import YAML
   @Test(arguments: [
     "kafka.security.authorizer.AclAuthorizer", "io.confluent.kafka.security.authorizer.ConfluentServerAuthorizer",
   ])
-  func `an authorizer shuts out brokers beside ZooKeeper too`(_ name: String) throws {
+  func `an authorizer that would deny the brokers is rejected in ZooKeeper mode too`(_ name: String) throws {
     try expect(
       "services:\n  kafka: {image: 'confluentinc/cp-kafka:7.9.0', environment: {KAFKA_AUTHORIZER_CLASS_NAME: «\(name)»}}\n",
       for: profile(nodes: 1, release: "7.9.0", "services: [zookeeper, broker]"),
@@ -36,11 +36,11 @@ import YAML
   }
 
   @Test(arguments: [("KAFKA_LOG_SEGMENT_BYTES", "16384"), ("KAFKA_LOG_RETENTION_HOURS", "abc")])
-  func `a value with which Kafka doesn't start is refused`(_ name: String, _ value: String) throws {
+  func `a property value that Kafka can't parse is rejected`(_ name: String, _ value: String) throws {
     try expect(file(", environment: {\(name): «\(value)»}"), for: Self.one, gives: .error("property-value"))
   }
 
-  @Test func `a boolean may be written as Java reads it`() throws {
+  @Test func `a boolean property is case-insensitive`() throws {
     let environment = try composed(Self.one, upstream: file(", environment: {KAFKA_DELETE_TOPIC_ENABLE: 'True'}"))
     #expect(environment.environment("broker")["KAFKA_DELETE_TOPIC_ENABLE"] == "True")
   }
@@ -52,13 +52,13 @@ import YAML
       ("host.docker.internal:19092", "broker:29092"), ("host.docker.internal:5432", nil),
     ] as [(String, String?)]
   )
-  func `a user or a bucket is no host, and the host's own port leads to the service`(
+  func `user and bucket names are not rewritten, but a published host port is`(
     _ text: String,
-    _ followed: String?
+    _ rewritten: String?
   ) {
     let target = HostReferences.Target(service: "broker", ports: [9092: 29092])
     let references = HostReferences(hosts: ["kafka": target], published: [19092: ("broker", 29092)])
-    #expect(references.followed(in: text) == followed)
+    #expect(references.rewriting(in: text) == rewritten)
   }
 
   @Test(arguments: [
@@ -66,7 +66,10 @@ import YAML
     ("links: ['kafka:bus'], environment: {A: 'bus:9092'}", ["A": "broker:29092"]),
     ("environment: {A: '172.22.0.5:9092'}", ["A": "broker:29092"]),
   ])
-  func `other names of the broker follow, and names for people stay`(_ other: String, _ expected: [String: String])
+  func `the broker's aliases and addresses are rewritten, but display names are not`(
+    _ other: String,
+    _ expected: [String: String]
+  )
     throws
   {
     let broker = ", networks: {net: {ipv4_address: 172.22.0.5}}"
@@ -75,7 +78,7 @@ import YAML
   }
 
   @Test(arguments: ["connect", "controller"])
-  func `another program with the name of a service that the node doesn't run is left out aloud`(_ name: String)
+  func `an unrelated service with a reserved name is removed with a warning`(_ name: String)
     throws
   {
     try expect(
@@ -85,7 +88,7 @@ import YAML
     )
   }
 
-  @Test func `the broker writes to its folders and its configuration, whoever it was elsewhere`() throws {
+  @Test func `user, read_only and tmpfs settings that would break the broker are removed`() throws {
     let settings = ", user: '1001', read_only: true, tmpfs: [/var/lib/kafka/data, /tmp]"
     let composed = try composed(Self.one, upstream: file(settings))
     #expect(composed["broker", "user"] == nil && composed["broker", "read_only"] == nil)
@@ -93,7 +96,7 @@ import YAML
   }
 
   @Test(arguments: [("«external»: true", "external-resource"), ("environment: «PASSWORD»", "unset-variable")])
-  func `a secret that nobody makes on a node is refused`(_ source: String, _ id: String) throws {
+  func `a secret that doesn't exist on the node is rejected`(_ source: String, _ id: String) throws {
     try expect(
       file("", "  app: {image: 'shop:1', secrets: [key]}\nsecrets: {key: {\(source)}}\n"),
       for: Self.one,
@@ -102,36 +105,37 @@ import YAML
   }
 
   @Test(arguments: ["env_file: «/srv/kafka.env»", "volumes: [«'/srv/akhq.yml:/app/application.yml:ro'»]"])
-  func `a file of a service may name the brokers as they were called`(_ setting: String) throws {
+  func `a note warns that a service's own files may use the broker's old name`(_ setting: String) throws {
     try expect(file(with: setting), for: Self.one, gives: .note("name-in-files"))
   }
 
-  @Test func `a file of variables that isn't there keeps every service from starting`() throws {
+  @Test func `a missing env_file is an error unless it is optional`() throws {
     let findings = edit(
       try cluster(Self.one),
       node: 0,
       upstream: Source(name: "docker-compose.yml", text: file(with: "env_file: app.env"))
-    ).findings.withoutRemarks
+    ).findings.withoutRoutineNotes
     #expect(
       findings.map(\.id) == ["name-in-files", "relative-path"] && findings.last?.severity == .error,
       "\(findings)"
     )
     let optional = file(with: "env_file: [{path: app.env, required: false}]")
-    let more = edit(try cluster(Self.one), node: 0, upstream: Source(name: "a", text: optional)).findings.withoutRemarks
+    let more = edit(try cluster(Self.one), node: 0, upstream: Source(name: "a", text: optional)).findings
+      .withoutRoutineNotes
     #expect(more.map(\.id) == ["name-in-files"], "\(more)")
   }
 
-  @Test func `a command that asks a service that is gone is told of`() throws {
+  @Test func `a command that refers to a removed service gets a warning`() throws {
     try expect(file(with: "command: «'wait-for connect:8083 -- run'»"), for: Self.one, gives: .warning("gone-host"))
   }
 
-  @Test func `Connect from the broker's image is no second broker`() throws {
+  @Test func `Connect running in the broker image is not treated as a broker`() throws {
     let connect =
       "  kafka-connect: {image: 'confluentinc/cp-kafka:8.3.0', command: connect-distributed /etc/c.properties}\n"
     #expect(try composed(Self.one, upstream: file("", connect)).services == ["broker", "kafka-connect"])
   }
 
-  @Test func `converters of Connect go with the registry that they need, and others stay`() throws {
+  @Test func `Connect converters are removed along with their registry, and other converters are kept`() throws {
     let cluster = profile(nodes: 1, release: "8.3.0", "services: [broker, connect]")
     func converters(_ environment: String, _ more: String = "") throws -> [String?] {
       let connect = "  connect: {image: 'confluentinc/cp-kafka-connect:8.3.0', environment: {\(environment)}}\n"

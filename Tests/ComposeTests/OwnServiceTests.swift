@@ -5,7 +5,7 @@ import Services
 import TestSupport
 import Testing
 
-/// Services of the operator's own in the nodes' compose files.
+/// Custom services from the profile in the nodes' compose files.
 @Suite struct OwnServiceTests {
   static let text = profile(
     nodes: 3,
@@ -34,7 +34,7 @@ import Testing
     """
   )
 
-  @Test func `all that the profile says is there, taken as it is, and what keeps a service running`() throws {
+  @Test func `a custom service has all its profile settings and a restart policy`() throws {
     let file = try composed(Self.text)
     #expect(file.services == ["broker", "rest-proxy", "exporter", "proxy"])
     #expect(
@@ -71,13 +71,13 @@ import Testing
     )
   }
 
-  @Test func `a node without what it starts after starts it all the same`() throws {
+  @Test func `a dependency that the node doesn't run is dropped`() throws {
     let second = try composed(Self.text, node: 1)
     #expect(second.services == ["broker", "exporter", "proxy"] && second.list("proxy", "depends_on") == ["exporter"])
     #expect(try composed(Self.text, node: 2).services == ["broker", "exporter"])
   }
 
-  @Test func `they stand behind the services of an upstream file`() throws {
+  @Test func `custom services follow the upstream file's services`() throws {
     let upstream =
       "services:\n  broker: {image: 'confluentinc/cp-kafka:8.3.0'}\n  other: {image: 'a.example/other:1'}\n"
     let file = edit(try cluster(Self.text), node: 0, upstream: Source(name: "c.yaml", text: upstream)).file
@@ -85,22 +85,22 @@ import Testing
     #expect(file?.text("proxy", "image") == "nginx:1.29.0")
   }
 
-  @Test func `a service of an upstream file isn't taken for one of the profile's`() throws {
+  @Test func `an upstream service with the name of a custom service is rejected`() throws {
     let upstream =
       "services:\n  broker: {image: 'confluentinc/cp-kafka:8.3.0'}\n  proxy: {image: 'a.example/other:1'}\n"
     let source = Source(name: "docker-compose.yml", text: upstream)
     let findings = edit(try cluster(Self.text), node: 0, upstream: source).findings
-    #expect(findings.withoutRemarks.map(\.id) == ["service-given-twice"], "\(findings)")
+    #expect(findings.withoutRoutineNotes.map(\.id) == ["service-given-twice"], "\(findings)")
   }
 
   @Test func `a port that an upstream file publishes can't be published again`() throws {
     let upstream = "services:\n  broker: {image: 'confluentinc/cp-kafka:8.3.0', ports: ['8444:1']}\n"
     let source = Source(name: "docker-compose.yml", text: upstream)
     let findings = edit(try cluster(Self.text), node: 0, upstream: source).findings
-    #expect(findings.withoutRemarks.map(\.id) == ["replaced-setting", "port-in-use"], "\(findings)")
+    #expect(findings.withoutRoutineNotes.map(\.id) == ["replaced-setting", "port-in-use"], "\(findings)")
   }
 
-  @Test func `what is published for the instance alone is told with the other ports of the node`() throws {
+  @Test func `a localhost-only port is listed among the node's extra ports`() throws {
     let cluster = try cluster(Self.text)
     let file = try #require(edit(cluster, node: 0).file)
     let ports = OtherPort.all(in: file.node, of: cluster.nodes[0], in: cluster)

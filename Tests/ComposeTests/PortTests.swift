@@ -4,7 +4,7 @@ import Compose
 import TestSupport
 import Testing
 
-/// The ports that the profile's environment or an upstream file bring in: for the instance alone, and told of.
+/// Extra ports from the profile's environment or an upstream file are bound to localhost and reported.
 @Suite struct PortTests {
   private func upstream(_ broker: String = "", _ services: String = "") -> String {
     "services:\n  zookeeper: {image: 'confluentinc/cp-zookeeper:5.3.1'}\n"
@@ -26,7 +26,7 @@ import Testing
     "KAFKA_OPTS: '-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=*:9101'",
     "KAFKA_OPTS: '-Xrunjdwp:transport=dt_socket,address=9101,server=y'",
   ])
-  func `a port that the environment opens is published for the instance alone`(_ variable: String) throws {
+  func `a port that the environment opens is published on localhost`(_ variable: String) throws {
     let file = try composed(small("broker: {environment: {\(variable)}}"))
     #expect(file.list("broker", "ports") == own + ["127.0.0.1:9101:9101"])
   }
@@ -36,7 +36,7 @@ import Testing
     "KAFKA_OPTS: '-Dcom.sun.management.jmxremote.local.port=9101'", "KAFKA_OPTS: '-javaagent:/a.jar'",
     "KAFKA_OPTS: '-javaagent:/a.jar=/etc/a.yml'", "KAFKA_OPTS: '-agentlib:jdwp=transport=dt_socket,address=9101'",
   ])
-  func `what opens no port publishes none`(_ variable: String) throws {
+  func `a variable that opens no port publishes nothing`(_ variable: String) throws {
     #expect(try composed(small("broker: {environment: {\(variable)}}")).list("broker", "ports") == own)
   }
 
@@ -45,7 +45,7 @@ import Testing
     ("connect", "KAFKA_JMX_PORT"),
     ("ksql-server", "KSQL_JMX_PORT"), ("zookeeper", "KAFKA_JMX_PORT"),
   ])
-  func `every service's port of JMX is published`(_ service: String, _ variable: String) throws {
+  func `every service's JMX port is published`(_ service: String, _ variable: String) throws {
     let others = service == "zookeeper" ? "" : "zookeeper: , "
     let file = try composed(
       profile(nodes: 1, "services: {\(others)broker: , \(service): {environment: {\(variable): 9102}}}")
@@ -57,7 +57,7 @@ import Testing
     ("SCHEMA_REGISTRY_LISTENERS: 'http://0.0.0.0:8081'", ["8081:8081"]),
     ("SCHEMA_REGISTRY_LISTENERS: 'http://0.0.0.0:8081,https://0.0.0.0:8443'", ["8081:8081", "127.0.0.1:8443:8443"]),
   ])
-  func `a listener of a service beside its own is published for the instance alone`(
+  func `a service's additional listener is published on localhost`(
     _ variable: String,
     _ ports: [String]
   ) throws {
@@ -65,7 +65,7 @@ import Testing
     #expect(file.list("schema-registry", "ports") == ports)
   }
 
-  @Test func `a port that the file publishes already isn't published again`() throws {
+  @Test func `a port that the file already publishes is not published again`() throws {
     let file = try composed(
       small("broker: {environment: {KAFKA_JMX_PORT: 9101}}"),
       upstream: upstream(", ports: ['19101:9101']")
@@ -74,7 +74,7 @@ import Testing
   }
 
   @Test(arguments: [8081, 29092])
-  func `a port that another service has can't be opened as well`(_ port: Int) throws {
+  func `opening another service's port is rejected`(_ port: Int) throws {
     let text = MarkedText(
       small("broker: , schema-registry: , rest-proxy: {environment: {KAFKAREST_JMX_PORT: «\(port)»}}")
     )
@@ -88,7 +88,7 @@ import Testing
   }
 
   @Test(arguments: [9092, 29092])
-  func `nor can a service listen on its own port twice`(_ port: Int) throws {
+  func `opening the service's own port a second time is rejected`(_ port: Int) throws {
     let text = MarkedText(small("broker: {environment: {KAFKA_JMX_PORT: «\(port)»}}"))
     #expect(
       edit(try cluster(text.text), node: 0).findings
@@ -105,7 +105,7 @@ import Testing
     ("{target: 80, published: 8000, protocol: udp}", "127.0.0.1:8000:80/udp"), ("'${P:-80}:80'", "127.0.0.1:80:80"),
     ("'9101-9103:9101-9103'", "127.0.0.1:9101-9103:9101-9103"),
   ])
-  func `a port that the profile doesn't ask for is the instance's own, in a service of the stack and in any other`(
+  func `a port that the profile doesn't ask for is bound to localhost, in any service`(
     _ item: String,
     _ published: String
   ) throws {
@@ -119,7 +119,7 @@ import Testing
     ("'10.0.0.5:9101:9101'", "9101"), ("'0.0.0.0:80:81'", "80"), ("'[::]:80:81'", "80"),
     ("{target: 80, host_ip: 0.0.0.0}", "80"),
   ])
-  func `an address that the file says stays, and is told of`(_ item: String, _ port: String) throws {
+  func `an explicit bind address is kept, with a warning`(_ item: String, _ port: String) throws {
     let mark = item.hasPrefix("{") ? "«{»\(item.dropFirst())" : "«\(item)»"
     try expect(upstream("", "  web: {image: 'a/b:1', ports: [\(mark)]}\n"), for: small(), gives: .warning("open-port"))
   }
@@ -128,20 +128,20 @@ import Testing
     "'80:80', «'127.0.0.1:29092:80'»", "«{»target: 1, published: 2181}", "«'29090-29095:1-6'»", "«'22:22'»",
     "'80:1', «'80:2'»", "«'${P:-29092}:80'»",
   ])
-  func `a port of the instance is published once`(_ items: String) throws {
+  func `a host port can be published only once`(_ items: String) throws {
     try expect(upstream("", "  web: {image: 'a/b:1', ports: [\(items)]}\n"), for: small(), gives: .error("port-in-use"))
   }
 
-  @Test func `another protocol or another address is another port`() throws {
+  @Test func `the same port number with another protocol or address is no conflict`() throws {
     try expect(
       upstream("", "  web: {image: 'a/b:1', ports: ['29092:1/udp', '127.0.0.1:80:1', '127.0.0.2:80:1']}\n"),
       for: small()
     )
   }
 
-  // MARK: The list for people
+  // MARK: The list of extra ports
 
-  @Test func `the list has what is published beside the cluster's own ports, and why`() throws {
+  @Test func `the list shows each extra port and what opens it`() throws {
     let cluster = try cluster(small("broker: {environment: {KAFKA_JMX_PORT: 9101}}"))
     let source = upstream("", "  web: {image: 'a/b:1', ports: ['80:81', '82', '127.0.0.1:83:84/udp']}\n")
     let file = try #require(edit(cluster, node: 0, upstream: MarkedText(source).source).file)
@@ -155,7 +155,7 @@ import Testing
     #expect(ports.allSatisfy { $0.isLocal })
   }
 
-  @Test func `a cluster without any has none in the list`() throws {
+  @Test func `the list is empty for a cluster without extra ports`() throws {
     for text in [profile(nodes: 3, everything), profile(nodes: 1), small()] {
       let cluster = try cluster(text)
       let file = try #require(edit(cluster, node: 0).file)

@@ -4,13 +4,12 @@ import TestSupport
 import Testing
 import YAML
 
-/// What becomes of a compose file that somebody has written for one host: whatever its services are called, they are the
-/// cluster's.
+/// The services of a single-host compose file are mapped to the cluster's services, whatever their names.
 @Suite struct RecognitionTests {
   private static let three = profile(nodes: 3, release: "7.9.0", "services: [zookeeper, broker, schema-registry]")
   private static let one = profile(nodes: 1, release: "8.3.0", "services: [broker]")
 
-  /// Three brokers, two servers of ZooKeeper, a Schema Registry of another name and port, and services round them.
+  /// Three brokers, two ZooKeeper servers, a Schema Registry with a custom name and port, and two other services.
   static let written = """
     version: '3'
     x-kafka: &kafka
@@ -80,24 +79,26 @@ import YAML
 
     """
 
-  /// The file for a node.
-  static func ofWritten(node: Int = 0) throws -> ComposedFile {
+  /// A node's compose file, generated from `written`.
+  static func generatedFile(node: Int = 0) throws -> ComposedFile {
     let (file, findings) = edit(try cluster(three), node: node, upstream: Source(name: "c.yaml", text: written))
     let ports = [("zoo1", 22181, 2181), ("kafka1", 19092, 9092), ("registry", 8085, 8081)]
     #expect(
-      findings.withoutRemarks.filter { $0.severity != .note }.map(\.message)
-        == ports.map { "clients reach `\($0)` at port \($1) here, and at port \($2) on the nodes" }
+      findings.withoutRoutineNotes.filter { $0.severity != .note }.map(\.message)
+        == ports.map {
+          "clients connect to `\($0)` on port \($1) in the compose file, but must use port \($2) on the nodes"
+        }
     )
     return try #require(file)
   }
 
-  @Test func `several brokers of one host are the one broker of every node, and so is the rest`() throws {
-    #expect(try Self.ofWritten().services == ["zookeeper", "broker", "schema-registry", "kafdrop", "topics"])
-    #expect(try Self.ofWritten(node: 2).environment("broker")["KAFKA_BROKER_ID"] == "3")
+  @Test func `duplicate brokers and ZooKeeper servers are merged into one service per node`() throws {
+    #expect(try Self.generatedFile().services == ["zookeeper", "broker", "schema-registry", "kafdrop", "topics"])
+    #expect(try Self.generatedFile(node: 2).environment("broker")["KAFKA_BROKER_ID"] == "3")
   }
 
-  @Test func `what isn't told apart on a node goes, and what the file sets stays`() throws {
-    let file = try Self.ofWritten()
+  @Test func `per-container settings are removed and shared settings are kept`() throws {
+    let file = try Self.generatedFile()
     #expect(
       file.text("zookeeper", "container_name") == "zookeeper" && file.text("zookeeper", "hostname") == "zookeeper"
     )
@@ -107,16 +108,16 @@ import YAML
     #expect(file.node.mapping?["volumes"] == nil && file.node.mapping?["x-kafka"] == nil)
   }
 
-  @Test func `the servers listen where the cluster looks for them`() throws {
-    let file = try Self.ofWritten()
+  @Test func `services are moved to the cluster's ports`() throws {
+    let file = try Self.generatedFile()
     #expect(file.environment("zookeeper")["ZOOKEEPER_CLIENT_PORT"] == "2181")
     #expect(file.list("zookeeper", "ports") == ["2181:2181", "2888:2888", "3888:3888"])
     #expect(file.environment("schema-registry")["SCHEMA_REGISTRY_LISTENERS"] == "http://0.0.0.0:8081")
     #expect(file.list("schema-registry", "ports") == ["8081:8081"])
   }
 
-  @Test func `names in keys follow, each once, and no service waits for itself`() throws {
-    let file = try Self.ofWritten()
+  @Test func `dependencies are renamed and deduplicated, and no service depends on itself`() throws {
+    let file = try Self.generatedFile()
     #expect(
       file.list("broker", "depends_on") == ["zookeeper"] && file.list("schema-registry", "depends_on") == ["broker"]
     )
@@ -124,8 +125,8 @@ import YAML
     #expect(file.list("kafdrop", "links") == ["broker:kafka", "schema-registry"])
   }
 
-  @Test func `hosts follow with their ports, in lists once, and what only looks like one stays`() throws {
-    let file = try Self.ofWritten()
+  @Test func `hosts and ports are rewritten and deduplicated, but lookalikes are kept`() throws {
+    let file = try Self.generatedFile()
     #expect(
       file.environment("kafdrop") == [
         "KAFKA_BROKERCONNECT": "broker:29092", "SCHEMAREGISTRY_CONNECT": "http://schema-registry:8081",
@@ -137,7 +138,7 @@ import YAML
     )
   }
 
-  @Test func `a port that is another on the nodes is said`() throws {
+  @Test func `a changed listener port is reported`() throws {
     try expect(
       """
       services:
@@ -159,12 +160,12 @@ import YAML
     "{image: 'our/streaming:8.3.0', environment: [KAFKA_ADVERTISED_LISTENERS=A://b:1]}",
     "{image: 'confluentinc/cp-kafka:8.3.0', command: [bash, -c, 'prepare; exec /etc/confluent/docker/run']}",
   ])
-  func `a broker is known by its image or by its variables`(_ service: String) throws {
+  func `a broker is identified by its image or its variables`(_ service: String) throws {
     let text = service.hasPrefix("{") ? service : "{\(service)}"
     #expect(try composed(Self.one, upstream: "services: {queue: \(text)}").services == ["broker"])
   }
 
-  @Test func `a controller is known by its roles, and controllers beside brokers go where brokers are controllers`()
+  @Test func `controllers are identified by their roles, and removed in combined mode`()
     throws
   {
     let upstream = """
@@ -187,7 +188,7 @@ import YAML
     #expect(isolated.list("broker", "depends_on") == ["controller"])
   }
 
-  @Test func `brokers that differ in what the program doesn't set are asked about at the line`() throws {
+  @Test func `brokers that differ in a setting that the program doesn't override are rejected`() throws {
     try expect(
       """
       services:
@@ -207,7 +208,7 @@ import YAML
     )
   }
 
-  @Test func `another program that is called like a service of ours is to be called otherwise`() throws {
+  @Test func `an unrelated service with a reserved name is rejected`() throws {
     try expect(
       """
       services:
@@ -220,7 +221,7 @@ import YAML
     )
   }
 
-  @Test func `services of other files aren't known`() throws {
+  @Test func `include is rejected`() throws {
     try expect(
       "«include»: [other.yaml]\nservices: {kafka: {image: 'confluentinc/cp-kafka:8.3.0'}}\n",
       for: Self.one,
@@ -228,7 +229,7 @@ import YAML
     )
   }
 
-  @Test func `a file without a broker says so`() throws {
+  @Test func `a file without a broker is rejected`() throws {
     try expect(
       "services:\n  «topics»: {image: 'confluentinc/cp-kafka:8.3.0', command: kafka-topics --list}\n",
       for: Self.one,
@@ -245,8 +246,8 @@ import YAML
       ("x,x,a1:9092", "x,x,broker:29092"), ("e\u{301}a1:9092", "e\u{301}broker:29092"),
     ] as [(String, String?)]
   )
-  func `a host is what stands before a port or behind an address's marks`(_ text: String, _ followed: String?) {
+  func `a name is a host if a port follows it or a scheme or user precedes it`(_ text: String, _ rewritten: String?) {
     let target = HostReferences.Target(service: "broker", ports: [9092: 29092])
-    #expect(HostReferences(hosts: ["a1": target, "a2": target]).followed(in: text) == followed)
+    #expect(HostReferences(hosts: ["a1": target, "a2": target]).rewriting(in: text) == rewritten)
   }
 }

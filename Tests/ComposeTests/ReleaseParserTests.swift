@@ -39,29 +39,28 @@ struct ReleaseParserTests {
     "cluster: a\nrelease: 5.3.1\nnodes: {count: 3, first_id: 100000, host: 'k{id}.example', zones: [eu-west-1a]}\n",
   ]
 
-  @Test(arguments: profiles) func `Kafka takes the environment of every broker, and knows every property in it`(
+  @Test(arguments: profiles) func `Kafka accepts every broker's environment and knows all its properties`(
     _ profile: String
   ) throws {
     let environment = try composed(profile, node: try cluster(profile).nodes.count - 1)
       .containerEnvironment("broker", Self.metadata)
-    // The first is read by what Confluent wraps round Kafka, and the second by the image, which makes a property of it
-    // all the same.
+    // Confluent's wrapper reads the first. The image reads the second, but also turns it into a property.
     let answer = try ReleaseParser.shared.answer(to: environment, of: "kafka")
     #expect(answer == "accepted; not Kafka's: confluent.support.metrics.enable heap.opts")
   }
 
   @Test(arguments: profiles.filter { !$0.contains("listeners") && !$0.contains("broker:") })
-  func `ZooKeeper takes the environment of every server`(_ profile: String) throws {
+  func `ZooKeeper accepts every server's environment`(_ profile: String) throws {
     let environment = try composed(profile).containerEnvironment("zookeeper")
     let answer = try ReleaseParser.shared.answer(to: environment, of: "zookeeper")
     #expect(answer == "accepted")
   }
 
-  /// A cluster of a release, by what keeps its metadata.
+  /// A cluster with a given release, size and metadata service.
   struct Case: CustomTestStringConvertible {
     let release: Release
     let nodes: Int
-    /// `zookeeper`, `controller`, or nothing for controllers within the brokers.
+    /// `zookeeper`, `controller`, or nil for combined mode.
     let service: String?
 
     var testDescription: String { "\(release.version), \(service ?? "combined"), \(nodes)" }
@@ -75,13 +74,15 @@ struct ReleaseParserTests {
     }
   }
 
-  @Test(arguments: cases) func `every line of releases, in each mode, on one node and on three`(_ one: Case) throws {
+  @Test(arguments: cases) func `every release line is accepted in each mode, on one node and on three`(_ one: Case)
+    throws
+  {
     let services = [one.service, "broker"].compactMap(\.self).joined(separator: ", ")
     try expectAccepted(profile(nodes: one.nodes, release: one.release.version, "services: [\(services)]"), one)
   }
 
   @Test(arguments: cases.filter { $0.service == "controller" && $0.nodes == 3 })
-  func `controllers with metrics, and with an image that somebody built`(_ one: Case) throws {
+  func `controllers are accepted with metrics and with a custom image`(_ one: Case) throws {
     let (version, custom) = (one.release.version, "{image: 'example.com/kafka:\(one.release.version)'}")
     try expectAccepted(profile(nodes: 3, release: version, "services: [controller, broker]\nmetrics: {}"), one)
     try expectAccepted(profile(nodes: 3, release: version, "services: {controller: \(custom), broker: }"), one)
@@ -96,7 +97,7 @@ struct ReleaseParserTests {
         of: component,
         release: one.release.version
       )
-      // Up to 5.5 Confluent's own; the image makes a property of the heap up to 8.0.
+      // Confluent's wrapper reads the first up to 5.5. The image turns the heap variable into a property up to 8.0.
       let foreign = answer.split(separator: ";").dropFirst().joined()
         .replacing("confluent.support.metrics.enable", with: "").replacing("heap.opts", with: "")
         .trimmingCharacters(in: .whitespaces)
@@ -105,7 +106,7 @@ struct ReleaseParserTests {
   }
 
   @Test(arguments: Set(cases.map(\.release.version)).sorted())
-  func `properties with underscores and hyphens reach Kafka by their own names`(_ release: String) throws {
+  func `properties with underscores and hyphens reach Kafka under the right names`(_ release: String) throws {
     let broker = """
       listeners: [{name: CLIENT_TLS, port: 9094}]
       broker:
@@ -120,8 +121,8 @@ struct ReleaseParserTests {
     #expect(answer.hasSuffix(" super.users"), "\(answer)")
   }
 
-  @Test func `brokers and servers of other names become what Kafka and ZooKeeper take`() throws {
-    let file = try RecognitionTests.ofWritten(node: 2)
+  @Test func `Kafka and ZooKeeper accept the environments of renamed services`() throws {
+    let file = try RecognitionTests.generatedFile(node: 2)
     for (service, component) in [("broker", "kafka"), ("zookeeper", "zookeeper")] {
       let environment = file.containerEnvironment(service)
       let answer = try ReleaseParser.shared.answer(to: environment, of: component, release: "7.9.0")
@@ -129,7 +130,7 @@ struct ReleaseParserTests {
     }
   }
 
-  @Test func `a value that Kafka wouldn't take is told apart`() throws {
+  @Test func `the parser rejects an invalid value and reports an unknown property`() throws {
     var environment = try composed(profile(nodes: 1)).containerEnvironment("broker")
     environment["KAFKA_NUM_IO_THREADS"] = "many"
     environment["KAFKA_NUM_IO_THREAD"] = "1"

@@ -3,9 +3,9 @@ import TestSupport
 import Testing
 import YAML
 
-/// What a compose file says is done, or said at its place not to be done.
+/// Every setting in a compose file either takes effect or is reported at its location.
 @Suite struct ReplacedTests {
-  /// A compose file with a Kafka by itself, with more in its environment and in its service, and with more services.
+  /// A compose file with one broker; the arguments are added to its environment, its service and `services`.
   private static func upstream(
     _ environment: String = "",
     _ more: String = "",
@@ -44,7 +44,7 @@ import YAML
 
   // MARK: Brokers and controllers
 
-  @Test func `controllers have the properties of the one process that the file has`() throws {
+  @Test func `separate controllers get the properties of the file's combined process`() throws {
     let settings = ["KAFKA_NUM_PARTITIONS": "12", "KAFKA_DELETE_TOPIC_ENABLE": "false", "KAFKA_SUPER_USERS": "User:a"]
     let lines = settings.map { "\($0): '\($1)'" }.joined(separator: "\n      ")
     let file = try composed(
@@ -54,12 +54,12 @@ import YAML
     for service in ["controller", "broker"] {
       let environment = file.environment(service)
       for (name, value) in settings { #expect(environment[name] == value, "\(service) \(name)") }
-      // Its file is in the broker's container.
+      // The class exists only in the broker's container.
       #expect(environment["KAFKA_METRIC_REPORTERS"] == (service == "broker" ? "com.acme.Reporter" : nil))
     }
   }
 
-  @Test func `only a process that is a controller joins the quorum by itself`() throws {
+  @Test func `only controllers get the quorum auto-join setting`() throws {
     let variable = "KAFKA_CONTROLLER_QUORUM_AUTO_JOIN_ENABLE"
     let property = "broker: {controller.quorum.auto.join.enable: true}"
     let isolated = profile(nodes: 3, release: "8.3.0", "services: [controller, broker]")
@@ -76,7 +76,7 @@ import YAML
 
   // MARK: Licences
 
-  @Test func `reporters, interceptors and class paths of others than Confluent stay`() throws {
+  @Test func `third-party reporters, interceptors and class paths are kept`() throws {
     let connect = """
       \(Self.connect)
           CONNECT_PRODUCER_INTERCEPTOR_CLASSES: 'io.confluent.monitoring.clients.interceptor.A,io.opentelemetry.B',
@@ -91,7 +91,7 @@ import YAML
     #expect(file.environment("connect")["CLASSPATH"] == "/opt/otel/*")
   }
 
-  @Test func `what needs a licence is named: image, features and services`() throws {
+  @Test func `licensed images, features and services get warnings`() throws {
     let variable = "KAFKA_CONFLUENT_TIER_FEATURE"
     try expect(
       Self.upstream(
@@ -108,7 +108,7 @@ import YAML
 
   // MARK: Options
 
-  @Test func `log driver, limits and time to stop stay, and another heap is told of`() throws {
+  @Test func `log driver, limits and grace period are kept, and overridden settings get warnings`() throws {
     let options = "logging: {driver: awslogs}\n    ulimits: {nofile: 200000}\n    stop_grace_period: 9m"
     let file = try composed(Self.one, upstream: Self.upstream("", options))
     #expect(file["broker", "logging"]?.mapping?["driver"]?.scalar?.text == "awslogs")
@@ -118,7 +118,7 @@ import YAML
     try expect(Self.upstream("", "«read_only»: true"), for: Self.one, gives: .warning("replaced-setting"))
   }
 
-  @Test func `clients are told of the ports that change`() throws {
+  @Test func `changed ports are reported`() throws {
     try expect(Self.upstream("", "ports: [«'19092:9092'»]"), for: Self.one, gives: .warning("other-port"))
     try expect(
       Self.upstream(services: "app: {image: 'a/b:1', ports: [«'9308:9308'»]}"),
@@ -127,7 +127,7 @@ import YAML
     )
   }
 
-  @Test func `ZooKeeper isn't left out without a word`() throws {
+  @Test func `removing ZooKeeper gets a warning`() throws {
     try expect(
       """
       services:
@@ -140,9 +140,9 @@ import YAML
     )
   }
 
-  // MARK: What a service is
+  // MARK: Identifying services
 
-  @Test func `services in the host's own network are of one cluster`() throws {
+  @Test func `services with host networking belong to one cluster`() throws {
     func kafka(_ id: Int, _ roles: String, _ port: Int) -> String {
       let name = roles == "broker" ? "PLAINTEXT" : "CONTROLLER"
       let advertised = roles == "broker" ? ", KAFKA_ADVERTISED_LISTENERS: '\(name)://localhost:\(port)'" : ""
@@ -161,12 +161,12 @@ import YAML
   }
 
   @Test(arguments: ["/opt/start.sh", "[bash, -c, 'wait-for zoo:1 && exec /opt/run-kafka']"])
-  func `a broker that a script of one's own starts is one`(_ command: String) throws {
+  func `a broker started by a custom script is still identified`(_ command: String) throws {
     let file = try composed(Self.one, upstream: Self.upstream("", "command: \(command)"))
     #expect(file.services == ["broker"] && file["broker", "command"] != nil)
   }
 
-  @Test func `ksqlDB is known by its image's own start script`() throws {
+  @Test func `ksqlDB is identified by its image's start script`() throws {
     let ksql = """
       ksqldb:
           image: confluentinc/ksqldb-server:0.29.0
@@ -182,14 +182,14 @@ import YAML
   }
 
   @Test(arguments: ["quay.io/debezium/kafka:3.0.0.Final", "quay.io/strimzi/kafka:0.45.0-kafka-3.9.0"])
-  func `a Kafka of other makers keeps its data elsewhere`(_ image: String) throws {
+  func `another vendor's Kafka image is rejected, because it stores data elsewhere`(_ image: String) throws {
     try expect(Self.upstream(image: "«\(image)»"), for: Self.one, gives: .error("other-release"))
   }
 
-  // MARK: What compose does with it
+  // MARK: Compose validation
 
   @Test(arguments: ["{«TOKEN»: }", "{«TOKEN»: null}", "[«TOKEN»]"])
-  func `a variable that compose would take from the caller's shell has no value`(_ environment: String) throws {
+  func `a variable that Compose would take from the calling shell is rejected`(_ environment: String) throws {
     try expect(
       Self.upstream(services: "app: {image: 'a/b:1', environment: \(environment)}"),
       for: Self.one,
@@ -198,7 +198,7 @@ import YAML
   }
 
   @Test(arguments: ["'80800:80'", "'a:80'", "'80:80/http'", "'1-3:1-2'"])
-  func `ports and names that compose refuses are refused here`(_ port: String) throws {
+  func `invalid ports and service names are rejected`(_ port: String) throws {
     try expect(
       Self.upstream(services: "app: {image: 'a/b:1', ports: [«\(port)»]}\n  «my app»: {image: 'a/b:1'}"),
       for: Self.one,
@@ -207,7 +207,7 @@ import YAML
     )
   }
 
-  @Test func `keys and dependencies that compose refuses are refused here, and with them the whole file`() throws {
+  @Test func `unknown keys and undefined dependencies are rejected`() throws {
     try expect(
       """
       «volume»: {data: }
@@ -222,7 +222,7 @@ import YAML
     )
   }
 
-  @Test func `controllers lack the classes of a broker's policies`() throws {
+  @Test func `a policy class that the controllers lack gets a warning`() throws {
     try expect(
       Self.upstream("«KAFKA_CREATE_TOPIC_POLICY_CLASS_NAME»: com.acme.Policy"),
       for: Self.three(),

@@ -2,7 +2,7 @@ import Catalog
 import TestSupport
 import Testing
 
-/// What the containers of a cluster are told that is secured while it runs.
+/// Container settings during the stages of securing a running cluster.
 @Suite struct SecuringTests {
   private func environment(_ service: String, _ plaintext: String, _ release: String, _ services: String) throws
     -> [String: String]
@@ -17,7 +17,7 @@ import Testing
   }
 
   @Test(arguments: [("everybody", "PLAINTEXT"), ("clients", "INTERNAL")])
-  func `first the new listeners are there, and only then brokers meet by them`(_ plaintext: String, _ own: String)
+  func `the secured listeners are added before the brokers switch to them`(_ plaintext: String, _ own: String)
     throws
   {
     let broker = try environment("broker", plaintext, "7.9.0", "zookeeper")
@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: [("everybody", "CONTROLLER", 9093), ("clients", "QUORUM", 9095)])
-  func `controllers listen by both, and are asked by the one that all have`(
+  func `controllers listen on both listeners, and clients use the one that all of them have`(
     _ plaintext: String,
     _ first: String,
     _ port: Int
@@ -40,26 +40,26 @@ import Testing
     let listeners = "CONTROLLER://:9093,QUORUM://:9095".split(separator: ",")
     #expect(controller["KAFKA_LISTENERS"]?.split(separator: ",").sorted() == listeners)
     #expect(controller["KAFKA_CONTROLLER_LISTENER_NAMES"]?.hasPrefix("\(first),") == true)
-    // Kafka warns of more than one on a node that is no controller.
+    // Kafka warns if a broker-only node lists more than one.
     #expect(broker["KAFKA_CONTROLLER_LISTENER_NAMES"] == first)
     for environment in [controller, broker] {
       #expect(environment["KAFKA_CONTROLLER_QUORUM_VOTERS"]?.contains("kafka-2.example.internal:\(port),") == true)
     }
   }
 
-  @Test func `a broker logs in at ZooKeeper when all servers take it, and keeps things to itself when all brokers do`()
+  @Test func `brokers authenticate to ZooKeeper from the second stage, and don't set ACLs yet`()
     throws
   {
     let noLogin = "-Dzookeeper.sasl.client=false -Dzookeeper.sasl.clientconfig=None"
     for (plaintext, logsIn) in [("everybody", false), ("clients", true)] {
       let broker = try environment("broker", plaintext, "5.3.1", "zookeeper")
       #expect(broker["KAFKA_OPTS"]?.contains(noLogin) == !logsIn)
-      #expect(broker["ZOOKEEPER_SASL_ENABLED"] == (logsIn ? nil : "false"), "the image's own question to ZooKeeper")
+      #expect(broker["ZOOKEEPER_SASL_ENABLED"] == (logsIn ? nil : "false"), "for the image's ZooKeeper readiness check")
       #expect(broker["KAFKA_ZOOKEEPER_SET_ACL"] == nil)
     }
   }
 
-  @Test(arguments: ["everybody", "clients"]) func `the services round Kafka move last`(_ plaintext: String) throws {
+  @Test(arguments: ["everybody", "clients"]) func `companion services switch to TLS last`(_ plaintext: String) throws {
     let registry = try environment("schema-registry", plaintext, "8.3.0", "controller")
     #expect(registry["SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS"] == "PLAINTEXT://broker:29092")
     #expect(registry["SCHEMA_REGISTRY_KAFKASTORE_SECURITY_PROTOCOL"] == nil)

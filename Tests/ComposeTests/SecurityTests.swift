@@ -5,33 +5,33 @@ import Services
 import TestSupport
 import Testing
 
-/// What the containers of a secured cluster are told.
+/// Container settings in a secured cluster.
 @Suite(.waiting) struct SecurityTests {
-  /// A secured cluster of a release, by what keeps its metadata.
+  /// A secured cluster with a given release, size and metadata service.
   struct Case: CustomTestStringConvertible {
     let release: Release
     let nodes: Int
-    /// `zookeeper`, `controller`, or nothing for controllers within the brokers.
-    let keeper: String?
+    /// `zookeeper`, `controller`, or nil for combined mode.
+    let metadataService: String?
 
-    /// Whether ZooKeeper talks by TLS.
     var hasZooKeeperTLS = false
 
     var testDescription: String {
-      "\(release.version), \(keeper ?? "combined"), \(nodes)\(hasZooKeeperTLS ? ", ZooKeeper by TLS" : "")"
+      "\(release.version), \(metadataService ?? "combined"), \(nodes)\(hasZooKeeperTLS ? ", ZooKeeper with TLS" : "")"
     }
 
     /// The profile with every service that the release has.
     var profile: String {
       let names = release.services.map(\.service.name).filter {
-        !["zookeeper", "controller", keeper == "zookeeper" ? nil : "kafka-manager"].contains($0)
+        !["zookeeper", "controller", metadataService == "zookeeper" ? nil : "kafka-manager"].contains($0)
       }
-      let mechanism = release.hasScram(in: keeper == "zookeeper" ? .zookeeper : .kraft) ? "SCRAM-SHA-512" : "PLAIN"
+      let mechanism =
+        release.hasScram(in: metadataService == "zookeeper" ? .zookeeper : .kraft) ? "SCRAM-SHA-512" : "PLAIN"
       return ComposeTests.profile(
         nodes: nodes,
         release: release.version,
         """
-        services: [\(([keeper].compactMap(\.self) + names).joined(separator: ", "))]
+        services: [\(([metadataService].compactMap(\.self) + names).joined(separator: ", "))]
         instance: {type: m5.4xlarge}
         security: {mechanism: \(mechanism)\(hasZooKeeperTLS ? ", zookeeper: tls" : "")}
         """
@@ -43,19 +43,21 @@ import Testing
     ReleaseLine.all.compactMap { line in
       Release.all.first { $0.line.major == line.major && $0.line.minor == line.minor }
     }.flatMap { release in
-      release.modes.flatMap { $0 == .zookeeper ? ["zookeeper"] : ["controller", nil] }.flatMap { keeper in
-        [1, 3].map { Case(release: release, nodes: $0, keeper: keeper) }
+      release.modes.flatMap { $0 == .zookeeper ? ["zookeeper"] : ["controller", nil] }.flatMap { metadataService in
+        [1, 3].map { Case(release: release, nodes: $0, metadataService: metadataService) }
       }
     }
     + ["5.5.0", "7.9.0"].compactMap(Release.named).flatMap { release in
-      [1, 3].map { Case(release: release, nodes: $0, keeper: "zookeeper", hasZooKeeperTLS: true) }
+      [1, 3].map { Case(release: release, nodes: $0, metadataService: "zookeeper", hasZooKeeperTLS: true) }
     }
 
-  /// Read by the authorizer alone, and by what Confluent wraps round Kafka; the image makes properties of its own variables too.
+  /// Properties that only the authorizer or Confluent's wrapper reads, or that the image derives from its own
+  /// variables.
   private static let foreign: Set<String> = ["super.users", "confluent.support.metrics.enable", "heap.opts", "opts"]
 
   @Test(.enabled(if: ReleaseParser.runtime != nil, "needs kafka-runtime beside the package"), arguments: cases)
-  func `Kafka and ZooKeeper of every line take a secured environment, and know every property in it`(_ one: Case) throws
+  func `Kafka and ZooKeeper of every release line accept a secured environment and know all its properties`(_ one: Case)
+    throws
   {
     let file = try composed(one.profile, node: one.nodes - 1)
     for service in ["zookeeper", "controller", "broker"] where file.services.contains(service) {
@@ -71,12 +73,12 @@ import Testing
     }
   }
 
-  @Test(arguments: cases) func `nothing in a secured cluster talks to Kafka in plain text`(_ one: Case) throws {
+  @Test(arguments: cases) func `no service in a secured cluster connects to Kafka in plaintext`(_ one: Case) throws {
     let file = try composed(one.profile)
     for service in file.services {
       let environment = file.environment(service)
       #expect(!environment.values.contains { $0.includesPlainText }, "\(service): \(environment)")
-      // Whoever knows where the brokers are has keys for them.
+      // Every service with bootstrap servers needs a key store.
       let asks = environment.filter { $0.key.hasSuffix("BOOTSTRAP_SERVERS") || $0.key.hasSuffix("BOOTSTRAPSERVERS") }
       if asks.isEmpty { continue }
       #expect(environment.contains { $0.key.hasSuffix("SSL_KEYSTORE_LOCATION") }, "\(service)")
@@ -89,17 +91,17 @@ import Testing
     profile(nodes: nodes, release: release, "security: {}\n\(more)")
   }
 
-  @Test func `Connect's workers, sinks, sources and new topics each have keys`() throws {
+  @Test func `Connect's workers, consumers, producers and admin client each have a key store`() throws {
     let environment = try composed(safe("services: [broker, connect]")).environment("connect")
     for part in ["", "CONSUMER_", "PRODUCER_", "ADMIN_"] {
       #expect(environment["CONNECT_\(part)SECURITY_PROTOCOL"] == "SSL")
       #expect(environment["CONNECT_\(part)SSL_KEYSTORE_LOCATION"] == "/etc/kafka/secrets/node.p12")
     }
-    // The image's health check would speak TLS to the plain port (healthcheck.sh of kafka-images).
+    // Otherwise the image's health check would use TLS on the plaintext port (healthcheck.sh in kafka-images).
     #expect(environment["CONNECT_SSL_ENDPOINT_IDENTIFICATION_ALGORITHM"] == nil)
   }
 
-  @Test func `where clients have certificates, brokers know no passwords`() throws {
+  @Test func `with certificate authentication, brokers enable no SASL mechanism`() throws {
     let environment = try composed(profile(nodes: 1, release: "8.3.0", "security: {mechanism: certificates}"))
       .environment("broker")
     #expect(environment["KAFKA_SASL_ENABLED_MECHANISMS"] == nil)
@@ -109,7 +111,7 @@ import Testing
     )
   }
 
-  @Test func `options of the operator's stand beside the one that names the logins`() throws {
+  @Test func `the user's JVM options are kept alongside the JAAS option`() throws {
     let services = "services: {broker: {environment: {KAFKA_OPTS: '-javaagent:/a.jar'}}}"
     #expect(
       try composed(safe(services)).environment("broker")["KAFKA_OPTS"]
@@ -117,7 +119,7 @@ import Testing
     )
   }
 
-  @Test func `what asks for no password is published on the instance alone, and for other nodes where these need it`()
+  @Test func `unauthenticated ports are bound to localhost unless other nodes need them`()
     throws
   {
     let services = "services: [broker, schema-registry, rest-proxy, kafka-ui]"
@@ -129,20 +131,20 @@ import Testing
     let three = try composed(safe(services, nodes: 3))
     #expect(three.list("schema-registry", "ports") == ["127.0.0.1:8081:8081", "8085:8085"])
     #expect(three.environment("schema-registry")["SCHEMA_REGISTRY_INTER_INSTANCE_PROTOCOL"] == "https")
-    // A node without one asks another's.
+    // A node without Schema Registry uses another node's.
     let elsewhere = try composed(safe("services: {broker: {}, schema-registry: {on: [1, 2]}}", nodes: 3))
     #expect(elsewhere.list("schema-registry", "ports") == ["8081:8081", "8085:8085"])
     #expect(three.list("rest-proxy", "ports") == ["127.0.0.1:8082:8082"])
   }
 
-  @Test func `clients come to Schema Registry by a door of their own, and the nodes' services go on by the old one`()
+  @Test func `clients use a separate TLS port of Schema Registry, and local services keep the plain one`()
     throws
   {
     let file = try composed(safe("services: [broker, schema-registry, connect, kafka-ui]"))
     let registry = file.environment("schema-registry")
     #expect(registry["SCHEMA_REGISTRY_LISTENERS"] == "http://0.0.0.0:8081,https://0.0.0.0:8085")
     #expect(registry["SCHEMA_REGISTRY_SSL_CLIENT_AUTHENTICATION"] == "REQUIRED")
-    // Jetty refuses a store whose digest was made with another password than the one that it is told.
+    // Jetty rejects a store unless it is given the password that the store's digest was created with.
     #expect(registry["SCHEMA_REGISTRY_SSL_TRUSTSTORE_PASSWORD"] == "${KEY_STORE_PASSWORD}")
     #expect(
       file.environment("connect")["CONNECT_VALUE_CONVERTER_SCHEMA_REGISTRY_URL"] == "http://schema-registry:8081"
@@ -157,12 +159,12 @@ import Testing
     #expect(early.list("schema-registry", "ports") == ["127.0.0.1:8081:8081"])
   }
 
-  @Test func `what an image runs as root runs as the owner of the data where the profile names one`() throws {
+  @Test func `an image that runs as root runs as the data owner if the profile sets one`() throws {
     let owned = try composed(profile(nodes: 1, "data: {owner: 12345}"))
     #expect(owned.text("broker", "user") == "12345:0" && owned.text("zookeeper", "user") == "12345:0")
     #expect(owned["schema-registry", "user"] == nil)
     #expect(try composed(profile(nodes: 1))["broker", "user"] == nil)
-    // These have a user of their own.
+    // These images have their own user.
     #expect(try composed(profile(nodes: 1, release: "7.9.0", "data: {owner: 12345}"))["broker", "user"] == nil)
   }
 
@@ -170,7 +172,7 @@ import Testing
     profile(nodes: nodes, release: "5.5.0", "security: {zookeeper: tls}\n\(more)")
   }
 
-  @Test func `with TLS, ZooKeeper takes plain text from the containers of its node alone`() throws {
+  @Test func `with TLS, ZooKeeper accepts plaintext only from containers on its own node`() throws {
     let file = try composed(tls("services: {zookeeper: {}, broker: {}, kafka-manager: {on: [1]}}"))
     let server = file.environment("zookeeper")
     #expect(server["ZOOKEEPER_SECURE_CLIENT_PORT"] == "2181" && server["ZOOKEEPER_CLIENT_PORT"] == "12181")
@@ -188,7 +190,7 @@ import Testing
     #expect(try composed(tls("", nodes: 1)).environment("zookeeper")["ZOOKEEPER_SSL_QUORUM"] == nil)
   }
 
-  @Test func `a cluster with ZooKeeper closes that door too`() throws {
+  @Test func `a secured cluster also secures ZooKeeper`() throws {
     let file = try composed(safe(release: "5.3.1"))
     #expect(file.environment("broker")["KAFKA_ZOOKEEPER_SET_ACL"] == "true")
     #expect(file.environment("broker")["KAFKA_AUTHORIZER_CLASS_NAME"] == "kafka.security.auth.SimpleAclAuthorizer")
@@ -201,6 +203,6 @@ import Testing
 }
 
 extension String {
-  /// Whether it says PLAINTEXT of a listener or of a broker.
+  /// Whether this sets PLAINTEXT as a protocol or a URL scheme.
   fileprivate var includesPlainText: Bool { contains(":PLAINTEXT") || contains("PLAINTEXT:") || self == "PLAINTEXT" }
 }

@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 import YAML
 
-/// How the containers start, and how they tell that they are well, in the images that people pull.
+/// Start commands and health checks for the published images.
 @Suite struct StartTests {
   private static let custom = "example.com/team/kafka:8.3.0-2"
 
@@ -13,7 +13,7 @@ import YAML
   // MARK: Commands
 
   @Test(arguments: [("7.9.0", nil), ("8.0.0", "KAFKA_ADVERTISED_LISTENERS"), ("8.3.0", "KAFKA_ADVERTISED_LISTENERS")])
-  func `from 8 point 0 on, controllers lose the empty variable of their image`(_ release: String, _ name: String?)
+  func `from 8 point 0, controllers unset the image's empty advertised listeners`(_ release: String, _ name: String?)
     throws
   {
     let file = try stack("controller: ", release: release)
@@ -21,20 +21,20 @@ import YAML
     #expect(file["broker", "command"] == nil)
   }
 
-  @Test func `an image that somebody built starts as he wrote`() throws {
+  @Test func `a custom image keeps its own start command`() throws {
     let file = try stack("controller: {image: '\(Self.custom)'}, connect: {image: '\(Self.custom)'}")
     #expect(file["controller", "command"] == nil && file["connect", "command"] == nil)
     #expect(file["controller", "environment"]?.mapping?["KAFKA_ADVERTISED_LISTENERS"]?.scalar?.type == .null)
   }
 
   @Test(arguments: ["confluentinc/cp-kafka-connect:8.3.0", "example.com/hub/confluentinc/cp-kafka-connect-base:8.3.0"])
-  func `a copy of Confluent's image starts as Confluent's`(_ image: String) throws {
+  func `a mirrored Confluent image gets the same start command as the original`(_ image: String) throws {
     let command = try stack("connect: {image: '\(image)'}").list("connect", "command")
     #expect(command?.last?.contains("docker-connect") == true)
   }
 
   @Test(arguments: ["command: [/mine.sh]", "entrypoint: [/mine.sh]"])
-  func `a compose file's own command stays`(_ command: String) throws {
+  func `a compose file's own command is kept`(_ command: String) throws {
     let upstream = """
       services:
         broker: {image: 'confluentinc/cp-kafka:8.3.0'}
@@ -48,10 +48,10 @@ import YAML
 
   // MARK: Health
 
-  @Test func `Connect is asked at its own port, by what its image has`() throws {
+  @Test func `Connect's health check uses its own port and a tool that its image has`() throws {
     let check = try stack("connect: ")["connect", "healthcheck"]?.mapping
     #expect(check?["test"]?.scalar?.text == "bash -c '</dev/tcp/localhost/8083'")
-    // The image's own says how often.
+    // The image's health check sets the interval.
     #expect(check?.entries.count == 1)
   }
 
@@ -60,7 +60,7 @@ import YAML
     ("rest-proxy", "cp-kafka-rest", 8082), ("ksqldb-server", "cp-ksqldb-server", 8088),
   ]
 
-  @Test(arguments: checks) func `a check by tools that an image lacks becomes one that works, as often as before`(
+  @Test(arguments: checks) func `a health check that needs missing tools is replaced, keeping its interval`(
     _ name: String,
     _ image: String,
     _ port: Int

@@ -7,13 +7,13 @@ import TestSupport
 import Testing
 import YAML
 
-/// A profile of so many nodes, followed by more of its text.
+/// A profile with the given number of nodes, followed by `more`.
 func profile(nodes: Int, release: String = "5.3.1", _ more: String = "") -> String {
   let host = nodes == 1 ? "kafka.example.com" : "kafka-{id}.example.internal"
   return "cluster: test\nrelease: \(release)\nnodes: {count: \(nodes), host: '\(host)'}\n\(more)\n"
 }
 
-/// A cluster of three nodes that need no DNS.
+/// A cluster of three nodes with fixed addresses.
 let addressed = """
   cluster: test
   release: 5.3.1
@@ -24,17 +24,17 @@ let addressed = """
 
   """
 
-/// Every service, Connect with them.
+/// Every service, including Connect.
 let everything = "services: [zookeeper, broker, schema-registry, connect, rest-proxy, ksql-server, kafka-manager]"
 
-/// Profiles of every service of a release, in each of its modes, on one node and on three.
+/// Profiles that run every service of a release, in each mode, on one node and on three.
 func everyService(of release: Release) -> [String] {
-  release.modes.flatMap { $0 == .zookeeper ? ["zookeeper"] : ["controller", nil] }.flatMap { keeper in
+  release.modes.flatMap { $0 == .zookeeper ? ["zookeeper"] : ["controller", nil] }.flatMap { metadataService in
     let broken = release.knownFaults.compactMap(\.stops)
     let names = release.services.map(\.service.name).filter { !broken.contains($0) }.filter {
-      !["zookeeper", "controller", keeper == "zookeeper" ? nil : "kafka-manager"].contains($0)
+      !["zookeeper", "controller", metadataService == "zookeeper" ? nil : "kafka-manager"].contains($0)
     }
-    let services = [keeper].compactMap(\.self) + names
+    let services = [metadataService].compactMap(\.self) + names
     return [1, 3].map {
       profile(
         nodes: $0,
@@ -45,13 +45,13 @@ func everyService(of release: Release) -> [String] {
   }
 }
 
-/// The cluster of a profile that has no error.
+/// Resolves a profile that must have no errors.
 func cluster(_ profile: String) throws -> Cluster {
   let (cluster, diagnostics) = decide(Source(name: "profile.yaml", text: profile))
   return try #require(cluster, "\(diagnostics.findings)")
 }
 
-/// A node's compose file, from the release's own or an upstream one, and what was found about the latter.
+/// A node's compose file, generated from the built-in or an upstream file, with its diagnostics.
 func edit(
   _ cluster: Cluster,
   node: Int,
@@ -61,18 +61,18 @@ func edit(
   return (file.map(ComposedFile.init), diagnostics.findings)
 }
 
-/// What is said of settings of a file that a node leaves out or has in another way, which tests of other things have too.
-let asides: Set = [
+/// Diagnostics about removed or overridden settings, which most tests trigger incidentally.
+let incidentalIDs: Set = [
   "licensed-feature", "licensed-image", "licensed-service", "nodes-own-setting", "not-in-image", "not-on-node",
   "other-default", "other-port", "replaced-setting", "service-left-out",
 ]
 
 extension [Finding] {
-  /// Those that a file draws which has nothing special.
-  var withoutRemarks: Self { filter { !["nodes-own-setting", "other-default"].contains($0.id) } }
+  /// Omits the diagnostics that even an ordinary compose file triggers.
+  var withoutRoutineNotes: Self { filter { !["nodes-own-setting", "other-default"].contains($0.id) } }
 }
 
-/// A node's compose file, nothing being wrong with it.
+/// A node's compose file, which must have no diagnostics other than incidental ones.
 func composed(
   _ profile: String,
   node: Int = 0,
@@ -81,11 +81,11 @@ func composed(
 ) throws -> ComposedFile {
   let source = upstream.map { Source(name: "docker-compose.yml", text: $0) }
   let (file, findings) = edit(try cluster(profile), node: node, upstream: source)
-  #expect(findings.filter { !asides.contains($0.id) } == [], sourceLocation: sourceLocation)
+  #expect(findings.filter { !incidentalIDs.contains($0.id) } == [], sourceLocation: sourceLocation)
   return try #require(file, sourceLocation: sourceLocation)
 }
 
-/// Expects the findings about an upstream file to be these, and no others, at the marked places.
+/// Expects exactly these diagnostics for an upstream file, at the marked locations.
 func expect(
   _ upstream: String,
   for profile: String = profile(nodes: 1),
@@ -95,48 +95,44 @@ func expect(
   let text = MarkedText(upstream)
   let wanted = Set(expected.map(\.id))
   let findings = edit(try cluster(profile), node: 0, upstream: text.source).findings
-    .filter { !asides.contains($0.id) || wanted.contains($0.id) }
+    .filter { !incidentalIDs.contains($0.id) || wanted.contains($0.id) }
   #expect(findings == text.findings(expected), sourceLocation: sourceLocation)
 }
 
-/// A compose file as tests look at it.
+/// Accessors for a generated compose file.
 struct ComposedFile {
   let node: Node
 
   init(_ node: Node) { self.node = node }
 
-  /// The file as it is written.
   var yaml: String { String(decoding: node.yamlBytes, as: UTF8.self) }
 
-  /// The names of the services, in their order.
+  /// The service names, in file order.
   var services: [String] { node.mapping?["services"]?.mapping?.entries.map(\.key) ?? [] }
 
-  /// What a service says under a key.
   subscript(service: String, key: String) -> Node? {
     node.mapping?["services"]?.mapping?[service]?.mapping?[key]
   }
 
-  /// The keys of a service, in their order.
+  /// A service's keys, in file order.
   func keys(of service: String) -> [String] {
     node.mapping?["services"]?.mapping?[service]?.mapping?.entries.map(\.key) ?? []
   }
 
-  /// The text that a service says under a key.
   func text(_ service: String, _ key: String) -> String? { self[service, key]?.scalar?.text }
 
-  /// The texts that a service lists under a key.
   func list(_ service: String, _ key: String) -> [String]? {
     self[service, key]?.sequence?.compactMap { $0.scalar?.text }
   }
 
-  /// The environment of a service.
   func environment(_ service: String) -> [String: String] {
     let entries = self[service, "environment"]?.mapping?.entries ?? []
     return Dictionary(uniqueKeysWithValues: entries.map { ($0.key, $0.value.scalar?.text ?? "") })
   }
 
-  /// What the image's start script gets to see beside the image's own variables, after compose has put those of `.env` in; nil for what
-  /// a variable without a value, or `env -u` before the script, takes away.
+  /// The variables that the image's start script sees after `.env` is interpolated, excluding the image's own.
+  ///
+  /// A variable is nil if it is unset by having no value or by `env -u` in the command.
   func containerEnvironment(_ service: String, _ variables: [String: String] = [:]) -> [String: String?] {
     var environment: [String: String?] = environment(service).mapValues { text in
       var text = text.replacing("$$", with: "\0")

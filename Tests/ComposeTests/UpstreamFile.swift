@@ -2,13 +2,14 @@ import Catalog
 import Services
 import YAML
 
-/// A compose file in the shape of cp-all-in-one's of release 5.3.1.
+/// A compose file modelled on cp-all-in-one 5.3.1.
 let upstreamFile = UpstreamFile(of: Version(5, 3, 1), .enterprise).text
 
-/// A compose file in the shape of one branch's of cp-all-in-one, made for these tests from facts: which services, images,
-/// ports, references and variables the files of which releases have.
+/// A compose file modelled on one branch of cp-all-in-one.
+///
+/// It is generated from facts about each release's files: their services, images, ports, references and variables.
 struct UpstreamFile {
-  /// The folder of the branch that it lies in.
+  /// The directory in the repository that holds the file.
   enum Folder: String {
     case enterprise = "cp-all-in-one"
     case community = "cp-all-in-one-community"
@@ -22,16 +23,18 @@ struct UpstreamFile {
     self.folder = folder
   }
 
-  /// The files of a release; up to 5.3 there is no folder without licensed services.
+  /// The files of a release.
+  ///
+  /// Up to 5.3, there is no community variant.
   static func both(of release: Release) -> [UpstreamFile] {
     let folders: [Folder] = release.number < Version(5, 4, 0) ? [.enterprise] : [.enterprise, .community]
     return folders.map { UpstreamFile(of: release.number, $0) }
   }
 
-  /// The files have ZooKeeper up to 7.7.0, and from then on one combined node of KRaft.
+  /// The files use ZooKeeper up to 7.7.0, and one combined KRaft node after that.
   var isKRaft: Bool { from(7, 7, 1) }
 
-  /// The services in their order.
+  /// The service names, in file order.
   var services: [String] { entries.map(\.name) }
 
   var text: String {
@@ -82,7 +85,7 @@ struct UpstreamFile {
       + (isKRaft ? flink : [])
   }
 
-  /// Services that ask ZooKeeper themselves.
+  /// The extra dependency of services that connected to ZooKeeper directly before 6.0.
   private var zooKeeperClients: [String] { from(6, 0, 0) ? [] : ["zookeeper"] }
 
   private var zooKeeper: (name: String, service: Node) {

@@ -6,13 +6,13 @@ import Services
 import TestSupport
 import Testing
 
-/// The edit of every branch's compose file: in each mode, both folders, one node and three.
+/// Edits every branch's compose files: both variants, in each mode, on one node and on three.
 @Suite struct UpstreamReleaseTests {
-  /// What of an upstream file stays beside what the program sets.
+  /// The upstream variables that are kept in addition to the generated ones.
   private static let kept: [String: Set<String>] = [
     "broker": [
       "KAFKA_JMX_PORT", "KAFKA_JMX_HOSTNAME",
-      // Our own file leaves them to Kafka where its values are right.
+      // The built-in file omits these when Kafka's defaults are right.
       "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR", "KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR",
       "KAFKA_TRANSACTION_STATE_LOG_MIN_ISR",
     ],
@@ -30,14 +30,14 @@ import Testing
     ],
   ]
 
-  /// What the branches call a Connect cluster.
+  /// The group and topic names of the upstream Connect cluster.
   private static let names = [
     "CONNECT_GROUP_ID": "compose-connect-group", "CONNECT_CONFIG_STORAGE_TOPIC": "docker-connect-configs",
     "CONNECT_OFFSET_STORAGE_TOPIC": "docker-connect-offsets", "CONNECT_STATUS_STORAGE_TOPIC": "docker-connect-status",
   ]
 
   @Test(arguments: ReleaseLine.all.map { "\($0.major).\($0.minor)." })
-  func `the file of every branch becomes the release's own stack`(_ line: String) throws {
+  func `every branch's file yields the same stack as the built-in file`(_ line: String) throws {
     let releases = Release.all.filter { $0.version.hasPrefix(line) }
     #expect(!releases.isEmpty)
     var seen: Set<[String]> = []
@@ -46,24 +46,24 @@ import Testing
       let sources = files.map { Source(name: $0.folder.rawValue, text: $0.text) }
       let hasZooKeeper = files.filter { $0.text.contains("\n  zookeeper:\n") }.map(\.folder.rawValue)
       let profiles = everyService(of: release)
-      // Most patches have all of the one before, but for the number.
+      // Most patch releases differ from the previous one only in the version number.
       let texts = (files.map(\.text) + profiles).map {
         $0.replacingOccurrences(of: release.version, with: "", options: .literal)
       }
       guard seen.insert(texts).inserted else { continue }
       for profile in profiles {
         let cluster = try cluster(profile)
-        // The nodes between the first and the last differ from these by numbers only.
+        // The middle node differs from the first and last only in numbers.
         for node in [0, 2].prefix(cluster.nodes.count) {
           let own = try #require(edit(cluster, node: node).file)
           for source in sources {
             let name = "\(source.name), node \(node) of \(profile)"
             let (edited, findings) = edit(cluster, node: node, upstream: source)
-            // A cluster without ZooKeeper is told that the file's stays away.
+            // A KRaft cluster gets a warning that the file's ZooKeeper won't run.
             let left = cluster.mode == .kraft && hasZooKeeper.contains(source.name) ? ["service-left-out"] : []
-            // And some of a service that the release's own image can't run.
+            // So does a release whose image for some service is broken.
             let isBroken = release.knownFaults.contains { $0.stops != nil }
-            let ids = findings.withoutRemarks.map(\.id).filter { !$0.hasPrefix("licensed-") }
+            let ids = findings.withoutRoutineNotes.map(\.id).filter { !$0.hasPrefix("licensed-") }
             #expect(ids == left || isBroken && ids == left + ["service-left-out"], "\(name)")
             check(try #require(edited, "\(name)"), as: own, in: cluster, name)
           }
@@ -75,7 +75,7 @@ import Testing
   private func check(_ file: ComposedFile, as own: ComposedFile, in cluster: Cluster, _ name: String) {
     #expect(file.services.sorted() == own.services.sorted(), "\(name)")
     for service in own.services {
-      // Ids, listeners, copies, addresses: all that the program sets, and nothing that isn't known here.
+      // Expect every generated variable (ids, listeners, replication, addresses), and no unexpected ones.
       let (variables, ownVariables) = (file.environment(service), own.environment(service))
       for (variable, value) in ownVariables where Self.names[variable] == nil {
         #expect(variables[variable] == value, "\(service) \(variable): \(name)")
@@ -88,7 +88,7 @@ import Testing
       #expect(Set(file.keys(of: service)).subtracting(own.keys(of: service)).isSubset(of: ["hostname"]), "\(name)")
       #expect(Set(file.list(service, "depends_on") ?? []).isSubset(of: file.services), "\(service): \(name)")
       if service == "connect" {
-        // Another group, or the connectors' absence from the image, would leave nothing of the Connect that there is.
+        // Another group id, or an image without the connectors, would lose the existing Connect cluster.
         for (variable, value) in Self.names { #expect(variables[variable] == value, "\(variable): \(name)") }
         #expect(file.text(service, "image") == cluster.release.sampleConnect, "\(name)")
       } else {

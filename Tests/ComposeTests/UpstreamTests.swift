@@ -6,9 +6,9 @@ import TestSupport
 import Testing
 import YAML
 
-/// What the edit does with a real upstream file: takes out what can't stay, and leaves the rest as it is.
+/// Editing an upstream file removes what can't be kept and leaves the rest unchanged.
 @Suite struct UpstreamTests {
-  /// A compose file of the two services that every cluster has, with more lines in the broker and more services.
+  /// A compose file with ZooKeeper and a broker, plus extra broker lines, services and top-level keys.
   private static func upstream(broker: String = "", services: String = "", top: String = "") -> String {
     """
     services:
@@ -25,12 +25,12 @@ import YAML
 
   // MARK: Licences
 
-  @Test func `the broker becomes the community's`() throws {
+  @Test func `the broker uses the community image`() throws {
     let file = try composed(profile(nodes: 1), upstream: upstreamFile)
     #expect(file.text("broker", "image") == "confluentinc/cp-kafka:5.3.1")
   }
 
-  @Test func `services that need a licence or make sample data are gone`() throws {
+  @Test func `licensed services and sample data generators are removed`() throws {
     let file = try composed(profile(nodes: 1, everything), upstream: upstreamFile)
     #expect(
       file.services
@@ -38,14 +38,14 @@ import YAML
     )
   }
 
-  @Test func `variables that only licensed features read are gone`() throws {
+  @Test func `variables of licensed features are removed`() throws {
     let yaml = try composed(profile(nodes: 1, everything), upstream: upstreamFile).yaml
     for text in ["METRIC", "INTERCEPTOR", "CLASSPATH", "CUSTOMER_ID", "enterprise", "control-center"] {
       #expect(!yaml.replacing("KAFKA_CONFLUENT_SUPPORT_METRICS_ENABLE: 'false'", with: "").contains(text), "\(text)")
     }
   }
 
-  @Test func `a service of any name goes when its image needs a licence`() throws {
+  @Test func `a service with a licensed image is removed, whatever its name`() throws {
     let file = try composed(
       Self.small,
       upstream: Self.upstream(services: "replicator: {image: 'mirror.example/x/cp-enterprise-replicator:5.3.1'}")
@@ -69,7 +69,7 @@ import YAML
       ("pid: host", "host"),
     ] as [(String, String?)]
   )
-  func `no key points to a service that is gone`(_ line: String, _ left: String?) throws {
+  func `no key refers to a removed service`(_ line: String, _ left: String?) throws {
     let services = "connect: {image: 'confluentinc/cp-kafka-connect:5.3.1'}\nmonitor:\n  image: a/c:1\n  \(line)"
     let file = try composed(Self.small, upstream: Self.upstream(services: services))
     let key = String(line.prefix { $0 != ":" })
@@ -86,16 +86,16 @@ import YAML
     ("connect", false), ("connect: me", false), ("http://connect.example.com:8083", false), ("my-connect:8083", false),
     ("http://broker:8083/connect:1", false), ("jdbc:connect", false), ("", false), ("broker:29092", false),
   ])
-  func `no variable names a service that is gone as a host`(_ value: String, _ goes: Bool) throws {
+  func `a variable that uses a removed service as a host is removed`(_ value: String, _ goes: Bool) throws {
     let services =
       "connect: {image: 'confluentinc/cp-kafka-connect:5.3.1'}\nmonitor: {image: 'a/c:1', environment: {A: '\(value)', B: kept}}"
     let upstream = Source(name: "c.yaml", text: Self.upstream(services: services))
     let (file, findings) = edit(try cluster(Self.small), node: 0, upstream: upstream)
     #expect(file?.environment("monitor") == (goes ? ["B": "kept"] : ["A": value, "B": "kept"]))
-    #expect(findings.withoutRemarks.map(\.id) == ["service-left-out"] + (goes ? ["dropped-variable"] : []))
+    #expect(findings.withoutRoutineNotes.map(\.id) == ["service-left-out"] + (goes ? ["dropped-variable"] : []))
   }
 
-  @Test func `a variable that goes with a service is told of`() throws {
+  @Test func `a variable that is removed with a service gets a warning`() throws {
     try expect(
       Self.upstream(
         services: "sr: {image: 'cp-schema-registry:5.3.1'}\napp: {image: 'a/c:1', environment: {«A»: 'sr:8081'}}"
@@ -106,14 +106,14 @@ import YAML
   }
 
   @Test(arguments: ["secrets", "configs"])
-  func `a file of a secret or config is on the host alone`(_ key: String) throws {
+  func `a relative file of a secret or config gets a warning`(_ key: String) throws {
     try expect(
       Self.upstream(services: "web: {image: 'a/b:1', \(key): [a]}", top: "\(key): {a: {file: «./a»}, b: {file: ./b}}"),
       gives: .warning("relative-path")
     )
   }
 
-  @Test func `a volume that nobody mounts any more is gone`() throws {
+  @Test func `unused named volumes are removed`() throws {
     let file = try composed(
       Self.small,
       upstream: Self.upstream(
@@ -125,7 +125,7 @@ import YAML
     #expect(file.node.mapping?["volumes"]?.mapping?.entries.map(\.key) == ["kept", "long"])
   }
 
-  @Test func `no list of volumes is left without a volume`() throws {
+  @Test func `an empty volumes section is removed`() throws {
     let file = try composed(
       Self.small,
       upstream: Self.upstream(broker: "volumes: ['old:/var/lib/kafka/data']", top: "volumes: {old: }")
@@ -133,7 +133,7 @@ import YAML
     #expect(file.node.mapping?["volumes"] == nil)
   }
 
-  @Test func `nothing in the file names a service that is gone`() throws {
+  @Test func `nothing in the file refers to a removed service`() throws {
     let file = try composed(profile(nodes: 4, "services: [zookeeper, broker]"), node: 3, upstream: upstreamFile)
     #expect(file.services == ["broker"] && file["broker", "depends_on"] == nil)
     for service in ["zookeeper:2181,", "schema-registry", "connect:", "ksql", "rest-proxy"] {
@@ -143,7 +143,7 @@ import YAML
 
   // MARK: Images
 
-  @Test func `images that are named by variables from outside the folder are written out`() throws {
+  @Test func `image names that use externally defined variables are expanded`() throws {
     let upstream = UpstreamFile(of: Version(5, 4, 11), .community).text
     #expect(upstream.contains("${REPOSITORY}/cp-kafka:${TAG}"))
     let file = try composed(profile(nodes: 1, release: "5.4.11"), upstream: upstream)
@@ -151,7 +151,7 @@ import YAML
     #expect(file.text("rest-proxy", "image") == "confluentinc/cp-kafka-rest:5.4.11")
   }
 
-  @Test func `the wrong images of some branches become the release's own, and a mirror's are refused`() throws {
+  @Test func `wrong image tags in some branches are corrected, but rejected for a mirror`() throws {
     let upstream = UpstreamFile(of: Version(5, 5, 2), .community).text
     let profile = profile(nodes: 1, release: "5.5.2", "services: [zookeeper, broker]")
     #expect(try composed(profile, upstream: upstream).text("broker", "image") == "confluentinc/cp-kafka:5.5.2")
@@ -162,17 +162,17 @@ import YAML
     )
   }
 
-  // MARK: What is added
+  // MARK: Added settings
 
-  @Test func `the broker starts after a ZooKeeper that the file doesn't have`() throws {
+  @Test func `the broker depends on a ZooKeeper service that is added`() throws {
     let file = try composed(Self.small, upstream: "services: {broker: {image: 'confluentinc/cp-kafka:5.3.1'}}")
     #expect(file.list("broker", "depends_on") == ["zookeeper"])
     #expect(try composed(Self.small, upstream: Self.upstream())["broker", "depends_on"] == nil)
   }
 
   @Test(arguments: ["zookeeper", "controller"])
-  func `what a file says of identity, quorum, listeners and folders in other ways is gone`(_ keeper: String) throws {
-    let text = profile(nodes: 3, release: "7.9.8", "services: [\(keeper), broker]")
+  func `the file's identity, quorum, listener and directory settings are replaced`(_ metadataService: String) throws {
+    let text = profile(nodes: 3, release: "7.9.8", "services: [\(metadataService), broker]")
     let variables = [
       "KAFKA_BROKER_ID", "KAFKA_NODE_ID", "KAFKA_PROCESS_ROLES", "KAFKA_ZOOKEEPER_CONNECT",
       "KAFKA_ADVERTISED_HOST_NAME",
@@ -197,7 +197,7 @@ import YAML
   }
 
   @Test(arguments: [(1, "1"), (3, "3")])
-  func `the log of processing errors has copies like every topic`(_ nodes: Int, _ expected: String) throws {
+  func `the ksqlDB processing log is replicated like other topics`(_ nodes: Int, _ expected: String) throws {
     let name = "KSQL_KSQL_LOGGING_PROCESSING_TOPIC_REPLICATION_FACTOR"
     let upstream = UpstreamFile(of: Version(7, 6, 12), .community).text
     func copies(_ environment: String = "", upstream: String?) throws -> String? {
@@ -211,9 +211,9 @@ import YAML
     #expect(try copies("environment: {\(name): 2}", upstream: upstream) == "2")
   }
 
-  // MARK: What stays
+  // MARK: Kept settings
 
-  @Test func `keys and variables that the program doesn't own stay, in their order`() throws {
+  @Test func `keys and variables that the program doesn't manage are kept in order`() throws {
     let file = try composed(
       Self.small,
       upstream: Self.upstream(
@@ -235,14 +235,14 @@ import YAML
     )
     #expect(
       file["broker", "healthcheck"]?.mapping?["test"]?.scalar?.text == "bash -c '</dev/tcp/localhost/29092'",
-      "the file's own would ask at a port that nobody has"
+      "the file's health check would use a port that nothing listens on"
     )
     #expect(file["broker", "environment"]?.mapping?.entries.prefix(2).map(\.key) == ["TZ", "KAFKA_LOG4J_LOGGERS"])
     #expect(file["broker", "labels"]?.mapping?["a"]?.scalar?.text == "$$b")
     #expect(file.node.mapping?.entries.map(\.key) == ["services", "x-note", "networks"])
   }
 
-  @Test func `a service that the program doesn't know stays as it is, in its place`() throws {
+  @Test func `an unknown service keeps its settings and position`() throws {
     let file = try composed(
       Self.small,
       upstream: "services:\n  first: {image: 'a/b:1', command: [x, '$$y'], environment: {A: a, B: 1}}\n"
@@ -255,12 +255,12 @@ import YAML
     #expect(file.keys(of: "last") == ["build"])
   }
 
-  @Test func `the version key goes, as newer composes warn of it`() throws {
+  @Test func `the version key is removed, because newer Compose releases warn about it`() throws {
     let file = try composed(profile(nodes: 1), upstream: upstreamFile)
     #expect(file.node.mapping?.entries.map(\.key) == ["services"])
   }
 
-  @Test func `an environment in the form of a list is read like the other`() throws {
+  @Test func `an environment list is read like a mapping`() throws {
     let file = try composed(
       Self.small,
       upstream: Self.upstream(
@@ -273,12 +273,12 @@ import YAML
     #expect(environment["EMPTY"] == "" && environment["KAFKA_METRIC_REPORTERS"] == nil)
   }
 
-  @Test func `an empty environment is none`() throws {
+  @Test func `an empty environment is accepted`() throws {
     let file = try composed(Self.small, upstream: Self.upstream(broker: "environment:"))
     #expect(file.environment("broker")["KAFKA_BROKER_ID"] == "1")
   }
 
-  @Test func `a port of the container is published once, as the profile says`() throws {
+  @Test func `a container port is published once, as the profile specifies`() throws {
     let file = try composed(
       Self.small,
       upstream: Self.upstream(
@@ -288,7 +288,7 @@ import YAML
     #expect(file.list("broker", "ports") == ["29092:29092", "127.0.0.1:9092:9092"])
   }
 
-  @Test func `a path of the container is mounted once, from the data volume, and others stay`() throws {
+  @Test func `the data path is mounted once, from the data volume, and other mounts are kept`() throws {
     let file = try composed(
       Self.small,
       upstream: Self.upstream(
@@ -304,7 +304,7 @@ import YAML
   @Test(arguments: [
     "extra_hosts: ['db:10.9.9.9', 'kafka-1:10.9.9.8']", "extra_hosts: {db: 10.9.9.9, kafka-1: 10.9.9.8}",
   ])
-  func `hosts of the file stay beside the cluster's own`(_ line: String) throws {
+  func `the file's extra hosts are kept alongside the cluster's`(_ line: String) throws {
     let file = try composed(addressed, node: 1, upstream: Self.upstream(broker: line))
     #expect(file.list("broker", "extra_hosts") == ["kafka-1:10.0.1.11", "kafka-3:10.0.3.11", "db:10.9.9.9"])
   }
@@ -323,7 +323,7 @@ import YAML
       "{front: {ipv4_address: 172.16.0.2, aliases: [kafka.example.com]}, default: {aliases: [kafka.example.com]}}"
     ),
   ])
-  func `the broker stays in its networks and is known there by the node's name`(
+  func `the broker keeps its networks, with the node's name as an alias in each`(
     _ line: String,
     _ networks: String
   ) throws {
@@ -331,14 +331,14 @@ import YAML
     #expect(file.yaml.contains("    networks: \(networks)\n"))
   }
 
-  @Test func `a mirror's image stays, and the profile's goes before it`() throws {
+  @Test func `a mirrored image is kept unless the profile sets one`() throws {
     let upstream = Self.upstream().replacing("confluentinc/cp-kafka", with: "mirror.example/cp-kafka")
     #expect(try composed(Self.small, upstream: upstream).text("broker", "image") == "mirror.example/cp-kafka:5.3.1")
     let profile = profile(nodes: 1, "services: {zookeeper: , broker: {image: 'b.example/k:1'}}")
     #expect(try composed(profile, upstream: upstream).text("broker", "image") == "b.example/k:1")
   }
 
-  @Test func `the upstream file's services are set like the release's own`() throws {
+  @Test func `upstream services get the same settings as built-in ones`() throws {
     let profile = profile(nodes: 3, everything)
     let own = try composed(profile, node: 1)
     let edited = try composed(profile, node: 1, upstream: upstreamFile)
@@ -355,27 +355,27 @@ import YAML
     #expect(edited.environment("connect")["CONNECT_ZOOKEEPER_CONNECT"] == nil)
   }
 
-  // MARK: Files that can't become the stack
+  // MARK: Rejected files
 
   @Test(arguments: ["«a»: 1\n", "«-» a\n", "«text»\n", "«s»ervices: [a]\n", "«s»ervices: ~\n"])
-  func `what is no compose file at all`(_ text: String) throws {
+  func `a document without a services mapping is rejected`(_ text: String) throws {
     try expect(text, gives: .error("compose-without-services"))
   }
 
-  @Test func `a compose file without a broker is another program's`() throws {
+  @Test func `a compose file without a broker is rejected`() throws {
     try expect("services:\n  «web»: {image: 'a/b:1'}\n  db: {image: 'a/c:1'}\n", gives: .error("no-broker"))
   }
 
-  @Test func `a service that is no mapping`() throws {
+  @Test func `a service that is not a mapping is rejected`() throws {
     try expect(Self.upstream(services: "web: «text»"), gives: .error("bad-service"))
   }
 
-  @Test func `an environment that is neither list nor mapping`() throws {
+  @Test func `an environment that is neither a list nor a mapping is rejected`() throws {
     try expect(Self.upstream(broker: "environment: «text»"), gives: .error("bad-environment"))
   }
 
   @Test(arguments: ["«=b»", "«''»", "«[»a]"])
-  func `an item of an environment without a name`(_ item: String) throws {
+  func `an environment item without a name is rejected`(_ item: String) throws {
     try expect(Self.upstream(broker: "environment: [A=b, \(item)]"), gives: .error("bad-environment"))
   }
 
@@ -383,19 +383,19 @@ import YAML
     "volumes: [«'./conf:/etc/conf:ro'»]", "volumes: [{type: bind, target: /x, source: «./conf»}]",
     "build: «./conf»", "build: {context: «./conf»}",
   ])
-  func `a path in the checkout that cp-all-in-one doesn't have`(_ line: String) throws {
+  func `a relative path gets a warning unless the profile sets its own checkout`(_ line: String) throws {
     let upstream = Self.upstream(services: "web: {image: 'a/b:1', \(line)}")
     let warning = Finding.warning("relative-path")
     try expect(upstream, gives: warning)
     let own = profile(nodes: 1, "checkout: {repository: 'https://git.example.com/a'}")
-    #expect(edit(try cluster(own), node: 0, upstream: MarkedText(upstream).source).findings.withoutRemarks == [])
+    #expect(edit(try cluster(own), node: 0, upstream: MarkedText(upstream).source).findings.withoutRoutineNotes == [])
   }
 
   @Test(arguments: [
     "$NAME", "${NAME}", "a${NAME}b", "$$${NAME}", "${OTHER:-x}${NAME}", "${NAME?needed}", "${NAME:?}",
     "\u{600}$NAME", "\u{200D}${NAME\u{301}}", "$NAME\u{301}", "$$\u{301}$NAME",
   ])
-  func `a variable that has no value on the node`(_ value: String) throws {
+  func `a variable that is not set on the node is rejected`(_ value: String) throws {
     try expect(
       Self.upstream(services: "web: {image: 'a/b:1', labels: {a: «'\(value)'»}, command: [«'\(value)'»]}"),
       gives: Self.unset,
@@ -406,11 +406,11 @@ import YAML
   private static let unset = Finding.error("unset-variable")
 
   @Test(arguments: ["$$NAME", "$${NAME}", "${NAME:-x}", "${NAME-}", "$", "$1", "100$", "a$-b", "$\u{301}NAME"])
-  func `a dollar that asks for no variable, or has something to fall back on`(_ value: String) throws {
+  func `a literal dollar sign or a variable with a default is accepted`(_ value: String) throws {
     try expect(Self.upstream(services: "web: {image: 'a/b:1', labels: {a: '\(value)'}}"))
   }
 
-  @Test func `variables of the node's own, and of what doesn't stay, have values or need none`() throws {
+  @Test func `the node's own variables, and variables in removed settings, are accepted`() throws {
     try expect(
       Self.upstream(
         broker: "environment: {KAFKA_LISTENERS: '$A', B: '${LOCAL_IPV4}'}",
@@ -424,14 +424,14 @@ import YAML
     )
   }
 
-  @Test func `what is wrong with a file is reported once, however many nodes there are`() throws {
+  @Test func `an error in the file is reported once, not once per node`() throws {
     let text = Self.upstream(broker: "environment: text")
     let profile = Source(name: "profile.yaml", text: profile(nodes: 3))
     let diagnostics = render(profile, upstream: Source(name: "docker-compose.yml", text: text)).diagnostics
     #expect(diagnostics.all.filter { $0.mark?.source.name != "profile.yaml" }.map(\.id) == [.badEnvironment])
   }
 
-  @Test func `cut off anywhere, an upstream file gives findings and no crash`() throws {
+  @Test func `a truncated upstream file never causes a crash`() throws {
     let cluster = try cluster(profile(nodes: 3, everything))
     let bytes = Array(upstreamFile.utf8)
     for length in stride(from: 0, to: bytes.count, by: 19) {

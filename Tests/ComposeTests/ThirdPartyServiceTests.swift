@@ -3,8 +3,8 @@ import TestSupport
 import Testing
 import YAML
 
-/// Services of an upstream file that isn't of this program, set against the data and the secured cluster that they come to.
-@Suite struct StrangerTests {
+/// How an upstream file's services may interact with the cluster's data and security.
+@Suite struct ThirdPartyServiceTests {
   private static let secured = profile(nodes: 1, release: "8.3.0", "services: [broker]\nsecurity: {}")
 
   /// A compose file with a broker and another service.
@@ -16,7 +16,7 @@ import YAML
     """
   }
 
-  @Test func `nothing in a file opens a secured cluster, nor gives it other keys`() throws {
+  @Test func `a compose file can't weaken a secured cluster or replace its keys`() throws {
     let broker = try composed(
       Self.secured,
       upstream: file(
@@ -31,7 +31,7 @@ import YAML
     #expect(!broker.keys.contains { key in names.contains { key.contains($0) } }, "\(broker.keys.sorted())")
   }
 
-  @Test func `a variable that would be another listener's is refused, with its right name`() throws {
+  @Test func `a variable that matches no listener is rejected with the right spelling`() throws {
     try expect(
       file("«KAFKA_LISTENER_NAME_ONE_TLS_MAX_CONNECTIONS»: 5"),
       for: profile(nodes: 1, release: "8.3.0", "services: [broker]\nlisteners: [{name: ONE_TLS, port: 9092}]"),
@@ -40,7 +40,7 @@ import YAML
   }
 
   @Test(arguments: ["/data/kafka-data:/k", "/:/host", "/data:/d:ro,rw", "/data/.certificates:/c"])
-  func `no other service writes to the cluster's data`(volume: String) throws {
+  func `no other service may write to the cluster's data`(volume: String) throws {
     try expect(
       file("", "other: {image: 'a:1', volumes: [«'\(volume)'»]}"),
       for: profile(nodes: 1, release: "8.3.0", "services: [broker]"),
@@ -49,7 +49,7 @@ import YAML
   }
 
   @Test(arguments: ["/data/kafka-data:/k:ro", "/:/host:ro,rslave", "/data/other-data:/d", "/srv:/s"])
-  func `what only reads, or has a folder of its own, may stay`(volume: String) throws {
+  func `read-only mounts and a service's own directory are accepted`(volume: String) throws {
     let other = "other: {image: 'a:1', volumes: ['\(volume)']}"
     _ = try composed(profile(nodes: 1, release: "8.3.0", "services: [broker]"), upstream: file("", other))
   }
@@ -57,14 +57,14 @@ import YAML
   @Test(arguments: [
     "environment: {URL: «'broker:29092'»}", "command: «'kafka-topics --bootstrap-server=broker:9092 --list'»",
   ])
-  func `who asks the brokers of a secured cluster needs a user`(setting: String) throws {
+  func `a service that connects to a secured cluster without credentials gets a warning`(setting: String) throws {
     try expect(file("", "exporter: {image: 'a:1', \(setting)}"), for: Self.secured, gives: .warning("stranger-asks"))
     for url in ["broker:9094", "http://broker:8778/jolokia", "broker:9999"] {
       _ = try composed(Self.secured, upstream: file("", "exporter: {image: 'a:1', environment: {URL: '\(url)'}}"))
     }
   }
 
-  @Test func `a container in the instance's network can have its role, and the authority`() throws {
+  @Test func `host networking gets a warning, because it exposes the instance role and the CA`() throws {
     try expect(
       file("", "agent: {image: 'a:1', network_mode: «host»}"),
       for: Self.secured.replacing("{}", with: "{authority_parameter: /a}"),
@@ -72,7 +72,7 @@ import YAML
     )
   }
 
-  @Test func `the services of the stack are in one network, whichever others a file has`() throws {
+  @Test func `built-in services always share the default network`() throws {
     for networks in ["networks: [tier]", "networks: {tier: {aliases: [k]}}", "network_mode: host"] {
       let file = try composed(
         profile(nodes: 1, release: "8.3.0", "services: [broker, schema-registry]"),
@@ -87,7 +87,7 @@ import YAML
     }
   }
 
-  @Test func `no service gets the file with the node's own passwords`() throws {
+  @Test func `no service may read the node's password file`() throws {
     for item in ["«.env»", "[«./.env»]", "[{path: «.env»}]"] {
       try expect(
         file("", "grafana: {image: 'a:1', env_file: \(item)}"),
@@ -97,7 +97,7 @@ import YAML
     }
   }
 
-  @Test func `what only reads can still read the keys of a secured cluster`() throws {
+  @Test func `a read-only mount that exposes the keys gets a warning`() throws {
     try expect(
       file("", "backup: {image: 'a:1', volumes: [«'/data:/source:ro'»]}"),
       for: Self.secured,
@@ -105,14 +105,14 @@ import YAML
     )
   }
 
-  @Test func `the authority's certificate is no secret, and what asks the brokers needs it`() throws {
+  @Test func `mounting the public CA certificate is accepted`() throws {
     let volume = "/data/.certificates/ca.pem:/ca.pem:ro"
     _ = try composed(Self.secured, upstream: file("", "exporter: {image: 'a:1', volumes: ['\(volume)']}"))
     let own = "services: {broker: , exporter: {image: 'a:1', volumes: ['\(volume)']}}\nsecurity: {}"
     #expect(decide(Source(name: "t", text: profile(nodes: 1, release: "8.3.0", own))).diagnostics.findings == [])
   }
 
-  @Test func `a service with profiles runs nowhere`() throws {
+  @Test func `a service with profiles gets a warning that it won't run`() throws {
     try expect(
       file("", "pg: {image: 'a:1', «profiles»: [db]}"),
       for: profile(nodes: 3, release: "8.3.0", "services: [broker]"),
@@ -123,7 +123,7 @@ import YAML
   @Test(arguments: [
     "kafka.security.authorizer.AclAuthorizer", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
   ])
-  func `an authorizer of a file has to know the brokers, and be there`(name: String) throws {
+  func `an authorizer that is unavailable or would deny the brokers is rejected`(name: String) throws {
     try expect(
       file("KAFKA_AUTHORIZER_CLASS_NAME: «\(name)»"),
       for: profile(nodes: 1, release: "8.3.0", "services: [broker]"),
@@ -131,7 +131,7 @@ import YAML
     )
   }
 
-  @Test func `the controllers' listener is one of the nodes'`() throws {
+  @Test func `per-listener properties are accepted for the controller listener`() throws {
     let more = "services: [broker]\nbroker: {listener.name.controller.max.connections: 500}"
     #expect(
       try composed(profile(nodes: 1, release: "8.3.0", more)).environment("broker")[
@@ -141,7 +141,7 @@ import YAML
     )
   }
 
-  @Test func `a service of the file that the defaults leave out is told of`() throws {
+  @Test func `a service that the default list omits is reported`() throws {
     try expect(
       file("", "«connect»: {image: 'confluentinc/cp-kafka-connect:8.3.0'}"),
       for: profile(nodes: 1, release: "8.3.0"),
