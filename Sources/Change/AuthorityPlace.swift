@@ -1,22 +1,24 @@
 import Cluster
 import YAML
 
-/// Where the authority of a secured cluster is, which all its nodes trust and the users' passwords follow from.
+/// Where a secured cluster's certificate authority (CA) is stored.
+///
+/// All nodes trust this CA, and the users' passwords are derived from it.
 package enum AuthorityPlace: Equatable, Sendable {
-  /// A parameter of Systems Manager.
+  /// A Systems Manager parameter.
   case parameter(String)
-  /// A file of every instance.
+  /// A file on every instance.
   case file(String)
-  /// The data volume of the one node, which made it.
+  /// The data volume of a single node, which generated the CA.
   case volume
 
-  /// Takes it of what a node was given.
+  /// Reads the location from a node's entry in the render manifest.
   init(given facts: Mapping) {
     func text(_ name: String) -> String? { facts["node.env.\(name)"]?.scalar?.text }
     self = text("AUTHORITY_PARAMETER").map(Self.parameter) ?? text("AUTHORITY_FILE").map(Self.file) ?? .volume
   }
 
-  /// The place of a cluster's.
+  /// The location that the profile sets.
   init(_ security: Security) {
     self = security.parameter.map(Self.parameter) ?? security.file.map(Self.file) ?? .volume
   }

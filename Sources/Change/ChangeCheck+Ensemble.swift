@@ -3,76 +3,80 @@ import Text
 import Cluster
 import Services
 
-/// How the servers of a ZooKeeper ensemble change: the broker ids of their nodes, by server id, which is their place from 1 on.
+/// A change of ZooKeeper ensemble membership.
+///
+/// Each list holds the broker ids of the servers' nodes, in order of server id, starting at server 1.
 private struct EnsembleChange {
   let old: [Int]
   let new: [Int]
 
-  /// The servers that stay where they are.
+  /// The ids of the servers that stay on the same node.
   var kept: [Int] { common.filter { old[$0 - 1] == new[$0 - 1] } }
-  /// Those whose node is another one then.
+  /// The ids of the servers that move to another node.
   var moved: [Int] { common.filter { old[$0 - 1] != new[$0 - 1] } }
   var added: [Int] { Array((old.count + 1)..<max(old.count, new.count) + 1) }
   var removed: [Int] { Array((new.count + 1)..<max(old.count, new.count) + 1) }
   private var common: Range<Int> { 1..<min(old.count, new.count) + 1 }
 
-  /// Whether every majority of the old servers has one in common with every majority of the new ones.
+  /// Whether every majority of the old servers overlaps every majority of the new servers.
   ///
-  /// A server goes by one list at a time, so there can't be two ensembles then, whatever fails and in whatever order, and
-  /// no majority is without one that knows all. A server that moves has left before its successor comes, since there
-  /// would be two of one id: the old majorities are without it.
+  /// A server uses one list at a time, so overlap rules out a split brain regardless of failures or order, and every
+  /// majority includes an up-to-date server. A server that moves must stop before its replacement starts, because they
+  /// share an id, so it doesn't count towards the old majorities.
   var isSafe: Bool {
     let (ofOld, ofNew) = (old.count / 2 + 1, new.count / 2 + 1)
     if ofOld > old.count - moved.count { return false }
     return max(0, ofOld - removed.count) + max(0, ofNew - moved.count - added.count) > kept.count
   }
 
-  /// The ensembles on a way of safe changes, the last of them the new one; nil when there is none.
-  var way: [[Int]]? {
-    // One server at a time.
-    var stops = [old]
+  /// A sequence of ensembles that reaches the new one through safe changes, or nil if there is none.
+  var safeStages: [[Int]]? {
+    // First list the stages that change one server at a time.
+    var stages = [old]
     var current = old
     for server in moved {
       var next = current
       next[server - 1] = new[server - 1]
       if !EnsembleChange(old: current, new: next).isSafe {
-        // Few are left without it, so those behind it go and come again.
+        // Too few servers would remain, so remove it and all later servers, and add them back below.
         while current.count >= server {
           current.removeLast()
-          stops.append(current)
+          stages.append(current)
         }
         break
       }
       current = next
-      stops.append(current)
+      stages.append(current)
     }
     while current.count > new.count {
       current.removeLast()
-      stops.append(current)
+      stages.append(current)
     }
     while current.count < new.count {
       current.append(new[current.count])
-      stops.append(current)
+      stages.append(current)
     }
-    // As far as is safe each time.
-    var way: [[Int]] = []
+    // Then skip as many stages as is safe.
+    var safeStages: [[Int]] = []
     var last = 0
-    while last < stops.count - 1 {
-      let next = stops.indices.last { $0 > last && EnsembleChange(old: stops[last], new: stops[$0]).isSafe }
-      guard let next, !stops[next].isEmpty else { return nil }
-      way.append(stops[next])
+    while last < stages.count - 1 {
+      let next = stages.indices.last { $0 > last && EnsembleChange(old: stages[last], new: stages[$0]).isSafe }
+      guard let next, !stages[next].isEmpty else { return nil }
+      safeStages.append(stages[next])
       last = next
     }
-    return way
+    return safeStages
   }
 }
 
 extension ChangeCheck {
-  /// Each node goes over to the new list of servers by itself, so for a while there are two lists; there must never be two
-  /// majorities, and none that knows nothing.
+  /// Checks a change of the server list.
   ///
-  /// Seen with three and five servers of 3.4.14, 3.5.9 and 3.8.4: an old one that gets the new list before the new ones are
-  /// followers elects a leader with them, beside the old one.
+  /// Nodes switch to the new list one at a time, so both lists are in use for a while. There must never be two
+  /// majorities, or a majority without the data.
+  ///
+  /// Observed with three and five servers on 3.4.14, 3.5.9 and 3.8.4: if an old server gets the new list before the new
+  /// servers are followers, they elect a second leader.
   mutating func checkEnsemble() {
     if reportServerIDs() { return }
     let change = ensembleChange()
@@ -82,10 +86,10 @@ extension ChangeCheck {
     take(steps, for: Self.ensemble, of: Set(change.old + change.new))
     diagnostics.warning(
       .ensembleChanged,
-      "the ZooKeeper ensemble goes from \(servers(change.old)) to \(servers(change.new))",
+      "the ZooKeeper ensemble changes from \(servers(change.old)) to \(servers(change.new))",
       at: serviceMark(.zookeeper),
-      help: "take these steps in this order, so that there is one ensemble all the time"
-        + (cluster.hasVolumeIdentity ? "; an instance refresh has an order of its own" : ""),
+      help: "follow these steps in order to avoid splitting the ensemble"
+        + (cluster.hasVolumeIdentity ? "; do not use an instance refresh, which chooses its own order" : ""),
       notes: notes(of: steps)
     )
   }
@@ -102,39 +106,38 @@ extension ChangeCheck {
     )
   }
 
-  /// Stands for a node that nothing tells of.
+  /// A placeholder for a server whose node is not in the previous render.
   private static let gone = -1
 
   private func servers(_ nodes: [Int]) -> String { "\(nodes.count) \(nodes.count == 1 ? "server" : "servers")" }
 
   private mutating func reportUnsafe(_ change: EnsembleChange) {
     func on(_ nodes: [Int]) -> String { "`on: [\(nodes.map(String.init).joined(separator: ", "))]`" }
-    let way = change.way ?? []
+    let safeStages = change.safeStages ?? []
     var help: [String] = []
-    if let next = way.first {
+    if let next = safeStages.first {
       let isListed = cluster.services.contains { $0.mark != nil }
       let setting =
         isListed ? "\(on(next)) for `zookeeper` under `services`" : setting(.zookeeper, on: next.map(String.init))
-      help.append("write \(setting) first")
+      help.append("set \(setting) first")
     }
-    if !change.old.contains(Self.gone) { help.append("\(on(change.old)) keeps it as it is") }
+    if !change.old.contains(Self.gone) { help.append("to keep the current ensemble, set \(on(change.old))") }
     diagnostics.error(
       .unsafeEnsembleChange,
-      "the ZooKeeper ensemble can't go from \(servers(change.old)) to \(servers(change.new)) in one step, "
-        + "\(change.kept.count) of them the same: a majority of the old ones needn't have a server in common with a majority of the "
-        + "new ones",
+      "the ZooKeeper ensemble can't safely change from \(servers(change.old)) to \(servers(change.new)) in one step "
+        + "(\(change.kept.count) in common): the old and new servers could form separate quorums",
       at: serviceMark(.zookeeper),
       help: help.isEmpty ? "change fewer servers at a time" : help.joined(separator: "; "),
       notes: notes(
-        of: way.map { nodes in
-          "\(on(nodes)): render, take the steps that are given then, and go on when \(nodes.count == 1 ? Self.alone : Self.all), by "
-            + "docker exec zookeeper \(question)"
+        of: safeStages.map { nodes in
+          "set \(on(nodes)), render, and follow the steps that it prints; then wait until "
+            + "\(nodes.count == 1 ? Self.standalone : Self.hasLeader) in the output of: docker exec zookeeper \(modeCommand)"
         }
       )
     )
   }
 
-  /// Reports servers that would find another one's data; whether there are any.
+  /// Reports servers that would start on another server's data, and returns whether there are any.
   private mutating func reportServerIDs() -> Bool {
     var isAny = false
     for (before, after) in pairs {
@@ -142,9 +145,9 @@ extension ChangeCheck {
       isAny = true
       diagnostics.error(
         .serverIDChanged,
-        "node \(after.id) would be ZooKeeper server \(other), and its data are those of server \(server)",
+        "node \(after.id) would become ZooKeeper server \(other), but it holds the data of server \(server)",
         at: serviceMark(.zookeeper),
-        help: "keep the order of `services.zookeeper.on`, and add servers at its end",
+        help: "keep the order of `services.zookeeper.on`, and add new servers at the end",
         notes: [
           Diagnostic.Note("the server id is set here", at: before.variable("ZOOKEEPER_SERVER_ID", of: .zookeeper)?.mark)
         ]
@@ -155,60 +158,62 @@ extension ChangeCheck {
 
   // MARK: Steps
 
-  private static let alone = "it says `Mode: standalone`"
-  private static let all = "one server says `Mode: leader` and all others `Mode: follower`"
+  private static let standalone = "the server reports `Mode: standalone`"
+  private static let hasLeader = "one server reports `Mode: leader` and the rest report `Mode: follower`"
 
-  /// What a server is asked in its container.
-  private var question: String {
+  /// The command that prints a server's mode, to be run in its container.
+  private var modeCommand: String {
     Service.zooKeeperMode(port: cluster.plainZooKeeperPort)
   }
 
-  /// The order in which the nodes get their new files.
+  /// The steps that deploy the new files to the nodes in a safe order.
   private func steps(_ change: EnsembleChange) -> [String] {
     var steps = [
-      "ask each server how it is, here and below, with docker exec zookeeper \(question); go on when "
-        + (change.old.count == 1 ? Self.alone : Self.all)
+      "check each server's mode, now and in later steps, with: docker exec zookeeper \(modeCommand); continue when "
+        + (change.old.count == 1 ? Self.standalone : Self.hasLeader)
     ]
     for server in change.moved {
       steps += [
-        "\(leaving(server, change)), and wait until of the other servers \(Self.all)",
-        "give broker \(change.new[server - 1]) its new files, and wait until it says `Mode: follower`",
+        "\(removalStep(server, change)); then check the remaining servers until \(Self.hasLeader)",
+        "deploy the new files to broker \(change.new[server - 1]), and wait until it reports `Mode: follower`",
       ]
     }
     for server in change.removed.reversed() {
-      let goesOn = server - 1 > change.old.count / 2
+      let keepsQuorum = server - 1 > change.old.count / 2
       steps.append(
-        leaving(server, change)
-          + (goesOn
-            ? ", and wait until of the other servers \(Self.all)" : "; ZooKeeper stands still from here to the end")
+        removalStep(server, change)
+          + (keepsQuorum
+            ? "; then check the remaining servers until \(Self.hasLeader)"
+            : "; ZooKeeper is unavailable from now until the last step is done")
       )
     }
     for server in change.added {
-      let ask = change.old.count == 1 ? "which says nothing yet" : "and wait until it says `Mode: follower`"
-      steps.append("give broker \(change.new[server - 1]) its new files, \(ask)")
+      let ask =
+        change.old.count == 1 ? "whose server will not report a mode yet" : "and wait until it reports `Mode: follower`"
+      steps.append("deploy the new files to broker \(change.new[server - 1]), \(ask)")
     }
     let kept = change.kept.map { String(change.new[$0 - 1]) }
     if kept.count == 1 {
       return steps + [
-        "give broker \(kept[0]) its new files, and wait until \(change.new.count == 1 ? Self.alone : Self.all)"
+        "deploy the new files to broker \(kept[0]), and wait until \(change.new.count == 1 ? Self.standalone : Self.hasLeader)"
       ]
     }
-    // No fewer than a majority of the old list go on.
+    // ZooKeeper stays available only while a majority of the old list is running.
     let pause =
       min(change.old.count, change.new.count) > change.old.count / 2 + 1
-      ? "" : "; ZooKeeper stands still while one of them is away"
+      ? "" : "; ZooKeeper is unavailable while each one restarts"
     return steps + [
-      "of brokers \(listed(kept)) give the followers their new files, one after the other, and wait each time until it says "
-        + "`Mode: follower` again\(pause)",
-      "give the one that is left, the leader, its new files",
+      "deploy the new files to the followers among brokers \(listed(kept)), one at a time, "
+        + "and wait until each reports `Mode: follower` again\(pause)",
+      "deploy the new files to the leader last",
     ]
   }
 
-  /// How a server goes for good, so that it doesn't come back beside the new ones.
-  private func leaving(_ server: Int, _ change: EnsembleChange) -> String {
+  /// The step that removes a server permanently, so that it can't restart alongside the new ones.
+  private func removalStep(_ server: Int, _ change: EnsembleChange) -> String {
     let node = change.old[server - 1]
     return node == Self.gone
-      ? "see that server \(server) is gone for good with its node"
-      : "give broker \(node) its new files, which have no server \(server)"
+      ? "make sure that server \(server) and its node are permanently shut down"
+      : "deploy the new files to broker \(node), which removes server \(server)"
   }
 }

@@ -4,7 +4,9 @@ import Cluster
 import Services
 import Text
 
-/// By which names and addresses the nodes look for each other: changed ones by the new, all others by the old.
+/// Checks changes to host names and addresses.
+///
+/// During a rollout, updated nodes use the new ones and the rest still use the old ones.
 extension ChangeCheck {
   mutating func checkHosts() {
     checkHostedZone()
@@ -13,48 +15,53 @@ extension ChangeCheck {
     checkAddresses()
   }
 
-  /// Clients are told by the broker under which name to go on.
+  /// Checks the renaming of a single broker, which advertises its new name to every client that connects.
   private mutating func checkName() {
     guard let pair = pairs.first, let old = pair.before.host, let new = pair.after.host, old != new else { return }
-    let step = "let both \(old) and \(new) lead to the node, until every client asks for the new name"
+    let step = "make both \(old) and \(new) resolve to the node until every client uses the new name"
     order.preparations.append(step)
     diagnostics.warning(
       .renamedHost,
-      "\(old) becomes \(new), and clients go on by the new name, wherever they begin",
+      "host \(old) is renamed to \(new), and the broker will direct all clients to the new name",
       at: nodesMark,
       help: step
     )
   }
 
-  /// When the next node may follow.
-  private static let isUp = "go on when `sudo kafka-node status` there says that it is up"
+  /// The condition for moving on to the next node.
+  private static let isUp = "continue when `sudo kafka-node status` on that node shows that its broker is up"
 
-  /// A VPC asks one hosted zone for a name, and each node writes its address into the one that its own files have.
+  /// Checks a change of hosted zone.
+  ///
+  /// A VPC resolves a name in one zone, but each node registers in the zone that its own user-data specifies.
   private mutating func checkHostedZone() {
     guard let old = before.hostedZone, old != cluster.hostedZone else { return }
     guard let new = cluster.hostedZone else {
       return reportSteps(
         "the hosted zone",
         .hostedZoneChanged,
-        "new instances would no longer write their addresses into hosted zone \(old), where they are looked for",
+        "new instances would no longer register their addresses in hosted zone \(old), where other hosts look them up",
         [
-          "replace the instances one after the other, and each time write the node's new address into \(old) yourself; \(Self.isUp)"
+          "replace the instances one at a time, and update each node's DNS record in \(old) yourself; \(Self.isUp)"
         ]
       )
     }
     reportSteps(
       "the hosted zone",
       .hostedZoneChanged,
-      "new instances would write their addresses into hosted zone \(new), and the others into \(old)",
+      "new instances would register their addresses in hosted zone \(new), while existing instances still use \(old)",
       [
-        "copy the records of the nodes from \(old) to \(new)",
-        "replace the instances one after the other, and each time write the node's new address into \(old) too; \(Self.isUp)",
-        "delete the records in \(old) when nobody asks it any more",
+        "copy the nodes' DNS records from \(old) to \(new)",
+        "replace the instances one at a time, and also update each node's DNS record in \(old); \(Self.isUp)",
+        "delete the DNS records in \(old) once nothing uses that zone",
       ]
     )
   }
 
-  /// Until all nodes are replaced some know only the old names and some only the new ones, and a quorum needs both.
+  /// Checks renamed hosts.
+  ///
+  /// Until all nodes are replaced, some know only the old names and some only the new ones, and a quorum needs nodes
+  /// from both groups.
   private mutating func checkNames() {
     let renamed = pairs.compactMap { before, after -> (id: Int, old: String, new: String)? in
       guard let old = before.host, let new = after.host, old != new else { return nil }
@@ -66,16 +73,17 @@ extension ChangeCheck {
     }) {
       diagnostics.error(
         .renamedHost,
-        "\(name) would be node \(id), and is another one to every node that has its old files",
+        "\(name) would become the name of node \(id), but nodes that are not yet updated use it for a different node",
         at: nodesMark,
-        help: "give the nodes names that none of them has had"
+        help: "choose host names that no node in this cluster has used"
       )
       return
     }
     if cluster.isSecured {
       diagnostics.error(
         .renamedHost,
-        "\(first.old) becomes \(first.new), and the nodes know each other by certificates with the names that they have",
+        "host \(first.old) can't be renamed to \(first.new) in a rolling change, "
+          + "because the nodes' certificates contain their current names",
         at: nodesMark,
         help: "keep the names, or \(allAtOnce)"
       )
@@ -84,27 +92,27 @@ extension ChangeCheck {
     reportSteps(
       "the host names",
       .renamedHost,
-      "\(first.old) becomes \(first.new), and the nodes look for each other by old and new names until all are replaced",
+      "host \(first.old) is renamed to \(first.new), "
+        + "so both the old and new names are in use until every node is replaced",
       [
-        "let each new name lead to the present address of its node too, as \(first.new) to that of \(first.old)",
-        "replace the instances one after the other, and each time let both names of the node lead to its new address; go on "
-          + "when `sudo kafka-node status` there says that it is up",
-        "remove the old names when no client uses them any more",
+        "point each new name at its node's current address; for example, \(first.new) at the address of \(first.old)",
+        "replace the instances one at a time, and point each node's old and new name at its new address; \(Self.isUp)",
+        "remove the old names once no client uses them",
       ]
     )
   }
 
-  /// Where a profile gives addresses, the nodes have them in their files, whatever DNS says.
+  /// Checks changes to fixed addresses, which are written into the nodes' files and override DNS.
   private mutating func checkAddresses() {
     if cluster.nodes.contains(where: { $0.address != nil }), before.nodes.allSatisfy(\.addresses.isEmpty) {
       diagnostics.warning(
         .addressChanged,
-        "the nodes would look for each other at the addresses of the profile, whatever DNS says",
+        "the nodes would connect to each other at the addresses in the profile instead of using DNS",
         at: nodesMark,
-        help: "see that these are the addresses that the instances have now"
+        help: "check that these are the instances' current addresses"
       )
     }
-    // Two lists name all nodes: none has its own.
+    // A node lists every node but itself, so two lists cover them all.
     let known = before.nodes.prefix(2).flatMap(\.addresses)
     let old = Dictionary(known.map { ($0.host, $0.address) }) { first, _ in first }
     let next = Dictionary(cluster.nodes.map { ($0.id, $0.address) }) { first, _ in first }
@@ -117,10 +125,10 @@ extension ChangeCheck {
     if cluster.delivers(.terraform) && before.makers.contains(.terraform) {
       diagnostics.error(
         .addressChanged,
-        "node \(first.id) would be at another address than \(first.old), and Terraform can't take the interface with it from an instance "
-          + "that runs",
+        "the address of node \(first.id) would change from \(first.old), "
+          + "but Terraform can't detach that network interface from a running instance",
         at: nodesMark,
-        help: "keep the address; or add a broker with another id there, and move the partitions to it"
+        help: "keep the address, or add a broker with a new id at the new address and move the partitions to it"
       )
       return
     }
@@ -128,31 +136,31 @@ extension ChangeCheck {
       reportSteps(
         "the addresses",
         .addressChanged,
-        "the nodes would look for each other by DNS, and have each other's addresses in their files",
+        "the nodes would find each other through DNS, but their current files still contain fixed addresses",
         [
-          "let each node's name lead to its present address",
-          "on one node after the other copy its new docker-compose.yml to /etc/kafka-node/docker-compose.yml and "
-            + "`sudo systemctl restart kafka-node`; \(Self.isUp)",
-          "replace instances only then, and each time let the name follow",
+          "make each node's host name resolve to its current address",
+          "on one node at a time, copy its new docker-compose.yml to /etc/kafka-node/docker-compose.yml "
+            + "and run `sudo systemctl restart kafka-node`; \(Self.isUp)",
+          "do not replace any instance before that; afterwards, update DNS whenever you replace one",
         ]
       )
     } else if moved.count == 1, let new = first.new {
       reportSteps(
         "the addresses",
         .addressChanged,
-        "node \(first.id) would be at \(new), and the others look for it at \(first.old) until they have their new files",
+        "node \(first.id) would move to \(new), but the other nodes will use \(first.old) until they are updated",
         [
           "replace the instance of broker \(first.id)",
-          "give one of the others after the other its new files; writes may wait until it is back",
+          "deploy the new files to the other brokers, one at a time; writes may stall while each one restarts",
         ]
       )
     } else {
       diagnostics.error(
         .addressChanged,
-        "nodes \(listed(moved.map { String($0.id) })) would be at other addresses at once, and the nodes look for each other at "
-          + "the old ones until they have their new files",
+        "nodes \(listed(moved.map { String($0.id) })) would change address at the same time, "
+          + "but the other nodes use the old addresses until they are updated",
         at: nodesMark,
-        help: "change one `address`, take the steps that are given then, and go on with the next"
+        help: "change one `address`, render, and follow the steps that it prints; then repeat for the next"
       )
     }
   }
@@ -164,7 +172,7 @@ extension ChangeCheck {
       id,
       message,
       at: nodesMark,
-      help: "take these steps in this order, so that they find each other all the time",
+      help: "follow these steps in order so that the nodes can always reach each other",
       notes: notes(of: steps)
     )
   }

@@ -3,31 +3,33 @@ import Text
 import Catalog
 import Cluster
 
-/// What becomes of topics and writes when a broker's properties change.
+/// Checks how changed broker properties affect topics and writes.
 extension ChangeCheck {
   mutating func checkProperties(from first: NodeFacts, to next: NodeFacts) {
-    /// The values of a property that counts copies, where both are known.
-    func copies(_ property: String) -> (old: Int, new: Int)? {
+    /// The old and new values of a replica count, or nil if either is unknown.
+    func replicas(_ property: String) -> (old: Int, new: Int)? {
       guard let name = cluster.release.variable(ofBrokerProperty: property),
         let old = first.variable(name).flatMap({ Int($0.text) }),
         let new = next.variable(name).flatMap({ Int($0.text) })
       else { return nil }
       return (old, new)
     }
-    let made = copies("default.replication.factor")
-    if let made { checkLowered("default.replication.factor", made, "new topics would have") }
-    if let needed = copies("min.insync.replicas"), needed.old != needed.new {
-      checkRaised(needed, ofTopicsWith: made?.old ?? 1)
+    let factor = replicas("default.replication.factor")
+    if let factor { checkLowered("default.replication.factor", factor, "new topics would have") }
+    if let needed = replicas("min.insync.replicas"), needed.old != needed.new {
+      checkRaised(needed, ofTopicsWith: factor?.old ?? 1)
       checkLowered("min.insync.replicas", needed, "a write with acks=all would wait for")
-      if first.mode == .kraft && hasKafka(from: "4.1") { reportKept(needed) }
+      if first.mode == .kraft && hasKafka(from: "4.1") { reportStoredMinimum(needed) }
     }
     checkRetention(from: first, to: next)
     checkRacks(from: first, to: next)
     checkPropertyNames(from: first)
   }
 
-  /// Without KRaft a topic is made only where all brokers have a rack or none has
-  /// (`AdminUtils.assignReplicasToBrokers` of github.com/apache/kafka).
+  /// Warns when rack awareness is turned on or off.
+  ///
+  /// In ZooKeeper mode, topics can only be created if all brokers have a rack or none does
+  /// (`AdminUtils.assignReplicasToBrokers` in github.com/apache/kafka).
   private mutating func checkRacks(from first: NodeFacts, to next: NodeFacts) {
     let name = "KAFKA_BROKER_RACK"
     guard first.mode == .zookeeper, before.nodes.count > 1,
@@ -35,19 +37,19 @@ extension ChangeCheck {
     else { return }
     diagnostics.warning(
       .racksChanged,
-      "no topic can be made while some brokers have a zone and others none",
+      "topics can't be created while some brokers have a rack (`broker.rack`) and others don't",
       at: nodesMark,
-      help: "make no topics until every broker has its new files"
+      help: "do not create topics until every broker is updated"
     )
   }
 
-  private mutating func checkLowered(_ property: String, _ copies: (old: Int, new: Int), _ what: String) {
-    if copies.new >= copies.old { return }
+  private mutating func checkLowered(_ property: String, _ replicas: (old: Int, new: Int), _ what: String) {
+    if replicas.new >= replicas.old { return }
     diagnostics.warning(
       .replicationLowered,
-      "\(what) \(copies.new) \(copies.new == 1 ? "copy" : "copies"), and until now it is \(copies.old)",
+      "\(what) \(replicas.new) \(replicas.new == 1 ? "replica" : "replicas") instead of \(replicas.old)",
       at: propertyMark(property) ?? nodesMark,
-      help: "write `broker: {\(property): \(copies.old)}` to keep it"
+      help: "to keep the current value, set `broker: {\(property): \(replicas.old)}`"
     )
   }
 
@@ -56,42 +58,50 @@ extension ChangeCheck {
     return own >= first
   }
 
-  /// Topics keep the copies that they were made with.
-  private mutating func checkRaised(_ needed: (old: Int, new: Int), ofTopicsWith made: Int) {
-    if needed.new <= needed.old || needed.new < made { return }
-    // Later ones wait for no more copies than a topic has (`effectiveMinIsr` of kafka.cluster.Partition).
+  /// Checks a higher `min.insync.replicas` against existing topics, which keep their replication factor.
+  private mutating func checkRaised(_ needed: (old: Int, new: Int), ofTopicsWith factor: Int) {
+    if needed.new <= needed.old || needed.new < factor { return }
+    // From 3.7, Kafka caps the minimum at the topic's replica count (`effectiveMinIsr` in kafka.cluster.Partition).
     let isBounded = hasKafka(from: "3.7")
-    let copies = "a write with acks=all would wait for \(needed.new) copies, and topics made until now have \(made)"
+    let message = "a write with acks=all would need \(needed.new) in-sync replicas, but existing topics have \(factor)"
     let mark = propertyMark("min.insync.replicas") ?? nodesMark
     let help =
-      "write `broker: {min.insync.replicas: \(needed.old)}` until kafka-reassign-partitions has given them more copies"
-    if needed.new > made && !isBounded {
-      diagnostics.error(.minimumRaised, "\(copies): nothing could be written to them", at: mark, help: help)
-    } else if made > 1 {
-      diagnostics.warning(.minimumRaised, "\(copies): none could be away, also for a restart", at: mark, help: help)
+      "keep `broker: {min.insync.replicas: \(needed.old)}` until you have added replicas with kafka-reassign-partitions"
+    if needed.new > factor && !isBounded {
+      diagnostics.error(.minimumRaised, "\(message), so all such writes would fail", at: mark, help: help)
+    } else if factor > 1 {
+      diagnostics.warning(
+        .minimumRaised,
+        "\(message), so writes would fail whenever a broker is down or restarting",
+        at: mark,
+        help: help
+      )
     }
   }
 
-  /// New clusters have eligible leader replicas from Kafka 4.1 on, and an upgrade doesn't bring them: the controllers keep the
-  /// value that the cluster began with, and brokers go by that (Kafka's documentation, "Eligible Leader Replicas";
-  /// ActivationRecordsGenerator).
-  private mutating func reportKept(_ needed: (old: Int, new: Int)) {
+  /// Warns that the controllers may hold `min.insync.replicas` as a dynamic setting, which overrides the brokers'
+  /// files.
+  ///
+  /// That happens with eligible leader replicas, which are on for clusters created with Kafka 4.1 or later but not for
+  /// upgraded ones. Sources: the Kafka documentation, "Eligible Leader Replicas"; ActivationRecordsGenerator.
+  private mutating func reportStoredMinimum(_ needed: (old: Int, new: Int)) {
     let tool = "sudo kafka-node tool"
     let server = "--bootstrap-server \(cluster.bootstrapOfTools)"
     let step =
-      "if `\(tool) kafka-features \(server) describe` has `eligible.leader.replicas.version` at level 1: \(tool) kafka-configs "
-      + "\(server) --alter --entity-type brokers --entity-default --add-config min.insync.replicas=\(needed.new)"
+      "if `\(tool) kafka-features \(server) describe` shows `eligible.leader.replicas.version` at level 1, run: "
+      + "\(tool) kafka-configs \(server) --alter --entity-type brokers --entity-default --add-config "
+      + "min.insync.replicas=\(needed.new)"
     order.ends.append(step)
     diagnostics.warning(
       .minimumKept,
-      "a cluster that began with Kafka 4.1 or later keeps `min.insync.replicas` by itself, and would go on to wait for "
-        + "\(needed.old) \(needed.old == 1 ? "copy" : "copies"), whatever its nodes' files say",
+      "a cluster created with Kafka 4.1 or later stores `min.insync.replicas` in its metadata, so the value would stay "
+        + "at \(needed.old) regardless of the nodes' files",
       at: propertyMark("min.insync.replicas") ?? nodesMark,
-      help: "when every node has its new files, \(step)"
+      help: "update every node first; then, \(step)"
     )
   }
 
-  /// What was rendered once wrote a `_` of a property's name as if it were a dot.
+  /// Warns about properties with `_` in their name, which earlier versions of this program passed to Kafka as a dot.
   private mutating func checkPropertyNames(from first: NodeFacts) {
     for property in cluster.brokerProperties {
       let name = property.name.value
@@ -100,9 +110,9 @@ extension ChangeCheck {
       guard read != name, first.variable("KAFKA_" + old) != nil else { continue }
       diagnostics.warning(
         .propertyTakesEffect,
-        "Kafka has read `\(name)` as `\(read)` until now, and will read it by its own name",
+        "`\(name)` will now take effect; until now, Kafka received it under the wrong name `\(read)`",
         at: property.name.mark,
-        help: "see that clients are ready for it before the instances are replaced"
+        help: "make sure that clients are ready for the setting before you replace the instances"
       )
     }
   }

@@ -9,20 +9,20 @@ extension ChangeCheck {
     guard let (release, mark) = first.release else {
       diagnostics.warning(
         .unknownEarlierRelease,
-        "what is in \(before.folder) doesn't tell its release, so the way from there isn't checked",
+        "cannot determine the current release from \(before.folder), so the upgrade path is not checked",
         at: releaseMark,
-        help: "docs/upgrade.md has the steps between releases"
+        help: "follow the upgrade steps in docs/upgrade.md"
       )
       return
     }
     let target = cluster.release
-    let note = Diagnostic.Note("the nodes have it from here", at: mark)
+    let note = Diagnostic.Note("the current release is set here", at: mark)
     if let reason = reasonAgainstDowngrade(from: release, first) {
       diagnostics.error(
         .downgrade,
-        "release \(release.version) can't go back to \(target.version): \(reason)",
+        "cannot downgrade from release \(release.version) to \(target.version): \(reason)",
         at: releaseMark,
-        help: "stay at `release: \(release.version)`, or go to a later one",
+        help: "keep `release: \(release.version)`, or choose a later release",
         notes: [note]
       )
       return
@@ -32,23 +32,23 @@ extension ChangeCheck {
       if case .release(let stop)? = steps.first, stop.number != target.number {
         diagnostics.error(
           .releaseJump,
-          "release \(release.version) can't become \(target.version) in one step: \(UpgradeStop.reason)",
+          "cannot upgrade from release \(release.version) to \(target.version) in one step: \(UpgradeStop.reason)",
           at: releaseMark,
-          help: "write `release: \(stop.version)` first",
+          help: "upgrade to `release: \(stop.version)` first",
           notes: [note] + notes(of: texts(of: steps, from: release, first))
         )
         return
       }
       let texts = texts(of: steps, from: release, first)
       let first = texts.firstIndex { $0.begins(with: Self.setRelease) } ?? 0
-      // What the plan is of has the release already.
+      // The profile already has the new release, so the plan starts with replacing the instances.
       let replacing = texts[first].split(at: Self.rendering, maxSplits: 1).last.map(String.init) ?? texts[first]
       take([replacing] + texts[(first + 1)...], after: Array(texts[..<first]), for: "the release")
       diagnostics.warning(
         .releaseChange,
-        "\(before.folder) has release \(release.version), and this makes it \(target.version)",
+        "this upgrades \(before.folder) from release \(release.version) to \(target.version)",
         at: releaseMark,
-        help: "take these steps, one broker after the other; docs/upgrade.md has the commands",
+        help: "follow these steps, one broker at a time; see docs/upgrade.md for the commands",
         notes: [note] + notes(of: texts)
       )
     }
@@ -56,53 +56,59 @@ extension ChangeCheck {
     checkVariables(from: release)
   }
 
-  /// Why the release can't go back to the profile's, if that is an earlier one and it can't.
+  /// Why a downgrade to the profile's release is unsafe, or nil if it is safe or not a downgrade.
   ///
-  /// Brokers go back as long as all speak the older protocol. Servers of ZooKeeper aren't known to read what newer ones
-  /// wrote, and the metadata of KRaft may be of a newer version, which these files don't tell.
+  /// Brokers can be downgraded while they all use the older protocol. ZooKeeper isn't known to read data that a newer
+  /// version wrote. KRaft's metadata version may have been raised, which the rendered files don't show.
   private func reasonAgainstDowngrade(from release: Release, _ first: NodeFacts) -> String? {
     let target = cluster.release
     let isSameLine = target.line.major == release.line.major && target.line.minor == release.line.minor
     if release.number <= target.number || isSameLine { return nil }
-    if first.mode == .kraft { return "its metadata may be of a version that an earlier line can't read" }
-    if let spoken = first.protocolVersion(at: release), let known = KafkaVersion(target.kafkaVersion), known < spoken {
-      return "its brokers speak protocol \(spoken), and Kafka \(known) doesn't"
+    if first.mode == .kraft { return "the KRaft metadata may be in a format that the earlier release can't read" }
+    if let currentProtocol = first.protocolVersion(at: release), let known = KafkaVersion(target.kafkaVersion),
+      known < currentProtocol
+    {
+      return "the brokers use inter-broker protocol \(currentProtocol), which Kafka \(known) doesn't support"
     }
     return zooKeeperLine(target) == zooKeeperLine(release)
-      ? nil : "an earlier ZooKeeper isn't known to read the data of \(release.zooKeeperVersion ?? "this one")"
+      ? nil
+      : "an earlier ZooKeeper may be unable to read data written by \(release.zooKeeperVersion ?? "the current version")"
   }
 
   private func zooKeeperLine(_ release: Release) -> [Substring]? {
     release.zooKeeperVersion.map { Array($0.split(at: ".").prefix(2)) }
   }
 
-  /// The rule of each Kafka's upgrade notes: brokers keep the protocol of the release that they come from until all run
-  /// the new one, and never go back to an earlier protocol.
+  /// Enforces the rule in Kafka's upgrade notes on `inter.broker.protocol.version`.
+  ///
+  /// Brokers keep the old protocol until all of them run the new release, and the protocol is never lowered.
   private mutating func checkProtocol(from release: Release, _ first: NodeFacts, to next: NodeFacts) {
     guard first.mode == .zookeeper, before.nodes.count > 1, let known = KafkaVersion(release.kafkaVersion),
-      let spoken = first.protocolVersion(at: release), let new = next.protocolVersion(at: cluster.release)
+      let currentProtocol = first.protocolVersion(at: release), let new = next.protocolVersion(at: cluster.release)
     else { return }
     let mark = propertyMark("inter.broker.protocol.version") ?? releaseMark
     if known < new && release.number < cluster.release.number {
       diagnostics.error(
         .protocolVersion,
-        "brokers of \(cluster.release.version) would speak protocol \(new) to those of \(release.version), which know \(known)",
+        "upgraded brokers (\(cluster.release.version)) would use inter-broker protocol \(new), but brokers still on "
+          + "\(release.version) only support up to \(known)",
         at: mark,
-        help: "write `broker: {inter.broker.protocol.version: \(spoken)}` until every broker runs the new release"
+        help:
+          "set `broker: {inter.broker.protocol.version: \(currentProtocol)}` until every broker runs the new release"
       )
-    } else if new < spoken {
+    } else if new < currentProtocol {
       diagnostics.error(
         .protocolLowered,
-        "the brokers speak protocol \(spoken), and can't go back to \(new)",
+        "cannot lower the inter-broker protocol from \(currentProtocol) to \(new)",
         at: mark,
-        help: "write \(spoken), or a later version up to \(known)"
+        help: "set it to \(currentProtocol), or a later version up to \(known)"
       )
-    } else if spoken < new {
+    } else if currentProtocol < new {
       diagnostics.warning(
         .protocolRaised,
-        "the brokers speak protocol \(spoken), and this makes it \(new), after which they can't go back to an earlier release",
+        "this raises the inter-broker protocol from \(currentProtocol) to \(new), after which the brokers can't be downgraded",
         at: mark,
-        help: "see first that every broker runs release \(release.version)"
+        help: "first make sure that every broker runs release \(release.version)"
       )
     }
   }
@@ -118,27 +124,29 @@ extension ChangeCheck {
       else { continue }
       diagnostics.error(
         .upgradeVariable,
-        "service `\(service.name)` needs `\(variable.value)` for this step: \(variable.reason)",
+        "service `\(service.name)` needs `\(variable.value)` for this upgrade: \(variable.reason)",
         at: serviceMark(service),
         help:
-          "add `\(service.name): {environment: {\(variable.name): \"\(variable.value)\"}}` to `services`, and keep it until "
-          + "the nodes run \(variable.last.text) or later"
+          "add `\(service.name): {environment: {\(variable.name): \"\(variable.value)\"}}` to `services`, "
+          + "and keep it until the nodes run \(variable.last.text) or later"
       )
     }
   }
 
-  /// How the step begins that brings a release; what stands before it is to be done first.
+  /// The start of a step that sets a release.
+  ///
+  /// Earlier steps are preparations.
   private static let setRelease = "set `release:"
-  /// What stands between that and what comes when the files are there.
+  /// The text in such a step that separates editing the profile from deploying the result.
   private static let rendering = ", render, and "
 
-  /// What to do for each step.
+  /// The instructions for each step of an upgrade.
   private func texts(of steps: [UpgradeStep], from release: Release, _ first: NodeFacts) -> [String] {
     var texts: [String] = []
     var current = release
     var mode = first.mode
     let isRolled = before.nodes.count > 1
-    let spoken = first.protocolVersion(at: release)
+    let currentProtocol = first.protocolVersion(at: release)
     for (index, step) in steps.enumerated() {
       guard case .release(let next) = step else {
         texts.append(migration(at: current))
@@ -146,22 +154,27 @@ extension ChangeCheck {
         continue
       }
       let isLast = if case .release? = steps.dropFirst(index + 1).first { false } else { true }
-      let isNewKafka = KafkaVersion(next.kafkaVersion).map { kafka in spoken.map { $0 < kafka } ?? true } ?? true
+      let isNewKafka =
+        KafkaVersion(next.kafkaVersion).map { kafka in currentProtocol.map { $0 < kafka } ?? true } ?? true
       var additions = Service.upgradeVariables.filter {
         first.running.contains($0.service) && $0.variable.isNeeded(from: current, having: index > 0, to: next)
       }.map { "\($0.variable.name)=\($0.variable.value) for `\($0.service.name)`" }
       let isPinned = mode == .zookeeper && isRolled && isNewKafka
-      if isPinned, let spoken { additions.insert("`inter.broker.protocol.version: \(spoken)` for `broker`", at: 0) }
+      if isPinned, let currentProtocol {
+        additions.insert("`inter.broker.protocol.version: \(currentProtocol)` under `broker`", at: 0)
+      }
       texts += current.notes(to: next, running: first.running)
       texts.append(
         "\(Self.setRelease) \(next.version)`\(additions.isEmpty ? "" : " with \(listed(additions))"), render, and replace "
-          + (isRolled ? "the instances one after the other" : "the instance")
+          + (isRolled ? "the instances one at a time" : "the instance")
           + (current.owner == next.owner
-            ? "" : "; only a new one gives the data directories to \(next.owner.uid):\(next.owner.gid)")
+            ? ""
+            : "; a restart is not enough, because only a new instance changes the owner of the data directories to \(next.owner.uid):\(next.owner.gid)")
       )
       if isPinned && isLast {
         texts.append(
-          "remove `inter.broker.protocol.version`, render, and take the steps that this names; then there is no way back"
+          "remove `inter.broker.protocol.version`, render, and follow the steps that it prints; "
+            + "after this you can't downgrade"
         )
       } else if mode == .kraft && isLast && isNewKafka {
         texts.append(finish(next))
@@ -171,32 +184,35 @@ extension ChangeCheck {
     return texts
   }
 
-  /// The end of an upgrade in KRaft mode, by the option of Kafka's tool that leaves the list of voters as it is, unlike
-  /// `--release-version`.
+  /// The step that finalizes an upgrade in KRaft mode.
+  ///
+  /// It uses `--metadata` because `--release-version` would also change how the voters are configured.
   private func finish(_ release: Release) -> String {
     let features = release.features.map { " --feature \($0)" }.joined()
     return
-      "when every node runs it: sudo kafka-node tool kafka-features --bootstrap-server \(cluster.bootstrapOfTools) upgrade --metadata "
-      + "\(release.kafka)\(features); then there is no way back"
+      "once every node is upgraded, finalize the upgrade, which can't be undone: sudo kafka-node tool kafka-features "
+      + "--bootstrap-server \(cluster.bootstrapOfTools) upgrade --metadata \(release.kafka)\(features)"
   }
 
   private func migration(at release: Release) -> String {
     let line = "\(release.line.major).\(release.line.minor)"
     return
-      "migrate to KRaft by https://docs.confluent.io/platform/\(line)/installation/migrate-zk-kraft.html, which this program "
-      + "doesn't do for you; or make a new cluster and copy the topics"
+      "migrate to KRaft by hand (see https://docs.confluent.io/platform/\(line)/installation/migrate-zk-kraft.html), "
+      + "or create a new cluster and copy the topics to it"
   }
 
   // MARK: Mode
 
-  /// Brokers of the other mode begin with empty metadata, and the partitions on their disks belong to no topic then.
+  /// Rejects a switch between ZooKeeper and KRaft.
+  ///
+  /// The brokers would start with empty metadata, which orphans the partitions on their disks.
   mutating func reportMode(from first: NodeFacts, to next: NodeFacts) {
     let roles = first.variable("KAFKA_PROCESS_ROLES") ?? first.variable("KAFKA_ZOOKEEPER_CONNECT")
-    let note = Diagnostic.Note("the nodes have it from here", at: roles?.mark)
+    let note = Diagnostic.Note("the current mode is set here", at: roles?.mark)
     let message =
       first.mode == .kraft
-      ? "\(before.folder) keeps its metadata by KRaft, and ZooKeeper would begin with none"
-      : "\(before.folder) keeps its metadata in ZooKeeper, and KRaft's controllers would begin with none"
+      ? "switching \(before.folder) from KRaft to ZooKeeper would lose all cluster metadata"
+      : "switching \(before.folder) from ZooKeeper to KRaft without a migration would lose all cluster metadata"
     guard let release = first.release?.release,
       let steps = release.steps(in: first.mode, to: cluster.release, next.mode)
     else {
@@ -205,7 +221,7 @@ extension ChangeCheck {
         message,
         at: releaseMark,
         help: first.mode == .kraft
-          ? "there is no way back to ZooKeeper" : "docs/upgrade.md has the steps between the modes",
+          ? "stay on KRaft; Kafka can't migrate back to ZooKeeper" : "follow the migration steps in docs/upgrade.md",
         notes: [note]
       )
       return
@@ -217,8 +233,8 @@ extension ChangeCheck {
       at: releaseMark,
       help: stop.flatMap { stop in
         stop.number == cluster.release.number
-          ? nil : "write `release: \(stop.version)` first, with `zookeeper` among `services`"
-      } ?? "keep `zookeeper` among `services` until the migration is done",
+          ? nil : "upgrade to `release: \(stop.version)` first, and keep `zookeeper` in `services`"
+      } ?? "keep `zookeeper` in `services` until the migration is complete",
       notes: [note] + notes(of: texts(of: steps, from: release, first))
     )
   }

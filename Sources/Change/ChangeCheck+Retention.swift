@@ -3,26 +3,26 @@ import Cluster
 import Findings
 import Text
 
-/// What brokers would delete that they keep until now: by their new files they do so minutes after a restart.
+/// Warns about retention changes that delete existing records, which happens within minutes of a broker's restart.
 extension ChangeCheck {
-  /// Sources for the defaults and for which of several holds: Kafka's documentation, "Broker Configs".
+  /// The defaults and the order of precedence come from the Kafka documentation, "Broker Configs".
   mutating func checkRetention(from first: NodeFacts, to next: NodeFacts) {
     let (old, new) = (Retention(of: first, in: cluster.release), Retention(of: next, in: cluster.release))
-    // Where only the last record of each key is kept, neither bound counts.
+    // Neither limit applies to topics that are only compacted.
     let isBounded = old.policies.contains(Retention.byAge) && new.policies.contains(Retention.byAge)
     if isBounded, new.milliseconds < old.milliseconds {
       report(
         "log.retention.ms",
-        "what is older than \(Retention.text(new.milliseconds))",
-        "now it is kept \(Retention.text(old.milliseconds, forEver: "for ever", before: "for "))",
+        "records older than \(Retention.text(new.milliseconds))",
+        "records are currently kept \(Retention.text(old.milliseconds, forEver: "forever", before: "for "))",
         keeping: old.milliseconds == .max ? "-1" : "\(old.milliseconds)"
       )
     }
     if isBounded, new.bytes < old.bytes {
       report(
         "log.retention.bytes",
-        "what a partition has beyond \(new.bytes) bytes",
-        old.bytes == .max ? "now there is no such bound" : "now that is \(old.bytes)",
+        "the oldest records of any partition larger than \(new.bytes) bytes",
+        old.bytes == .max ? "there is currently no size limit" : "the current limit is \(old.bytes) bytes",
         keeping: old.bytes == .max ? "-1" : "\(old.bytes)"
       )
     }
@@ -30,15 +30,15 @@ extension ChangeCheck {
     if policies.contains(Retention.byAge) {
       report(
         "log.cleanup.policy",
-        "what is older than \(Retention.text(new.milliseconds, forEver: "its topic's own bound"))",
-        "now the last record of each key stays",
+        "records older than \(Retention.text(new.milliseconds, forEver: "the topic's retention time"))",
+        "the latest record for each key is currently kept",
         keeping: old.policies.joined(separator: ",")
       )
     } else if !policies.isEmpty {
       report(
         "log.cleanup.policy",
-        "all but the last record of each key",
-        "now they stay",
+        "all but the latest record for each key",
+        "topics are currently not compacted",
         keeping: old.policies.joined(separator: ",")
       )
     }
@@ -47,20 +47,20 @@ extension ChangeCheck {
   private mutating func report(_ property: String, _ what: String, _ now: String, keeping value: String) {
     diagnostics.warning(
       .retentionLowered,
-      "the brokers would delete \(what), in all topics without a setting of their own, and \(now)",
+      "the brokers would delete \(what), in every topic that doesn't override this setting; \(now)",
       at: cluster.brokerProperties.last { $0.name.value.begins(with: property.before(".ms")) }?.value.mark ?? nodesMark,
-      help: "write `broker: {\(property): \(value)}` to keep it; a topic can have its own by kafka-configs"
+      help: "to keep those records, set `broker: {\(property): \(value)}`, or override it per topic with kafka-configs"
     )
   }
 }
 
-/// What a broker keeps of topics without settings of their own.
+/// A broker's default retention, for topics that don't override it.
 private struct Retention {
-  /// For how long; the most that there is stands for ever.
+  /// `Int.max` means forever.
   let milliseconds: Int
-  /// How much of a partition.
+  /// Per partition; `Int.max` means unlimited.
   let bytes: Int
-  /// What becomes of the rest.
+  /// The values of `log.cleanup.policy`.
   let policies: [String]
 
   init(of node: NodeFacts, in release: Release) {
@@ -80,13 +80,13 @@ private struct Retention {
     policies = (value("log.cleanup.policy") ?? Self.byAge).split(at: ",").map { $0.putting("", for: " ") }
   }
 
-  /// The policy that deletes what is too old or too much; the other keeps the last record of each key.
+  /// The cleanup policy that enforces the time and size limits, as opposed to `compact`.
   static let byAge = "delete"
 
   private static let minute = 60_000
   private static let hour = 3_600_000
 
-  /// A time as a sentence has it, in the largest unit that it is a whole number of.
+  /// Formats a duration in the largest unit that divides it evenly.
   static func text(_ milliseconds: Int, forEver: String = "", before: String = "") -> String {
     if milliseconds == .max { return forEver }
     let units = [(hour, "hour"), (minute, "minute"), (1_000, "second"), (1, "millisecond")]

@@ -4,44 +4,48 @@ import Catalog
 import Cluster
 import Services
 
-/// A cluster in plain text becomes a secured one, or the other way round.
+/// Checks changes between a plaintext and a secured cluster, in either direction.
 extension ChangeCheck {
-  /// Each broker meets the others at the listener that its own file names; with half of them changed there must be no two halves.
+  /// Checks that updated and not yet updated brokers can still connect to each other.
   ///
-  /// Seen with three nodes of 5.3.1, 7.9.0 and 8.3.0, and a producer that went on all the time.
+  /// Each broker connects through the inter-broker listener in its own file, so a rollout could split the cluster.
+  /// Tested with three nodes on 5.3.1, 7.9.0 and 8.3.0, with a producer running throughout.
   mutating func checkSecurity(from first: NodeFacts, to next: NodeFacts) {
-    guard let old = first.listenerAmongBrokers, let new = next.listenerAmongBrokers else { return }
+    guard let old = first.interBrokerListener, let new = next.interBrokerListener else { return }
     let mark = cluster.security?.mark ?? cluster.listeners.first?.securityProtocol.mark ?? cluster.mark
-    let isMet = meets(first.listeners[new.name], new) && meets(next.listeners[old.name], old)
-    if before.nodes.count > 1 && !isMet {
+    let areCompatible = isCompatible(first.listeners[new.name], new) && isCompatible(next.listeners[old.name], old)
+    if before.nodes.count > 1 && !areCompatible {
       let hasBoth = first.protocols.values.contains(SecurityProtocol.ssl.rawValue)
       let isSecuredNow = cluster.isSecured && old.text == SecurityProtocol.plaintext.rawValue
       let (here, there) =
         old.name == new.name && old.text == new.text ? ("port \(new.port)", "port \(old.port)") : (new.text, old.text)
       diagnostics.error(
         .splitBrokers,
-        "the brokers would meet at listener `\(new.name)` (\(here)), and do at `\(old.name)` (\(there)): changed one after the "
-          + "other they lose each other",
+        "the inter-broker listener would change from `\(old.name)` (\(there)) to `\(new.name)` (\(here)), so brokers "
+          + "would lose contact with each other during a rolling change",
         at: mark,
         help: old.text == new.text
-          ? byAnotherListener(from: old, to: new)
+          ? listenerChangeHelp(from: old, to: new)
           : isSecuredNow
-            ? "write `plaintext: \((hasBoth ? PlaintextUse.clients : .everybody).rawValue)` under `security` first, and take these "
-              + "steps; docs/secure.md has them, and how it goes all at once"
+            ? "set `plaintext: \((hasBoth ? PlaintextUse.clients : .everybody).rawValue)` under `security` first, and "
+              + "follow these steps; see docs/secure.md for details, or to switch all nodes at once"
             : first.protocols.values.contains(SecurityProtocol.plaintext.rawValue)
-              ? "write `security: {plaintext: \(PlaintextUse.everybody.rawValue)}` first, and give every broker its new files"
+              ? "set `security: {plaintext: \(PlaintextUse.everybody.rawValue)}` first, and \(Self.newFiles)"
               : first.isSecured
-                ? "write `security: {plaintext: \(PlaintextUse.clients.rawValue)}` first, and give every broker its new files"
+                ? "set `security: {plaintext: \(PlaintextUse.clients.rawValue)}` first, and \(Self.newFiles)"
                 : allAtOnce,
-        notes: [Diagnostic.Note("it is set here", at: old.mark)] + (isSecuredNow ? notes(of: stepsToSecurity) : [])
+        notes: [Diagnostic.Note("the current listener is set here", at: old.mark)]
+          + (isSecuredNow ? notes(of: securingStages) : [])
       )
       return
     }
     if !first.isSecured, cluster.sharesAuthority {
-      order.preparations.append("make the cluster's authority, as \(before.folder)/README.md says")
+      order.preparations.append(
+        "create the cluster's certificate authority (CA), as described in \(before.folder)/README.md"
+      )
     }
     if first.isSecured && !cluster.isSecured && !first.protocols.values.contains(SecurityProtocol.plaintext.rawValue) {
-      warnAboutStrangers(at: mark)
+      warnAboutRemovedSecurity(at: mark)
     }
     checkMechanism(from: first, to: next, at: mark)
     checkClientPorts(from: first, to: next)
@@ -50,59 +54,65 @@ extension ChangeCheck {
     let hasCertificates = cluster.security?.mechanism == .certificates
     diagnostics.warning(
       .clientsNeedPasswords,
-      "clients without a user and its \(hasCertificates ? "certificate" : "password") can't connect any more",
+      "clients without a user name and \(hasCertificates ? "certificate" : "password") will no longer be able to "
+        + "connect",
       at: mark,
-      help: "the cluster's README says how they get both; give them these "
-        + (before.nodes.count > 1 ? "before any node has its new files" : "when the node has its new files")
+      help: "give every client its credentials (see the cluster's README) "
+        + (before.nodes.count > 1 ? "before you update any node" : "once the node is updated")
     )
     if cluster.mode == .zookeeper, first.protocols.values.contains(SecurityProtocol.plaintext.rawValue) {
-      take([replacing, closeZooKeeper], for: Self.security)
+      take([replacing, addZooKeeperACLs], for: Self.security)
     }
   }
 
-  /// A single node goes back to plain text in one step.
-  private mutating func warnAboutStrangers(at mark: SourceMark?) {
+  /// Warns about removing security, which a single node can do in one step.
+  private mutating func warnAboutRemovedSecurity(at mark: SourceMark?) {
     let ports = cluster.openings.map { "\($0.port)" }
     diagnostics.warning(
       .plaintextOpen,
-      "the cluster is secured, and wouldn't be: whoever reaches port \(listed(ports, "or")) may do everything in it, in plain text",
+      "this removes the cluster's security: anyone who can reach port \(listed(ports, "or")) would have full access, "
+        + "unencrypted",
       at: mark,
-      help: "keep `security`"
+      help: "keep `security` in the profile"
     )
   }
 
-  /// Whether others meet at a listener as they did: the security group that is made has the ports of one state.
-  private func meets(_ other: NodeFacts.Listener?, _ listener: NodeFacts.Listener) -> Bool {
+  /// Whether two versions of a listener are compatible.
+  ///
+  /// The port must match only with a generated security group, which allows either the old or the new ports but not
+  /// both.
+  private func isCompatible(_ other: NodeFacts.Listener?, _ listener: NodeFacts.Listener) -> Bool {
     other?.text == listener.text && (other?.port == listener.port || !cluster.makesSecurityGroup)
   }
 
-  /// The way on which every two brokers always have a listener in common.
-  private func byAnotherListener(from old: NodeFacts.Listener, to new: NodeFacts.Listener) -> String {
+  /// Instructions for changing the inter-broker listener so that any two brokers always share one.
+  private func listenerChangeHelp(from old: NodeFacts.Listener, to new: NodeFacts.Listener) -> String {
     let what =
       old.name == new.name
-      ? "a listener with port \(new.port) and another name" : "`\(new.name)`, with a port of its own,"
-    return "write \(what) behind the other listeners first, and \(Self.newFiles); then put it first, and do so again; "
-      + "remove `\(old.name)` only then"
+      ? "a listener with a new name and port \(new.port)" : "`\(new.name)`, on a separate port,"
+    return "first add \(what) at the end of `listeners`, and \(Self.newFiles); "
+      + "then move it to the top and deploy again; only then remove `\(old.name)`"
   }
 
-  /// Clients have a port in their own settings, and a broker listens at the one of its own file.
+  /// Warns about removed ports, which clients may still have in their configuration.
   private mutating func checkClientPorts(from first: NodeFacts, to next: NodeFacts) {
     let open = next.listeners.values.map(\.port)
     let gone = first.listeners.values.filter { listener in
       !open.contains(listener.port) && first.publishes(Int(listener.port) ?? 0)
-        // Those are told that they need a user.
+        // `checkSecurity` warns separately that plaintext clients need credentials.
         && !(cluster.isSecured && listener.text == SecurityProtocol.plaintext.rawValue)
     }.map(\.port).sorted()
     if gone.isEmpty { return }
     diagnostics.warning(
       .clientPortGone,
-      "clients at port \(listed(gone)) can't connect any more",
+      "clients that use port \(listed(gone)) will no longer be able to connect",
       at: cluster.listeners.first?.port.mark ?? cluster.mark,
-      help: "write the new listener beside the old one first, and remove that one when every client has the new port"
+      help: "add the new listener alongside the old one first, "
+        + "and remove the old one once every client uses the new port"
     )
   }
 
-  /// Clients log in by the mechanism in their own settings.
+  /// Warns about removed SASL mechanisms, which clients may still have in their configuration.
   private mutating func checkMechanism(from first: NodeFacts, to next: NodeFacts, at mark: SourceMark?) {
     let name = "KAFKA_SASL_ENABLED_MECHANISMS"
     let new = next.variable(name)?.text.split(at: ",") ?? []
@@ -110,38 +120,39 @@ extension ChangeCheck {
     if gone.isEmpty || new.isEmpty { return }
     diagnostics.warning(
       .clientsNeedPasswords,
-      "clients that log in by \(listed(gone.map(String.init))) can't connect any more",
+      "clients that authenticate with \(listed(gone.map(String.init))) will no longer be able to connect",
       at: mark,
-      help: "the cluster's README has their new settings; give them these when the nodes have their new files"
+      help: "once the nodes are updated, give the clients the new settings from the cluster's README"
     )
   }
 
-  /// What brokers keep to themselves in ZooKeeper, only those that log in can change; any other stops with `NoAuth`.
+  /// Checks brokers that would stop authenticating to ZooKeeper, and returns whether they can still use it.
   ///
-  /// Seen with Kafka 2.3.1 and 3.9.2, and that the way back goes by what `openZooKeeper` does.
-  /// - Returns: whether the brokers get on with ZooKeeper.
-  mutating func keepsLogin(from first: NodeFacts) -> Bool {
+  /// Only authenticated brokers can change znodes that are protected by ACLs; the others exit with `NoAuth`. Tested
+  /// with Kafka 2.3.1 and 3.9.2, as were the steps in `removeZooKeeperACLs` that remove the ACLs.
+  mutating func checkZooKeeperAuthentication(from first: NodeFacts) -> Bool {
     let logsIn = cluster.isSecured && cluster.security?.plaintext != .everybody
     let options = first.variable("KAFKA_OPTS")?.text ?? ""
     if logsIn || !options.includes(Certificate.loginOption) || options.includes("zookeeper.sasl.client=false") {
       return true
     }
     if first.variable("KAFKA_ZOOKEEPER_SET_ACL")?.text != "true" {
-      take([replacing], after: openZooKeeper, for: Self.security)
+      take([replacing], after: removeZooKeeperACLs, for: Self.security)
       return true
     }
     diagnostics.error(
       .zooKeeperLogin,
-      "the brokers would no longer log in to ZooKeeper, where only those that do may write: none would start",
+      "the brokers would fail to start, because they would no longer authenticate to ZooKeeper "
+        + "and its ACLs require that",
       at: cluster.security?.mark ?? cluster.mark,
       help:
-        "keep the cluster secured; or write `security: {plaintext: clients}` first, and give every broker its new files: the next "
-        + "render says how ZooKeeper is opened"
+        "keep the cluster secured, or first set `security: {plaintext: clients}` and \(Self.newFiles); the next render "
+        + "then explains how to remove the ZooKeeper ACLs"
     )
     return false
   }
 
-  /// Another authority is another cluster to whoever trusts the old one.
+  /// Warns if the CA moves, because nodes and clients that trust the old CA reject a different one.
   mutating func checkAuthority() {
     guard let old = before.authority, let security = cluster.security else { return }
     let new = AuthorityPlace(security)
@@ -156,7 +167,9 @@ extension ChangeCheck {
       case .file(let path): "\(shell) sudo cat \(path)"
       case .volume: "\(shell) sudo cat \(own)"
       }
-    func file(_ path: String) -> String { "(umask 077; cat > authority.pem), which every instance needs as \(path)" }
+    func file(_ path: String) -> String {
+      "(umask 077; cat > authority.pem), then install that file on every instance as \(path)"
+    }
     let target =
       switch new {
       case .parameter(let name):
@@ -167,110 +180,117 @@ extension ChangeCheck {
       }
     diagnostics.warning(
       .splitBrokers,
-      "the cluster's authority would be taken from another place: unless it is the same, changed and unchanged nodes don't trust each "
-        + "other, and the users' passwords change",
+      "the cluster's CA would be read from a new location; unless it holds the same CA, updated and old nodes will not "
+        + "trust each other and the users' passwords will change",
       at: security.mark,
       help:
-        "copy it before any node has its new files: \(source) | \(target). For another authority see \"Another authority\" in "
-        + "docs/secure.md"
+        "copy the CA before you update any node: \(source) | \(target). To switch to a different CA, see "
+        + "\"Rotate the CA\" in docs/secure.md"
     )
   }
 
-  /// A parameter stays encrypted with the key that it was made with, whatever the nodes' role may use.
+  /// Warns if the KMS key changes, because an existing parameter stays encrypted with the old key.
   private mutating func checkKey(_ security: Security) {
     guard let parameter = security.parameter, let old = before.kmsKey, old != security.kmsKey ?? "" else { return }
     let region = cluster.region.map { " --region \($0)" } ?? ""
     let step =
-      "encrypt the authority with the new key: aws ssm get-parameter --with-decryption --name \(parameter)\(region) --query Parameter.Value "
-      + "--output text | aws ssm put-parameter --overwrite --name \(parameter)\(region) --type SecureString --key-id "
-      + "\(cluster.authorityKey ?? "alias/aws/ssm") --value file:///dev/stdin"
+      "re-encrypt the CA with the new key: aws ssm get-parameter --with-decryption --name \(parameter)\(region) "
+      + "--query Parameter.Value --output text | aws ssm put-parameter --overwrite --name \(parameter)\(region) "
+      + "--type SecureString --key-id \(cluster.authorityKey ?? "alias/aws/ssm") --value file:///dev/stdin"
     order.preparations.append(step)
     diagnostics.warning(
       .keyChanged,
-      "the cluster's authority is still encrypted with the KMS key that the profile had before",
+      "the cluster's CA is still encrypted with the previous KMS key",
       at: security.mark,
-      help: "keep that key until you have done this: \(step)"
+      help: "keep the previous key until you \(step)"
     )
   }
 
-  /// Neither a server nor a broker talks both ways: the images have no variable for `portUnification` (ZooKeeper
-  /// administrator's guide, "Upgrading existing non-TLS cluster").
+  /// Rejects a rolling change of ZooKeeper TLS, because no server or broker can use both TLS and plaintext.
+  ///
+  /// The images have no variable for `portUnification` (ZooKeeper Administrator's Guide, "Upgrading existing non-TLS
+  /// cluster").
   mutating func checkZooKeeperTLS(from first: NodeFacts) {
     let hadTLS = first.variable("KAFKA_ZOOKEEPER_SSL_CLIENT_ENABLE")?.text == "true"
     if before.nodes.count < 2 || hadTLS == cluster.hasZooKeeperTLS { return }
     diagnostics.error(
       .splitEnsemble,
       hadTLS
-        ? "ZooKeeper would talk in plain text, and does by TLS: nodes changed one after the other lose each other"
-        : "ZooKeeper would talk by TLS, and does in plain text: nodes changed one after the other lose each other",
+        ? "ZooKeeper would switch from TLS to plaintext, "
+          + "so nodes would lose contact with each other during a rolling change"
+        : "ZooKeeper would switch from plaintext to TLS, "
+          + "so nodes would lose contact with each other during a rolling change",
       at: cluster.security?.hasZooKeeperTLS.mark ?? cluster.security?.mark ?? cluster.mark,
-      help: "\(hadTLS ? "write `zookeeper: tls` under `security`" : "remove `zookeeper`"), or \(allAtOnce)"
+      help: "\(hadTLS ? "set `zookeeper: tls` under `security`" : "remove `zookeeper` from `security`"), "
+        + "or \(allAtOnce)"
     )
   }
 
-  /// The way on which no node meets one that talks otherwise.
+  /// Instructions for a change with downtime, in which old and new nodes never run together.
   var allAtOnce: String {
-    "change all at once: stop every node with `sudo kafka-node stop`, move \(before.folder) away, render, and "
-      + "give each node its new files; docs/secure.md has the steps"
+    "change all nodes at once: run `sudo kafka-node stop` on every node, move \(before.folder) aside, render, and "
+      + "deploy the new files to every node (see \"All at once\" in docs/secure.md)"
   }
 
-  private static let newFiles = "give every broker its new files"
-  private static let security = "who may come in"
-  private var replacing: String { "replace the instances one after the other: `\(before.script) roll`" }
+  private static let newFiles = "deploy that to every broker"
+  private static let security = "the security settings"
+  private var replacing: String { "replace the instances one at a time with `\(before.script) roll`" }
 
-  /// The way on which brokers and clients always have a listener in common.
-  private var stepsToSecurity: [String] {
+  /// The stages that secure a cluster while brokers and clients always share a listener.
+  private var securingStages: [String] {
     [
-      "`security: {plaintext: everybody}`: render, make the authority as the cluster's README says, and open the new ports to the "
-        + "nodes and clients; then \(Self.newFiles), one after the other. Each has the secured listeners beside the old ones",
-      "`security: {plaintext: clients}`: render, and \(Self.newFiles), one after the other. They use TLS among themselves, and "
-        + "the users are there",
-      "give every client its user, its password and the new port",
-      "`security: {}`: render, and \(Self.newFiles), one after the other. The old listeners are gone",
-    ] + (cluster.mode == .zookeeper ? [closeZooKeeper] : [])
+      "set `security: {plaintext: everybody}`, render, create the CA as described in the cluster's README, and open "
+        + "the new ports to nodes and clients. Then update the brokers one at a time, which adds the secured listeners",
+      "set `security: {plaintext: clients}`, render, "
+        + "and update the brokers one at a time. They now use TLS with each other, and the users exist",
+      "configure every client with its user name, its password and the new port",
+      "set `security: {}`, render, and update the brokers one at a time, which removes the plaintext listeners",
+    ] + (cluster.mode == .zookeeper ? [addZooKeeperACLs] : [])
   }
 
-  /// What brokers wrote before they kept it to themselves stays open otherwise (Kafka's documentation, "Migrating clusters").
-  private var closeZooKeeper: String {
-    "on a node with ZooKeeper, close what was written there before: \(migration("secure", cluster.plainZooKeeperPort))"
+  /// The step that adds ACLs to existing znodes, which would otherwise stay open (the Kafka documentation, "Migrating
+  /// clusters").
+  private var addZooKeeperACLs: String {
+    "on a ZooKeeper node, add ACLs to the existing znodes: \(migration("secure", cluster.plainZooKeeperPort))"
   }
 
-  /// The other way round, with the root, which the boot closes.
-  private var openZooKeeper: [String] {
+  /// The steps that remove those ACLs, including the one that a boot step sets on the root znode.
+  private var removeZooKeeperACLs: [String] {
     let hadTLS = before.nodes.contains { $0.variable("KAFKA_ZOOKEEPER_SSL_CLIENT_ENABLE") != nil }
     let port = cluster.plainZooKeeperPort(hasTLS: hadTLS)
     return [
-      "if the brokers ever had it to themselves, open ZooKeeper on a node that has a server: \(migration("unsecure", port))",
-      "there too: echo 'setAcl / world:anyone:cdrwa' | \(Self.loggedIn) zookeeper-shell \(Service.zookeeper.name):\(port)",
+      "if the brokers have ever set ZooKeeper ACLs, remove them by running this on a ZooKeeper node: "
+        + "\(migration("unsecure", port))",
+      "on the same node, also run: echo 'setAcl / world:anyone:cdrwa' | \(Self.authenticatedTool) zookeeper-shell "
+        + "\(Service.zookeeper.name):\(port)",
     ]
   }
 
-  private static let loggedIn = "sudo kafka-node tool env KAFKA_OPTS=\(Certificate.loginOption)"
+  private static let authenticatedTool = "sudo kafka-node tool env KAFKA_OPTS=\(Certificate.loginOption)"
 
   private func migration(_ acl: String, _ port: Int) -> String {
-    "\(Self.loggedIn) zookeeper-security-migration --zookeeper.acl=\(acl) --zookeeper.connect=\(Service.zookeeper.name):\(port)"
+    "\(Self.authenticatedTool) zookeeper-security-migration --zookeeper.acl=\(acl) --zookeeper.connect=\(Service.zookeeper.name):\(port)"
   }
 }
 
 extension NodeFacts {
-  /// How each listener of its broker talks, by name.
+  /// The security protocol of each of the broker's listeners, by listener name.
   fileprivate var protocols: [String: String] {
     let items = variable("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP")?.text.split(at: ",") ?? []
     let pairs = items.map { $0.split(at: ":") }.filter { $0.count == 2 }
     return Dictionary(pairs.map { (String($0[0]), String($0[1])) }) { first, _ in first }
   }
 
-  /// A listener of its broker.
   fileprivate struct Listener {
     let name: String
-    /// How it talks.
+    /// The security protocol.
     let text: String
     let port: String
-    /// The place that says how it talks.
+    /// Where the security protocol is set.
     let mark: SourceMark?
   }
 
-  /// The listeners of its broker, by name.
+  /// The broker's listeners, by name.
   fileprivate var listeners: [String: Listener] {
     let mark = variable("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP")?.mark
     let addresses = variable("KAFKA_ADVERTISED_LISTENERS")?.text.split(at: ",") ?? []
@@ -284,9 +304,8 @@ extension NodeFacts {
     )
   }
 
-  /// The listener at which its broker meets others.
-  fileprivate var listenerAmongBrokers: Listener? {
-    // Kafka's own choice is the listener of this name.
+  fileprivate var interBrokerListener: Listener? {
+    // Kafka's default is the listener named PLAINTEXT.
     listeners[variable("KAFKA_INTER_BROKER_LISTENER_NAME")?.text ?? "PLAINTEXT"]
   }
 }

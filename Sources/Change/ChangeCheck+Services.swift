@@ -4,34 +4,36 @@ import Catalog
 import Cluster
 import Services
 
-/// Services that go from the nodes without anybody having asked for it.
+/// Warns about services that would be removed from the nodes, perhaps unintentionally.
 extension ChangeCheck {
-  /// A service that only another compose file has goes with it, and one that ran by default when `services` names others.
+  /// A service disappears if its upstream file is no longer given, or if it ran by default and `services` now omits it.
   mutating func checkServices() {
     let names = Set(pairs.flatMap { before, after in before.serviceNames.filter { !after.serviceNames.contains($0) } })
     let gone = names.filter { cluster.placement(ofName: $0) == nil && Service.named($0)?.makesBroker != true }.sorted()
     let known = gone.filter { Service.named($0) != nil }
     let missing = known.filter { Service.named($0).flatMap(cluster.release.facts) == nil }
     let watching = gone.filter { name in Service.monitoring.contains { $0.name.isSame(as: name) } }
-    report(watching) { "if \($0) should go on, write `metrics: {}`" }
+    report(watching) { "to keep \($0), add `metrics: {}` to the profile" }
     report(gone.filter { !known.contains($0) && !watching.contains($0) }) {
-      "if \($0) came from a compose file of yours, give that again: `--upstream FILE`"
+      "if you defined \($0) in your own compose file, pass that file again with `--upstream FILE`"
     }
     let version = cluster.release.version
-    report(missing) { _ in "release \(version) has no such thing" }
+    report(missing) { "to keep \($0), stay on the current release; release \(version) doesn't include \($0)" }
     report(known.filter { !missing.contains($0) }) {
-      "if \($0) should go on, `services` has to have \($0 == "it" ? "it" : "them") too, beside all others that should run"
+      "to keep \($0), list \($0) under `services`, along with every other service that should run"
     }
   }
 
-  /// Reports services that would be gone, with what to do about them, of which it is told whether they are one or several.
+  /// Reports removed services.
+  ///
+  /// `help` receives the pronoun for them: "it" or "them".
   private mutating func report(_ gone: [String], _ help: (String) -> String) {
     if gone.isEmpty { return }
     diagnostics.warning(
       .serviceGone,
-      "\(gone.count == 1 ? "service" : "services") \(listed(gone.map { "`\($0)`" })) would be gone from the nodes",
+      "\(gone.count == 1 ? "service" : "services") \(listed(gone.map { "`\($0)`" })) would be removed from the nodes",
       at: nodesMark,
-      help: help(gone.count == 1 ? "it" : "they")
+      help: help(gone.count == 1 ? "it" : "them")
     )
   }
 }

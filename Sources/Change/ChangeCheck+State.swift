@@ -4,12 +4,12 @@ import Cluster
 import Services
 
 extension ChangeCheck {
-  /// The first node that has a service before and after.
+  /// The first node that runs the service both before and after the change.
   private func pair(with service: Service) -> (before: NodeFacts, after: NodeFacts)? {
     pairs.first { $0.before.running.contains(service) && $0.after.running.contains(service) }
   }
 
-  /// A service that looks for its own under other names has lost it.
+  /// Rejects renaming the topics or ids under which a service stores its state, because it would lose that state.
   mutating func checkStates() {
     for service in Service.all {
       guard let state = service.state, let (old, new) = pair(with: service) else { continue }
@@ -29,12 +29,12 @@ extension ChangeCheck {
         state.loss,
         at: serviceMark(service),
         help: "add `\(service.name): {environment: {\(lines)}}` to `services`",
-        notes: changed[0].mark.map { [Diagnostic.Note("the names are set here", at: $0)] } ?? []
+        notes: changed[0].mark.map { [Diagnostic.Note("the current names are set here", at: $0)] } ?? []
       )
     }
   }
 
-  /// Another image may lack what people have added to the one before.
+  /// Warns when a service's image changes, because the new image may lack plug-ins that were added to the old one.
   mutating func checkPlugins() {
     for service in Service.all {
       guard let plugins = service.state?.plugins, let (old, new) = pair(with: service),
@@ -45,10 +45,10 @@ extension ChangeCheck {
       let folder = placed?.facts.volumes.first.map { "\(cluster.data.mount.value)/\($0.directory)" }
       diagnostics.warning(
         plugins.finding,
-        "\(service.title) would run `\(next)` instead of `\(image)`, which may have \(plugins.noun) that the other hasn't",
+        "\(service.title) would switch from image `\(image)` to `\(next)`, which may not have the same \(plugins.noun)",
         at: placed?.image.mark ?? serviceMark(service),
-        help: "write `\(service.name): {image: '\(image)'}` to keep it"
-          + (folder.map { ", or put the \(plugins.noun) into \($0)" } ?? "")
+        help: "set `\(service.name): {image: '\(image)'}` to keep the current image"
+          + (folder.map { ", or put the \(plugins.noun) in \($0)" } ?? "")
       )
     }
   }

@@ -4,26 +4,25 @@ import Catalog
 package import Cluster
 import Services
 
-/// Sets what a profile makes of a cluster against what the cluster is: what lies between two releases, and what would
-/// destroy it.
+/// Compares a profile with the deployed cluster, and reports destructive changes and the steps that others need.
 package struct ChangeCheck: Examination {
   let before: Deployment
   let cluster: Cluster
-  /// What was found.
+  /// The errors and warnings so far.
   package var diagnostics = Diagnostics()
   let after: [NodeFacts]
-  /// What to do beside what each node needs.
+  /// The steps that the change needs in addition to updating each node.
   var order = ChangeOrder()
-  /// What has steps of its own.
+  /// The subjects of the changes that need their own sequence of steps.
   private var ordered: [String] = []
 
-  /// Reports what a change from one state to the other does.
+  /// Reports the effects of a change on a running cluster.
   /// - Parameters:
-  ///   - before: what is deployed.
-  ///   - after: the nodes that the profile makes.
-  ///   - cluster: the cluster that the profile makes.
-  ///   - diagnostics: where to report.
-  /// - Returns: what to do beside what each node needs.
+  ///   - before: the deployed cluster.
+  ///   - after: the nodes that the profile describes.
+  ///   - cluster: the cluster that the profile describes.
+  ///   - diagnostics: collects the errors and warnings.
+  /// - Returns: the steps that the change needs in addition to updating each node.
   @discardableResult
   package static func check(
     from before: Deployment,
@@ -35,10 +34,11 @@ package struct ChangeCheck: Examination {
     for id in lost {
       diagnostics.error(
         .missingEarlierOutput,
-        "\(before.folder)/broker-\(id)/docker-compose.yml is missing, and it says what runs on node \(id)",
+        "\(before.folder)/broker-\(id)/docker-compose.yml is missing, so the current state of node \(id) is unknown",
         at: nil,
         help:
-          "put back the last version, by `git checkout HEAD -- \(before.folder)` or from a backup; to begin a new cluster, move \(before.folder) away"
+          "restore it with `git checkout HEAD -- \(before.folder)` or from a backup; to start a new cluster instead, "
+          + "move \(before.folder) aside"
       )
     }
     guard lost.isEmpty, let first = before.nodes.first, let next = after.first else { return ChangeOrder() }
@@ -47,7 +47,9 @@ package struct ChangeCheck: Examination {
     return check.order
   }
 
-  /// Keeps the steps of a change that can't be brought node by node, which bring their new files to some brokers or to all.
+  /// Records the steps of a change that an ordinary rolling update can't apply.
+  ///
+  /// The steps deploy the new files to `brokers`, or to all brokers if that is nil.
   mutating func take(
     _ steps: [String],
     after preparations: [String] = [],
@@ -60,14 +62,14 @@ package struct ChangeCheck: Examination {
     order.steps += steps
   }
 
-  /// A render brings all changes at once, and no order then keeps to that of each.
-  private mutating func checkOrders() {
+  /// Rejects combining changes that each need their own steps, because one render deploys all of them together.
+  private mutating func checkCombinedChanges() {
     if ordered.count < 2 { return }
     diagnostics.error(
       .severalOrders,
-      "\(listed(ordered)) would change at once, and each takes steps of its own",
+      "\(listed(ordered)) can't change at the same time, because each change needs its own rollout",
       at: nodesMark,
-      help: "make one of these changes, take its steps, and go on with the next"
+      help: "make one change, complete its steps, and then make the next"
     )
   }
 
@@ -76,18 +78,19 @@ package struct ChangeCheck: Examination {
     {
       diagnostics.error(
         .removedNode,
-        "node \(controller.id) of \(before.folder) is missing, and it is a controller, whose list can't be changed this way",
+        "cannot remove node \(controller.id) from \(before.folder): it is a controller, "
+          + "and the controller quorum is fixed",
         at: nodesMark,
-        help: "keep the node; its partitions can go to other brokers with kafka-reassign-partitions"
+        help: "keep the node; to empty it, move its partitions to other brokers with kafka-reassign-partitions"
       )
       return
     }
     if let id = missing {
       diagnostics.error(
         .missingEarlierOutput,
-        "\(before.folder) has no files of broker \(id), and those of the others say that it runs",
+        "\(before.folder) has no files for broker \(id), but the other brokers' files refer to it",
         at: nodesMark,
-        help: "put back what was rendered last; whoever begins anew moves \(before.folder) away"
+        help: "restore the files from the last render; to start a new cluster instead, move \(before.folder) aside"
       )
       return
     }
@@ -100,7 +103,7 @@ package struct ChangeCheck: Examination {
       checkQuorum(from: first, to: next)
       checkVolumes()
       checkAuthority()
-      if next.mode == .kraft || keepsLogin(from: first) {
+      if next.mode == .kraft || checkZooKeeperAuthentication(from: first) {
         checkSecurity(from: first, to: next)
         if next.mode == .zookeeper { checkZooKeeperTLS(from: first) }
       }
@@ -113,27 +116,27 @@ package struct ChangeCheck: Examination {
     checkServices()
     checkIdentity()
     checkDelivery()
-    checkOrders()
-    // The steps of an ensemble are of its servers, old and new.
+    checkCombinedChanges()
+    // The steps of an ensemble change already launch its new servers.
     let servers = ordered.contains(Self.ensemble) ? cluster.metadata.nodes.map(\.id) : []
     let new = newNodes.filter { !servers.contains($0) }
     if !order.steps.isEmpty, !new.isEmpty { order.ends.append(ChangePlan.launching(new, before.script)) }
     if !newNodes.isEmpty {
       let ids = after.map { String($0.id) }.joined(separator: ",")
-      order.ends.append("`\(before.script) move \(ids)` spreads the partitions over all brokers")
+      order.ends.append("`\(before.script) move \(ids)` rebalances the partitions across all brokers")
     }
   }
 
-  /// What the steps of an ensemble are of, which bring new nodes too.
+  /// The subject of an ensemble change, whose steps also launch new nodes.
   static let ensemble = "the ZooKeeper ensemble"
 
-  /// The ids of the nodes that the cluster hasn't yet.
+  /// The ids of the nodes that this change adds.
   private var newNodes: [Int] {
     let known = Set(before.nodes.map(\.id))
     return after.map(\.id).filter { !known.contains($0) }
   }
 
-  /// A node without earlier files whom the others look for as a keeper of their metadata.
+  /// A node that has no previous files although the other nodes list it as a controller or ZooKeeper server.
   private var missing: Int? {
     let keepers = before.nodes.flatMap { node in
       ["KAFKA_CONTROLLER_QUORUM_VOTERS", "KAFKA_ZOOKEEPER_CONNECT"].compactMap { node.variable($0)?.text }
@@ -147,12 +150,12 @@ package struct ChangeCheck: Examination {
     "\(ids.count == 1 ? "broker" : "brokers") \(listed(ids.map(String.init)))"
   }
 
-  /// Steps as a numbered list.
+  /// Numbers the steps, as notes of a diagnostic.
   func notes(of steps: [String]) -> [Diagnostic.Note] {
     steps.enumerated().map { Diagnostic.Note("step \($0 + 1): \($1)", at: nil) }
   }
 
-  /// The nodes that both states have.
+  /// The nodes that exist both before and after the change.
   var pairs: [(before: NodeFacts, after: NodeFacts)] {
     let ids = Dictionary(after.map { ($0.id, $0) }) { first, _ in first }
     return before.nodes.compactMap { node in ids[node.id].map { (node, $0) } }
@@ -181,29 +184,29 @@ package struct ChangeCheck: Examination {
     let gone = known.filter { !ids.contains($0) }.sorted()
     let folders = gone.map { "\(before.folder)/broker-\($0)" }
     if !gone.isEmpty {
-      let (brokers, are, they, their) =
-        gone.count == 1 ? ("broker", "is", "it holds", "its") : ("brokers", "are", "they hold", "their")
+      let (their, instances) = gone.count == 1 ? ("its", "instance") : ("their", "instances")
       diagnostics.error(
         .removedNode,
-        "\(brokers) \(listed(gone.map(String.init))) of \(before.folder) \(are) missing, and what only \(they) would be lost",
+        "the profile removes \(brokers(gone)) from \(before.folder); "
+          + "partitions with no replica elsewhere would be lost",
         at: nodesMark,
         help:
-          "move \(their) partitions to other brokers and end \(their) \(gone.count == 1 ? "instance" : "instances"), as \"Fewer "
-          + "brokers\" in docs/grow.md says; then remove \(listed(folders))"
+          "move \(their) partitions to other brokers and terminate \(their) \(instances) (see \"Fewer brokers\" in docs/grow.md); "
+          + "then delete \(listed(folders))"
       )
     }
     let new = newNodes
     if !new.isEmpty && gone.isEmpty {
       diagnostics.warning(
         .addedNode,
-        "\(brokers(new)) will hold nothing but new topics",
+        "existing partitions will not move to the new \(brokers(new)) automatically",
         at: nodesMark,
-        help: "when \(new.count == 1 ? "it runs" : "they run"), `cluster.sh move` spreads the partitions over all"
+        help: "once \(new.count == 1 ? "it is" : "they are") running, rebalance the partitions with `cluster.sh move`"
       )
     }
   }
 
-  /// What the nodes of a KRaft cluster have written on their disks when they were formatted, and can't become another.
+  /// Rejects changes to KRaft node ids, roles and voters, which are fixed when the storage is formatted.
   private mutating func checkQuorum(from first: NodeFacts, to next: NodeFacts) {
     for (before, after) in pairs {
       for service in [Service.broker, .controller] {
@@ -212,7 +215,8 @@ package struct ChangeCheck: Examination {
             old.text != new.text
           else { continue }
           reportQuorum(
-            "the \(noun) of `\(service.name)` on node \(after.id) would be \(new.text), and its data are those of \(old.text)",
+            "the \(noun) of `\(service.name)` on node \(after.id) would change from \(old.text) to \(new.text), "
+              + "which doesn't match its stored data",
             old
           )
         }
@@ -220,8 +224,9 @@ package struct ChangeCheck: Examination {
     }
     let voters = "KAFKA_CONTROLLER_QUORUM_VOTERS"
     if let old = first.variable(voters), let new = next.variable(voters), ids(of: old) != ids(of: new) {
+      func list(_ voters: NodeFacts.Variable) -> String { "[\(ids(of: voters).joined(separator: ", "))]" }
       reportQuorum(
-        "the controllers would be \(listed(ids(of: new))), and they are \(listed(ids(of: old)))",
+        "the controller quorum is fixed at node ids \(list(old)), but this profile would change it to \(list(new))",
         old
       )
     }
@@ -236,14 +241,15 @@ package struct ChangeCheck: Examination {
       message,
       at: serviceMark(.controller),
       help: controllers.isEmpty || controllers.count < voters.count
-        ? "\(hasGrown ? "take so few nodes that their controllers stay the same" : "keep the nodes that are controllers"), or make a new "
-          + "cluster: their list can't be changed this way"
-        : "write \(setting(.controller, on: controllers)): their list can't be changed this way",
-      notes: [Diagnostic.Note("it is set here", at: old.mark)]
+        ? "\(hasGrown ? "use few enough nodes that the controllers stay the same" : "keep the current controller nodes"), or create a new cluster"
+        : "set \(setting(.controller, on: controllers)) to keep the current controllers",
+      notes: [Diagnostic.Note("the current value is set here", at: old.mark)]
     )
   }
 
-  /// How a profile says where a service runs; without `services` in it, with all others that run there by default.
+  /// The profile text that places a service on the given nodes.
+  ///
+  /// If the profile has no `services` yet, the text also lists the default services so that they keep running.
   func setting(_ service: Service, on ids: [String]) -> String {
     let own = "\(service.name): {on: [\(ids.joined(separator: ", "))]}"
     if cluster.services.contains(where: { $0.mark != nil }) { return "`\(own)` under `services`" }
@@ -261,7 +267,7 @@ package struct ChangeCheck: Examination {
     let old = before.hasVolumeIdentity ? "volume" : "fixed"
     diagnostics.error(
       .identityChanged,
-      "`identity` was `\(old)`, and another one takes all instances out of their groups at once",
+      "changing `identity` from `\(old)` would remove all instances from their Auto Scaling groups at once",
       at: cluster.identity.mark ?? cluster.mark,
       help: "keep `identity: \(old)`"
     )

@@ -1,14 +1,14 @@
-/// What to do for a change beside what each node needs, in its order.
+/// The ordered steps that a change needs in addition to updating each node.
 package struct ChangeOrder: Sendable {
-  /// Before anything of the change reaches AWS or a node.
+  /// Steps to take before anything is deployed to AWS or a node.
   package internal(set) var preparations: [String] = []
-  /// In the place of going from node to node; nothing where that is all.
+  /// Steps that replace the ordinary rolling update; empty if that is enough.
   package internal(set) var steps: [String] = []
-  /// The brokers to which the steps bring their new files; nil for all.
+  /// The brokers that `steps` update, or nil for all of them.
   package internal(set) var brokers: Set<Int>?
-  /// When every node has changed.
+  /// Steps to take after every node is updated.
   package internal(set) var ends: [String] = []
 
-  /// Makes one with nothing to do.
+  /// Creates an order with no steps.
   package init() {}
 }

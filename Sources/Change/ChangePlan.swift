@@ -5,36 +5,36 @@ package import Findings
 import Text
 package import YAML
 
-/// What a change of a cluster's folder means for the cluster that runs: for each node, and what to do in which order.
+/// The effect of a new render on each node of a running cluster, and the steps that deploy it.
 package struct ChangePlan: Sendable {
-  /// What brings the change to a node.
+  /// How a change is applied to a node.
   package enum Action: String, Sendable {
-    /// The node itself is new.
+    /// The node is new.
     case launch
-    /// Nothing has to.
+    /// No action is needed.
     case nothing
-    /// The new list of users and ACLs, and a command.
+    /// A command applies the new users and ACLs.
     case users
-    /// Its new compose file and a restart.
+    /// The node gets its new compose file and restarts.
     case restart
-    /// A new instance.
+    /// The instance is replaced.
     case replacement
   }
 
-  /// What changes about an instance.
+  /// A part of an instance that changes.
   package enum Part: Hashable, Sendable {
-    /// A service of its compose file.
+    /// A service in the compose file.
     case service(String)
-    /// A file.
+    /// A whole file.
     case file(String)
-    /// Variables of a file.
+    /// Some variables in a file.
     case variables([String], file: String)
-    /// A key of the user-data.
+    /// A top-level key of the user-data.
     case userData(String)
     /// A key of the launch template.
     case launchTemplate(String)
 
-    /// The part as a sentence has it.
+    /// The part's name in messages.
     var text: String {
       switch self {
       case .service(let name), .userData(let name): "`\(name)`"
@@ -43,7 +43,6 @@ package struct ChangePlan: Sendable {
       }
     }
 
-    /// The part as a program gets it.
     var json: Node {
       switch self {
       case .service(let name): ["service": .string(name)]
@@ -56,36 +55,36 @@ package struct ChangePlan: Sendable {
     }
   }
 
-  /// Nodes to which the same happens.
+  /// Nodes with the same action and the same changed parts.
   package struct Group: Sendable {
-    /// Their broker ids.
+    /// The nodes' broker ids.
     package fileprivate(set) var brokers: [Int]
-    /// What brings the change to them.
+    /// How the change is applied to these nodes.
     package let action: Action
-    /// What changes about them.
+    /// The parts that change on these nodes.
     package let parts: [Part]
   }
 
-  /// The folder, as the operator knows it.
+  /// The output directory, as shown to the user.
   package let folder: String
-  /// The nodes, those that change alike together.
+  /// The nodes, grouped by how they change.
   package let groups: [Group]
-  /// What to do, in this order; empty when there is nothing to do.
+  /// The steps in order; empty if there is nothing to do.
   package let steps: [String]
-  /// Whether the change would destroy something, so that there is no plan for it.
+  /// Whether the change was rejected as destructive, in which case there are no steps.
   package let isRefused: Bool
   private let files: [(path: String, change: String)]
-  /// Whether the steps say in which order the nodes change, and the nodes how.
+  /// Whether the change needs its own sequence of steps, in which case each node's line says how to update it.
   private let isOrdered: Bool
 
-  /// Makes the plan of a change.
+  /// Plans a change.
   /// - Parameters:
   ///   - files: the files that change.
-  ///   - folder: the folder, as the operator knows it.
-  ///   - cluster: the cluster as it will be.
-  ///   - nodes: what changes about each node that is there, by its broker id.
-  ///   - order: what to do beside what each node needs.
-  ///   - isRefused: whether an error was found in the change.
+  ///   - folder: the output directory, as shown to the user.
+  ///   - cluster: the cluster after the change.
+  ///   - nodes: the change to each existing node, by broker id.
+  ///   - order: the steps that the change needs in addition to updating each node.
+  ///   - isRefused: whether the change has an error.
   package init(
     of files: [FileChange],
     in folder: String,
@@ -120,7 +119,7 @@ package struct ChangePlan: Sendable {
       case .other: (file.path, "changed")
       }
     }
-    // Changes that the same command brings are one step.
+    // Changes that one command applies become one step.
     func help(for groups: [Group]) -> [String] {
       var steps: [(help: String, group: Group)] = []
       for group in groups {
@@ -139,7 +138,7 @@ package struct ChangePlan: Sendable {
       ofNodes = help(for: groups)
     } else {
       isOrdered = true
-      // New ones are launched at the end, if the steps don't say so.
+      // New nodes are launched last, unless the steps launch them.
       let others = groups.filter { $0.action != .launch }.compactMap { group -> Group? in
         var group = group
         group.brokers.removeAll { order.brokers?.contains($0) ?? true }
@@ -148,19 +147,19 @@ package struct ChangePlan: Sendable {
       ofNodes = order.steps + help(for: others)
     }
     let isNew = groups.allSatisfy { $0.action == .launch }
-    // A roll brings the files to AWS first.
+    // `roll` starts by deploying the files to AWS.
     let rolls = order.steps.isEmpty && groups.contains { [.users, .restart, .replacement].contains($0.action) }
     steps =
       isRefused
       ? []
-      : Self.naming(
-        eachCommandOnceIn: order.preparations + (isNew || rolls ? [] : Self.stepsOfDelivery(changes, folder, cluster))
+      : Self.merging(
+        repeatedCommandsIn: order.preparations + (isNew || rolls ? [] : Self.deliverySteps(changes, folder, cluster))
           + ofNodes + order.ends
       )
   }
 
-  /// The steps, those as one that the same command takes one after the other.
-  private static func naming(eachCommandOnceIn steps: [String]) -> [String] {
+  /// Merges consecutive steps that run the same command.
+  private static func merging(repeatedCommandsIn steps: [String]) -> [String] {
     var all: [String] = []
     for step in steps {
       let command = step.begins(with: "`") ? "`\(step.split(at: "`")[0])` " : nil
@@ -173,8 +172,8 @@ package struct ChangePlan: Sendable {
     return all
   }
 
-  /// What brings the files to AWS, where no roll does that too.
-  private static func stepsOfDelivery(
+  /// The step that deploys the files to AWS when no `roll` does so.
+  private static func deliverySteps(
     _ changes: [String: FileChange.Content],
     _ folder: String,
     _ cluster: Cluster
@@ -185,18 +184,18 @@ package struct ChangePlan: Sendable {
       guard case .other = content else { return false }
       return path.ends(with: "/launch-template.json") || !paths.allSatisfy { !path.begins(with: $0) }
     }
-    return isForAWS ? ["`\(script(in: folder)) launch` brings the files to AWS"] : []
+    return isForAWS ? ["`\(script(in: folder)) launch` deploys the new files to AWS"] : []
   }
 
-  /// How nodes join a cluster that runs.
+  /// The step that adds nodes to a running cluster.
   static func launching(_ brokers: [Int], _ script: String) -> String {
     "`\(script) launch` launches \(Group.name(of: brokers))"
   }
 
-  /// The command that runs the `cluster.sh` of a folder.
+  /// The shell command for an output directory's `cluster.sh`.
   fileprivate static func script(in folder: String) -> String { "\(folder)/cluster.sh".command }
 
-  /// Whether the cluster has nothing that runs.
+  /// Whether no node exists yet.
   package var isOfNewCluster: Bool { groups.allSatisfy { $0.action == .launch } }
 }
 
@@ -211,39 +210,42 @@ extension ChangePlan.Group {
     let parts = listed(parts.map(\.text))
     return switch action {
     case .launch: "new"
-    case .nothing where parts.isEmpty: "nothing to do, since none of what runs there changes"
-    case .nothing: "nothing to do now; instances that are launched later get the new \(parts)"
-    case .users: "a command brings the change of \(parts)"
-    case .restart: "a restart brings the change of \(parts)"
-    case .replacement: "a new instance brings the change of \(parts)"
+    case .nothing where parts.isEmpty: "nothing to do; nothing on the running instance changes"
+    case .nothing: "nothing to do now; instances launched later get the new \(parts)"
+    case .users: "the change to \(parts) needs no restart, but must be applied"
+    case .restart: "the change to \(parts) needs a restart"
+    case .replacement: "the change to \(parts) needs a new instance"
     }
   }
 
-  /// What to do; a change with an order of its own isn't one for a roll.
+  /// The instruction for this group.
+  ///
+  /// `roll` can't be used for a change that needs its own sequence of steps.
   fileprivate func help(_ folder: String, isOrdered: Bool = false) -> String? {
     let script = ChangePlan.script(in: folder)
     return switch action {
     case .nothing: nil
     case .launch: ChangePlan.launching(brokers, script)
     case .users:
-      "`\(script) roll` tells Kafka of them, and names what has left the profile and stays in force until you remove it"
+      "`\(script) roll` applies the users and ACLs, and lists any that are no longer in the profile; "
+        + "those stay active until you delete them"
     case .restart where isOrdered:
-      "copy broker-ID/docker-compose.yml to /etc/kafka-node/docker-compose.yml on the node"
-        + (parts.contains(.file(Security.aclsPath)) ? ", acls to \(Security.aclsPath)," : "")
-        + " and `sudo systemctl restart kafka-node`, one broker after the other; or replace the instance"
-    case .restart: "`\(script) roll` restarts them one after the other"
+      "on one broker at a time, copy broker-ID/docker-compose.yml to /etc/kafka-node/docker-compose.yml"
+        + (parts.contains(.file(Security.aclsPath)) ? " and acls to \(Security.aclsPath)" : "")
+        + ", then run `sudo systemctl restart kafka-node`; or replace the instance"
+    case .restart: "`\(script) roll` restarts the brokers one at a time"
     case .replacement where isOrdered:
-      "`\(script) replace ID` replaces them one after the other; until then they run as before"
+      "`\(script) replace ID` replaces one instance at a time; until then, each keeps running unchanged"
     case .replacement:
-      "`\(script) roll` replaces them one after the other; until then they run as before"
+      "`\(script) roll` replaces the instances one at a time; until then, they keep running unchanged"
     }
   }
 }
 
-// MARK: What people and programs get
+// MARK: Output
 
 extension ChangePlan {
-  /// Reports what the change means for each broker that was there before, for those with the same change at once.
+  /// Reports the effect on existing brokers, with one note per group.
   package func report(into diagnostics: inout Diagnostics) {
     for group in groups {
       let id: Diagnostic.ID
@@ -258,7 +260,7 @@ extension ChangePlan {
     }
   }
 
-  /// The plan for a person: a line for the nodes that change alike, then what to do; empty for a new cluster.
+  /// The plan as text: one line per group, then the steps; empty for a new cluster.
   package func text(colour: Bool) -> String {
     if isOfNewCluster { return "" }
     let nodes = groups.map { group in
@@ -274,7 +276,7 @@ extension ChangePlan {
     return "\(paint(folder, colour ? .heading : nil))\n" + (nodes + steps).joined()
   }
 
-  /// The plan for a program: what happens to each node, and the steps.
+  /// The plan as JSON: each node's action, and the steps.
   package var json: Node {
     [
       "folder": .string(folder),

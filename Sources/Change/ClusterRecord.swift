@@ -1,30 +1,32 @@
 import Text
 package import YAML
 
-/// What a later run has to know of a cluster and no other file says as data: `cluster.json` of its output folder.
+/// The render manifest, `cluster.json`: the facts that a later render needs and can't read from any other file.
 ///
-/// Each fact has a line of its own and all are sorted, so that git merges the file and people can read a difference.
+/// Facts are sorted and written one per line, so that git can merge the file and diffs are readable.
 package struct ClusterRecord: Sendable {
-  /// Where it is in the cluster's folder.
+  /// The path within the cluster's output directory.
   package static let path = "cluster.json"
-  /// The form that this program writes; a later form can say what this program doesn't know.
+  /// The format version that this program writes.
+  ///
+  /// A later version may contain facts that this program doesn't understand.
   package static let format = 1
 
-  /// What is said of the cluster, by its keys.
+  /// The facts about the whole cluster.
   package var facts: Mapping
-  /// What each node was given, by its broker id.
+  /// The settings of each node, by broker id.
   ///
-  /// A key says where it stands: `node.env.MOUNT`, `launch_template.ImageId`,
-  /// `user_data.timezone`, `write_files./etc/motd`. What a profile says at length has its SHA-256.
+  /// A key is the setting's location, such as `node.env.MOUNT`, `launch_template.ImageId`, `user_data.timezone` or
+  /// `write_files./etc/motd`. Long values from the profile are stored as their SHA-256.
   package var nodes: [Int: Mapping]
 
-  /// Makes a record.
+  /// Creates a manifest, empty by default.
   package init(facts: Mapping = Mapping(), nodes: [Int: Mapping] = [:]) {
     self.facts = facts
     self.nodes = nodes
   }
 
-  /// Reads a record; nil when the document is none.
+  /// Reads a manifest, and returns nil if the document isn't one.
   package init?(_ document: Node) {
     guard var facts = document.mapping, facts["format"] != nil, let all = facts["instances"]?.mapping,
       let own = facts["nodes"]?.mapping
@@ -39,7 +41,9 @@ package struct ClusterRecord: Sendable {
     self.facts = facts
   }
 
-  /// The document: what all nodes have in common is said once.
+  /// The manifest as a document.
+  ///
+  /// Settings that all nodes share are written once, under `instances`.
   package var document: Node {
     let first = nodes.values.first ?? Mapping()
     let all = first.entries.filter { entry in nodes.values.allSatisfy { entry.value.isSame(as: $0[entry.key]) } }
@@ -55,15 +59,15 @@ package struct ClusterRecord: Sendable {
     return Node(.mapping(document)).sorted
   }
 
-  /// The text of a fact of the cluster.
+  /// A cluster fact that is a scalar, or nil if it is absent.
   package func text(_ key: String) -> String? { facts[key]?.scalar?.text }
 
-  /// The texts of a list of the cluster.
+  /// A cluster fact that is a list, or nil if it is absent.
   package func texts(_ key: String) -> [String]? { facts[key]?.sequence?.compactMap { $0.scalar?.text } }
 }
 
 extension Node {
-  /// The node with the keys of every mapping sorted by their bytes.
+  /// The tree with the keys of every mapping sorted bytewise.
   fileprivate var sorted: Node {
     switch content {
     case .scalar: self
@@ -75,7 +79,7 @@ extension Node {
     }
   }
 
-  /// Whether another node says the same, however it is written.
+  /// Whether two trees have the same content, ignoring style and key order.
   func isSame(as other: Node?) -> Bool {
     switch (content, other?.content) {
     case (.scalar(let one), .scalar(let other)): one.text.isSame(as: other.text)
@@ -87,6 +91,6 @@ extension Node {
     }
   }
 
-  /// A text in the place of one that may be long: its SHA-256, which is the same for all ways to write it.
+  /// The SHA-256 of the value, independent of its YAML style, for storing in place of a long value.
   package var digest: Node { .string(String(decoding: jsonBytes, as: UTF8.self).sha256) }
 }

@@ -1,22 +1,21 @@
 import Findings
 package import YAML
 
-/// The data volume that a broker has by the files of an earlier run.
+/// A broker's data volume according to the previous render.
 package struct DeployedVolume: Sendable {
-  /// The broker it is tagged for.
+  /// The broker id in the volume's tag.
   package let brokerID: Int
-  /// The Availability Zone, with its place in the file.
+  /// The Availability Zone, with its source location.
   let zone: (text: String, mark: SourceMark?)?
   /// The size in GiB.
   let size: (value: Int, mark: SourceMark?)?
-  /// Whether EBS encrypts it.
   let isEncrypted: (value: Bool, mark: SourceMark?)?
-  /// Its type, IOPS and throughput, where no tool changes them on a volume that is there.
+  /// The type, IOPS and throughput, if no deployment tool applies changes to them on an existing volume.
   let performance: [String?]?
   /// The KMS key that the profile named; nil for the account's default key.
   package var kmsKey: String?
 
-  /// Makes one of the values of the file.
+  /// Creates a volume from the values in a rendered file.
   package init(brokerID: Int, zone: Node?, size: Node?, encrypted: Node?, performance: [Node?]? = nil) {
     self.brokerID = brokerID
     self.zone = zone.flatMap { node in node.scalar.map { ($0.text, node.mark) } }
@@ -25,7 +24,7 @@ package struct DeployedVolume: Sendable {
     self.isEncrypted = encrypted.flatMap { node in node.scalar.flatMap { Bool($0.text) }.map { ($0, node.mark) } }
   }
 
-  /// Takes the volume of what a node was given; nil where it has none.
+  /// Reads a node's volume from the render manifest, and returns nil if it has none.
   init?(ofBroker brokerID: Int, given facts: Mapping) {
     guard let volume = facts["volume"]?.mapping else { return nil }
     self.init(

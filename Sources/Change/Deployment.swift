@@ -3,51 +3,51 @@ package import Findings
 import Text
 import YAML
 
-/// What an earlier run left in a cluster's output folder, as far as it tells what the cluster is now.
+/// The deployed state of a cluster, as far as the previous render in its output directory shows it.
 package struct Deployment: Sendable {
-  /// The folder, as the operator knows it.
+  /// The output directory, as shown to the user.
   package let folder: String
-  /// Its nodes, in the order of their ids.
+  /// The nodes, sorted by id.
   package let nodes: [NodeFacts]
-  /// The broker ids of nodes whose folders are gone.
+  /// The ids of brokers that the manifest lists but whose directories are missing.
   package var gone: [Int] = []
-  /// Whether a node learns from its data volume which broker it is.
+  /// Whether a node gets its broker id from its data volume.
   package var hasVolumeIdentity = false
-  /// Whether an instance claims its data volume; nil when nothing tells.
+  /// Whether an instance claims its data volume; nil if unknown.
   package var claimsVolumes: Bool?
-  /// The cluster id that its volumes are known by; nil when they are known by the cluster's name alone.
+  /// The cluster id in the volumes' tags; nil if they are identified by the cluster's name only.
   package var givenID: String?
-  /// Where its authority is; nil for a cluster that isn't secured.
+  /// Where the CA is stored; nil if the cluster isn't secured.
   package var authority: AuthorityPlace?
-  /// The KMS key that the parameter with its authority was made with, empty for the account's own; nil where nothing tells.
+  /// The KMS key that encrypts the CA's parameter; empty for the AWS managed key, nil if unknown.
   package var kmsKey: String?
-  /// The Route 53 hosted zone into which its nodes write their addresses, if they do.
+  /// The Route 53 hosted zone in which the nodes register their addresses, if any.
   package var hostedZone: String?
-  /// The instance profile of the instances, if they have one.
+  /// The instances' IAM instance profile, if any.
   package var instanceProfile: String?
-  /// The forms of delivery that may have made its groups.
+  /// The delivery forms that may have created the Auto Scaling groups.
   package var makers: [DeliveryForm] = []
-  /// The data volumes, as far as the files have them.
+  /// The data volumes that the rendered files describe.
   package var volumes: [DeployedVolume] = []
-  /// The VPC of the security group that Terraform or CloudFormation makes, with its place.
+  /// The VPC of the security group that Terraform or CloudFormation creates, with its source location.
   package var vpc: Sourced<String>?
-  /// Whether Terraform or CloudFormation makes the instances' security group; nil where neither does anything.
+  /// Whether Terraform or CloudFormation creates the security group; nil if neither is used.
   package var makesSecurityGroup: Bool?
-  /// Whom the security group lets in: a port and a range of addresses each, such as `9092 10.0.0.0/16`; nil where nothing tells.
+  /// The security group's inbound rules, each a port and a CIDR block such as `9092 10.0.0.0/16`; nil if unknown.
   package var openings: Set<String>?
-  /// The security groups that the instances were given; none where the launch gives them, nil where nothing tells.
+  /// The security groups in the launch template; empty if they are chosen at launch, nil if unknown.
   package var securityGroups: [String]?
 
-  /// The command that runs its `cluster.sh`.
+  /// The shell command for the cluster's `cluster.sh`.
   var script: String { "\(folder)/cluster.sh".command }
 
-  /// Makes a deployment of which nothing but its nodes is known.
+  /// Creates a deployment of which only the nodes are known.
   package init(folder: String, nodes: [NodeFacts]) {
     self.folder = folder
     self.nodes = nodes.sorted { $0.id < $1.id }
   }
 
-  /// Makes a deployment of its compose files and its record.
+  /// Creates a deployment from the compose files and the render manifest.
   package init(folder: String, nodes: [NodeFacts], record: ClusterRecord) {
     self.init(folder: folder, nodes: nodes)
     let given = nodes.first.flatMap { record.nodes[$0.id] } ?? Mapping()
@@ -64,7 +64,7 @@ package struct Deployment: Sendable {
     let groups =
       given["launch_template.SecurityGroupIds"]
       ?? given["launch_template.NetworkInterfaces"]?.sequence?.first?.mapping?["Groups"]
-    // A template has more than its groups.
+    // Every launch template has an image, so this shows whether the manifest describes one.
     if given["launch_template.ImageId"] != nil {
       securityGroups = groups?.sequence?.compactMap { $0.scalar?.text } ?? []
     }

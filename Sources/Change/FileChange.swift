@@ -1,23 +1,24 @@
 import Text
 
-/// A file of a cluster's folder that a render would change.
+/// A file in a cluster's output directory that a render would change.
 package struct FileChange: Sendable {
-  /// What becomes of it.
+  /// How the file changes.
   package enum Content: Sendable {
-    /// There is none yet.
+    /// The file is created.
     case new
-    /// It goes, with what it is of.
+    /// The file is deleted, because what it described was removed.
     case gone
-    /// Its bytes now, and after the render.
+    /// The file's contents change.
     case other(old: [UInt8], new: [UInt8])
   }
 
-  /// Where it is in the folder.
+  /// The path within the output directory.
   package let path: String
-  /// What becomes of it.
+  /// Whether the file is created, deleted or modified.
   package let content: Content
 
-  /// Sets the bytes of a file after a render against those before; nil where no line says anything else.
+  /// Compares a file before and after a render, and returns nil if they differ only in line endings or trailing
+  /// whitespace.
   package init?(_ path: String, from old: [UInt8]?, to new: [UInt8]?) {
     self.path = path
     guard var old, var new else {
@@ -26,19 +27,19 @@ package struct FileChange: Sendable {
       return
     }
     if path.isSame(as: ClusterRecord.path) {
-      // The marks by which `roll` judges follow from what else changes.
+      // The hashes that `roll` compares are derived from other changes, so they aren't a change themselves.
       (old, new) = (FittingParts.removed(from: old), FittingParts.removed(from: new))
     }
     if old == new || Self.text(old) == Self.text(new) { return nil }
     content = .other(old: old, new: new)
   }
 
-  /// A text as the program writes it: without what editors, Windows and git do to the ends of its lines, and to the file's.
+  /// Normalizes what editors, Windows and git may change: a byte order mark, line endings and trailing whitespace.
   package static func text(_ bytes: [UInt8]) -> [UInt8] {
     let hasMark = bytes.starts(with: [0xEF, 0xBB, 0xBF] as [UInt8])
     var text: [UInt8] = []
     text.reserveCapacity(bytes.count + 1)
-    /// The place behind the last byte of the line that isn't blank.
+    /// The index after the line's last non-blank byte.
     var end = 0
     for byte in hasMark ? bytes.dropFirst(3) : bytes[...] {
       switch byte {

@@ -8,9 +8,9 @@ import TestSupport
 import Testing
 import YAML
 
-/// What is found about a profile of a cluster that is there already.
+/// Diagnostics for changes to an existing cluster.
 @Suite struct ChangeCheckTests {
-  /// The nodes of a profile as they are read from an output folder, after an edit of their files.
+  /// A profile's deployment as read back from its output directory, after applying `edit` to its compose files.
   private func deployment(
     _ profile: String,
     identity: Bool = false,
@@ -45,7 +45,7 @@ import YAML
     )
   }
 
-  /// Expects what is found when a profile takes the place of another to be this, at the marked places.
+  /// Expects exactly these diagnostics, at the marked locations, when a profile is applied to a deployment.
   private func expect(
     _ profile: String,
     after old: Deployment,
@@ -66,23 +66,21 @@ import YAML
     )
   }
 
-  /// A profile of so many nodes in ZooKeeper mode, in which a test marks places.
+  /// A profile in ZooKeeper mode.
+  ///
+  /// The arguments may contain location markers.
   private func profile(_ release: String, _ nodes: String, _ more: String = "") -> String {
     "cluster: test\nrelease: \(release)\nnodes: {\(nodes), host: 'kafka-{id}.example.internal'}\n"
       + "services: [zookeeper, broker]\n\(more)"
   }
 
-  private func replace(_ release: String, _ with: String = "", _ end: String = "") -> String {
-    "set `release: \(release)`\(with), render, and replace the instances one after the other\(end)"
-  }
-
   // MARK: Releases
 
-  @Test func `the same again gives nothing`() throws {
+  @Test func `an unchanged profile has no diagnostics`() throws {
     try expect(profile("7.9.8", "count: 3"), after: deployment(profile("7.9.8", "count: 3")))
   }
 
-  @Test func `a later release is a warning with its steps`() throws {
+  @Test func `an upgrade gets a warning with its steps`() throws {
     try expect(
       profile("«7.9.8»", "count: 3", "broker: {inter.broker.protocol.version: 3.1}\n"),
       after: deployment(profile("7.1.0", "count: 3")),
@@ -90,7 +88,7 @@ import YAML
     )
   }
 
-  @Test func `another patch of the same Kafka, or one broker, needs no protocol version`() throws {
+  @Test func `a patch upgrade or a single broker needs no protocol version`() throws {
     try expect(
       profile("«7.1.16»", "count: 3"),
       after: deployment(profile("7.1.0", "count: 3")),
@@ -103,7 +101,7 @@ import YAML
     )
   }
 
-  @Test func `a jump over a needed release is refused with the whole way`() throws {
+  @Test func `skipping a required release is rejected with the full upgrade path`() throws {
     try expect(
       profile("«7.9.8»", "count: 3"),
       after: deployment(profile("5.3.1", "count: 3")),
@@ -111,7 +109,7 @@ import YAML
     )
   }
 
-  @Test func `brokers mustn't speak to the others what those don't know`() throws {
+  @Test func `a protocol version that the old brokers don't support is rejected`() throws {
     try expect(
       profile("«7.9.8»", "count: 2", "broker: {inter.broker.protocol.version: «3.2»}\n"),
       after: deployment(profile("7.1.0", "count: 2")),
@@ -120,7 +118,7 @@ import YAML
     )
   }
 
-  @Test func `the protocol version goes up by itself only when asked, and never down`() throws {
+  @Test func `raising the protocol version gets a warning, and lowering it is rejected`() throws {
     let pinned = "broker: {inter.broker.protocol.version: 3.1}\n"
     try expect(
       profile("«7.9.8»", "count: 2"),
@@ -134,7 +132,7 @@ import YAML
     )
   }
 
-  @Test func `ZooKeeper's data from before 3.5 need a variable, and keep it till 3.6`() throws {
+  @Test func `ZooKeeper data from before 3.5 needs a variable until 3.6`() throws {
     let set =
       "services: {broker: {}, zookeeper: {environment: {KAFKA_OPTS: '-Da=b -Dzookeeper.snapshot.trust.empty=true'}}}\n"
     func profile(_ release: String, _ services: String) -> String {
@@ -158,7 +156,7 @@ import YAML
   }
 
   @Test(arguments: [("7.9.0", "7.8.0", ""), ("7.6.0", "7.5.0", "3.5")])
-  func `a way back is refused where there is none`(from: String, to: String, pinned: String) throws {
+  func `an unsafe downgrade is rejected`(from: String, to: String, pinned: String) throws {
     let broker = pinned.isEmpty ? "" : "broker: {inter.broker.protocol.version: \(pinned)}\n"
     try expect(
       profile("«\(to)»", "count: 3", broker),
@@ -167,13 +165,13 @@ import YAML
     )
   }
 
-  @Test func `brokers go back while they speak the older protocol, and to another patch`() throws {
+  @Test func `a downgrade is allowed on the older protocol or within a release line`() throws {
     let pinned = "broker: {inter.broker.protocol.version: 3.7}\n"
     try expect(profile("7.8.0", "count: 3", pinned), after: deployment(profile("7.9.0", "count: 3", pinned)))
     try expect(profile("7.9.0", "count: 3"), after: deployment(profile("7.9.8", "count: 3")))
   }
 
-  @Test func `images of a mirror's own tags leave the release unknown`() throws {
+  @Test func `a mirror's own image tags leave the current release unknown`() throws {
     try expect(
       profile("«7.9.8»", "count: 3"),
       after: deployment(profile("7.1.0", "count: 3")) { $0.replacing(":7.1.0", with: ":stable") },
@@ -189,7 +187,7 @@ import YAML
 
   // MARK: Nodes
 
-  @Test func `a broker that is gone is refused by its folder`() throws {
+  @Test func `removing a broker is rejected while its directory exists`() throws {
     try expect(
       profile("7.9.8", "count: «3»"),
       after: deployment(profile("7.9.8", "count: 4")),
@@ -197,7 +195,7 @@ import YAML
     )
   }
 
-  @Test func `other ids are other brokers`() throws {
+  @Test func `changing broker ids counts as removing brokers`() throws {
     try expect(
       "cluster: test\nrelease: 7.9.8\nnodes: {count: 3, first_id: «4», host: 'kafka-{id}.example.internal'}\n"
         + "services: [«zookeeper», broker]\n",
@@ -207,7 +205,7 @@ import YAML
     )
   }
 
-  @Test func `a new broker is a warning, since it holds nothing yet`() throws {
+  @Test func `adding a broker gets a warning that it holds no partitions yet`() throws {
     try expect(
       profile("7.9.8", "count: «4»"),
       after: deployment(profile("7.9.8", "count: 3")),
@@ -219,7 +217,7 @@ import YAML
     profile("7.9.8", nodes).replacing("kafka-{id}", with: hosts)
   }
 
-  @Test func `nodes with new names are found by both until all are replaced`() throws {
+  @Test func `renaming hosts gets a warning with the steps`() throws {
     try expect(named("k{id}", "count: «3»"), after: deployment(named("kafka-{id}")), gives: .warning("renamed-host"))
     try expect(
       named("k{id}", "count: «1»"),
@@ -228,7 +226,7 @@ import YAML
     )
   }
 
-  @Test func `nodes of a secured cluster keep the names that are in their certificates`() throws {
+  @Test func `renaming hosts is rejected in a secured cluster`() throws {
     func secured(_ host: String) -> String {
       "cluster: test\nrelease: 8.3.0\nnodes: {count: 3, host: '\(host)-{id}.example'}\nsecurity: {}\n"
     }
@@ -239,7 +237,7 @@ import YAML
     )
   }
 
-  @Test func `a name that another node had until now is taken`() throws {
+  @Test func `reusing another node's host name is rejected`() throws {
     try expect(
       "cluster: test\nrelease: 8.3.0\nnodes: [{id: «1», host: b.example}, {id: 2, host: a.example}]\n",
       after: deployment(
@@ -249,7 +247,7 @@ import YAML
     )
   }
 
-  /// Three nodes at these addresses; none where there is no number.
+  /// Three nodes with these last address octets; nil means no fixed address.
   private func at(_ numbers: Int?...) -> String {
     let nodes = numbers.enumerated().map { index, number in
       "{id: \(index + 1), host: k\(index + 1).example\(number.map { ", address: 172.31.0.\($0)" } ?? "")}"
@@ -257,7 +255,7 @@ import YAML
     return "cluster: test\nrelease: 8.3.0\nnodes: [\(nodes.joined(separator: ", "))]\n"
   }
 
-  @Test func `nodes that know each other by address are told of another one`() throws {
+  @Test func `changes to fixed addresses are reported`() throws {
     try expect(
       at(11, 12, 23).replacing("id: 1", with: "id: «1»"),
       after: deployment(at(11, 12, 13)),
@@ -280,7 +278,7 @@ import YAML
     )
   }
 
-  @Test func `a node with a controller stays, since the list of controllers does`() throws {
+  @Test func `removing a controller node is rejected`() throws {
     func profile(_ count: String) -> String {
       "cluster: test\nrelease: 8.3.0\nnodes: {count: \(count), host: 'kafka-{id}.example.internal'}\n"
     }
@@ -289,7 +287,7 @@ import YAML
 
   // MARK: ZooKeeper
 
-  @Test func `servers that know nothing mustn't be a majority`() throws {
+  @Test func `new ZooKeeper servers without data must not form a majority`() throws {
     try expect(
       profile("7.9.8", "count: «3»").replacing("[zookeeper", with: "[«zookeeper»"),
       after: deployment(profile("7.9.8", "count: 1").replacing("{id}", with: "1")),
@@ -298,7 +296,7 @@ import YAML
     )
   }
 
-  @Test func `a server keeps its id, which is its place in the list`() throws {
+  @Test func `reordering ZooKeeper servers is rejected, because it changes their ids`() throws {
     func placed(_ on: String) -> String {
       profile("7.9.8", "count: 5").replacing("[zookeeper, broker]", with: "{broker: {}, zookeeper: {on: [\(on)]}}")
     }
@@ -312,7 +310,7 @@ import YAML
 
   // MARK: KRaft
 
-  /// The files of a node with other variables of the broker.
+  /// An edit that replaces the broker id with the given variables.
   private func kraft(_ variables: String) -> (String) -> String {
     { $0.replacing("      KAFKA_BROKER_ID: 1\n", with: variables) }
   }
@@ -325,7 +323,7 @@ import YAML
 
     """
 
-  /// A profile whose files these tests turn into those of a KRaft cluster.
+  /// A profile whose files these tests edit into those of a KRaft cluster.
   private let one =
     "cluster: «test»\nrelease: 7.9.8\nnodes: {count: 1, host: kafka.example.com}\nservices: [zookeeper, broker]\n"
 
@@ -349,7 +347,7 @@ import YAML
     )
   }
 
-  @Test func `a cluster keeps its id`() throws {
+  @Test func `changing the cluster id is rejected`() throws {
     try expectKRaft(
       "q1Sh-9_ISia_zwGINzRvyQ",
       becomes: "AAAAAAAAAAAAAAAAAAAAAw",
@@ -361,7 +359,7 @@ import YAML
     ("NODE_ID: 1", "NODE_ID: 2"), ("broker,controller", "broker"), ("1@kafka", "101@kafka"),
     ("1@kafka.example.com:9093", "1@a:9093,2@b:9093"),
   ])
-  func `a quorum keeps its controllers`(old: String, new: String) throws {
+  func `changing the controller quorum is rejected`(old: String, new: String) throws {
     try expectKRaft(
       old,
       becomes: new,
@@ -369,7 +367,7 @@ import YAML
     )
   }
 
-  @Test func `a controller may be reached by another name`() throws {
+  @Test func `a controller's host name may change`() throws {
     try expect(
       one,
       after: deployment(MarkedText(one).text, edit: kraft(quorum)),
@@ -377,7 +375,7 @@ import YAML
     )
   }
 
-  @Test func `in KRaft mode a later release ends with its metadata version`() throws {
+  @Test func `a KRaft upgrade ends by raising the metadata version`() throws {
     let old = one.replacing("7.9.8", with: "7.4.0")
     try expect(
       one.replacing("«test»", with: "test").replacing("7.9.8", with: "«7.9.8»"),
@@ -387,7 +385,7 @@ import YAML
     )
   }
 
-  @Test func `an earlier line might not read the metadata`() throws {
+  @Test func `a KRaft downgrade to an earlier release line is rejected`() throws {
     try expect(
       one.replacing("«test»", with: "test").replacing("7.9.8", with: "«7.8.0»"),
       after: deployment(MarkedText(one).text, edit: kraft(quorum)),
@@ -396,11 +394,7 @@ import YAML
     )
   }
 
-  private let migration =
-    "migrate to KRaft by https://docs.confluent.io/platform/7.9/installation/migrate-zk-kraft.html, which this program "
-    + "doesn't do for you; or make a new cluster and copy the topics"
-
-  @Test func `ZooKeeper becomes KRaft by a migration only`() throws {
+  @Test func `switching from ZooKeeper to KRaft without a migration is rejected`() throws {
     let profile = one.replacing("«test»", with: "test").replacing("7.9.8", with: "«7.9.8»")
     try expect(profile, after: deployment(MarkedText(profile).text), edit: kraft(quorum), gives: .error("mode-changed"))
     try expect(
@@ -411,7 +405,7 @@ import YAML
     )
   }
 
-  @Test func `from a release that can't migrate, the profile stays in ZooKeeper mode at a later one first`() throws {
+  @Test func `a release that can't migrate must first be upgraded in ZooKeeper mode`() throws {
     try expect(
       "cluster: test\nrelease: «8.3.0»\nnodes: {count: 1, host: kafka.example.com}\n",
       after: deployment(MarkedText(one).text.replacing("7.9.8", with: "7.1.0")),
@@ -419,7 +413,7 @@ import YAML
     )
   }
 
-  @Test func `controllers of their own stay on their nodes when the cluster grows`() throws {
+  @Test func `growing the cluster must not add separate controllers`() throws {
     func profile(_ count: String) -> String {
       "cluster: test\nrelease: 8.3.0\nnodes: {count: \(count), host: 'kafka-{id}.example.internal'}\n"
         + "services: {broker: {}, «controller»: {}}\n"
@@ -432,7 +426,7 @@ import YAML
     )
   }
 
-  @Test func `what keeps the controllers where they are keeps the other services too`() throws {
+  @Test func `the suggested setting keeps both the controllers and the other services`() throws {
     func profile(_ count: String) -> String {
       "cluster: test\nrelease: 8.3.0\nnodes: {count: \(count), host: 'kafka-{id}.example'}\n"
     }
@@ -440,7 +434,7 @@ import YAML
     let grown = try cluster(profile("5"))
     ChangeCheck.check(from: try deployment(profile("3")), to: try nodes(of: grown), of: grown, into: &diagnostics)
     let help = try #require(diagnostics.all.first { $0.id == .quorumChanged }?.help)
-    let setting = try #require(help.firstMatch(of: /write `(.*)`: their/)?.1)
+    let setting = try #require(help.firstMatch(of: /set `(.*)` to keep/)?.1)
     let kept = try cluster(profile("5") + setting + "\n")
     #expect(kept.services.map(\.facts.service.name).sorted() == grown.services.map(\.facts.service.name).sorted())
     var left = Diagnostics()
@@ -448,14 +442,14 @@ import YAML
     #expect(!left.hasErrors)
   }
 
-  @Test func `KRaft never becomes ZooKeeper`() throws {
+  @Test func `switching from KRaft to ZooKeeper is rejected`() throws {
     let profile = one.replacing("«test»", with: "test").replacing("7.9.8", with: "«7.9.8»")
     try expect(profile, after: deployment(MarkedText(profile).text, edit: kraft(quorum)), gives: .error("mode-changed"))
   }
 
   // MARK: Data
 
-  @Test func `data stay in their directory`() throws {
+  @Test func `moving the data mount is rejected`() throws {
     try expect(
       MarkedText(one).text + "data: {mount: «/srv/kafka»}\n",
       after: deployment(MarkedText(one).text),
@@ -465,7 +459,7 @@ import YAML
     )
   }
 
-  @Test func `data that no container would see are named`() throws {
+  @Test func `data that no container would mount is reported`() throws {
     try expect(
       one,
       after: deployment(MarkedText(one).text),
@@ -476,7 +470,7 @@ import YAML
     )
   }
 
-  @Test func `fewer copies are a warning at the property, or else at the nodes`() throws {
+  @Test func `lowering replication settings gets a warning at each property`() throws {
     let set = "broker: {default.replication.factor: «2», min.insync.replicas: «1»}\n"
     try expect(
       profile("7.9.8", "count: 3", set),
@@ -486,7 +480,7 @@ import YAML
     )
   }
 
-  @Test func `topics keep their copies, so writes can't wait for more`() throws {
+  @Test func `raising min ISR is checked against the replicas of existing topics`() throws {
     let old = "services: {zookeeper: {on: [1]}, broker: }\n"
     func profile(_ release: String, _ count: String) -> String {
       "cluster: test\nrelease: \(release)\nnodes: {count: \(count), host: 'kafka-{id}.example'}\n\(old)"
@@ -500,7 +494,7 @@ import YAML
       gives: added("brokers 2 and 3"),
       .error("minimum-raised")
     )
-    // Kafka 3.9 waits for no more copies than a topic has.
+    // Kafka 3.9 caps min ISR at the topic's replica count.
     try expect(profile("7.9.8", "«3»"), after: deployment(profile("7.9.8", "1")), gives: added("brokers 2 and 3"))
     try expect(
       profile("7.9.8", "«3»"),
@@ -510,7 +504,7 @@ import YAML
     )
   }
 
-  @Test func `from Kafka 4_1 on a KRaft cluster keeps the least number of copies by itself`() throws {
+  @Test func `from Kafka 4_1, a warning says that KRaft keeps the old min ISR`() throws {
     func profile(_ least: String) -> String {
       "cluster: test\nrelease: 8.3.0\nnodes: {count: 3, host: 'kafka-{id}.example'}\nbroker: {min.insync.replicas: \(least)}\n"
     }
@@ -522,46 +516,46 @@ import YAML
     )
   }
 
-  @Test func `data of one's own services stay in their directory too, and on their node`() throws {
+  @Test func `moving a custom service's data to another directory or node gets a warning`() throws {
     func profile(_ metrics: String) -> String {
       zoned("services: {controller: , broker: , metrics: {image: 'prom/prometheus:v3.0.0', \(metrics)}}\n")
     }
     let old = try deployment(MarkedText(profile("on: [1], volumes: ['prometheus:/prometheus']")).text)
     try expect(profile("on: [«1»], volumes: ['tsdb:/prometheus']"), after: old, gives: .warning("data-moved"))
-    // Where an image wants its folder is its own affair.
+    // The path inside the container doesn't matter.
     try expect(profile("on: [1], volumes: ['prometheus:/var/lib/prometheus']"), after: old)
     try expect(profile("on: [«2»], volumes: ['prometheus:/prometheus']"), after: old, gives: .warning("data-moved"))
   }
 
-  @Test func `a service that came from a compose file is missed`() throws {
+  @Test func `removing a service that came from a compose file gets a warning`() throws {
     let old = try deployment(zoned()) { $0.replacing("services:\n", with: "services:\n  app:\n    image: app:1\n") }
     try expect(zoned().replacing("count: 2", with: "count: «2»"), after: old, gives: .warning("service-gone"))
   }
 
-  @Test func `another identity takes every instance at once`() throws {
+  @Test func `changing the identity mode is rejected`() throws {
     try expect(one, after: deployment(MarkedText(one).text, identity: true), gives: .error("identity-changed"))
   }
 
   // MARK: Delivery
 
-  /// A profile of two brokers in zones, with more of its text.
+  /// A profile with two brokers in the given zones, followed by `more`.
   private func zoned(_ more: String = "", zones: String = "eu-west-1a, eu-west-1b") -> String {
     "cluster: test\nrelease: 8.3.0\nnodes: {count: 2, host: 'k-{id}.example', zones: [\(zones)]}\n\(more)"
   }
 
-  @Test func `volumes that are claimed stay so, since a new instance would begin with a blank one`() throws {
+  @Test func `turning off volume claims is rejected, because a new instance would start empty`() throws {
     let old = try deployment(zoned("data: {claim: true}\n"), claims: true)
     try expect(zoned("data: {claim: true}\n"), after: old)
     try expect(zoned("data: {claim: «false»}\n"), after: old, gives: .error("claim-changed"))
   }
 
-  @Test func `volumes that came with the instances are said to be no volumes to claim`() throws {
+  @Test func `turning on volume claims gets a warning about the existing volumes`() throws {
     let old = try deployment(zoned(), claims: false, instanceProfile: "kafka-test-broker-1")
     try expect(zoned("data: {claim: false}\n"), after: old)
     try expect(zoned("data: {claim: «true»}\n"), after: old, gives: .warning("claim-changed"))
   }
 
-  /// The volumes of the two brokers, as an earlier file has them.
+  /// The two brokers' volumes according to the previous render.
   private func volumes(size: Node = 100, encrypted: Node = true) -> [DeployedVolume] {
     [(1, "eu-west-1a"), (2, "eu-west-1b")].map {
       DeployedVolume(brokerID: $0.0, zone: .string($0.1), size: size, encrypted: encrypted)
@@ -569,20 +563,20 @@ import YAML
   }
 
   @Test(arguments: [true, false])
-  func `a broker stays in the zone of its data volume, which the broker's rack tells too`(hasFile: Bool) throws {
+  func `changing a broker's zone is rejected, whether its volume or its rack shows the old one`(hasFile: Bool) throws {
     let claim = "data: {claim: true}\n"
     let old = try deployment(zoned(claim), claims: true, volumes: hasFile ? volumes() : [])
     try expect(zoned(claim), after: old)
     try expect(zoned(claim, zones: "eu-west-1a, «eu-west-1c»"), after: old, gives: .error("zone-changed"))
   }
 
-  @Test func `a zone may change where a new instance brings a blank volume anyway`() throws {
+  @Test func `a zone may change if a new instance gets an empty volume anyway`() throws {
     let blank = "delivery: [terraform]\ndata: {claim: false}\n"
     let old = try deployment(zoned(blank), claims: false, makers: [.terraform])
     try expect(zoned(blank, zones: "eu-west-1a, eu-west-1c"), after: old)
   }
 
-  @Test func `another form of delivery makes every broker a second time`() throws {
+  @Test func `changing the delivery form is rejected, because it would duplicate every broker`() throws {
     try expect(
       zoned("delivery: [«terraform»]\nroute53: {zone_id: Z0123456789}\n"),
       after: deployment(zoned(), claims: false),
@@ -590,7 +584,7 @@ import YAML
     )
   }
 
-  @Test func `instances don't leave their VPC`() throws {
+  @Test func `changing the VPC is rejected`() throws {
     let network = "delivery: [terraform]\nnetwork: {vpc: "
     let (old, new) = ("vpc-0123456789abcdef0", "vpc-1123456789abcdef0")
     let before = try deployment(
@@ -604,7 +598,7 @@ import YAML
     try expect(zoned("\(network)«\(new)»}\n"), after: before, gives: .error("vpc-changed"))
   }
 
-  @Test func `nodes stay in the security group that lets them reach each other`() throws {
+  @Test func `switching between a generated and a custom security group is rejected`() throws {
     let own = "instance: {security_groups: [sg-01234567]}\n"
     let form = "delivery: [terraform]\n"
     let made = try deployment(zoned(form), claims: true, makers: [.terraform], makesSecurityGroup: true)
@@ -621,7 +615,7 @@ import YAML
     )
   }
 
-  @Test func `an instance profile is made before an instance has it`() throws {
+  @Test func `a new instance profile gets a warning to create it first`() throws {
     try expect(
       zoned("route53: {zone_id: Z0123456789}\n").replacing("cluster: test", with: "cluster: «test»"),
       after: deployment(zoned(), claims: false),
@@ -629,7 +623,7 @@ import YAML
     )
   }
 
-  @Test func `a port that nothing opens is named`() throws {
+  @Test func `a new port that no security group opens gets a warning`() throws {
     try expect(
       zoned("services: [controller, broker, schema-registry]\n").replacing("cluster: test", with: "cluster: «test»"),
       after: deployment(zoned("services: [controller, broker]\n"), claims: false),
@@ -638,7 +632,7 @@ import YAML
     )
   }
 
-  @Test func `volumes that came with their instances stay as they are`() throws {
+  @Test func `resizing a volume that was launched with its instance gets a warning`() throws {
     let volumes = [1, 2].map {
       DeployedVolume(brokerID: $0, zone: nil, size: 100, encrypted: true, performance: ["gp3", nil, nil])
     }
@@ -647,7 +641,7 @@ import YAML
     try expect(zoned("data: {volume: {size: «200»}}\n"), after: old, gives: .warning("volume-kept"))
   }
 
-  @Test func `a volume doesn't shrink`() throws {
+  @Test func `shrinking a volume is rejected`() throws {
     let claim = "data: {claim: true, volume: {size: "
     let old = try deployment(zoned(claim + "100}}\n"), claims: true, volumes: volumes())
     try expect(zoned(claim + "200}}\n"), after: old)
@@ -655,7 +649,7 @@ import YAML
   }
 
   @Test(arguments: [true, false])
-  func `a volume stays encrypted or not`(isEncrypted: Bool) throws {
+  func `changing a volume's encryption is rejected`(isEncrypted: Bool) throws {
     let claim = "data: {claim: true, volume: {encrypted: "
     let old = try deployment(
       zoned(claim + "\(isEncrypted)}}\n"),
@@ -665,7 +659,7 @@ import YAML
     try expect(zoned(claim + "«\(!isEncrypted)»}}\n"), after: old, gives: .error("encryption-changed"))
   }
 
-  @Test func `a volume of a broker that is gone says nothing of the others`() throws {
+  @Test func `a removed broker's volume doesn't affect the other brokers`() throws {
     let other = DeployedVolume(brokerID: 3, zone: "eu-west-1c", size: 500, encrypted: false)
     try expect(
       zoned("data: {claim: true}\n"),
@@ -673,7 +667,7 @@ import YAML
     )
   }
 
-  @Test func `instances that get a role of their broker's own are replaced before the shared one goes`() throws {
+  @Test func `moving from a shared role to per-broker roles gets a warning`() throws {
     let claim = "data: {claim: true}\n"
     try expect(
       zoned(claim).replacing("cluster: test", with: "cluster: «test»"),
@@ -682,7 +676,7 @@ import YAML
     )
   }
 
-  @Test func `so are instances that get another instance profile of the operator's`() throws {
+  @Test func `changing a custom instance profile gets a warning`() throws {
     let claim = "data: {claim: true}\n"
     let old = try deployment(zoned(claim), claims: true, instanceProfile: "mine")
     try expect(zoned(claim + "instance: {profile: mine}\n"), after: old)
@@ -695,13 +689,13 @@ import YAML
     "", "services: []\n", "services: {broker: 1}\n", "services: {broker: {image: a}}\n",
     "services: {broker: {environment: [A=b]}}\n", "services: {zookeeper: {environment: {}}}\n",
   ])
-  func `a file without a broker's variables says nothing`(text: String) throws {
+  func `a compose file without a broker environment is not read as a node`(text: String) throws {
     var diagnostics = Diagnostics()
     let document = try #require(Node.parse(Source(name: "a.yml", text: text + "x: 1\n"), into: &diagnostics))
     #expect(NodeFacts(id: 1, composeFile: document) == nil)
   }
 
-  @Test func `values of other types than written are no values`() throws {
+  @Test func `values of an unexpected type are ignored`() throws {
     try expect(
       one,
       after: deployment(MarkedText(one).text) { file in
@@ -717,7 +711,7 @@ import YAML
 
   // MARK: Properties
 
-  @Test func `a property that Kafka has read by another name takes effect with the next instances`() throws {
+  @Test func `a property that Kafka received under the wrong name gets a warning`() throws {
     let broker =
       "broker: {«listener.name.client_tls.num.network.threads»: 3}\nlisteners: [{name: CLIENT_TLS, port: 9}]"
     let text = profile("5.4.3", "count: 1", broker)
@@ -729,7 +723,7 @@ import YAML
 
   // MARK: Delivery
 
-  @Test func `what has made the instances doesn't leave the delivery in silence`() throws {
+  @Test func `removing the delivery form that created the instances gets a warning`() throws {
     let profile = """
       cluster: test
       release: 8.3.0
@@ -740,9 +734,6 @@ import YAML
 
       """
     let before = try deployment(profile, makers: [.terraform, .cloudformation])
-    func help(_ apply: String) -> String {
-      "if it has made instances, keep it there: \(apply)a broker with a second volume, made by another form, doesn't boot"
-    }
     try expect(
       profile.replacing("[terraform]", with: "[«autoscaling»]"),
       after: before,
@@ -758,16 +749,16 @@ import YAML
     "cluster: test\nrelease: 8.3.0\nnodes: {count: 1, host: k.example}\nservices: {broker: , \(connect)}\n"
   }
 
-  /// Connect as it was rendered with the sample's names.
+  /// Edits Connect's group and topic names to those of the upstream sample.
   private func sample(_ text: String) -> String {
     text.replacing("test-connect-", with: "docker-connect-").replacing("test-connect", with: "compose-connect-group")
   }
 
-  @Test func `a Connect of version 0.1 finds its connectors by itself`() throws {
+  @Test func `Connect finds the connectors of version 0.1 without configuration`() throws {
     try expect(connect("connect: "), after: deployment(connect("connect: "), edit: sample))
   }
 
-  @Test func `an image that somebody built looks for no connectors of version 0.1`() throws {
+  @Test func `a custom Connect image doesn't find the connectors of version 0.1`() throws {
     let image = "image: 'example.com/connect:8.3.0'"
     try expect(
       connect("«connect»: {\(image)}"),
@@ -776,7 +767,7 @@ import YAML
     )
   }
 
-  @Test func `only the names that change are told, in quotes where YAML needs them`() throws {
+  @Test func `only changed names are listed, quoted if YAML requires it`() throws {
     try expect(
       connect("«connect»: "),
       after: deployment(connect("connect: {environment: {CONNECT_GROUP_ID: 'a: b'}}")),
@@ -784,7 +775,7 @@ import YAML
     )
   }
 
-  @Test func `with the lines of the help nothing is found`() throws {
+  @Test func `the suggested variables resolve the error`() throws {
     let names =
       "CONNECT_GROUP_ID: compose-connect-group, CONNECT_CONFIG_STORAGE_TOPIC: docker-connect-configs, "
       + "CONNECT_OFFSET_STORAGE_TOPIC: docker-connect-offsets, CONNECT_STATUS_STORAGE_TOPIC: docker-connect-status"
@@ -795,7 +786,7 @@ import YAML
     ("schema-registry", "SCHEMA_REGISTRY_KAFKASTORE_TOPIC", "_schemas"),
     ("ksqldb-server", "KSQL_KSQL_SERVICE_ID", "default_"),
   ])
-  func `what a service keeps in Kafka isn't lost under another name`(
+  func `renaming a service's state topic or id is rejected`(
     _ service: String,
     _ variable: String,
     _ standard: String
@@ -807,11 +798,11 @@ import YAML
       gives: .error("state-changed")
     )
     try expect(connect("«\(service)»: "), after: deployment(connect(named("other"))), gives: .error("state-changed"))
-    // The standard one may be said.
+    // Setting the default name explicitly is not a change.
     try expect(connect(named(standard)), after: deployment(connect("\(service): ")))
   }
 
-  @Test func `another image of Connect may lack the connectors of the one before`() throws {
+  @Test func `changing the Connect image gets a warning about missing connectors`() throws {
     let image = "cnfldemos/kafka-connect-datagen:0.6.4-7.6.0"
     try expect(
       connect("«connect»: "),

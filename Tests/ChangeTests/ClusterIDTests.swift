@@ -4,7 +4,7 @@ import Change
 import TestSupport
 import Testing
 
-/// What is found when a cluster that is there would get another id.
+/// Diagnostics for changing the id of an existing cluster.
 @Suite struct ClusterIDTests {
   private static let id = "q1Sh-9_ISia_zwGINzRvyQ"
   private static let kraft = "cluster: «test»\nrelease: 8.3.0\nnodes: {count: 1, host: kafka.example.com}\n"
@@ -47,18 +47,18 @@ import Testing
     profile.replacing("«test»", with: "test") + "cluster_id: «\(id)»\n"
   }
 
-  @Test func `another name gives another cluster id, unless the profile has it`() throws {
+  @Test func `setting a cluster id other than the current one is rejected`() throws {
     #expect(try check(Self.kraft, becomes: Self.kraft).isEmpty)
     try expect(Self.kraft, becomes: with(Self.id, Self.kraft), gives: .error("cluster-id-changed"))
   }
 
-  @Test func `volumes that are known by a KRaft cluster's id are not found without it`() throws {
+  @Test func `removing the cluster id that the volumes are tagged with is rejected`() throws {
     let own = Cluster.id(ofName: "test")
     try expect(with(own, Self.kraft), becomes: Self.kraft, gives: .error("cluster-id-changed"))
   }
 
   @Test(arguments: [true, false])
-  func `a KRaft cluster's own id can be written down, and what runs is tagged with it first`(claims: Bool) throws {
+  func `setting a KRaft cluster's current id gets a warning to tag its resources first`(claims: Bool) throws {
     let own = Cluster.id(ofName: "test")
     try expect(Self.kraft, claims: claims, becomes: with(own, Self.kraft), gives: .warning("cluster-id-tag"))
   }
@@ -67,14 +67,14 @@ import Testing
     try expect(Self.zooKeeper, becomes: with(Self.id, Self.zooKeeper), gives: .warning("cluster-id-tag"))
   }
 
-  @Test func `a ZooKeeper cluster keeps the id it began with`() throws {
+  @Test func `a ZooKeeper cluster keeps its original id`() throws {
     let other = "AAAAAAAAAAAAAAAAAAAAAw"
     #expect(try check(with(Self.id, Self.zooKeeper), becomes: with(Self.id, Self.zooKeeper)).isEmpty)
     try expect(with(Self.id, Self.zooKeeper), becomes: with(other, Self.zooKeeper), gives: .error("cluster-id-changed"))
     try expect(with(Self.id, Self.zooKeeper), becomes: Self.zooKeeper, gives: .error("cluster-id-changed"))
   }
 
-  @Test func `without the launch template nothing tells the id`() throws {
+  @Test func `without a launch template, the previous id is unknown and not checked`() throws {
     #expect(try check(Self.zooKeeper, claims: nil, becomes: with(Self.id, Self.zooKeeper)).isEmpty)
   }
 }

@@ -4,9 +4,9 @@ import Change
 import TestSupport
 import Testing
 
-/// What is found when the servers of a ZooKeeper ensemble change.
+/// Diagnostics for changes to a ZooKeeper ensemble.
 ///
-/// The steps were taken with real servers of 3.4.14, 3.5.9 and 3.8.4, and so were the orders that they warn of.
+/// Both the recommended steps and the unsafe orders were tried with real servers on 3.4.14, 3.5.9 and 3.8.4.
 @Suite struct EnsembleTests {
   private func placed(_ on: String, _ identity: String = "fixed") -> String {
     """
@@ -20,7 +20,9 @@ import Testing
     """
   }
 
-  /// What is found when servers on these nodes follow those; the last of the nodes before may be gone.
+  /// The diagnostics for moving the ensemble from the `old` nodes to the `new` ones.
+  ///
+  /// `gone` lists nodes that have no previous files.
   private func check(
     _ old: String,
     to new: String,
@@ -51,83 +53,88 @@ import Testing
   }
 
   private static let ask =
-    "ask each server how it is, here and below, with docker exec zookeeper bash -c 'exec 3<>/dev/tcp/localhost/2181; "
-    + "echo srvr >&3; grep Mode <&3'; go on when "
-  private static let all = "one server says `Mode: leader` and all others `Mode: follower`"
+    "check each server's mode, now and in later steps, with: docker exec zookeeper bash -c 'exec "
+    + "3<>/dev/tcp/localhost/2181; echo srvr >&3; grep Mode <&3'; continue when "
+  private static let all = "one server reports `Mode: leader` and the rest report `Mode: follower`"
   private static let first = ask + all
-  private static let last = "give the one that is left, the leader, its new files"
+  private static let last = "deploy the new files to the leader last"
 
   private func bring(_ broker: Int) -> String {
-    "give broker \(broker) its new files, and wait until it says `Mode: follower`"
+    "deploy the new files to broker \(broker), and wait until it reports `Mode: follower`"
   }
 
   private func leave(_ broker: Int) -> String {
-    "give broker \(broker) its new files, which have no server \(broker), and wait until of the other servers \(Self.all)"
+    "deploy the new files to broker \(broker), which removes server \(broker); then check the remaining servers until "
+      + "\(Self.all)"
   }
 
   private func roll(_ brokers: String, _ end: String = "") -> String {
-    "of brokers \(brokers) give the followers their new files, one after the other, and wait each time until it says "
-      + "`Mode: follower` again\(end)"
+    "deploy the new files to the followers among brokers \(brokers), one at a time, and wait until each reports `Mode: "
+      + "follower` again\(end)"
   }
 
-  @Test func `one server more is a follower before an old one gets the new list, and the leader is the last`() throws {
+  @Test func `a new server joins before the old ones are updated, and the leader is updated last`() throws {
     let found = try check("1, 2, 3", to: "1, 2, 3, 4")
     #expect(found.map(\.id) == [.ensembleChanged] && found[0].severity == .warning)
-    #expect(found[0].message == "the ZooKeeper ensemble goes from 3 servers to 4 servers")
+    #expect(found[0].message == "the ZooKeeper ensemble changes from 3 servers to 4 servers")
     #expect(found[0].mark?.line == 4)
-    #expect(found[0].help == "take these steps in this order, so that there is one ensemble all the time")
+    #expect(found[0].help == "follow these steps in order to avoid splitting the ensemble")
     #expect(steps(found) == [Self.first, bring(4), roll("1, 2 and 3"), Self.last])
     #expect(
       try steps(check("1, 2, 3, 4", to: "1, 2, 3, 4, 5")) == [Self.first, bring(5), roll("1, 2, 3 and 4"), Self.last]
     )
   }
 
-  @Test func `a server leaves before the others forget it`() throws {
+  @Test func `a server is stopped before it is removed from the others' lists`() throws {
     #expect(
       try steps(check("1, 2, 3, 4, 5", to: "1, 2, 3, 4")) == [Self.first, leave(5), roll("1, 2, 3 and 4"), Self.last]
     )
     #expect(
       try steps(check("1, 2, 3, 4", to: "1, 2, 3")) == [
-        Self.first, leave(4), roll("1, 2 and 3", "; ZooKeeper stands still while one of them is away"), Self.last,
+        Self.first, leave(4), roll("1, 2 and 3", "; ZooKeeper is unavailable while each one restarts"), Self.last,
       ]
     )
   }
 
-  @Test func `a server moves by leaving its old node first, since two of one id would be two ensembles`() throws {
+  @Test func `a moving server stops on its old node first, so that its id is never used twice`() throws {
     #expect(try steps(check("1, 2, 3", to: "1, 2, 4")) == [Self.first, leave(3), bring(4), roll("1 and 2"), Self.last])
   }
 
-  @Test func `two servers move one after the other`() throws {
+  @Test func `two servers move one at a time`() throws {
     let found = try check("1, 2, 3, 4, 5", to: "1, 2, 3, 6, 7")
     #expect(steps(found) == [Self.first, leave(4), bring(6), leave(5), bring(7), roll("1, 2 and 3"), Self.last])
   }
 
-  @Test func `a server whose folder is gone counts, since the others still know it`() throws {
+  @Test func `a server without previous files still counts, because the others list it`() throws {
     #expect(
       try steps(check("1, 2, 3", to: "1, 2, 4", without: [3])) == [
-        Self.first, "see that server 3 is gone for good with its node, and wait until of the other servers \(Self.all)",
+        Self.first,
+        "make sure that server 3 and its node are permanently shut down; then check the remaining servers until \(Self.all)",
         bring(4), roll("1 and 2"), Self.last,
       ]
     )
   }
 
-  @Test func `a server by itself becomes two, and two become one`() throws {
+  @Test func `an ensemble grows from one server to two, and shrinks back`() throws {
     #expect(
       try steps(check("1", to: "1, 2")) == [
-        Self.ask + "it says `Mode: standalone`", "give broker 2 its new files, which says nothing yet",
-        "give broker 1 its new files, and wait until \(Self.all)",
+        Self.ask + "the server reports `Mode: standalone`",
+        "deploy the new files to broker 2, whose server will not report a mode yet",
+        "deploy the new files to broker 1, and wait until \(Self.all)",
       ]
     )
     #expect(
       try steps(check("1, 2", to: "1")) == [
-        Self.first, "give broker 2 its new files, which have no server 2; ZooKeeper stands still from here to the end",
-        "give broker 1 its new files, and wait until it says `Mode: standalone`",
+        Self.first,
+        "deploy the new files to broker 2, which removes server 2; ZooKeeper is unavailable from now until the last step is done",
+        "deploy the new files to broker 1, and wait until the server reports `Mode: standalone`",
       ]
     )
   }
 
-  /// The ensembles that the first may become in one step, and the way where there is one: three servers of five and two of
-  /// three needn't meet, whatever their order.
+  /// Each case has the old ensemble, the new one, and the safe stages between them, if any.
+  ///
+  /// For example, three of five servers and two of three need not overlap, in any order.
   @Test(arguments: [
     ("1, 2, 3", "1, 2, 3, 4, 5", ["1, 2, 3, 4", "1, 2, 3, 4, 5"]),
     ("1, 2, 3, 4, 5", "1, 2, 3", ["1, 2, 3, 4", "1, 2, 3"]),
@@ -136,7 +143,7 @@ import Testing
     ("1, 2, 3", "1, 2, 3, 4, 5, 6, 7", ["1, 2, 3, 4", "1, 2, 3, 4, 5, 6", "1, 2, 3, 4, 5, 6, 7"]),
     ("1, 2, 3", "1, 4, 5", ["1, 4, 3", "1, 4, 5"]), ("1, 2", "1, 3", ["1", "1, 3"]), ("1", "2", []),
   ])
-  func `majorities of old and new that needn't meet are refused with the way round`(
+  func `a change whose majorities may not overlap is rejected with safe stages`(
     old: String,
     new: String,
     way: [String]
@@ -144,18 +151,18 @@ import Testing
     let found = try check(old, to: new)
     #expect(found.map(\.id) == [.unsafeEnsembleChange] && found[0].severity == .error)
     #expect(
-      found.first?.help == (way.first.map { "write `on: [\($0)]` for `zookeeper` under `services` first; " } ?? "")
-        + "`on: [\(old)]` keeps it as it is"
+      found.first?.help == (way.first.map { "set `on: [\($0)]` for `zookeeper` under `services` first; " } ?? "")
+        + "to keep the current ensemble, set `on: [\(old)]`"
     )
-    #expect(steps(found).map { String($0.prefix { $0 != "]" }) } == way.map { "`on: [\($0)" })
+    #expect(steps(found).map { String($0.prefix { $0 != "]" }) } == way.map { "set `on: [\($0)" })
     #expect(steps(found).allSatisfy { $0.hasSuffix("; echo srvr >&3; grep Mode <&3'") })
     for (last, next) in zip([old] + way, way) {
       #expect(try check(last, to: next).map(\.severity) == [.warning], "\(last) to \(next)")
     }
   }
 
-  /// The rule, tried with every majority of ensembles of up to seven servers.
-  @Test func `a change that passes has no two majorities without a common server`() throws {
+  /// Checks the rule against every majority of ensembles with up to seven servers.
+  @Test func `a change is accepted exactly if all old and new majorities overlap`() throws {
     func majorities(_ servers: [Int]) -> [Set<Int>] {
       (0..<1 << servers.count).map { bits in Set(servers.indices.filter { bits >> $0 & 1 == 1 }.map { servers[$0] }) }
         .filter { $0.count == servers.count / 2 + 1 }
@@ -171,7 +178,7 @@ import Testing
     }
   }
 
-  @Test func `an ensemble and a release change one after the other`() throws {
+  @Test func `changing the ensemble and the release together is rejected`() throws {
     let after = try cluster(placed("1, 2, 3, 4"))
     var diagnostics = Diagnostics()
     ChangeCheck.check(
@@ -189,13 +196,17 @@ import Testing
     )
     let found = try #require(diagnostics.all.first { $0.severity == .error })
     #expect(
-      found.message == "the release and the ZooKeeper ensemble would change at once, and each takes steps of its own"
-        && found.help == "make one of these changes, take its steps, and go on with the next"
+      found.message
+        == "the release and the ZooKeeper ensemble can't change at the same time, because each change needs its own rollout"
+        && found.help == "make one change, complete its steps, and then make the next"
     )
   }
 
-  @Test func `an instance refresh takes no heed of the order`() throws {
+  @Test func `the help warns against an instance refresh, which ignores the order`() throws {
     let found = try check("1, 2, 3", to: "1, 2, 3, 4", identity: "volume").filter { $0.id == .ensembleChanged }
-    #expect(found.first?.help?.hasSuffix("; an instance refresh has an order of its own") == true, "\(found)")
+    #expect(
+      found.first?.help?.hasSuffix("; do not use an instance refresh, which chooses its own order") == true,
+      "\(found)"
+    )
   }
 }

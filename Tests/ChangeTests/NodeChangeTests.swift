@@ -3,7 +3,9 @@ import TestSupport
 import Testing
 import YAML
 
-/// What a change asks of a node that runs: the program's own part of it asks for nothing.
+/// The action that a change requires on a running node.
+///
+/// Changes that come only from a newer program require none.
 @Suite struct NodeChangeTests {
   private static let file: Node = [
     "services": ["broker": ["image": "confluentinc/cp-kafka:8.3.0", "environment": ["KAFKA_BROKER_ID": "1"]]]
@@ -31,13 +33,13 @@ import YAML
     return NodeChange(composeFile: (before, file), facts: (given, facts))
   }
 
-  @Test func `what the program writes anew in a compose file waits for the next instance`() {
+  @Test func `compose file changes from a newer program wait for the next instance`() {
     let change = change(logging: true)
     #expect(change.action == .nothing)
     #expect(change.parts == [.file("docker-compose.yml")])
   }
 
-  @Test func `a running container needs neither another group nor what takes a variable of its image away`() {
+  @Test func `a new group or an unset image variable needs no restart`() {
     func file(_ user: Node, _ environment: Node) -> Node {
       ["services": ["controller": ["user": user, "environment": environment]]]
     }
@@ -47,7 +49,7 @@ import YAML
     #expect(NodeChange(composeFile: (old, file("1000:0", ["A": "1"])), facts: nil).action == .restart)
   }
 
-  @Test func `nodes with earlier boot steps get a compose file that fits these, and a restart brings it`() throws {
+  @Test func `nodes with older boot steps get a compatible compose file, applied by a restart`() throws {
     let other: Node = ["services": ["broker": ["image": "confluentinc/cp-kafka:8.3.1"]]]
     let old: Node = ["networks": ["default": ["ipam": "range"]]]
     let fitting = NodeChange.fitting(other, to: old, given: [NodeChange.stepsKey: 1])
@@ -76,14 +78,14 @@ import YAML
     ("user_data.timezone", .userData("timezone")),
     ("write_files./etc/motd", .file("/etc/motd")),
   ])
-  func `what only a new instance learns takes one`(key: String, part: ChangePlan.Part) throws {
+  func `a setting that is only read at launch needs a new instance`(key: String, part: ChangePlan.Part) throws {
     let (old, new) = (Mapping([.init(key: key, value: "a")]), Mapping([.init(key: key, value: "b")]))
     let change = change(new, from: old)
     #expect(change.action == .replacement)
     #expect(change.parts == [part])
   }
 
-  @Test func `a node keeps what it no longer needs, and the list of users is brought by a command`() throws {
+  @Test func `removed packages need no action, and ACL changes need only a command`() throws {
     let lists: Mapping = ["node.env.PACKAGES": "htop jq", "node.env.HOSTED_ZONE": "Z1"]
     #expect(change(["node.env.PACKAGES": "jq"], from: lists).action == .nothing)
     #expect(change(["node.env.PACKAGES": "jq vim"], from: lists).action == .replacement)
@@ -94,7 +96,7 @@ import YAML
   }
 }
 
-/// The file that later runs read.
+/// The render manifest, `cluster.json`.
 @Suite struct ClusterRecordTests {
   private static let record = ClusterRecord(
     facts: ["release": "8.3.0", "cluster": "shop"],
@@ -104,7 +106,7 @@ import YAML
     ]
   )
 
-  @Test func `each fact has a line of its own, all are sorted, and what all nodes have is said once`() {
+  @Test func `facts are sorted, one per line, and shared node settings are written once`() {
     #expect(
       String(decoding: Self.record.document.jsonBytes, as: UTF8.self) == """
         {
@@ -129,7 +131,7 @@ import YAML
     )
   }
 
-  @Test func `what is read is what was written`() throws {
+  @Test func `the manifest round-trips`() throws {
     let record = try #require(ClusterRecord(Self.record.document))
     #expect(record.document.jsonBytes == Self.record.document.jsonBytes)
     #expect(record.nodes[10]?["node.env.MOUNT"]?.scalar?.text == "/data")

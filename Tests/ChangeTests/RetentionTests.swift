@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 import YAML
 
-/// What brokers would delete by their new files.
+/// Warnings for retention changes that delete records.
 @Suite struct RetentionTests {
   private func profile(_ broker: String) -> String {
     "cluster: test\nrelease: 8.3.0\nnodes: {count: 1, host: k.example}\nbroker: {\(broker)}\n"
@@ -30,39 +30,39 @@ import YAML
   }
 
   private func deletes(_ what: String, _ now: String) -> String {
-    "the brokers would delete \(what), in all topics without a setting of their own, and \(now)"
+    "the brokers would delete \(what), in every topic that doesn't override this setting; \(now)"
   }
 
-  @Test func `a shorter time deletes at once, in whichever unit it is written`() throws {
-    let week = "now it is kept for 168 hours"
-    #expect(try check("", becomes: "log.retention.hours: 1") == [deletes("what is older than 1 hour", week)])
-    // Milliseconds go before hours, as who means hours may not know.
+  @Test func `a shorter retention time gets a warning, in any unit`() throws {
+    let week = "records are currently kept for 168 hours"
+    #expect(try check("", becomes: "log.retention.hours: 1") == [deletes("records older than 1 hour", week)])
+    // Milliseconds take precedence over hours, which may surprise someone who meant hours.
     #expect(
-      try check("", becomes: "log.retention.ms: 168") == [deletes("what is older than 168 milliseconds", week)]
+      try check("", becomes: "log.retention.ms: 168") == [deletes("records older than 168 milliseconds", week)]
     )
     #expect(
       try check("log.retention.hours: -1", becomes: "")
-        == [deletes("what is older than 168 hours", "now it is kept for ever")]
+        == [deletes("records older than 168 hours", "records are currently kept forever")]
     )
     #expect(try check("log.retention.hours: 24", becomes: "log.retention.minutes: 1440").isEmpty)
     #expect(try check("log.retention.hours: 24", becomes: "").isEmpty)
   }
 
-  @Test func `a bound in bytes deletes what is beyond it`() throws {
+  @Test func `a new size limit gets a warning`() throws {
     #expect(
       try check("", becomes: "log.retention.bytes: 1000")
-        == [deletes("what a partition has beyond 1000 bytes", "now there is no such bound")]
+        == [deletes("the oldest records of any partition larger than 1000 bytes", "there is currently no size limit")]
     )
   }
 
-  @Test func `another policy deletes what the old one kept`() throws {
+  @Test func `a cleanup policy that deletes more gets a warning`() throws {
     #expect(
       try check("", becomes: "log.cleanup.policy: compact")
-        == [deletes("all but the last record of each key", "now they stay")]
+        == [deletes("all but the latest record for each key", "topics are currently not compacted")]
     )
     #expect(
       try check("log.cleanup.policy: compact", becomes: "log.cleanup.policy: 'compact,delete'")
-        == [deletes("what is older than 168 hours", "now the last record of each key stays")]
+        == [deletes("records older than 168 hours", "the latest record for each key is currently kept")]
     )
   }
 }

@@ -4,7 +4,7 @@ import Findings
 import TestSupport
 import Testing
 
-/// A cluster that runs becomes one that strangers can't use, or the other way round.
+/// Diagnostics for securing a running cluster, or removing its security.
 @Suite struct SecurityChangeTests {
   private func profile(nodes: Int, _ more: String = "") -> String {
     "cluster: test\nrelease: 8.3.0\nnodes: {count: \(nodes), host: 'kafka-{id}.example'}\n\(more)"
@@ -41,22 +41,7 @@ import Testing
     #expect(findings == MarkedText(new).findings(expected).map(\.withoutNotes), sourceLocation: sourceLocation)
   }
 
-  private func first(_ stop: String) -> String {
-    "write `plaintext: \(stop)` under `security` first, and take these steps; docs/secure.md has them, and how it goes all at once"
-  }
-
-  private let steps = [
-    "step 1: `security: {plaintext: everybody}`: render, make the authority as the cluster's README says, and open the new ports to "
-      + "the nodes and clients; then give every broker its new files, one after the other. Each has the secured listeners beside "
-      + "the old ones",
-    "step 2: `security: {plaintext: clients}`: render, and give every broker its new files, one after the other. They use TLS "
-      + "among themselves, and the users are there",
-    "step 3: give every client its user, its password and the new port",
-    "step 4: `security: {}`: render, and give every broker its new files, one after the other. The old listeners are gone",
-  ]
-
-  @Test func `secured node by node at once, a cluster would fall apart, and the way by both listeners is said`() throws
-  {
+  @Test func `securing a cluster in one step is rejected with the staged procedure`() throws {
     try expect(profile(nodes: 3), becomes: profile(nodes: 3, "security: «{»}\n"), gives: .error("split-brokers"))
     try expect(
       profile(nodes: 3),
@@ -70,7 +55,7 @@ import Testing
     )
   }
 
-  @Test func `stop by stop, brokers and clients always have a listener in common`() throws {
+  @Test func `each stage leaves brokers and clients with a listener in common`() throws {
     let (first, second) = ("security: {plaintext: everybody}\n", "security: {plaintext: clients}\n")
     try expect(profile(nodes: 3), becomes: profile(nodes: 3, first))
     try expect(profile(nodes: 3, first), becomes: profile(nodes: 3, second))
@@ -82,14 +67,14 @@ import Testing
     )
   }
 
-  @Test func `so would one that opens its doors`() throws {
+  @Test func `removing security in one step is rejected`() throws {
     let plain = profile(nodes: 3).replacing("cluster: test", with: "cluster: «test»")
     try expect(profile(nodes: 3, "security: {}\n"), becomes: plain, gives: .error("split-brokers"))
-    // With ZooKeeper that render says how it is opened.
+    // With ZooKeeper, that render explains how to remove the ACLs.
     try expect(profile(nodes: 3, "security: {plaintext: clients}\n"), becomes: plain, gives: .error("split-brokers"))
   }
 
-  @Test func `a broker by itself loses only its clients, until they have passwords`() throws {
+  @Test func `securing a single broker only warns that clients need credentials`() throws {
     try expect(
       profile(nodes: 1),
       becomes: profile(nodes: 1, "security: «{»}\n"),
@@ -97,7 +82,7 @@ import Testing
     )
   }
 
-  @Test func `a broker by itself that would let in everybody again says so`() throws {
+  @Test func `removing security from a single broker gets a warning`() throws {
     try expect(
       profile(nodes: 1, "security: {}\n"),
       becomes: profile(nodes: 1).replacing("cluster: test", with: "cluster: «test»"),
@@ -106,7 +91,7 @@ import Testing
     )
   }
 
-  @Test func `clients that go by passwords need certificates when these take their place`() throws {
+  @Test func `switching from passwords to certificates gets a warning`() throws {
     try expect(
       profile(nodes: 3, "security: {}\n"),
       becomes: profile(nodes: 3, "security: «{»mechanism: certificates}\n"),
@@ -114,7 +99,7 @@ import Testing
     )
   }
 
-  @Test func `ZooKeeper goes over to TLS, or back, on all nodes at once`() throws {
+  @Test func `a rolling change of ZooKeeper TLS is rejected in both directions`() throws {
     func profile(_ nodes: Int, _ security: String) -> String {
       self.profile(nodes: nodes, "security: {\(security)}\nservices: [zookeeper, broker]\n").replacing(
         "8.3.0",
@@ -132,7 +117,7 @@ import Testing
   }
 
   @Test(arguments: [1, 3])
-  func `ZooKeeper that took writes from logins alone would keep out brokers without one, also a single one`(
+  func `brokers can't stop authenticating while ZooKeeper has ACLs, even on a single node`(
     _ nodes: Int
   ) throws {
     func profile(_ security: String) -> String {
@@ -151,7 +136,7 @@ import Testing
     )
   }
 
-  @Test func `another place of the authority may be another authority, and the copy is said`() throws {
+  @Test func `moving the CA gets a warning with the command to copy it`() throws {
     let old = profile(nodes: 3, "security: {}\n")
     try expect(
       old,
@@ -168,7 +153,7 @@ import Testing
     try expect(old, with: .parameter("/kafka-cloud-init/test"), becomes: old)
   }
 
-  @Test func `clients log in by the mechanism in their own settings`() throws {
+  @Test func `changing the SASL mechanism gets a warning`() throws {
     try expect(
       profile(nodes: 3, "security: {}\n"),
       becomes: profile(nodes: 3, "security: «{»mechanism: PLAIN}\n"),
@@ -176,7 +161,7 @@ import Testing
     )
   }
 
-  @Test func `a secured cluster that stays one is no change`() throws {
+  @Test func `adding a user to a secured cluster has no diagnostics`() throws {
     try expect(profile(nodes: 3, "security: {}\n"), becomes: profile(nodes: 3, "security: {users: {client: []}}\n"))
   }
 
@@ -184,9 +169,9 @@ import Testing
     profile(nodes: 3, "listeners: [\(items.map { "{\($0)}" }.joined(separator: ", "))]\n")
   }
 
-  /// The security group has the ports of one state, so brokers that aren't changed yet would be shut out.
+  /// The security group allows either the old or the new port, so it would block brokers that aren't updated yet.
   @Test(arguments: ["name: PLAINTEXT, port: 29093", "name: INNER, port: 29092"])
-  func `brokers that would meet elsewhere are shown the way by one listener more`(_ new: String) throws {
+  func `changing the inter-broker listener is rejected with advice to add one first`(_ new: String) throws {
     let (old, others) = ("name: PLAINTEXT, port: 29092", "name: PLAINTEXT_HOST, port: 9092")
     try expect(
       listeners(old, others),
@@ -195,7 +180,7 @@ import Testing
     )
   }
 
-  @Test func `by one listener more brokers have one in common all the time`() throws {
+  @Test func `adding a listener first lets the inter-broker listener change safely`() throws {
     let (old, new) = ("name: PLAINTEXT, port: 29092", "name: INNER, port: 29093")
     try expect(listeners(old), becomes: listeners(old, new))
     try expect(listeners(old, new), becomes: listeners(new, old))

@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 import YAML
 
-/// The cluster of a profile that has no error.
+/// Resolves a profile that must have no errors.
 func cluster(_ profile: String) throws -> Cluster {
   let (cluster, diagnostics) = decide(Source(name: "profile.yaml", text: profile))
   return try #require(cluster, "\(diagnostics.findings)")
@@ -22,7 +22,7 @@ func nodes(of cluster: Cluster) throws -> [NodeFacts] {
 }
 
 extension Deployment {
-  /// A deployment of which some is known beside its nodes.
+  /// Creates a deployment with the facts that these tests need.
   init(
     folder: String,
     nodes: [NodeFacts],
