@@ -3,7 +3,7 @@ import Services
 package import YAML
 
 extension ReleaseLine {
-  /// The line's facts for people: what its newest release runs, and what is wrong with which.
+  /// The release line as text: the services of its newest release, and the known faults of each release.
   package var text: String {
     let releases = Release.all.filter { $0.line.major == major && $0.line.minor == minor }
     guard let newest = releases.first else { return "" }
@@ -13,7 +13,7 @@ extension ReleaseLine {
     }
     return """
       \(versions): \(newest.summary)
-        checkout         \(newest.checkout.repository), \(newest.checkout.ref), folder \(newest.checkout.directory)
+        checkout         \(newest.checkout.repository), \(newest.checkout.ref), directory \(newest.checkout.directory)
         commit           \(newest.commit ?? "")
         architectures    \(newest.architectures.map(\.rawValue).joined(separator: ", "))
         data owner       \(newest.owner.uid):\(newest.owner.gid)
@@ -21,7 +21,7 @@ extension ReleaseLine {
       """
   }
 
-  /// Each fault once, with the releases that have it.
+  /// One line per fault, with the affected releases.
   private func faults(of releases: [Release]) -> [String] {
     var versions: [String: (versions: [String], remedy: String)] = [:]
     for release in releases.reversed() {
@@ -38,7 +38,7 @@ extension ReleaseLine {
 }
 
 extension Release {
-  /// What is inside it, and how long it is supported, on one line.
+  /// The component versions and the end of support, on one line.
   fileprivate var summary: String {
     let parts = ["Kafka \(kafkaVersion)", zooKeeperVersion.map { "ZooKeeper \($0)" }, "Java \(line.java)"]
     let modes = modes.map { $0 == .kraft ? "KRaft" : "ZooKeeper" }.joined(separator: " or ")
@@ -46,7 +46,7 @@ extension Release {
     return "\(parts.compactMap(\.self).joined(separator: ", ")); \(modes) mode; \(support)"
   }
 
-  /// The release's facts for programs.
+  /// The release's facts as JSON.
   package var json: Node {
     let services = services.map { facts -> Node in
       [

@@ -4,23 +4,23 @@ package import Findings
 import Services
 package import YAML
 
-/// The whole way from documents to the files of clusters.
+/// Runs every stage from profiles to rendered files.
 ///
-/// Each command goes it, as far as it needs to, and so do the tests.
+/// All commands and tests use this pipeline, up to the stage that they need.
 package struct Pipeline: Sendable {
-  /// A document, with what was found when it was read.
+  /// A parsed document with the diagnostics from parsing it.
   package struct Document: Sendable {
-    /// Its tree; nil of one that can't be read.
+    /// Nil if the document can't be parsed.
     let tree: Node?
     let findings: Diagnostics
 
-    /// Takes a document over as it was read.
+    /// Wraps a document that is already parsed.
     package init(_ tree: Node?, findings: Diagnostics) {
       self.tree = tree
       self.findings = findings
     }
 
-    /// Reads one.
+    /// Parses a source file.
     package init(_ source: Source) {
       var findings = Diagnostics()
       tree = Node.parse(source, into: &findings)
@@ -28,15 +28,16 @@ package struct Pipeline: Sendable {
     }
   }
 
-  /// The clusters of the profiles without errors.
+  /// The clusters of the profiles that have no errors.
   package let clusters: [Cluster]
-  /// The compose file to start from instead of the releases' own.
+  /// The compose file that replaces the release's built-in one.
   private let upstream: Node?
-  /// Whether there should be one, and it can't be read.
+  /// Whether an upstream file was given but can't be parsed.
   private let lacksUpstream: Bool
 
-  /// Decides the clusters of profiles, and reports what was found about them and the upstream compose file; `precedent` tells by a
-  /// cluster's name what it had before.
+  /// Resolves profiles into clusters, and reports diagnostics for them and for the upstream compose file.
+  ///
+  /// `precedent` looks up a cluster's previous render by name.
   package init(
     profiles: [Document],
     upstream: Document? = nil,
@@ -45,20 +46,20 @@ package struct Pipeline: Sendable {
   ) {
     var clusters: [Cluster] = []
     for profile in profiles {
-      // Each profile's own errors decide about it, so that those of all are reported in one run.
+      // Keep each profile's errors separate, so that one run reports the errors of all profiles.
       var found = profile.findings
       clusters += [profile.tree.flatMap { Cluster.resolve($0, precedent: precedent, into: &found) }].compactMap(\.self)
       diagnostics.append(contentsOf: found.inReadingOrder)
     }
     if let upstream { diagnostics.append(contentsOf: upstream.findings) }
-    // Two clusters of one name would be written over each other.
+    // Two clusters with the same name would overwrite each other's output.
     var names: Set<String> = []
     for cluster in clusters where !names.insert(cluster.name).inserted {
       diagnostics.error(
         .duplicateCluster,
-        "two of the profiles are called `\(cluster.name)`",
+        "two profiles have the cluster name `\(cluster.name)`",
         at: cluster.mark,
-        help: "give each its own `cluster`"
+        help: "set a different `cluster` in each profile"
       )
     }
     Self.checkRecords(of: clusters, into: &diagnostics)
@@ -67,7 +68,7 @@ package struct Pipeline: Sendable {
     lacksUpstream = upstream != nil && upstream?.tree == nil
   }
 
-  /// Nodes of two clusters would write their addresses over each other's.
+  /// Rejects host names that two clusters share, because their nodes would overwrite each other's DNS records.
   private static func checkRecords(of clusters: [Cluster], into diagnostics: inout Diagnostics) {
     var owners: [String: Cluster] = [:]
     for cluster in clusters {
@@ -78,9 +79,9 @@ package struct Pipeline: Sendable {
         else { continue }
         diagnostics.error(
           .sharedHosts,
-          "clusters `\(owner.name)` and `\(cluster.name)` both have a node `\(node.host)` in hosted zone \(zone)",
+          "clusters `\(owner.name)` and `\(cluster.name)` both use the host name `\(node.host)` in hosted zone \(zone)",
           at: node.mark ?? cluster.nodesMark ?? cluster.mark,
-          help: "give each its own host names"
+          help: "give each cluster its own host names"
         )
         break
       }
@@ -89,11 +90,11 @@ package struct Pipeline: Sendable {
 
   /// Renders the clusters.
   /// - Parameters:
-  ///   - program: the version of the program.
-  ///   - encoding: the form of the user-data.
-  ///   - earlier: what the folder of a cluster has; nil compares with nothing.
-  ///   - diagnostics: where to report.
-  /// - Returns: the renderings, without those of clusters whose files can't be made.
+  ///   - program: the version of this program.
+  ///   - encoding: the encoding of the user-data.
+  ///   - earlier: reads a cluster's previous output; nil skips the comparison.
+  ///   - diagnostics: collects errors, warnings and notes.
+  /// - Returns: the renderings of the clusters that could be rendered.
   package func renderings(
     by program: String,
     encoding: Encoding = .plain,
@@ -102,7 +103,7 @@ package struct Pipeline: Sendable {
   ) -> [Rendering] {
     if lacksUpstream { return [] }
     return clusters.compactMap { cluster in
-      // What is wrong with one says nothing about the next.
+      // An error in one cluster must not stop the next from rendering.
       var found = Diagnostics()
       defer { diagnostics.append(contentsOf: found) }
       return Rendering(

@@ -7,7 +7,7 @@ import Services
 package import YAML
 
 extension Plan {
-  /// The plan for programs.
+  /// The plan as JSON.
   package var json: Node {
     var plan: Mapping = [
       "cluster": .string(cluster.name),
@@ -40,7 +40,7 @@ extension Plan {
     return Node(.mapping(plan))
   }
 
-  /// Where clients elsewhere connect, by listener.
+  /// The bootstrap servers for clients on other hosts, by listener.
   private var servers: [(String, Node)] {
     cluster.listeners.filter { !$0.isLocal }.map { ($0.name.value, .string(cluster.bootstrapServers($0))) }
   }

@@ -6,9 +6,9 @@ import Catalog
 import Cluster
 import Compose
 
-/// The cluster at a glance.
+/// The summary of a cluster that `plan` prints.
 package struct Plan {
-  /// A node with the sizes of its user-data in bytes.
+  /// A node with the plain and compressed sizes of its user-data, in bytes.
   struct Entry {
     let node: ClusterNode
     let size: Int
@@ -18,10 +18,10 @@ package struct Plan {
 
   let cluster: Cluster
   let entries: [Entry]
-  /// How many bytes a second producers send to the whole cluster, if that is known.
+  /// The producers' total rate in bytes per second, if known.
   let rate: Int?
 
-  /// Makes the plan of what would be rendered, for producers that send so many bytes a second.
+  /// Summarizes a rendering, optionally for a total producer rate in bytes per second.
   package init(of rendering: Rendering, rate: Int? = nil) {
     self.rate = rate
     cluster = rendering.cluster
@@ -32,13 +32,13 @@ package struct Plan {
     }
   }
 
-  /// The plan for people: the cluster, and its nodes with those as one that differ only in what a node has of its own.
+  /// The plan as text: the cluster, then its nodes, grouped where their details are the same.
   package var text: String {
     let release = cluster.release
     let brokers = "\(cluster.nodes.count) \(cluster.nodes.count == 1 ? "broker" : "brokers")"
     let mode = cluster.mode == .kraft ? "KRaft" : "ZooKeeper \(release.zooKeeperVersion ?? "")"
     let head = """
-      \(cluster.name): \(brokers) of Kafka \(release.kafkaVersion) (Confluent Platform \(release.version), \(mode)), \
+      \(cluster.name): \(brokers) on Kafka \(release.kafkaVersion) (Confluent Platform \(release.version), \(mode)), \
       replication factor \(cluster.defaultReplicationFactor), data on \(cluster.data.device) at \
       \(cluster.data.mount.value)
 
@@ -47,15 +47,18 @@ package struct Plan {
       ("clients", clients), ("ports", ports), ("security", security),
       ("capacity", [capacity] + (rate.map { [filling(at: $0)] } ?? [])), ("cost", cost), ("alarms", alarms),
       ("backup", backup),
-      ("later", isAlone ? ["one broker can't become three, since its controller is alone"] : []),
+      (
+        "scaling",
+        isAlone ? ["this cluster can't grow to three brokers, because its controller quorum is fixed at one"] : []
+      ),
     ]
-    return head + "\n" + rows.map(Self.row).joined() + alike.map(text).joined()
+    return head + "\n" + rows.map(Self.row).joined() + nodeGroups.map(text).joined()
   }
 
-  /// Whether the only broker is the only controller too.
+  /// Whether the only broker is also the only controller.
   private var isAlone: Bool { cluster.nodes.count == 1 && cluster.mode == .kraft }
 
-  /// Lines behind one title.
+  /// Formats lines with a title in front of the first.
   private static func row(_ title: String, _ lines: [String]) -> String {
     lines.enumerated().map { index, line in
       let title = index == 0 ? title : ""
@@ -63,7 +66,7 @@ package struct Plan {
     }.joined()
   }
 
-  /// Where clients connect; of many brokers they name the first three.
+  /// The bootstrap servers of each client listener, limited to the first three brokers.
   private var clients: [String] {
     let listeners = cluster.listeners.filter {
       $0.name.value != cluster.nodesListener?.name.value && !cluster.isOfBrokers($0)
@@ -73,9 +76,9 @@ package struct Plan {
       let servers = isLocal ? "localhost:\(listener.port.value)" : cluster.bootstrapServers(listener, most: 3)
       var remarks = [listener.name.value]
       if listener.securityProtocol.value != .plaintext { remarks.append(listener.securityProtocol.value.rawValue) }
-      if isLocal { remarks.append("on the instance alone") }
+      if isLocal { remarks.append("only from the instance itself") }
       if case .instanceMetadata(let path) = listener.advertisedHost(on: cluster.nodes[0]) {
-        remarks.append("which sends them on to each instance's \(path)")
+        remarks.append("advertises each instance's \(path)")
       }
       return "\(servers) (\(remarks.joined(separator: ", ")))"
     }
@@ -85,7 +88,7 @@ package struct Plan {
     cluster.openings.map { "\($0.port) for \(cluster.isOfBrokers($0) ? "nodes" : $0.who): \($0.what)" }
   }
 
-  /// Who gets into a secured cluster, and by what.
+  /// The encryption, users and unauthenticated ports of a secured cluster.
   private var security: [String] {
     guard let security = cluster.security else { return [] }
     let place =
@@ -93,56 +96,56 @@ package struct Plan {
     let users = security.users.map(\.name).joined(separator: ", ")
     let ports = cluster.portsWithoutLogin.map { "\($0.port) (\($0.what))" }.joined(separator: ", ")
     return [
-      "TLS \(security.plaintext == nil ? "everywhere" : "beside plain text"), authority \(place)",
+      "TLS \(security.plaintext == nil ? "everywhere" : "alongside plaintext"), CA \(place)",
       "users \(users) (\(security.mechanism.rawValue))",
     ]
-      + (ports.isEmpty ? [] : ["without a password, for the instance alone: \(ports)"])
+      + (ports.isEmpty ? [] : ["unauthenticated, on localhost only: \(ports)"])
   }
 
   private var capacity: String {
     let size = "\(cluster.capacity) GiB of records"
     guard case .seconds(let seconds) = cluster.retention, let rate = cluster.averageRate else {
-      return "\(size), and nothing is deleted by time: see that they don't fill up"
+      return "\(size), with no time-based retention: monitor the free space"
     }
     let units = [(86_400, "day"), (3_600, "hour"), (60, "minute"), (1, "second")]
     let (unit, name) = units.first { seconds % $0.0 == 0 } ?? units[3]
     let time = "\(seconds / unit) \(name)\(seconds == unit ? "" : "s")"
-    return "\(size), \(time): \(rate / 1000) kB/s on average for the whole cluster"
+    return "\(size), kept for \(time): enough for an average of \(rate / 1000) kB/s across the cluster"
   }
 
-  /// When the volumes are full at a rate, and what to do about it.
+  /// How full the volumes get at a given rate, with advice if they are too small.
   private func filling(at rate: Int) -> String {
     let (filling, size) = cluster.filling(at: rate)
     let words =
       switch filling {
-      case .steady(let percent): "\(percent) % full at most"
+      case .steady(let percent): "at most \(percent)% full"
       case .full(let seconds): "full after \(duration(seconds: seconds))"
       }
     let isEnough = if case .steady(let percent) = filling { percent <= 80 } else { false }
-    let advice = size.map { "volumes of \($0) GiB would keep a fifth free" } ?? "nothing is deleted by time"
+    let advice = size.map { "volumes of \($0) GiB would leave 20% free" } ?? "there is no time-based retention"
     return "at \(rate / 1000) kB/s: \(words)\(isEnough ? "" : "; \(advice)")"
   }
 
-  /// What the cluster costs, and what the managed service would; nothing where no price is known.
+  /// The monthly cost of the cluster and of Amazon MSK; empty if the prices are unknown.
   private var cost: [String] {
     guard let own = cluster.monthlyCost else { return [] }
     let prices = cluster.prices
-    let other = cluster.region.flatMap { $0 == prices.region ? nil : "; those in \($0) aren't known here" } ?? ""
+    let other = cluster.region.flatMap { $0 == prices.region ? nil : "; no prices are known for \($0)" } ?? ""
     return [
       "about \(own) USD a month (list prices in \(prices.place), \(prices.date)\(other))",
       cluster.managedCost.map { "Amazon MSK: about \($0) USD for the same brokers and storage" },
-      "not counted: root volumes, traffic between zones, public addresses, NAT",
+      "not included: root volumes, cross-zone traffic, public IP addresses, NAT",
     ].compactMap(\.self)
   }
 
-  /// What the alarms cost.
+  /// The number of alarms and their monthly cost.
   private var alarms: [String] {
     let all = Alarm.all(of: cluster)
     return all.isEmpty
-      ? [] : ["\(all.count), about \(Alarm.monthlyCost(of: all)) USD a month with their metrics (CloudWatch)"]
+      ? [] : ["\(all.count), about \(Alarm.monthlyCost(of: all)) USD a month including their metrics (CloudWatch)"]
   }
 
-  /// What the snapshots cost.
+  /// The snapshot schedule and its monthly cost.
   private var backup: [String] {
     guard let days = cluster.backupDays, let cost = cluster.backupCost else { return [] }
     return [
@@ -150,7 +153,7 @@ package struct Plan {
     ]
   }
 
-  /// What is said of a node, but for what each has of its own.
+  /// The details that nodes must share to be listed together.
   private struct Details: Equatable {
     let services: [String]
     let isInQuorum: Bool
@@ -173,8 +176,8 @@ package struct Plan {
     )
   }
 
-  /// The nodes with those together of which the same is said.
-  private var alike: [(details: Details, entries: [Entry])] {
+  /// The nodes, grouped by their details.
+  private var nodeGroups: [(details: Details, entries: [Entry])] {
     var groups: [(details: Details, entries: [Entry])] = []
     for entry in entries {
       let details = details(entry)
@@ -187,11 +190,11 @@ package struct Plan {
     return groups
   }
 
-  /// The most nodes of a group that have a line each.
-  private static let mostTitles = 10
+  /// The maximum number of node lines in a group.
+  private static let maximumNodeLines = 10
 
   private func text(_ details: Details, _ entries: [Entry]) -> String {
-    let shown = entries.count > Self.mostTitles ? entries.prefix(Self.mostTitles - 1) : entries[...]
+    let shown = entries.count > Self.maximumNodeLines ? entries.prefix(Self.maximumNodeLines - 1) : entries[...]
     let titles = shown.map { entry in
       let node = entry.node
       let facts = [node.host, node.zone?.value, node.address, node.instanceType.value].compactMap(\.self)
@@ -199,16 +202,16 @@ package struct Plan {
     }
     let rest =
       shown.count < entries.count
-      ? "and \(entries.count - shown.count) more, to broker \(entries[entries.count - 1].node.id)\n" : ""
-    // What is largest decides whether all fit.
+      ? "and \(entries.count - shown.count) more, up to broker \(entries[entries.count - 1].node.id)\n" : ""
+    // Show the largest size, since that determines whether all of them fit.
     let size = entries.map(\.size).max() ?? 0
     let spare = UserData.limit - size
     let compressed = entries.map(\.compressed).max() ?? 0
     let most = entries.count > 1 ? "up to " : ""
     let userData =
       spare >= 0
-      ? "\(most)\(size) of \(UserData.limit) bytes, \(spare) to spare; \(compressed) as gzip"
-      : "\(most)\(compressed) of \(UserData.limit) bytes as gzip, which it needs; \(size) without"
+      ? "\(most)\(size) of \(UserData.limit) bytes, \(spare) to spare; \(compressed) with gzip"
+      : "\(most)\(compressed) of \(UserData.limit) bytes with gzip (required); \(size) without"
     let rows = [
       ("services", [services(details, on: entries).joined(separator: ", ")]),
       ("ports", details.otherPorts.isEmpty ? [] : ["also \(details.otherPorts.joined(separator: ", "))"]),
@@ -224,7 +227,7 @@ package struct Plan {
     return "\n" + titles.joined() + rest + rows.map(Self.row).joined()
   }
 
-  /// The services of nodes that have the same, each with a remark where it holds for all of them.
+  /// The services of a group, each with its remark if that is the same on every node.
   private func services(_ details: Details, on entries: [Entry]) -> [String] {
     let remarks = entries.map { entry in
       cluster.services(on: entry.node).map { placed in
