@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What a change takes beside new files for the nodes, and changes that come together.
+/// The steps that a change needs in addition to updating the nodes, and combined changes.
 @Suite(.waiting) struct ChangeStepTests {
   private static let three = """
     cluster: shop
@@ -11,7 +11,7 @@ import Testing
 
     """
 
-  /// A cluster that has been rendered, and then its profile with more of its text.
+  /// Renders a cluster with `more` in its profile, then replaces the profile with `later`.
   private func rendered(_ more: String = "", release: String = "8.3.0", then later: String) throws -> Scratch {
     let scratch = try Scratch()
     func profile(_ text: String) -> String {
@@ -23,20 +23,21 @@ import Testing
     return scratch
   }
 
-  @Test func `two changes with steps of their own don't come at once`() throws {
+  @Test func `two changes that each need their own steps are rejected together`() throws {
     let later = Self.three.replacing("kafka-", with: "broker-")
     let scratch = try rendered(release: "7.6.0", then: later)
     let outcome = try scratch.run(["check", "shop.yaml"])
     #expect(outcome.status == 1)
     #expect(
       outcome.errors.contains(
-        "error: the host names and the release would change at once, and each takes steps of its own [several-orders]\n"
+        "error: the host names and the release can't change at the same time, because each change needs its own "
+          + "rollout [several-orders]\n"
       ),
       "\(outcome.errors)"
     )
   }
 
-  @Test func `steps that a change takes don't hide that a broker is to be launched`() throws {
+  @Test func `a change with its own steps still launches new brokers`() throws {
     let later = Self.three.replacing("kafka-", with: "broker-").replacing("count: 3", with: "count: 4")
     let output = try rendered(then: later).run(["render", "shop.yaml"]).output
     #expect(
@@ -44,14 +45,14 @@ import Testing
         """
 
           step 5: `./output/shop/cluster.sh launch` launches broker 4
-          step 6: `./output/shop/cluster.sh move 1,2,3,4` spreads the partitions over all brokers
+          step 6: `./output/shop/cluster.sh move 1,2,3,4` rebalances the partitions across all brokers
 
         """
       )
     )
   }
 
-  @Test func `more brokers of one group change nothing about those that run`() throws {
+  @Test func `adding brokers to one Auto Scaling group leaves the running ones unchanged`() throws {
     let subnets = "abc".map { "us-east-1\($0): subnet-0123456\($0)" }.joined(separator: ", ")
     let group =
       "services: {controller: {on: [1, 2, 3]}, broker: }\nidentity: volume\ndelivery: [autoscaling]\nnetwork: {subnets: {\(subnets)}}\ninstance: {security_groups: [sg-01234567]}\n"
@@ -61,25 +62,25 @@ import Testing
     #expect(outcome.output.contains("  brokers 1, 2 and 3: nothing to do"), "\(outcome.output)")
     #expect(
       outcome.output.contains(
-        "  step 1: `./output/shop/cluster.sh launch` brings the files to AWS, and launches brokers 4, 5 and 6\n"
+        "  step 1: `./output/shop/cluster.sh launch` deploys the new files to AWS, and launches brokers 4, 5 and 6\n"
       )
     )
   }
 
-  @Test func `what AWS has is changed by an apply, and the file systems grow after it`() throws {
+  @Test func `with Terraform, a single launch deploys the files and resizes the volumes`() throws {
     let more = "delivery: [terraform]\n"
     let later = Self.three + more + "data: {volume: {size: 300}}\n"
     let output = try rendered(more, then: later).run(["render", "shop.yaml"]).output
     #expect(
       output.contains(
-        "  next: `./output/shop/cluster.sh launch` brings the files to AWS, and changes the data volumes\n"
+        "  next: `./output/shop/cluster.sh launch` deploys the new files to AWS, and changes the data volumes\n"
       )
     )
     let none = try rendered(more, then: Self.three + more).run(["render", "shop.yaml"])
     #expect(!none.output.contains("cluster.sh"))
   }
 
-  @Test func `who has left the network still comes in, and who is new there doesn't`() throws {
+  @Test func `changed client ranges come with commands to authorize and revoke them`() throws {
     let scratch = try rendered(
       "network: {clients: [10.0.0.0/8]}\n",
       then: Self.three + "network: {clients: [10.1.0.0/16]}\n"
@@ -94,7 +95,7 @@ import Testing
     #expect(try rendered(then: Self.three).run(["check", "shop.yaml"]).errors.contains("ranges-changed") == false)
   }
 
-  @Test func `volumes that wait for their instances are known by the commands that made them`() throws {
+  @Test func `changes to claimed volumes are detected and applied by launch`() throws {
     let claimed = "data: {claim: true, volume: {size: 100}}\n"
     let faster = try rendered(claimed, then: Self.three + "data: {claim: true, volume: {size: 100, iops: 6000}}\n")
     let output = try faster.run(["render", "shop.yaml"]).output
@@ -111,7 +112,7 @@ import Testing
     #expect(try moved.run(["check", "shop.yaml"]).errors.contains("error: node 1 would move to zone `us-east-1d`"))
   }
 
-  @Test func `nodes in another security group needn't reach the others`() throws {
+  @Test func `changing the security groups gets a warning that nodes may lose contact`() throws {
     let scratch = try rendered(then: Self.three + "instance: {security_groups: [sg-01234567]}\n")
     let outcome = try scratch.run(["render", "shop.yaml"])
     #expect(outcome.errors.contains("warning: new instances would be in different security groups"))
@@ -120,18 +121,19 @@ import Testing
     )
   }
 
-  @Test func `a service that ran by default doesn't go without a word`() throws {
+  @Test func `removing a default service gets a warning`() throws {
     let errors = try rendered(then: Self.three + "services: {controller: , broker: {heap: 1g}}\n")
       .run(["check", "shop.yaml"]).errors
     #expect(
       errors.contains(
-        "warning: services `kafka-ui`, `rest-proxy` and `schema-registry` would be gone from the nodes [service-gone]\n"
+        "warning: services `kafka-ui`, `rest-proxy` and `schema-registry` would be removed from the nodes "
+          + "[service-gone]\n"
       )
     )
-    #expect(errors.contains("help: if they should go on, `services` has to have them too"), "\(errors)")
+    #expect(errors.contains("help: to keep them, list them under `services`"), "\(errors)")
   }
 
-  @Test func `a new user takes a file and a command`() throws {
+  @Test func `a new user is applied by roll without a restart`() throws {
     let scratch = try rendered(
       "security: {users: {a: [{topic: a}]}}\n",
       then: Self.three + "security: {users: {a: [{topic: a}], b: [{topic: b}]}}\n"
@@ -140,9 +142,9 @@ import Testing
     #expect(
       outcome.output.contains(
         """
-          brokers 1, 2 and 3: a command brings the change of /etc/kafka-node/acls
-          next: brokers 1, 2 and 3: `./output/shop/cluster.sh roll` tells Kafka of them, and names what has left the profile and stays \
-        in force until you remove it
+          brokers 1, 2 and 3: the change to /etc/kafka-node/acls needs no restart, but must be applied
+          next: brokers 1, 2 and 3: `./output/shop/cluster.sh roll` applies the users and ACLs, and lists any that are no longer in \
+        the profile; those stay active until you delete them
 
         """
       ),
@@ -151,12 +153,12 @@ import Testing
     #expect(try scratch.read("output/shop/acls").contains("\nuser b\n"))
   }
 
-  @Test func `roles that new templates name are made before all else`() throws {
+  @Test func `new IAM roles are created before any other step`() throws {
     let group =
       "delivery: [autoscaling]\nnetwork: {subnets: {us-east-1a: subnet-01234567, us-east-1b: subnet-01234568, us-east-1c: subnet-01234569}}\n"
       + "instance: {security_groups: [sg-01234567]}\n"
     let scratch = try rendered(group, then: Self.three + group)
-    // Version 0.1 had one role for all.
+    // Version 0.1 had one role for all brokers.
     let edit = "sed -i 's/kafka-shop-broker-[123]/kafka-shop/' output/shop/cluster.json"
     #expect(try scratch.shell(edit).status == 0)
     let output = try scratch.run(["render", "shop.yaml", "--set", "instance.key_name=ops"]).output
@@ -166,7 +168,7 @@ import Testing
     )
   }
 
-  @Test func `what came from a compose file doesn't go without a word`() throws {
+  @Test func `omitting the previous upstream file gets a warning`() throws {
     let scratch = try Scratch()
     try scratch.write(Self.three, to: "shop.yaml")
     let kafka = "{image: 'confluentinc/cp-kafka:8.3.0', environment: {KAFKA_LOG_RETENTION_HOURS: 87600}}"
@@ -174,21 +176,21 @@ import Testing
     #expect(try scratch.run(["render", "shop.yaml", "--upstream", "up.yaml"]).status == 0)
     let errors = try scratch.run(["check", "shop.yaml"]).errors
     #expect(errors.contains("warning: the nodes' files were made of `up.yaml`, and what that says"), "\(errors)")
-    #expect(errors.contains("warning: the brokers would delete what is older than 168 hours"), "\(errors)")
+    #expect(errors.contains("warning: the brokers would delete records older than 168 hours"), "\(errors)")
   }
 
-  @Test func `names are in both hosted zones until every node has its new files`() throws {
+  @Test func `DNS records are kept in both hosted zones until every node is updated`() throws {
     func zone(_ id: String) -> String { "route53: {zone_id: \(id)}\n" }
     let scratch = try rendered(zone("Z0123456789ABCDEFGHIJ"), then: Self.three + zone("Z0123456789ABCDEFGHIK"))
     let output = try scratch.run(["render", "shop.yaml"]).output
     #expect(
-      output.contains("step 1: copy the records of the nodes from Z0123456789ABCDEFGHIJ to Z0123456789ABCDEFGHIK\n"),
+      output.contains("step 1: copy the nodes' DNS records from Z0123456789ABCDEFGHIJ to Z0123456789ABCDEFGHIK\n"),
       "\(output)"
     )
-    #expect(output.contains("write the node's new address into Z0123456789ABCDEFGHIJ too;"), "\(output)")
+    #expect(output.contains("also update each node's DNS record in Z0123456789ABCDEFGHIJ;"), "\(output)")
   }
 
-  @Test func `a broker outside the ensemble gets its new files too`() throws {
+  @Test func `an ensemble change also updates brokers outside the ensemble`() throws {
     let profile = Self.three.replacing("8.3.0", with: "7.9.8").replacing("count: 3", with: "count: 4")
     func on(_ servers: String) -> String { "services: {zookeeper: {on: [\(servers)]}, broker: }\n" }
     let scratch = try Scratch()
@@ -196,10 +198,13 @@ import Testing
     #expect(try scratch.run(["render", "shop.yaml"]).status == 0)
     try scratch.write(profile + on("1, 2"), to: "shop.yaml")
     let output = try scratch.run(["render", "shop.yaml"]).output
-    #expect(output.contains(/\n  step \d+: broker 4: copy broker-ID\/docker-compose.yml to/), "\(output)")
+    #expect(
+      output.contains(/\n  step \d+: broker 4: on one broker at a time, copy broker-ID\/docker-compose.yml to/),
+      "\(output)"
+    )
   }
 
-  @Test func `nodes with their old files still reach each other when a port goes`() throws {
+  @Test func `a removed port stays open between nodes that aren't updated yet`() throws {
     let terraform = "delivery: [terraform]\nnetwork: {vpc: vpc-01234567}\n"
     func listeners(_ ports: Int...) -> String {
       "listeners: [\(ports.map { "{name: L\($0), port: \($0)}" }.joined(separator: ", "))]\n"

@@ -2,9 +2,9 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What the commands do where the output folder has the files of a cluster that is there.
+/// How commands behave when the output directory holds an existing cluster.
 @Suite(.waiting) struct ChangeTests {
-  /// A folder with `prod` rendered at release 7.1.0.
+  /// A directory with `prod` rendered at release 7.1.0.
   private func rendered() throws -> Scratch {
     let scratch = try Scratch()
     let services = "[zookeeper, broker]"
@@ -29,19 +29,19 @@ import Testing
     """
 
   @Test(arguments: ["check prod", "render prod", "render prod --check", "diff prod"])
-  func `what would destroy a cluster is refused at the profile's line, and nothing is written`(command: String) throws {
+  func `a destructive change is rejected at its source line, and nothing is written`(command: String) throws {
     let scratch = try rendered()
     let before = try scratch.tree("")
     let outcome = try scratch.run(command.split(separator: " ").map(String.init) + ["--set", "data.mount=/srv/kafka"])
     #expect(outcome.status == 1)
     #expect(outcome.errors.contains(Self.refused), "\(outcome.errors)")
     #expect(try scratch.tree("") == before)
-    // What is compared is shown all the same.
+    // Commands that compare still print the diff.
     let isShown = command.contains("check prod") || command == "render prod" ? "" : "\n-    - /data/zk-data:"
     #expect(isShown.isEmpty ? outcome.output.isEmpty : outcome.output.contains(isShown))
   }
 
-  @Test func `all that is found is reported in one run, with the first profile's`() throws {
+  @Test func `one run reports the errors of every profile`() throws {
     let scratch = try rendered()
     #expect(try scratch.run(["render", "dev"]).status == 0)
     let outcome = try scratch.run(["render", "prod", "dev", "--set", "data.mount=/srv/kafka"])
@@ -52,7 +52,7 @@ import Testing
     }
   }
 
-  @Test func `a later release is rendered with its steps on standard error`() throws {
+  @Test func `an upgrade is rendered, with its steps on standard error`() throws {
     let scratch = try rendered()
     let change = ["prod", "--set", "release=7.9.8", "--set", "broker.inter.broker.protocol.version=3.1"]
     for command in ["check", "render"] {
@@ -61,17 +61,17 @@ import Testing
       #expect(
         outcome.errors.contains(
           """
-          --set:1:9: warning: output/prod has release 7.1.0, and this makes it 7.9.8 [release-change]
+          --set:1:9: warning: this upgrades output/prod from release 7.1.0 to 7.9.8 [release-change]
             release=7.9.8
                     ^~~~~
-            help: take these steps, one broker after the other; docs/upgrade.md has the commands
-          output/prod/broker-1/docker-compose.yml:19:12: note: the nodes have it from here
+            help: follow these steps, one broker at a time; see docs/upgrade.md for the commands
+          output/prod/broker-1/docker-compose.yml:19:12: note: the current release is set here
                 image: confluentinc/cp-kafka:7.1.0
                        ^~~~~~~~~~~~~~~~~~~~~~~~~~~
-          kafka-cloud-init: note: step 1: set `release: 7.9.8` with `inter.broker.protocol.version: 3.1` for `broker`, \
-          render, and replace the instances one after the other
-          kafka-cloud-init: note: step 2: remove `inter.broker.protocol.version`, render, and take the steps that this \
-          names; then there is no way back
+          kafka-cloud-init: note: step 1: set `release: 7.9.8` with `inter.broker.protocol.version: 3.1` under `broker`, \
+          render, and replace the instances one at a time
+          kafka-cloud-init: note: step 2: remove `inter.broker.protocol.version`, render, and follow the steps that it \
+          prints; after this you can't downgrade
 
           """
         ),
@@ -82,7 +82,7 @@ import Testing
     #expect(again.status == 0 && !again.errors.contains("step 1"))
   }
 
-  @Test func `check gives the steps as JSON too, and looks into another output folder`() throws {
+  @Test func `check prints the steps as JSON, and compares against the given output directory`() throws {
     let scratch = try rendered()
     let change = ["check", "prod", "--json", "--set", "release=7.9.8"]
     let outcome = try scratch.run(change)
@@ -93,13 +93,13 @@ import Testing
     #expect(other.status == 0 && !other.output.contains("release-change"))
   }
 
-  @Test func `who begins anew moves the folder away`() throws {
+  @Test func `moving the output directory aside starts a new cluster`() throws {
     let scratch = try rendered()
     #expect(try scratch.shell("mv output/prod old").status == 0)
     #expect(try scratch.run(["render", "prod", "--set", "data.mount=/srv/kafka"]).status == 0)
   }
 
-  @Test func `a broker that is gone can go once its folder is removed`() throws {
+  @Test func `a broker can be removed once its directory is deleted`() throws {
     let scratch = try rendered()
     let services = "services={broker: {}, zookeeper: {on: [1]}}"
     try scratch.write(try scratch.read("profiles/prod.yaml"), to: "profiles/one.yaml")
@@ -115,7 +115,7 @@ import Testing
     (": > ", "\(file):1:1: error: the file is empty"), ("mkdir ", "can't read \(file): Is a directory"),
     ("ln -s /nowhere ", "can't read \(file): it is a symbolic link, and only regular files are read"),
   ])
-  func `earlier output that can't be read is an error, and nothing is written`(make: String, error: String) throws {
+  func `unreadable previous output is an error, and nothing is written`(make: String, error: String) throws {
     let scratch = try rendered()
     #expect(try scratch.shell("rm \(Self.file); \(make)\(Self.file)").status == 0)
     let before = try scratch.tree("output")
@@ -129,7 +129,7 @@ import Testing
 
   private static let file = "output/prod/broker-2/docker-compose.yml"
 
-  @Test func `another identity is refused`() throws {
+  @Test func `changing the identity mode is rejected`() throws {
     let scratch = try rendered()
     #expect(
       try scratch.shell("sed -i 's/\"identity\": \"fixed\"/\"identity\": \"volume\"/' output/prod/cluster.json").status
@@ -140,7 +140,7 @@ import Testing
     #expect(
       outcome.errors.contains(
         """
-        profiles/prod.yaml:3:10: error: `identity` was `volume`, and another one takes all instances out of their groups at once [identity-changed]
+        profiles/prod.yaml:3:10: error: changing `identity` from `volume` would remove all instances from their Auto Scaling groups at once [identity-changed]
           cluster: prod
                    ^~~~
           help: keep `identity: volume`

@@ -2,11 +2,11 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What the program offers for a line, and that every shell shows it.
+/// The completions for each command line, both from the program and through every shell.
 @Suite(.waiting) struct CompletionTests {
   private static let shells = ["bash", "zsh", "fish"]
 
-  /// A line, and the words that fit its last one.
+  /// Command lines with the completions of their last word.
   private static let cases: [(line: String, offered: [String])] = [
     ("com", ["completion", "compose"]), ("--co", ["--color"]), ("--color ", ["always", "auto", "never"]),
     ("--color never com", ["completion", "compose"]), ("help c", ["catalog", "check", "completion", "compose"]),
@@ -50,7 +50,7 @@ import Testing
     return scratch
   }
 
-  @Test func `what fits the last word is offered`() throws {
+  @Test func `the completions match the last word`() throws {
     let scratch = try scratch()
     for (line, offered) in Self.cases {
       let outcome = try scratch.run(
@@ -61,21 +61,21 @@ import Testing
     }
   }
 
-  /// zsh takes such a bracket for the beginning of an array's index.
-  @Test func `an item of a list is offered in brackets`() throws {
+  /// zsh would treat such a bracket as the start of an array subscript.
+  @Test func `a list item is completed inside brackets`() throws {
     #expect(try Scratch().run(["complete", "render", "--set", "delivery=[t"]).output == "delivery=[terraform]\n")
   }
 
-  @Test func `a command or an option comes with what it does`() throws {
+  @Test func `a completion includes its description`() throws {
     #expect(
       try Scratch().run(["complete", "cat"]).output == "catalog\tList the known releases of Confluent Platform\n"
     )
   }
 
   @Test(.enabled(if: shells.allSatisfy(isInstalled), "bash, zsh or fish is not installed"), arguments: shells)
-  func `every shell offers what the program does`(shell: String) throws {
+  func `every shell offers the program's completions`(shell: String) throws {
     let scratch = try scratch()
-    // One shell answers all, since it starts for longer than it takes a line.
+    // Use one shell for all lines, because starting it takes longer than completing a line.
     let offers = try offers(of: shell, in: scratch).components(separatedBy: "\(Self.separator)\n").dropLast()
     #expect(offers.count == Self.cases.count)
     for (output, (line, offered)) in zip(offers, Self.cases) {
@@ -85,7 +85,7 @@ import Testing
     #expect(!scratch.exists("ran"))
   }
 
-  /// bash replaces only what stands behind the last `=`, and takes the new word as it is.
+  /// bash replaces only the text after the last `=`, and inserts it without quoting.
   private func inBash(_ word: String, line: String) -> String {
     var word = word
     let typed = line.split(separator: " ").last ?? ""
@@ -94,7 +94,7 @@ import Testing
   }
 
   @Test(.enabled(if: isInstalled("shellcheck"), "shellcheck is not installed"))
-  func `shellcheck finds nothing in the script for bash`() throws {
+  func `the bash completion script passes shellcheck`() throws {
     let script = "\"$PROGRAM\" completion bash | shellcheck --shell=bash -"
     #expect(try Scratch().shell(script) == Outcome(status: 0, bytes: Data(), errors: ""))
   }
@@ -105,10 +105,10 @@ import Testing
 
   // MARK: The shells
 
-  /// Ends what is offered for a line.
+  /// Marks the end of one line's completions.
   private static let separator = "\u{1E}"
 
-  /// What a shell offers for all lines, those for each ended by the separator.
+  /// A shell's completions for every line, each list followed by the separator.
   private func offers(of shell: String, in scratch: Scratch) throws -> String {
     let folder = try TemporaryFolder()
     try folder.write("#!/bin/sh\nexec '\(Scratch.program)' \"$@\"\n", to: "kafka-cloud-init", isExecutable: true)
@@ -132,12 +132,12 @@ import Testing
       try folder.write("", to: ".offered")
       let drive = "zmodload zsh/zpty; zpty shell 'ZDOTDIR=$SCRIPTS zsh -d -i'; while zpty -r shell; do :; done"
       let terminal = try run(["zsh", "-f", "-c", drive])
-      #expect(!(terminal.output + terminal.errors).contains("_kafka"), "an error of the script")
+      #expect(!(terminal.output + terminal.errors).contains("_kafka"), "the completion script printed an error")
       return try folder.read(".offered")
     }
   }
 
-  /// The words of a line as readline has them, which breaks them at `=` too.
+  /// Splits a line into words as readline does, which also splits at `=`.
   private func readlineWords(_ line: String) -> [String] {
     var words = [""]
     for character in line {
@@ -163,7 +163,7 @@ import Testing
     done
     """
 
-  /// Completes the lines in an interactive shell on a terminal of its own, and notes what is added to the lists.
+  /// Completes the lines in an interactive zsh on a pseudo-terminal, and logs every completion that is added.
   private static let zshDriver = """
     fpath=($SCRIPTS $fpath)
     autoload -Uz compinit && compinit -u -D

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 @Suite(.waiting) struct DeterminismTests {
-  /// Ways to run a render of `$PROFILE` into `$OUTPUT`, both absolute.
+  /// Ways to render `$PROFILE` into `$OUTPUT`; both are absolute paths.
   private static let ways = [
     "cd / && \"$PROGRAM\" render \"$PROFILE\" -o \"$OUTPUT\"",
     "LC_ALL=tr_TR.UTF-8 LANGUAGE=tr \"$PROGRAM\" render \"$PROFILE\" -o \"$OUTPUT\"",
@@ -26,7 +26,7 @@ import Testing
     #expect(try scratch.tree("other/output") == (try scratch.tree("output")))
   }
 
-  @Test func `a later day gives the same bytes`() throws {
+  @Test func `the output doesn't contain the current year`() throws {
     let scratch = try Scratch()
     #expect(try scratch.run(["render", "prod", "--encoding", "gzip"]).status == 0)
     let tree = try scratch.tree("output")
@@ -36,7 +36,7 @@ import Testing
     }
   }
 
-  @Test func `order on the command line makes no difference`() throws {
+  @Test func `the order of profiles on the command line doesn't affect the output`() throws {
     let scratch = try Scratch()
     #expect(try scratch.run(["render", "dev", "prod"]).status == 0)
     #expect(try scratch.run(["render", "prod", "dev", "-o", "other/output"]).status == 0)

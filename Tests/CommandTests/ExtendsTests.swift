@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 @Suite(.waiting) struct ExtendsTests {
-  @Test func `a path is taken from the folder of the file that names it, wherever the program runs`() throws {
+  @Test func `a base path is relative to the extending file, not the working directory`() throws {
     let scratch = try Scratch()
     try scratch.write(try scratch.read("profiles/prod.yaml"), to: "shared/bases/prod.yaml")
     try scratch.write("extends: bases/prod.yaml\nnodes: {count: 5}\n", to: "shared/five.yaml")
@@ -15,21 +15,21 @@ import Testing
     }
   }
 
-  @Test func `an absolute path is taken as it is, and standard input's from the folder of the run`() throws {
+  @Test func `an absolute base path is used as is, and standard input resolves against the working directory`() throws {
     let scratch = try Scratch()
     let path = "\(scratch.url.path)/profiles/dev.yaml"
     #expect(try scratch.run(["check", "-"], input: Data("extends: \(path)\n".utf8), in: "profiles").status == 0)
     #expect(try scratch.run(["check", "-"], input: Data("extends: profiles/dev.yaml\n".utf8)).status == 0)
   }
 
-  @Test func `a folder ends at its slash, whatever the name behind it begins with`() throws {
+  @Test func `a file name that starts with a combining mark is split from its directory`() throws {
     let scratch = try Scratch()
     try scratch.write(try scratch.read("profiles/dev.yaml"), to: "bases/dev.yaml")
     try scratch.write("extends: dev.yaml\n", to: "bases/\u{301}mine.yaml")
     #expect(try scratch.run(["check", "bases/\u{301}mine.yaml"]).status == 0)
   }
 
-  @Test func `a finding in the base is reported at the base's line`() throws {
+  @Test func `an error in the base is reported at the base's line`() throws {
     let scratch = try Scratch()
     try scratch.write("cluster: a\nrelease: 5.3.1\nnodes: {count: none, host: a.b}\n", to: "profiles/base.yaml")
     try scratch.write("extends: base.yaml\ncluster: b\n", to: "profiles/top.yaml")
@@ -37,12 +37,12 @@ import Testing
     #expect(outcome.status == 1)
     #expect(
       outcome.errors.contains(
-        "profiles/base.yaml:3:16: error: `nodes.count` must be a whole number from 1 to 1000, not `none` [wrong-type]\n"
+        "profiles/base.yaml:3:16: error: `nodes.count` must be an integer from 1 to 1000, not `none` [wrong-type]\n"
       )
     )
   }
 
-  @Test func `a profile that extends itself is told so`() throws {
+  @Test func `a profile that extends itself is rejected`() throws {
     let scratch = try Scratch()
     try scratch.write("extends: a.yaml\n", to: "profiles/a.yaml")
     let outcome = try scratch.run(["check", "a"])
@@ -52,7 +52,7 @@ import Testing
     )
   }
 
-  @Test func `a loop through another folder is found`() throws {
+  @Test func `a cycle through another directory is rejected`() throws {
     let scratch = try Scratch()
     try scratch.write("extends: ../b/b.yaml\n", to: "a/a.yaml")
     try scratch.write("extends: ../a/a.yaml\n", to: "b/b.yaml")
@@ -63,7 +63,7 @@ import Testing
   }
 
   @Test(arguments: [(16, 0), (17, 1)])
-  func `sixteen files in a row are read, and not one more`(files: Int, status: Int32) throws {
+  func `a chain of bases is limited to sixteen files`(files: Int, status: Int32) throws {
     let scratch = try Scratch()
     try scratch.write(try scratch.read("profiles/dev.yaml"), to: "p\(files).yaml")
     for number in 1..<files { try scratch.write("extends: p\(number + 1).yaml\n", to: "p\(number).yaml") }
@@ -72,7 +72,7 @@ import Testing
     #expect(outcome.errors.contains("is longer than 16 files") == (status == 1))
   }
 
-  @Test func `a missing base is an error at the line that names it`() throws {
+  @Test func `a missing base is an error at the extends line`() throws {
     let scratch = try Scratch()
     try scratch.write("extends: gone.yaml\n", to: "profiles/a.yaml")
     let outcome = try scratch.run(["check", "a"])
@@ -88,7 +88,7 @@ import Testing
     )
   }
 
-  @Test func `a base that can't be read is an error at the line that names it`() throws {
+  @Test func `an unreadable base is an error at the extends line`() throws {
     let scratch = try Scratch()
     try scratch.write("cluster: a\nextends: .\n", to: "profiles/a.yaml")
     let outcome = try scratch.run(["check", "a"])
@@ -98,7 +98,7 @@ import Testing
     )
   }
 
-  @Test func `another cluster takes neither the id nor, without a word, the host names of the one that it extends`()
+  @Test func `a derived cluster doesn't inherit the cluster id, and gets a warning for inherited host names`()
     throws
   {
     let scratch = try Scratch()
@@ -123,7 +123,7 @@ import Testing
     #expect(try scratch.run(["check", "staging.yaml"]).errors == "")
   }
 
-  @Test func `a cluster that is given another name takes no other's id`() throws {
+  @Test func `renaming a cluster with --set drops its cluster id`() throws {
     let scratch = try Scratch()
     let id = "Je3ajQS5VIzSpM8QauVubQ"
     try scratch.write(

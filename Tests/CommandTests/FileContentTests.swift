@@ -2,9 +2,9 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What may be read, and what may be shown of it.
+/// Which files the program reads, and how much of their content it may print.
 @Suite(.waiting) struct FileContentTests {
-  /// A profile that extends a file.
+  /// Checks a profile that extends the named file.
   private func check(_ name: String, in scratch: Scratch) throws -> Outcome {
     try scratch.write("cluster: a\nextends: \(name)\n", to: "profiles/a.yaml")
     return try scratch.run(["check", "a"])
@@ -17,7 +17,8 @@ import Testing
     ("/dev/zero", "device", "true"), ("/dev/null", "device", "true"), ("/dev/tty", "device", "true"),
     ("zero", "device", "ln -s /dev/zero profiles/zero"),
   ])
-  func `a base that would never end is refused at its line`(name: String, kind: String, prepare: String) throws {
+  func `a pipe or device as a base is rejected at the extends line`(name: String, kind: String, prepare: String) throws
+  {
     let scratch = try Scratch()
     #expect(try scratch.shell(prepare).status == 0)
     let outcome = try check(name, in: scratch)
@@ -33,7 +34,7 @@ import Testing
     )
   }
 
-  @Test func `a socket as a base is refused at its line`() throws {
+  @Test func `a socket as a base is rejected at the extends line`() throws {
     let scratch = try Scratch()
     let bind = "import socket; socket.socket(socket.AF_UNIX).bind('profiles/s')"
     #expect(try scratch.execute(["/usr/bin/python3", "-c", bind]).status == 0)
@@ -46,7 +47,7 @@ import Testing
     )
   }
 
-  @Test func `standard input is not a base, which could wait for it without end`() throws {
+  @Test func `standard input as a base is rejected, because reading it could block`() throws {
     let scratch = try Scratch()
     try scratch.write("cluster: a\nextends: /dev/stdin\n", to: "profiles/a.yaml")
     let outcome = try scratch.shell("cat profiles/dev.yaml | \"$PROGRAM\" check a")
@@ -54,7 +55,7 @@ import Testing
     #expect(outcome.errors.hasPrefix("profiles/a.yaml:2:10: error: can't read /dev/stdin: it is a named pipe, "))
   }
 
-  @Test func `a compose file as a base shows none of its passwords`() throws {
+  @Test func `a compose file as a base doesn't leak its passwords`() throws {
     let scratch = try Scratch()
     try scratch.write("services:\n  db:\n    environment:\n      - PASSWORD=hunter2\n", to: "profiles/compose.yml")
     let outcome = try check("compose.yml", in: scratch)
@@ -64,14 +65,14 @@ import Testing
     #expect(!outcome.errors.contains("hunter2"), "\(outcome.errors)")
   }
 
-  @Test func `a profile that is in the folder itself is named by its path`() throws {
+  @Test func `the help suggests the path of a profile in the working directory`() throws {
     let scratch = try Scratch()
     try scratch.write("cluster: orders\n", to: "orders.yaml")
     let errors = try scratch.run(["plan", "orders"]).errors
     #expect(errors.contains("help: `orders.yaml` exists; pass it by its path: `./orders.yaml`\n"), "\(errors)")
   }
 
-  @Test func `a file as large as no profile is refused before it is read`() throws {
+  @Test func `an oversized file is rejected before it is read`() throws {
     let scratch = try Scratch()
     #expect(try scratch.shell("truncate -s 1T profiles/large.yaml").status == 0)
     let outcome = try check("large.yaml", in: scratch)
@@ -84,7 +85,7 @@ import Testing
   }
 
   @Test(arguments: ["check pipe", "render ./pipe", "compose dev --node 1 --upstream pipe"])
-  func `a named pipe of the command line is not waited for`(command: String) throws {
+  func `a named pipe on the command line doesn't block`(command: String) throws {
     let scratch = try Scratch()
     let outcome = try scratch.shell("mkfifo pipe profiles/pipe.yaml && \"$PROGRAM\" \(command)")
     #expect(outcome.status == 74)
@@ -92,7 +93,7 @@ import Testing
   }
 
   @Test(arguments: ["check <(cat profiles/dev.yaml)", "check /dev/stdin < profiles/dev.yaml"])
-  func `what the shell hands over on the command line is read`(command: String) throws {
+  func `process substitution and redirected standard input are read`(command: String) throws {
     let outcome = try Scratch().execute(["/usr/bin/env", "bash", "-c", "\"$PROGRAM\" \(command)"])
     #expect(outcome.status == 0, "\(outcome.errors)")
   }
@@ -100,7 +101,7 @@ import Testing
   @Test(arguments: [
     ("mkfifo", "named pipe"), ("ln -s /etc/hostname", "symbolic link"), ("ln -s /dev/zero", "symbolic link"),
   ])
-  func `a diff shows nothing of what only has the name of an output file`(make: String, kind: String) throws {
+  func `diff doesn't read a pipe or link in place of an output file`(make: String, kind: String) throws {
     let scratch = try Scratch()
     #expect(try scratch.run(["render", "dev"]).status == 0)
     #expect(try scratch.shell("rm output/dev/README.md && \(make) output/dev/README.md").status == 0)
@@ -114,17 +115,17 @@ import Testing
     )
   }
 
-  @Test func `an earlier compose file that is a named pipe is not waited for`() throws {
+  @Test func `a named pipe in place of a previous compose file doesn't block`() throws {
     let scratch = try Scratch()
     #expect(try scratch.run(["render", "dev"]).status == 0)
     let path = "output/dev/broker-1/docker-compose.yml"
     #expect(try scratch.shell("rm \(path) && mkfifo \(path)").status == 0)
     let outcome = try scratch.run(["check", "dev"])
-    #expect(outcome.status != 0, "what can't be read is never taken for unchanged")
+    #expect(outcome.status != 0, "an unreadable file must not count as unchanged")
     #expect(outcome.errors.contains("error: can't read \(path): it is a named pipe, and only regular files are read"))
   }
 
-  // MARK: What isn't a profile
+  // MARK: Files that aren't profiles
 
   private static let secret = "wJalrXUtnFEMI"
 
@@ -142,8 +143,7 @@ import Testing
     ("cluster: a\n--- \n\(secret): b\n", "it has invalid YAML at line 2"),
     ("", "it is empty"), ("# \(secret)\n", "it is empty"), ("\u{0}\(secret)", "it has invalid YAML at line 1"),
   ])
-  func `a base that is no profile is refused at its line, and nothing of it is shown`(text: String, why: String) throws
-  {
+  func `a base that isn't a profile is rejected without printing its content`(text: String, why: String) throws {
     for name in ["credentials", "secret.yaml"] {
       let scratch = try Scratch()
       try scratch.write(text, to: "profiles/\(name)")
@@ -169,13 +169,14 @@ import Testing
     ),
     (
       "cluster: b\ncluster: c\n",
-      "profiles/base.yaml:2:1: error: the key `cluster` stands here a second time [yaml-duplicate-key]\n"
+      "profiles/base.yaml:2:1: error: duplicate key `cluster` [yaml-duplicate-key]\n"
     ),
     (
-      "cluster: b\n---\ncluster: c\n", "profiles/base.yaml:2:1: error: a second document begins here [yaml-documents]\n"
+      "cluster: b\n---\ncluster: c\n",
+      "profiles/base.yaml:2:1: error: a second YAML document starts here [yaml-documents]\n"
     ),
   ])
-  func `the mistakes of a base that is a profile are shown`(text: String, finding: String) throws {
+  func `errors in a base that is a profile are printed with their lines`(text: String, finding: String) throws {
     let scratch = try Scratch()
     try scratch.write(text, to: "profiles/base.yaml")
     let outcome = try check("base.yaml", in: scratch)
@@ -183,7 +184,7 @@ import Testing
     #expect(outcome.errors.contains(finding), "\(outcome.errors)")
   }
 
-  @Test func `a base without anything in it changes nothing`() throws {
+  @Test func `an empty base changes nothing`() throws {
     let scratch = try Scratch()
     try scratch.write("{}\n", to: "profiles/base.yaml")
     try scratch.write("extends: base.yaml\n" + (try scratch.read("profiles/dev.yaml")), to: "profiles/a.yaml")
@@ -191,7 +192,7 @@ import Testing
   }
 
   @Test(arguments: ["check", "render", "plan"])
-  func `a file of another name on the command line is shown only when it is a profile`(command: String) throws {
+  func `a file with another extension is quoted only if it is a profile`(command: String) throws {
     let scratch = try Scratch()
     try scratch.write("[default]\naws_secret_access_key = \(Self.secret)\n", to: ".aws/credentials")
     let outcome = try scratch.run([command, ".aws/credentials"])
@@ -208,7 +209,7 @@ import Testing
   }
 
   @Test(arguments: [String.Encoding.utf16LittleEndian, .utf16BigEndian])
-  func `a profile in UTF-16 with its mark is read`(encoding: String.Encoding) throws {
+  func `a UTF-16 profile with a byte order mark is read`(encoding: String.Encoding) throws {
     let scratch = try Scratch()
     let text = "\u{FEFF}" + (try scratch.read("profiles/kraft-dev.yaml"))
     try scratch.write(try #require(text.data(using: encoding)), to: "saved.yaml")
@@ -217,7 +218,7 @@ import Testing
     )
   }
 
-  @Test func `a compose file that is called like a profile is no list of mistakes`() throws {
+  @Test func `a compose file given as a profile gets a single error`() throws {
     let scratch = try Scratch()
     try scratch.write("version: '2'\nservices:\n  broker: {image: 'confluentinc/cp-server:7.4.0'}\n", to: "up.yml")
     #expect(
@@ -229,7 +230,7 @@ import Testing
     )
   }
 
-  @Test func `an upstream file of another name is shown only when it is a compose file`() throws {
+  @Test func `an upstream file with another extension is quoted only if it is a compose file`() throws {
     let scratch = try Scratch()
     try scratch.write("aws_secret_access_key: \(Self.secret)\n", to: ".aws/credentials")
     let outcome = try scratch.run(["compose", "dev", "--node", "1", "--upstream", ".aws/credentials"])

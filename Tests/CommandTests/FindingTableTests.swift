@@ -3,17 +3,17 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The table of docs/findings.md, which the program prints.
+/// The table in docs/findings.md, which the `findings` command prints.
 @Suite(.waiting) struct FindingTableTests {
   private struct Row: Decodable, Equatable {
     let id: String
     var meaning, remedy: String
   }
 
-  /// The rows of the page as they should be.
+  /// The expected rows of the page.
   ///
-  /// A cell is what the program says in one case, or else a sentence of the page's own, which ends with a period and stays. Where the
-  /// program says it in other words by now, the row gets those that begin most alike.
+  /// A cell is either an actual message of the program, or a hand-written sentence, which ends with a period and is
+  /// kept. If a message was reworded, the row gets the new message with the longest common prefix.
   private static func renewed(_ rows: [Row]) -> [Row] {
     let said = FindingText.all
     return Diagnostic.ID.allCases.compactMap { id in
@@ -25,7 +25,7 @@ import Testing
       {
         return row
       }
-      // Of a new id the shortest, but none about an empty value.
+      // For a new id, prefer the shortest message that doesn't quote an empty value.
       func likeness(_ text: Row) -> (Int, Int) {
         let length = text.meaning.contains("``") ? 1_000 : text.meaning.count + text.remedy.count
         return (text.meaning.commonPrefix(with: row?.meaning ?? "").count, -length)
@@ -37,7 +37,7 @@ import Testing
     }
   }
 
-  @Test func `the page has a row for every id, in the program's words or its own`() throws {
+  @Test func `the page has an up-to-date row for every id`() throws {
     let page = Scratch.checkout.appending(path: "docs/findings.md")
     let text = try String(contentsOf: page, encoding: .utf8)
     let rows = text.matches(of: #/\| `(.+?)` \| (.*) \| (.*) \|\n/#).map {
@@ -51,9 +51,12 @@ import Testing
     } else {
       #expect(renewed.filter { !rows.contains($0) } == [], "`make goldens` renews them")
     }
-    #expect(renewed.map(\.id) == Diagnostic.ID.allCases.map(\.rawValue), "write a sentence about what no test sees")
+    #expect(
+      renewed.map(\.id) == Diagnostic.ID.allCases.map(\.rawValue),
+      "add a row by hand for an id that no test triggers"
+    )
     #expect(renewed.map(\.id) == renewed.map(\.id).sorted())
-    #expect(renewed.filter(\.remedy.isEmpty) == [], "write what to do, where the program doesn't say it")
+    #expect(renewed.filter(\.remedy.isEmpty) == [], "add a remedy by hand for a diagnostic without help")
   }
 
   @Test func `the program prints the page`() throws {
@@ -62,20 +65,20 @@ import Testing
     #expect(rows.allSatisfy { !$0.meaning.isEmpty && !$0.remedy.isEmpty })
   }
 
-  @Test func `an id is explained`() throws {
+  @Test func `findings explains a single id`() throws {
     let outcome = try Scratch().run(["findings", "yaml-tab"])
     #expect(
       outcome == Outcome(status: 0, bytes: Data("yaml-tab\n  A tab indents a line.\n  Use blanks.\n".utf8), errors: "")
     )
   }
 
-  @Test func `a misspelt id gives the one that was meant, and not a list of two hundred`() throws {
+  @Test func `a misspelt id gets a suggestion instead of the full list`() throws {
     let outcome = try Scratch().run(["findings", "yaml-tap"])
     #expect(outcome.status == 64 && outcome.errors.utf8.count < 250)
-    #expect(outcome.errors.hasSuffix(" more [usage]\n  help: did you mean `yaml-tab`?\n"))
+    #expect(outcome.errors.hasSuffix(" others [usage]\n  help: did you mean `yaml-tab`?\n"))
   }
 
-  @Test func `no id is kept that nothing is found by`() throws {
+  @Test func `every id is used in the sources`() throws {
     let sources = Scratch.checkout.appending(path: "Sources")
     var text = ""
     for path in try FileManager.default.subpathsOfDirectory(atPath: sources.path)

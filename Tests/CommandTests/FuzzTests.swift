@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Numbers that are the same in every run (SplitMix64).
+/// A deterministic random number generator (SplitMix64).
 struct SeededGenerator: RandomNumberGenerator {
   private var state: UInt64
 
@@ -17,7 +17,7 @@ struct SeededGenerator: RandomNumberGenerator {
   }
 }
 
-/// Damaged profiles: the program finds what is wrong, and never crashes.
+/// Corrupt profiles are reported as errors and never crash the program.
 @Suite(.waiting) struct FuzzTests {
   private func expectNoCrash(_ profile: some Collection<UInt8>, _ scratch: Scratch) throws {
     let outcome = try scratch.run(["check", "-"], input: Data(profile))
@@ -26,14 +26,14 @@ struct SeededGenerator: RandomNumberGenerator {
     #expect((outcome.status == 1) == outcome.errors.contains(": error: "), "\(text)")
   }
 
-  @Test func `every truncation of a profile is checked to the end`() throws {
+  @Test func `a truncated profile never causes a crash`() throws {
     let scratch = try Scratch()
     let profile = try scratch.data("profiles/prod.yaml")
     for end in stride(from: 0, through: profile.count, by: 3) { try expectNoCrash(profile[..<end], scratch) }
   }
 
   @Test(arguments: 1...4)
-  func `a profile with damaged bytes is checked to the end`(seed: Int) throws {
+  func `a profile with corrupt bytes never causes a crash`(seed: Int) throws {
     let scratch = try Scratch()
     let profile = Array(try scratch.data("profiles/prod.yaml"))
     let telling = Array("\0\t\n\r !\"#%&'*,-:>?@[]`{|}~0\u{7F}é\u{2028}".utf8) + [0x80, 0xFF]
@@ -63,7 +63,7 @@ struct SeededGenerator: RandomNumberGenerator {
     "\u{FEFF}cluster: a\n",
     "release: 5.3.1\ncluster: a\nnodes: {count: 1000, host: 'a{id}.b', first_id: 2147483647}",
   ])
-  func `an extreme profile is checked to the end`(profile: String) throws {
+  func `an extreme profile never causes a crash`(profile: String) throws {
     try expectNoCrash(Array(profile.utf8), Scratch())
   }
 }

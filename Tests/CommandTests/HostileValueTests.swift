@@ -3,9 +3,9 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Values that would do something if they ever became code, in every text of a profile that is free.
+/// Values that would be dangerous if they were ever executed, in every free-text field of a profile.
 @Suite(.waiting) struct HostileValueTests {
-  /// On one line, as variables and properties are.
+  /// Single-line values, for variables and properties.
   private static let words =
     [
       "'", "\"", "'\"'\"'", "\\", "\\n", "\\'", "trailing\\", "$(touch canary)", "`touch canary`", "${HOME}", "$HOME",
@@ -21,10 +21,10 @@ import Testing
       "\u{FFFD}", "a,b,c", "key=value", String(repeating: "x", count: 3000),
     ] + beside
 
-  /// Characters that Swift takes for a part of the one before or behind them, and no reader of ours does.
+  /// Characters that Swift merges with a neighbouring character, but that the programs reading our output don't.
   private static let marks = ["\u{600}", "\u{301}", "\u{200D}", "\u{FEFF}"]
 
-  /// What some reader looks for, with those beside it.
+  /// Special characters of those programs, next to each of the marks.
   private static let beside = marks.flatMap { mark in
     [
       "\(mark)$\(mark)", "\(mark)${KAFKA_UI_PASSWORD}\(mark)", "$\(mark){HOME}", "\(mark)$(touch canary)\(mark)",
@@ -36,7 +36,7 @@ import Testing
     ]
   }
 
-  /// Of more lines and of any characters, as the text of a file is.
+  /// Multi-line values and control characters, for file contents.
   private static let texts =
     words + [
       "a\nb\n", "a\nb", "\n", "\n\n", "\na", " a\nb\n", "a\n\n", "a\n b\n  c", "a \nb", "\ta\n", "a\r\nb\r\n", "a\rb",
@@ -46,7 +46,7 @@ import Testing
       "\u{7F}", "\u{2028}", "a\n\u{FEFF}b\n", "#cloud-config\nruncmd: []\n",
     ] + marks.flatMap { ["\($0)\n\($0)", "a\r\n\($0)", "\($0)\n---\n"] }
 
-  /// Reads user-data by cloud-init's own code, and prints what was asked for as JSON.
+  /// Reads user-data with cloud-init's own code, and writes the result as JSON.
   private static let reader = """
     import json, sys, os, pwd, grp, subprocess, yaml
     from cloudinit import user_data, util
@@ -80,7 +80,7 @@ import Testing
       struct Service: Decodable { let environment: [String: Value] }
       let services: [String: Service]
     }
-    /// A variable's value, which is nil when it isn't text.
+    /// A variable's value, or nil if it isn't a string.
     struct Value: Decodable {
       let text: String?
       init(from decoder: any Decoder) throws { text = try? decoder.singleValueContainer().decode(String.self) }
@@ -89,7 +89,7 @@ import Testing
     let compose: Compose
   }
 
-  /// Renders a profile with an addition, and reads the user-data back.
+  /// Renders a profile with extra text, and reads the user-data back.
   private func read(_ addition: String, _ scratch: Scratch) throws -> Document {
     try scratch.write(try scratch.read("profiles/dev.yaml") + addition, to: "profiles/hostile.yaml")
     let outcome = try scratch.run(["render", "hostile"])
@@ -104,7 +104,7 @@ import Testing
     return try JSONDecoder().decode(Document.self, from: try scratch.data("read.json"))
   }
 
-  /// Swift's `==` is true for texts of which no byte is the same.
+  /// Compares bytes, because Swift's `==` treats canonically equivalent strings as equal.
   private func expectSame(_ text: String?, _ expected: String, _ location: SourceLocation = #_sourceLocation) {
     #expect(
       text.map { Array($0.utf8) } == Array(expected.utf8),
@@ -118,10 +118,10 @@ import Testing
   }
 
   @Test(.enabled(if: hasCloudInit, "needs cloud-init and its Python"))
-  func `broker properties and variables of services come back as they were`() throws {
+  func `broker properties and service variables survive unchanged`() throws {
     let scratch = try Scratch()
     let values = Self.words.enumerated()
-    // A name that is near none of Kafka's, so that it is passed on.
+    // Use a name unlike any Kafka property, so that it isn't rejected as a typo.
     let properties = values.map { "  zz.hostile.value\($0): \($1.quoted)\n" }.joined()
     let variables = values.map { "      HOSTILE_\($0): \($1.quoted)\n" }.joined()
     let services = """
@@ -151,7 +151,7 @@ import Testing
   @Test(
     .enabled(if: hasCloudInit && isInstalled("docker-compose"), "needs cloud-init and docker-compose")
   )
-  func `docker-compose hands them to the containers as they were`() throws {
+  func `docker-compose passes hostile values to the containers unchanged`() throws {
     let scratch = try Scratch()
     let values = Self.words.enumerated()
     let services = """
@@ -173,7 +173,7 @@ import Testing
     let json = try scratch.execute(["/usr/bin/python3", "-c", print])
     let compose = try JSONDecoder().decode(Document.Compose.self, from: json.bytes)
     for (index, word) in values {
-      // `config` writes a compose file again, with every `$` doubled.
+      // `config` prints a compose file, so every `$` is still doubled.
       let value = compose.services["broker"]?.environment["HOSTILE_\(index)"]?.text?
         .replacingOccurrences(of: "$$", with: "$", options: .literal)
       expectSame(value, word)
@@ -182,7 +182,7 @@ import Testing
   }
 
   @Test(.enabled(if: hasCloudInit, "needs cloud-init and its Python"))
-  func `files, commands and other keys of cloud_config come back as they were`() throws {
+  func `files, commands and other cloud_config keys survive unchanged`() throws {
     let scratch = try Scratch()
     let texts = Self.texts.enumerated()
     let files = texts.map {
@@ -206,7 +206,7 @@ import Testing
     }
     expectSame(document.config.final_message, Self.texts.joined())
     #expect(document.config.ca_certs?["trusted"]?.map { Array($0.utf8) } == Self.texts.map { Array($0.utf8) })
-    // The script that cloud-init makes of runcmd, with a kafka-node that says at once that the broker is up.
+    // Run the script that cloud-init builds from runcmd, with a stub kafka-node that reports the broker as up.
     try scratch.write("#!/bin/sh\necho '\"up\": true'\n", to: "bin/kafka-node")
     let run = try scratch.shell("chmod +x bin/kafka-node; PATH=$PWD/bin:$PATH sh runcmd")
     #expect(run.status == 0, "\(run.errors)")
@@ -215,7 +215,7 @@ import Testing
   }
 
   @Test(.enabled(if: hasCloudInit, "needs cloud-init and its Python"), arguments: ["dash", "bash"])
-  func `the settings of the boot steps are data to the shell`(shell: String) throws {
+  func `the shell treats the boot steps' settings as data`(shell: String) throws {
     let scratch = try Scratch()
     _ = try read(
       """
@@ -226,7 +226,7 @@ import Testing
       scratch
     )
     let settings = "root/etc/kafka-node/node.env"
-    // What a reader of the file finds by the rules of POSIX quoting, against what the shell has after it read it.
+    // Compare the values according to POSIX quoting with the values that the shell has after sourcing the file.
     let expected = try scratch.execute([
       "/usr/bin/python3", "-c",
       """
@@ -238,7 +238,7 @@ import Testing
     #expect(names.count > 5)
     let print = names.map { "printf '%s=%s\\n' \($0) \"$\($0)\"\n" }.joined()
     try scratch.write("set -eu\n. ./\(settings)\n\(print)", to: "script")
-    // A command that ran would be missed in this PATH, and say so.
+    // With this PATH, any command that ran would fail with an error.
     let sourced = try scratch.shell("PATH=/nowhere exec \"$(command -v \(shell))\" script")
     #expect(sourced.errors.isEmpty)
     #expect(sourced.output == expected.output)
@@ -250,7 +250,7 @@ import Testing
 
   // MARK: Tags
 
-  /// All the words that a tag can have, in as few tags.
+  /// All values that are short enough for a tag, packed into a few tags.
   private static let tags = stride(from: 0, to: shortWords.count, by: 8).map { start in
     shortWords[start..<min(start + 8, shortWords.count)].joined(separator: " ")
   }
@@ -279,16 +279,16 @@ import Testing
   }
 
   @Test(.enabled(if: LocalAWS.has("terraform"), "needs terraform"))
-  func `Terraform takes every tag for itself`() throws {
+  func `Terraform reads every tag literally`() throws {
     let scratch = try renderTags("terraform", "# ${KEY}")
-    // What Terraform makes of every mapping of tags, without the provider.
+    // Evaluate every tag mapping in Terraform, without the provider.
     try scratch.write(
       """
       import json, sys
       def tags(node):
           if isinstance(node, dict):
               for key, value in node.items():
-                  # The volume's id is known to Terraform alone.
+                  # The volume id is only known after an apply.
                   if key == "tags" and "t0" in value: yield {k: v for k, v in value.items() if k != "kafka-volumes"}
                   yield from tags(value)
           elif isinstance(node, list):
@@ -309,14 +309,14 @@ import Testing
     #expect(read.count == 3)
     for tags in read {
       for (index, text) in Self.tags.enumerated() {
-        // Terraform keeps text in normal form C.
+        // Terraform normalizes strings to NFC.
         expectSame(tags["t\(index)"], text.precomposedStringWithCanonicalMapping)
       }
     }
     try expectNoSideEffect(scratch)
   }
 
-  @Test func `cluster.sh hands every tag to the AWS CLI as it is`() throws {
+  @Test func `cluster.sh passes every tag to the AWS CLI unchanged`() throws {
     let scratch = try renderTags("autoscaling")
     let settings = try #require(try scratch.read("output/dev/cluster.sh").components(separatedBy: "\nset -e").first)
     try scratch.write("\(settings)\nprintf '[%s]' \"$TAGS\"\n", to: "command")
@@ -333,7 +333,7 @@ import Testing
   @Test(arguments: [
     "{{resolve:ssm:/a:1}}", "\u{600}{{resolve:secretsmanager:a}}\u{301}", "{ {{resolve:ssm-secure:a}}}",
   ])
-  func `a template has no reference that CloudFormation would look up`(text: String) throws {
+  func `a template contains no dynamic reference that CloudFormation would resolve`(text: String) throws {
     let scratch = try renderTags(
       "cloudformation",
       """
@@ -346,14 +346,14 @@ import Testing
     #expect(template.range(of: "{{resolve", options: .literal) == nil)
     let userData = try #require(template.firstMatch(of: #/UserData: ([A-Za-z0-9+\/=]+)\n/#)).output.1
     try scratch.write(String(userData), to: "user-data")
-    // A large document is packed besides.
+    // A large document is also compressed.
     let outcome = try scratch.shell(
       "base64 --decode user-data > a; gunzip < a > b 2> /dev/null || cp a b; cmp b output/dev/broker-1/user-data.yaml"
     )
     #expect(outcome == Outcome(status: 0, bytes: Data(), errors: ""))
   }
 
-  // MARK: Fields that are not free
+  // MARK: Restricted fields
 
   private static let restricted = [
     "cluster: V", "release: V", "nodes: {count: 1, host: V}", "nodes: {count: 1, host: a.b, zones: [V]}",
@@ -371,7 +371,7 @@ import Testing
     "instance: {operating_system: V}", "cloud_config: {packages: [V]}", "V: a", "data: {V: a}",
   ]
 
-  @Test func `a value with a meaning to a shell, YAML, compose or Markdown is refused where a name is wanted`() throws {
+  @Test func `shell, YAML, Compose and Markdown metacharacters are rejected in names`() throws {
     let scratch = try Scratch()
     let values =
       [
@@ -395,7 +395,7 @@ import Testing
     let refused = Set(outcome.errors.matches(of: #/(?m)^(p/[0-9-]+\.yaml):\d+:\d+: error: /#).map { String($0.1) })
     for (index, field) in Self.restricted.enumerated() {
       for (number, value) in values.enumerated() where !refused.contains("p/\(index)-\(number).yaml") {
-        Issue.record("\(field) takes \(value.debugDescription)")
+        Issue.record("\(field) accepts \(value.debugDescription)")
       }
     }
     #expect(!scratch.exists("output"))
@@ -403,15 +403,15 @@ import Testing
   }
 
   @Test(arguments: ["cluster: a\u{0}b\n", "\u{0}", "cluster: \u{1B}[31m\n"])
-  func `a profile with control characters is refused`(text: String) throws {
+  func `a profile with control characters is rejected`(text: String) throws {
     let outcome = try Scratch().run(["check", "-"], input: Data(text.utf8))
     #expect(outcome.status == 1)
     #expect(!outcome.errors.contains("\u{1B}") && !outcome.errors.contains("\u{0}"))
   }
 
-  @Test func `a profile that isn't UTF-8 is refused`() throws {
+  @Test func `a profile that isn't UTF-8 is rejected`() throws {
     let outcome = try Scratch().run(["check", "-"], input: Data("cluster: a".utf8) + [0xFF, 0xC0, 0x80, 0x0A])
     #expect(outcome.status == 1)
-    #expect(outcome.errors.hasPrefix("<standard input>:1:11: error: this is not UTF-8 [yaml-encoding]\n"))
+    #expect(outcome.errors.hasPrefix("<standard input>:1:11: error: the file is not valid UTF-8 [yaml-encoding]\n"))
   }
 }

@@ -17,7 +17,7 @@ import Testing
     ("profiles/", "can't read profiles/: Is a directory", nil),
     ("profiles/dev.yaml/x", "can't read profiles/dev.yaml/x: Not a directory", nil),
   ])
-  func `a profile that can't be read gives exit code 74 and says why`(
+  func `an unreadable profile exits with status 74 and the reason`(
     profile: String,
     message: String,
     help: String?
@@ -28,8 +28,8 @@ import Testing
     #expect(outcome.errors == "kafka-cloud-init: error: \(message) [\(id)]\n" + (help.map { "  help: \($0)\n" } ?? ""))
   }
 
-  @Test(.enabled(if: canInject, "needs strace, with the right to trace"))
-  func `a profile without permission gives exit code 74`() throws {
+  @Test(.enabled(if: canInject, "needs strace and permission to trace"))
+  func `a profile without read permission exits with status 74`() throws {
     let inject = "strace -o /dev/null -P profiles/dev.yaml -e inject=openat:error=EACCES"
     let outcome = try Scratch().shell("\(inject) \"$PROGRAM\" render dev")
     #expect(outcome.status == 74)
@@ -40,7 +40,7 @@ import Testing
     )
   }
 
-  @Test func `an upstream file that can't be read gives exit code 74`() throws {
+  @Test func `an unreadable upstream file exits with status 74`() throws {
     let outcome = try Scratch().run(["compose", "dev", "--node", "1", "--upstream", "gone.yml"])
     #expect(outcome.status == 74)
     #expect(
@@ -50,7 +50,7 @@ import Testing
     )
   }
 
-  @Test func `a file without end is not read without end`() throws {
+  @Test func `an endless device is not read`() throws {
     let outcome = try Scratch().run(["check", "/dev/zero"])
     #expect(outcome.status == 74)
     #expect(
@@ -66,7 +66,7 @@ import Testing
       "catalog --json", "render prod --check", "render dev --stdout", "diff prod", "completion bash", "render prod",
     ]
   )
-  func `a full standard output gives exit code 74`(command: String) throws {
+  func `a full standard output exits with status 74`(command: String) throws {
     let outcome = try Scratch().shell("\"$PROGRAM\" \(command) > /dev/full")
     #expect(outcome.status == 74)
     #expect(
@@ -76,7 +76,7 @@ import Testing
     )
   }
 
-  @Test func `a reader that goes away ends the run without a word`() throws {
+  @Test func `a closed pipe makes the program exit silently`() throws {
     let outcome = try Scratch().shell(
       "\"$PROGRAM\" schema | head -1; echo ${PIPESTATUS[0]}"
     )
@@ -85,7 +85,7 @@ import Testing
     #expect(outcome.errors.isEmpty)
   }
 
-  @Test func `a closed standard output or input gives exit code 74, and no file gets what was meant for it`() throws {
+  @Test func `a closed standard output or input exits with status 74, and no file receives the output`() throws {
     let scratch = try Scratch()
     #expect(try scratch.shell("\"$PROGRAM\" render dev >&-").status == 74)
     #expect(try scratch.shell("\"$PROGRAM\" render dev --check").status == 0)
@@ -100,32 +100,32 @@ import Testing
   @Test(arguments: [
     ([], false), (["--color", "auto"], false), (["--color", "never"], false), (["--color", "always"], true),
   ])
-  func `findings are coloured when asked for, and not in a file`(options: [String], isColoured: Bool) throws {
+  func `redirected diagnostics are coloured only on request`(options: [String], isColoured: Bool) throws {
     let outcome = try Scratch().run(["check", "dev"] + options, environment: ["TERM": "xterm"])
     #expect(outcome.errors.contains(escape) == isColoured)
   }
 
   @Test(arguments: ["check gone", "render dev --output profiles/dev.yaml", "catalog > /dev/full"])
-  func `a file that can't be read or written is reported in the colours asked for`(command: String) throws {
+  func `input and output errors respect the colour option`(command: String) throws {
     let script = "script --quiet --return --command '\"$PROGRAM\" --color never \(command)' /dev/null"
     #expect(try Scratch().shell(script, environment: ["TERM": "xterm"]).output.contains(escape) == false)
     #expect(try Scratch().shell("\"$PROGRAM\" --color always \(command)").errors.contains(escape))
   }
 
-  @Test func `NO_COLOR doesn't overrule --color always`() throws {
+  @Test func `NO_COLOR doesn't override --color always`() throws {
     let outcome = try Scratch().run(["check", "dev", "--color=always"], environment: ["NO_COLOR": "1"])
     #expect(outcome.errors.contains(escape))
   }
 
   @Test(
-    .enabled(if: isInstalled("script"), "needs script, of util-linux, to make a terminal"),
+    .enabled(if: isInstalled("script"), "needs script from util-linux to create a terminal"),
     arguments: [
       ("", ["TERM": "xterm"], true), ("", ["TERM": "xterm", "NO_COLOR": ""], true),
       ("", ["TERM": "xterm", "NO_COLOR": "1"], false), ("", ["TERM": "dumb"], false),
       ("--color never", ["TERM": "xterm"], false), ("--color auto", ["TERM": "xterm"], true),
     ]
   )
-  func `a terminal gets colours unless it says otherwise`(
+  func `a terminal gets colours unless they are disabled`(
     options: String,
     environment: [String: String],
     isColoured: Bool
@@ -137,7 +137,7 @@ import Testing
     #expect(outcome.output.contains(escape) == isColoured)
   }
 
-  @Test func `what is meant for programs is never coloured`() throws {
+  @Test func `JSON output is never coloured`() throws {
     for command in ["plan", "check"] {
       #expect(try !Scratch().run([command, "dev", "--json", "--color", "always"]).output.contains(escape))
     }

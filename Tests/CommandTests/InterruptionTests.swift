@@ -2,14 +2,14 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Runs that end early: the output folder has all of the old version or all of the new one.
+/// After an interrupted run, the output directory holds either the complete old version or the complete new one.
 @Suite(.waiting) struct InterruptionTests {
-  /// What the operator keeps in the folder.
+  /// The user's own files in the output directory.
   private static let foreign = ["terraform/a.tfstate": Data("state".utf8), "notes.txt": Data("notes".utf8)]
   private static let original = "render two --encoding gzip"
-  /// Two brokers are enough to have folders of several kinds, and each call is tried by a run of its own.
+  /// Two brokers give several kinds of directory and keep it fast, since every system call needs its own run.
   private static let two = "extends: prod.yaml\nnodes: {count: 2}\nservices: [zookeeper, broker]\n"
-  /// A change that removes files, adds a folder with some, and is not refused.
+  /// A valid change that removes files and adds a directory.
   private static let change = "render zone"
   private static let zone = """
     extends: two.yaml
@@ -17,7 +17,7 @@ import Testing
 
     """
 
-  /// A folder with `prod` rendered, and the trees of both versions of it.
+  /// A scratch directory with the file trees of the old and the new version.
   private func rendered() throws -> (scratch: Scratch, old: [String: Data], new: [String: Data]) {
     let scratch = try Scratch()
     try scratch.write(Self.two, to: "profiles/two.yaml")
@@ -31,7 +31,7 @@ import Testing
     return (scratch, try tree("old", of: scratch), try tree("new", of: scratch))
   }
 
-  /// The files of a folder, but for what the record keeps of earlier runs: which launches still do for a node.
+  /// The files in a directory, without the manifest's `fits.` entries, which depend on earlier renders.
   private func tree(_ folder: String, of scratch: Scratch) throws -> [String: Data] {
     var files = try scratch.tree(folder)
     for (path, data) in files where path.hasSuffix("cluster.json") {
@@ -41,23 +41,24 @@ import Testing
     return files
   }
 
-  /// Begins again from the old version.
+  /// Resets the output to the old version.
   private func restore(_ scratch: Scratch) throws {
     #expect(try scratch.shell("rm -rf output && cp -a old output").status == 0)
   }
 
-  /// For errors alone: with this filter, which lets all other calls pass without a stop, strace 6.1 sends no signals.
+  /// Only for injecting errors: with the seccomp filter, which speeds up all other calls, strace 6.1 can't inject
+  /// signals.
   private let strace = "strace -f --seccomp-bpf"
 
   private static let calls = [
     "openat", "mkdir", "write", "close", "linkat", "chmod", "chown", "renameat2", "unlink", "rmdir",
   ]
 
-  @Test(.enabled(if: canInject, "needs strace, with the right to trace"), arguments: calls)
-  func `a kill at any call leaves the old version or the new one, and the next run cleans up`(call: String) throws {
+  @Test(.enabled(if: canInject, "needs strace and permission to trace"), arguments: calls)
+  func `a kill at any system call leaves the old or the new version, and the next run cleans up`(call: String) throws {
     let (scratch, old, new) = try rendered()
     try restore(scratch)
-    // The calls before main are the loader's.
+    // The calls before main belong to the dynamic loader.
     for count in stride(from: 1, through: 200, by: call == "openat" || call == "close" ? 5 : 1) {
       let inject = "strace -o /dev/null -e trace=\(call) -e inject=\(call):signal=KILL:when=\(count)"
       let outcome = try scratch.shell("exec \(inject) \"$PROGRAM\" \(Self.change) 2> /dev/null")
@@ -66,30 +67,30 @@ import Testing
       let next = try scratch.shell("\"$PROGRAM\" \(Self.original)")
       #expect(next.status == 0, "\(call) \(count): \(next.errors)")
       #expect(try tree("output", of: scratch) == old, "\(call) \(count)")
-      // Past the last call of the run nothing is killed any more.
+      // Once the count exceeds the run's last call, the process is no longer killed.
       if outcome.status == 0 {
         #expect(left == new && count > 1)
         return
       }
     }
-    Issue.record("\(call): the run never came to its end")
+    Issue.record("\(call): the run never finished")
   }
 
   @Test(
-    .enabled(if: canInject, "needs strace, with the right to trace"),
+    .enabled(if: canInject, "needs strace and permission to trace"),
     arguments: [("write", "ENOSPC"), ("write", "EIO"), ("mkdir", "ENOSPC"), ("mkdir", "EACCES"), ("close", "EDQUOT")]
   )
-  func `an error of any call leaves the old version and no leftovers`(call: String, error: String) throws {
+  func `a failed system call leaves the old version and no temporary files`(call: String, error: String) throws {
     let (scratch, old, new) = try rendered()
     try restore(scratch)
     var failures = 0
     for count in 1...100 {
-      // What is opened for reading only may be closed with an error: nothing is lost by it.
+      // A failed close of a read-only file loses nothing, so the run may succeed.
       let inject = "\(strace) -o log -e trace=\(call) -e inject=\(call):error=\(error):when=\(count)"
       let outcome = try scratch.shell("\(inject) \"$PROGRAM\" \(Self.change)")
       if outcome.errors.contains("error while loading shared libraries") { continue }
       if try tree("output", of: scratch) == new {
-        // The last writes are those of what was found and done.
+        // The last writes only print the diagnostics and the summary.
         #expect([0, 74].contains(outcome.status), "\(call) \(count)")
         if try !scratch.read("log").contains("INJECTED") { break }
         try restore(scratch)
@@ -104,28 +105,28 @@ import Testing
   }
 
   @Test(
-    .enabled(if: canInject, "needs strace, with the right to trace"),
+    .enabled(if: canInject, "needs strace and permission to trace"),
     arguments: [("getdents64", "EIO"), ("openat", "EMFILE"), ("unlink", "EIO"), ("rmdir", "EBUSY"), ("rename", "EIO")]
   )
-  func `an error of a call about folders loses nothing`(call: String, error: String) throws {
+  func `a failed directory operation loses nothing`(call: String, error: String) throws {
     let (scratch, old, new) = try rendered()
     try restore(scratch)
     for count in stride(from: 1, through: 200, by: call == "openat" ? 3 : 1) {
       let inject = "\(strace) -o log -e trace=\(call) -e inject=\(call):error=\(error):when=\(count)"
       let outcome = try scratch.shell("\(inject) \"$PROGRAM\" \(Self.change)")
       if outcome.errors.contains("error while loading shared libraries") { continue }
-      // What could not be removed is left for the next run.
+      // The next run cleans up whatever could not be removed.
       let left = try tree("output", of: scratch).filter { !$0.key.hasPrefix(".prod.new") }
       #expect(left == new || outcome.status != 0 && left == old, "\(call) \(count)")
       if try !scratch.read("log").contains("INJECTED") { return }
       #expect(try scratch.shell("\"$PROGRAM\" \(Self.original)").status == 0)
       #expect(try tree("output", of: scratch) == old, "\(call) \(count)")
     }
-    Issue.record("\(call): the run never came to its end")
+    Issue.record("\(call): the run never finished")
   }
 
   @Test(.enabled(if: canMount, "needs root, to mount a file system"), arguments: [0, 16, 40])
-  func `a full disk gives exit code 74 and leaves the old version byte for byte`(spare: Int) throws {
+  func `a full disk exits with status 74 and leaves the old version intact`(spare: Int) throws {
     let (scratch, old, _) = try rendered()
     let outcome = try scratch.shell(
       """
@@ -140,10 +141,10 @@ import Testing
   }
 
   @Test(
-    .enabled(if: canInject, "needs strace, with the right to trace"),
+    .enabled(if: canInject, "needs strace and permission to trace"),
     arguments: ["renameat2:error=EINVAL", "renameat2:error=EXDEV", "linkat:error=EPERM"]
   )
-  func `without exchange or hard links the new version is written file by file, and the rest stays`(fault: String)
+  func `without atomic exchange or hard links, files are written one by one and the user's are kept`(fault: String)
     throws
   {
     let (scratch, _, new) = try rendered()
@@ -155,7 +156,7 @@ import Testing
     #expect(try tree("output", of: scratch) == new)
   }
 
-  @Test func `what a crash left of the operator's is put back, and the rest goes`() throws {
+  @Test func `after a crash, the user's files are restored and temporary files are removed`() throws {
     let (scratch, old, _) = try rendered()
     try restore(scratch)
     try scratch.write("half", to: "output/.prod.new/broker-9/user-data.yaml")
@@ -168,7 +169,7 @@ import Testing
   }
 
   @Test(arguments: 1...4)
-  func `two runs at once end in one of the two results`(round: Int) throws {
+  func `two concurrent runs produce one of the two results`(round: Int) throws {
     let scratch = try Scratch()
     try scratch.write(Self.two, to: "profiles/two.yaml")
     try scratch.write(Self.zone, to: "profiles/zone.yaml")

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The files for Prometheus and Grafana, judged by Prometheus' own tool and by Grafana's own fields.
+/// Validates the Prometheus files with promtool, and the dashboard against Grafana's fields.
 @Suite(.waiting) struct MetricsFileTests {
   private static let promtool = Scratch.checkout.appending(path: ".build/prometheus/usr/bin/promtool").path
   private static let hasPromtool = FileManager.default.isExecutableFile(atPath: promtool)
@@ -20,7 +20,7 @@ import Testing
     return scratch
   }
 
-  /// Each metric in good times, during a fault from minute 30 to 89, and in good times again, with the alerts that it fires.
+  /// Each metric's series, healthy except for a fault from minute 30 to 89, with the alerts that it fires.
   private static let series = [
     (#"up{job="broker""#, "1+0x29 0+0x59 1+0x59", "KafkaBrokerDown"),
     (#"up{job="zookeeper""#, "1+0x29 0+0x59 1+0x59", "KafkaQuorumMemberDown"),
@@ -62,7 +62,7 @@ import Testing
   ]
 
   @Test(.enabled(if: hasPromtool, "promtool is missing: Scripts/install-prometheus"))
-  func `Prometheus takes the files, and each alert fires and ends`() throws {
+  func `Prometheus accepts the files, and each alert fires and resolves`() throws {
     let scratch = try rendered()
     let inputs = Self.series.map { "  - {series: '\($0.0),cluster=\"watched\",broker=\"1\"}', values: '\($0.1)'}\n" }
     let alerts = Self.series.flatMap { $0.2.split(separator: " ") }
@@ -87,14 +87,14 @@ import Testing
       environment: ["PROMTOOL": Self.promtool]
     )
     #expect(outcome.status == 0, "\(outcome.output)\(outcome.errors)")
-    // None is untested.
+    // Every alert must be covered.
     #expect(
       try scratch.read("output/watched/alerts.yml").matches(of: #/- alert: (\w+)/#).map(\.1).sorted() == alerts.sorted()
     )
   }
 
   @Test(.enabled(if: FileManager.default.isExecutableFile(atPath: checkBoard), "no ../shared/grafana"))
-  func `Grafana knows every field of the board`() throws {
+  func `Grafana knows every field of the dashboard`() throws {
     let outcome = try rendered().shell("\"$CHECK\" output/watched/board.json", environment: ["CHECK": Self.checkBoard])
     #expect(outcome.status == 0, "\(outcome.output)\(outcome.errors)")
   }

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What `check` says of a change's meaning for the instances that run, and `render` after it.
+/// What `check` and `render` report about a change's effect on running instances.
 @Suite(.waiting) struct NodeChangeTests {
   private func rendered(_ profile: String = "kraft-prod", _ more: [String] = []) throws -> Scratch {
     let scratch = try Scratch()
@@ -10,7 +10,7 @@ import Testing
     return scratch
   }
 
-  /// The notes of a run that aren't part of another finding, each with its help.
+  /// A run's standalone notes, each with its help.
   private func notes(_ outcome: Outcome) -> [String] {
     let lines = outcome.errors.split(separator: "\n")
     return lines.indices.filter { lines[$0].contains("kafka-cloud-init: note: output/") }.map { index in
@@ -21,25 +21,26 @@ import Testing
 
   private let all = "kafka-cloud-init: note: output/kraft-prod, brokers 1, 2 and 3: "
   private let restart =
-    "\n  help: `./output/kraft-prod/cluster.sh roll` restarts them one after the other"
+    "\n  help: `./output/kraft-prod/cluster.sh roll` restarts the brokers one at a time"
   private let replacement =
-    "\n  help: `./output/kraft-prod/cluster.sh roll` replaces them one after the other; until then they run as before"
+    "\n  help: `./output/kraft-prod/cluster.sh roll` replaces the instances one at a time; until then, they keep "
+    + "running unchanged"
 
-  @Test func `nothing is said of what is new or stays the same`() throws {
+  @Test func `a new or unchanged cluster gets no change notes`() throws {
     let scratch = try Scratch()
     #expect(try notes(scratch.run(["render", "kraft-prod"])) == [])
     #expect(try notes(scratch.run(["render", "kraft-prod"])) == [])
   }
 
-  @Test func `render says what changed and what to do next`() throws {
+  @Test func `render prints what changed and what to do next`() throws {
     let outcome = try rendered().run(["render", "kraft-prod", "--set", "broker.log.retention.hours=24"])
     #expect(notes(outcome) == [])
     #expect(
       outcome.output.hasSuffix(
         """
         output/kraft-prod
-          brokers 1, 2 and 3: a restart brings the change of `controller` and `broker`
-          next: brokers 1, 2 and 3: `./output/kraft-prod/cluster.sh roll` restarts them one after the other
+          brokers 1, 2 and 3: the change to `controller` and `broker` needs a restart
+          next: brokers 1, 2 and 3: `./output/kraft-prod/cluster.sh roll` restarts the brokers one at a time
 
         """
       ),
@@ -47,71 +48,72 @@ import Testing
     )
   }
 
-  @Test func `a change of the compose file is a restart, and which containers it changes is told`() throws {
+  @Test func `a compose file change needs a restart, and the changed containers are listed`() throws {
     let outcome = try rendered().run(["check", "kraft-prod", "--set", "broker.log.retention.hours=24"])
     #expect(
-      notes(outcome) == [all + "a restart brings the change of `controller` and `broker`" + restart],
+      notes(outcome) == [all + "the change to `controller` and `broker` needs a restart" + restart],
       "\(outcome.errors)"
     )
   }
 
-  @Test func `a new boot script is for new instances, and nothing has to be done`() throws {
+  @Test func `a new boot script needs no action on running instances`() throws {
     let scratch = try rendered()
     #expect(try scratch.shell("sed -i 's/ sleep 30;/ sleep 31;/' output/*/*/user-data.yaml").status == 0)
     #expect(
       try notes(scratch.run(["check", "kraft-prod"]))
-        == [all + "nothing to do now; instances that are launched later get the new /usr/sbin/kafka-node"]
+        == [all + "nothing to do now; instances launched later get the new /usr/sbin/kafka-node"]
     )
   }
 
-  @Test func `other instances, and what cloud-init does once, take a replacement`() throws {
+  @Test func `a new instance type or first-boot setting needs a new instance`() throws {
     let scratch = try rendered()
     #expect(
       try notes(scratch.run(["check", "kraft-prod", "--set", "instance.type=m5a.large"]))
-        == [all + "a new instance brings the change of InstanceType" + replacement]
+        == [all + "the change to InstanceType needs a new instance" + replacement]
     )
     #expect(
       try notes(scratch.run(["check", "kraft-prod", "--set", "cloud_config.packages=[htop]"]))
         == [
-          all + "a new instance brings the change of node.env (PACKAGES)"
+          all + "the change to node.env (PACKAGES) needs a new instance"
             + replacement
         ]
     )
     #expect(
       try notes(scratch.run(["check", "kraft-prod", "--set", "cloud_config.timezone=Asia/Seoul"]))
-        == [all + "a new instance brings the change of `timezone`" + replacement]
+        == [all + "the change to `timezone` needs a new instance" + replacement]
     )
   }
 
-  @Test func `while a cluster is secured, the node that makes the users needs what it makes them by`() throws {
+  @Test func `while securing a cluster, only the node that creates the users is replaced`() throws {
     let scratch = try rendered("kraft-prod", ["--set", "security.plaintext=everybody"])
     let output = try scratch.run(["render", "kraft-prod", "--set", "security.plaintext=clients"]).output
-    #expect(output.contains("\n  broker 1: a new instance brings the change of "), "\(output)")
-    #expect(output.contains("\n  brokers 2 and 3: a restart brings the change of "), "\(output)")
+    #expect(output.contains(/\n  broker 1: the change to .* needs a new instance\n/), "\(output)")
+    #expect(output.contains(/\n  brokers 2 and 3: the change to .* needs a restart/), "\(output)")
   }
 
-  @Test func `a change of files for people and tools alone is nothing to the nodes`() throws {
+  @Test func `a change to the README needs no action on the nodes`() throws {
     let scratch = try rendered()
     #expect(try scratch.shell("echo more >> output/kraft-prod/README.md").status == 0)
     #expect(
       try notes(scratch.run(["check", "kraft-prod"]))
-        == [all + "nothing to do, since none of what runs there changes"]
+        == [all + "nothing to do; nothing on the running instance changes"]
     )
   }
 
-  @Test func `each broker is told of its own files`() throws {
+  @Test func `each broker's change is reported separately`() throws {
     let scratch = try rendered()
     let path = "output/kraft-prod/broker-2/docker-compose.yml"
     #expect(try scratch.shell("sed -i 's/rest-proxy-2/other/' \(path)").status == 0)
     #expect(
       try notes(scratch.run(["check", "kraft-prod"])) == [
-        "kafka-cloud-init: note: output/kraft-prod, brokers 1 and 3: nothing to do, since none of what runs there changes",
-        "kafka-cloud-init: note: output/kraft-prod, broker 2: a restart brings the change of `rest-proxy`" + restart,
+        "kafka-cloud-init: note: output/kraft-prod, brokers 1 and 3: nothing to do; nothing on the running instance "
+          + "changes",
+        "kafka-cloud-init: note: output/kraft-prod, broker 2: the change to `rest-proxy` needs a restart" + restart,
       ]
     )
   }
 
-  @Test func `with one user-data for all each broker has its own part of it`() throws {
+  @Test func `with shared user-data, only the affected broker needs a restart`() throws {
     let groups = ["--set", "delivery=[terraform]", "--set", "identity=volume"]
     let scratch = try rendered("kraft-prod", groups)
     #expect(
@@ -122,13 +124,13 @@ import Testing
     )
     let found = try notes(scratch.run(["check", "kraft-prod"] + groups))
     #expect(
-      found.count == 2 && found[1].contains(", broker 2: a restart brings the change of `rest-proxy`\n"),
+      found.count == 2 && found[1].contains(", broker 2: the change to `rest-proxy` needs a restart\n"),
       "\(found)"
     )
     #expect(found[0].contains(", brokers 1 and 3: nothing to do now; "), "\(found)")
   }
 
-  @Test func `a new broker has nothing that runs, and a refused change no meaning`() throws {
+  @Test func `new brokers and rejected changes get no change notes`() throws {
     let scratch = try rendered()
     let more = try notes(scratch.run(["check", "kraft-prod", "--set", "nodes.count=4"]))
     #expect(!more.isEmpty && more.allSatisfy { !$0.contains(#/broker.* 4.*: /#) }, "\(more)")
@@ -136,21 +138,22 @@ import Testing
   }
 
   @Test(.enabled(if: isInstalled("jq"), "needs jq"))
-  func `programs get it as findings that are no warnings`() throws {
+  func `the JSON output reports changes as notes, not warnings`() throws {
     let scratch = try rendered()
     let outcome = try scratch.shell(
       "\"$PROGRAM\" check kraft-prod --json --set broker.log.retention.hours=24 | jq -r '.[] | [.severity, .id, .message] | @tsv'"
     )
     #expect(
       outcome.output.hasSuffix(
-        "note\tchange-restart\toutput/kraft-prod, brokers 1, 2 and 3: a restart brings the change of `controller` and `broker`\n"
+        "note\tchange-restart\toutput/kraft-prod, brokers 1, 2 and 3: the change to `controller` and `broker` needs a "
+          + "restart\n"
       ),
       "\(outcome.output)"
     )
   }
 }
 
-/// Clusters that others call by the same name.
+/// Clusters whose name another cluster in the account may also have.
 @Suite(.waiting) struct SharedNameTests {
   private static let warning = """
     profiles/kraft-prod.yaml:3:10: warning: the program comes with a profile called `kraft-prod`, and two clusters of one name in \
@@ -162,11 +165,11 @@ import Testing
     """
 
   @Test(arguments: ["check", "render", "diff"])
-  func `a new cluster with the name of a shipped profile is warned of its namesakes`(command: String) throws {
+  func `a new cluster named after a shipped profile gets a warning`(command: String) throws {
     #expect(try Scratch().run([command, "kraft-prod", "--set", "data.claim=true"]).errors == Self.warning)
   }
 
-  @Test func `with an id, with a name of its own or when it runs it isn't`() throws {
+  @Test func `a cluster with an id, a different name or previous output gets no name warning`() throws {
     let scratch = try Scratch()
     let id = try scratch.shell("head -c 16 /dev/urandom | base64 | tr +/ __ | tr -d =").output.trimmingCharacters(
       in: .newlines
@@ -177,7 +180,7 @@ import Testing
     #expect(try scratch.run(["check", "kraft-prod"]).errors == "")
   }
 
-  @Test func `the names are those of the profiles that are shipped`() throws {
+  @Test func `every shipped profile's name gets the warning`() throws {
     let names = try FileManager.default.contentsOfDirectory(atPath: Scratch.checkout.appending(path: "profiles").path)
     #expect(Set(names) == ["asg.yaml", "dev.yaml", "prod.yaml", "kraft-dev.yaml", "kraft-prod.yaml"])
     for name in names {
@@ -186,7 +189,7 @@ import Testing
     }
   }
 
-  @Test func `an id is a tag of whatever belongs to the cluster, and the rights are for that tag`() throws {
+  @Test func `the cluster id is a tag on every resource, and IAM permissions are limited to that tag`() throws {
     let scratch = try Scratch()
     let id = "4L6g3nShT-eMCtK--X86sw"
     try scratch.write(
@@ -212,8 +215,8 @@ import Testing
       ("broker-1/user-data.yaml", "CLUSTER_ID='\(id)'"),
     ] { #expect(try scratch.read("output/shop/\(path)").contains(text), "\(path)") }
     let composeFile = try scratch.read("output/shop/broker-1/docker-compose.yml")
-    #expect(!composeFile.contains(id), "with ZooKeeper the first broker makes the cluster's own")
-    // What was rendered tells the id to the next run.
+    #expect(!composeFile.contains(id), "in ZooKeeper mode, the first broker generates Kafka's cluster id")
+    // The next run reads the id from the rendered files.
     let without = try scratch.run(["check", "shop"])
     #expect(without.status == 1)
     #expect(without.errors.contains("profiles/shop.yaml:1:10: error: the volumes have cluster id `\(id)`, "))

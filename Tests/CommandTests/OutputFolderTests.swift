@@ -2,9 +2,9 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What a render does to what is in the output folder already.
+/// How a render treats the existing contents of the output directory.
 @Suite(.waiting) struct OutputFolderTests {
-  /// A folder with `prod` rendered and things of the operator's in it.
+  /// A directory with `prod` rendered, plus some of the user's own files.
   private func rendered() throws -> Scratch {
     let scratch = try Scratch()
     #expect(try scratch.run(["render", "prod"]).status == 0)
@@ -21,13 +21,13 @@ import Testing
     return scratch
   }
 
-  /// Takes away what tells that there is a cluster, which a change of its nodes would destroy.
+  /// Removes the nodes from the manifest, so that changing them isn't rejected as destructive.
   private func forget(_ scratch: Scratch) throws {
     let script = #"sed -i '/^  "nodes": {/,/^  },/c\  "nodes": {},' output/prod/cluster.json"#
     #expect(try scratch.shell(script).status == 0)
   }
 
-  /// Owner, mode, type, inode and time of everything that `find` finds in a folder.
+  /// The owner, mode, type, inode and modification time of everything that `find` matches.
   private func facts(_ scratch: Scratch, _ find: String) throws -> [Substring] {
     try scratch.shell("cd output/prod && find \(find) -printf '%P %u:%g %m %y %i %T@ %l\\n' | sort").output
       .split(separator: "\n")
@@ -41,7 +41,7 @@ import Testing
   ]
 
   @Test(.enabled(if: works("find . -maxdepth 0 -printf ''"), "needs GNU find"), arguments: changes)
-  func `what isn't the program's stays as it is`(change: [String]) throws {
+  func `the user's own files are left untouched`(change: [String]) throws {
     let scratch = try rendered()
     let before = try facts(scratch, Self.foreign)
     #expect(before.count > 10)
@@ -52,7 +52,7 @@ import Testing
     #expect(try scratch.names("output") == ["prod"])
   }
 
-  @Test func `folders of brokers that are gone go, unless something else is in them`() throws {
+  @Test func `a removed broker's directory is deleted unless it holds other files`() throws {
     let scratch = try rendered()
     try forget(scratch)
     #expect(try scratch.run(["render", "prod", "--set", "nodes.count=1"]).status == 0)
@@ -61,7 +61,7 @@ import Testing
     #expect(try scratch.names("output/prod/broker-1").count == 3)
   }
 
-  @Test func `user-data of another encoding goes`() throws {
+  @Test func `user-data in the previous encoding is deleted`() throws {
     let scratch = try Scratch()
     _ = try scratch.run(["render", "dev", "--encoding", "gzip"])
     _ = try scratch.run(["render", "dev", "--encoding", "base64"])
@@ -72,14 +72,14 @@ import Testing
   }
 
   @Test(.enabled(if: works("find . -maxdepth 0 -printf ''"), "needs GNU find"))
-  func `output that is the same isn't written again`() throws {
+  func `unchanged output is not rewritten`() throws {
     let scratch = try rendered()
     let before = try facts(scratch, ".")
     #expect(try scratch.run(["render", "prod"]).status == 0)
     #expect(try facts(scratch, ".") == before)
   }
 
-  @Test func `clusters of other profiles stay`() throws {
+  @Test func `other clusters' output is left untouched`() throws {
     let scratch = try rendered()
     let before = try scratch.tree("output/prod")
     _ = try scratch.run(["render", "dev"])
@@ -87,7 +87,7 @@ import Testing
   }
 
   @Test(arguments: ["output", "output/prod"])
-  func `a symbolic link is followed, and stays`(path: String) throws {
+  func `a symbolic link is followed and kept`(path: String) throws {
     let scratch = try Scratch()
     #expect(
       try scratch.shell("mkdir -p elsewhere \(path) && rmdir \(path) && ln -s \"$PWD/elsewhere\" \(path)").status == 0
@@ -104,7 +104,7 @@ import Testing
     #expect(try scratch.names("elsewhere").count == (path == "output" ? 1 : 7))
   }
 
-  // MARK: Things in the way
+  // MARK: Conflicting paths
 
   @Test(arguments: [
     ("output", "file", "create directory output: Not a directory"),
@@ -116,7 +116,7 @@ import Testing
     ("output/prod/broker-2", "link", "replace output/prod/broker-2: Not a directory"),
     ("output/prod/broker-3/user-data.yaml", "folder", "replace output/prod/broker-3/user-data.yaml: Is a directory"),
   ])
-  func `a thing in the way is named, and everything stays`(path: String, thing: String, message: String) throws {
+  func `a conflicting path is reported, and nothing changes`(path: String, thing: String, message: String) throws {
     let scratch = try Scratch()
     if path.contains("prod/") {
       _ = try scratch.run(["render", "prod"])
@@ -132,7 +132,7 @@ import Testing
   }
 
   @Test(.enabled(if: canMount, "needs root, to mount a file system"))
-  func `a read-only folder gives exit code 74`() throws {
+  func `a read-only directory exits with status 74`() throws {
     let outcome = try Scratch().shell(
       """
       unshare --mount bash -c 'mkdir output && mount -t tmpfs tmpfs output && "$PROGRAM" render dev 2> /dev/null &&
@@ -145,8 +145,8 @@ import Testing
     )
   }
 
-  @Test(.enabled(if: canInject, "needs strace, with the right to trace"), arguments: ["output", "new/output"])
-  func `a folder that can't be made gives exit code 74, and none is left`(folder: String) throws {
+  @Test(.enabled(if: canInject, "needs strace and permission to trace"), arguments: ["output", "new/output"])
+  func `a directory that can't be created exits with status 74 and leaves nothing behind`(folder: String) throws {
     let scratch = try Scratch()
     let inject = "strace -o /dev/null -e inject=mkdir:error=EACCES:when=3"
     let outcome = try scratch.shell("\(inject) \"$PROGRAM\" render dev --output \(folder)")
@@ -159,7 +159,7 @@ import Testing
   // MARK: Permissions
 
   @Test(arguments: [("022", "644", "755"), ("077", "600", "700"), ("002", "664", "775")])
-  func `files and folders have the modes that the umask leaves`(mask: String, file: String, folder: String) throws {
+  func `file and directory modes follow the umask`(mask: String, file: String, folder: String) throws {
     let scratch = try Scratch()
     #expect(try scratch.shell("umask \(mask); \"$PROGRAM\" render dev").status == 0)
     let modes = try scratch.shell(
@@ -169,7 +169,7 @@ import Testing
       """
     )
     #expect(modes.output == "\(file)\n\(folder)\n")
-    // An archive or a checkout can lose it.
+    // An archive or a checkout can lose the executable bit.
     let again = "chmod 600 output/dev/cluster.sh; \"$PROGRAM\" render dev > /dev/null; test -x output/dev/cluster.sh"
     #expect(try scratch.shell(again).status == 0)
   }

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The committed schema is what the program prints, and `make schema` renews it; and the first messages.
+/// The committed JSON schema, which `make schema` regenerates, and the first errors that a new user sees.
 @Suite(.waiting) struct ProfileSchemaTests {
   private static func text(_ path: String) throws -> String {
     try String(contentsOf: Scratch.checkout.appending(path: path), encoding: .utf8)
@@ -14,18 +14,18 @@ import Testing
     #expect(outcome.output == (try Self.text("docs/profile.schema.json")), "run `make schema`")
   }
 
-  @Test func `the reference of the profile has the table that the program prints`() throws {
+  @Test func `the profile reference contains the table that the program prints`() throws {
     let table = try Scratch().run(["schema", "--reference"]).output
     #expect(try Self.text("docs/profile.md").contains("\n\n\(table)\n"))
   }
 
-  @Test(arguments: try profiles()) func `a shipped profile names the schema for editors`(profile: String) throws {
+  @Test(arguments: try profiles()) func `each shipped profile points editors to the schema`(profile: String) throws {
     #expect(try Self.text(profile).hasPrefix("# yaml-language-server: $schema=../docs/profile.schema.json\n"))
   }
 
-  /// What an editor's language server or a check before a commit says of profiles.
+  /// This is what an editor's language server or a pre-commit hook would report.
   @Test(.enabled(if: LocalAWS.has("check-jsonschema"), "needs check-jsonschema: Scripts/install-python-tools"))
-  func `a validator takes the shipped profiles and shows mistakes`() throws {
+  func `a JSON Schema validator accepts the shipped profiles and reports errors`() throws {
     let scratch = try Scratch()
     let schema = Scratch.checkout.appending(path: "docs/profile.schema.json").path
     try scratch.write("cluster: a\nrelease: 8.3.0\nnodes: {count: 0, host: k.example}\nbrokr: {}\n", to: "bad.yaml")
@@ -45,29 +45,29 @@ import Testing
   }
 
   @Test(arguments: ["", "\n", "# nothing yet\n"])
-  func `an empty profile shows the lines to begin with`(text: String) throws {
+  func `the help for an empty profile shows a starting point`(text: String) throws {
     let scratch = try Scratch()
     try scratch.write(text, to: "profiles/new.yaml")
     let outcome = try scratch.run(["check", "new"])
     #expect(outcome.status == 1)
     #expect(outcome.errors.contains("profiles/new.yaml:1:1: error: this profile is empty [yaml-empty]\n"))
     let help = try #require(outcome.errors.split(separator: "help: ").last)
-    // The lines are a profile.
+    // The suggested lines must be a valid profile.
     let lines = help.split(separator: "\n").dropFirst().map { String($0.dropFirst(4)) }
     #expect(lines.count == 4)
     try scratch.write(lines.joined(separator: "\n"), to: "profiles/new.yaml")
     #expect(try scratch.run(["check", "new"]).status == 0)
   }
 
-  @Test func `a key that stands twice hides no other mistake`() throws {
+  @Test func `a duplicate key doesn't hide other errors`() throws {
     let scratch = try Scratch()
     try scratch.write(
       "cluster: a\ncluster: b\nrelease: 8.3.0\nnodes: {count: 0, host: k.example}\nbroker: {log.retention.hours: soon}\n",
       to: "profiles/new.yaml"
     )
     let errors = try scratch.run(["check", "new"]).errors
-    #expect(errors.contains("new.yaml:2:1: error: the key `cluster` stands here a second time"))
-    #expect(errors.contains("new.yaml:4:16: error: `nodes.count` is 0"))
-    #expect(errors.contains("new.yaml:5:31: error: `broker.log.retention.hours` is `soon`"))
+    #expect(errors.contains("new.yaml:2:1: error: duplicate key `cluster`"))
+    #expect(errors.contains("new.yaml:4:16: error: `nodes.count` must be between 1 and 1000, but is 0"))
+    #expect(errors.contains("new.yaml:5:31: error: invalid value `soon` for `broker.log.retention.hours`"))
   }
 }

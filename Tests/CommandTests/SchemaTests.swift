@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// cloud-init's own check of the user-data.
+/// Validates the user-data with cloud-init's own schema check.
 @Suite(.waiting) struct SchemaTests {
   private static let fixedAddresses = """
     cluster: fixed
@@ -32,7 +32,7 @@ import Testing
       final_message: up after $UPTIME
     """
 
-  /// Calls cloud-init's command for one file after another: it takes longer to start than to look at a file.
+  /// Runs cloud-init's command on each file in one process, because starting it takes longer than checking a file.
   private static let check = """
     import sys
     from cloudinit.cmd.main import main
@@ -44,7 +44,7 @@ import Testing
   }
 
   @Test(.enabled(if: hasCloudInit, "needs cloud-init"))
-  func `cloud-init finds nothing wrong and nothing deprecated in any form of user-data`() throws {
+  func `cloud-init reports no errors or deprecations in any form of user-data`() throws {
     let scratch = try Scratch()
     try scratch.write(Self.fixedAddresses, to: "fixed.yaml")
     try scratch.write(Self.additions, to: "more.yaml")
@@ -52,7 +52,7 @@ import Testing
     for (form, ending, decode) in [("plain", "yaml", "cat"), ("gzip", "gz", "gunzip")] {
       let profiles = ["dev", "prod", "./fixed.yaml", "./more.yaml"]
       #expect(try scratch.run(["render"] + profiles + ["--output", form, "--encoding", form]).status == 0)
-      // Those of a cluster's other nodes differ from its first one's by names and numbers.
+      // The other nodes' user-data differs from the first's only in names and numbers.
       let files = try scratch.tree(form).keys.filter { $0.hasSuffix("/broker-1/user-data.\(ending)") }.sorted()
       #expect(files.count == profiles.count)
       for file in files {
@@ -65,7 +65,7 @@ import Testing
   }
 
   @Test(.enabled(if: hasCloudInit, "needs cloud-init"))
-  func `the check can fail`() throws {
+  func `the schema check reports invalid and deprecated keys`() throws {
     let scratch = try Scratch()
     try scratch.write("#cloud-config\nwrite_files: {path: a}\n", to: "a.yaml")
     try scratch.write("#cloud-config\napt_update: true\n", to: "b.yaml")

@@ -2,9 +2,11 @@ import Foundation
 import TestSupport
 import Testing
 
-/// `verify` against a broker that is real; VerificationTests have the rest with recorded answers.
+/// Runs `verify` against a real broker.
+///
+/// VerificationTests covers the rest with recorded responses.
 @Suite(.waiting) struct VerifyTests {
-  /// The folder with the jars of every Kafka; nil where it, or what runs them, is missing.
+  /// The directory with the JARs of every Kafka version, or nil if it or a required tool is missing.
   private static let runtime: String? = {
     let folder = Scratch.checkout.appending(path: "../shared/kafka-runtime").standardizedFileURL.path
     let commands = ["java", "python3", "zstd", "kcat", "curl", "ip"]
@@ -12,7 +14,8 @@ import Testing
       ? folder : nil
   }()
 
-  /// Starts a broker that is a controller too, in a network and with names of its own, which end with the script.
+  /// Starts a combined broker and controller, with a private network and hosts file that disappear when the script
+  /// exits.
   private static let broker = """
     ip link set lo up
     { cat /etc/hosts; echo 127.0.0.1 kafka-1.shop.test; } > hosts
@@ -30,9 +33,9 @@ import Testing
     END
     classes=$(/usr/bin/python3 -Bc 'import sys; sys.path.insert(0, sys.argv[1]); import runtime
     print(*runtime.jars(runtime.kafka_of("8.3.0")), sep=":")' "$RUNTIME")
-    # What Kafka's own format leaves, which takes another Java.
+    # Write what kafka-storage format would, to avoid starting another JVM.
     mkdir data
-    # The disk of this machine may be full.
+    # Use tmpfs, because the local disk may be full.
     mount -t tmpfs data data
     printf '%s\\n' version=1 cluster.id=kshopAAAAAAAAAAAAAAAAA node.id=1 > data/meta.properties
     java -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$classes" kafka.Kafka server.properties > log 2>&1 &
@@ -44,7 +47,7 @@ import Testing
       "needs root, kafka-runtime beside the package, Java, Python, zstd, kcat, curl and ip"
     )
   )
-  func `a real broker is as its own plan says, and not as others say`() throws {
+  func `a real broker matches its own profile and no other`() throws {
     let scratch = try Scratch()
     try scratch.write(
       """
@@ -79,15 +82,15 @@ import Testing
     )
     #expect(
       outcome.output == """
-        shop is as planned; 1 can't be told from here
+        shop matches its profile; 1 check can't be done from here
         1 for nodes.count=2
-        host name broker 2 an address of its own no address
+        host name broker 2 a unique address doesn't resolve
         registration broker 2 registered not registered
         1 for listeners[0].port=9094
         port 9094 (listener CLIENTS) broker 1 open refused
-        Kafka cluster a broker tells of the cluster none does
+        Kafka cluster a broker returns metadata no broker responded
         1 for cluster_id=AnotherAAAAAAAAAAAAAAA
-        cluster id, by CLIENTS broker 1 AnotherAAAAAAAAAAAAAAA kshopAAAAAAAAAAAAAAAAA
+        cluster ID on CLIENTS broker 1 AnotherAAAAAAAAAAAAAAA kshopAAAAAAAAAAAAAAAAA
 
         """,
       "\(outcome.errors)"

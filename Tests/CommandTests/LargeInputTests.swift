@@ -2,9 +2,10 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Inputs of up to a mebibyte that are wrong from end to end, or larger than any cluster: each took minutes or for ever
-/// where something was looked for anew at every item.
-struct BoundTests {
+/// Inputs of up to 1 MiB that are entirely invalid or unrealistically large.
+///
+/// Each once took minutes or longer because of a search that was repeated for every item.
+struct LargeInputTests {
   private static let head = "cluster: dev\nrelease: 8.3.0\nnodes: {count: 1, host: a.example}\n"
 
   private static func repeated(_ number: Int, _ item: (Int) -> String) -> String {
@@ -31,7 +32,7 @@ struct BoundTests {
   ]
 
   @Test(.timeLimit(.minutes(10)), arguments: shapes.map(\.name))
-  func `a profile that is wrong from end to end is refused in few words`(_ name: String) throws {
+  func `a huge invalid profile is rejected with bounded output`(_ name: String) throws {
     let make = try #require(Self.shapes.first { $0.name == name }).make
     let scratch = try Scratch()
     try scratch.write(make(), to: "p.yaml")
@@ -42,7 +43,7 @@ struct BoundTests {
     }
   }
 
-  @Test func `the rest of many findings is one line, in text and in JSON`() throws {
+  @Test func `diagnostics beyond the limit are summarized in one line, in text and in JSON`() throws {
     let scratch = try Scratch()
     try scratch.write(Self.head + Self.repeated(1_000) { "key\($0): 1\n" }, to: "p.yaml")
     let text = try scratch.run(["check", "p.yaml"])
@@ -51,10 +52,10 @@ struct BoundTests {
     #expect(
       text.errors.contains(
         """
-        p.yaml:104:1: error: and 900 more errors, from here on [more-findings]
+        p.yaml:104:1: error: 900 more errors not shown, starting here [more-findings]
           key100: 1
           ^~~~~~
-          help: correct the first 100, and run the command again
+          help: fix the first 100 and run the command again
 
         """
       )
@@ -69,11 +70,11 @@ struct BoundTests {
     let findings = try JSONDecoder().decode([Finding].self, from: json.bytes)
     #expect(findings.count == 101)
     #expect(findings.last?.id == "more-findings" && findings.last?.line == 104)
-    #expect(findings.last?.message == "and 900 more errors, from here on")
+    #expect(findings.last?.message == "900 more errors not shown, starting here")
   }
 
   @Test(.timeLimit(.minutes(10)))
-  func `a long value of a thousand nodes is refused before it is written a thousand times`() throws {
+  func `a long value for a thousand nodes is rejected before it is copied to each`() throws {
     let scratch = try Scratch()
     let nodes = "cluster: dev\nrelease: 8.3.0\nnodes: {count: 1000, host: 'a{id}.example'}\n"
     let value = String(repeating: "$", count: 500_000)
@@ -91,19 +92,21 @@ struct BoundTests {
     )
   }
 
-  /// A profile of a thousand nodes in which each has much to look for: it took minutes.
+  /// Large settings for a profile with a thousand nodes.
+  ///
+  /// Each once took minutes.
   private static let products: [(name: String, more: @Sendable () -> String)] = [
     ("properties", { "broker: {" + repeated(300) { "my.plugin.a\($0): 1, " } + "}\n" }),
     ("listeners", { "listeners: [" + repeated(900) { "{name: L\($0), port: \($0 + 10_000)}, " } + "]\n" }),
     ("variables", { "services: {broker: {environment: {" + repeated(900) { "V\($0): 1, " } + "}}}\n" }),
-    // Compose files have each twice, so it takes nearly all of them to see that they are too much.
+    // Dollar signs are doubled in compose files, so the limit is only reached near the last node.
     ("dollars", { "services: {broker: {environment: {A: '" + String(repeating: "$", count: 4_200) + "'}}}\n" }),
     ("services", { "services: {broker: , " + repeated(300) { "s\($0): {image: 'a:1.0.0'}, " } + "}\n" }),
     ("a file", { "cloud_config: {write_files: [{path: /a, content: \(String(repeating: "a", count: 900_000))}]}\n" }),
   ]
 
   @Test(.timeLimit(.minutes(10)), arguments: products.map(\.name))
-  func `a thousand nodes of many things each are refused before all are made`(_ name: String) throws {
+  func `a thousand large nodes are rejected before all are rendered`(_ name: String) throws {
     let more = try #require(Self.products.first { $0.name == name }).more
     let scratch = try Scratch()
     let nodes = "cluster: dev\nrelease: 8.3.0\nnodes: {count: 1000, host: 'a{id}.example'}\n"
@@ -122,7 +125,7 @@ struct BoundTests {
   ]
 
   @Test(.timeLimit(.minutes(10)), arguments: files.map(\.name))
-  func `an upstream file of a mebibyte doesn't take long`(_ name: String) throws {
+  func `a 1 MiB upstream file is processed quickly`(_ name: String) throws {
     let more = try #require(Self.files.first { $0.name == name }).make
     let scratch = try Scratch()
     try scratch.write(Self.head, to: "p.yaml")
@@ -132,7 +135,7 @@ struct BoundTests {
     #expect([0, 1].contains(outcome.status) && outcome.errors.utf8.count < 200_000)
   }
 
-  @Test func `a value is set a thousand times and no more`() throws {
+  @Test func `--set may be given at most 1000 times`() throws {
     let scratch = try Scratch()
     let set = (0..<1_001).flatMap { ["--set", "broker.my.plugin.\($0 % 7)=1"] }
     let outcome = try scratch.run(["check", "dev"] + set)
