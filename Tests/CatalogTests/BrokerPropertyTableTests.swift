@@ -115,7 +115,7 @@ import Testing
   }
 
   @Test(.enabled(if: ReleaseParser.runtime != nil, "needs kafka-runtime beside the package, Java, Python and zstd"))
-  func `the table matches Kafka's jars; make goldens regenerates it`() throws {
+  func `the table matches Kafka's jars; make tables regenerates it`() throws {
     let rows = try ReleaseParser.shared.brokerProperties()
     for (name, isRelation) in [("broker-properties", false), ("broker-property-relations", true)] {
       try expectTable(name, rows.filter { $0.contains("<") == isRelation }.map { "\($0)\n" }.joined())

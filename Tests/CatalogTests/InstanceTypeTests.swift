@@ -36,7 +36,7 @@ import Testing
   }
 
   @Test(.enabled(if: LocalAWS.has("moto_server"), "needs moto: Scripts/install-python-tools"))
-  func `the table matches EC2's data; make goldens regenerates it`() throws {
+  func `the table matches EC2's data; make tables regenerates it`() throws {
     let script = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "instance_types.py").path
     let outcome = try Scratch().shell(
       "\"$(dirname \"$(type -P moto_server)\")/python3\" '\(script)'",
