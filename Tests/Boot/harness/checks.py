@@ -27,11 +27,12 @@ def is_up(lab, machine, broker_ids=None):
     node, ids = machine.node, broker_ids or [machine.node.id]
     status = json.loads(machine.out("kafka-node status --json"))
     expect((status["up"], status["sees"]), (True, ids), f"up and sees of the status {status}")
+    expect({step: one["state"] for step, one in status["steps"].items()}, dict.fromkeys(node.STEPS.split(), "done"), "the steps' states")
     give_keys(lab, machine)
     expect_match(machine.out("cloud-init status --long"), r"^status: done$", "cloud-init status")
     expect(machine.out("systemctl list-units --failed --plain --no-legend '*.mount' 'cloud-*' 'containerd*' 'docker*' 'kafka-node*'"), "", "failed units")
     expect(machine.out("systemctl is-active kafka-room.scope"), "active", "what looks after the room of the volume each minute")
-    expect(machine.out(f"findmnt -nro UUID,FSTYPE {node.MOUNT}"), f"{cluster_uuid(node.CLUSTER, node.BROKER_ID)} xfs", "the mount")
+    expect(machine.out(f"findmnt -nro UUID,FSTYPE {node.MOUNT}"), f"{cluster_uuid(node.CLUSTER, node.BROKER_ID, *node.environment.get('CLUSTER_ID', '').split())} xfs", "the mount")
     expect(machine.out(f"awk '$2 == \"{node.MOUNT}\"' /etc/fstab | wc -l"), "1", "lines for the mount in fstab")
     for directory in node.DATA_DIRECTORIES.split():
         expect(machine.out(f"stat -c %u:%g {node.MOUNT}/{directory}"), node.OWNER, f"the owner of {directory}")
@@ -83,10 +84,10 @@ def timings(lab, machine):
 
 def waits(machine, reason, since=0):
     """The node says on the console and in its status why it can't go on, and runs no container."""
-    machine.wait_for_console(f"kafka-node: {reason}", since=since)
+    machine.wait_for_console(f"kafka-node: step disk failed: {reason}", since=since)
     machine.wait_for_agent()
-    expect_match(machine.out("kafka-node status"), f"kafka-node: {reason}", "the status")
-    expect(machine.out("systemctl show -P SubState kafka-node"), "running", "kafka-node.service")
+    expect_match(machine.out("kafka-node status"), f"^step disk failed: {reason}", "the status")
+    expect(machine.out("systemctl show -P SubState kafka-node-boot"), "running", "kafka-node-boot.service")
     # Asked through its socket, a daemon that isn't there would be started.
     expect(machine.out("systemctl -q is-active docker && docker ps -q"), "", "running containers")
 

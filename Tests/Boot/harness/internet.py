@@ -3,6 +3,7 @@
 A connection says which host it wants, by TLS's server name or by HTTP's Host. That host is answered by a stand-in, or
 passed on to the real one. If a scenario says that it is down, it doesn't answer.
 """
+import http.client
 import json
 import os
 import re
@@ -20,6 +21,8 @@ GIT = "github.com"
 REGISTRIES = ("registry-1.docker.io", "auth.docker.io", "index.docker.io", "ghcr.io")
 # Where an instance of the metadata service's region asks for parameters.
 SYSTEMS_MANAGER = "ssm.eu-west-1.amazonaws.com"
+# The endpoints that a node calls to claim a volume and to write its DNS record.
+AWS = ("ec2.eu-west-1.amazonaws.com", "route53.amazonaws.com")
 MEDIA_TYPE = "application/vnd.docker."
 
 
@@ -32,7 +35,8 @@ class Internet:
         self.log_file, self.lock = open(log, "a", buffering=1), threading.Lock()
         # Without images of our own, registries and repositories are the real ones.
         self.stand_ins = {GIT: Git} | dict.fromkeys(REGISTRIES, Registry) if images else {}
-        self.stand_ins[SYSTEMS_MANAGER] = SystemsManager
+        self.stand_ins |= {SYSTEMS_MANAGER: SystemsManager} | dict.fromkeys(AWS, LocalAWS)
+        self.aws_port = None
         self.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         if certificate:
             self.tls.load_cert_chain(certificate)
@@ -180,6 +184,19 @@ class Registry(StandIn):
             self.wfile.write(data.bytes)
 
     do_HEAD = do_GET
+
+
+class LocalAWS(StandIn):
+    """Forwards requests to the local AWS API on `aws_port`."""
+
+    def do_POST(self):
+        api = http.client.HTTPConnection("127.0.0.1", self.server.aws_port)
+        body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
+        api.request(self.command, self.path.replace("/hostedzone/Z", "/hostedzone/"), body, dict(self.headers))
+        response = api.getresponse()
+        self.send(response.status, response.read(), [("Content-Type", response.getheader("Content-Type", "text/xml"))])
+
+    do_GET = do_POST
 
 
 class SystemsManager(StandIn):

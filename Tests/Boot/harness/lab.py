@@ -16,21 +16,21 @@ class Lab:
         self.instances, self.machines, self.notes = {}, [], []
         composes = [node.compose for profile in profiles.values() for node in profile.nodes]
         content = container_images.images_for(composes, not kvm)
-        hosts = [*internet.REGISTRIES, internet.SYSTEMS_MANAGER, internet.GIT, *mirrors] if content else None
+        hosts = [*internet.REGISTRIES, internet.SYSTEMS_MANAGER, *internet.AWS, internet.GIT, *mirrors] if content else None
         self.network = network.Network(folder, hosts)
         self.internet = internet.Internet(network.INTERNET, self.folder / "outside", certificate, repositories, content, report / "internet.log")
         metadata.serve(self.instances)
 
     def machine(self, node, slot=0, user_data=None, **options):
-        """A machine for a node, of the scenario's image, which its cluster's host name leads to."""
+        """A machine for a node, of the scenario's image, to which the node's host name resolves."""
         machine = Machine(self, slot, self.image, user_data or node.user_data, **options)
         machine.node = node
         self.machines.append(machine)
         self.network.resolve({machine.node.host: machine.address for machine in self.machines})
         return machine
 
-    def volume(self, state=None, name="sdf"):
-        volume = Volume(self.folder, name)
+    def volume(self, state=None, name="sdf", id=None):
+        volume = Volume(self.folder, name, id)
         if state:
             state(volume)
         return volume
@@ -61,7 +61,7 @@ class Lab:
             machine.kill()
             for disk in [machine.root, *machine.folder.glob("*.qcow2")]:
                 disk.unlink(missing_ok=True)
-        for volume in self.folder.glob("vol0*"):
+        for volume in self.folder.glob("vol*"):
             volume.unlink()
         self.machines, self.notes = [], []
         self.internet.down, self.internet.parameters = set(), {}

@@ -38,9 +38,9 @@ class Machine:
         self.partition = json.loads((image / "image.json").read_text())["partition"]
         self.new_instance()
 
-    def new_instance(self):
+    def new_instance(self, instance_id=None):
         """A new root disk and a new instance id: what an Auto Scaling group does when an instance dies."""
-        self.instance_id = "i-" + uuid.uuid4().hex[:17]
+        self.instance_id = instance_id or "i-" + uuid.uuid4().hex[:17]
         self.root = self.folder / f"{self.instance_id}.qcow2"
         sh("qemu-img", "create", "-q", "-f", "qcow2", "-F", "qcow2", "-b", self.image / "disk.qcow2", self.root, "12G")
         self.lab.instances[self.address] = self
@@ -157,7 +157,7 @@ class Machine:
         self.wait_for_agent()
         while time.monotonic() < until:
             self.alive()
-            if self.out("test -e /run/cloud-init/result.json && systemctl show -P SubState kafka-node") == "exited":
+            if self.out("test -e /run/cloud-init/result.json && systemctl show -P SubState kafka-node-boot") == "exited":
                 return
             time.sleep(5)
         raise Failed(f"the steps do not end in {timeout} s: {self.console()[-600:]}")

@@ -1,6 +1,9 @@
 """The shipped profiles as the program renders them, and what the machines need from outside for them."""
+import base64
+import gzip
 import os
 import pathlib
+import random
 import re
 import shlex
 import shutil
@@ -14,7 +17,7 @@ from .places import checkout, kafka_runtime, program, released_program, sh
 
 KAFKA = ("zookeeper", "controller", "broker")
 # The AWS CLI trusts a list of its own unless it is told.
-TRUST = r'{write_files: [{path: /root/.aws/config, content: "[default]\nca_bundle = /etc/ssl/certs/ca-certificates.crt\n"}]}'
+TRUST = r'{path: /root/.aws/config, content: "[default]\nca_bundle = /etc/ssl/certs/ca-certificates.crt\n"}'
 
 # Three emulated machines on two cores answer too late for Kafka's two seconds and elect for ever, or give up; the times of
 # a cluster by who keeps its metadata.
@@ -41,10 +44,13 @@ class Node:
 
     def __init__(self, folder):
         self.id = int(folder.name.rpartition("-")[2])
-        self.user_data = (folder / "user-data.yaml").read_bytes()
+        launch = folder if (folder / "user-data.yaml").exists() else folder.parent / "brokers"
+        self.document = (launch / "user-data.yaml").read_bytes()
+        self.is_gzip = (launch / "user-data.gz.base64").exists()
         self.compose = (folder / "docker-compose.yml").read_text()
-        self.environment = dict(line.split("=", 1) for line in shlex.split(self.file("/etc/kafka-node/node.env")))
-        self.host = re.search(r"broker \d+ of \S+, ([^\s,]+)", self.user_data.decode())[1]
+        settings = self.file("/etc/kafka-node/node.env") + ("" if launch == folder else self.file(f"/etc/kafka-node/broker-{self.id}.env"))
+        self.environment = dict(word.split("=", 1) for word in shlex.split(settings) if "=" in word)
+        self.host = self.NAME
         self.services = re.findall(r"^  ([\w-]+):$", self.compose, re.M)
         self.release = re.search(r"image: \S+/cp-kafka:(\S+)", self.compose)[1]
         self.containers = sorted(re.findall(r"container_name: (\S+)", self.compose))
@@ -55,19 +61,32 @@ class Node:
         # The settings that a client needs.
         self.settings = None
 
+    @property
+    def user_data(self):
+        """What the machine boots, in the form that the program chose."""
+        return self.for_lab(gzip.compress(self.document) if self.is_gzip else self.document)
+
+    def for_lab(self, user_data):
+        """The user-data with the digest of the lab's stand-in for the Compose image."""
+        if not kafka_runtime.exists():
+            return user_data
+        digest = container_images.compose_image()[container_images.COMPOSE].digest
+        text = re.sub(rb"(docker/compose-bin:\S+?@)sha256:\w+", rb"\1" + digest.encode(), gzip.decompress(user_data) if self.is_gzip else user_data)
+        return gzip.compress(text, mtime=0) if self.is_gzip else text
+
     def spare(self):
         """Has Docker ask less often how the containers are, which takes an emulated machine seconds each time."""
         often, seldom = "healthcheck: {test", "healthcheck: {interval: 10m, test"
-        self.user_data = self.user_data.replace(often.encode(), seldom.encode())
+        self.document = self.document.replace(often.encode(), seldom.encode())
         self.compose = self.compose.replace(often, seldom)
 
     def file(self, path):
         """The text of a file that the user-data writes."""
-        return next(file["content"] for file in yaml.safe_load(self.user_data)["write_files"] if file["path"] == path)
+        return next(file["content"] for file in yaml.safe_load(self.document)["write_files"] if file["path"] == path)
 
     def files_below(self, folder):
         """The paths of the files that the user-data writes below a folder."""
-        return [file["path"] for file in yaml.safe_load(self.user_data)["write_files"] if file["path"].startswith(f"{folder}/")]
+        return [file["path"] for file in yaml.safe_load(self.document)["write_files"] if file["path"].startswith(f"{folder}/")]
 
     def __getattr__(self, name):
         """A value of node.env, by its name there."""
@@ -78,16 +97,23 @@ class Node:
 
 
 class Profile:
-    """A profile of the checkout, rendered by the program that was built from it; `NAME secured` as a cluster that strangers can't use."""
+    """A profile of the checkout, rendered by the program that was built from it.
+
+    `NAME minimal` has no companion services, `NAME secured` also has `security`, and `NAME bundled` is also too large without a bundle.
+    """
 
     def __init__(self, title, folder):
-        name, _, secured = title.partition(" ")
-        folder = folder / secured
+        name, _, variant = title.partition(" ")
+        folder = folder / variant
+        secured = variant in ("secured", "bundled")
         self.name, self.folder = name, folder
         self.release = re.search(r"^release: *(\S+)", (checkout / "profiles" / f"{name}.yaml").read_text(), re.M)[1]
         self.nodes = self.render(folder)
-        options = ["--set", f"security={{users: {security.USERS}}}", "--set", f"cloud_config={TRUST}"] if secured else []
-        if len(self.nodes) > 1 or secured:
+        options = ["--set", f"security={{users: {security.USERS}}}"] if secured else []
+        if variant:
+            padding = base64.b32encode(random.Random(1).randbytes(3000 if variant == "bundled" else 5)).decode()
+            options += ["--set", f"cloud_config={{write_files: [{TRUST}, {{path: /etc/padding, content: {padding}}}]}}"]
+        if len(self.nodes) > 1 or variant:
             # Three machines on one host, emulated where there is no KVM, have no room for the services round Kafka;
             # the single broker's machine runs them all, but their stand-ins know nothing of certificates.
             services = [service for service in KAFKA if service in self.nodes[0].services]
@@ -113,13 +139,7 @@ class Profile:
         # Not a change of a cluster that is there.
         shutil.rmtree(folder / self.name, ignore_errors=True)
         sh(program, "render", *self.arguments, "--output", folder, cwd=checkout)
-        nodes = sorted((Node(path) for path in (folder / self.name).glob("broker-*")), key=lambda node: node.id)
-        if kafka_runtime.exists():
-            # The stand-in for the image of Compose has another digest.
-            digest = container_images.compose_image()[container_images.COMPOSE].digest
-            for node in nodes:
-                node.user_data = re.sub(rb"(docker/compose-bin:\S+?@)sha256:\w+", rb"\1" + digest.encode(), node.user_data)
-        return nodes
+        return sorted((Node(path) for path in (folder / self.name).glob("broker-*")), key=lambda node: node.id)
 
     def released_user_data(self, folder):
         """The first broker's user-data as the released program renders it."""

@@ -51,6 +51,7 @@ def reboot(lab, machine):
     lab.internet.down = set()
     checks.is_up(lab, machine)
     expect(checks.facts(machine), before, "facts after the reboot")
+    expect_match(machine.out("journalctl -b -1 -u kafka-node"), "Container broker +Stopped", "the journal of the shutdown")
     checks.records_are_there(lab, machine, machine.records)
     return machine
 
@@ -58,7 +59,7 @@ def reboot(lab, machine):
 @scenario("shutdown", "while a step is at work: the broker is stopped in order, and the next boot does the rest", after="reboot")
 def shutdown(lab, machine):
     lab.internet.down, seen = {internet.GIT}, len(machine.console())
-    machine.out("rm -r /opt/kafka-node; systemctl restart kafka-node")
+    machine.out("rm -r /opt/kafka-node; systemctl restart kafka-node-boot")
     machine.wait_for_console("kafka-node: checkout", 3600, since=seen)
     stops = "docker logs broker 2>&1 | grep -c 'KafkaServer id=1. shut down completed'"
     before = int(machine.out(stops))
@@ -129,8 +130,12 @@ def late_volume(lab, machine):
     # While the other services start, Kafka's own tool may take longer than it waits for an answer.
     wanted = re.compile("^broker 1 of dev sees brokers: 1$(?s:.*)kafka-node: checkout", re.MULTILINE)
     checks.wait_until(lambda: wanted.search(machine.out("kafka-node status; true")), 900, "the status has the broker and the step")
+    started = "docker inspect -f '{{.State.StartedAt}}' broker"
+    before = machine.out(started)
+    machine.out("systemctl restart kafka-node-boot")
     lab.internet.down = set()
     machine.wait_for_boot()
+    expect(machine.out(started), before, "the broker's start time after a restart of the unit that retries steps")
     checks.is_up(lab, machine)
     return machine
 
@@ -149,6 +154,12 @@ def replaced_instance(lab, machine):
     expect(checks.facts(machine), before, "facts of the volume after the replacement")
     checks.records_are_there(lab, machine, machine.records)
     return machine
+
+
+scenario("replaced-reboot", "the replacement reboots without a network", after="replaced-instance")(reboot)
+scenario("kraft-first-boot", "KRaft: an unused volume is formatted, the broker is up and takes records", profile="kraft-dev")(first_boot)
+scenario("kraft-reboot", "KRaft: a reboot without a network keeps volume and records", after="kraft-first-boot")(reboot)
+scenario("kraft-replaced", "KRaft: a new instance on the old volume has the same records", after="kraft-reboot")(replaced_instance)
 
 
 # Other systems, other forms of the user-data, nodes of earlier releases.

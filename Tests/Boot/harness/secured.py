@@ -1,10 +1,13 @@
 """The scenarios of a cluster that strangers can't use."""
+import base64
+import gzip
+import textwrap
 import threading
 
-from . import security
+from . import checks, security
 from .authority import shared_authority
 from .runner import scenario
-from .scenarios import cluster, first_boot, replaced_instance
+from .scenarios import cluster, first_boot, need_client, one_machine, replaced_instance
 
 
 def secured(lab):
@@ -31,6 +34,20 @@ def secured_cluster(lab):
     security.refuse_strangers(machines[0].clients, "orders", lab.note)
     refuse_at_zookeeper(lab, machines[0])
     return machines
+
+
+@scenario("bundled", "a node waits for its bundle, then starts with the users and steps from it", image="bookworm-aws", profile="kraft-dev bundled")
+def bundled(lab):
+    need_client()
+    machine = one_machine(lab)
+    machine.attach(lab.volume())
+    machine.power_on()
+    machine.wait_for_console("step bundle failed: the bundle is missing")
+    encoded = base64.b64encode(gzip.compress((lab.profile.folder / lab.profile.name / "bundle.sh").read_bytes())).decode()
+    lab.internet.parameters |= {f"{machine.node.BUNDLE}-{number}": part for number, part in enumerate(textwrap.wrap(encoded, 4000), 1)}
+    machine.wait_for_boot()
+    checks.is_up(lab, machine)
+    checks.records_are_there(lab, machine, checks.write_records(lab, machine))
 
 
 for name, profile in [("secured-dev", "kraft-dev secured"), ("secured-zookeeper", "dev secured")]:

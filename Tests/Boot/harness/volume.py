@@ -1,6 +1,7 @@
 """Data volumes: files that a machine sees as NVMe disks, in the states in which a node may find one."""
 import hashlib
 import pathlib
+import random
 import shutil
 import tempfile
 
@@ -18,17 +19,21 @@ class Volume:
     """An EBS volume."""
     count = 0
 
-    def __init__(self, folder, name="sdf"):
+    def __init__(self, folder, name="sdf", id=None):
         Volume.count += 1
         prefix = PREFIXES[name]
-        self.serial = f"{prefix}{Volume.count:0{20 - len(prefix)}x}"
+        self.id = id
+        self.serial = id.replace("-", "") if id else f"{prefix}{Volume.count:0{20 - len(prefix)}x}"
         self.path = pathlib.Path(folder, self.serial)
-        with open(self.path, "wb") as file:
-            file.truncate(SIZE)
+        self.path.touch()
+        self.grow(SIZE)
 
     def grow(self, size):
-        with open(self.path, "r+b") as file:
-            file.truncate(size)
+        """Adds unwritten blocks, which on an encrypted volume read as pseudorandom bytes (EC2 user guide, "Data protection")."""
+        noise = random.Random(f"{self.serial} {size}")
+        with open(self.path, "ab") as file:
+            while file.tell() < size:
+                file.write(noise.randbytes(1 << 20))
 
     def fingerprint(self):
         """SHA-256 of every byte."""
@@ -49,7 +54,7 @@ class Volume:
 def ext4(volume):
     """Someone's ext4."""
     with precious_files() as folder:
-        sh("mke2fs", "-q", "-t", "ext4", "-L", "precious", "-d", folder, volume.path)
+        sh("mke2fs", "-q", "-t", "ext4", "-E", "nodiscard", "-L", "precious", "-d", folder, volume.path)
 
 
 def partition_table(volume):
@@ -64,7 +69,7 @@ def other_broker(volume):
         prototype = folder / "prototype"
         prototype.write_text(f"/\n0 0\nd--755 0 0\nkafka-data d--755 0 0\nmeta.properties ---644 0 0 {folder}/meta.properties\n$\n"
                              f"precious ---644 0 0 {folder}/precious\n$\n")
-        sh("mkfs.xfs", "-q", "-L", "kafka-data", "-m", f"uuid={cluster_uuid('dev', 2)}", "-p", prototype, volume.path)
+        sh("mkfs.xfs", "-qK", "-L", "kafka-data", "-m", f"uuid={cluster_uuid('dev', 2)}", "-p", prototype, volume.path)
 
 
 def no_signature(volume):
@@ -73,9 +78,9 @@ def no_signature(volume):
         file.write(b"no signature, but data all the same\n" * 1000)
 
 
-def cluster_uuid(cluster, broker):
+def cluster_uuid(*names):
     """The UUID of a broker's volume, as docs/boot.md states it: it is what tells a node its own volume."""
-    digits = hashlib.sha256(f"{cluster} {broker}\n".encode()).hexdigest()
+    digits = hashlib.sha256(f"{' '.join(map(str, names))}\n".encode()).hexdigest()
     return "-".join(digits[start:end] for start, end in ((0, 8), (8, 12), (12, 16), (16, 20), (20, 32)))
 
 

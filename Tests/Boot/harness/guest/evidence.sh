@@ -8,7 +8,7 @@ show cloud-init status --long
 show cat /run/cloud-init/result.json
 show kafka-node status
 show systemctl --failed --plain --no-legend
-show systemctl status --no-pager -l kafka-node docker data.mount
+show systemctl status --no-pager -l kafka-node kafka-node-boot docker data.mount
 show lsblk -o NAME,TYPE,SIZE,FSTYPE,LABEL,UUID,SERIAL,MOUNTPOINT
 show cat /etc/fstab
 show findmnt --real
@@ -20,6 +20,6 @@ show cat /etc/kafka-node/docker-compose.yml
 show 'docker inspect -f "{{.Name}} {{.Config.Image}} {{.State.Status}} restarts={{.RestartCount}} {{.HostConfig.Binds}}" $(docker ps -aq)'
 [ "$1" = passed ] || show 'for name in $(docker ps -aq); do docker logs --tail 30 $name; done'
 show 'grep -aE "WARNING|ERROR|CRITICAL|Traceback" /var/log/cloud-init.log | tail -20'
-show 'journalctl -b -u kafka-node --no-pager -o short-monotonic | tail -80'
+show 'journalctl -b -t kafka-node --no-pager -o short-monotonic | tail -80'
 show cat /etc/hosts
 show ss -Hltn

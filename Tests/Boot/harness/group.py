@@ -1,0 +1,120 @@
+"""The Auto Scaling recipe of docs/paste.md, followed against a local AWS API whose instance is a virtual machine.
+
+The recipe is scaled down to one broker, because three emulated machines need more than two cores.
+"""
+import base64
+import os
+import re
+import shlex
+import shutil
+import subprocess
+import threading
+
+from . import checks
+from .machine import Failed
+from .places import checkout, program, sh
+from .profile import Node
+from .runner import Skipped, scenario
+from .scenarios import need_client
+
+SCALED_DOWN = {
+    "--zones us-east-1a,us-east-1b,us-east-1c": "--brokers 1 --zones us-east-1a",
+    " 2:us-east-1b 3:us-east-1c": "",
+    ",$(subnet us-east-1b),$(subnet us-east-1c)": "",
+    "--min-size 3 --max-size 3": "--min-size 1 --max-size 1",
+    "us-east-1": "eu-west-1",
+    # moto's zone ids lack the leading Z of real ones.
+    '--hosted-zone "$ZONE"': '--hosted-zone "Z$ZONE"',
+}
+
+
+def recipe() -> str:
+    """The page's commands that prepare the network and create the group."""
+    page = (checkout / "docs/paste.md").read_text()
+    sections = re.findall(r"^## (?:Prepare the network|An Auto Scaling group)\n(.*?)^(?:## |Then )", page, re.S | re.M)
+    commands = "".join(re.findall(r"```sh\n(.*?) *```", "".join(sections), re.S))
+    for text, replacement in SCALED_DOWN.items():
+        commands = commands.replace(text, replacement)
+    return commands
+
+
+class Account:
+    """An AWS account with the recipe's resources. Its attachments and DNS records take effect in the lab."""
+
+    def __init__(self, lab):
+        path = f"{program.parent}:{os.environ['PATH']}:{checkout}/.build/python/bin"
+        server = shutil.which("moto_server", path=path)
+        if not server:
+            raise Skipped("moto is missing: Scripts/install-python-tools installs it")
+        self.lab, self.directory = lab, lab.folder / "group"
+        self.directory.mkdir()
+        self.environment = os.environ | {
+            "AWS_ACCESS_KEY_ID": "testing", "AWS_SECRET_ACCESS_KEY": "testing", "AWS_DEFAULT_REGION": "eu-west-1",
+            "AWS_EC2_METADATA_DISABLED": "true", "PATH": f"{self.directory}/api:{path}"}
+        self.server = subprocess.Popen([server.replace("moto_server", "python3"), checkout / "Tests/TestSupport/local_aws.py", self.directory / "api"],
+                                       env=self.environment | {"PATH": path}, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        lab.internet.aws_port = int(self.server.stdout.readline())
+        self.environment["AWS_ENDPOINT_URL"] = f"http://127.0.0.1:{lab.internet.aws_port}"
+        options = shlex.join([*lab.profile.arguments[1:], "--set", "instance.image=ami-0123456789abcdef0"])
+        self.shell(f'kafka-cloud-init() {{ if [ "$1" = render ]; then set -- "$@" {options}; fi; command kafka-cloud-init "$@"; }}\n{recipe()}')
+        self.node = Node(self.directory / "output/orders/broker-1")
+        self.volume = lab.volume(id=self.query("ec2 describe-volumes --filters Name=tag:kafka-broker-id,Values=1", "Volumes[].VolumeId"))
+
+    def shell(self, commands: str) -> str:
+        return sh("bash", "-euo", "pipefail", "-c", commands, cwd=self.directory, env=self.environment).strip()
+
+    def query(self, command: str, expression: str) -> str:
+        return self.shell(f"aws {command} --output text --query {shlex.quote(expression)}")
+
+    def boot(self, machine) -> None:
+        """Starts the machine as the group's running instance, and waits until its steps have succeeded."""
+        machine.new_instance(self.query("ec2 describe-instances --filters Name=instance-state-name,Values=running", "Reservations[].Instances[].InstanceId"))
+        encoded = self.query(f"ec2 describe-instance-attribute --instance-id {machine.instance_id} --attribute userData", "UserData.Value")
+        machine.user_data = self.node.for_lab(base64.b64decode(encoded))
+        self.lab.network.resolve({})
+        machine.power_on()
+        booted = threading.Event()
+        follower = threading.Thread(target=self.follow, args=(machine, booted), daemon=True)
+        follower.start()
+        try:
+            machine.wait_for_boot()
+        finally:
+            booted.set()
+            follower.join()
+
+    def follow(self, machine, booted: threading.Event) -> None:
+        zone = self.query("route53 list-hosted-zones", "HostedZones[0].Id")
+        while not booted.wait(3):
+            holder = self.query(f"ec2 describe-volumes --volume-ids {self.volume.id}", "Volumes[].Attachments[].InstanceId")
+            if holder == machine.instance_id and not machine.volumes:
+                machine.attach(self.volume)
+            address = self.query(f"route53 list-resource-record-sets --hosted-zone-id {zone}",
+                                 f"ResourceRecordSets[?Name=='{self.node.host}.'].ResourceRecords[].Value")
+            self.lab.network.resolve({self.node.host: address} if address else {})
+
+
+@scenario("group", "the recipe's gzip user-data claims its volume, takes its id from it and writes its DNS record", image="bookworm-aws",
+          profile="kraft-dev minimal")
+def group(lab):
+    need_client()
+    account = Account(lab)
+    machine = lab.machine(account.node)
+    account.boot(machine)
+    checks.is_up(lab, machine)
+    machine.records = checks.write_records(lab, machine)
+    return account, machine
+
+
+@scenario("group-replaced", "the group's next instance has another address, and takes over volume, id, host name and records", after="group")
+def group_replaced(lab, state):
+    account, old = state
+    before = checks.facts(old)
+    old.shut_down()
+    account.shell(f"aws autoscaling terminate-instance-in-auto-scaling-group --instance-id {old.instance_id} --no-should-decrement-desired-capacity")
+    machine = lab.machine(account.node, slot=1)
+    account.boot(machine)
+    if machine.instance_id == old.instance_id:
+        raise Failed("the group launched no new instance")
+    checks.is_up(lab, machine)
+    checks.expect(checks.facts(machine), before, "facts of the volume after the replacement")
+    checks.records_are_there(lab, machine, old.records)
