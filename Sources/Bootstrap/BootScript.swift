@@ -1,202 +1,179 @@
 import CSteps
-import Findings
 import Catalog
 import Cluster
 import Compose
+import Findings
 import Services
 import Text
 
-/// The script that makes an instance a broker, put together from the files of `Steps` that the instance needs.
+/// The shell code of a cluster's nodes, assembled from the files in `Steps` that the cluster needs.
 struct BootScript {
+  /// Where a file of `Steps` goes on the node.
+  private enum Destination {
+    /// /usr/sbin/kafka-node, in plain text with its comments.
+    case main
+    /// /etc/kafka-node/support.sh, without comments.
+    case support
+    /// Like `support`, unless the cluster has a full bundle.
+    case bundle
+  }
+
   /// A file of `Steps`.
   private struct Part: Sendable {
-    /// The file's name without `.sh`, and the step's.
+    typealias Condition = @Sendable (RenderedNode, Cluster) -> Bool
+
+    /// The file's name without `.sh`.
     let name: String
-    /// Whether it is a step, whose function is `step_NAME`; others have functions that steps call.
-    let isStep: Bool
-    /// Whether a node has the part.
-    let isNeeded: @Sendable (RenderedNode, Cluster) -> Bool
+    /// Whether it is a boot step, with the function `step_NAME`.
+    var isStep = false
+    /// Whether the boot continues, and the node counts as healthy, while the step fails.
+    var isOptional = false
+    let destination: Destination
+    let isNeeded: Condition
 
     static func step(
       _ name: String,
-      isNeeded: @escaping @Sendable (RenderedNode, Cluster) -> Bool = { _, _ in true }
+      _ destination: Destination = .support,
+      isOptional: Bool = false,
+      isNeeded: @escaping Condition = { _, _ in true }
     ) -> Part {
-      Part(name: name, isStep: true, isNeeded: isNeeded)
+      Part(name: name, isStep: true, isOptional: isOptional, destination: destination, isNeeded: isNeeded)
     }
 
     static func functions(
       _ name: String,
-      isNeeded: @escaping @Sendable (RenderedNode, Cluster) -> Bool = { _, _ in true }
+      _ destination: Destination = .support,
+      isNeeded: @escaping Condition = { _, _ in true }
     ) -> Part {
-      Part(name: name, isStep: false, isNeeded: isNeeded)
+      Part(name: name, destination: destination, isNeeded: isNeeded)
     }
 
-    /// The file's text behind its first line.
+    /// The file's text after its first line.
     var text: Substring {
       guard let file = unsafe boot_step(name) else { preconditionFailure("CSteps has no \(name).sh") }
       let text = unsafe String(cString: file)
-      return text.rest(after: "#!/bin/bash\n") ?? text[...]
+      return text.rest(after: BootScript.shebang) ?? text[...]
     }
   }
 
-  /// All parts, in the order of the script, which is the order of a boot.
-  ///
-  /// The service tries a step until it succeeds, so none comes before what matters more.
+  private static let shebang = "#!/bin/bash\n"
+
+  /// All parts. The steps are in boot order; a failing step blocks the later ones, so the more important come first.
   private static let parts: [Part] = [
-    .functions("head"),
+    .functions("head", .main),
+    .functions("common"),
+    .functions("main"),
+    .functions("runner"),
+    .functions("devices"),
+    .functions("docker"),
     .functions("imds") { $1.callsAWS || !$1.instanceMetadataPaths.isEmpty },
     .functions("aws") { $1.callsAWS },
     .functions("guard") { $1.isSecured },
     .step("packages"),
+    .step("bundle") { $1.bundle == .full },
     .step("registries") { !$1.privateImages.isEmpty },
     .step("hosts") { !$1.namedPeers(of: $0.node).isEmpty },
     .step("claim") { $1.claimsVolumes },
-    .functions("broker-of-volume") { $1.hasVolumeIdentity },
+    .functions("volume-identity") { $1.hasVolumeIdentity },
     .step("earlier-volume") { $1.givenID != nil },
-    .step("disk"),
-    .functions("nitro") { node, _ in !InstanceType.isXen(node.node.instanceType.value) },
-    .functions("xen") { node, _ in InstanceType.isXen(node.node.instanceType.value) },
-    .step("mount"),
-    .step("directories"),
-    .step("checkout") { node, _ in node.needsCheckout },
+    .step("disk", .main),
+    .functions("format") { $1.data.format == .never },
+    .step("mount", .main),
+    .step("directories", .main),
+    .step("checkout", .main) { node, _ in node.needsCheckout },
     .step("secrets") { hasVariables($0.node, $1) },
     .step("metadata") { !$1.instanceMetadataPaths.isEmpty },
-    .step("keys") { $1.isSecured },
-    .functions("stores") { $1.isSecured },
-    .functions("renewal") { $1.isSecured },
-    .functions("authority") { $1.security?.parameter != nil },
-    .functions("authority-file") { $1.security?.file != nil },
-    .functions("own-authority") { $1.isSecured && !$1.sharesAuthority },
-    .functions("scram-logins") { $1.isSecured && $1.security?.mechanism != .plain },
-    .functions("plain-logins") { $1.security?.mechanism == .plain },
-    .functions("zookeeper-logins") { $1.isSecured && $1.mode == .zookeeper },
+    .step("keys", .bundle) { $1.isSecured },
+    .functions("stores", .bundle) { $1.isSecured },
+    .functions("renewal", .bundle) { $1.isSecured },
+    .functions("ca-parameter", .bundle) { $1.security?.parameter != nil },
+    .functions("ca-file", .bundle) { $1.security?.file != nil },
+    .functions("ca-own", .bundle) { $1.isSecured && !$1.sharesAuthority },
+    .functions("scram-logins", .bundle) { $1.isSecured && $1.security?.mechanism != .plain },
+    .functions("plain-logins", .bundle) { $1.security?.mechanism == .plain },
+    .functions("zookeeper-logins", .bundle) { $1.isSecured && $1.mode == .zookeeper },
     .step("metrics-agent") { $1.hasMetrics && !$1.release.hasMetricsAgent },
-    // Other nodes look for the broker as soon as it starts.
+    // Other nodes look the broker up as soon as it starts.
     .step("route53") { $1.hostedZone != nil },
     .functions("leave") { $1.madeZone != nil },
-    .step("start"),
+    .step("start", .main),
     .step("verify"),
     .functions("kafka"),
     .step("alarms") { $1.alarmReceiver != nil },
-    .step("signal") { $1.signalsStack },
+    .step("signal", isOptional: true) { $1.signalsStack },
     .step("schemas") { node, _ in node.firstTopic != nil },
-    .step("passwords") { $1.isSecured && $1.security?.mechanism != .certificates },
-    .step("user-certificates") { $1.hasUserCertificates },
-    .step("zookeeper") { $1.makesUsers(on: $0.node) && $1.mode == .zookeeper },
-    .step("new-users") { $1.makesUsers(on: $0.node) },
-    .functions("rights") { $1.canMakeUsers(on: $0.node) },
-    .functions("scram-users") {
+    .step("passwords", .bundle) { $1.isSecured && $1.security?.mechanism != .certificates },
+    .step("user-certificates", .bundle) { $1.hasUserCertificates },
+    .step("zookeeper", .bundle) { $1.makesUsers(on: $0.node) && $1.mode == .zookeeper },
+    .step("new-users", .bundle) { $1.makesUsers(on: $0.node) },
+    .functions("acls", .bundle) { $1.canMakeUsers(on: $0.node) },
+    .functions("scram-users", .bundle) {
       $1.canMakeUsers(on: $0.node) && $1.security?.mechanism == .scramSHA512 && !$1.keepsUsersInZooKeeper
     },
-    .functions("zookeeper-users") { $1.canMakeUsers(on: $0.node) && $1.keepsUsersInZooKeeper },
-    .step("pem") { $1.isSecured && $1.hasMetrics },
+    .functions("zookeeper-users", .bundle) { $1.canMakeUsers(on: $0.node) && $1.keepsUsersInZooKeeper },
+    .step("pem", .bundle) { $1.isSecured && $1.hasMetrics },
     .step("services") { node, _ in node.hasOtherServices },
     .step("lifecycle-hook") { $1.hasLifecycleHook },
+    .step("bundle", isOptional: true) {
+      $1.bundle == .monitoring && $1.files(on: [$0.node]).contains(where: $1.isBundled)
+    },
     .step("kafka-manager") { node, cluster in
       cluster.services(on: node.node).contains { $0.facts.service.bootStep == "kafka-manager" }
     },
     .step("extra-packages") { !$1.packages.isEmpty },
-    .step("checkout") { node, _ in !node.needsCheckout },
-    .step("board") { node, cluster in !cluster.laterFiles(on: node.node).isEmpty },
+    .step("checkout", .main, isOptional: true) { node, _ in !node.needsCheckout },
     .functions("room"),
     .functions("status"),
-    .functions("settings-of-tools") { $1.isSecured },
-    .functions("main"),
+    .functions("tool"),
   ]
 
-  /// Whether the node's compose file has variables that are made on the node.
+  /// Whether the node's compose file has variables whose values are created on the node.
   @Sendable static func hasVariables(_ node: ClusterNode, _ cluster: Cluster) -> Bool {
     !cluster.instanceMetadataPaths.isEmpty || !NodeEnvironment.secrets(of: node, in: cluster).isEmpty
   }
 
-  private let parts: [Part]
-
-  /// The parts that a node's user-data leaves out if EC2's 16 KB have no room for all.
-  enum Thrift {
-    case none
-    /// Users and rights, which it leaves to the node that makes them.
-    case rights
-    /// The files of monitoring too, which the node fetches.
-    case board
+  private static func parts(of nodes: [RenderedNode], in cluster: Cluster) -> [Part] {
+    var names: Set<String> = []
+    return parts.filter { part in nodes.contains { part.isNeeded($0, cluster) } && names.insert(part.name).inserted }
   }
 
-  /// The script of one node, or of several that learn from their data volumes which of them they are.
-  init(for nodes: [RenderedNode], in cluster: Cluster, thrift: Thrift = .none) {
-    let isLeft = thrift != .none && !nodes.contains { cluster.makesUsers(on: $0.node) }
-    parts = Self.parts.filter { part in
-      nodes.contains { part.isNeeded($0, cluster) } && !(isLeft && Self.rights.contains(part.name))
-        && (thrift == .board || part.name != "board")
-    }
+  /// The names of the steps that any of the nodes runs, in boot order.
+  static func steps(of nodes: [RenderedNode], in cluster: Cluster) -> (all: [String], optional: [String]) {
+    let steps = parts(of: nodes, in: cluster).filter(\.isStep)
+    return (steps.map(\.name), steps.filter(\.isOptional).map(\.name))
   }
 
-  private static let rights: Set = ["rights", "scram-users", "zookeeper-users"]
-
-  /// The names of the parts, by which scripts are the same.
-  var key: [String] { parts.map(\.name) }
-
-  /// The steps, in their order.
-  var steps: [String] { parts.filter(\.isStep).map(\.name) }
-
-  /// The steps, each with its name and with the comment before it, which says its purpose.
-  var comments: [(step: String, text: String)] {
-    parts.filter(\.isStep).map { part in
+  /// The same steps, each with the comment at the top of its file.
+  static func descriptions(of nodes: [RenderedNode], in cluster: Cluster) -> [(step: String, text: String)] {
+    parts(of: nodes, in: cluster).filter(\.isStep).map { part in
       let lines = part.text.split(at: "\n").prefix { $0.begins(with: "# ") }
       return (part.name, lines.map { $0.dropFirst(2) }.joined(separator: " "))
     }
   }
 
-  /// How many comments stand in the script's text.
-  enum Comments: String {
-    case all
-    /// Only the comments that say what each step is for.
-    case ofSteps
-    case none
+  /// The text of /usr/sbin/kafka-node.
+  let main: String
+  /// The commented source of the support functions.
+  let support: String
+  /// The functions that come with the bundle, if any.
+  let bundled: String
+
+  /// Assembles one script for all nodes, so that a CloudFormation template and a reviewer need it only once.
+  init(for nodes: [RenderedNode], in cluster: Cluster) {
+    let parts = Self.parts(of: nodes, in: cluster)
+    func text(_ destinations: Destination...) -> String {
+      parts.filter { destinations.contains($0.destination) }.map(\.text).joined(separator: "\n")
+    }
+    main = "\(Self.shebang)\(text(.main))\nmain \"$@\"\n"
+    support = Self.shebang + (cluster.bundle == .full ? text(.support) : text(.support, .bundle))
+    bundled = cluster.bundle == .full ? text(.bundle) : ""
   }
 
-  /// A script's text, with fewer comments if the user-data has no room for all.
-  static func text(_ text: String, with comments: Comments) -> String {
-    if comments == .all { return text }
-    let bytes = Array(text.utf8)
-    let head = "#!/bin/bash\n# \(comments == .none ? "The" : "Most") comments are left out, since EC2 takes 16 KB."
-    var kept = Array(head.utf8)
-    // Where the comment above the line begins.
-    var comment: Int?
-    for line in bytes.lines.dropFirst() {
-      let words = line.drop { $0 == UInt8(ascii: " ") }
-      if words.starts(with: "# ".utf8), !words.starts(with: "# shellcheck ".utf8) {
-        comment = comment ?? line.startIndex
-        continue
-      }
-      let keepsComment = comments == .ofSteps && line.starts(with: "step_".utf8)
-      let start = keepsComment ? comment ?? line.startIndex : line.startIndex
-      // With the line feed before it.
-      kept += bytes[start - 1..<line.endIndex]
-      comment = nil
+  /// The support functions as nodes get them: what `grep -Ev '^ *(#|$)'` leaves of the source.
+  var strippedSupport: String {
+    let lines = Array(support.utf8).lines.filter { line in
+      line.first { $0 != UInt8(ascii: " ") }.map { $0 != UInt8(ascii: "#") } ?? false
     }
-    return String(decoding: kept, as: UTF8.self)
-  }
-
-  /// By the part, the line in it that is for nodes with certificates.
-  private static let linesOfCertificates = [
-    "status": "  describe_certificates\n", "alarms": "  partitions+=$(count_days)\n",
-  ]
-
-  /// The script's text, in which the comment of each step begins with its number.
-  var text: String {
-    var text = "#!/bin/bash\n"
-    var number = 0
-    let hasCertificates = parts.contains { $0.name == "keys" }
-    for part in parts {
-      if part.name != parts.first?.name { text += "\n" }
-      var own = String(part.text)
-      if part.isStep {
-        number += 1
-        own = "# \(number). \(own.rest(after: "# ") ?? "")"
-      }
-      // Only nodes with certificates have something to say of them.
-      if !hasCertificates, let line = Self.linesOfCertificates[part.name] { own = own.putting("", for: line) }
-      text += own
-    }
-    return text
+    return String(decoding: lines.flatMap { $0 + [UInt8(ascii: "\n")] }, as: UTF8.self)
   }
 }

@@ -1,10 +1,10 @@
 import CZlib
 
-/// What is in a gzip member (RFC 1952); nil where it isn't one, or has more in it than a user-data can.
+/// Decompresses a gzip member (RFC 1952); nil if it is invalid or expands to more than 1 MiB.
 package func gunzipped(_ bytes: [UInt8]) -> [UInt8]? {
   guard bytes.starts(with: [0x1F, 0x8B]) else { return nil }
   var stream = unsafe z_stream()
-  // As in `gzip`.
+  // The same window and header as in `gzip(_:)`.
   let began = unsafe inflateInit2_(&stream, 15 + 16, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size))
   precondition(began == Z_OK, "zlib has no memory")
   defer { _ = unsafe inflateEnd(&stream) }
@@ -23,7 +23,7 @@ package func gunzipped(_ bytes: [UInt8]) -> [UInt8]? {
   return isWhole ? output : nil
 }
 
-/// What is in a text in base64 (RFC 4648, section 4), whose line breaks are passed over; nil where it isn't one.
+/// Decodes base64 (RFC 4648, section 4), ignoring line breaks; nil if it is invalid.
 package func decodedBase64(_ text: [UInt8]) -> [UInt8]? {
   var bytes: [UInt8] = []
   bytes.reserveCapacity(text.count / 4 * 3)

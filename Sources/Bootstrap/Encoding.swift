@@ -1,6 +1,6 @@
-/// A form in which user-data is handed to EC2.
+/// How user-data is encoded for EC2.
 package enum Encoding: String, Sendable, CaseIterable {
-  /// The document itself, to paste.
+  /// Plain text, ready to paste.
   case plain
   /// gzip, which cloud-init recognises by its content.
   case gzip
@@ -9,7 +9,7 @@ package enum Encoding: String, Sendable, CaseIterable {
   /// gzip in base64 on one line, to paste with "already base64 encoded" ticked.
   case gzipBase64 = "gzip+base64"
 
-  /// What follows `user-data` in the name of a file in this form.
+  /// The extension of the `user-data` file in this encoding.
   package var fileExtension: String {
     switch self {
     case .plain: "yaml"
@@ -47,7 +47,7 @@ package func base64(_ bytes: [UInt8]) -> String {
         }
       }
     }
-    // What no byte stands behind is filled up.
+    // Pads the last group.
     for place in (size - (3 - bytes.count % 3) % 3)..<size { unsafe text[place] = UInt8(ascii: "=") }
     return size
   }

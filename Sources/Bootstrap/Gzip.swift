@@ -24,7 +24,7 @@ package func gzip(_ bytes: [UInt8]) -> [UInt8] {
       unsafe stream.avail_in = UInt32(input.count)
       unsafe stream.next_out = output.baseAddress
       unsafe stream.avail_out = UInt32(bound)
-      // The bound holds the whole output, so one call takes all.
+      // The buffer is large enough for the whole output, so one call is enough.
       let ended = unsafe deflate(&stream, Z_FINISH)
       precondition(ended == Z_STREAM_END, "zlib's own bound was too small")
     }
@@ -32,14 +32,14 @@ package func gzip(_ bytes: [UInt8]) -> [UInt8] {
   }
 }
 
-/// The bytes as a gzip member whose size is a multiple of three, so that its base64 can go on with that of another member.
+/// The bytes as a gzip member whose size is a multiple of three, so that another member's base64 can be appended to its own.
 ///
 /// An empty comment in the header takes one byte, and one of a space two (RFC 1952, section 2.3).
 package func gzipInThrees(_ bytes: [UInt8]) -> [UInt8] {
   var member = gzip(bytes)
   let missing = (3 - member.count % 3) % 3
   if missing == 0 { return member }
-  // FCOMMENT; the comment stands behind the ten bytes that every header has.
+  // FCOMMENT; the comment follows the fixed ten bytes of the header.
   member[3] |= 16
   member.insert(contentsOf: Array(repeating: UInt8(ascii: " "), count: missing - 1) + [0], at: 10)
   return member

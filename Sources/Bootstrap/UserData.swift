@@ -1,250 +1,135 @@
-import Services
 import Catalog
 package import Cluster
 package import Compose
+import Services
 import Text
 import YAML
 
-/// The user-data of a node: one `#cloud-config` document in plain text.
+/// The user-data of one launch template: a `#cloud-config` document.
 package struct UserData: Sendable {
   /// EC2's limit in bytes, before base64 (Amazon EC2 user guide, "Work with instance user data").
   package static let limit = 16_384
 
   /// The document, as cloud-init reads it.
   package let document: [UInt8]
-  /// What the document is made of, with the bytes that each part takes in it.
-  package let parts: [(name: String, size: Int)]
+  /// The document as gzip if it is too large as text; otherwise nil.
+  package let gzip: [UInt8]?
+  private let tree: Mapping
 
-  /// The user-data of each launch of a cluster, from the nodes of each and the mark by which `cluster.sh` knows the launch.
-  package static func all(of cluster: Cluster, nodes: [[RenderedNode]], marks: [String]) -> [UserData] {
-    // In a stack all have the same script, so that it stands there once.
-    let common = cluster.signalsStack ? BootScript(for: nodes.flatMap(\.self), in: cluster) : nil
-    // Most nodes of a cluster have the same script.
-    var known: [[String]: Script] = [:]
-    let scripts = nodes.map { nodes in
-      let script = common ?? BootScript(for: nodes, in: cluster)
-      let made = known[script.key] ?? Script(script.text)
-      known[script.key] = made
-      return made
-    }
-    let end = End(of: cluster)
-    let own = zip(nodes, marks).map { Own(of: $0, mark: $1, in: cluster, thrift: .none) }
-    func userData(_ place: Int, _ comments: BootScript.Comments) -> UserData {
-      UserData(own[place], scripts[place].file(with: comments), end)
-    }
-    // There gzip makes two parts of each, which together are longer; and what all end with must be the same.
-    lazy var isTight = nodes.indices.contains { userData($0, .all).isTooLarge(leaving: common == nil ? 0 : 1_024) }
-    return nodes.indices.map { place in
-      // Most scripts are too long with all their comments, which shows before they are made.
-      if own[place].size + scripts[place].size + end.size <= limit - 500 {
-        let whole = userData(place, .all)
-        if whole.spare >= 500 { return whole }
-      }
-      let concise = userData(place, .ofSteps)
-      if concise.spare >= 500 { return concise }
-      let whole = userData(place, .all)
-      if whole.spare < 0 && concise.spare >= 0 { return concise }
-      if !isTight { return whole }
-      let brief = userData(place, .none)
-      if !brief.isTooLarge() { return brief }
-      func thrifty(_ thrift: BootScript.Thrift) -> UserData {
-        let script = BootScript(for: nodes[place], in: cluster, thrift: thrift).text
-        return UserData(
-          Own(of: nodes[place], mark: marks[place], in: cluster, thrift: thrift),
-          Script(script).file(with: .none),
-          end,
-          isThrifty: true
-        )
-      }
-      let least = thrifty(.rights)
-      return least.isTooLarge() && cluster.bundlePath != nil ? thrifty(.board) : least
-    }
-  }
+  /// Whether EC2 accepts it.
+  package var fits: Bool { (gzip ?? document).count <= Self.limit }
 
-  /// How many bytes more EC2 would take in plain text, which somebody may want to add by hand.
-  private var spare: Int { Self.limit - document.count }
-
-  /// Whether EC2 takes it in no form; gzip makes less than half of a document, so smaller ones need no look.
-  private func isTooLarge(leaving room: Int = 0) -> Bool {
-    let most = Self.limit - room
-    return document.count > 2 * most && compressed.count > most
+  /// The files and other keys of the document, with their sizes in bytes.
+  package var parts: [(name: String, size: Int)] {
+    (tree["write_files"]?.sequence ?? []).map { ($0.mapping?["path"]?.scalar?.text ?? "", $0.yamlBytes.count) }
+      + tree.entries.dropFirst().map { ($0.key, $0.value.yamlBytes.count) }
   }
 
   /// The boot steps of some nodes, each with its name and its purpose.
   package static func steps(of nodes: [RenderedNode], in cluster: Cluster) -> [(step: String, text: String)] {
-    BootScript(for: nodes, in: cluster).comments
+    BootScript.descriptions(of: nodes, in: cluster)
   }
 
-  /// Makes the user-data of its parts.
-  ///
-  /// Where room is short, files of one kind stand side by side, of which gzip makes less.
-  private init(_ own: Own, _ script: Part, _ end: End, isThrifty: Bool = false) {
-    let ofNodes = end.acls + [script] + end.files
-    let parts = own.files + (isThrifty ? ofNodes + own.ofServices : own.ofServices + ofNodes) + end.rest
-    document = Array("\(own.header)write_files:\n".utf8) + parts.flatMap(\.text)
-    self.parts = parts.map { ($0.name, $0.text.count) }
+  /// Emits the document. libyaml writes no comments, so the header is put in front of its output.
+  fileprivate init(header: [String], tree: Mapping, isCompressed: Bool) {
+    let comments = header + (isCompressed ? ["Too large for EC2 as text: paste user-data.gz.base64 instead."] : [])
+    document = Array("#cloud-config\n\(comments.map { "# \($0)\n" }.joined())".utf8) + Node(.mapping(tree)).yamlBytes
+    gzip = isCompressed ? Bootstrap.gzip(document) : nil
+    self.tree = tree
+  }
+}
+
+/// Builds the user-data of a cluster's launch templates, and holds what they have in common.
+package struct UserDataBuilder: Sendable {
+  /// The name of the support functions' file, both in /etc/kafka-node and in the output directory.
+  package static let supportName = "support.sh"
+
+  /// The cluster's bundle, if it has one.
+  package let bundle: NodeBundle?
+  private let cluster: Cluster
+  private let script: BootScript
+  private let bundleSetting: String
+  /// The files that all nodes have, except the support functions.
+  private let commonFiles: [Node]
+  private let support: (text: Node, packed: Node)
+
+  /// The commented source of the support functions.
+  package var supportSource: String { script.support }
+
+  /// Prepares the user-data of a cluster, given the nodes of each of its launch templates.
+  package init(for launches: [[RenderedNode]], in cluster: Cluster) {
+    self.cluster = cluster
+    let script = BootScript(for: launches.flatMap(\.self), in: cluster)
+    self.script = script
+    let acls = NodeFile.acls(of: cluster)
+    bundle = cluster.bundle.map { _ in
+      let files = launches.flatMap { NodeFile.all(of: $0, in: cluster) } + acls
+      return NodeBundle(functions: script.bundled, files: files.filter(\.isBundled))
+    }
+    bundleSetting = bundle?.setting(below: cluster.bundlePath ?? "") ?? ""
+    // cloud-init's schema requires the permissions as a string.
+    let main: Node = ["path": "/usr/sbin/kafka-node", "permissions": .string("0755"), "content": .literal(script.main)]
+    commonFiles = acls.filter { !$0.isBundled }.map(\.item) + [main] + SystemFiles.all(of: cluster).map(\.item)
+    let file = NodeFile(path: "/etc/kafka-node/\(Self.supportName)", content: script.strippedSupport)
+    let packed = base64(gzip(Array(file.content.utf8)))
+    support = (file.item, ["path": .string(file.path), "encoding": "gz+b64", "content": .string(packed)])
   }
 
-  /// The document as a gzip member.
-  package var compressed: [UInt8] { gzip(document) }
+  /// The user-data of a launch template: plain text with packed support functions if that fits, otherwise gzip.
+  /// - Parameters:
+  ///   - launch: the launch template.
+  ///   - nodes: its nodes.
+  ///   - mark: the hash by which `cluster.sh` recognises instances of this launch template.
+  ///   - mayBePlain: false to use gzip in any case.
+  /// - Returns: the user-data, which may still be too large.
+  package func userData(of launch: Launch, _ nodes: [RenderedNode], mark: String, mayBePlain: Bool) -> UserData {
+    let header = header(of: launch, mark: mark)
+    let files = NodeFile.all(of: nodes, in: cluster).compactMap(item) + commonFiles
+    if mayBePlain {
+      let plain = UserData(header: header, tree: tree(files + [support.packed]), isCompressed: false)
+      if plain.fits { return plain }
+    }
+    // gzip compresses text better than base64.
+    return UserData(header: header, tree: tree(files + [support.text]), isCompressed: true)
+  }
 
-  /// The files of every node: what all have in common, and what each has by itself.
-  private static func sharedFiles(of nodes: [RenderedNode], in cluster: Cluster, thrift: BootScript.Thrift) -> [Part] {
-    let environment = NodeEnvironment.shared(by: nodes, in: cluster, thrift: thrift)
-    var files = [
-      file("/etc/kafka-node/node.env", environment.all),
-      file("/etc/kafka-node/broker.env", "# Of the broker whose volume is claimed.\n"),
+  private func item(_ file: NodeFile) -> Node? {
+    if file.path == NodeFile.settingsPath {
+      return NodeFile(path: file.path, content: bundleSetting + file.content).item
+    }
+    guard file.isBundled else { return file.item }
+    // The containers start before a monitoring bundle arrives, and Docker would create a directory for a missing file.
+    return cluster.bundle == .monitoring ? NodeFile(path: file.path, content: "{}\n").item : nil
+  }
+
+  /// The whole document: our files and commands, followed by the profile's `cloud_config`.
+  private func tree(_ files: [Node]) -> Mapping {
+    let config = cluster.cloudConfig
+    let commands = config["runcmd"]?.sequence ?? []
+    let start = SystemFiles.commands(of: cluster) + (commands.isEmpty ? [] : [SystemFiles.waitForBroker])
+    var tree: Mapping = [
+      "write_files": Node(.sequence(files + SystemFiles.withBootDropIns(config["write_files"]?.sequence ?? []))),
+      "runcmd": Node(.sequence(start.map(Node.string) + commands)),
     ]
-    for (node, own) in zip(nodes, environment.own) {
-      let path = "/etc/kafka-node/broker-\(node.node.id)"
-      files.append(file("\(path).env", own))
-      files.append(file("\(path).yml", String(decoding: node.composeFile, as: UTF8.self)))
-    }
-    return files
+    tree.entries += config.entries.filter { tree[$0.key] == nil }
+    return tree
   }
 
-  // MARK: The document
-
-  /// The comments at the top, for the reader; cloud-init wants its own mark in the first line.
-  private static func header(of nodes: [ClusterNode], in cluster: Cluster, mark: String) -> String {
-    let whose =
+  /// The comments at the top. `cluster.sh` reads the first one.
+  private func header(of launch: Launch, mark: String) -> [String] {
+    let broker =
       cluster.hasVolumeIdentity
-      ? "any of the \(nodes.count) brokers of \(cluster.name); the data volume that the node claims says which"
-      : "broker \(nodes[0].id) of \(cluster.name), \(nodes[0].host)"
-    return """
-      #cloud-config
-      # kafka-cloud-init: \(whose), launch \(mark)
-      # No broker? On the instance: sudo kafka-node status. Mend what it names, then: sudo kafka-node boot
-
-      """
-  }
-
-  /// A part of a document.
-  private struct Part {
-    let name: String
-    let text: [UInt8]
-  }
-
-  /// The files that tell an instance which broker it is, or which brokers it can be by its data volume.
-  private struct Own {
-    let header: String
-    let files: [Part]
-    let ofServices: [Part]
-
-    /// The bytes that it takes.
-    var size: Int { (files + ofServices).reduce(0) { $0 + $1.text.count } }
-
-    init(of nodes: [RenderedNode], mark: String, in cluster: Cluster, thrift: BootScript.Thrift) {
-      let clusterNodes = nodes.map(\.node)
-      header = UserData.header(of: clusterNodes, in: cluster, mark: mark)
-      files =
-        cluster.hasVolumeIdentity
-        ? sharedFiles(of: nodes, in: cluster, thrift: thrift)
-        : [
-          file("/etc/kafka-node/docker-compose.yml", String(decoding: nodes[0].composeFile, as: UTF8.self)),
-          file("/etc/kafka-node/node.env", NodeEnvironment.text(for: nodes[0], in: cluster, thrift: thrift)),
-        ]
-      ofServices = cluster.files(on: clusterNodes).map { other in
-        // Docker would make a folder of what isn't there.
-        file(other.path, thrift == .board && other.copy != nil ? "{}\n" : other.content)
-      }
-    }
-  }
-
-  /// The script of some nodes, whose file is made once with each number of comments.
-  private final class Script {
-    /// The least bytes of its file with all of them: its lines stand two columns in.
-    let size: Int
-    private let text: String
-    private var files: [BootScript.Comments: Part] = [:]
-
-    init(_ text: String) {
-      self.text = text
-      size = text.utf8.count + 2 * Array(text.utf8).lines.filter { !$0.isEmpty }.count
-    }
-
-    func file(with comments: BootScript.Comments) -> Part {
-      let file =
-        files[comments]
-        ?? UserData.file("/usr/sbin/kafka-node", BootScript.text(text, with: comments), permissions: "0755")
-      files[comments] = file
-      return file
-    }
-  }
-
-  /// The parts of a document that are the same on every node: the files beside the boot script, and the profile's `cloud_config`.
-  private struct End {
-    /// Items of write_files that go on with those of a node, behind whose lines they stand: before the script, and behind it.
-    let acls, files: [Part]
-    let rest: [Part]
-
-    /// The bytes that it takes.
-    var size: Int { (acls + files + rest).reduce(0) { $0 + $1.text.count } }
-
-    init(of cluster: Cluster) {
-      let others = cluster.cloudConfig
-      acls = cluster.isSecured ? [file(Security.aclsPath, cluster.acls.map { "\($0)\n" }.joined())] : []
-      files = SystemFile.all(of: cluster).map { file($0.path, $0.content) }
-      let otherFiles = others["write_files"]?.sequence ?? []
-      let commands = others["runcmd"]?.sequence ?? []
-      let start = SystemFile.commands(of: cluster) + (commands.isEmpty ? [] : [SystemFile.wait])
-      var tree: Mapping = ["runcmd": Node(.sequence(start.map(Node.string) + commands))]
-      tree.entries += others.entries.filter { $0.key != "write_files" && tree[$0.key] == nil }
-      rest =
-        otherFiles.map { Part(name: $0.mapping?["path"]?.scalar?.text ?? "", text: Node(.sequence([$0])).yamlBytes) }
-        + tree.entries.map { Part(name: $0.key, text: Node(.mapping(Mapping([$0]))).yamlBytes) }
-    }
-  }
-
-  /// A file as an item of write_files; without a mode cloud-init makes it 0644.
-  ///
-  /// Its text stands two columns in, where libyaml would take four: two bytes less for each of some 400 lines.
-  private static func file(_ path: String, _ content: String, permissions: String? = nil) -> Part {
-    var item: Mapping = ["path": .string(path)]
-    // cloud-init's schema wants a string.
-    item["permissions"] = permissions.map(Node.string)
-    // libyaml takes some 80 instructions for each byte, and would write such a text as it is.
-    let block = block(content)
-    if block == nil { item["content"] = .literal(content) }
-    var text = Array("-\n".utf8)
-    // A text that begins with a blank says how far it stands in from its key.
-    let (wide, narrow) = (Array("content: |2".utf8), Array("content: |1".utf8))
-    for line in Node(.mapping(item)).yamlBytes.lines {
-      if line.starts(with: wide) {
-        text += [UInt8(ascii: " ")] + narrow + line.dropFirst(wide.count)
-      } else {
-        if let first = line.first, first != UInt8(ascii: " ") { text.append(UInt8(ascii: " ")) }
-        text += line
-      }
-      text.append(UInt8(ascii: "\n"))
-    }
-    text.removeLast()
-    if let block { text += Array(" content: |\n".utf8) + block }
-    return Part(name: path, text: text)
-  }
-
-  /// The lines of a text as a literal block of YAML has them, two columns in; nil if the text needs another sign than `|`, or quotes.
-  ///
-  /// The text needs neither if all its lines are printable ASCII and end in no blank, and if none of them is empty at its start, at
-  /// its end or below another empty line.
-  private static func block(_ text: String) -> [UInt8]? {
-    if text.begins(with: " ") { return nil }
-    var block: [UInt8] = []
-    block.reserveCapacity(text.utf8.count * 9 / 8)
-    var wasEmpty = true
-    for line in Array(text.utf8).lines {
-      if line.isEmpty {
-        if wasEmpty { return nil }
-      } else {
-        guard line.last != UInt8(ascii: " "), line.allSatisfy({ (0x20..<0x7F).contains($0) }) else { return nil }
-        block.append(UInt8(ascii: " "))
-        block.append(UInt8(ascii: " "))
-        block += line
-      }
-      block.append(UInt8(ascii: "\n"))
-      wasEmpty = line.isEmpty
-    }
-    block.removeLast()
-    return wasEmpty ? block : nil
+      ? "any of the \(launch.nodes.count) brokers of \(cluster.name); the data volume that the node claims says which"
+      : "broker \(launch.nodes[0].id) of \(cluster.name), \(launch.nodes[0].host)"
+    return [
+      "kafka-cloud-init: \(broker), launch \(mark)",
+      "Troubleshooting: sudo kafka-node status",
+      cluster.claimsVolumes
+        ? "Requires an existing data volume with the cluster's tags."
+        : "In an Auto Scaling group a replacement starts empty, unless the profile sets data.claim.",
+      cluster.needsRights ? launch.instanceProfile.map { "Requires the IAM role of instance profile \($0)." } : nil,
+      cluster.hostedZone.map { "Requires the Route 53 hosted zone \($0)." },
+      bundle.map { _ in "Requires the bundle in Parameter Store: ./cluster.sh upload-bundle" },
+    ].compactMap(\.self)
   }
 }

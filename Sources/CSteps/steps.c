@@ -2,23 +2,26 @@
 #include "part.h"
 
 static const struct part steps[] = {
+    {"acls", (const char[]){
+#embed "../Bootstrap/Steps/acls.sh" suffix(, 0)
+    }},
     {"alarms", (const char[]){
 #embed "../Bootstrap/Steps/alarms.sh" suffix(, 0)
-    }},
-    {"authority", (const char[]){
-#embed "../Bootstrap/Steps/authority.sh" suffix(, 0)
-    }},
-    {"authority-file", (const char[]){
-#embed "../Bootstrap/Steps/authority-file.sh" suffix(, 0)
     }},
     {"aws", (const char[]){
 #embed "../Bootstrap/Steps/aws.sh" suffix(, 0)
     }},
-    {"board", (const char[]){
-#embed "../Bootstrap/Steps/board.sh" suffix(, 0)
+    {"bundle", (const char[]){
+#embed "../Bootstrap/Steps/bundle.sh" suffix(, 0)
     }},
-    {"broker-of-volume", (const char[]){
-#embed "../Bootstrap/Steps/broker-of-volume.sh" suffix(, 0)
+    {"ca-file", (const char[]){
+#embed "../Bootstrap/Steps/ca-file.sh" suffix(, 0)
+    }},
+    {"ca-own", (const char[]){
+#embed "../Bootstrap/Steps/ca-own.sh" suffix(, 0)
+    }},
+    {"ca-parameter", (const char[]){
+#embed "../Bootstrap/Steps/ca-parameter.sh" suffix(, 0)
     }},
     {"checkout", (const char[]){
 #embed "../Bootstrap/Steps/checkout.sh" suffix(, 0)
@@ -26,11 +29,20 @@ static const struct part steps[] = {
     {"claim", (const char[]){
 #embed "../Bootstrap/Steps/claim.sh" suffix(, 0)
     }},
+    {"common", (const char[]){
+#embed "../Bootstrap/Steps/common.sh" suffix(, 0)
+    }},
+    {"devices", (const char[]){
+#embed "../Bootstrap/Steps/devices.sh" suffix(, 0)
+    }},
     {"directories", (const char[]){
 #embed "../Bootstrap/Steps/directories.sh" suffix(, 0)
     }},
     {"disk", (const char[]){
 #embed "../Bootstrap/Steps/disk.sh" suffix(, 0)
+    }},
+    {"docker", (const char[]){
+#embed "../Bootstrap/Steps/docker.sh" suffix(, 0)
     }},
     {"earlier-volume", (const char[]){
 #embed "../Bootstrap/Steps/earlier-volume.sh" suffix(, 0)
@@ -38,11 +50,14 @@ static const struct part steps[] = {
     {"extra-packages", (const char[]){
 #embed "../Bootstrap/Steps/extra-packages.sh" suffix(, 0)
     }},
-    {"head", (const char[]){
-#embed "../Bootstrap/Steps/head.sh" suffix(, 0)
+    {"format", (const char[]){
+#embed "../Bootstrap/Steps/format.sh" suffix(, 0)
     }},
     {"guard", (const char[]){
 #embed "../Bootstrap/Steps/guard.sh" suffix(, 0)
+    }},
+    {"head", (const char[]){
+#embed "../Bootstrap/Steps/head.sh" suffix(, 0)
     }},
     {"hosts", (const char[]){
 #embed "../Bootstrap/Steps/hosts.sh" suffix(, 0)
@@ -80,12 +95,6 @@ static const struct part steps[] = {
     {"new-users", (const char[]){
 #embed "../Bootstrap/Steps/new-users.sh" suffix(, 0)
     }},
-    {"nitro", (const char[]){
-#embed "../Bootstrap/Steps/nitro.sh" suffix(, 0)
-    }},
-    {"own-authority", (const char[]){
-#embed "../Bootstrap/Steps/own-authority.sh" suffix(, 0)
-    }},
     {"packages", (const char[]){
 #embed "../Bootstrap/Steps/packages.sh" suffix(, 0)
     }},
@@ -104,23 +113,23 @@ static const struct part steps[] = {
     {"renewal", (const char[]){
 #embed "../Bootstrap/Steps/renewal.sh" suffix(, 0)
     }},
-    {"rights", (const char[]){
-#embed "../Bootstrap/Steps/rights.sh" suffix(, 0)
-    }},
     {"room", (const char[]){
 #embed "../Bootstrap/Steps/room.sh" suffix(, 0)
     }},
     {"route53", (const char[]){
 #embed "../Bootstrap/Steps/route53.sh" suffix(, 0)
     }},
+    {"runner", (const char[]){
+#embed "../Bootstrap/Steps/runner.sh" suffix(, 0)
+    }},
+    {"schemas", (const char[]){
+#embed "../Bootstrap/Steps/schemas.sh" suffix(, 0)
+    }},
     {"scram-logins", (const char[]){
 #embed "../Bootstrap/Steps/scram-logins.sh" suffix(, 0)
     }},
     {"scram-users", (const char[]){
 #embed "../Bootstrap/Steps/scram-users.sh" suffix(, 0)
-    }},
-    {"schemas", (const char[]){
-#embed "../Bootstrap/Steps/schemas.sh" suffix(, 0)
     }},
     {"secrets", (const char[]){
 #embed "../Bootstrap/Steps/secrets.sh" suffix(, 0)
@@ -134,14 +143,14 @@ static const struct part steps[] = {
     {"start", (const char[]){
 #embed "../Bootstrap/Steps/start.sh" suffix(, 0)
     }},
-    {"settings-of-tools", (const char[]){
-#embed "../Bootstrap/Steps/settings-of-tools.sh" suffix(, 0)
-    }},
     {"status", (const char[]){
 #embed "../Bootstrap/Steps/status.sh" suffix(, 0)
     }},
     {"stores", (const char[]){
 #embed "../Bootstrap/Steps/stores.sh" suffix(, 0)
+    }},
+    {"tool", (const char[]){
+#embed "../Bootstrap/Steps/tool.sh" suffix(, 0)
     }},
     {"user-certificates", (const char[]){
 #embed "../Bootstrap/Steps/user-certificates.sh" suffix(, 0)
@@ -149,8 +158,8 @@ static const struct part steps[] = {
     {"verify", (const char[]){
 #embed "../Bootstrap/Steps/verify.sh" suffix(, 0)
     }},
-    {"xen", (const char[]){
-#embed "../Bootstrap/Steps/xen.sh" suffix(, 0)
+    {"volume-identity", (const char[]){
+#embed "../Bootstrap/Steps/volume-identity.sh" suffix(, 0)
     }},
     {"zookeeper", (const char[]){
 #embed "../Bootstrap/Steps/zookeeper.sh" suffix(, 0)

@@ -19,7 +19,11 @@ extension NodeChange {
   ///   - given: what its record says.
   /// - Returns: the file that fits both.
   package static func fitting(_ new: Node, to old: Node, given: Mapping) -> Node {
-    guard given[stepsKey]?.scalar?.text == "1", var file = new.mapping, var services = file["services"]?.mapping else {
+    // Once a file has the log driver it keeps it, so that the next render changes nothing.
+    let logging = old.mapping?["services"]?.mapping?["broker"]?.mapping?["logging"]?.mapping?["driver"]?.scalar?.text
+    guard given[stepsKey]?.scalar?.text == "1" || logging == "local", var file = new.mapping,
+      var services = file["services"]?.mapping
+    else {
       return new
     }
     for index in services.entries.indices {

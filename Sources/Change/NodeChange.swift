@@ -73,7 +73,7 @@ package struct NodeChange: Hashable, Sendable {
 
   /// The settings of the boot steps that follow from a person's choice; all others are between the program and its steps.
   package static let settings: Set = [
-    "CLUSTER", "CLUSTER_ID", "DEVICE", "MOUNT", "FSTAB_OPTIONS", "OWNER", "REPOSITORY", "DIRECTORY",
+    "CLUSTER", "CLUSTER_ID", "DEVICE", "FORMAT", "MOUNT", "FSTAB_OPTIONS", "OWNER", "REPOSITORY", "DIRECTORY",
     "INSTANCE_METADATA",
     "HOST", "HOSTED_ZONE", "NAMESPACE", "HOSTS", "AUTHORITY_PARAMETER", "AUTHORITY_FILE", "CLIENT_MECHANISM",
     "SECURITY_PROTOCOL",

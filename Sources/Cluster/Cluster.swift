@@ -69,6 +69,8 @@ package struct Cluster: Sendable {
   package internal(set) var privateImages: [PrivateImage] = []
   /// The number of Docker networks on each node, besides the default bridge.
   package var networkCount = 1
+  /// What the nodes download because it does not fit into their user-data; nil if everything fits.
+  package var bundle: BundleContent?
   package let rootVolume: Volume
   package let keyName: String?
   /// Empty if the program creates a security group.

@@ -26,7 +26,7 @@ extension ClusterReadme {
       cluster.hasLifecycleHook
         ? "complete the lifecycle hook for \(isShared ? "any instance of the group" : "its own group")" : nil,
       cluster.security?.parameter == nil ? nil : "read the cluster's certificate authority",
-      cluster.bundlePath == nil ? nil : "read the cluster's bundle from Parameter Store",
+      cluster.bundle == nil ? nil : "read the cluster's bundle from Parameter Store",
       cluster.privateImages.isEmpty ? nil : "pull the cluster's images from Amazon ECR",
       cluster.alarmReceiver == nil ? nil : "publish metrics to the CloudWatch namespace `\(cluster.stackName)`",
       cluster.operatingSystem.hasSystemsManagerAgent ? "accept Systems Manager sessions" : nil,

@@ -91,7 +91,7 @@ extension ClusterReadme {
   }
 
   private static func bundleStep(_ cluster: Cluster) -> String? {
-    cluster.bundlePath.map { _ in
+    cluster.bundle.map { _ in
       "**Bundle.** Run `./cluster.sh upload-bundle` to upload the files that don't fit in the user-data."
     }
   }

@@ -66,6 +66,7 @@ extension Diagnostic {
     case brokenImage = "broken-image"
     case brokerPlacement = "broker-placement"
     case brokersShutOut = "brokers-shut-out"
+    case bundleNeeded = "bundle-needed"
     case changeNothing = "change-nothing"
     case changeReplacement = "change-replacement"
     case changeRestart = "change-restart"

@@ -62,11 +62,6 @@ extension Rendering {
   }
 }
 
-extension Cluster {
-  /// The list of who may do what, a line each.
-  var aclsFile: String { acls.map { "\($0)\n" }.joined() }
-}
-
 /// What a node is given, from the forms in which it stands in the files: those of today and of released programs.
 extension Mapping {
   /// Adds the data of a launch template.

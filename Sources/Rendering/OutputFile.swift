@@ -47,7 +47,7 @@ extension RenderedLaunch {
 extension Rendering {
   /// Makes the list of the files: the record first, then those of each launch together, then those of the cluster.
   func makeFiles() -> [OutputFile] {
-    let files = launches.flatMap(files) + filesOfAWS + filesOfMetrics + filesForPeople
+    let files = launches.flatMap(files) + scripts + filesOfAWS + filesOfMetrics + filesForPeople
     let paths = files.map(\.path)
     return [.json(path: ClusterRecord.path) { record(of: paths).document }] + files
   }
@@ -59,6 +59,12 @@ extension Rendering {
         ? [] : [OutputFile("\(folder)/user-data.\(launch.form.fileExtension)") { launch.encoded(launch.form) }])
       + launch.nodes.map { node in OutputFile("broker-\(node.node.id)/docker-compose.yml") { node.composeFile } }
       + [.json(path: "\(folder)/launch-template.json") { launch.template.data(userData: launch.launched) }]
+  }
+
+  /// The readable source of what the user-data packs or downloads.
+  private var scripts: [OutputFile] {
+    [OutputFile(UserDataBuilder.supportName) { Array(builder.supportSource.utf8) }]
+      + (builder.bundle.map { bundle in [OutputFile(NodeBundle.path) { Array(bundle.text.utf8) }] } ?? [])
   }
 
   /// What AWS and the tools for it take.

@@ -3,38 +3,36 @@ package import Cluster
 package import Compose
 package import Delivery
 
-/// What is launched together, with all that it is made of, each once.
+/// A launch template with its nodes and its user-data.
 package struct RenderedLaunch: Sendable {
-  /// Its launch template.
+  /// The launch template, without user-data.
   package let template: LaunchTemplate
-  /// Its nodes.
+  /// The nodes that are launched from it.
   package let nodes: [RenderedNode]
-  /// The user-data, as cloud-init reads it.
-  package let document: [UInt8]
-  /// The form in which EC2 gets it.
+  /// The encoding in which EC2 gets the user-data.
   package let form: Encoding
-  /// The document as gzip, where the form is compressed.
-  private let gzip: [UInt8]?
+  let userData: UserData
 
-  /// Makes a launch of its parts.
-  init(template: LaunchTemplate, nodes: [RenderedNode], document: [UInt8], form: Encoding, gzip: [UInt8]?) {
+  /// Uses the requested encoding, unless the user-data fits only as gzip.
+  init(template: LaunchTemplate, nodes: [RenderedNode], userData: UserData, encoding: Encoding) {
     self.template = template
     self.nodes = nodes
-    self.document = document
-    self.form = form
-    self.gzip = gzip
+    self.userData = userData
+    form = userData.gzip != nil && !encoding.isCompressed ? .gzipBase64 : encoding
   }
 
-  /// What is launched.
+  /// The launch template's name, directory and image.
   package var launch: Launch { template.launch }
 
-  /// The bytes that EC2 gets: the document, or its gzip form.
-  package var launched: [UInt8] { gzip ?? document }
+  /// The user-data, as cloud-init reads it.
+  package var document: [UInt8] { userData.document }
 
-  /// The document as gzip.
-  var compressed: [UInt8] { gzip ?? Bootstrap.gzip(document) }
+  /// The bytes that count towards EC2's limit: the document, or its gzip.
+  package var launched: [UInt8] { form.isCompressed ? compressed : document }
 
-  /// The document in a form.
+  var compressed: [UInt8] { userData.gzip ?? gzip(document) }
+
+  /// The user-data in any encoding.
   package func encoded(_ form: Encoding) -> [UInt8] {
     switch form {
     case .plain: document

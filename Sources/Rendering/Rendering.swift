@@ -25,6 +25,8 @@ package struct Rendering: Sendable {
   private(set) var given: [Int: Mapping] = [:]
   /// The files of the cluster's folder.
   package private(set) var files: [OutputFile] = []
+  /// The support functions and the bundle.
+  let builder: UserDataBuilder
   /// The version of the program.
   let program: String
   /// The compose file that was given, if one was.
@@ -75,6 +77,8 @@ package struct Rendering: Sendable {
     let rendered = nodes.flatMap(\.self)
     cluster.pull(rendered.flatMap(\.images))
     cluster.networkCount = rendered.map(\.networkCount).max() ?? 1
+    let fitted = FittedLaunches.first(of: cluster, nodes: nodes, composeFiles: files, encoding: encoding)
+    if !fitted.errors.hasErrors { cluster = fitted.cluster }
     var order = ChangeOrder()
     if let deployment = earlier?.deployment {
       var found = Diagnostics()
@@ -87,19 +91,12 @@ package struct Rendering: Sendable {
     } else if earlier != nil {
       Self.checkName(of: cluster, into: &diagnostics)
     }
-    let templates = cluster.launches.map { LaunchTemplate(of: $0, in: cluster) }
-    var marks: [String] = []
-    for (template, nodes) in zip(templates, nodes) {
-      let new = nodes.map { Self.given(to: $0, of: nodes, by: template, in: cluster) }
-      for (node, new) in zip(nodes, new) { given[node.node.id] = new }
-      marks.append(FittingParts.mark(ofLaunch: zip(nodes, new).map { ($1, files[$0.node.id]) }))
-    }
-    guard
-      let launches = Self.launches(from: templates, marks, nodes, in: cluster, encoding: encoding, into: &diagnostics),
-      earlier?.findings.hasErrors != true
-    else { return nil }
+    diagnostics.append(contentsOf: fitted.errors)
+    if fitted.errors.hasErrors || earlier?.findings.hasErrors == true { return nil }
     self.cluster = cluster
-    self.launches = launches
+    launches = fitted.launches
+    builder = fitted.builder
+    given = fitted.given
     self.order = order
     self.program = program
     self.upstream = upstream?.mark?.source
@@ -107,7 +104,7 @@ package struct Rendering: Sendable {
     self.earlier = earlier?.files ?? DeployedFiles(terraform: [], cloudFormation: nil)
     written = earlier?.written ?? WrittenFiles(nil, names: [], isReleased: false)
     var parts: [Int: FittingParts] = [:]
-    for (launch, mark) in zip(launches, marks) {
+    for (launch, mark) in zip(launches, fitted.marks) {
       for node in launch.nodes {
         parts[node.node.id] = FittingParts(launch: mark, composeFile: node.composeFile, acls: cluster.aclsFile)
       }
@@ -120,6 +117,7 @@ package struct Rendering: Sendable {
     }
     for (id, parts) in parts { for (key, value) in parts.entries { given[id]?[key] = value } }
     self.files = makeFiles()
+    if cluster.bundle != nil { reportBundle(into: &diagnostics) }
     checkTemplate(into: &diagnostics)
     AccessPolicy.checkSize(in: cluster, into: &diagnostics)
   }
@@ -154,6 +152,16 @@ package struct Rendering: Sendable {
       "the nodes' files were made of `\(upstream)`, and what that says and the profile doesn't would be gone from them",
       at: cluster.mark,
       help: "give it again: `--upstream FILE`"
+    )
+  }
+
+  private func reportBundle(into diagnostics: inout Diagnostics) {
+    let what = cluster.bundle == .full ? "part of their configuration" : "the dashboard and alerts"
+    diagnostics.note(
+      .bundleNeeded,
+      "the user-data is too large even as gzip, so the nodes download \(what) from Parameter Store. Their instance role "
+        + "must be able to read it, and `cluster.sh launch` or `cluster.sh upload-bundle` must upload \(NodeBundle.path) first",
+      at: cluster.mark
     )
   }
 
@@ -204,6 +212,6 @@ package struct Rendering: Sendable {
 
   /// The bytes that EC2 would count of each launch's user-data as gzip.
   package var compressedSizes: [Int] {
-    launches.map { $0.form.isCompressed ? $0.launched.count : gzip($0.document).count }
+    launches.map(\.compressed.count)
   }
 }

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What a node tells CloudWatch, with a stand-in for it (Commands/aws).
+/// What a node sends to CloudWatch, with a stand-in for it (Commands/aws).
 @Suite(
   .waiting,
   .enabled(if: Machine.obstacle == nil, "needs root, loop devices, overlayfs and xfsprogs: \(Machine.obstacle ?? "")")
@@ -20,9 +20,9 @@ struct AlarmTests {
   private let last =
     "grep put-metric-data /ec2/calls | tail -n 1 | tr ' ' '\\n' | sed -n 's/^MetricName=//; s/Percent,Value=[0-9]*/Percent,Value=N/; s/^[A-Z][A-Za-z]*,/&/p'"
 
-  @Test func `A node counts what is wrong with partitions as Kafka lists them`() throws {
+  @Test func `a node reports offline, under-min-ISR and under-replicated partitions`() throws {
     let machine = try machine()
-    // As Kafka 2.3 and 4.3 print them. The first has no copy to lack, though a write needs two.
+    // As Kafka 2.3 and 4.3 print them. The first has one replica, so it is under min ISR but not under-replicated.
     let list = """
       Topic:single\tPartitionCount:1\tReplicationFactor:1\tConfigs:
       \tTopic: single\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1
@@ -60,7 +60,7 @@ struct AlarmTests {
     )
   }
 
-  @Test func `A broker that doesn't answer is down, and its node says nothing of partitions`() throws {
+  @Test func `a broker that does not respond is reported as down, without partition counts`() throws {
     let machine = try machine()
     try machine.replace("kafka-topics", by: "exit 1")
     let run = try machine.run("{ \(Machine.mount); } 2> /dev/null; kafka-node report > /dev/null; \(last)")

@@ -1,12 +1,14 @@
 import TestSupport
 import Testing
 
-/// Whole boots, what they need and what they go on without.
+/// Whole boots: what they need, and what they continue without.
 @Suite(
   .waiting,
   .enabled(if: Machine.obstacle == nil, "needs root, loop devices, overlayfs and xfsprogs: \(Machine.obstacle ?? "")")
 )
 struct BootTests {
+  private static let upToStart = "packages disk mount directories start"
+
   /// A machine with this broker's volume and a git server.
   private func machine(profile: String = Machine.plain) throws -> Machine {
     let machine = try Machine(profile: profile)
@@ -15,7 +17,7 @@ struct BootTests {
     return machine
   }
 
-  @Test func `a boot runs every step, the broker before all that it runs without`() throws {
+  @Test func `a boot runs every step, and starts the broker before the companion services`() throws {
     let machine = try machine(profile: Machine.complete)
     try machine.connect()
     try machine.write("10.0.0.1", to: "/metadata/local-ipv4")
@@ -24,7 +26,7 @@ struct BootTests {
     #expect(first.output.contains("KAFKA_BROKER_ID: 1\n"), "the checkout has this node's compose file")
     let second = try machine.run(
       "rm /calls; kafka-node boot | grep '^kafka-node: '; echo ${PIPESTATUS[0]}; grep ' up ' /calls",
-      sayingSteps: true
+      withStepNames: true
     )
     let compose = "docker compose -f /etc/kafka-node/docker-compose.yml up -d --pull missing --quiet-pull"
     #expect(
@@ -42,7 +44,6 @@ struct BootTests {
         kafka-node: kafka-manager
         kafka-node: checkout
         0
-        \(compose) zookeeper broker
         \(compose) zookeeper broker
         \(compose)
 
@@ -64,12 +65,15 @@ struct BootTests {
   }
 
   @Test(
-    "the service tries a step until it succeeds, and no step after it before",
-    arguments: [("/repository", "checkout", nil), ("/brokers", "verify", "schemas")]
+    "the service retries from the first step until the broker is up, and after that only what failed",
+    arguments: [
+      ("/repository", "verify schemas services checkout checkout checkout"),
+      ("/brokers", "verify \(upToStart) verify \(upToStart) verify schemas services checkout"),
+    ]
   )
-  func service(fault: (missing: String, step: String, next: String?)) throws {
-    let machine = try machine(profile: Machine.round)
-    // Somebody mends the fault while the service waits for the second time.
+  func service(fault: (missing: String, steps: String)) throws {
+    let machine = try machine(profile: Machine.withRegistry)
+    // The fault is fixed while the service waits for the second time.
     try machine.replace(
       "sleep",
       by:
@@ -77,21 +81,48 @@ struct BootTests {
     )
     let run = try machine.run(
       "mv \(fault.missing) /gone; timeout 120 kafka-node service; echo status $?",
-      sayingSteps: true
+      withStepNames: true
     )
     let steps = run.output.matches(of: #/kafka-node: ([a-z-]+)\n/#).map { String($0.output.1) }
-    let place = try #require(steps.firstIndex(of: fault.step), "\(run.output)")
-    #expect(Array(steps[place..<(place + 3)]) == [fault.step, fault.step, fault.step])
-    #expect(steps.dropFirst(place + 3).first == fault.next)
+    #expect(steps.joined(separator: " ") == "\(Self.upToStart) \(fault.steps)", "\(run.output)")
     #expect(run.output.hasSuffix("status 0\n"), "\(run.output)")
+  }
+
+  @Test func `a failed optional step does not block later steps, and its state says so`() throws {
+    let machine = try machine(profile: Machine.withRegistry)
+    try machine.set(["OPTIONAL_STEPS": "schemas"])
+    try machine.replace("kafka-topics", by: "echo 'no leader' >&2; exit 1")
+    let run = try machine.run("kafka-node boot > /dev/null 2>&1; cd /run/kafka-node/steps; cat schemas services")
+    #expect(run.output == "optional: no leader\ndone\n")
+  }
+
+  @Test func `a node that learns its id from its volume runs only that broker's steps`() throws {
+    let machine = try machine()
+    try machine.replace("dpkg", by: "echo \"STEPS='packages mount'\" >> /etc/kafka-node/node.env")
+    let run = try machine.run("kafka-node boot | grep ^kafka-node:", withStepNames: true)
+    #expect(run.output == "kafka-node: packages\nkafka-node: mount\n")
+  }
+
+  @Test(
+    "containers get two minutes to stop at a shutdown",
+    arguments: [("stopping", " --timeout 120"), ("running", "")]
+  )
+  func stop(system: String, option: String) throws {
+    let machine = try Machine()
+    try machine.replace("systemctl", by: "[ $1 != is-system-running ] || echo \(system)")
+    let run = try machine.run("sed -n 's/^ExecStop=-//p' /etc/systemd/system/kafka-node.service | sh; cat /calls")
+    #expect(run.output == "docker compose -f /etc/kafka-node/docker-compose.yml stop\(option)\n")
   }
 
   @Test func `nothing starts without the volume`() throws {
     let run = try Machine().run("kafka-node boot; echo status $?; grep docker /calls")
-    #expect(run.output.hasSuffix("zone?\nstatus 1\n"), "\(run.output)")
+    #expect(
+      run.output.hasSuffix("step disk failed: no volume is attached as /dev/sdf. Attach one.\nstatus 1\n"),
+      "\(run.output)"
+    )
   }
 
-  @Test("a boot that is killed anywhere is completed by the next", arguments: Array(stride(from: 8, to: 160, by: 19)))
+  @Test("a boot that is killed anywhere is completed by the next", arguments: Array(stride(from: 8, to: 480, by: 59)))
   func killed(command: Int) throws {
     let machine = try machine()
     // Bash reads this before each script; the trap runs before each of its simple commands.
@@ -109,12 +140,15 @@ struct BootTests {
     #expect(run.output.contains("\n12345\n12345\n1\nservices:\n"), "\(run.output)")
   }
 
-  @Test func `only root can use it, and is told so`() throws {
+  @Test func `other users are told to use sudo`() throws {
     let run = try Machine().run("setpriv --reuid 65534 kafka-node status")
-    #expect(run.status == 1 && run.output == "kafka-node: only for root: sudo kafka-node\n", "\(run.output)")
+    #expect(run.status == 1 && run.output == "kafka-node: run this with sudo.\n", "\(run.output)")
   }
 
-  @Test("bad usage exits 64 and tells the commands", arguments: ["", "format", "fail x", "''", "-h", "hosts"])
+  @Test(
+    "bad usage exits with status 64 and lists the commands",
+    arguments: ["", "format", "fail x", "''", "-h", "hosts"]
+  )
   func usage(arguments: String) throws {
     let run = try Machine().run("kafka-node \(arguments)")
     #expect(run.status == 64)

@@ -5,12 +5,14 @@ import Testing
 @Suite(.waiting, .enabled(if: Machine.obstacle == nil, "needs root and overlayfs: \(Machine.obstacle ?? "")"))
 struct CertificateTests {
   @Test(.enabled(if: isInstalled("keytool"), "keytool is missing"))
-  func `Java reads the stores: brokers are one user, each service is its own, and all names are there`() throws {
+  func `Java reads the stores: brokers share one user, each service has its own, and all host names are included`()
+    throws
+  {
     let node = try SecuredNode()
     let run = try node.run(
       """
       kafka-node keys 2> /dev/null; cd /data/.certificates
-      # Two authorities, as while one takes over from another.
+      # Two CA certificates, as during a rotation.
       cat ca.pem >> /data/.authority; kafka-node certificates 2> /dev/null
       export password=$(sed -n 's/^KEY_STORE_PASSWORD=//p' /data/.kafka-node)
       list() { keytool -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -list -storepass:env password -keystore "$@"; }
@@ -57,7 +59,7 @@ struct CertificateTests {
     )
   }
 
-  @Test func `Keys are for root and for the container that they are for`() throws {
+  @Test func `keys are readable only by root and their own container`() throws {
     let run = try SecuredNode().run(
       """
       mkdir -p /data/kafka-data /data/.certificates/broker; touch /data/.certificates/broker/node.p12
@@ -95,7 +97,7 @@ struct CertificateTests {
     )
   }
 
-  @Test func `Certificates stay until the node has another name, or somebody asks for new ones`() throws {
+  @Test func `certificates are kept until the node's address changes or an operator renews them`() throws {
     let node = try SecuredNode(
       profile: Machine.secured + "\nlisteners: [{name: CLIENT, port: 9092, advertise: public-ipv4}]\n"
     )
@@ -130,7 +132,8 @@ struct CertificateTests {
     )
   }
 
-  @Test func `If the power is cut while they are changed, the next boot has a whole set of one authority`() throws {
+  @Test func `after a power loss during renewal, the next boot has a complete set of certificates from one CA`() throws
+  {
     let node = try SecuredNode()
     try node.machine.replace(
       "cp",
@@ -153,7 +156,7 @@ struct CertificateTests {
     #expect(run.output == "status 137\nstdin: OK\nstdin: OK\n")
   }
 
-  @Test func `With PLAIN brokers find the profile's users in a file, and new ones are noticed`() throws {
+  @Test func `with PLAIN, the JAAS file lists the profile's users, including new ones`() throws {
     let node = try SecuredNode("{mechanism: PLAIN, users: {orders: [], shop.app: []}}")
     let run = try node.run(
       """
@@ -166,13 +169,13 @@ struct CertificateTests {
     #expect(run.output.contains(passwords), "\(run.output)")
   }
 
-  @Test func `Kafka Manager's consumer has all that it needs, and nodes log in at ZooKeeper`() throws {
+  @Test func `Kafka Manager gets complete consumer settings, and nodes log in to ZooKeeper`() throws {
     let node = try SecuredNode(
       "{authority_file: /authority.pem}",
       profile: Machine.secured.replacing("8.3.0", with: "7.9.0")
         .replacing("[broker, schema-registry]", with: "[zookeeper, broker, kafka-manager]")
     )
-    try node.machine.write(SecuredNode.authority, to: "/authority.pem")
+    try node.machine.write(SecuredNode.ca, to: "/authority.pem")
     let run = try node.run(
       """
       kafka-node keys &> /dev/null; cd /data/.certificates
@@ -193,7 +196,7 @@ struct CertificateTests {
     )
   }
 
-  @Test func `A node renews its certificates each month, and restarts for them before those in use end`() throws {
+  @Test func `a node renews its certificates monthly, and restarts before those in use expire`() throws {
     let node = try SecuredNode()
     // Docker says when the containers started, and the day of the test is set by what the files say.
     try node.machine.replace(
@@ -214,7 +217,7 @@ struct CertificateTests {
       renew() { kafka-node renewal 2>&1 | grep ^kafka-node; cat /asked; : > /asked; wc -l < ends; }
       touch /asked; renew; touch -d '31 days ago' made-for; renew
       echo "$(date -d '-310 days' +%s) $(date -d '29 days 1 hour' +%s)" > ends; date -Is -d '-300 days' > /started
-      # The authority ends on the same day as the containers' certificates, so a restart would bring nothing.
+      # The CA expires on the same day as the containers' certificates, so a restart would not help.
       renew; echo "$(date +%s) $(date -d '365 days' +%s)" >> ends
       kafka-node status | grep certificates; printf '\\tTopic: a\\tPartition: 0\\tLeader: 1\\tReplicas: 1,2\\tIsr: 1\\n' > /lagging; renew; : > /lagging; renew
       : > /data/.authority; kafka-node renewal &> /dev/null; echo status $?
@@ -227,8 +230,8 @@ struct CertificateTests {
         docker listener.name.internal.\(store),listener.name.client.\(store)
         2
         1
-        the containers' certificates are good for 29 days
-        kafka-node: partitions aren't in sync, so this node restarts for its new certificates another day
+        the containers' certificates are valid for 29 days
+        kafka-node: the restart for new certificates is postponed by a day because 1 of 1 partitions are under-replicated.
         2
         systemctl --no-block restart kafka-node
         2
@@ -238,10 +241,10 @@ struct CertificateTests {
     )
   }
 
-  @Test func `Another volume on the same instance gets certificates that its password opens`() throws {
-    // An authority on the volume would be another one too, which alone brings new certificates.
+  @Test func `a new volume on the same instance gets key stores with its own password`() throws {
+    // A CA on the volume would be new too, and that alone would renew the certificates.
     let node = try SecuredNode("{authority_file: /authority.pem}")
-    try node.machine.write(SecuredNode.authority, to: "/authority.pem")
+    try node.machine.write(SecuredNode.ca, to: "/authority.pem")
     let run = try node.run(
       """
       kafka-node keys 2> /dev/null; find /data -mindepth 1 -delete; kafka-node directories; kafka-node secrets; kafka-node keys 2> /dev/null
@@ -252,21 +255,21 @@ struct CertificateTests {
     #expect(run.output == "opened\n")
   }
 
-  @Test func `A node that was off for a year takes new certificates before it waits for its cluster`() throws {
+  @Test func `a node that was off for a year renews its certificates before it waits for the cluster`() throws {
     let node = try SecuredNode("{authority_file: /authority.pem}")
-    try node.machine.write(SecuredNode.authority, to: "/authority.pem")
+    try node.machine.write(SecuredNode.ca, to: "/authority.pem")
     let run = try node.run(
       """
       new() { sha256sum --status -c /sum && echo same || echo new; sha256sum /data/.certificates/broker/node.p12 > /sum; }
       kafka-node keys 2> /dev/null; sha256sum /data/.certificates/broker/node.p12 > /sum; kafka-node keys; new
-      # The others have taken another authority meanwhile.
+      # The other nodes have rotated the CA meanwhile.
       openssl x509 -in /authority.pem >> /authority.pem; kafka-node keys 2> /dev/null; new
       sed -i 's/ .*/ 1/' /data/.certificates/ends; kafka-node keys 2> /dev/null; new
-      # While they are good, a reboot does without the authority.
+      # While they are valid, a reboot does not need the CA.
       rm /authority.pem; kafka-node keys; new
-      sed -i 's/ .*/ 1/' /data/.certificates/ends; kafka-node keys 2>&1 | grep -o "isn't in /authority.pem"
+      sed -i 's/ .*/ 1/' /data/.certificates/ends; kafka-node keys 2>&1 | grep -o "/authority.pem is missing"
       """
     )
-    #expect(run.output == "same\nnew\nnew\nsame\nisn't in /authority.pem\n")
+    #expect(run.output == "same\nnew\nnew\nsame\n/authority.pem is missing\n")
   }
 }

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The steps that ask AWS, with a stand-in for it (Commands/aws).
+/// The steps that call AWS, with a stand-in for it (Commands/aws).
 @Suite(
   .waiting,
   .enabled(if: Machine.obstacle == nil, "needs root, loop devices, overlayfs and xfsprogs: \(Machine.obstacle ?? "")")
@@ -20,7 +20,7 @@ struct ClaimTests {
     return machine
   }
 
-  @Test func `A free volume of the broker is attached, and a reboot asks EC2 nothing`() throws {
+  @Test func `the broker's available volume is attached, and a reboot does not call EC2`() throws {
     let machine = try machine("vol-2 eu-west-1a available None None 2", "vol-1 eu-west-1a available None None 1")
     let run = try machine.run("kafka-node claim; cat /ec2/attached")
     #expect(run.output == "vol-1 i-1\n")
@@ -28,7 +28,7 @@ struct ClaimTests {
     #expect(try machine.run("rm -r /ec2; kafka-node claim").status == 0)
   }
 
-  @Test func `A volume that is attached here already is taken without asking again`() throws {
+  @Test func `a volume that is already attached is not attached again`() throws {
     let run = try machine("vol-1 eu-west-1a in-use i-1 /dev/sdf 1").run(
       "kafka-node claim; echo status $?; ls /ec2/attached"
     )
@@ -36,7 +36,7 @@ struct ClaimTests {
   }
 
   @Test(
-    "A volume that is no free one of this broker's is left alone, and the reason names it",
+    "a volume that is unavailable or belongs to another cluster is not attached",
     arguments: [
       "vol-1 eu-west-1a in-use i-2 /dev/sdf 1", "vol-1 eu-west-1b available None None 1",
       "vol-1 eu-west-1a creating None None 1", "vol-1 eu-west-1a available None None 1 anothers-id",
@@ -45,54 +45,87 @@ struct ClaimTests {
   func others(volume: String) throws {
     let run = try machine(volume).run("kafka-node claim; echo status $?; ls /ec2/attached")
     #expect(
-      run.output.contains("kafka-node: no volume is free in eu-west-1a. Broker, volume, zone, state and instance: ")
+      run.output.contains("kafka-node: no data volume is available in eu-west-1a. Found (broker, volume, zone, state, ")
     )
     #expect(run.output.contains("vol-1\t") == !volume.hasSuffix("id"))
     #expect(run.output.contains("status 1\nls: "), "\(run.output)")
   }
 
-  @Test func `Of two volumes with the tag of one broker none is taken, and others are`() throws {
+  @Test func `a broker with two tagged volumes gets neither, and other brokers are not affected`() throws {
     let volumes = ["vol-1 eu-west-1a available None None 1", "vol-2 eu-west-1a available None None 1"]
     let run = try machine(volumes[0], volumes[1]).run("kafka-node claim; ls /ec2/attached")
     #expect(
-      run.output.hasPrefix("kafka-node: broker 1 has several volumes: remove the tag kafka-broker-id from the wrong")
+      run.output.hasPrefix("kafka-node: broker 1 has several volumes. Remove the tag kafka-broker-id from the wrong")
     )
     #expect(run.output.contains("ls: "))
     let other = try machine(volumes[0], volumes[1], "vol-3 eu-west-1a available None None 3", identity: "volume")
     #expect(try other.run("kafka-node claim; cat /ec2/attached").output.hasSuffix("vol-3 i-1\n"))
   }
 
-  @Test func `Of two volumes with the tag of one broker that one is taken which was made for the instance`() throws {
+  @Test func `of two tagged volumes, the one in the instance's kafka-volumes tag is attached`() throws {
     let machine = try machine("vol-1 eu-west-1a available None None 1", "vol-2 eu-west-1a available None None 1")
     try machine.write("vol-2\n", to: "/ec2/tag-kafka-volumes")
     let run = try machine.run("kafka-node claim &> /dev/null; cat /ec2/attached")
     #expect(run.output == "vol-2 i-1\n")
   }
 
-  @Test func `A broker doesn't begin with a blank volume while another has its tags`() throws {
-    let machine = try machine("vol-1 eu-west-1a available None None 1", "vol-2 eu-west-1a in-use i-1 /dev/sdf 1")
-    try machine.write("vol-2\n", to: "/ec2/tag-kafka-volumes")
+  @Test func `a broker does not start on an unused volume while another volume has its tags`() throws {
+    let machine = try machine("vol-2 eu-west-1a available None None 1", "vol-1 eu-west-1a in-use i-1 /dev/sdf 1")
+    try machine.write("vol-1\n", to: "/ec2/tag-kafka-volumes")
     try machine.replace("pgrep", by: "exit 1")
-    #expect(try machine.run("kafka-node claim").output == "kafka-node: Linux doesn't see the volume vol-2 yet\n")
-    let blank = try machine.attach()
-    let before = blank.lastWrite
-    // Docker starts at the next boot, before the steps.
-    let start = "sed -n \"s/^ExecStartPre=.*-c '\\(.*\\)'$/\\1/p\" /etc/systemd/system/docker.service.d/* | sh"
-    let run = try machine.run("kafka-node claim; echo status $?; \(start); echo status $?")
+    // A false signature must not count as data here either.
+    let unused = try machine.attach("printf JM | dd of=$disk bs=1 seek=\((320 << 20) - 512)")
+    let before = unused.lastWrite
+    // At the next boot Docker starts before the steps.
+    let run = try machine.run("kafka-node claim; echo status $?; kafka-node check_volume > /dev/null")
     #expect(
       run.output == """
-        kafka-node: volume vol-2 is blank, and broker 1 has had vol-1: ./cluster.sh launch gives it that again
-        status 1
+        kafka-node: volume vol-1 is blank, and broker 1 also has vol-2. To swap them, run: ./cluster.sh launch
         status 1
 
         """
     )
-    #expect(blank.lastWrite == before)
-    // One that has been in use for long is its own, whatever an earlier stack has left.
-    #expect(try machine.run("mkfs.xfs -q \(blank.device); kafka-node claim").status == 0)
+    #expect(unused.lastWrite == before)
+    // A volume that is in use is the broker's own, whatever an earlier stack left behind.
+    #expect(try machine.run("mkfs.xfs -qfK \(unused.device); kafka-node claim").status == 0)
   }
 
-  @Test func `The stack that waits is told once, and one that waits no more doesn't hold the boot up`() throws {
+  @Test func `a volume that Linux does not see is rescanned, then detached and attached again`() throws {
+    let machine = try machine("vol-1 eu-west-1a available None None 1")
+    try machine.replace("sleep", by: "echo $1 >> /waits")
+    let run = try machine.run(
+      """
+      touch /ec2/stuck; kafka-node claim; cat /rescan; awk '{sum += $1} END {print sum}' /waits
+      rm /ec2/stuck; kafka-node claim; echo status $?; grep -o '..tach-volume' /ec2/calls
+      """
+    )
+    #expect(
+      run.output == """
+        kafka-node: volume vol-1 did not appear within 90 seconds. It was detached, and will be attached again.
+        1
+        90
+        status 0
+        attach-volume
+        detach-volume
+        attach-volume
+
+        """
+    )
+  }
+
+  @Test func `a volume is not detached because lsblk fails`() throws {
+    let machine = try machine("vol-1 eu-west-1a in-use i-1 /dev/sdf 1")
+    try machine.replace("lsblk", by: "exit 1")
+    #expect(try machine.run("kafka-node claim; echo status $?; grep -c detach /ec2/calls").output == "status 1\n0\n")
+  }
+
+  @Test("a root volume with the cluster's tags is ignored", arguments: ["/dev/xvda", "/dev/sda1"])
+  func root(device: String) throws {
+    let machine = try machine("vol-9 eu-west-1a in-use i-1 \(device) 1", "vol-1 eu-west-1a available None None 1")
+    #expect(try machine.run("kafka-node claim; cat /ec2/attached").output == "vol-1 i-1\n")
+  }
+
+  @Test func `a waiting stack is signalled once, and a finished stack does not block the boot`() throws {
     let told = try machine()
     try told.write("kafka-a Broker1Group\n", to: "/ec2/tag-kafka-stack")
     try told.write("waits", to: "/ec2/stack")
@@ -104,7 +137,9 @@ struct ClaimTests {
     let late = try machine()
     try late.write("kafka-a Broker1Group\n", to: "/ec2/tag-kafka-stack")
     #expect(try late.run("kafka-node signal; echo status $?").output == "status 0\n")
-    // What was not heard is said again.
+    try late.write("Stack [kafka-a] does not exist", to: "/ec2/message")
+    #expect(try late.run("rm /etc/kafka-node/signal; kafka-node signal").status == 1, "a wrong stack name is reported")
+    // A signal that failed is sent again.
     let lost = try machine()
     try lost.write("kafka-a Broker1Group\n", to: "/ec2/tag-kafka-stack")
     try lost.write("waits", to: "/ec2/stack")
@@ -117,7 +152,7 @@ struct ClaimTests {
     )
   }
 
-  @Test("A lost race and a lost answer cost another run and nothing else", arguments: ["- gone", "- lost", "throttle"])
+  @Test("a lost race or a lost response only costs a retry", arguments: ["- gone", "- lost", "throttle"])
   func faults(faults: String) throws {
     let machine = try machine(
       "vol-1 eu-west-1a available None None 1",
@@ -132,7 +167,7 @@ struct ClaimTests {
     #expect(run.output.components(separatedBy: "i-1\t").count == 2)
   }
 
-  @Test func `A node becomes the broker of its volume, with that one's files`() throws {
+  @Test func `a node takes its broker id and files from the volume's tag`() throws {
     let machine = try machine("vol-2 eu-west-1a available None None 2", identity: "volume")
     let run = try machine.run(
       """
@@ -141,28 +176,32 @@ struct ClaimTests {
       """
     )
     #expect(
-      run.output.contains("kafka-node: this instance is broker 2 from here on, and begins its steps again\nstatus 1\n")
+      run.output.contains("kafka-node: this instance is now broker 2.\nstatus 0\n")
     )
     #expect(run.output.contains("\n2 kafka-2.example.internal "), "\(run.output)")
     #expect(run.output.hasSuffix("KAFKA_BROKER_ID: 2\n"))
   }
 
-  @Test func `A volume that is tagged for no broker of the profile stops the boot`() throws {
+  @Test func `a volume that is tagged for no broker of the profile stops the boot`() throws {
     let run = try machine("vol-9 eu-west-1a available None None 9", identity: "volume").run("kafka-node claim")
     #expect(run.status == 1)
     #expect(
       run.output.hasSuffix(
-        "vol-9 is tagged for broker 9, which \(try #require(run.output.firstMatch(of: /c-\w+/)?.output)) doesn't have: correct the tag kafka-broker-id\n"
+        "vol-9 is tagged for broker 9, which is not in the profile. Correct its tag kafka-broker-id.\n"
       )
     )
   }
 
-  @Test func `The node's name points at its address, in the zone of the profile or the one that was made`() throws {
+  @Test func `the node writes its DNS record in the profile's hosted zone or the cluster's own`() throws {
     let machine = try machine()
     let run = try machine.run(
-      "kafka-node route53; kafka-node route53; grep -c UPSERT.*kafka-1.example.internal.*10.0.0.9 <(tr -d '\\n' < /ec2/calls)"
+      """
+      count() { kafka-node route53; echo $? $(tr -d '\\n' < /ec2/calls | grep -oP 'UPSERT.*?kafka-1.example.internal.*?10.0.0.9' | wc -l); }
+      count; echo 10.0.0.9 kafka-1.example.internal >> /etc/hosts; count
+      sed -i s/10.0.0.9/10.0.0.8/ /etc/hosts; count; echo throttle > /ec2/faults; count 2> /dev/null
+      """
     )
-    #expect(run.output == "1\n", "a reboot doesn't need AWS")
+    #expect(run.output == "0 1\n0 1\n0 2\n0 3\n", "a reboot repairs a wrong record, but does not depend on AWS")
     // The first is another VPC's, which the role can't write to.
     try machine.replace("aws", by: "echo \"$4\" >> /zones; case $2 in list*) echo Z1 Z2 ;; *) [ \"$4\" != Z1 ] ;; esac")
     let made = try machine.run(
@@ -171,7 +210,7 @@ struct ClaimTests {
     #expect(made.output == "orders.internal\nZ1\nZ2\n", "\(made.output)")
   }
 
-  @Test func `An instance that ends takes its record along, and one that reboots or stops leaves it`() throws {
+  @Test func `a terminating instance deletes its DNS record, and a rebooting or stopping one keeps it`() throws {
     let machine = try Machine(
       profile: "release: 8.3.0\nnodes: {count: 1, host: 'k.\(Machine.anyCluster).internal', zones: [eu-west-1a]}\n"
         + "services: [controller, broker]\ndelivery: [cloudformation]\n"
@@ -196,7 +235,7 @@ struct ClaimTests {
     #expect(run.output == "stays\nstays\n1\ngone\n", "\(run.output)")
   }
 
-  @Test func `The group is told when no copy lags, and not before`() throws {
+  @Test func `the lifecycle hook completes only when all replicas are in sync`() throws {
     let machine = try machine()
     try machine.replace("kafka-topics", by: "cat /lagging")
     let run = try machine.run(
@@ -208,7 +247,7 @@ struct ClaimTests {
     #expect(run.status == 0, "after the first boot nobody waits")
     #expect(
       run.output == """
-        kafka-node: the group waits, because 1 of 1 partitions lack copies
+        kafka-node: the Auto Scaling group is waiting because 1 of 1 partitions are under-replicated.
         status 1
         status 0
         1

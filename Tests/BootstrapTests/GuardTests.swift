@@ -1,14 +1,14 @@
 import TestSupport
 import Testing
 
-/// Who on an instance reaches its metadata service, and by it the rights of its role.
+/// Which users can reach the instance metadata service, and so the instance role.
 @Suite(
   .waiting,
   .enabled(if: Machine.obstacle == nil, "needs root and overlayfs: \(Machine.obstacle ?? "")"),
   .enabled(if: isInstalled("iptables"), "iptables is missing")
 )
 struct GuardTests {
-  @Test func `A process without rights gets nothing from it, but root and EC2 Instance Connect do`() throws {
+  @Test func `only root and EC2 Instance Connect reach the instance metadata service`() throws {
     let node = try SecuredNode()
     try node.machine.connect()
     try node.machine.write("i-1", to: "/metadata/instance-id")
@@ -32,7 +32,7 @@ struct GuardTests {
         777
         0
         3
-        ExecStartPre=/bin/sh -c 'pgrep containerd-shim || kafka-node disk'
+        ExecStartPre=/usr/sbin/kafka-node check_volume
         ExecStartPre=-/usr/sbin/kafka-node guard
 
         """

@@ -20,20 +20,20 @@ final class Machine {
     guard geteuid() == 0 else { return "not root" }
     let commands = [
       "losetup", "mkfs.xfs", "mkfs.ext4", "mkswap", "sfdisk", "chattr", "git", "unshare", "ip", "curl",
-      "/usr/bin/python3",
+      "/usr/bin/python3", "openssl",
     ]
     for command in commands {
       guard shell("type \(command)").status == 0 else { return "\(command) is missing" }
     }
-    // Not by a machine with our script on it: a fault there is to fail tests, not to skip them.
+    // The probe does not use our script: a bug in that must fail tests, not skip them.
     let probe = shell(
       """
-      folder=$(mktemp -d /var/tmp/kafka-node.XXXXXX) && truncate -s 1G $folder/disk &&
-        disk=$(losetup -f --show $folder/disk) || exit
-      bash \(tests)/machine.sh $folder <<< "mkfs.xfs -q $disk && mount $disk /mnt && chattr +i /srv && chattr -i /srv"
+      directory=$(mktemp -d /var/tmp/kafka-node.XXXXXX) && truncate -s 1G $directory/disk &&
+        disk=$(losetup -f --show $directory/disk) || exit
+      bash \(tests)/machine.sh $directory <<< "mkfs.xfs -q $disk && mount $disk /mnt && chattr +i /srv && chattr -i /srv"
       status=$?
       losetup -d $disk
-      rm -r $folder
+      rm -r $directory
       exit $status
       """
     )
@@ -51,20 +51,20 @@ final class Machine {
     let device: String
     let image: String
 
-    /// When something was written to it last, be it what was there before.
+    /// The time of the last write, even of one that changed no byte.
     var lastWrite: Date {
       let attributes = try? FileManager.default.attributesOfItem(atPath: image)
       return attributes?[.modificationDate] as? Date ?? .now
     }
   }
 
-  /// Makes what the finished step `disk` makes.
-  static let makeOurs = "mkfs.xfs -qL kafka-data -m uuid=$uuid $disk"
+  /// Creates the file system that the step `disk` would.
+  static let makeOurs = "mkfs.xfs -qKL kafka-data -m uuid=$uuid $disk"
 
   /// Puts a file into the file system on `$disk`.
   static let fill = "m=$(mktemp -d); mount -o nouuid $disk $m; echo data > $m/topic; sync; umount $m; rmdir $m"
 
-  /// Mounts what a step takes for the data volume, for one run: to format and mount one would take longer than the step.
+  /// Mounts a tmpfs as the data volume for one run, which is faster than formatting a disk.
   static let mount = "mkdir /data; mount -t tmpfs volume /data"
 
   /// Three brokers that need nothing but DNS.
@@ -75,8 +75,8 @@ final class Machine {
     data: {owner: 12345}
     instance: {type: m5.large}
     """
-  /// The same with a service round the broker.
-  static let round = plain.replacing("broker]", with: "broker, schema-registry]")
+  /// The same with a companion service.
+  static let withRegistry = plain.replacing("broker]", with: "broker, schema-registry]")
   /// Three brokers that use every step there is.
   static let complete = """
     release: 5.3.1
@@ -103,7 +103,7 @@ final class Machine {
     lifecycle_hook: true
     """
 
-  /// A broker that strangers can't use, with an authority of its own.
+  /// A secured broker with its own CA.
   static let secured = """
     release: 8.3.0
     nodes: {count: 1, host: kafka.example.internal}
@@ -111,12 +111,12 @@ final class Machine {
     instance: {type: m5.large}
     security: {}
     """
-  /// The same with an authority that is in AWS.
+  /// The same with its CA in Parameter Store.
   static let securedByParameter = secured.replacing("{}", with: "{authority_parameter: /kafka/test}")
 
-  /// The cluster, which each machine has for itself: XFS mounts no two volumes of one UUID.
+  /// Each machine has its own cluster name, because XFS can't mount two volumes with one UUID.
   let cluster: String
-  private let folder: String
+  private let directory: String
   private let environment: String
   private var disks: [Disk] = []
 
@@ -126,27 +126,29 @@ final class Machine {
   init(_ settings: [String: String] = [:], profile: String = Machine.plain) throws {
     let name = "c-\(UUID().uuidString.prefix(8).lowercased())"
     cluster = name
-    folder = "/var/tmp/kafka-node.\(UUID().uuidString)"
+    directory = "/var/tmp/kafka-node.\(UUID().uuidString)"
     let files = try Self.files(profile: profile).mapValues {
       $0.replacingOccurrences(of: Self.anyCluster, with: name, options: .literal)
     }
     environment = files["/etc/kafka-node/node.env"] ?? ""
     for (path, content) in files { try write(content, to: path) }
-    // The machine's /dev is that of the machine that runs the tests.
-    let script = files["/usr/sbin/kafka-node"]?.replacingOccurrences(of: "/dev/nvme", with: "/mapping/nvme")
-    try write(script ?? "", to: "/usr/sbin/kafka-node")
+    // /dev and /sys belong to the host that runs the tests.
+    let support = files[supportPath]?.replacing("/dev/nvme", with: "/mapping/nvme").replacing("/sys/bus/pci", with: "")
+    try write(support ?? "", to: supportPath)
     try set(settings)
     try write("localhost:9092 (id: 1 rack: null) -> (\n", to: "/brokers")
     try write("", to: "/disks")
     try makeExecutable("/usr/sbin/kafka-node")
-    try FileManager.default.copyItem(atPath: "\(tests)/Commands", toPath: "\(folder)/upper/commands")
+    try FileManager.default.copyItem(atPath: "\(tests)/Commands", toPath: "\(directory)/upper/commands")
   }
 
   deinit {
-    shell("chattr -R -i \(folder)/upper; losetup -d \(disks.map(\.device).joined(separator: " ")); rm -rf \(folder)")
+    shell(
+      "chattr -R -i \(directory)/upper; losetup -d \(disks.map(\.device).joined(separator: " ")); rm -rf \(directory)"
+    )
   }
 
-  /// Stands for the name of a machine's cluster in files that are made once for all machines of a profile.
+  /// A placeholder for the cluster's name in files that are rendered once per profile.
   static let anyCluster = "c-any-name"
   private static let made = Mutex<[String: [String: String]]>([:])
 
@@ -167,7 +169,7 @@ final class Machine {
   func connect() throws { try write(String(contentsOfFile: tests + "/network.py", encoding: .utf8), to: "/network.py") }
 
   func write(_ text: String, to path: String, adding: Bool = false) throws {
-    let file = URL(fileURLWithPath: folder + "/upper" + path)
+    let file = URL(fileURLWithPath: directory + "/upper" + path)
     try FileManager.default.createDirectory(at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
     let before = adding ? (try? String(contentsOf: file, encoding: .utf8)) ?? "" : ""
     try (before + text).write(to: file, atomically: false, encoding: .utf8)
@@ -180,21 +182,24 @@ final class Machine {
   }
 
   private func makeExecutable(_ path: String) throws {
-    try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: "\(folder)/upper\(path)")
+    try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: "\(directory)/upper\(path)")
   }
 
-  /// Makes a disk of 1 GiB, lets `content` write to it (`$disk`; `$uuid` is that of our volume), and attaches it under an
-  /// EC2 name, which its controller tells.
+  /// Creates a disk, lets `content` write to it (`$disk`; `$uuid` is that of our volume), and attaches it under an EC2
+  /// device name. The n-th disk is the volume vol-n.
+  ///
+  /// Like an encrypted EBS volume, it reads as decrypted zeros where nothing was written (kubernetes/kubernetes#86064).
   @discardableResult
-  func attach(_ content: String = "", as name: String = "sdf") throws -> Disk {
-    let image = "\(folder)/disk-\(disks.count)"
+  func attach(_ content: String = "", as name: String = "sdf", mebibytes: Int = 320) throws -> Disk {
+    let image = "\(directory)/disk-\(disks.count)"
     let made = shell(
       """
       set -e
       uuid=\(uuid)
       image=\(image)
-      truncate -s 1G $image
-      disk=$(losetup -fP --show --direct-io=on $image)
+      head -c \(mebibytes)M /dev/zero | openssl enc -aes-128-ctr -K \(String(repeating: "1", count: 32)) \
+        -iv \(String(repeating: "0", count: 32)) -bufsize 1048576 -out $image
+      disk=$(losetup -fP --show $image)
       echo $disk
       \(content.isEmpty ? "" : "{ \(content); partx -u $disk; } > /dev/null 2>&1 || :")
       """
@@ -202,24 +207,22 @@ final class Machine {
     let disk = Disk(device: made.output.trimmingCharacters(in: .newlines), image: image)
     let controller = "/mapping/nvme\(disks.count)n1"
     disks.append(disk)
-    try write("\(disk.device)\n", to: "/disks", adding: true)
+    try write("\(disk.device) vol\(disks.count)\n", to: "/disks", adding: true)
     try write("\(controller) \(name)\n", to: "/controllers", adding: true)
-    try FileManager.default.createDirectory(atPath: "\(folder)/upper/mapping", withIntermediateDirectories: true)
+    try FileManager.default.createDirectory(atPath: "\(directory)/upper/mapping", withIntermediateDirectories: true)
     try FileManager.default.createSymbolicLink(
-      atPath: "\(folder)/upper\(controller)",
+      atPath: "\(directory)/upper\(controller)",
       withDestinationPath: disk.device
     )
     return disk
   }
 
-  /// Takes the file from under the disk from a place on, so that every read there is an I/O error, also of what the
-  /// kernel has in memory.
+  /// Truncates the disk's file, so that every read beyond an offset is an I/O error, even of cached blocks.
   func breakDisk(_ disk: Disk, from place: String) {
     shell("truncate -s \(place) \(disk.image); blockdev --flushbufs \(disk.device)")
   }
 
-  /// Makes the checkout that an earlier boot left, which `checkout` takes as it is: to fetch it again and again would take
-  /// longer than what most tests want to know.
+  /// Creates the checkout of an earlier boot, which is faster than fetching it.
   func makeCheckout() throws {
     try write("version: \"2\"\n", to: "/opt/kafka-node/cp-all-in-one/docker-compose.yml")
   }
@@ -230,8 +233,8 @@ final class Machine {
     shell(
       """
       set -e
-      git init -q --bare --template= -b 5.3.1-post \(folder)/upper\(path)
-      cd \(folder)/upper\(path)
+      git init -q --bare --template= -b 5.3.1-post \(directory)/upper\(path)
+      cd \(directory)/upper\(path)
       git fast-import --quiet << 'END'
       commit refs/heads/5.3.1-post
       committer x <x@example.com> 0 +0000
@@ -246,34 +249,40 @@ final class Machine {
     ).output.trimmingCharacters(in: .newlines)
   }
 
-  /// Runs a bash script on the machine; each step begins by saying its name, which is left out unless it is asked for.
-  func run(_ script: String, sayingSteps: Bool = false) throws -> Run {
-    let run = execute(["/bin/bash", "\(tests)/machine.sh", folder], input: script)
-    if sayingSteps { return run }
+  /// Runs a bash script on the machine. The line with which each step prints its name is removed, unless requested.
+  func run(_ script: String, withStepNames: Bool = false) throws -> Run {
+    let run = execute(["/bin/bash", "\(tests)/machine.sh", directory], input: script)
+    if withStepNames { return run }
     return Run(status: run.status, output: run.output.replacing(#/(?m)^kafka-node: [a-z0-9-]+\n/#, with: ""))
   }
 }
 
 /// Tests/BootstrapTests.
 let tests = URL(fileURLWithPath: #filePath).deletingLastPathComponent().path
+/// The support functions on a node.
+let supportPath = "/etc/kafka-node/support.sh"
 /// Sources/Bootstrap/Steps.
 let steps = URL(fileURLWithPath: tests + "/../../Sources/Bootstrap/Steps").standardized.path
 
-/// The files, by path, that the user-data of a profile's first launch writes.
+/// The files, by path, that the user-data of a profile's first launch template writes, and its bundle as /bundle.sh.
 func userDataFiles(profile: String) throws -> [String: String] {
-  let launch = try rendering(profile: profile).launches[0]
-  let tree = try parsed(String(decoding: launch.document, as: UTF8.self))
+  let rendering = try rendering(profile: profile)
+  let tree = try parsed(String(decoding: rendering.launches[0].document, as: UTF8.self))
+  let bundle = rendering.files.first { $0.path == "bundle.sh" }.map { String(decoding: $0.bytes, as: UTF8.self) }
   let files = tree.mapping?["write_files"]?.sequence ?? []
   return Dictionary(
     uniqueKeysWithValues: files.compactMap { file in
       guard let path = file.mapping?["path"]?.scalar, let content = file.mapping?["content"]?.scalar else { return nil }
-      return (path.text, content.text)
-    }
+      guard file.mapping?["encoding"] != nil else { return (path.text, content.text) }
+      return (
+        path.text, String(decoding: decodedBase64(Array(content.text.utf8)).flatMap(gunzipped) ?? [], as: UTF8.self)
+      )
+    } + (bundle.map { [("/bundle.sh", $0)] } ?? [])
   )
 }
 
 /// Renders a profile's cluster.
-private func rendering(profile: String) throws -> Rendering {
+func rendering(profile: String) throws -> Rendering {
   let (rendering, diagnostics) = render(Source(name: "test", text: profile))
   return try #require(rendering, "\(diagnostics)")
 }

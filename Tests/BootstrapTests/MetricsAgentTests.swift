@@ -9,12 +9,12 @@ import Testing
 struct MetricsAgentTests {
   private func machine() throws -> Machine { try Machine(profile: "\(Machine.plain)\nmetrics: {}") }
 
-  /// The agent's file, which only its own bytes are taken for.
+  /// Lists the directory that the agent is downloaded to.
   private static let list = "ls /etc/kafka-node/metrics"
 
-  @Test func `Without the agent, or with another file in its place, the boot goes on`() throws {
+  @Test func `the boot continues if the metrics agent is unavailable or has the wrong checksum`() throws {
     let said =
-      "kafka-node: no metrics, since their agent can't be fetched. To try again: sudo systemctl restart kafka-node\n"
+      "kafka-node: could not download the metrics agent. To retry, run: sudo systemctl restart kafka-node\n"
     let machine = try machine()
     try machine.replace("curl", by: "exit 6")
     let away = try machine.run("kafka-node metrics-agent && \(Self.list)")
@@ -24,7 +24,7 @@ struct MetricsAgentTests {
     #expect(other.output.hasPrefix(said) && other.status != 0, "\(other.output)")
   }
 
-  @Test func `The agent is fetched once, by its checksum`() throws {
+  @Test func `the metrics agent is downloaded once and verified`() throws {
     let machine = try machine()
     try machine.replace("curl", by: #"echo "$@" >> /asked; while [ "$1" != -o ]; do shift; done; echo agent > "$2""#)
     try machine.replace("sha256sum", by: "grep -q ^8b67ed40485d475648c36d11d21464b484406f85faf912b3363f71a6a7861320")
@@ -41,7 +41,7 @@ struct MetricsAgentTests {
     )
   }
 
-  @Test func `What watches a secured cluster has its keys and certificates as text, for its container`() throws {
+  @Test func `the monitoring services of a secured cluster get PEM files`() throws {
     let run = try SecuredNode(profile: "\(Machine.secured)\nmetrics: {}").run(
       """
       umask 077; kafka-node keys 2> /dev/null; kafka-node pem; cd /data/.certificates

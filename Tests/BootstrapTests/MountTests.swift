@@ -15,7 +15,7 @@ struct MountTests {
     line = "UUID=\(machine.uuid) /data xfs defaults,noatime,nofail 0 2"
   }
 
-  @Test func `The volume is mounted by UUID, whatever fstab said, and all else there stays`() throws {
+  @Test func `the volume is mounted by UUID, and other fstab lines are kept`() throws {
     try machine.attach(Machine.makeOurs)
     try machine.write("# mine\nUUID=a / ext4 defaults 0 1\n/dev/old\t/data ext4 defaults 0 2\n", to: "/etc/fstab")
     let run = try machine.run(
@@ -33,7 +33,7 @@ struct MountTests {
     )
   }
 
-  @Test func `The first fstab stays beside it`() throws {
+  @Test func `the original fstab is kept as fstab.orig`() throws {
     try machine.attach(Machine.makeOurs)
     try machine.write("LABEL=root / ext4 defaults 0 1\n", to: "/etc/fstab")
     let again = "sed -i s/noatime/ro/ /etc/fstab; kafka-node mount 2> /dev/null; cat /etc/fstab /etc/fstab.orig"
@@ -41,26 +41,26 @@ struct MountTests {
     #expect(run.output == "LABEL=root / ext4 defaults 0 1\n\(line)\nLABEL=root / ext4 defaults 0 1\n")
   }
 
-  @Test func `The bare mount point can't be written to, but the volume can`() throws {
+  @Test func `the bare mount point can't be written to, but the volume can`() throws {
     try machine.attach(Machine.makeOurs)
     let run = try machine.run("kafka-node mount && touch /data/file && umount /data && touch /data/file")
     #expect(run.status == 1 && run.output.contains("Operation not permitted"), "\(run.output)")
   }
 
-  @Test func `Files below the mount point stop the step, since containers could have written them`() throws {
+  @Test func `files below the mount point stop the step, since containers could have written them`() throws {
     try machine.attach(Machine.makeOurs)
     let run = try machine.run("mkdir /data; touch /data/file; kafka-node mount; findmnt /data")
-    #expect(run.output == "kafka-node: /data has files on the root disk: move them away\n")
+    #expect(run.output == "kafka-node: /data contains files on the root disk. Move them.\n")
   }
 
-  @Test func `Another disk at the mount point stays there and stops the step`() throws {
+  @Test func `another disk at the mount point stays there and stops the step`() throws {
     try machine.attach(Machine.makeOurs)
     let run = try machine.run("\(Machine.mount); kafka-node mount; findmnt -no FSTYPE /data")
-    #expect(run.output == "kafka-node: another disk is mounted at /data: unmount it\ntmpfs\n")
+    #expect(run.output == "kafka-node: another disk is mounted at /data. Unmount it.\ntmpfs\n")
   }
 
   @Test(
-    "A volume that can't be mounted says why",
+    "a failed mount prints the reason",
     arguments: ["dd if=/dev/zero of=$disk bs=1k seek=1 count=99 conv=notrunc"]
   )
   func damaged(damage: String) throws {
@@ -69,27 +69,30 @@ struct MountTests {
     #expect(run.status != 0 && run.output.contains("mount: /data: "), "\(run.output)")
   }
 
-  @Test func `A volume that has grown gets a larger file system, and a larger reserve`() throws {
-    try machine.attach("mkfs.xfs -qd size=500m -m uuid=$uuid $disk")
+  @Test func `a volume that has grown gets a larger file system, and a larger reserve`() throws {
+    try machine.attach("mkfs.xfs -qKd size=500m -m uuid=$uuid $disk", mebibytes: 1024)
     let run = try machine.run("kafka-node mount; kafka-node room; findmnt -bno SIZE /data; stat -c %s /data/reserve")
     let numbers = run.output.split(whereSeparator: \.isWhitespace).compactMap { Int($0) }
     #expect(numbers.count == 2 && numbers[0] > 900_000_000 && numbers[1] > 45_000_000, "\(run.output)")
   }
 
-  @Test func `A full volume gives its reserve to a broker that is down, and gets it back once there is room`() throws {
-    try machine.attach(Machine.makeOurs)
+  @Test func `the reserve is deleted when a full volume stops the broker, and recreated once there is free space`()
+    throws
+  {
+    try machine.attach(Machine.makeOurs, mebibytes: 1024)
     let run = try machine.run(
       """
       kafka-node mount; kafka-node room
-      look() { kafka-node room > /dev/null; [ -e /data/reserve ] && echo kept || echo given; }
+      look() { kafka-node room &> /dev/null; [ -e /data/reserve ] && echo kept || echo given; }
       dd if=/dev/zero of=/data/topic bs=1M 2> /dev/null; look; mv /brokers /away; look; look
-      mv /away /brokers; df --output=pcent /data | tail -n 1; look; rm /data/topic; look
+      mv /away /brokers; df --output=pcent /data | tail -n 1; look; rm /data/topic; look; cat /journal
       """
     )
-    #expect(run.output == "kept\ngiven\ngiven\n 95%\ngiven\nkept\n", "\(run.output)")
+    let notice = "deleted /data/reserve: /data is full. Enlarge the volume.\n"
+    #expect(run.output == "kept\ngiven\ngiven\n 95%\ngiven\nkept\n" + notice, "\(run.output)")
   }
 
-  @Test func `A power cut leaves the old fstab or the new one`() throws {
+  @Test func `a power cut leaves the old fstab or the new one`() throws {
     try machine.attach(Machine.makeOurs)
     try machine.write("UUID=a / ext4 defaults 0 1\n", to: "/etc/fstab")
     try machine.replace("mv", by: "kill -9 $PPID")

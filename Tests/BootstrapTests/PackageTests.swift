@@ -2,16 +2,16 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What is installed, and what isn't.
+/// Which packages a node installs.
 @Suite(
   .waiting,
   .enabled(if: Machine.obstacle == nil, "needs root, loop devices, overlayfs and xfsprogs: \(Machine.obstacle ?? "")")
 )
 struct PackageTests {
-  /// Takes Docker away until something is installed, also one that the tests' own machine has.
+  /// Hides Docker, including the host's, until a package is installed.
   private static let noDocker = "mkdir /hidden; mv /commands/dockerd /hidden; rm -f /usr/sbin/dockerd /usr/bin/dockerd"
 
-  @Test func `A machine that has everything installs nothing and needs no network`() throws {
+  @Test func `a machine that has everything installs nothing and needs no network`() throws {
     let run = try Machine().run("touch /mirror-down; kafka-node packages > /dev/null; cat /calls")
     #expect(run.output == "dpkg --configure -a\n")
   }
@@ -33,29 +33,29 @@ struct PackageTests {
     #expect(run.output.contains("yum -qy install diffutils docker git nvme-cli xfsprogs\n"), "\(run.output)")
   }
 
-  @Test func `An image's own Docker is not replaced`() throws {
+  @Test func `an image's own Docker is not replaced`() throws {
     let run = try Machine().run("mkdir /hidden; mv /commands/nvme /hidden; kafka-node packages; cat /calls")
     #expect(run.output.contains("nvme-cli") && !run.output.contains("docker.io"), "\(run.output)")
   }
 
-  @Test func `An installation that a power cut broke off is completed`() throws {
+  @Test func `an installation that a power loss interrupted is completed`() throws {
     let run = try Machine().run("touch /interrupted; kafka-node packages; echo status $?; ls /interrupted")
     #expect(run.output.contains("status 0\nls: "), "\(run.output)")
   }
 
-  @Test func `A mirror that is down stops a node that lacks something, and says what`() throws {
+  @Test func `an unreachable mirror stops a node that needs packages, with apt's error`() throws {
     let run = try Machine().run("\(Self.noDocker); touch /mirror-down; kafka-node packages")
     #expect(run.status != 0 && run.output.contains("E: Failed to fetch"), "\(run.output)")
   }
 
-  @Test func `A package of the profile that can't be had keeps no other away, and is named`() throws {
+  @Test func `an unavailable package is reported and does not block the others`() throws {
     let machine = try Machine(profile: Machine.plain + "\ncloud_config: {packages: [jq, nonsense, htop]}\n")
     let run = try machine.run("echo nonsense > /unknown; kafka-node extra-packages; cat /calls")
-    #expect(run.output.contains("kafka-node: these packages can't be installed, see above: nonsense\n"))
+    #expect(run.output.contains("kafka-node: could not install these packages: nonsense\n"))
     #expect(run.output.contains("install jq\n") && run.output.contains("install htop\n"))
   }
 
-  @Test func `Docker can log in to Amazon ECR before it pulls, and a login that is there stays`() throws {
+  @Test func `Docker gets an Amazon ECR login, unless it already has a configuration`() throws {
     let image = "123456789012.dkr.ecr.eu-west-1.amazonaws.com/cp-kafka:5.3.1"
     let machine = try Machine(
       profile: Machine.plain.replacing("[zookeeper, broker]", with: "{zookeeper: , broker: {image: '\(image)'}}")
@@ -69,7 +69,7 @@ struct PackageTests {
     #expect(run.output.contains("\(login)\n") && run.output.hasSuffix("mine\n"), "\(run.output)")
   }
 
-  @Test func `Compose comes from its image where no package brought it`() throws {
+  @Test func `Compose is copied from its image if no package installed it`() throws {
     let machine = try Machine()
     let run = try machine.run(
       "\(Machine.mount); touch /no-compose; kafka-node start; kafka-node start; grep -v ' up ' /calls"

@@ -1,10 +1,11 @@
 import Foundation
+import Rendering
 import TestSupport
 import Testing
 
 @testable import Bootstrap
 
-/// The form of the boot script, which people read line by line.
+/// The layout of the boot script, which reviewers read line by line.
 @Suite(.waiting) struct ScriptTests {
   static let hasShellcheck = shell("type shellcheck").status == 0
   /// The names of the steps' files.
@@ -23,7 +24,7 @@ import Testing
 
     """,
     Machine.secured.replacing("8.3.0", with: "5.3.1").replacing("[broker", with: "[zookeeper, broker"),
-    Machine.securedByParameter + "\nmetrics: {}\n", Machine.round + "\nmetrics: {}\n",
+    Machine.securedByParameter + "\nmetrics: {}\n", Machine.withRegistry + "\nmetrics: {}\n",
     Machine.secured.replacing("{}", with: "{mechanism: PLAIN, users: {shop: []}}"),
     """
     release: 8.3.0
@@ -33,16 +34,29 @@ import Testing
     alarms: {email: ops@example.com}
 
     """,
-    BoardTests.profile,
+    BundleStepTests.monitoring, BundleStepTests.full,
+    Machine.plain.replacing("owner: 12345", with: "format: never"),
   ]
 
-  @Test("Every script is clean", .enabled(if: hasShellcheck, "shellcheck is missing"), arguments: profiles)
-  func clean(profile: String) throws {
-    let script = try #require(try userDataFiles(profile: "cluster: prod\n" + profile)["/usr/sbin/kafka-node"])
-    #expect(shell("shellcheck -", input: script).output == "")
+  /// All shell code of a profile's nodes as one script, with its comments.
+  private func script(of profile: String) throws -> String {
+    let files = try rendering(profile: "cluster: prod\n" + profile).files.filter {
+      ["support.sh", "bundle.sh"].contains($0.path)
+    }
+    let main = try #require(try userDataFiles(profile: "cluster: prod\n" + profile)["/usr/sbin/kafka-node"])
+    let functions = files.map {
+      String(decoding: $0.bytes, as: UTF8.self).components(separatedBy: "\ninstall_bundle() {")[0]
+    }
+    return main.replacing(". \(supportPath)\n", with: functions.joined().replacing("#!/bin/bash\n", with: ""))
   }
 
-  @Test("A step's file has the agreed form", arguments: parts)
+  @Test("every script is clean", .enabled(if: hasShellcheck, "shellcheck is missing"), arguments: profiles)
+  func clean(profile: String) throws {
+    // Its variables come from node.env, and lists are unquoted on purpose.
+    #expect(shell("shellcheck --exclude SC1090,SC1091,SC2086,SC2153 -", input: try script(of: profile)).output == "")
+  }
+
+  @Test("each shell file is ASCII, with a shebang and lines of at most 132 characters", arguments: parts)
   func form(part: String) throws {
     let text = try String(contentsOfFile: "\(steps)/\(part)", encoding: .utf8)
     #expect(text.hasPrefix("#!/bin/bash\n"))
@@ -51,10 +65,10 @@ import Testing
     #expect(text.split(separator: "\n").allSatisfy { $0.count <= 132 && !$0.hasSuffix(" ") })
   }
 
-  @Test func `Every file is in the script of some cluster, and no function is there twice`() throws {
+  @Test func `every shell file is used by some cluster, and no function is defined twice`() throws {
     var all = ""
     for profile in Self.profiles {
-      let script = try #require(try userDataFiles(profile: "cluster: prod\n" + profile)["/usr/sbin/kafka-node"])
+      let script = try script(of: profile)
       let names = script.split(separator: "\n").compactMap { $0.firstMatch(of: #/^([A-Za-z0-9_-]+)\(\) /#)?.output.1 }
       #expect(names.count > 15)
       #expect(Dictionary(grouping: names, by: \.self).filter { $1.count > 1 }.keys.sorted() == [])
@@ -67,21 +81,35 @@ import Testing
     }
   }
 
-  @Test func `Every step of a node is a function of its script, numbered in the order of the boot`() throws {
+  @Test func `every step of a node is a function with a comment above it`() throws {
     for profile in Self.profiles {
-      let files = try userDataFiles(profile: "cluster: prod\n" + profile)
-      let script = try #require(files["/usr/sbin/kafka-node"])
-      // With certificates and metrics there is no room for comments.
-      if profile.contains("security: {") && profile.contains("metrics")
-        && script.contains("The comments are left out, since EC2 takes 16 KB")
-      {
-        continue
-      }
-      let settings = files["/etc/kafka-node/node.env"]?.replacing(". /etc/kafka-node/broker.env", with: "") ?? ""
-      let steps = shell(". /dev/stdin; echo $STEPS", input: settings).output.split(whereSeparator: \.isWhitespace)
-      let numbered = script.matches(of: #/\n# (\d+)\. [^\n]+(?:\n#[^\n]*)*\nstep_([a-z0-9-]+)\(\) /#)
-      #expect(numbered.map(\.output.2) == steps)
-      #expect(numbered.map { Int($0.output.1) } == Array(1...steps.count))
+      let settings = try userDataFiles(profile: "cluster: prod\n" + profile)["/etc/kafka-node/node.env"] ?? ""
+      let steps = try #require(settings.firstMatch(of: #/\nSTEPS='(.*)'/#)).output.1.split(separator: " ")
+      let commented = try script(of: profile).matches(of: #/\n# [^\n]+\nstep_([a-z0-9-]+)\(\) /#).map(\.output.1)
+      #expect(steps.count > 6 && Set(steps).isSubset(of: commented), "\(steps)")
     }
+  }
+
+  @Test(arguments: [Machine.plain, Machine.secured])
+  func `the steps that format, mount, chown, check out and start are commented plain text in every form`(
+    profile: String
+  ) throws {
+    let document = try rendering(profile: "cluster: prod\n" + profile).launches[0].document
+    let steps = String(decoding: document, as: UTF8.self).matches(of: #/\n {4}# [^\n]+\n {4}step_([a-z]+)\(\) /#)
+    #expect(steps.map(\.output.1) == ["disk", "mount", "directories", "start", "checkout"])
+  }
+
+  @Test(arguments: [Machine.plain, Machine.secured])
+  func `the command in docs/boot.md finds no difference between support.sh and what the node gets`(profile: String)
+    throws
+  {
+    let scratch = try Scratch()
+    for file in try rendering(profile: "cluster: prod\n" + profile).files {
+      try scratch.write(String(decoding: file.bytes, as: UTF8.self), to: "output/orders/\(file.path)")
+    }
+    let page = try String(contentsOf: Scratch.checkout.appending(path: "docs/boot.md"), encoding: .utf8)
+    let command = String(try #require(page.firstMatch(of: #/\n {4}(diff .*(?:\n {6}.*)*)/#)).output.1)
+    #expect(try scratch.shell(command) == Outcome(status: 0, bytes: Data(), errors: ""))
+    #expect(try scratch.shell("echo changed >> output/orders/support.sh; \(command)").status == 1)
   }
 }

@@ -1,9 +1,9 @@
 import TestSupport
 
-/// A node of a secured cluster, with its volume mounted and nothing made for it yet.
+/// A node of a secured cluster, with its volume mounted and no keys yet.
 struct SecuredNode {
-  /// An authority as the commands in a cluster's README make it, with the password that the first release gave its user `orders`.
-  static let authority = """
+  /// A CA as `cluster.sh` creates it, with the password that the first release gave its user `orders`.
+  static let ca = """
     -----BEGIN PRIVATE KEY-----
     MIGHAgEAMBMGByqGSM49AgEGCCqGSM49AwEHBG0wawIBAQQgUactzCAYMov6rLB4
     fzIceFwPw2rKLHGWEKC8iZ/W/JahRANCAARxBoOrWAQNqQ+olwSjHcaSwrMPBAzi
@@ -42,6 +42,10 @@ struct SecuredNode {
       . /etc/kafka-node/node.env; mkdir -p "${COMPOSE_FILE%/*}"
       # Without the name that each step begins with.
       kafka-node() { command kafka-node "$@" | { grep -vx 'kafka-node: [a-z-]*' || :; }; return ${PIPESTATUS[0]}; }
+      # What the step `bundle` does, for profiles that have one.
+      if [ -e /bundle.sh ] && [ ! -e /etc/kafka-node/bundle.sh ]; then
+        (. /bundle.sh; install_bundle); cp /bundle.sh /etc/kafka-node
+      fi
       kafka-node directories; kafka-node secrets
       \(script)
       """

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What `kafka-node status` and the tools say.
+/// The output of `kafka-node status` and `kafka-node tool`.
 @Suite(
   .waiting,
   .enabled(if: Machine.obstacle == nil, "needs root, loop devices, overlayfs and xfsprogs: \(Machine.obstacle ?? "")")
@@ -20,12 +20,12 @@ struct StatusTests {
     )
   }
 
-  @Test func `Of a healthy broker it says which brokers that one sees, and succeeds`() throws {
+  @Test func `status of a healthy broker lists the brokers that it sees, and succeeds`() throws {
     let run = try status(after: "echo 'all is done' > /journal")
     #expect(run.status == 0)
     #expect(
       run.output.contains(
-        #/^broker 1 of c-\w+ sees brokers: 1\nall is well\nFilesystem .*\n.* \/\n.* \/data\nzookeeper Up 3/#
+        #/^broker 1 of c-\w+ sees brokers: 1\nhealthy\nFilesystem .*\n.* \/\n.* \/data\nzookeeper Up 3/#
       ),
       "\(run.output)"
     )
@@ -33,29 +33,53 @@ struct StatusTests {
   }
 
   @Test(
-    "If clients aren't served, it says why and fails",
+    "a first start, an old restart, a finished job and a failed optional step are healthy",
+    arguments: [
+      "sed -i '1s/Up.*/Up 12 seconds/' /containers", "echo zookeeper 3 unless-stopped > /restarts",
+      "sed -i '1s/Up.*/Exited (0) 1 hour ago/' /containers; echo zookeeper 0 no > /restarts",
+      "mkdir -p /run/kafka-node/steps; echo 'optional: git fetch failed' > /run/kafka-node/steps/checkout",
+    ]
+  )
+  func healthy(setUp: String) throws {
+    let run = try status(after: setUp)
+    #expect(run.status == 0 && run.output.contains("\nhealthy\n"), "\(run.output)")
+  }
+
+  @Test(
+    "status reports each problem and fails",
     arguments: [
       (
         "mount -o remount,size=1m /data; head -c 1000k /dev/zero > /data/topic",
-        "/ or /data is full: enlarge the volume"
+        "/ or /data is full. Enlarge the volume."
       ),
       (
         "printf 'broker Up 2 minutes\\nzookeeper Exited (1) 2 minutes ago\\nown Up 1 minute\\n' > /containers",
-        "down: zookeeper"
+        "container zookeeper is not up: Exited (1) 2 minutes ago"
       ),
+      ("sed -i '1s/Up.*/Exited (0) 1 hour ago/' /containers", "container zookeeper is not up: Exited (0) 1 hour ago"),
+      ("sed -i '1s/$/ (Paused)/' /containers", "container zookeeper is not up: Up 3 minutes (Paused)"),
+      (
+        "sed -i '1s/Up.*/Restarting (1) 2 seconds ago/' /containers",
+        "container zookeeper is not up: Restarting (1) 2 seconds ago"
+      ),
+      (
+        "sed -i '1s/Up.*/Up 1 second/' /containers; echo zookeeper 12 unless-stopped > /restarts",
+        "container zookeeper is not up: Up 1 second"
+      ),
+      ("sed -i 1d /containers", "container zookeeper is not up: missing"),
       (
         "echo '10.9.9.9 kafka-1.example.internal' >> /etc/hosts",
-        "kafka-1.example.internal leads to 10.9.9.9, not here"
+        "kafka-1.example.internal resolves to 10.9.9.9, not this instance."
       ),
-      ("echo '10.0.0.2 kafka-1' >> /etc/hosts", "kafka-1.example.internal leads to nothing, not here"),
+      ("echo '10.0.0.2 kafka-1' >> /etc/hosts", "kafka-1.example.internal resolves to nothing, not this instance."),
       (
-        "printf 'kafka-node: no answer from git, which can wait\\nkafka-node: several disks are this broker\\047s volume\\n' > /journal",
-        "kafka-node: several disks are this broker's volume"
+        "printf '#!/bin/sh\\necho E: mirror down; exit 100' > /commands/apt-get; touch /interrupted; kafka-node boot &> /dev/null",
+        "step packages failed: E: mirror down"
       ),
-      ("echo 'exit 1' > /commands/kafka-topics", "it doesn't list its partitions: replace none that is up"),
+      ("echo 'exit 1' > /commands/kafka-topics", "partitions are unknown. Do not restart or replace a running broker."),
       (
         "printf '\\tTopic: a\\tPartition: %s\\tLeader: 1\\tReplicas: 1,2\\tIsr: %s\\n' 0 1,2 1 2 2 '' > /list",
-        "2 of 3 partitions lack copies: replace none that is up"
+        "2 of 3 partitions are under-replicated. Do not restart or replace a running broker."
       ),
     ]
   )
@@ -67,7 +91,7 @@ struct StatusTests {
   }
 
   @Test(
-    "Of a broker that is down cluster.sh names the cause",
+    "cluster.sh reports why a broker is down",
     arguments: [
       (
         "java.net.UnknownHostException: kafka-2.example.internal: Name or service not known",
@@ -97,7 +121,7 @@ struct StatusTests {
   }
 
   @Test(
-    "Whatever is broken, it says something and fails",
+    "status still reports and fails when its own tools are broken",
     arguments: [
       "touch /docker-waits", "rm /brokers", "umount /data; rm /brokers", "rm /brokers /commands/journalctl",
       // The tool waits for ever; its minute lasts a second here.
@@ -114,23 +138,28 @@ struct StatusTests {
     #expect(run.output.contains("no volume is attached") || fault.contains("journalctl"), "\(run.output)")
   }
 
-  @Test func `A broker that doesn't answer isn't seen`() throws {
+  @Test func `a broker that does not respond is not listed`() throws {
     let lines = #"a:9092 (id: 1 rack: null) -> (\nb:9092 (id: 2 rack: null) -> ERROR: time-out\n"#
     let run = try status(after: "printf '\(lines)' > /brokers")
     #expect(run.output.contains("sees brokers: 1\n"), "\(run.output)")
   }
 
-  @Test func `As JSON it is for programs, whatever the text has`() throws {
+  @Test func `status --json is valid JSON for any text`() throws {
     let script = #"printf 'a "b" \\ c\td\n' > /journal; printf 'x (id: 3 r\nx (id: 1 r\n' > /brokers"#
-    let run = try status("--json", after: script)
+    let states = #"mkdir -p /run/kafka-node/steps; cd $_; echo done > disk; echo 'optional: a: "b"' > checkout"#
+    let run = try status("--json", after: "\(script); \(states)")
     let answer = try #require(try JSONSerialization.jsonObject(with: Data(run.output.utf8)) as? [String: Any])
     #expect(answer["up"] as? Bool == true)
     #expect(answer["sees"] as? [Int] == [1, 3])
+    #expect(
+      answer["steps"] as? [String: [String: String]]
+        == ["disk": ["state": "done", "error": ""], "checkout": ["state": "optional", "error": #"a: "b""#]]
+    )
     #expect((answer["text"] as? [String])?.last == #"a "b" \ cd"#)
   }
 
   @Test(
-    "A tool gets nothing of the broker's own environment",
+    "a tool does not inherit the broker's environment",
     arguments: ["KAFKA_HEAP_OPTS", "KAFKA_OPTS", "JMX_PORT"]
   )
   func tool(variable: String) throws {
@@ -141,7 +170,27 @@ struct StatusTests {
     #expect(run.output.contains("(id: 1 "))
   }
 
-  @Test func `A tool of a secured node is told where the cluster is, unless the command says it`() throws {
+  @Test(
+    "a tool gets the broker's address unless the command line has one",
+    arguments: [
+      ("kafka-topics --list", "--bootstrap-server localhost:29092 --list"),
+      ("kafka-topics --zookeeper z:2181 --list", "--zookeeper z:2181 --list"),
+      ("kafka-console-producer --topic a", "--broker-list localhost:29092 --topic a"),
+      ("kafka-console-producer --broker-list b:1", "--broker-list b:1"),
+      ("kafka-reassign-partitions --broker-list 1", "--bootstrap-server localhost:29092 --broker-list 1"),
+      ("kafka-dump-log --files a", "--files a"),
+    ]
+  )
+  func address(command: String, arguments: String) throws {
+    let machine = try Machine()
+    try machine.replace(String(command.prefix { $0 != " " }), by: "echo \"$*\"")
+    #expect(try machine.run("kafka-node tool \(command)").output == "\(arguments)\n")
+  }
+
+  @Test
+  func `a tool on a secured node gets the broker's address and client settings, unless the command has an address`()
+    throws
+  {
     let run = try SecuredNode().run(
       """
       kafka-node tool kafka-topics --list; kafka-node tool kafka-topics --bootstrap-server other:1 --list
@@ -154,7 +203,7 @@ struct StatusTests {
   }
 
   @Test(
-    "While Docker waits for the volume, nothing waits for Docker",
+    "no command hangs while Docker waits for the volume",
     arguments: ["status", "compose stop", "services"]
   )
   func docker(command: String) throws {

@@ -3,13 +3,13 @@ import Rendering
 import TestSupport
 import Testing
 
-/// The smaller steps, each by itself.
+/// The smaller steps, one at a time.
 @Suite(
   .waiting,
   .enabled(if: Machine.obstacle == nil, "needs root, loop devices, overlayfs and xfsprogs: \(Machine.obstacle ?? "")")
 )
 struct StepTests {
-  @Test func `Directories get the owner, with all that is in them, also after a change that was cut off`() throws {
+  @Test func `data directories are chowned recursively, also after an interruption`() throws {
     let run = try Machine().run(
       """
       \(Machine.mount); mkdir -p /data/kafka-data/topic; touch /data/kafka-data/topic/log
@@ -19,7 +19,7 @@ struct StepTests {
     #expect(run.output == "12345:12345\n12345:12345\n12345:12345\n")
   }
 
-  @Test func `Passwords are made once, for root alone, and given to compose`() throws {
+  @Test func `passwords are generated once, readable only by root, and passed to Compose`() throws {
     let run = try Machine(profile: Machine.complete).run(
       """
       \(Machine.mount); echo APPLICATION_SECRET=mine > /data/.kafka-node; umask 022
@@ -31,7 +31,7 @@ struct StepTests {
     #expect(run.output == "600\nAPPLICATION_SECRET=mine\nKAFKA_MANAGER_PASSWORD=random\n")
   }
 
-  @Test func `What only the instance knows joins the passwords`() throws {
+  @Test func `instance metadata is added to Compose's variables`() throws {
     let machine = try Machine(profile: Machine.complete)
     try machine.connect()
     try machine.write("10.0.0.1", to: "/metadata/local-ipv4")
@@ -41,10 +41,10 @@ struct StepTests {
     #expect(run.output == "LOCAL_IPV4=10.0.0.1\n")
     let silent = try machine.run("rm -r /metadata; kafka-node metadata")
     #expect(silent.status != 0)
-    #expect(silent.output == "kafka-node: the instance metadata service doesn't know local-ipv4\n")
+    #expect(silent.output == "kafka-node: the instance metadata service did not return local-ipv4.\n")
   }
 
-  @Test func `Names of the other nodes are in the hosts file once, also when it was written anew`() throws {
+  @Test func `the hosts file lists each other node once, also after it was rewritten`() throws {
     let machine = try Machine(profile: Machine.complete)
     try machine.write("127.0.0.1 localhost\n10.9.9.9 old # kafka-node\n", to: "/etc/hosts")
     let run = try machine.run("kafka-node hosts; kafka-node hosts; cat /etc/hosts")
@@ -58,7 +58,7 @@ struct StepTests {
     )
   }
 
-  @Test func `The checkout is the pinned commit, and stays when the branch moves on`() throws {
+  @Test func `the checkout is the pinned commit, and stays when the branch moves on`() throws {
     let machine = try Machine()
     let commit = try machine.makeRepository()
     try machine.set(["COMMIT": commit])
@@ -68,7 +68,7 @@ struct StepTests {
     #expect(run.output == "\(commit)\n")
   }
 
-  @Test func `An upstream file that names files of the checkout is run there, after the checkout`() throws {
+  @Test func `an upstream file that refers to files of the checkout runs there, after the checkout`() throws {
     let upstream = Source(
       name: "docker-compose.yml",
       text: """
@@ -89,7 +89,7 @@ struct StepTests {
     #expect(document.contains("COMPOSE_FILE='/opt/kafka-node/cp-all-in-one/docker-compose.yml'\n"))
   }
 
-  @Test func `Kafka Manager is told of the cluster once it is ready`() throws {
+  @Test func `the cluster is registered once Kafka Manager is ready`() throws {
     let machine = try Machine(profile: Machine.complete)
     try machine.connect()
     try machine.write("", to: "/not-ready")

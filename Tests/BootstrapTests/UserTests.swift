@@ -4,11 +4,11 @@ import Testing
 /// The users of a secured cluster, and what they may do.
 @Suite(.waiting, .enabled(if: Machine.obstacle == nil, "needs root and overlayfs: \(Machine.obstacle ?? "")"))
 struct UserTests {
-  /// Prints of each call of a tool whom it makes, or what it allows.
+  /// Prints the user or ACL that each tool call created.
   private static let tools =
     "grep ^kafka- /calls | grep -oE -e '--entity-name [^ ]+' -e '--allow-principal.*' | grep -v User:CN; : > /calls"
 
-  @Test func `Users are made with their passwords on no command line, then what they may do`() throws {
+  @Test func `users are created before their ACLs, and no password appears on a command line`() throws {
     let run = try SecuredNode("{users: {orders: [{topic: '*'}], shop.app: [{group: 'a;$(id)'}]}}").run(
       """
       kafka-node keys &> /log; kafka-node users &>> /log; echo status $?
@@ -31,7 +31,7 @@ struct UserTests {
     )
   }
 
-  @Test func `A boot tells Kafka what is new and names what has left, and the command tells all`() throws {
+  @Test func `a boot adds new ACLs and lists stale ones, and the users command applies all`() throws {
     let run = try SecuredNode("{users: {shop: [{topic: orders}], late: []}}").run(
       """
       kafka-node keys &> /dev/null; kafka-node passwords; kafka-node new-users; : > /calls
@@ -40,7 +40,7 @@ struct UserTests {
       try 's/--operation Read --topic orders/--operation Write &/'; kafka-node users &> /dev/null; \(Self.tools)
       """
     )
-    let left = #"no longer in the profile, and in force until you run "sudo kafka-node users --remove": "#
+    let left = #"no longer in the profile, but in effect until you run "sudo kafka-node users --remove": "#
     let user = "--allow-principal User:shop --operation"
     #expect(
       run.output == """
@@ -61,7 +61,7 @@ struct UserTests {
     )
   }
 
-  @Test func `A node with a blank volume changes no password, and somebody who asks for another gets one`() throws {
+  @Test func `a node with a new volume changes no password, but users --password does`() throws {
     let node = try SecuredNode("{users: {shop: [], late: []}}")
     try node.machine.replace(
       "kafka-configs",
@@ -83,13 +83,13 @@ struct UserTests {
         name late --add
         name late --add
         2
-        kafka-node: no such user: sudo kafka-node users --password NAME
+        kafka-node: unknown user. Usage: sudo kafka-node users --password NAME
 
         """
     )
   }
 
-  @Test func `What has left the profile is taken away on demand, and the status names it until then`() throws {
+  @Test func `status lists stale users and ACLs until users --remove deletes them`() throws {
     let node = try SecuredNode("{users: {shop: [{topic: orders}], late: []}}")
     let run = try node.run(
       """
@@ -111,7 +111,7 @@ struct UserTests {
     )
   }
 
-  @Test func `What Kafka refuses keeps no other user from his rights, and is tried again`() throws {
+  @Test func `a user that Kafka rejects does not block the others, and is retried`() throws {
     let node = try SecuredNode("{users: {shop: [], orders: [{topic: orders}]}}")
     try node.machine.replace("kafka-configs", by: "cat > /dev/null; [ ! -e /refused ] || [[ $* != *shop* ]]")
     let run = try node.run(
@@ -123,7 +123,7 @@ struct UserTests {
     )
     #expect(
       run.output == """
-        kafka-node: Kafka doesn't take user shop, see above
+        kafka-node: could not create: user shop
         status 1
         user orders
         --allow-principal User:orders --operation Read --topic orders
@@ -135,7 +135,7 @@ struct UserTests {
     )
   }
 
-  @Test func `Users with certificates have a key each, which no server can use, and keep it while it is good`() throws {
+  @Test func `each user gets a client-only certificate, which is kept while it is valid`() throws {
     let node = try SecuredNode("{mechanism: certificates, users: {orders: [{group: o}], shop.app: []}}")
     let run = try node.run(
       """
@@ -164,7 +164,7 @@ struct UserTests {
     )
   }
 
-  @Test func `Brokers that make no users find them in ZooKeeper, where only Kafka may write`() throws {
+  @Test func `old brokers get their users through ZooKeeper, where only Kafka may write`() throws {
     let node = try SecuredNode(
       "{users: {orders: []}}",
       profile: Machine.secured.replacing("8.3.0", with: "5.3.1").replacing("[broker", with: "[zookeeper, broker")

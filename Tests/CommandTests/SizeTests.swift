@@ -34,9 +34,9 @@ import Testing
       #expect(try scratch.read("output/prod/README.md").contains("(broker-\(node)/user-data.gz.base64)"))
     }
     #expect(
-      try scratch.read("output/prod/README.md").contains("with \"User data has already been base64 encoded\" ticked")
+      try scratch.read("output/prod/README.md").contains("Select \"User data has already been base64 encoded\"")
     )
-    #expect(try scratch.run(["plan", "./large.yaml"]).output.contains(" of 16384 bytes as gzip, which it needs; "))
+    #expect(try scratch.run(["plan", "./large.yaml"]).output.contains(" of 16384 bytes with gzip (required); "))
   }
 
   @Test(arguments: [("plain", true), ("base64", true), ("gzip", false), ("gzip+base64", false)])
@@ -46,7 +46,7 @@ import Testing
     #expect(outcome.status == 0)
     #expect(
       outcome.errors.contains(
-        " bytes, and EC2 takes 16384 [user-data-over-limit]\n  help: use `--encoding gzip+base64`\n"
+        " bytes, and EC2's limit is 16384 [user-data-over-limit]\n  help: use `--encoding gzip+base64`\n"
       ) == isWarned
     )
   }
@@ -60,11 +60,11 @@ import Testing
     #expect(!scratch.exists("output"))
     #expect(
       outcome.errors.contains(
-        /error: the user-data of node 1 has \d+ bytes even as gzip, and EC2 takes 16384 \[user-data-too-large\]\n/
+        /error: the user-data of node 1 is \d+ bytes even as gzip; EC2's limit is 16384 \[user-data-too-large\]\n/
       )
     )
     #expect(
-      outcome.errors.contains("\n  help: take a service out of `services`, or make what the profile brings shorter\n")
+      outcome.errors.contains("\n  help: shorten `cloud_config` or the files of your own services, or download ")
     )
     #expect(outcome.errors.contains(/\nkafka-cloud-init: note: 40\d{3} bytes before gzip: \/etc\/large\n/))
     #expect(
@@ -95,29 +95,20 @@ import Testing
   @Test func `exactly the limit isn't compressed, and a byte more is`() throws {
     let scratch = try Scratch()
     func size(_ padding: Int) throws -> Int { try rendered(scratch, padding: padding).utf8.count }
-    var padding = 1
-    // Comments are left out as room gets short, so the last step comes again and again.
-    while case let room = 16_384 - (try size(padding + 1)), room >= 0 { padding += room + 1 }
+    let padding = 1 + 16_384 - (try size(1))
     #expect(try size(padding) == 16_384)
     #expect(!scratch.exists("output/dev/broker-1/user-data.gz.base64"))
     #expect(try size(padding + 1) > 16_384)
     #expect(scratch.exists("output/dev/broker-1/user-data.gz.base64"))
   }
 
+  /// A longer zone or host name than the profile's must fit too.
   @Test(arguments: ["dev", "prod", "kraft-dev", "kraft-prod"])
-  func `the shipped profiles need no compression`(profile: String) throws {
+  func `the shipped profiles fit as plain text with 500 bytes to spare`(profile: String) throws {
     let scratch = try Scratch()
     #expect(try scratch.run(["render", profile]).status == 0)
     for name in try scratch.names("output/\(profile)") where name.hasPrefix("broker-") {
-      #expect(!scratch.exists("output/\(profile)/\(name)/user-data.gz.base64"))
+      #expect(try scratch.data("output/\(profile)/\(name)/user-data.yaml").count <= 16_384 - 500)
     }
-  }
-
-  /// CONTRIBUTING promises it: a longer zone or host name than the profile's must fit, too.
-  @Test func `prod keeps 100 bytes to spare`() throws {
-    let scratch = try Scratch()
-    #expect(try scratch.run(["render", "prod"]).status == 0)
-    let sizes = try (1...3).map { try scratch.data("output/prod/broker-\($0)/user-data.yaml").count }
-    #expect(try #require(sizes.max()) <= 16_384 - 100, "\(sizes)")
   }
 }

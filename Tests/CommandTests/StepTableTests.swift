@@ -7,7 +7,7 @@ import Testing
   /// The steps of a boot, by their names in the list of the script's parts.
   private static func steps() throws -> Set<String> {
     let list = Scratch.checkout.appending(path: "Sources/Bootstrap/BootScript.swift")
-    return Set(try String(contentsOf: list, encoding: .utf8).matches(of: #/ \.step\("(.+?)"\)/#).map { String($0.1) })
+    return Set(try String(contentsOf: list, encoding: .utf8).matches(of: #/ \.step\("(.+?)"/#).map { String($0.1) })
   }
 
   /// The lines of a comment between the first line of a step's file and its function, as one.

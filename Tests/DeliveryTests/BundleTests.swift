@@ -1,10 +1,10 @@
 import TestSupport
 import Testing
 
-/// Where a secured cluster keeps the files of monitoring for which its user-data has no room.
+/// How `cluster.sh` manages the bundle in Parameter Store.
 @Suite(.waiting) struct BundleTests {
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `launch keeps the files where the nodes may read them, and delete takes them away`() throws {
+  func `launch and upload-bundle store the bundle where nodes may read it, and delete removes it`() throws {
     let scratch = try Scratch()
     let more = "identity: volume\ndelivery: [autoscaling]\nsecurity: {}\nmetrics: {}"
     try scratch.write(profile("no-room", release: "8.3.0", more), to: "cluster.yaml")
@@ -17,11 +17,15 @@ import Testing
       names() { aws ssm get-parameters-by-path --path /kafka-cloud-init/no-room/board --query 'Parameters[].[Name]' --output text | sort; }
       render --set "instance.security_groups=[$GROUP]"
       cd output/no-room
-      # No instance claims a volume here, and so launch ends by waiting for them.
+      # No instance claims a volume here, so launch times out.
       ./cluster.sh launch --no-wait > /dev/null 2>&1 || true
-      for name in $(names); do
-        aws ssm get-parameter --name $name --query Parameter.Value --output text | base64 -d | gzip -d | cmp - "${name##*/}" && echo $name
-      done
+      bundle=$(sed -n "s/^ *BUNDLE='\\(.*\\)'/\\1/p" brokers/user-data.yaml)
+      download() { for name in $(names | sed 's/.*-//' | sort -n); do aws ssm get-parameter --name $bundle-$name --query Parameter.Value --output text; done; }
+      download | base64 -d | gzip -d | sha256sum | grep -c ${bundle##*/}
+      aws ssm delete-parameter --name $bundle-1
+      ./cluster.sh upload-bundle 2> /dev/null
+      download | base64 -d | gzip -d | cmp - bundle.sh
+      echo >> bundle.sh; ./cluster.sh upload-bundle 2>&1 | grep -o 'does not match' || true
       grep -o 'parameter/kafka-cloud-init/no-room/board/.*"' iam/policy.json
       ./cluster.sh --yes delete > ../../lab/said 2>&1 || cat ../../lab/said
       names
@@ -30,9 +34,9 @@ import Testing
     )
     #expect(
       outcome.output == """
-        /kafka-cloud-init/no-room/board/alerts.yml
-        /kafka-cloud-init/no-room/board/board.json
-        /kafka-cloud-init/no-room/board/prometheus.yml
+        1
+        Uploaded bundle.sh to /kafka-cloud-init/no-room/board.
+        does not match
         parameter/kafka-cloud-init/no-room/board/*"
 
         """

@@ -32,21 +32,32 @@ struct PlanTests {
   }
 
   @Test(arguments: [
-    ("", "100 GiB of records, 7 days: 177 kB/s on average for the whole cluster"),
-    ("broker: {log.retention.hours: 12}", "100 GiB of records, 12 hours: 2485 kB/s on average for the whole cluster"),
-    ("broker: {log.retention.ms: 60000, log.retention.hours: 12}", "100 GiB of records, 1 minute: 1789569 kB/s"),
-    ("broker: {log.retention.minutes: -1}", "100 GiB of records, and nothing is deleted by time"),
-    ("broker: {default.replication.factor: 2}", "150 GiB of records, 7 days: 266 kB/s"),
+    ("", "100 GiB of records, kept for 7 days: enough for an average of 177 kB/s across the cluster"),
+    (
+      "broker: {log.retention.hours: 12}",
+      "100 GiB of records, kept for 12 hours: enough for an average of 2485 kB/s across the cluster"
+    ),
+    (
+      "broker: {log.retention.ms: 60000, log.retention.hours: 12}",
+      "100 GiB of records, kept for 1 minute: enough for an average of 1789569 kB/s"
+    ),
+    ("broker: {log.retention.minutes: -1}", "100 GiB of records, with no time-based retention"),
+    (
+      "broker: {default.replication.factor: 2}",
+      "150 GiB of records, kept for 7 days: enough for an average of 266 kB/s"
+    ),
   ])
   func `it says what fits for as long as records are kept`(_ more: String, _ capacity: String) throws {
     #expect(try plan(more).contains("  capacity   \(capacity)"))
   }
 
   @Test(arguments: [
-    (100_000, "", "at 100 kB/s: 57 % full at most"),
-    (160_000, "", "at 160 kB/s: 91 % full at most; volumes of 113 GiB would keep a fifth free"),
-    (2_000_000, "", "at 2000 kB/s: full after 14 hours; volumes of 1409 GiB would keep a fifth free"),
-    (2_000_000, "broker: {log.retention.ms: -1}", "at 2000 kB/s: full after 14 hours; nothing is deleted by time"),
+    (100_000, "", "at 100 kB/s: at most 57% full"),
+    (160_000, "", "at 160 kB/s: at most 91% full; volumes of 113 GiB would leave 20% free"),
+    (2_000_000, "", "at 2000 kB/s: full after 14 hours; volumes of 1409 GiB would leave 20% free"),
+    (
+      2_000_000, "broker: {log.retention.ms: -1}", "at 2000 kB/s: full after 14 hours; there is no time-based retention"
+    ),
   ])
   func `it says when the volumes are full at a rate`(_ rate: Int, _ more: String, _ expected: String) throws {
     #expect(try plan(more, rate: rate).contains("             \(expected)\n"))
@@ -57,7 +68,7 @@ struct PlanTests {
     let text = try plan()
     #expect(text.contains("  cost       about 234 USD a month (list prices in N. Virginia, October 2026)\n"))
     #expect(text.contains("Amazon MSK: about 490 USD for the same brokers and storage\n"))
-    #expect(text.contains("not counted: root volumes, traffic between zones, public addresses, NAT\n"))
+    #expect(text.contains("not included: root volumes, cross-zone traffic, public IP addresses, NAT\n"))
   }
 
   @Test(arguments: ["instance: {type: r6i.large}", "data: {volume: {type: io1, iops: 3000}}"])
@@ -69,7 +80,7 @@ struct PlanTests {
     let text = try plan(zones: "eu-south-2a")
     #expect(
       text.contains(
-        "234 USD a month (list prices in N. Virginia, October 2026; those in eu-south-2 aren't known here)\n"
+        "234 USD a month (list prices in N. Virginia, October 2026; no prices are known for eu-south-2)\n"
       )
     )
   }
@@ -79,7 +90,7 @@ struct PlanTests {
     // The web UI is on the first, and the quorum on the first five.
     #expect(text.split(separator: "\n").count { $0.hasPrefix("  heaps") } == 3)
     #expect(text.contains("\nbroker 1  kafka-1.shop.test  us-east-1a  m5.large\n"))
-    #expect(text.contains("\nand 86 more, to broker 100\n"))
+    #expect(text.contains("\nand 86 more, up to broker 100\n"))
     #expect(text.utf8.count < 4_000)
   }
 }

@@ -40,6 +40,30 @@ import YAML
     }
   }
 
+  private func document(_ more: String) throws -> String {
+    let profile = "cluster: a\nrelease: 8.3.0\nnodes: {count: 1, host: k.example.com, zones: [eu-west-1a]}\n\(more)\n"
+    let (rendering, diagnostics) = render(Source(name: "t.yaml", text: profile))
+    return String(decoding: try #require(rendering, "\(diagnostics.findings)").launches[0].document, as: UTF8.self)
+  }
+
+  @Test func `the header warns of an empty replacement, or lists the volume, role and zone that must exist`() throws {
+    let plain = try document("delivery: [launch-template]").before("write_files:")
+    #expect(
+      plain.includes("a replacement starts empty, unless the profile sets data.claim") && !plain.includes("Requires")
+    )
+    let claiming = try document("data: {claim: true}\nroute53: {zone_id: Z0123456789}").before("write_files:")
+    #expect(!claiming.includes("starts empty"))
+    for need in ["existing data volume", "instance profile kafka-a-broker-1", "hosted zone Z0123456789"] {
+      #expect(claiming.includes(need))
+    }
+  }
+
+  @Test func `a proxy that the profile sets for kafka-node reaches the unit that runs the steps`() throws {
+    let file = #"{path: /etc/systemd/system/kafka-node.service.d/a.conf, content: "[Service]\nEnvironment=A=b\n"}"#
+    let document = try document("cloud_config: {write_files: [\(file)]}")
+    for unit in ["kafka-node", "kafka-node-boot"] { #expect(document.includes("/\(unit).service.d/a.conf")) }
+  }
+
   @Test func `each gzip member has its own document whole`() throws {
     for launch in try launches(.gzip) {
       #expect(gunzipped(launch.encoded(.gzip)) == launch.document)

@@ -1,20 +1,20 @@
 #!/bin/bash
-# A timer sends numbers to CloudWatch each minute, from which its alarms are made.
+# Enables the timer that sends the metrics for the CloudWatch alarms every minute.
 step_alarms() { systemctl enable --now kafka-alarms.timer; }
 
-# Sends them. A broker that doesn't answer is down, and says nothing of partitions.
+# Sends the metrics. A broker that does not respond is reported as down, without partition counts.
 step_report() {
   local partitions used up=1 broker="Dimensions=[{Name=Broker,Value=$BROKER_ID}]"
   use_aws
   partitions=$(count_partitions) || { partitions='' up=0; }
-  partitions+=$(count_days)
+  if is_defined certificate_metric; then partitions+=$(certificate_metric); fi
   # The fuller of the two disks.
   used=$(df --output=pcent / "$MOUNT" | tr -dc '0-9\n' | sort -n | tail -n 1)
   aws cloudwatch put-metric-data --namespace "$NAMESPACE" --metric-data $partitions "MetricName=Up,Value=$up,$broker" \
     "MetricName=DiskUsed,Unit=Percent,Value=$used,$broker"
 }
 
-# Kafka knows what partitions lack. It is asked that only if some lack anything, since each question starts Java anew.
+# Each query starts a JVM, so the three detailed ones run only if the first finds a problem.
 count_partitions() {
   local late found metric
   late=$(topics --describe | count_late) || return

@@ -1,53 +1,70 @@
 #!/bin/bash
-# The data volume that is tagged for this broker is attached. EC2 gives it to one instance only.
+# Attaches the data volume that is tagged for this broker, and waits until Linux sees it. EC2 attaches it to one instance only.
 step_claim() {
-  local instance zone all volumes own others disk
-  # At a reboot the volume is still attached.
-  if blkid -c /dev/null -t UUID="${VOLUME_UUID-none}"; then return; fi
+  local instance zone all volumes own broker volume others disk
+  # After a reboot the volume is still attached.
+  disk=$(find_by_uuid)
+  if [ "$disk" ]; then return; fi
   use_aws
-  instance=$(ask_instance instance-id)
-  zone=$(ask_instance placement/availability-zone)
+  instance=$(instance_metadata instance-id)
+  zone=$(instance_metadata placement/availability-zone)
   all=$(list_volumes)
-  volumes=$(leave_one "$all")
-  own=$(awk -v instance="$instance" '$5 == instance' <<< "$volumes")
+  volumes=$(one_per_broker "$all")
+  own=$(awk -v instance="$instance" '$5 == instance {print; exit}' <<< "$volumes")
   if [ -z "$own" ]; then
     own=$(awk -v zone="$zone" '$3 == zone && $4 == "available" {print; exit}' <<< "$volumes")
-    [ -n "$own" ] || fail "no volume is free in $zone. Broker, volume, zone, state and instance: ${volumes:-none}"
-    aws ec2 attach-volume --device "$DEVICE" --instance-id "$instance" --volume-id "$(awk '{print $2}' <<< "$own")"
-    # Until Linux has the disk.
-    sleep 10
+    [ "$own" ] || fail "no data volume is available in $zone. Found (broker, volume, zone, state, instance):" \
+      "$(cut -f 1-5 <<< "${volumes:-none}" | paste -sd ,)"
+    aws ec2 attach-volume --device "$DEVICE" --instance-id "$instance" --volume-id "$(cut -f 2 <<< "$own")"
   fi
-  if [ -z "$BROKER_ID" ]; then become_broker $own; fi
-  # The next step would format a blank one, while the broker's records may be on another.
-  others=$(awk -v own="$own" '$0 != own {print $2}' <<< "$all" | xargs)
-  if [ -z "$others" ]; then return; fi
-  own=$(awk '{print $2}' <<< "$own")
-  disk=$(find_by_name) || fail "Linux doesn't see the volume $own yet"
-  blkid -p "$disk" ||
-    fail "volume $own is blank, and broker $BROKER_ID has had $others: ./cluster.sh launch gives it that again"
+  read -r broker volume _ <<< "$own"
+  wait_for_disk "$volume"
+  if [ -z "$BROKER_ID" ]; then become_broker "$broker" "$volume"; fi
+  # The next step would format an unused volume, although the broker's data may be on another one.
+  others=$(awk -v broker="$broker" -v volume="$volume" '$1 == broker && $2 != volume {print $2}' <<< "$all" | xargs)
+  if [ "$others" ] && is_unused "$disk"; then
+    fail "volume $volume is blank, and broker $broker also has $others. To swap them, run: ./cluster.sh launch"
+  fi
+}
+
+# Sets `disk` to the device of a volume. An accepted attachment can get stuck. Like AWS ParallelCluster (volume.rb), this rescans
+# the PCI bus. Like the EBS CSI driver (stuckAttachingTimeout in cloud.go), it detaches after 90 seconds, and the next attempt
+# attaches again.
+wait_for_disk() {
+  local attempt
+  for attempt in {1..45}; do
+    disk=$(lsblk -dnpo NAME,SERIAL | awk -v serial="${1/-/}" '$2 == serial {print $1}')
+    # A Xen disk has no serial.
+    disk=${disk:-$(find_by_name 2> /dev/null || true)}
+    if [ "$disk" ] && [ "$(volume_serial "$disk" || echo "${1/-/}")" = "${1/-/}" ]; then return; fi
+    if ((attempt % 15 == 0)); then tee /sys/bus/pci/rescan <<< 1 > /dev/null || true; fi
+    sleep 2
+  done
+  aws ec2 detach-volume --instance-id "$instance" --volume-id "$1"
+  fail "volume $1 did not appear within 90 seconds. It was detached, and will be attached again."
 }
 
 # Prints broker, volume, zone, state and instance of the cluster's data volumes.
 list_volumes() {
   local tag="Tags[?Key=='kafka-broker-id']|[0].Value" id="Tags[?Key=='kafka-cluster-id']|[0].Value"
-  # Volumes of a cluster of the same name have another cluster id, or none.
+  # Another cluster of the same name has another cluster id, or none. A launch template that tags volumes also tags root volumes,
+  # which the EC2 images that we support attach as /dev/xvda or /dev/sda1.
   aws ec2 describe-volumes --output text \
     --filters "Name=tag:kafka-cluster,Values=$CLUSTER" "Name=tag:kafka-broker-id,Values=${BROKER_ID:-*}" \
-    --query "Volumes[].[$tag,VolumeId,AvailabilityZone,State,Attachments[0].InstanceId,$id]" |
-    awk -v id="${CLUSTER_ID:-None}" '$6 == id && $4 != "deleting"' | sort -n
+    --query "Volumes[].[$tag,VolumeId,AvailabilityZone,State,Attachments[0].InstanceId,$id,Attachments[0].Device]" |
+    awk -v id="${CLUSTER_ID:-None}" '$6 == id && $4 != "deleting" && $7 !~ /(xvda|sda1?)$/' | sort -n
 }
 
-# leave_one VOLUMES: prints one of each broker.
-leave_one() {
-  local several made
-  several=$(awk '{print $1}' <<< "$1" | uniq -d | xargs)
+# one_per_broker VOLUMES: leaves out the volumes of brokers that have several, except those that were created for this instance.
+one_per_broker() {
+  local several own
+  several=$(cut -f 1 <<< "$1" | uniq -d | xargs)
   if [ -z "$several" ]; then
     echo "$1"
     return
   fi
-  # An earlier stack's volumes have the same tags. This instance's own are named in a tag.
-  made=$(instance_tag kafka-volumes) || made=''
-  [ -n "$made" ] ||
-    echo "kafka-node: broker $several has several volumes: remove the tag kafka-broker-id from the wrong ones" >&2
-  awk -v several=" $several " -v made="$made" '!index(several, " " $1 " ") || index(made, $2)' <<< "$1"
+  # The volumes of a deleted stack have the same tags. An instance tag lists those of the current stack.
+  own=$(instance_tag kafka-volumes) || exit
+  [ "$own" ] || echo "kafka-node: broker $several has several volumes. Remove the tag kafka-broker-id from the wrong ones." >&2
+  awk -v several=" $several " -v own="$own" '!index(several, " " $1 " ") || index(own, $2)' <<< "$1"
 }

@@ -1,5 +1,5 @@
 #!/bin/bash
-# The containers don't run as root, so their directories belong to their user.
+# Creates the data directories and gives them to the containers' user.
 step_directories() {
   local name
   for name in $DATA_DIRECTORIES; do

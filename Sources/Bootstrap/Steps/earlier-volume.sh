@@ -1,14 +1,16 @@
 #!/bin/bash
-# A volume from before the cluster had an id of its own has another UUID, and keeps it. Kafka's own file says whose it is.
+# Adopts a volume from before the profile had a `cluster_id`. It has another UUID, so Kafka's meta.properties must confirm the id.
 step_earlier-volume() {
-  local disk look=/run/earlier-volume
-  if [ "$VOLUME_UUID" = "$EARLIER_UUID" ] || blkid -c /dev/null -t UUID="$VOLUME_UUID"; then return; fi
-  disk=$(blkid -c /dev/null -t UUID="$EARLIER_UUID" -o device) || return 0
-  mkdir -p $look
-  mount -o ro,norecovery "$disk" $look
-  if grep -qx "cluster.id=$CLUSTER_ID" $look/kafka-data/meta.properties; then
+  local disk properties
+  disk=$(find_by_uuid)
+  if [ "$disk" ]; then return; fi
+  disk=$(VOLUME_UUID=$EARLIER_UUID find_by_uuid)
+  if [ -z "$disk" ]; then return; fi
+  # The mount is in a private namespace, so it disappears with the command, even if that is killed.
+  properties=$(unshare -m sh -ec "mount -o ro,norecovery $disk /mnt; cat /mnt/kafka-data/meta.properties || true")
+  # Only ZooKeeper mode writes version 0. There ZooKeeper chose the cluster id, so the UUID alone decides.
+  if grep -qxE "cluster.id=$CLUSTER_ID|version=0" <<< "$properties"; then
     echo "VOLUME_UUID='$EARLIER_UUID'" >> /etc/kafka-node/node.env
     sync
   fi
-  umount $look
 }

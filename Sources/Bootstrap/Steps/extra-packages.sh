@@ -1,5 +1,5 @@
 #!/bin/bash
-# Installs the profile's own packages, each by itself, so that a missing one keeps no other away.
+# Installs the profile's packages one at a time, so that an unavailable one does not block the others.
 step_extra-packages() {
   local name missing=''
   for name in $PACKAGES; do
@@ -9,5 +9,5 @@ step_extra-packages() {
       yum -qy install "$name" || missing+=" $name"
     fi
   done
-  [ -z "$missing" ] || fail "these packages can't be installed, see above:$missing"
+  [ -z "$missing" ] || fail "could not install these packages:$missing"
 }

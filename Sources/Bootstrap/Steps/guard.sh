@@ -1,6 +1,6 @@
 #!/bin/bash
-# Docker calls this before it starts. The instance's role can read the authority, so only root reaches it, and EC2 Instance
-# Connect, which asks there for the keys that SSH lets in.
+# Runs before Docker starts. The instance role can read the CA key, so only root may reach the instance metadata service. EC2
+# Instance Connect is allowed too, because it reads SSH keys from there.
 step_guard() {
   local tables rule
   for tables in 'iptables 169.254.169.254' 'ip6tables fd00:ec2::254'; do

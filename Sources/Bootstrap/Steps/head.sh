@@ -1,11 +1,6 @@
 #!/bin/bash
-# Makes this instance a Kafka broker, in steps. Each does what is still missing.
-# shellcheck disable=SC1091,SC2086,SC2153
+# Runs the STEPS of node.env in order, at every boot. Each is safe to repeat.
 set -euo pipefail
-export HOME=/root DEBIAN_FRONTEND=noninteractive
 . /etc/kafka-node/node.env
-
-fail() {
-  echo "kafka-node: $*" >&2
-  exit 1
-}
+# Helpers and the other steps. Commented source: support.sh in the output directory.
+. /etc/kafka-node/support.sh

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Writes the names of the other nodes to the hosts file, at each boot because cloud-init may have written it anew.
+# Writes the other nodes' host names to /etc/hosts. This runs at every boot, because cloud-init may rewrite the file.
 step_hosts() {
   if [ "$(grep ' # kafka-node$' /etc/hosts)" != "$HOSTS" ]; then
     sed -i '/ # kafka-node$/d' /etc/hosts

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Each service that talks to Kafka has a key, and a certificate for a year. The node makes them itself: again each
-# month, when its names change, and for another authority.
+# Creates a key and a one-year certificate for each service that talks to Kafka. The node renews them monthly, when its host names
+# change, and when the CA changes.
 step_keys() {
   local name
   if ! type openssl &> /dev/null; then
@@ -10,46 +10,46 @@ step_keys() {
     case $name in kafka-data | controller-data | zk-data | zk-txn-logs) chmod 700 "$MOUNT/$name" ;; esac
   done
   find_purpose
-  # While they are good a reboot needs no network. A blank volume has another password for them, and no link.
+  # While the certificates are valid, a reboot needs no network. A new volume has another key store password, and no link.
   if [ ! -L "$MOUNT/.certificates" ] || [ "$purpose" != "$(cat "$KEYS/made-for" 2> /dev/null)" ] ||
     (($(awk 'END {print $2 + 0}' "$KEYS/ends") < $(date +%s))) || is_due; then
     step_certificates
-    # After a power cut Docker has started the containers already.
+    # After a power loss Docker has already started the containers.
     if systemctl -q is-active docker; then docker ps -q | xargs -r docker restart -t 300; fi
   fi
 }
 
-# Makes all of them anew. Containers read theirs when they start, so afterwards: sudo systemctl restart kafka-node. The step
-# `renew` tells the broker, which needs no restart.
+# Renews all certificates. Containers read theirs at start, so afterwards run: sudo systemctl restart kafka-node. The step `renew`
+# also updates the running broker, without a restart.
 step_certificates() {
   local service kind
   find_purpose
-  use_authority
-  prepare_folder
+  use_ca
+  prepare_directory
   for service in $CERTIFICATES; do make_stores "${service%:*}"; done
   for kind in $LOGINS; do "print_${kind}_logins"; done > jaas.conf
   for service in $JAAS; do
     mkdir -p "services/$service"
     cp jaas.conf "services/$service"
   done
-  # Each container sees its own folder, and reads it as a user of its own.
+  # Each container mounts its own directory and reads it as its own user.
   chmod -R u=rX,go= services
   chown -R "$OWNER" services
   for service in $CERTIFICATES; do chown -R "${service#*:}" "services/${service%:*}"; done
   cp ca.pem services
-  # If the power is cut before the last line, the next boot makes them again.
+  # If power is lost before the last line, the next boot creates the certificates again.
   rm -f "$KEYS/made-for"
-  # When certificates were made, and when they end. Those of another authority are no longer good.
+  # `ends` lists when certificates were issued and when they expire. Those of another CA no longer count.
   if ! cmp -s ca.pem "$KEYS/ca.pem"; then rm -f "$KEYS/ends"; fi
-  echo "$(date +%s) $(print_end)" >> "$KEYS/ends"
+  echo "$(date +%s) $(print_expiry)" >> "$KEYS/ends"
   cp -r --preserve=mode,ownership services/* "$KEYS"
   sync
   echo "$purpose" > "$KEYS/made-for"
 }
 
-# Keys, certificates and passwords of clients are on the root disk, so no snapshot of the volume has them, but for passwords
-# that somebody replaced. Links on the volume lead to them.
-prepare_folder() {
+# Keys, certificates and client passwords are kept on the root disk, so that snapshots of the data volume do not contain them.
+# Passwords that an operator changed are the exception. The volume has symbolic links to the directories.
+prepare_directory() {
   mkdir -p "$KEYS/users"
   chmod 700 "$KEYS"
   if [ ! -L "$MOUNT/.certificates" ]; then
@@ -59,17 +59,16 @@ prepare_folder() {
   fi
 }
 
-# Sets NAMES to those by which the node is reached, and purpose to all that the files depend on.
+# Sets NAMES to the node's host names and addresses, and `purpose` to everything that the files depend on.
 find_purpose() {
   local pair
   NAMES=$CERTIFICATE_NAMES
   for pair in ${INSTANCE_METADATA-}; do
-    NAMES+=" $(ask_instance "${pair#*=}")"
+    NAMES+=" $(instance_metadata "${pair#*=}")"
   done
   purpose="$CERTIFICATES, $JAAS, $NAMES"
-  # With PLAIN the users are in a file of the broker's.
+  # With PLAIN, the users are listed in the broker's JAAS file.
   if [ "$CLIENT_MECHANISM" = PLAIN ]; then purpose+=", $(list_users)"; fi
 }
 
-# Prints the clients' users.
 list_users() { sed -n 's/^user //p' /etc/kafka-node/acls; }

@@ -1,13 +1,15 @@
 #!/bin/bash
-# An instance that ends takes its record along, since AWS deletes no hosted zone that has any. One that stops or reboots
-# keeps its address, and starts without Route 53.
+# Deletes the DNS record when the instance terminates, because AWS does not delete a hosted zone that has records. An instance that
+# stops or reboots keeps its address and its record.
 step_leave() {
-  local address made=/etc/kafka-node/route53
-  if [[ $(systemctl list-jobs) != *poweroff.target* ]] || [ ! -e $made ]; then return; fi
+  local address marker=/etc/kafka-node/route53
+  if [[ $(systemctl list-jobs) != *poweroff.target* ]] || [ ! -e $marker ]; then return; fi
+  # `snap run` fails during a shutdown (canonical/eks-snap#47), so the snap's own program comes first.
+  PATH=/snap/aws-cli/current/bin:$PATH
   use_aws
-  [ "$(aws ec2 describe-instances --instance-ids "$(ask_instance instance-id)" --output text \
+  [ "$(aws ec2 describe-instances --instance-ids "$(instance_metadata instance-id)" --output text \
     --query 'Reservations[].Instances[].State.Name')" = shutting-down ] || return 0
-  address=$(< $made)
-  rm $made
-  change_record DELETE "$address"
+  address=$(< $marker)
+  rm $marker
+  change_dns_record DELETE "$address"
 }

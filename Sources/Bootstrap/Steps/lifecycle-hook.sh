@@ -1,24 +1,23 @@
 #!/bin/bash
-# Tells the Auto Scaling group when this broker's copies are in sync, so that the group goes on to the next
-# instance.
+# Completes the lifecycle hook once all replicas are in sync, so that the Auto Scaling group continues with the next instance.
 step_lifecycle-hook() {
-  local instance answer lagging
+  local instance response lagging
   use_aws
-  instance=$(ask_instance instance-id)
-  if ! answer=$(tell_group record-lifecycle-action-heartbeat 2>&1); then
-    # The group waits at an instance's first boot alone.
-    [[ $answer = *'No active Lifecycle Action'* ]] || fail "$answer"
+  instance=$(instance_metadata instance-id)
+  if ! response=$(call_hook record-lifecycle-action-heartbeat 2>&1); then
+    # The hook is active only during an instance's first boot.
+    [[ $response = *'No active Lifecycle Action'* ]] || fail "$response"
     return 0
   fi
   lagging=$(topics --describe | count_late)
-  [ -z "$lagging" ] || fail "the group waits, because $lagging"
-  tell_group complete-lifecycle-action --lifecycle-action-result CONTINUE
+  [ -z "$lagging" ] || fail "the Auto Scaling group is waiting because $lagging."
+  call_hook complete-lifecycle-action --lifecycle-action-result CONTINUE
 }
 
-tell_group() {
+call_hook() {
   aws autoscaling "$1" --auto-scaling-group-name "$GROUP" --lifecycle-hook-name in-service --instance-id "$instance" \
     "${@:2}"
 }
 
-# The step's name in the first release.
+# The name of this step in release 0.1.
 step_in-service() { step_lifecycle-hook; }

@@ -1,26 +1,38 @@
 #!/bin/bash
-[ $EUID = 0 ] || fail "only for root: sudo kafka-node"
-case ${1-} in
-  boot | service)
-    # What cloud-init wrote has to outlive a power cut.
-    sync
-    # For boot: the service retries each step, and stops the containers in order at a shutdown.
-    systemctl start kafka-node
-    # In a scope of its own, since needrestart restarts services whose processes use an old libc, and so would stop the broker.
-    [ $1 = boot ] || systemd-run --scope -u kafka-room sh -c "while sleep 60; do $0 room; done" &> /dev/null &
-    for step in $STEPS; do
-      until flock /run/kafka-node "$0" $step; do [ $1 = service ] || exit; sleep 30; done
-    done
-    ;;
-  stop) systemctl stop kafka-node; compose stop; echo "to start: kafka-node boot" ;;
-  status) show_status "${2-}" ;;
-  compose | tool) "$@" ;;
-  *)
-    if ! type "step_${1-}" &> /dev/null; then
-      echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
-      exit 64
-    fi
-    echo "kafka-node: $1"
-    step_$1
-    ;;
-esac
+main() {
+  [ $EUID = 0 ] || fail "run this with sudo."
+  install -dm 700 /run/kafka-node
+  case ${1-} in
+    boot)
+      systemctl start kafka-node
+      rm -rf "$STATES"
+      run_steps
+      ;;
+    service)
+      # The files that cloud-init wrote must survive a power loss.
+      sync
+      # In a scope of its own, which outlives this unit. A second start fails, because the name is taken.
+      systemd-run --scope -u kafka-room sh -c "while sleep 60; do $0 room; done" &> /dev/null &
+      rm -rf "$STATES"
+      until run_steps; do sleep 30; done
+      ;;
+    stop)
+      systemctl stop kafka-node
+      compose stop
+      echo "Stopped until the next reboot. To start: sudo kafka-node boot"
+      ;;
+    status) show_status "${2-}" ;;
+    tool) run_tool "${@:2}" ;;
+    compose | check_volume | stop_containers) "$@" ;;
+    *)
+      if ! is_defined "step_${1-}"; then
+        echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
+        exit 64
+      fi
+      # Boot steps run one at a time, whether the service or an operator starts them. A step may call another.
+      if has_word "$STEPS" "$1" && [ -z "${LOCKED-}" ]; then LOCKED=yes exec flock /run/kafka-node "$0" "$@"; fi
+      echo "kafka-node: $1"
+      "step_$1" "${@:2}"
+      ;;
+  esac
+}

@@ -1,12 +1,12 @@
 #!/bin/bash
-# Adds what only the instance knows to compose's variables.
+# Adds values from the instance metadata, such as the public address, to Compose's variables.
 step_metadata() {
   local pair value
   for pair in $INSTANCE_METADATA; do
-    value=$(ask_instance "${pair#*=}")
+    value=$(instance_metadata "${pair#*=}")
     echo "${pair%%=*}=$value" >> "${COMPOSE_FILE%/*}/.env"
   done
 }
 
-# The step's name in the first release.
+# The name of this step in release 0.1.
 step_identity() { step_metadata; }

@@ -1,22 +1,16 @@
 #!/bin/bash
-# Mounts the volume, now and at every boot. Without it the instance boots, but Docker doesn't start.
+# Adds the volume to fstab and mounts it. Without it, Docker does not start.
 step_mount() {
-  local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.$$
-  if ! mountpoint -q "$MOUNT"; then
-    mkdir -p "$MOUNT"
-    [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT has files on the root disk: move them away"
-    # Without the volume nobody can write there.
-    chattr +i "$MOUNT"
-  fi
+  local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
+  mountpoint -q "$MOUNT" || lock_mount_point
   if ! grep -qxF "$line" /etc/fstab; then
     awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > $new
     echo "$line" >> $new
-    # A power cut leaves the old or the new file.
-    sync $new
-    ln /etc/fstab{,.orig} 2> /dev/null || true
+    sync
+    [ -e /etc/fstab.orig ] || ln /etc/fstab /etc/fstab.orig
     mv $new /etc/fstab
     systemctl daemon-reload
   fi
   mountpoint -q "$MOUNT" || mount "$MOUNT"
-  [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT: unmount it"
+  [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
 }

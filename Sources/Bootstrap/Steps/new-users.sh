@@ -1,8 +1,8 @@
 #!/bin/bash
-# Tells Kafka of users and rights that are new in the profile.
+# Creates the users and ACLs that are new in the profile.
 step_new-users() {
   touch "$MOUNT/.users-made"
-  # A blank volume doesn't know who was there before, nor whose password has changed since.
-  if list_rights | split_rights | grep -vxFf "$MOUNT/.users-made" > /dev/null; then ask_kafka; fi
-  tell_kafka
+  # A new volume has no record of existing users or of changed passwords, so Kafka is queried first.
+  if list_acls | split_acls | grep -vxFf "$MOUNT/.users-made" > /dev/null; then read_acls; fi
+  apply_acls
 }

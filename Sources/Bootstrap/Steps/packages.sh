@@ -1,8 +1,8 @@
 #!/bin/bash
-# Docker and the tools of these steps, if the image lacks them.
+# Installs Docker and the tools that the steps need, unless the machine image has them.
 step_packages() {
   if type apt-get &> /dev/null; then
-    # Finishes what a power cut left half installed.
+    # Completes an installation that a power loss interrupted.
     dpkg --configure -a || true
     if type dockerd git mkfs.xfs nvme &> /dev/null && [ -z "$(dpkg --audit docker.io)" ]; then return; fi
     timeout 5m apt-get -qq update

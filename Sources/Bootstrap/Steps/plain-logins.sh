@@ -1,5 +1,5 @@
 #!/bin/bash
-# How brokers let the clients' users in, for Java (JAAS): by this list of passwords.
+# Prints the JAAS configuration by which brokers authenticate clients against a list of passwords.
 print_plain_logins() {
   local name
   "$0" passwords >&2

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Docker logs in to the private registries of the images by the instance's role.
+# Configures Docker to log in to Amazon ECR with the instance role.
 step_registries() {
   local config=$HOME/.docker/config.json helpers
   if ! type docker-credential-ecr-login &> /dev/null; then
@@ -10,7 +10,7 @@ step_registries() {
       yum -qy install amazon-ecr-credential-helper
     fi
   fi
-  # One that is there says itself who logs in.
+  # An existing file is the operator's, and is kept.
   [ ! -e $config ] || return 0
   mkdir -p ${config%/*}
   printf -v helpers '"%s": "ecr-login", ' $REGISTRIES

@@ -1,22 +1,22 @@
 #!/bin/bash
-# kafka-node-renewal.timer starts this step each day. Most programs in the containers read certificates only when they
-# start, so a node that has run for most of a year restarts, each on another day than its neighbours.
+# Runs daily from kafka-node-renewal.timer. Most containers read certificates only at start, so a node that has run for most of a
+# year restarts, on a different day than the other nodes.
 step_renewal() {
   local days newest lagging status=0
-  # Without the authority this says why, each day.
+  # If the CA is unavailable, this logs the reason every day.
   "$0" authority || status=1
   if is_due; then step_renew; fi
   days=$(days_left)
   newest=$((($(awk 'END {print $2}' "$KEYS/ends") - $(date +%s)) / 86400))
-  # An alarm rings when 30 are left. In the authority's last weeks new certificates end with the old ones.
+  # The alarm fires at 30 days. In the CA's last weeks, new certificates expire with the old ones, so a restart would not help.
   if ((${days:-365} > 35 + BROKER_ID % 30 || newest <= days)); then return $status; fi
   lagging=$(topics --describe | count_late)
-  [ -z "$lagging" ] || fail "partitions aren't in sync, so this node restarts for its new certificates another day"
+  [ -z "$lagging" ] || fail "the restart for new certificates is postponed by a day because $lagging."
   systemctl --no-block restart kafka-node
   return $status
 }
 
-# Makes new certificates, which the broker takes while it runs (KIP-226).
+# Creates new certificates, which the broker loads without a restart (KIP-226).
 step_renew() {
   local listener settings=''
   step_certificates
@@ -28,19 +28,19 @@ step_renew() {
   if ! tool kafka-configs --bootstrap-server $BOOTSTRAP --alter --entity-type brokers --entity-name "$BROKER_ID" \
     --add-config "${settings#,}"; then
     rm "$KEYS/made-for"
-    fail "the broker doesn't take its new certificate, see above; it is asked again tomorrow"
+    fail "the broker rejected its new certificate. The node retries tomorrow."
   fi
 }
 
-# Whether the certificates are a month old, or the authority has changed, as far as the node can ask it.
+# True if the CA is available, and it has changed or the certificates are a month old.
 is_due() (
-  use_authority && { ! cmp -s ca.pem "$KEYS/ca.pem" || [ -z "$(find "$KEYS/made-for" -mtime -30)" ]; }
+  use_ca && { ! cmp -s ca.pem "$KEYS/ca.pem" || [ -z "$(find "$KEYS/made-for" -mtime -30)" ]; }
 ) 2> /dev/null
 
-# Whether new certificates should have been made, which takes the authority.
-is_late() { [ -z "$(find "$KEYS/made-for" -mtime -31 2> /dev/null)" ]; }
+# True if the monthly renewal is overdue.
+is_overdue() { [ -z "$(find "$KEYS/made-for" -mtime -31 2> /dev/null)" ]; }
 
-# Prints for how many days the certificates are good that the containers started with, if any run.
+# Prints the days until the first certificate expires that a running container has loaded.
 days_left() {
   local service start end
   end=$(for service in $CERTIFICATES; do
@@ -51,21 +51,21 @@ days_left() {
   if [ -n "$end" ]; then echo $(((end - $(date +%s)) / 86400)); fi
 }
 
-# The same as a number for CloudWatch.
-count_days() { days_left | sed "s/.*/ MetricName=CertificateDays,Value=&/"; }
+# Prints the same number as a CloudWatch metric.
+certificate_metric() { days_left | sed "s/.*/ MetricName=CertificateDays,Value=&/"; }
 
-# Goes on with the status.
+# Adds to the output of `kafka-node status`.
 describe_certificates() {
   local days
   days=$(days_left)
   if ((${days:-1} < 1)); then
-    echo "the containers' certificates are no longer good: sudo systemctl restart kafka-node"
+    echo "the containers' certificates have expired. Run: sudo systemctl restart kafka-node"
   elif [ -n "$days" ]; then
-    echo "the containers' certificates are good for $days days"
+    echo "the containers' certificates are valid for $days days"
   fi
-  if is_late; then echo "no new certificates for a month, so see whether the node has the authority: sudo kafka-node authority"; fi
+  if is_overdue; then echo "certificate renewal is overdue. To see why, run: sudo kafka-node authority"; fi
   if ! openssl x509 -noout -checkend 31536000 -in "$KEYS/ca.pem" > /dev/null; then
-    echo "the cluster's authority ends within a year, and with it all connections: ./cluster.sh renew --authority"
+    echo "the CA expires within a year, and all connections fail then. Run: ./cluster.sh renew --authority"
   fi
-  if type describe_former_rights &> /dev/null; then describe_former_rights; fi
+  if is_defined describe_stale_acls; then describe_stale_acls; fi
 }

@@ -1,12 +1,13 @@
 #!/bin/bash
-# Each minute: takes an enlarged volume's room. A broker that a full one stopped gets the reserve.
+# Runs every minute. Grows XFS to fill an enlarged volume, and keeps a reserve file of 5%. If a full volume has stopped the broker,
+# the file is deleted, so that the broker can start and an operator can shorten the retention.
 step_room() {
   local used reserve=$MOUNT/reserve
   xfs_growfs "$MOUNT" &> /dev/null || return 0
   used=$(df --output=pcent "$MOUNT" | tr -dc 0-9)
   if ((used < 85)); then
-    fallocate -l $(($(stat -fc %b*%S/20 "$MOUNT"))) $reserve
-  elif ((used > 98)) && ! list_brokers; then
-    rm -f $reserve
+    fallocate -l $(($(stat -fc %b*%S/20 "$MOUNT"))) "$reserve"
+  elif ((used > 98)) && ! list_brokers && rm "$reserve"; then
+    logger -t kafka-node "deleted $reserve: $MOUNT is full. Enlarge the volume."
   fi
 }

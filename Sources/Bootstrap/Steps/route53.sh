@@ -1,17 +1,21 @@
 #!/bin/bash
-# The node's name points at this instance. A reboot doesn't change the address, and so needs no network.
+# Points the broker's host name at this instance in Route 53.
 step_route53() {
-  local address made=/etc/kafka-node/route53
-  address=$(ask_instance local-ipv4)
-  if grep -qsxF "$address" $made; then return; fi
-  use_aws
-  change_record UPSERT "$address" || fail "hosted zone $HOSTED_ZONE doesn't take a record of $HOST, see above"
-  echo "$address" > $made
+  local address marker=/etc/kafka-node/route53
+  address=$(instance_metadata local-ipv4)
+  if ! grep -qsxF "$address" $marker; then
+    change_dns_record UPSERT "$address" || fail "could not write the DNS record of $HOST in hosted zone $HOSTED_ZONE."
+    echo "$address" > $marker
+  elif ! getent ahostsv4 "$HOST" | grep "^$address " > /dev/null; then
+    # The record was written before, so an outage of DNS or Route 53 must not keep the broker down.
+    (change_dns_record UPSERT "$address") || true
+  fi
 }
 
-change_record() {
+change_dns_record() {
   local zone zones=$HOSTED_ZONE
-  # The zone that was made with the cluster is known by its domain. Zones of other VPCs with that domain refuse this role.
+  use_aws
+  # A zone that was created with the cluster is identified by its domain. The role can't write to other zones of that name.
   if [[ $HOSTED_ZONE = *.* ]]; then
     zones=$(aws route53 list-hosted-zones-by-name --dns-name "$HOSTED_ZONE" --output text \
       --query "HostedZones[?Name=='$HOSTED_ZONE.' && Config.PrivateZone].Id")

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Schema Registry's topic, which that would make too early, with too few copies.
+# Creates `_schemas` first: Schema Registry would create it with too few replicas while brokers are still starting.
 step_schemas() {
   topics --list | grep -x "$SCHEMAS_TOPIC" || topics --create --topic "$SCHEMAS_TOPIC" --partitions 1 \
-    --replication-factor "$SCHEMAS_COPIES" --config cleanup.policy=compact
+    --replication-factor "$SCHEMAS_REPLICAS" --config cleanup.policy=compact
 }

@@ -1,3 +1,3 @@
 #!/bin/bash
-# How brokers let the clients' users in, for Java (JAAS): by passwords that Kafka keeps.
+# Prints the JAAS configuration by which brokers authenticate clients against the passwords stored in Kafka.
 print_scram_logins() { echo 'KafkaServer { org.apache.kafka.common.security.scram.ScramLoginModule required; };'; }

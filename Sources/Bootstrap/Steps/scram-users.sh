@@ -1,8 +1,8 @@
 #!/bin/bash
 describe_users() { tool kafka-configs --bootstrap-server $BOOTSTRAP --describe --entity-type users; }
 
-# Gives Kafka a user's password: in standard input, since any user of the instance can read a command's arguments.
-make_user() {
+# Stores a user's password in Kafka. It is passed on standard input, because any user of the instance can read arguments.
+create_user() {
   password_of "$1" | sed 's/^/SCRAM-SHA-512=password=/' |
     tool kafka-configs --bootstrap-server $BOOTSTRAP --alter --entity-type users --entity-name "$1" --add-config-file /dev/stdin
 }

@@ -1,12 +1,13 @@
 #!/bin/bash
-# Passwords are made once. They stay on the volume, for root alone; compose reads them from .env.
+# Generates passwords once and keeps them on the volume, readable only by root. Compose reads them from .env.
 step_secrets() {
-  local name file=$MOUNT/.kafka-node
+  local name file=$MOUNT/.kafka-node copy=${COMPOSE_FILE%/*}/.env
   umask 077
   touch "$file"
   for name in $SECRETS; do
     grep -q "^$name=." "$file" || echo "$name=$(tr -d - < /proc/sys/kernel/random/uuid)" >> "$file"
   done
   sync "$file"
-  cp "$file" "${COMPOSE_FILE%/*}/.env"
+  # A reboot writes nothing here, so it also works when the root disk is full.
+  cmp -s "$file" "$copy" || cp "$file" "$copy"
 }

@@ -1,6 +1,6 @@
 #!/bin/bash
-# The services round the broker.
+# Starts the companion services.
 step_services() {
-  # One by one, since an image that can't be had would keep all others away.
+  # One at a time, so that an image that can't be pulled does not block the others.
   compose config --services | xargs -n 1 "$0" compose up -d --pull missing --quiet-pull
 }

@@ -1,14 +1,14 @@
 #!/bin/bash
-# Tells the CloudFormation stack that its broker is up. The stack waits for that when it makes the instance's group.
+# Signals the CloudFormation stack that this broker is up. The stack waits for that when it creates the Auto Scaling group.
 step_signal() {
-  local stack answer told=/etc/kafka-node/signal
-  if [ -e $told ]; then return; fi
+  local stack response marker=/etc/kafka-node/signal
+  if [ -e $marker ]; then return; fi
   use_aws
   stack=$(instance_tag kafka-stack)
-  # A stack that waits no more refuses the signal.
+  # A stack that is no longer waiting returns a ValidationError (aws-cloudformation/aws-cloudformation-templates#34).
   [ -z "$stack" ] ||
-    answer=$(aws cloudformation signal-resource --status SUCCESS --unique-id "$(ask_instance instance-id)" \
+    response=$(aws cloudformation signal-resource --status SUCCESS --unique-id "$(instance_metadata instance-id)" \
       --stack-name "${stack% *}" --logical-resource-id "${stack#* }" 2>&1) ||
-    [[ $answer = *ValidationError* ]] || fail "$answer"
-  touch $told
+    [[ $response = *ValidationError* && $response != *'does not exist'* ]] || fail "$response"
+  touch $marker
 }

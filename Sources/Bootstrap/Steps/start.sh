@@ -1,17 +1,6 @@
 #!/bin/bash
-# The broker starts before other images are pulled.
+# Starts the broker. Companion services follow in a later step.
 step_start() {
-  local plugins=/usr/local/lib/docker/cli-plugins container
-  sysctl -qw vm.max_map_count=1048576 || true
-  systemctl enable --now docker
-  # Compose's image is only copied from: its container never runs.
-  if ! docker compose version; then
-    mkdir -p $plugins
-    container=$(docker create "$COMPOSE_IMAGE" none)
-    docker cp "$container:/docker-compose" $plugins
-    docker rm "$container"
-  fi
+  start_docker
   compose up -d --pull missing --quiet-pull $BROKER_SERVICES
 }
-
-compose() { docker_runs && docker compose -f "$COMPOSE_FILE" "$@"; }

@@ -1,40 +1,55 @@
 #!/bin/bash
-# Succeeds if clients are served.
+# Succeeds if no problem is found.
 show_status() {
-  local brokers up=true faults text
+  local brokers up=true problems text steps
+  if [ -t 2 ]; then echo "Querying Kafka..." >&2; fi
   brokers=$(list_brokers) || up=false
-  faults=$(find_faults 2>&1) || true
-  text=$(describe 2>&1) || true
+  problems=$(find_problems 2>&1) || true
+  text=$(describe_node 2>&1) || true
   if [ "$1" = --json ]; then
-    text=$(sed 's/[[:cntrl:]]//g; s/[\\"]/\\&/g; s/.*/"&"/' <<< "$text" | paste -sd ,)
-    text="{\"up\": $up, \"sees\": [${brokers// /, }], \"text\": [$text]}"
+    text=$(to_json 's/.*/"&"/' <<< "$text")
+    steps=$(list_steps | to_json 's/([^:]*):([a-z]*)(: )?(.*)/"\1": {"state": "\2", "error": "\4"}/')
+    text="{\"up\": $up, \"sees\": [${brokers// /, }], \"steps\": {$steps}, \"text\": [$text]}"
   fi
   echo "$text"
-  [ -z "$faults" ]
+  [ -z "$problems" ]
 }
 
-describe() {
+# to_json EXPRESSION: escapes each line, applies the sed expression to it, and joins the lines with commas.
+to_json() { sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g' | sed -E "$1" | paste -sd ,; }
+
+describe_node() {
   echo "broker $BROKER_ID of $CLUSTER sees brokers: ${brokers:-none}"
-  echo "${faults:-all is well}"
-  describe_certificates
+  echo "${problems:-healthy}"
+  if is_defined describe_certificates; then describe_certificates; fi
   df -h / "$MOUNT"
+  list_steps
   (docker_runs; docker ps -a; docker logs -n 99 broker |& grep -v $'^\tat ' | tail -n 9)
-  journalctl -b -u kafka-node -n 20
+  journalctl -b -t kafka-node -n 20
 }
 
-find_faults() {
-  local address down
-  # A step that is tried again has the last word.
-  journalctl -b -u kafka-node -n 1 -o cat | grep '^kafka-node: .* ' | grep -v 'can wait'
+find_problems() {
+  local address name
+  list_steps | sed -n 's/^\([^:]*\):failed/step \1 failed/p'
   docker_runs
-  # The name may still lead to the instance before this one.
+  # The host name may still resolve to the previous instance. A public address can't be compared.
   read -r address _ < <(getent ahostsv4 "$NAME") || true
   [[ ! ${address:-10.} =~ ^(10|172|192)[.] || $(ip -o address) = *" $address/"* ]] ||
-    echo "$NAME leads to ${address:-nothing}, not here"
-  ! df / "$MOUNT" | grep -qE ' (9.|100)% ' || echo "/ or $MOUNT is full: enlarge the volume"
-  down=$(sed -n 's/.*container_name: //p' "$COMPOSE_FILE" |
-    grep -vxFf <(docker ps -a --format '{{.Names}} {{.Status}}' | sed -nE 's/ (Up|Exited \(0\)).*//p') | xargs)
-  [ -z "$down" ] || echo "down: $down"
-  $up || { echo "the cluster doesn't know this broker" && return; }
-  { topics --describe | count_late || echo "it doesn't list its partitions"; } | sed 's/$/: replace none that is up/'
+    echo "$NAME resolves to ${address:-nothing}, not this instance."
+  ! df / "$MOUNT" | grep -qE ' (9.|100)% ' || echo "/ or $MOUNT is full. Enlarge the volume."
+  sed -n 's/.*container_name: //p' "$COMPOSE_FILE" | while read -r name; do check_container "$name"; done
+  $up || { echo "this broker is not registered with the cluster." && return; }
+  { topics --describe | count_late || echo "partitions are unknown"; } | sed 's/$/. Do not restart or replace a running broker./'
+}
+
+# A container is fine if it is running, unless Docker restarted it less than a minute ago. A job without a restart policy is fine
+# once it has succeeded.
+check_container() {
+  local status
+  status=$(docker ps -a -f "name=^$1$" --format '{{.Status}}')
+  case "$status $(docker inspect -f '{{.RestartCount}} {{.HostConfig.RestartPolicy.Name}}' "$1" 2> /dev/null)" in
+    *Paused* | Up*second*' '[1-9]*) ;;
+    Up* | 'Exited (0)'*no | 'Exited (0)'*on-failure) return ;;
+  esac
+  echo "container $1 is not up: ${status:-missing}"
 }

@@ -1,28 +1,28 @@
 #!/bin/bash
-# Where the node has keys and passwords that it can make again, for root alone.
+# Holds the keys and passwords that the node can recreate. Only root can read it.
 export KEYS=/etc/kafka-node/keys
-# Keys are worked with in memory, in a folder for root alone that ends with the step.
+# Keys are processed in memory, in a directory that only root can read and that is deleted when the step exits.
 work=/run/kafka-node.$$
 
-# Goes there, and takes the cluster's authority along: a private key and its certificate, which sign, and others
-# that are trusted while one authority takes over from another. All certificates are in ca.pem.
-use_authority() {
+# Changes to that directory and loads the CA: a private key with its certificate, and during a rotation further trusted
+# certificates. ca.pem gets all certificates.
+use_ca() {
   if [ "$PWD" = "$work" ]; then return; fi
   mkdir -m 700 "$work"
   trap 'rm -r "$work"' EXIT
   cd "$work"
-  print_authority | tr -d '\r' > authority.pem
+  print_ca | tr -d '\r' > authority.pem
   sed -n '/^-----BEGIN CERT/,/^-----END /p' authority.pem > ca.pem
-  # Passwords follow from the key, too.
-  openssl pkey -noout -passin pass: -in authority.pem || fail "the cluster's authority has no private key in PEM, see above"
+  # Passwords can be derived from the key too, so it is always checked.
+  openssl pkey -noout -passin pass: -in authority.pem || fail "the CA has no private key in PEM format."
 }
 
-# Says whether this node can have the authority.
-step_authority() { use_authority; }
+# Checks that this node can load the CA.
+step_authority() { use_ca; }
 
 new_key() { openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -pkeyopt ec_param_enc:named_curve; }
 
-# sign USER DAYS EXTENSION...: prints a new key, and its certificate for a user of Kafka.
+# sign USER DAYS EXTENSION...: prints a new key and its certificate for a Kafka user.
 sign() {
   new_key > key
   openssl req -new -sha256 -subj "/CN=$1" -key key > request
@@ -31,45 +31,44 @@ sign() {
   if ! openssl x509 -req -sha256 -days "$2" -set_serial "0x$(tr -d - < /proc/sys/kernel/random/uuid)" \
     -CA authority.pem -CAkey authority.pem -extfile extensions -in request > certificate ||
     ! openssl verify -partial_chain -CAfile ca.pem certificate > /dev/null; then
-    fail "the cluster's authority can't sign, see above. The clock says $(date -u)"
+    fail "the CA could not sign a certificate. Check its expiry date and this node's clock: $(date -u)"
   fi
   cat key certificate
 }
 
-# Prints when the certificate ends that was signed last, or before it the authority.
-print_end() {
+# Prints when the last signed certificate expires, or the CA if that is earlier.
+print_expiry() {
   local file
   for file in certificate authority.pem; do date -d "$(openssl x509 -noout -enddate -in $file | cut -d = -f 2)" +%s; done |
     sort -n | head -n 1
 }
 
-# make_stores SERVICE: makes the files that its Java reads: its key, the certificates that it trusts, and the
-# settings of a client.
+# make_stores SERVICE: creates its key store, trust store and client settings.
 make_stores() {
-  local folder=services/$1 user=$1 use=serverAuth,clientAuth own="$1 $NAMES" known
+  local directory=services/$1 user=$1 use=serverAuth,clientAuth own="$1 $NAMES" known
   case $1 in
-    # To Kafka all brokers and controllers are one user, who may do everything.
+    # All brokers and controllers are the same Kafka superuser.
     broker | controller) user=kafka ;;
     zookeeper) ;;
-    # With the host's name a certificate passes for the broker's, so these have none.
+    # A certificate with the host name could impersonate the broker, so these do not get it.
     grafana | kafka-ui | node-exporter | prometheus) own="$1 localhost" ;;
-    # To Kafka the others are clients alone.
+    # The others are only Kafka clients.
     *) use=clientAuth own=$1 ;;
   esac
-  # In the environment, since any user of the instance can read a command's arguments.
+  # Passed in the environment, because any user of the instance can read arguments.
   KEY_STORE_PASSWORD=$(sed -n 's/^KEY_STORE_PASSWORD=//p' "$MOUNT/.kafka-node")
   export KEY_STORE_PASSWORD
-  mkdir -p "$folder"
-  cp ca.pem "$folder"
-  make_key_store "$user" $use $own > "$folder/node.p12"
-  # Its clients ask for the host's name. In Kafka a user called localhost has no rights.
+  mkdir -p "$directory"
+  cp ca.pem "$directory"
+  make_key_store "$user" $use $own > "$directory/node.p12"
+  # Schema Registry's clients check the host name. The Kafka user `localhost` has no ACLs.
   if [ "$1" = schema-registry ]; then
     known=$(cut -d ' ' -f 1,2 <<< "$NAMES")
-    make_key_store localhost serverAuth,clientAuth "$1" $known > "$folder/https.p12"
+    make_key_store localhost serverAuth,clientAuth "$1" $known > "$directory/https.p12"
   fi
-  print_trust_store > "$folder/ca.jks"
-  # A Java that has just started may need longer for its first handshake than the five seconds that some tools wait.
-  cat > "$folder/client.properties" << PROPERTIES
+  print_trust_store > "$directory/ca.jks"
+  # A JVM that has just started can need more than the five seconds that some tools wait for a handshake.
+  cat > "$directory/client.properties" << PROPERTIES
 security.protocol=SSL
 request.timeout.ms=60000
 ssl.keystore.type=PKCS12
@@ -78,13 +77,14 @@ ssl.keystore.password=$KEY_STORE_PASSWORD
 ssl.truststore.location=/etc/kafka/secrets/ca.jks
 ssl.truststore.password=$KEY_STORE_PASSWORD
 PROPERTIES
-  # Kafka Manager makes a consumer by these settings alone.
+  # Kafka Manager creates its consumer from this file alone.
   if [ "$1" = kafka-manager ]; then
-    printf '%s.deserializer=org.apache.kafka.common.serialization.ByteArrayDeserializer\n' key value >> "$folder/client.properties"
+    printf '%s.deserializer=org.apache.kafka.common.serialization.ByteArrayDeserializer\n' key value \
+      >> "$directory/client.properties"
   fi
 }
 
-# make_key_store USER USE NAME...: prints a new key with its certificate, as Java reads them.
+# make_key_store USER USE NAME...: prints a new key and its certificate as PKCS12.
 make_key_store() {
   local name addresses=''
   for name in "${@:3}"; do
@@ -94,8 +94,7 @@ make_key_store() {
   cat node.pem ca.pem | openssl pkcs12 -export -name node -passout env:KEY_STORE_PASSWORD $KEY_STORE_OPTIONS
 }
 
-# Prints the certificates of ca.pem as Java's own kind of store, JKS: it finds none in a PKCS12 file that openssl
-# made.
+# Prints the certificates of ca.pem as a JKS store. Java finds no trusted certificates in a PKCS12 file from openssl.
 print_trust_store() {
   python3 << 'PYTHON'
 import hashlib, os, re, ssl, struct, sys
@@ -104,7 +103,7 @@ certificates = re.findall("-----BEGIN.*?END CERTIFICATE-----", open("ca.pem").re
 store = struct.pack(">III", 0xFEEDFEED, 2, len(certificates))
 for number, text in enumerate(certificates):
     certificate = ssl.PEM_cert_to_DER_cert(text)
-    # Its mark, a name of 3 letters, no time, a type of 5 letters, and its length.
+    # Entry type, an alias of 3 characters, no date, a certificate type of 5 characters, and the length.
     store += struct.pack(">IH3sQH5sI", 2, 3, b"%03d" % number, 0, 5, b"X.509", len(certificate)) + certificate
 password = os.environ["KEY_STORE_PASSWORD"].encode("utf-16-be")
 sys.stdout.buffer.write(store + hashlib.sha1(password + b"Mighty Aphrodite" + store).digest())

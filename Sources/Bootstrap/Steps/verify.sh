@@ -1,10 +1,8 @@
 #!/bin/bash
-# The broker is up when its cluster knows it.
+# Waits until the broker is registered with the cluster.
 step_verify() {
-  # The compose file may have been mended.
-  step_start
   until list_brokers; do
-    ((SECONDS < 90)) || fail "the cluster doesn't know this broker yet: are most nodes up?"
+    ((SECONDS < 90)) || fail "this broker is not registered with the cluster. Are most nodes up?"
     sleep 5
   done
 }

@@ -1,15 +1,14 @@
 #!/bin/bash
 describe_users() { configure_users --describe; }
 
-# Gives Kafka a user's password by way of ZooKeeper. Brokers up to release 6.0 take none, and their tool takes it as
-# an argument, which any user of the instance can read. So this writes what that tool would: a salted hash, and a
-# note for the brokers.
-make_user() {
+# Stores a user's password through ZooKeeper. Brokers up to release 6.0 have no API for it, and kafka-configs would need it as an
+# argument, which any user of the instance can read. So this writes what that tool would: a salted hash and a change notification.
+create_user() {
   local path=/config/users/$1 acl=${ZOOKEEPER_ACL-sasl:kafka:cdrwa} hash
   hash=$(password_of "$1" | print_hash) &&
     printf '%s\n' "create $path $hash $acl" "set $path $hash" \
       "create -s /config/changes/config_change_ {\"version\":2,\"entity_path\":\"users/$1\"} $acl" "get $path" quit |
-    ask_zookeeper | grep -xF "$hash" > /dev/null
+    zookeeper_shell | grep -xF "$hash" > /dev/null
 }
 
 remove_user() { configure_users --alter --entity-name "$1" --delete-config SCRAM-SHA-512; }
@@ -19,7 +18,7 @@ configure_users() {
     kafka-configs --zookeeper "$ZOOKEEPER" --entity-type users "$@"
 }
 
-# Prints what Kafka keeps of the password in standard input (SCRAM, RFC 5802, section 3).
+# Prints the SCRAM credential for the password on standard input (RFC 5802, section 3).
 print_hash() {
   python3 -c '
 import base64, hashlib, hmac, json, os

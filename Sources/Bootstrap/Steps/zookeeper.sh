@@ -1,14 +1,14 @@
 #!/bin/bash
-# Leaves it to Kafka alone to make and delete what is at ZooKeeper's top, such as the controller's entry. Kafka
-# Manager has no login, so it finds its own place made.
+# Allows only Kafka to create and delete top-level znodes, such as /controller. Kafka Manager does not log in, so its znode is
+# created first.
 step_zookeeper() {
-  # While some clients have no login yet, all stays open.
+  # While some clients do not log in yet, everything stays open.
   if [ -n "${ZOOKEEPER_ACL-}" ]; then return; fi
   printf '%s\n' 'create /kafka-manager {}' 'setAcl / sasl:kafka:cdrwa,world:anyone:r' 'getAcl /' quit |
-    ask_zookeeper | grep "'sasl,'kafka" > /dev/null || fail "strangers can still write to ZooKeeper, see above"
+    zookeeper_shell | grep "'sasl,'kafka" > /dev/null || fail "could not restrict write access to ZooKeeper."
 }
 
-# Runs the commands in standard input, with the broker's login.
-ask_zookeeper() {
+# Runs the commands on standard input, logged in as the broker.
+zookeeper_shell() {
   tool env KAFKA_OPTS=-Djava.security.auth.login.config=/etc/kafka/secrets/jaas.conf timeout 5m zookeeper-shell "$ZOOKEEPER"
 }

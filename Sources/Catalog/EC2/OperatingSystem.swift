@@ -15,16 +15,6 @@ package enum OperatingSystem: String, Sendable, CaseIterable {
     }
   }
 
-  /// Whether it may have needrestart, which restarts services after a library update.
-  ///
-  /// Ubuntu's AMIs include it.
-  package var mayHaveNeedrestart: Bool {
-    switch self {
-    case .ubuntu24_04, .ubuntu22_04, .debian13, .debian12: true
-    case .amazonLinux2023, .amazonLinux2: false
-    }
-  }
-
   /// The default SSH user (Amazon EC2 user guide, "Manage system users").
   package var user: String {
     switch self {

@@ -1,15 +1,27 @@
 #!/bin/bash
-# Keeps the files of monitoring for which the user-data has no room, where the nodes fetch them.
+## upload-bundle
+##   Uploads bundle.sh, which holds what does not fit into the user-data, to Parameter Store. `launch` and `roll` do this too. If you
+##   paste the user-data yourself, run it after each render and before you launch instances.
+run_upload-bundle() {
+  [ -e bundle.sh ] || fail "This cluster has no bundle: everything fits into its user-data."
+  upload_bundle
+  echo "Uploaded bundle.sh to $BUNDLE_PATH."
+}
+
+# A standard parameter holds 4 KB, so the file is split. Earlier bundles stay, for earlier launch template versions.
 upload_bundle() {
-  local file
-  for file in $(grep -hoE "$BUNDLE_PATH/[a-z.]+=" broker*/user-data.yaml | sed 's:.*/::; s/=$//' | sort -u); do
-    gzip -9nc "$file" | base64 | aws ssm put-parameter --overwrite --name "$BUNDLE_PATH/$file" --type String --tier Intelligent-Tiering \
-      --value file:///dev/stdin > /dev/null
+  local name part number=0
+  if [ ! -e bundle.sh ]; then return; fi
+  name=$BUNDLE_PATH/$(openssl dgst -sha256 < bundle.sh | sed 's/.* //')
+  grep -qF "BUNDLE='$name'" broker*/user-data.yaml || fail "bundle.sh does not match the user-data. Render the cluster again."
+  for part in $(gzip -9nc bundle.sh | base64 | tr -d '\n' | fold -w 4000); do
+    number=$((number + 1))
+    aws ssm put-parameter --overwrite --name "$name-$number" --type String --value "$part" > /dev/null
   done
 }
 
 delete_bundle() {
-  local names
+  local name names
   names=$(aws ssm get-parameters-by-path --path "$BUNDLE_PATH" --query 'Parameters[].[Name]')
-  if [ "$names" ]; then aws ssm delete-parameters --names $names > /dev/null; fi
+  for name in $names; do aws ssm delete-parameter --name "$name"; done
 }

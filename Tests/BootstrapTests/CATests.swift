@@ -2,20 +2,20 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The authority that signs the certificates of a secured cluster.
+/// The CA that signs the certificates of a secured cluster.
 @Suite(.waiting, .enabled(if: Machine.obstacle == nil, "needs root and overlayfs: \(Machine.obstacle ?? "")"))
-struct AuthorityTests {
-  /// A node whose authority is a parameter of AWS, which it may read unless AWS refuses.
+struct CATests {
+  /// A node whose CA is in Parameter Store; `refusal` is an error that AWS returns instead.
   private func node(refusal: String = "") throws -> SecuredNode {
     let node = try SecuredNode("{authority_parameter: /kafka/test, users: {orders: []}}")
     try node.machine.connect()
     try node.machine.write("eu-west-1", to: "/metadata/placement/region")
-    try node.machine.write(SecuredNode.authority, to: "/ec2/parameter")
+    try node.machine.write(SecuredNode.ca, to: "/ec2/parameter")
     try node.machine.write(refusal, to: "/ec2/refusal")
     return node
   }
 
-  @Test func `In its last year the node's own authority gets a new certificate for the same secrets`() throws {
+  @Test func `in its last year a node's own CA gets a new certificate and keeps its secrets`() throws {
     let run = try SecuredNode().run(
       """
       kafka-node keys 2> /dev/null; cd /data; secrets() { sed '/BEGIN CERT/,/END CERT/d' "$1"; }
@@ -30,29 +30,29 @@ struct AuthorityTests {
   }
 
   @Test(
-    "What can't sign is refused, and takes no certificates away",
+    "a CA that can't sign is rejected, and existing certificates are kept",
     arguments: [
-      ("rm /authority.pem", "the cluster's authority isn't in /authority.pem: copy it there, for root alone"),
-      ("sed -i /PRIVATE/,/PRIVATE/d /authority.pem", "the cluster's authority has no private key in PEM, see above"),
-      ("sed -i /CERT/,/CERT/d /authority.pem", "the cluster's authority can't sign, see above"),
+      ("rm /authority.pem", "the CA file /authority.pem is missing. Copy it there, readable only by root."),
+      ("sed -i /PRIVATE/,/PRIVATE/d /authority.pem", "the CA has no private key in PEM format."),
+      ("sed -i /CERT/,/CERT/d /authority.pem", "the CA could not sign a certificate."),
       (
         """
         openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 > /other
         sed /PRIVATE/,/PRIVATE/d /authority.pem >> /other; mv /other /authority.pem
-        """, "the cluster's authority can't sign, see above"
+        """, "the CA could not sign a certificate."
       ),
       (
         """
         openssl req -x509 -new -key /authority.pem -subj /CN=x -addext basicConstraints=CA:FALSE \
           -config <(printf '[req]\\ndistinguished_name=req\\n') > /leaf
         sed -i /CERT/,/CERT/d /authority.pem; cat /leaf >> /authority.pem
-        """, "the cluster's authority can't sign, see above"
+        """, "the CA could not sign a certificate."
       ),
     ]
   )
   func useless(change: String, reason: String) throws {
     let node = try SecuredNode("{authority_file: /authority.pem}")
-    try node.machine.write(SecuredNode.authority, to: "/authority.pem")
+    try node.machine.write(SecuredNode.ca, to: "/authority.pem")
     let run = try node.run(
       """
       kafka-node keys &> /dev/null; cp -r /data/.certificates /before
@@ -61,24 +61,27 @@ struct AuthorityTests {
       """
     )
     #expect(run.output.hasPrefix("kafka-node: \(reason)"), "\(run.output)")
-    #expect(run.output.hasSuffix("\nmount\n") && run.output.split(separator: "\n").count == 2, "\(run.output)")
+    #expect(
+      run.output.hasSuffix("\nkafka-node\nmount\n") && run.output.split(separator: "\n").count == 3,
+      "\(run.output)"
+    )
   }
 
-  @Test func `A parameter that can't be read is named, with AWS's reason above`() throws {
+  @Test func `an unreadable CA parameter is reported with the AWS error`() throws {
     let run = try node(refusal: "AccessDeniedException").run("kafka-node keys; ls -A /data")
     let reason =
-      /AccessDeniedException.*\nkafka-node: can't read the parameter \/kafka\/test, see above: .*\n\.kafka-node\nkafka-data\n$/
+      /AccessDeniedException.*\nkafka-node: could not read the CA parameter \/kafka\/test\. .*\n\.kafka-node\nkafka-data\n$/
     #expect(run.output.contains(reason), "\(run.output)")
   }
 
-  @Test func `Another authority in the parameter is taken only if the node's own has signed it, or root asks`() throws {
+  @Test func `a new CA is accepted only if the current one signed it, or on an operator's command`() throws {
     let node = try node()
     let change = "\(steps)/../../Delivery/Commands/authority.sh"
     try node.machine.write(String(contentsOfFile: change, encoding: .utf8), to: "/change.sh")
     let run = try node.run(
       """
       CLUSTER=test; . /change.sh; kafka-node keys &> /dev/null; cp /ec2/parameter /first
-      try() { cp "$1" /ec2/parameter; kafka-node authority 2>&1 | grep -o 'another authority'; kafka-node keys &> /dev/null
+      try() { cp "$1" /ec2/parameter; kafka-node authority 2>&1 | grep -o 'new CA'; kafka-node keys &> /dev/null
         openssl x509 -noout -checkend 0 -in /data/.certificates/ca.pem > /dev/null; grep -c BEGIN /data/.certificates/ca.pem; }
       new_authority > /planted; try /planted
       # A key that isn't the certificate's would give new users passwords that somebody knows.
@@ -88,10 +91,10 @@ struct AuthorityTests {
       cp /planted /ec2/parameter; kafka-node certificates &> /dev/null; diff <(openssl x509 -in /planted) <(openssl x509 -in /data/.certificates/ca.pem)
       """
     )
-    #expect(run.output == "another authority\n1\nanother authority\n1\nanother authority\n1\n2\n2\n1\n")
+    #expect(run.output == "new CA\n1\nnew CA\n1\nnew CA\n1\n2\n2\n1\n")
   }
 
-  @Test func `An authority that all nodes share is on no disk, and a reboot does without it`() throws {
+  @Test func `a shared CA key is never stored on disk, and a reboot does not need it`() throws {
     let node = try node()
     let first = try node.run(
       """
@@ -104,7 +107,7 @@ struct AuthorityTests {
     #expect(try node.run("kafka-node keys; kafka-node passwords; kafka-node user-certificates").output.isEmpty)
   }
 
-  @Test func `Passwords that the first release gave stay, and only those are on the volume that can't be made again`()
+  @Test func `passwords from the first release stay valid, and the volume holds only those that can't be derived`()
     throws
   {
     let node = try node()
@@ -113,7 +116,7 @@ struct AuthorityTests {
       passwords() { kafka-node passwords; cat \(SecuredNode.passwords); echo; cat /data/.users; echo; rm \(SecuredNode.passwords); }
       echo 'orders \(SecuredNode.password)' > /data/.users; passwords
       echo 'orders another' > /data/.users; passwords
-      # Another authority signs, and the passwords follow from the secret that the one before left.
+      # A new CA signs, and passwords are derived from the previous CA's secret.
       rm /data/.users; key=$(sed '/CERT/,$d' /ec2/parameter)
       { openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256; echo "PASSWORD_SECRET=$(base64 -w 0 <<< "$key")"; } > /ec2/parameter
       passwords
@@ -137,16 +140,16 @@ struct AuthorityTests {
   }
 
   @Test(.enabled(if: LocalAWS.shared != nil, "the AWS CLI or moto is missing"))
-  func `The parameter is asked for in words that Systems Manager knows`() throws {
+  func `the CA parameter is read with a valid Systems Manager call`() throws {
     let scratch = try Scratch()
-    try scratch.write(SecuredNode.authority, to: "authority.pem")
+    try scratch.write(SecuredNode.ca, to: "authority.pem")
     let outcome = try LocalAWS.shared?.shell(
       """
       aws ssm put-parameter --type SecureString --name /kafka/test --value file://authority.pem > /dev/null
       use_aws() { :; }
-      . \(steps)/authority.sh
+      . \(steps)/ca-parameter.sh
       AUTHORITY_PARAMETER=/kafka/test
-      print_authority | diff -B authority.pem - && echo same
+      print_ca | diff -B authority.pem - && echo same
       """,
       in: scratch
     )

@@ -1,18 +1,18 @@
 #!/bin/bash
-asked=${1-}
+subcommand=${1-}
 
-# Prints the authority that all nodes share. Whoever has it can be anybody in the cluster, so it is on no node's
-# disk.
-print_authority() {
+# Prints the CA that all nodes share. Its key can sign any identity in the cluster, so it is never stored on a node's disk.
+print_ca() {
   use_aws >&2
   aws ssm get-parameter --with-decryption --name "$AUTHORITY_PARAMETER" --query Parameter.Value --output text > parameter ||
-    fail "can't read the parameter $AUTHORITY_PARAMETER, see above: is it in this region, and may this instance's role read it?"
-  [ "$asked" = certificates ] || is_signed ||
-    fail "$AUTHORITY_PARAMETER has another authority, which the node's own hasn't signed. Is it yours? sudo kafka-node certificates"
+    fail "could not read the CA parameter $AUTHORITY_PARAMETER. Check that it exists and that the instance role may read it."
+  [ "$subcommand" = certificates ] || is_signed ||
+    fail "$AUTHORITY_PARAMETER holds a new CA that the current CA did not sign. To accept it, run: sudo kafka-node certificates"
   cat parameter
 }
 
-# A node with an authority takes only one that this has signed. So whoever may write the parameter doesn't have the cluster.
+# A node that already has a CA accepts a new one only if the old one signed it. So permission to write the parameter is not enough
+# to take over the cluster.
 is_signed() {
   local own=$KEYS/ca.pem
   if [ ! -e "$own" ]; then return; fi

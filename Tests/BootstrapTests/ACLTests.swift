@@ -1,10 +1,10 @@
 import TestSupport
 import Testing
 
-/// How a node finds and takes away what Kafka has and the profile hasn't.
+/// How a node finds and removes users and ACLs that are not in the profile.
 @Suite(.waiting, .enabled(if: Machine.obstacle == nil, "needs root and overlayfs: \(Machine.obstacle ?? "")"))
-struct RightsTests {
-  /// A node whose Kafka has users and rights of an earlier profile, listed as Kafka 2.3 to 4.3 do.
+struct ACLTests {
+  /// A node whose Kafka has users and ACLs of an earlier profile, listed as Kafka 2.3 to 4.3 do.
   private func node() throws -> SecuredNode {
     let node = try SecuredNode("{users: {shop: [{topic: orders}, {group: shop-, prefix: true}]}}")
     try node.machine.write(
@@ -48,7 +48,9 @@ struct RightsTests {
     return node
   }
 
-  @Test func `Whatever a blank volume doesn't know Kafka says, and what the profile hasn't is taken away`() throws {
+  @Test func `a new volume learns existing users and ACLs from Kafka, and those not in the profile can be removed`()
+    throws
+  {
     let run = try node().run(
       """
       kafka-node keys &> /dev/null; kafka-node passwords; kafka-node new-users > /log; grep -c 'no longer in the profile' /log
@@ -70,7 +72,7 @@ struct RightsTests {
     )
   }
 
-  @Test func `A user who was removed and comes again has another password`() throws {
+  @Test func `a user who is removed and added again gets a new password`() throws {
     let run = try node().run(
       """
       echo 'user late' >> /etc/kafka-node/acls; kafka-node keys &> /dev/null; kafka-node passwords
@@ -83,13 +85,13 @@ struct RightsTests {
     #expect(run.output == "1\n0\n")
   }
 
-  @Test func `While Kafka doesn't answer, nothing is taken for removed`() throws {
+  @Test func `nothing is removed while Kafka does not respond`() throws {
     let run = try node().run(
       "kafka-node keys &> /dev/null; touch /no-kafka; kafka-node users --remove; echo status $?; ls /told"
     )
     #expect(
       run.output == """
-        kafka-node: Kafka doesn't say who may do what, see above
+        kafka-node: could not list Kafka's ACLs.
         status 1
         ls: cannot access '/told': No such file or directory
 

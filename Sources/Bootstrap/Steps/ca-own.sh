@@ -1,7 +1,7 @@
 #!/bin/bash
-# Prints the authority of a node that is a cluster by itself. Its secrets are made once and stay on the node's
-# volume. In its last year it gets a new certificate for the same key, so what it has signed stays good.
-print_authority() {
+# Prints the CA of a single-node cluster. Its secrets are generated once and kept on the data volume. In its last year it gets a
+# new certificate for the same key, so everything that it signed stays valid.
+print_ca() {
   local file=$MOUNT/.authority
   umask 077
   if [ -e "$file" ]; then
@@ -11,13 +11,13 @@ print_authority() {
     echo "ZOOKEEPER_PASSWORD=$(openssl rand -hex 16)" >> secrets
     echo "PASSWORD_SECRET=$(openssl rand -base64 24)" >> secrets
   fi
-  # While another authority takes over, `cluster.sh renew` is at work on the file.
+  # During a CA rotation, `cluster.sh renew` manages the file.
   if ! openssl x509 -noout -checkend 31536000 -in "$file" &> /dev/null && ! grep -qs ^RENEWAL= "$file"; then
     printf '%s\n' '[req]' distinguished_name=req x509_extensions=authority \
       '[authority]' basicConstraints=critical,CA:TRUE keyUsage=critical,keyCertSign,cRLSign subjectKeyIdentifier=hash > settings
     openssl req -x509 -new -sha256 -days 3650 -subj "/CN=$CLUSTER" -key secrets -config settings > certificate
     cat secrets certificate > "$file.new"
-    # A power cut leaves the old file or the new one.
+    # A power loss leaves either the old file or the new one.
     sync "$file.new"
     mv "$file.new" "$file"
   fi

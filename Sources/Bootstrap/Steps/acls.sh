@@ -1,64 +1,68 @@
 #!/bin/bash
-# Tells Kafka of all that it lacks, and makes first what new users come in by. The file .users-made has what Kafka has, as far
-# as this node knows, one right a line.
+# Creates all users and ACLs that Kafka lacks, after their passwords or certificates. The file .users-made lists what Kafka has,
+# as far as this node knows, one user or ACL per line.
 step_users() {
   local step
+  case ${1-} in
+    --remove) step_remove-users; return ;;
+    --password) step_new-password "${2-}"; return ;;
+  esac
   for step in $STEPS; do
     if [[ $step = passwords || $step = user-certificates ]]; then "$0" $step; fi
   done
   touch "$MOUNT/.users-made"
-  list_former_rights > "$MOUNT/.users-made.new"
+  list_stale_acls > "$MOUNT/.users-made.new"
   mv "$MOUNT/.users-made.new" "$MOUNT/.users-made"
-  ask_kafka
-  tell_kafka
+  read_acls
+  apply_acls
 }
 
-# Takes from Kafka what isn't in the profile.
+# Removes the users and ACLs that are not in the profile.
 step_remove-users() {
   local line kept='' made=$MOUNT/.users-made
-  ask_kafka
+  read_acls
   while read -r line; do
-    if remove_right "$line" < /dev/null; then
+    if remove_acl "$line" < /dev/null; then
       grep -vxF -e "$line" "$made" > "$made.new" || true
       mv "$made.new" "$made"
       echo "removed: $line"
     else
       kept+="; $line"
     fi
-  done < <(list_former_rights)
-  [ -z "$kept" ] || fail "Kafka keeps${kept#;}, see above"
+  done < <(list_stale_acls)
+  [ -z "$kept" ] || fail "could not remove:${kept#;}"
 }
 
-remove_right() {
+remove_acl() {
   local arguments name=${1#user }
   if [ "$name" = "$1" ]; then
     read -ra arguments <<< "$1"
     tool kafka-acls --bootstrap-server $BOOTSTRAP --remove --force "${arguments[@]}" > /dev/null
   elif knows_user "$name"; then
-    # If he comes again, he has another password.
+    # A user who is added again gets a new password.
     remove_user "$name" && change_password "$name"
   fi
 }
 
-# Names the users and rights that have left the profile. Kafka keeps them, since a client may still need them.
-describe_former_rights() {
-  list_former_rights |
-    sed 's/^/no longer in the profile, and in force until you run "sudo kafka-node users --remove": /'
+# Lists the users and ACLs that were removed from the profile. Kafka keeps them, because a client may still need them.
+describe_stale_acls() {
+  list_stale_acls |
+    sed 's/^/no longer in the profile, but in effect until you run "sudo kafka-node users --remove": /'
 }
 
-list_former_rights() {
+list_stale_acls() {
   if [ -e "$MOUNT/.users-made" ]; then
-    grep -vxFf <(list_rights | split_rights) "$MOUNT/.users-made" | grep . | sort -u || true
+    grep -vxFf <(list_acls | split_acls) "$MOUNT/.users-made" | grep . | sort -u || true
   fi
 }
 
-# Kafka itself keeps only users of SCRAM.
-list_rights() {
+# Kafka stores users only for SCRAM.
+list_acls() {
   if [ "$CLIENT_MECHANISM" = SCRAM-SHA-512 ]; then cat /etc/kafka-node/acls; else grep -v '^user ' /etc/kafka-node/acls; fi
 }
 
-# Prints each right by itself: one operation on one resource.
-split_rights() {
+# Prints one line for each operation on each resource.
+split_acls() {
   awk -F ' --' '
     /^user / {print}
     /^--/ {
@@ -69,23 +73,23 @@ split_rights() {
     }'
 }
 
-ask_kafka() {
-  local rights
-  rights=$(tool kafka-acls --bootstrap-server $BOOTSTRAP --list < /dev/null) || fail "Kafka doesn't say who may do what, see above"
+read_acls() {
+  local acls
+  acls=$(tool kafka-acls --bootstrap-server $BOOTSTRAP --list < /dev/null) || fail "could not list Kafka's ACLs."
   known_users=''
-  if type describe_users &> /dev/null; then
-    known_users=$(describe_users < /dev/null) || fail "Kafka doesn't say which users it has, see above"
+  if is_defined describe_users; then
+    known_users=$(describe_users < /dev/null) || fail "could not list Kafka's users."
   fi
   {
-    name_rights <<< "$rights"
+    acls_as_options <<< "$acls"
     sed -n "s/.*user-principal '\(.*\)' are .*SCRAM-SHA-512=.*/user \1/p" <<< "$known_users"
   } >> "$MOUNT/.users-made"
 }
 
 knows_user() { grep -F "user-principal '$1' are" <<< "$known_users" | grep SCRAM-SHA-512= > /dev/null; }
 
-# Prints what kafka-acls lists as the options that add it.
-name_rights() {
+# Converts the output of `kafka-acls --list` to the options that would add those ACLs.
+acls_as_options() {
   sed -nE '
     /resourceType=/ {
       s/.*resourceType=(.*), name=(.*), patternType=(.*)\).*/ --\L\1\E \2 --resource-pattern-type \L\3/
@@ -99,27 +103,28 @@ name_rights() {
     }'
 }
 
-tell_kafka() {
+apply_acls() {
   local line arguments refused='' made=$MOUNT/.users-made
   while read -r line; do
-    if ! grep -qvxFf "$made" <(split_rights <<< "$line"); then continue; fi
+    if ! grep -qvxFf "$made" <(split_acls <<< "$line"); then continue; fi
     read -ra arguments <<< "$line"
-    # If Kafka refuses one of them, all others are still told.
+    # If Kafka rejects one line, the others are still applied.
     if case $line in
-      user*) knows_user "${line#user }" || make_user "${line#user }" ;;
+      user*) knows_user "${line#user }" || create_user "${line#user }" ;;
       *) tool kafka-acls --bootstrap-server $BOOTSTRAP --add "${arguments[@]}" > /dev/null ;;
-    esac < /dev/null; then split_rights <<< "$line" >> "$made"; else refused+="; $line"; fi
-  done < <(list_rights)
-  describe_former_rights
-  [ -z "$refused" ] || fail "Kafka doesn't take${refused#;}, see above"
+    esac < /dev/null; then split_acls <<< "$line" >> "$made"; else refused+="; $line"; fi
+  done < <(list_acls)
+  describe_stale_acls
+  [ -z "$refused" ] || fail "could not create:${refused#;}"
 }
 
-# For a password that somebody else has seen.
+# Replaces a password that has leaked.
 step_new-password() {
-  type make_user &> /dev/null || fail "brokers have the passwords of PLAIN from the authority: see docs/secure.md"
-  list_users | grep -xF -e "$user" > /dev/null || fail "no such user: sudo kafka-node users --password NAME"
+  local user=${1-}
+  is_defined create_user || fail "only SCRAM passwords can be changed individually. See docs/secure.md."
+  list_users | grep -xF -e "$user" > /dev/null || fail "unknown user. Usage: sudo kafka-node users --password NAME"
   change_password "$user"
-  make_user "$user"
+  create_user "$user"
 }
 
 change_password() {
@@ -131,8 +136,3 @@ change_password() {
     mv "$file.new" "$file"
   done
 }
-
-case "${1-} ${2-}" in
-  'users --remove') set -- remove-users ;;
-  'users --password') user=${3-} && set -- new-password ;;
-esac

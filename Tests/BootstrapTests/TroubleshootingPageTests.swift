@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-/// docs/boot-stops.md, which people search for the line that their instance shows, against what the steps say.
-struct StopPageTests {
-  /// What stands in the first column of the page's table, each by its parts around `…`.
+/// docs/boot-stops.md, which people search for their instance's message, compared with the messages of the steps.
+struct TroubleshootingPageTests {
+  /// The messages in the first column of the page's tables, split at `…`.
   private let phrases: [[String]]
   private let script: String
 
@@ -16,7 +16,7 @@ struct StopPageTests {
     script = try ScriptTests.parts.map { try String(contentsOfFile: "\(steps)/\($0)", encoding: .utf8) }.joined()
   }
 
-  /// The texts that follow words of the script, with `…` for what a variable or a command brings.
+  /// The quoted arguments of some commands in the scripts, with `…` for variables and substitutions.
   private func texts(after words: String) throws -> [String] {
     try script.matches(of: Regex<(Substring, Substring)>("\\b(?:\(words)) \"([^\"]+)\"")).map {
       $0.output.1.replacing(/\${[^}]*}|\$\([^)]*\)|\$\w+/, with: "…").description
@@ -32,16 +32,16 @@ struct StopPageTests {
     return true
   }
 
-  @Test func `every reason to stop is on the page`() throws {
+  @Test func `every error message is on the page`() throws {
     let reasons = try texts(after: "fail").filter {
-      $0.replacing("see above", with: "").contains(/[a-z]/)
+      $0.contains(/[a-z]/)
     }
     #expect(reasons.count > 20)
     #expect(reasons.filter { reason in !phrases.contains { has(reason, $0) } } == [])
   }
 
-  @Test func `the page has nothing that no step says any more`() throws {
-    // What `count_late` prints stands behind its variable `all`.
+  @Test func `every message on the page still exists`() throws {
+    // `count_late` prints its message after the awk variable `all`.
     let said = try texts(after: "fail|echo|all")
     #expect(phrases.count > 15)
     #expect(phrases.filter { phrase in !phrase[0].hasPrefix("mount:") && !said.contains { has($0, phrase) } } == [])

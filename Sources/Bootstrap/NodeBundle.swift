@@ -1,0 +1,33 @@
+import Text
+
+/// What does not fit into the user-data, as one shell file that the step `bundle` downloads from Parameter Store.
+package struct NodeBundle: Sendable {
+  /// The file's name in the output directory, from which `cluster.sh` uploads it.
+  package static let path = "bundle.sh"
+
+  /// The file's text.
+  package let text: String
+
+  /// Creates a bundle that defines the functions, and `install_bundle`, which writes the files.
+  init(functions: String, files: [NodeFile]) {
+    var paths: Set<String> = []
+    // Overwrites in place, because a running container may have the file mounted.
+    let commands = files.filter { paths.insert($0.path).inserted }.map { file in
+      let path = file.path.shellWord
+      return "  mkdir -p \"$(dirname \(path))\"\n  printf %s \(file.content.shellWord) > \(path)\n"
+    }
+    text = """
+      #!/bin/bash
+      # What does not fit into the user-data. Nodes check this file's SHA-256, so do not edit it.
+
+      \(functions.isEmpty ? "" : functions + "\n")install_bundle() {
+        umask 022
+      \(commands.joined())}
+
+      """
+  }
+
+  /// The line of node.env that names the parameters. The hash is part of their names, so an instance from an older
+  /// launch template version still finds its own bundle.
+  func setting(below path: String) -> String { "BUNDLE=\("\(path)/\(text.sha256)".shellWord)\n" }
+}

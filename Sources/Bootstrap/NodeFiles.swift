@@ -1,0 +1,48 @@
+import Cluster
+import Compose
+import Services
+import YAML
+
+/// A file that the user-data or the bundle writes on a node.
+struct NodeFile {
+  let path: String
+  let content: String
+  /// Whether the cluster's bundle installs it.
+  var isBundled = false
+
+  /// The file as an item of cloud-init's `write_files`, which creates it with mode 0644.
+  var item: Node { ["path": .string(path), "content": .literal(content)] }
+
+  /// The files that differ between launch templates: the compose files, the settings, and the configuration of services.
+  static func all(of nodes: [RenderedNode], in cluster: Cluster) -> [NodeFile] {
+    let services = cluster.files(on: nodes.map(\.node)).map {
+      NodeFile(path: $0.path, content: $0.content, isBundled: cluster.isBundled($0))
+    }
+    func composeFile(of node: RenderedNode) -> String { String(decoding: node.composeFile, as: UTF8.self) }
+    guard cluster.hasVolumeIdentity else {
+      return [
+        NodeFile(path: "/etc/kafka-node/docker-compose.yml", content: composeFile(of: nodes[0])),
+        NodeFile(path: settingsPath, content: NodeEnvironment.text(for: nodes[0], in: cluster)),
+      ] + services
+    }
+    let settings = NodeEnvironment.shared(by: nodes, in: cluster)
+    let brokers = zip(nodes, settings.own).flatMap { node, own in
+      [("env", own), ("yml", composeFile(of: node))].map {
+        NodeFile(path: "/etc/kafka-node/broker-\(node.node.id).\($0)", content: $1, isBundled: cluster.bundle == .full)
+      }
+    }
+    return [
+      NodeFile(path: settingsPath, content: settings.all),
+      NodeFile(path: "/etc/kafka-node/broker.env", content: "# The step `claim` copies its broker's settings here.\n"),
+    ] + brokers + services
+  }
+
+  /// The settings that every boot step reads.
+  static let settingsPath = "/etc/kafka-node/node.env"
+
+  /// The users and ACLs of a secured cluster; nothing for other clusters.
+  static func acls(of cluster: Cluster) -> [NodeFile] {
+    cluster.isSecured
+      ? [NodeFile(path: Security.aclsPath, content: cluster.aclsFile, isBundled: cluster.bundle == .full)] : []
+  }
+}

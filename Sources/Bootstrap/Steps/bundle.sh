@@ -1,0 +1,27 @@
+#!/bin/bash
+# Downloads and installs the files that did not fit into the user-data, after checking their SHA-256.
+step_bundle() {
+  local file=/etc/kafka-node/bundle.sh part=0 encoded='' sum=''
+  # A reboot needs no network, and keeps files that were changed since.
+  if [ -e $file ]; then return; fi
+  use_aws
+  # The bundle is gzip in base64, split over numbered parameters.
+  until [ "$sum" = "${BUNDLE##*/}  -" ]; do
+    part=$((part + 1))
+    encoded+=$(aws ssm get-parameter --name "$BUNDLE-$part" --query Parameter.Value --output text) ||
+      fail "the bundle is missing, incomplete or not readable by the instance role. Run: ./cluster.sh upload-bundle"
+    base64 -d <<< "$encoded" | gzip -d > $file.new 2> /dev/null || true
+    sum=$(sha256sum < $file.new)
+  done
+  (. $file.new; install_bundle)
+  sync
+  mv $file.new $file
+  # Prometheus reloads its files on SIGHUP.
+  if systemctl -q is-active docker; then docker kill -s HUP prometheus &> /dev/null || true; fi
+}
+
+# The name of this step in release 0.3.
+step_board() { step_bundle; }
+
+# The bundle can also define steps.
+if [ -e /etc/kafka-node/bundle.sh ]; then . /etc/kafka-node/bundle.sh; fi

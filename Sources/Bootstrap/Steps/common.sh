@@ -1,0 +1,13 @@
+#!/bin/bash
+export HOME=/root DEBIAN_FRONTEND=noninteractive LC_ALL=C
+
+fail() {
+  echo "kafka-node: $*" >&2
+  exit 1
+}
+
+# has_word LIST WORD
+has_word() { [[ " $1 " = *" $2 "* ]]; }
+
+# True if a function exists. A node has only the functions that its cluster needs.
+is_defined() { declare -F "$1" > /dev/null; }

@@ -1,0 +1,26 @@
+#!/bin/bash
+start_docker() {
+  local plugins=/usr/local/lib/docker/cli-plugins container
+  # Kafka maps two index files for each log segment.
+  sysctl -qw vm.max_map_count=1048576 || true
+  systemctl enable --now docker
+  if ! docker compose version; then
+    # The plugin is copied out of its image. The container never runs.
+    mkdir -p $plugins
+    container=$(docker create "$COMPOSE_IMAGE" none)
+    docker cp "$container:/docker-compose" $plugins
+    docker rm "$container"
+  fi
+}
+
+compose() { docker_runs && docker compose -f "$COMPOSE_FILE" "$@"; }
+
+# Runs when kafka-node.service stops. EC2 gives an instance about three minutes to shut down (awslabs/amazon-eks-ami#2390). So at a
+# shutdown the broker gets two, which leaves time to stop the quorum and to flush the volume.
+stop_containers() {
+  if [ "$(systemctl is-system-running)" = stopping ]; then compose stop --timeout 120; else compose stop; fi
+}
+
+# Runs before Docker starts, and only reads. After a power loss Docker restarts the broker, and if a copy of the volume is attached
+# too, either may be mounted. If containers have outlived Docker (each has a containerd-shim process), the mounted one is theirs.
+check_volume() { pgrep containerd-shim || find_by_uuid; }

@@ -1,0 +1,39 @@
+#!/bin/bash
+# Has a file for each step that has started, with its state: `running`, `done`, `failed: ERROR`, or `optional: ERROR` if one of the
+# OPTIONAL_STEPS failed, which does not affect Kafka.
+STATES=/run/kafka-node/steps
+
+# Runs the steps in order, up to the first required one that fails. Until the broker is up, each attempt starts with the first step,
+# because a volume may have been attached or detached since the last one.
+run_steps() {
+  local step result=0
+  mkdir -p $STATES
+  for step in $STEPS; do
+    # `claim` can change the settings, including the list of steps.
+    . /etc/kafka-node/node.env
+    if ! has_word "$STEPS" "$step" || { is_done verify && is_done "$step"; }; then continue; fi
+    run_step "$step" || { result=1 && has_word "${OPTIONAL_STEPS-}" "$step"; } || break
+  done
+  return $result
+}
+
+is_done() { grep -qsx 'done' "$STATES/$1"; }
+
+# Runs a step in a process of its own, where `set -e` applies. The last line of its output is its error.
+run_step() {
+  local state=failed error file=$STATES/$1
+  # A step keeps its error while it is retried.
+  grep -qs : "$file" || echo running > "$file"
+  if "$0" "$1" 2>&1 | tee "$file.log"; then
+    echo 'done' > "$file"
+    return
+  fi
+  error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
+  if has_word "${OPTIONAL_STEPS-}" "$1"; then state=optional; fi
+  echo "$state: $error" > "$file"
+  echo "kafka-node: step $1 failed: $error" >&2
+  return 1
+}
+
+# Prints STEP:STATE for each step that has started.
+list_steps() { (cd $STATES && grep -sH . $STEPS) 2> /dev/null || true; }

@@ -1,0 +1,153 @@
+import Catalog
+import Cluster
+import Findings
+import Text
+import YAML
+
+/// The configuration of systemd and Docker on a node.
+enum SystemFiles {
+  private static let units = "/etc/systemd/system"
+
+  static func all(of cluster: Cluster) -> [NodeFile] {
+    var files = [
+      NodeFile(path: "\(units)/kafka-node.service", content: service(deletesRecord: cluster.madeZone != nil)),
+      NodeFile(path: "\(units)/kafka-node-boot.service", content: bootService),
+      NodeFile(path: "\(units)/docker.service.d/kafka-node.conf", content: dockerDropIn(of: cluster)),
+      NodeFile(path: "/etc/docker/daemon.json", content: dockerSettings(of: cluster)),
+    ]
+    if cluster.alarmReceiver != nil { files += alarms }
+    if cluster.isSecured { files += renewal(hasUserCertificates: cluster.hasUserCertificates) }
+    return files
+  }
+
+  /// What cloud-init runs at the end of an instance's first boot.
+  ///
+  /// `enable` comes first: after a power loss before it, the node would never start.
+  static func commands(of cluster: Cluster) -> [String] {
+    [
+      "systemctl enable kafka-node",
+      // A Docker that came with the machine image must read its new settings.
+      "systemctl try-restart docker",
+      "systemctl start kafka-node",
+    ] + (cluster.isSecured ? ["systemctl enable --now kafka-node-renewal.timer"] : [])
+  }
+
+  /// Runs before the profile's own commands, which may need the broker.
+  static let waitForBroker = "until kafka-node status --json | grep -q '\"up\": true'; do sleep 10; done"
+
+  /// The profile's `write_files`, with each drop-in of kafka-node.service repeated for the unit that runs the steps.
+  ///
+  /// Such drop-ins set a proxy, which the steps need.
+  static func withBootDropIns(_ files: [Node]) -> [Node] {
+    files.flatMap { file -> [Node] in
+      guard var copy = file.mapping, let path = copy["path"]?.scalar?.text, path.includes("/kafka-node.service.d/")
+      else { return [file] }
+      copy["path"] = .string(path.putting("/kafka-node-boot.service.d/", for: "/kafka-node.service.d/"))
+      return [file, Node(.mapping(copy))]
+    }
+  }
+
+  /// Starts and stops Kafka. It has no process, so needrestart never restarts it after a library update.
+  ///
+  /// The DNS record is deleted first, because EC2 may cut the power before a slow broker has stopped.
+  private static func service(deletesRecord: Bool) -> String {
+    """
+    [Unit]
+    After=docker.service
+    Wants=kafka-node-boot.service
+    [Service]
+    RemainAfterExit=yes
+    \(deletesRecord ? "ExecStop=-/usr/bin/timeout 30 /usr/sbin/kafka-node leave\n" : "")\
+    ExecStop=-/usr/sbin/kafka-node stop_containers
+    TimeoutStopSec=10min
+    [Install]
+    WantedBy=multi-user.target
+
+    """
+  }
+
+  /// Runs and retries the steps. Restarting it leaves the containers running.
+  private static let bootService = """
+    [Unit]
+    After=kafka-node.service
+    PartOf=kafka-node.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node service
+    RemainAfterExit=yes
+    StandardOutput=journal+console
+
+    """
+
+  /// Docker needs the data volume. If the image's firewall does not support `guard`, the broker starts anyway.
+  private static func dockerDropIn(of cluster: Cluster) -> String {
+    """
+    [Unit]
+    RequiresMountsFor=\(cluster.data.mount.value)
+    [Service]
+    ExecStartPre=/usr/sbin/kafka-node check_volume
+    \(cluster.isSecured ? "ExecStartPre=-/usr/sbin/kafka-node guard\n" : "")
+    """
+  }
+
+  /// `live-restore` keeps the broker running during a Docker update, and the `local` driver rotates logs.
+  private static func dockerSettings(of cluster: Cluster) -> String {
+    let networks = cluster.network.containers
+    let pool = #"{"base": "\#(networks.others)", "size": \#(networks.length(of: cluster.networkCount))}"#
+    let daemon = #"{"live-restore": true, "log-driver": "local", "bip": "\#(networks.bridge)""#
+    return #"\#(daemon), "default-address-pools": [\#(pool)]}"# + "\n"
+  }
+
+  /// The service and timer that send metrics to CloudWatch. Only errors go to the journal.
+  private static let alarms = [
+    NodeFile(
+      path: "\(units)/kafka-alarms.service",
+      content: """
+        [Service]
+        Type=oneshot
+        ExecStart=/usr/sbin/kafka-node report
+        StandardOutput=null
+        StandardError=journal
+
+        """
+    ),
+    NodeFile(
+      path: "\(units)/kafka-alarms.timer",
+      content: """
+        [Timer]
+        OnActiveSec=0
+        OnUnitInactiveSec=1min
+        AccuracySec=1s
+        [Install]
+        WantedBy=timers.target
+
+        """
+    ),
+  ]
+
+  /// The service and timer that renew the certificates of a secured node.
+  private static func renewal(hasUserCertificates: Bool) -> [NodeFile] {
+    [
+      NodeFile(
+        path: "\(units)/kafka-node-renewal.service",
+        content: """
+          [Service]
+          Type=oneshot
+          \(hasUserCertificates ? "ExecStart=-/usr/sbin/kafka-node user-certificates\n" : "")\
+          ExecStart=/usr/sbin/kafka-node renewal
+
+          """
+      ),
+      NodeFile(
+        path: "\(units)/kafka-node-renewal.timer",
+        content: """
+          [Timer]
+          OnCalendar=daily
+          RandomizedDelaySec=12h
+          [Install]
+          WantedBy=timers.target
+
+          """
+      ),
+    ]
+  }
+}

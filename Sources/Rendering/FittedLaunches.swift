@@ -1,0 +1,94 @@
+import Bootstrap
+import Catalog
+import Change
+import Cluster
+import Compose
+import Delivery
+import Findings
+import Services
+import Text
+import YAML
+
+/// A cluster's launch templates, each with user-data in the first form that fits EC2's limit.
+struct FittedLaunches {
+  /// The limit for the user-data of all launch templates together; 1,000 nodes of a secured cluster need 43 MiB.
+  private static let mostDocumentBytes = 64 << 20
+
+  /// The cluster, with the bundle and the role that the user-data needs.
+  let cluster: Cluster
+  let builder: UserDataBuilder
+  /// The render manifest's facts about each node, by broker id.
+  private(set) var given: [Int: Mapping] = [:]
+  /// The hash of each launch template's facts.
+  private(set) var marks: [String] = []
+  private(set) var launches: [RenderedLaunch] = []
+  /// Why the user-data can't be used, if so. Then `launches` is incomplete.
+  private(set) var errors = Diagnostics()
+
+  /// Tries no bundle, then each larger one. If nothing fits, the result has the error of the last attempt.
+  static func first(
+    of cluster: Cluster,
+    nodes: [[RenderedNode]],
+    composeFiles: [Int: Node],
+    encoding: Encoding
+  ) -> FittedLaunches {
+    var fitted = FittedLaunches(of: cluster, nodes: nodes, composeFiles: composeFiles, encoding: encoding)
+    for content in BundleContent.allCases where fitted.errors.all.first?.id == .userDataTooLarge {
+      if content == .monitoring && !cluster.hasMetrics { continue }
+      var cluster = cluster
+      cluster.bundle = content
+      // Downloading the bundle needs a role.
+      cluster.pull(nodes.joined().flatMap(\.images))
+      fitted = FittedLaunches(of: cluster, nodes: nodes, composeFiles: composeFiles, encoding: encoding)
+    }
+    return fitted
+  }
+
+  private init(of cluster: Cluster, nodes: [[RenderedNode]], composeFiles: [Int: Node], encoding: Encoding) {
+    self.cluster = cluster
+    builder = UserDataBuilder(for: nodes, in: cluster)
+    var total = 0
+    for (launch, nodes) in zip(cluster.launches, nodes) {
+      let template = LaunchTemplate(of: launch, in: cluster)
+      let facts = nodes.map { Rendering.given(to: $0, of: nodes, by: template, in: cluster) }
+      for (node, facts) in zip(nodes, facts) { given[node.node.id] = facts }
+      let mark = FittingParts.mark(ofLaunch: zip(nodes, facts).map { ($1, composeFiles[$0.node.id]) })
+      marks.append(mark)
+      // A template stores the documents' common end once, which works only if they have the same form.
+      let needsGzip = cluster.delivers(.cloudformation) && launches.first?.userData.gzip != nil
+      let userData = builder.userData(of: launch, nodes, mark: mark, mayBePlain: !needsGzip)
+      total += userData.document.count
+      if total * cluster.launches.count > Self.mostDocumentBytes * marks.count {
+        reportTotal()
+        return
+      }
+      guard userData.fits else {
+        reportSize(of: userData, node: launch.nodes[0].id)
+        return
+      }
+      launches.append(RenderedLaunch(template: template, nodes: nodes, userData: userData, encoding: encoding))
+    }
+  }
+
+  private mutating func reportTotal() {
+    errors.error(
+      .tooMuchOutput,
+      "the user-data of \(cluster.launches.count) nodes exceeds \(Self.mostDocumentBytes) bytes",
+      at: cluster.mark,
+      help: "use shorter values, or fewer of them"
+    )
+  }
+
+  private mutating func reportSize(of userData: UserData, node: Int) {
+    let parts = userData.parts
+    let largest = parts.count <= 30 ? parts : Array(parts.sorted { $0.size > $1.size }.prefix(30))
+    errors.error(
+      .userDataTooLarge,
+      "the user-data of node \(node) is \(userData.gzip?.count ?? 0) bytes even as gzip; EC2's limit is \(UserData.limit)",
+      at: cluster.mark,
+      help:
+        "shorten `cloud_config` or the files of your own services, or download large files in `cloud_config.runcmd`",
+      notes: largest.map { Diagnostic.Note("\($0.size) bytes before gzip: \($0.name)", at: nil) }
+    )
+  }
+}

@@ -1,0 +1,87 @@
+import TestSupport
+import Testing
+
+/// Which form the user-data of a spread of profiles takes. A change that pushes one into a larger form breaks its users.
+@Suite(.waiting) struct FormTests {
+  private static let zones = "zones: [us-east-1a, us-east-1b, us-east-1c]"
+  private static let one = "nodes: {count: 1, host: kafka.example.internal}"
+  private static let three = "nodes: {count: 3, host: 'kafka-{id}.example.internal', \(zones)}"
+  private static let pasted = "delivery: [launch-template]"
+  private static let stack = "delivery: [cloudformation]"
+  private static let id = "cluster_id: MkU3OEVBNTcwNTJENDM2Qg"
+  private static let watched = "metrics: {}\nalarms: {email: ops@example.com}"
+
+  private static func users(_ count: Int) -> String {
+    "security:\n  users:\n"
+      + (1...count).map { "    app\($0): [{topic: app\($0)-, prefix: true}, {group: app\($0)}]" }.joined(
+        separator: "\n"
+      )
+  }
+
+  private func render(_ release: String, _ lines: [String]) throws -> Scratch {
+    let scratch = try Scratch()
+    try scratch.write(
+      (["cluster: orders", "release: \(release)"] + lines + [""]).joined(separator: "\n"),
+      to: "orders.yaml"
+    )
+    let outcome = try scratch.run(["render", "./orders.yaml"])
+    #expect(outcome.status == 0, "\(outcome.errors)")
+    #expect(outcome.errors.contains("[bundle-needed]") == scratch.exists("output/orders/bundle.sh"))
+    return scratch
+  }
+
+  /// The largest form of a rendered cluster's user-data, after checking that EC2 accepts each.
+  private func form(in scratch: Scratch) throws -> String {
+    let sizes = try scratch.shell(
+      "for file in output/orders/broker*/launch-template.json; do jq -r .UserData $file | base64 --decode | wc -c; done"
+    )
+    #expect(try #require(sizes.output.split(separator: "\n").compactMap { Int($0) }.max()) <= 16_384)
+    guard scratch.exists("output/orders/bundle.sh") else {
+      return try scratch.shell("ls output/orders/broker*/user-data.gz.base64").status == 0 ? "gzip" : "plain"
+    }
+    return try scratch.read("output/orders/bundle.sh").contains("step_keys()") ? "full bundle" : "monitoring bundle"
+  }
+
+  @Test(arguments: [
+    ("plain", "5.3.1", [one, pasted]),
+    ("plain", "8.3.0", [one, pasted, id]),
+    ("plain", "7.9.0", [three, pasted]),
+    ("plain", "5.3.1", [three, pasted, id, "instance: {type: r5.xlarge, operating_system: ubuntu-22.04}"]),
+    ("plain", "8.3.0", [three, pasted, "data: {format: never}"]),
+    ("gzip", "8.3.0", [three, stack, id, watched]),
+    ("gzip", "5.3.1", [three, "delivery: [autoscaling]", "identity: volume"]),
+    ("gzip", "5.3.1", [one, pasted, users(1)]),
+    ("gzip", "8.3.0", [three, stack, id, users(1)]),
+    ("monitoring bundle", "8.3.0", [one, pasted, "services: [broker]", users(1), "metrics: {}"]),
+    ("full bundle", "8.3.0", [three, stack, users(200)]),
+  ])
+  func `a profile keeps its form`(form: String, release: String, lines: [String]) throws {
+    #expect(try self.form(in: render(release, lines)) == form)
+  }
+
+  @Test(
+    arguments: ["5.3.1", "7.9.0", "8.3.0"],
+    [one, three, three + "\nidentity: volume", three + "\ninstance: {profile: own}"]
+  )
+  func `no combination of features is too large`(release: String, nodes: String) throws {
+    let nodes = nodes.replacing("example.internal}", with: "example.internal, zones: [us-east-1a]}")
+    #expect(
+      try form(in: render(release, [nodes, Self.stack, Self.id, Self.watched, Self.users(100)])) == "full bundle"
+    )
+  }
+
+  @Test func `sixty brokers fit into one launch template`() throws {
+    let nodes = Self.three.replacing("count: 3", with: "count: 60")
+    let scratch = try render(
+      "8.3.0",
+      [nodes, "delivery: [terraform]", "identity: volume", Self.watched, Self.users(1)]
+    )
+    #expect(try form(in: scratch) == "full bundle")
+  }
+
+  @Test(arguments: [("7.3.15", "metrics: {}"), ("8.3.0", "\(id)\n\(users(1))")])
+  func `a template that needed no S3 bucket still needs none`(release: String, more: String) throws {
+    let scratch = try render(release, [Self.three, Self.stack, more])
+    #expect(try scratch.data("output/orders/cloudformation.yaml").count <= 51_200)
+  }
+}
