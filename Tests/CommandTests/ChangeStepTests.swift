@@ -73,7 +73,7 @@ import Testing
     let output = try rendered(more, then: later).run(["render", "shop.yaml"]).output
     #expect(
       output.contains(
-        "  next: `./output/shop/cluster.sh launch` deploys the new files to AWS, and changes the data volumes\n"
+        "  next: `./output/shop/cluster.sh launch` deploys the new files to AWS, and modifies the data volumes\n"
       )
     )
     let none = try rendered(more, then: Self.three + more).run(["render", "shop.yaml"])

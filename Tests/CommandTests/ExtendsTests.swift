@@ -120,7 +120,8 @@ import Testing
       "extends: orders.yaml\ncluster: staging\nnodes: {\(host.replacing("orders", with: "staging"))}\n",
       to: "staging.yaml"
     )
-    #expect(try scratch.run(["check", "staging.yaml"]).errors == "")
+    let errors = try scratch.run(["check", "staging.yaml"]).errors
+    #expect(errors.hasPrefix("staging.yaml:2:10: note: the cluster has no `cluster_id`") && !errors.contains("warning"))
   }
 
   @Test func `renaming a cluster with --set drops its cluster id`() throws {

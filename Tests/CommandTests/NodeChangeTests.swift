@@ -166,7 +166,7 @@ import Testing
 
   @Test(arguments: ["check", "render", "diff"])
   func `a new cluster named after a shipped profile gets a warning`(command: String) throws {
-    #expect(try Scratch().run([command, "kraft-prod", "--set", "data.claim=true"]).errors == Self.warning)
+    #expect(try Scratch().run([command, "kraft-prod", "--set", "data.claim=true"]).errors.contains(Self.warning))
   }
 
   @Test func `a cluster with an id, a different name or previous output gets no name warning`() throws {
@@ -175,9 +175,10 @@ import Testing
       in: .newlines
     )
     #expect(try scratch.run(["check", "kraft-prod", "--set", "cluster_id=\(id)"]).errors == "")
-    #expect(try scratch.run(["check", "kraft-prod", "--set", "cluster=orders"]).errors == "")
+    #expect(try !scratch.run(["check", "kraft-prod", "--set", "cluster=orders"]).errors.contains("warning"))
     #expect(try scratch.run(["render", "kraft-prod"]).errors.hasPrefix(Self.warning))
-    #expect(try scratch.run(["check", "kraft-prod"]).errors == "")
+    let errors = try scratch.run(["check", "kraft-prod"]).errors
+    #expect(errors.contains("[no-cluster-id]") && !errors.contains("warning"))
   }
 
   @Test func `every shipped profile's name gets the warning`() throws {

@@ -50,7 +50,7 @@ import Testing
     }
     #expect(shrunk.errors.contains("removing brokers 4, 5 and 6 shrinks the Auto Scaling group"), "\(shrunk.errors)")
     #expect(
-      shrunk.output.contains("step 1: if the instances of brokers 4, 5 and 6 still run, end them"),
+      shrunk.output.contains("step 1: terminate the instances of brokers 4, 5 and 6"),
       "\(shrunk.output)"
     )
   }
@@ -77,8 +77,8 @@ import Testing
     let steps = output.split(separator: "\n").filter { $0.contains("  step ") }
     #expect(steps.prefix(4).contains { $0.contains("create the cluster's certificate authority") }, "\(output)")
     #expect(
-      steps.prefix(4).contains { $0.contains("makes the roles") }
-        && steps.prefix(4).contains { $0.contains("at port 29094") }
+      steps.prefix(4).contains { $0.contains("creates the roles") }
+        && steps.prefix(4).contains { $0.contains("open port 29094") }
     )
     #expect(steps.firstIndex { $0.contains("replace") } ?? 0 > 2)
   }

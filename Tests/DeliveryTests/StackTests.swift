@@ -154,7 +154,7 @@ import YAML
     // Leave space for what a profile may add.
     #expect(size < 47_500)
     let steps = try #require(value(tree, "Metadata", "Nodes", "Steps")?.mapping)
-    #expect(steps["claim"]?.scalar?.text.hasPrefix("The data volume that is tagged for this broker") == true)
+    #expect(steps["claim"]?.scalar?.text.hasPrefix("Attaches the data volume that is tagged") == true)
     let composeFile = value(tree, "Metadata", "Nodes", "ComposeFileOfBroker1")?.scalar?.text
     #expect(composeFile == (try scratch.read("output/orders/broker-1/docker-compose.yml")))
     // The common part appears once, and each launch template still gets the complete user-data.
