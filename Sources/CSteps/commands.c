@@ -5,11 +5,8 @@ static const struct part commands[] = {
     {"access", (const char[]){
 #embed "../Delivery/Commands/access.sh" suffix(, 0)
     }},
-    {"aside", (const char[]){
-#embed "../Delivery/Commands/aside.sh" suffix(, 0)
-    }},
-    {"ask-node", (const char[]){
-#embed "../Delivery/Commands/ask-node.sh" suffix(, 0)
+    {"account", (const char[]){
+#embed "../Delivery/Commands/account.sh" suffix(, 0)
     }},
     {"authority", (const char[]){
 #embed "../Delivery/Commands/authority.sh" suffix(, 0)
@@ -17,17 +14,23 @@ static const struct part commands[] = {
     {"backup", (const char[]){
 #embed "../Delivery/Commands/backup.sh" suffix(, 0)
     }},
+    {"backup-tags", (const char[]){
+#embed "../Delivery/Commands/backup-tags.sh" suffix(, 0)
+    }},
+    {"backups", (const char[]){
+#embed "../Delivery/Commands/backups.sh" suffix(, 0)
+    }},
     {"before-launch", (const char[]){
 #embed "../Delivery/Commands/before-launch.sh" suffix(, 0)
     }},
     {"bundle", (const char[]){
 #embed "../Delivery/Commands/bundle.sh" suffix(, 0)
     }},
-    {"by-group", (const char[]){
-#embed "../Delivery/Commands/by-group.sh" suffix(, 0)
-    }},
     {"by-hand", (const char[]){
 #embed "../Delivery/Commands/by-hand.sh" suffix(, 0)
+    }},
+    {"checks", (const char[]){
+#embed "../Delivery/Commands/checks.sh" suffix(, 0)
     }},
     {"cloudformation", (const char[]){
 #embed "../Delivery/Commands/cloudformation.sh" suffix(, 0)
@@ -41,6 +44,9 @@ static const struct part commands[] = {
     {"delete", (const char[]){
 #embed "../Delivery/Commands/delete.sh" suffix(, 0)
     }},
+    {"dns", (const char[]){
+#embed "../Delivery/Commands/dns.sh" suffix(, 0)
+    }},
     {"earlier-volumes", (const char[]){
 #embed "../Delivery/Commands/earlier-volumes.sh" suffix(, 0)
     }},
@@ -52,6 +58,9 @@ static const struct part commands[] = {
     }},
     {"head", (const char[]){
 #embed "../Delivery/Commands/head.sh" suffix(, 0)
+    }},
+    {"health", (const char[]){
+#embed "../Delivery/Commands/health.sh" suffix(, 0)
     }},
     {"instances", (const char[]){
 #embed "../Delivery/Commands/instances.sh" suffix(, 0)
@@ -68,14 +77,11 @@ static const struct part commands[] = {
     {"main", (const char[]){
 #embed "../Delivery/Commands/main.sh" suffix(, 0)
     }},
-    {"marks", (const char[]){
-#embed "../Delivery/Commands/marks.sh" suffix(, 0)
-    }},
     {"move", (const char[]){
 #embed "../Delivery/Commands/move.sh" suffix(, 0)
     }},
-    {"names", (const char[]){
-#embed "../Delivery/Commands/names.sh" suffix(, 0)
+    {"node-changes", (const char[]){
+#embed "../Delivery/Commands/node-changes.sh" suffix(, 0)
     }},
     {"on-node", (const char[]){
 #embed "../Delivery/Commands/on-node.sh" suffix(, 0)
@@ -89,6 +95,9 @@ static const struct part commands[] = {
     {"replace", (const char[]){
 #embed "../Delivery/Commands/replace.sh" suffix(, 0)
     }},
+    {"resources", (const char[]){
+#embed "../Delivery/Commands/resources.sh" suffix(, 0)
+    }},
     {"restore", (const char[]){
 #embed "../Delivery/Commands/restore.sh" suffix(, 0)
     }},
@@ -101,6 +110,9 @@ static const struct part commands[] = {
     {"security-group", (const char[]){
 #embed "../Delivery/Commands/security-group.sh" suffix(, 0)
     }},
+    {"set-aside", (const char[]){
+#embed "../Delivery/Commands/set-aside.sh" suffix(, 0)
+    }},
     {"shared-authority", (const char[]){
 #embed "../Delivery/Commands/shared-authority.sh" suffix(, 0)
     }},
@@ -109,9 +121,6 @@ static const struct part commands[] = {
     }},
     {"status", (const char[]){
 #embed "../Delivery/Commands/status.sh" suffix(, 0)
-    }},
-    {"survey", (const char[]){
-#embed "../Delivery/Commands/survey.sh" suffix(, 0)
     }},
     {"terraform", (const char[]){
 #embed "../Delivery/Commands/terraform.sh" suffix(, 0)

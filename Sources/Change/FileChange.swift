@@ -26,7 +26,7 @@ package struct FileChange: Sendable {
       content = old == nil ? .new : .gone
       return
     }
-    if path.isSame(as: ClusterRecord.path) {
+    if path.isSame(as: ClusterRecord.path) || path.isSame(as: "cluster.sh") {
       // The hashes that `roll` compares are derived from other changes, so they aren't a change themselves.
       (old, new) = (FittingParts.removed(from: old), FittingParts.removed(from: new))
     }

@@ -17,11 +17,45 @@ package struct FittingParts: Sendable {
     case acls
   }
 
-  /// A record, as it is written, without them.
+  /// The text of a render manifest or of `cluster.sh` without the lines that list accepted hashes.
   static func removed(from record: [UInt8]) -> [UInt8] {
-    let lines = record.lines
-    let others = lines.filter { !String(decoding: $0, as: UTF8.self).includes("\"\(prefix)") }
+    let others = record.lines.filter { line in
+      !line.starts(with: "ACCEPTED_HASHES=".utf8) && !String(decoding: line, as: UTF8.self).includes("\"\(prefix)")
+    }
     return Array(others.joined(separator: [UInt8(ascii: "\n")]))
+  }
+
+  /// Adds launch hashes to a manifest that has none, so that a replacement that was pending at an upgrade stays pending.
+  ///
+  /// That release's `roll` compared the instance type, and the user-data without the files that a restart updates.
+  /// `is_instance_current` in roll.sh computes the same hash from an instance.
+  /// - Parameters:
+  ///   - manifest: the earlier render's manifest.
+  ///   - read: reads a file of the earlier output directory.
+  /// - Returns: the manifest with a launch hash for each node whose user-data could be read.
+  package static func addingLaunchHashes(to manifest: ClusterRecord, read: (String) -> [UInt8]?) -> ClusterRecord {
+    let key = prefix + Kind.launch.rawValue
+    var manifest = manifest
+    for (id, facts) in manifest.nodes where facts[key] == nil {
+      guard let type = facts["launch_template.InstanceType"]?.scalar?.text,
+        let userData = read("broker-\(id)/user-data.yaml") ?? read("brokers/user-data.yaml")
+      else { continue }
+      var text = "\(type)\n"
+      var isSkipped = false
+      let document = String(decoding: userData, as: UTF8.self).putting("\n", for: "\r\n")
+      for line in document.split(at: "\n", omittingEmptySubsequences: false).dropLast() {
+        if let path = line.rest(after: "- path: ") {
+          isSkipped =
+            path.ends(with: "docker-compose.yml") || path.ends(with: "acls")
+            || path.ends(with: ".yml") && path.begins(with: "/etc/kafka-node/broker-")
+        } else if let first = line.utf8.first, first.isLetter, !first.isCapital {
+          isSkipped = false
+        }
+        if !isSkipped { text += "\(line)\n" }
+      }
+      manifest.nodes[id]?[key] = .string("old-\(text.sha256.prefix(8))")
+    }
+    return manifest
   }
 
   /// What the keys in a record begin with.

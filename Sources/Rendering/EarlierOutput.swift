@@ -50,7 +50,7 @@ package struct EarlierOutput: Sendable {
       guard let source = text(path) else { return nil }
       var found = Diagnostics()
       // JSON is YAML.
-      let document = Node.parse(source, into: &found)
+      let document = Node.parse(source, limit: .answer, into: &found)
       if document?.mapping == nil {
         findings.error(
           .unreadableEarlierOutput,
@@ -76,7 +76,11 @@ package struct EarlierOutput: Sendable {
     let tree = document(ClusterRecord.path)
     let last = tree.flatMap(ClusterRecord.init)
     if let tree, !isReleased {
-      record = last
+      // Only the release that introduced cluster.sh wrote a manifest without accepted hashes.
+      let hasScript = names.contains { $0.isSame(as: ClusterScript.path) }
+      record = last.map { last in
+        hasScript ? FittingParts.addingLaunchHashes(to: last) { try? read($0)?.get() } : last
+      }
       let format = tree.mapping?["format"]
       if record == nil || format?.scalar.flatMap({ Int($0.text) }) ?? .max > ClusterRecord.format {
         findings.error(

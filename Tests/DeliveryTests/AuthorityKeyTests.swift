@@ -2,14 +2,14 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The KMS key that encrypts the authority of a secured cluster, and the command that makes the authority.
+/// Creating the CA of a secured cluster, and the KMS key that encrypts it.
 @Suite(.waiting, .serialized) struct AuthorityKeyTests {
   static let commands = URL(filePath: #filePath).deletingLastPathComponent()
     .appending(path: "ClusterCommands").path
 
-  /// Runs a script beside the rendered folder of a secured cluster, where `cluster` is its cluster.sh.
+  /// Runs a script next to the output directory of a secured cluster. `cluster` runs its cluster.sh.
   ///
-  /// `encryption` says what encrypts the authority: the alias of the cluster's key or of the account's.
+  /// `encryption` prints the alias of the key that encrypts the CA.
   private func run(_ script: String, _ name: String, _ delivery: String, withTerraform: Bool = false) throws -> Outcome
   {
     let scratch = try Scratch()
@@ -38,7 +38,7 @@ import Testing
   }
 
   @Test(.enabled(if: hasAWS && LocalAWS.has("cfn-lint"), missingAWS))
-  func `a stack makes the key for its nodes, and launch the authority while it waits for them`() throws {
+  func `the stack creates the KMS key, and launch creates the CA while the stack waits`() throws {
     let outcome = try run(
       """
       cfn-lint --regions ap-northeast-2 -- output/key-stack/cloudformation.yaml
@@ -68,7 +68,7 @@ import Testing
   }
 
   @Test(.enabled(if: hasAWS && LocalAWS.has("cfn-lint"), missingAWS))
-  func `a stack made anew takes the key that the one before left with the authority`() throws {
+  func `a recreated stack reuses the KMS key of the existing CA`() throws {
     let outcome = try run(
       """
       key() { aws kms list-aliases --output text --query "Aliases[?AliasName=='alias/kafka-key-again'].[TargetKeyId]"; }
@@ -77,8 +77,6 @@ import Testing
       echo key-again | output/key-again/cluster.sh delete > /dev/null 2>> lab/said || cat lab/said
       cluster launch --no-wait
       key | grep -cx "$first"
-      # A launch that begins anew asks, once the brokers have been up.
-      sed -i s/authority/up/ output/key-again/launched-in
       cluster launch --no-wait
       grep -c up output/key-again/launched-in
       encryption
@@ -91,7 +89,9 @@ import Testing
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `an authority of the last release gets a key when all roles may use it, and goes with the data`() throws {
+  func `a CA of an earlier release moves to the cluster's key, and is deleted only with the last copy of the data`()
+    throws
+  {
     let outcome = try run(
       """
       aws ssm put-parameter --name $PARAMETER --type SecureString --key-id alias/aws/ssm --value old > /dev/null
@@ -102,17 +102,19 @@ import Testing
       authority | head -n 1
       echo key-by-hand | output/key-by-hand/cluster.sh delete --and-data > /dev/null 2>> lab/said || cat lab/said
       parameter Name
+      cluster --yes delete --and-data --no-snapshot > /dev/null
+      parameter Name
       aws kms list-aliases --query "Aliases[?AliasName=='alias/kafka-key-by-hand']" --output text
       """,
       "key-by-hand",
       "launch-template"
     )
-    #expect(outcome.output == "alias/aws/ssm\nalias/kafka-key-by-hand\nold\n")
+    #expect(outcome.output == "alias/aws/ssm\nalias/kafka-key-by-hand\nold\n/kafka-cloud-init/key-by-hand\n")
     #expect(outcome.status == 0, "\(outcome.errors)")
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `the authority stays as it is, but for one that nobody can read any more`() throws {
+  func `the CA is replaced only if its KMS key is deleted`() throws {
     let outcome = try run(
       """
       cluster authority
@@ -134,7 +136,7 @@ import Testing
   }
 
   @Test(.enabled(if: hasTerraform, missingTerraform))
-  func `a module makes the key, has nothing left to change, and lets it go without destroying it`() throws {
+  func `the Terraform module creates the key, is idempotent, and never destroys the key`() throws {
     let outcome = try run(
       """
       export AWS_REGION=ap-northeast-2

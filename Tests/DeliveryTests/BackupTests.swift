@@ -2,8 +2,8 @@ import TestSupport
 import Testing
 
 extension ClusterScriptTests {
-  /// `back_up TIME` makes snapshots of the data volumes, as Data Lifecycle Manager would have begun them then.
-  private static let snapshots = """
+  /// `back_up TIME` creates the snapshots that Data Lifecycle Manager would have started at that time.
+  static let snapshots = """
     back_up() {
       local volume snapshot tags
       for volume in $(volumes); do
@@ -14,7 +14,7 @@ extension ClusterScriptTests {
         printf '%s\\t%s:07.000Z\\n' $snapshot $1 | tee -a lab/times >> of-$1
       done
     }
-    # Whether the brokers have volumes of a backup.
+    # Whether the brokers' volumes were created from that backup.
     has() {
       aws ec2 describe-volumes --volume-ids $(volumes) --query 'Volumes[].[SnapshotId]' --output text | sort | cmp - <(cut -f 1 of-$1 | sort)
     }
@@ -26,7 +26,7 @@ extension ClusterScriptTests {
   ]
 
   @Test(.enabled(if: hasAWS, missingAWS), arguments: hasTerraform ? restorable : restorable.dropLast())
-  func `a restore gives all brokers volumes of one day, keeps those of now, and goes on where it was cut off`(
+  func `restore uses one complete backup, keeps the current volumes, and resumes after a failure`(
     _ form: String,
     _ more: String
   ) throws {
@@ -39,7 +39,7 @@ extension ClusterScriptTests {
       volumes > data
       back_up 2026-12-20T03:00
       back_up 2026-12-21T03:00
-      # Of this day one snapshot failed.
+      # One snapshot of this day failed.
       back_up 2026-12-22T03:00
       aws ec2 delete-snapshot --snapshot-id $(awk 'NR == 2 {print $1}' of-2026-12-22T03:00)
       cluster restore | sed 's/broker [123]/broker ID/'
@@ -48,10 +48,10 @@ extension ClusterScriptTests {
       instances | cmp - first
       fault 'ec2 terminate-instances --instance*' 'An error occurred (RequestLimitExceeded): Request limit exceeded'
       failed cluster --yes restore 2026-12-20
-      # Until it is through, nothing gives the brokers blank volumes.
+      # Until it is finished, no command gives the brokers blank volumes.
       failed cluster launch
       rm lab/fail
-      cluster --yes restore 2026-12-20 | sed 's/vol-[0-9a-f]*/VOLUME/; s/made .*/made/' || tail -n 5 lab/said >&2
+      cluster --yes restore 2026-12-20 | sed 's/vol-[0-9a-f]*/VOLUME/; s/created .*/created/' || tail -n 5 lab/said >&2
       has 2026-12-20T03:00
       instances | comm -12 - first | wc -l
       instances | wc -l
@@ -60,17 +60,17 @@ extension ClusterScriptTests {
       "back-\(form)",
       more
     )
-    let kept = (1...3).map { "  broker \($0): VOLUME, 100 GiB, made\n" }.joined()
+    let kept = (1...3).map { "  broker \($0): VOLUME, 100 GiB, created\n" }.joined()
     #expect(
       outcome.output == """
         2026-12-20T03:00
         2026-12-21T03:00
         2026-12-22T03:00, without broker ID
-        cluster.sh: no backup up to 2026-12-19 has all brokers of the profile: output/back-\(form)/cluster.sh restore lists what there is
-        cluster.sh: nothing is changed. Without a terminal say --yes
+        cluster.sh: no backup up to 2026-12-19 includes all brokers. Run SELF restore to list the backups.
+        cluster.sh: cancelled. To confirm without a prompt, pass --yes.
         An error occurred (RequestLimitExceeded): Request limit exceeded
-        cluster.sh: a restore was cut off, and its volumes wait for it. Run it again: output/back-\(form)/cluster.sh restore 2026-12-20T03:00
-        the cluster is as it was at 2026-12-20T03:00 (UTC). These volumes have what was there before. Delete them when nobody misses it:
+        cluster.sh: a restore was interrupted. To finish it, run: SELF restore 2026-12-20T03:00
+        Restored the cluster to 2026-12-20T03:00 (UTC). These volumes hold the previous data, and are billed until you delete them:
         \(kept)0
         3
 
@@ -81,7 +81,7 @@ extension ClusterScriptTests {
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `no broker with the data of now outlives a restore, also if nothing says any more which volume it has`() throws {
+  func `restore terminates every old instance, even one whose volume has lost its tag`() throws {
     let outcome = try run(
       """
       \(Self.snapshots)
@@ -100,7 +100,7 @@ extension ClusterScriptTests {
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `a restore takes nothing newer than its time, and ends no instance that no other can follow`() throws {
+  func `restore uses no snapshot newer than its time, and terminates nothing if a check fails`() throws {
     let outcome = try run(
       """
       \(Self.snapshots)
@@ -122,34 +122,35 @@ extension ClusterScriptTests {
       cluster launch --no-wait
       instances > first
       back_up 2026-12-20T03:00
-      # AWS begins the snapshots of a backup within an hour.
+      # AWS starts the snapshots of one backup within an hour.
       sed -i '2s/T03:00/T03:40/' lab/times
       failed cluster restore 2026-12-20T03:20
       cluster restore
       echo UPDATE_ROLLBACK_FAILED > lab/state
-      PATH=$PWD/bin:$PATH failed cluster --yes restore 2026-12-20 | sed 's/ aws .*//'
-      PROTECTED=yes PATH=$PWD/bin:$PATH failed cluster --yes restore 2026-12-20 | sed 's/id i-[0-9a-f]*/id INSTANCE/'
+      PATH=$PWD/bin:$PATH failed cluster --yes restore 2026-12-20 | sed 's/ Fix .*//'
+      PROTECTED=yes PATH=$PWD/bin:$PATH failed cluster --yes restore 2026-12-20
       fault 'ec2 terminate-instances --dry-run*' 'An error occurred (UnauthorizedOperation): You are not authorized'
       failed cluster --yes restore 2026-12-20
       failed cluster replace 1
       rm lab/fail
       instances | cmp - first
       volumes | wc -l
-      # A broker of then is none any more.
+      # The backup has a broker that is no longer in the profile.
       rm -r output/back-early/broker-4
       draw
       : > lab/said
       cluster --yes restore 2026-12-20 > /dev/null || tail -n 5 lab/said >&2
-      grep -o 'What only broker 4.*' lab/said
+      grep -o 'broker 4: not restored.*' lab/said
       grep -c 'delete-tags.*kafka-broker-id' lab/calls
       instances | comm -12 - first | wc -l
-      # Another restore is cut off, and the cluster isn't wanted any more.
+      # Another restore is interrupted, and the cluster is deleted instead.
       fault 'ec2 terminate-instances --instance*' 'An error occurred (RequestLimitExceeded): Request limit exceeded'
       failed cluster --yes restore 2026-12-20
       rm lab/fail
       printf 'UPDATE_IN_PROGRESS\\nUPDATE_IN_PROGRESS\\n' > lab/state
       PATH=$PWD/bin:$PATH cluster --yes delete --and-data > /dev/null || tail -n 5 lab/said >&2
-      grep -c 'earlier change of the stack' lab/said
+      grep -c 'earlier operation on the stack' lab/said
+      [ ! -s lab/state ]
       tagged describe-volumes --query 'Volumes[].[VolumeId]' | wc -l
       """,
       "back-early",
@@ -157,19 +158,19 @@ extension ClusterScriptTests {
     )
     #expect(
       outcome.output == """
-        cluster.sh: no backup up to 2026-12-20T03:20 has all brokers of the profile: output/back-early/cluster.sh restore lists what there is
+        cluster.sh: no backup up to 2026-12-20T03:20 includes all brokers. Run SELF restore to list the backups.
         2026-12-20T03:40
-        cluster.sh: the stack's last change could be neither made nor undone. Mend what its events name in the CloudFormation console, and:
-        cluster.sh: INSTANCE has termination protection. If it may end: aws ec2 modify-instance-attribute --region ap-northeast-2 \
+        cluster.sh: the rollback of stack kafka-back-early failed.
+        cluster.sh: INSTANCE has termination protection. To turn it off, run: aws ec2 modify-instance-attribute --region ap-northeast-2 \
         --instance-id INSTANCE --no-disable-api-termination
         cluster.sh: An error occurred (UnauthorizedOperation): You are not authorized
         cluster.sh: An error occurred (UnauthorizedOperation): You are not authorized
         4
-        What only broker 4 had is lost too, since the profile has none of that id any more.
+        broker 4: not restored, because it is no longer in the profile
         1
         0
         An error occurred (RequestLimitExceeded): Request limit exceeded
-        2
+        1
         0
 
         """,
@@ -179,7 +180,7 @@ extension ClusterScriptTests {
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `a restored cluster goes on as any other, and back to what it had before`() throws {
+  func `a restored cluster works normally, and can return to the volumes that were set aside`() throws {
     let outcome = try run(
       """
       \(Self.snapshots)
@@ -192,12 +193,12 @@ extension ClusterScriptTests {
       cluster launch > /dev/null || tail -n 5 lab/said >&2
       instances | cmp - second
       volumes | cmp - restored
-      # The same day once more is another restore.
+      # The same time again starts a new restore.
       cluster --yes restore 2026-12-20T03:00 > /dev/null || tail -n 5 lab/said >&2
       has 2026-12-20T03:00
       volumes | comm -12 - restored | wc -l
-      # What the first restore put aside is there to go back to, unless somebody else has it.
-      time=$(cluster restore | sed -n 's/, put aside by a restore//p' | head -n 1)
+      # The volumes that the first restore set aside can be restored, unless they are attached elsewhere.
+      time=$(cluster restore | sed -n 's/, volumes set aside//p' | head -n 1)
       zone=$(aws ec2 describe-volumes --volume-ids $(head -n 1 data) --query 'Volumes[].[AvailabilityZone]' --output text)
       other=$(aws ec2 run-instances --image-id $IMAGE --placement AvailabilityZone=$zone --query 'Instances[].InstanceId' --output text)
       aws ec2 attach-volume --device /dev/sdx --instance-id $other --volume-id $(head -n 1 data) > /dev/null
@@ -215,7 +216,7 @@ extension ClusterScriptTests {
     #expect(
       outcome.output == """
         0
-        cluster.sh: an instance that isn't the cluster's has a volume that this needs. Detach VOLUME from INSTANCE
+        cluster.sh: VOLUME is attached to INSTANCE, which is not part of this cluster. Detach it first.
         3
         0
 
@@ -226,7 +227,7 @@ extension ClusterScriptTests {
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `volumes that a restore was to use and didn't are still listed`() throws {
+  func `volumes that an abandoned restore did not use can still be restored`() throws {
     let outcome = try run(
       """
       \(Self.snapshots)
@@ -237,8 +238,8 @@ extension ClusterScriptTests {
       back_up 2026-12-21T03:00
       cluster --yes restore 2026-12-20 > /dev/null || tail -n 5 lab/said >&2
       volumes > second
-      time=$(cluster restore | sed -n 's/, put aside by a restore//p')
-      # Somebody goes back to what the restore put aside, and is cut off: before the brokers lose their volumes, and after that.
+      time=$(cluster restore | sed -n 's/, volumes set aside//p')
+      # A return to the set-aside volumes is interrupted twice: before the brokers lose their volumes, and after.
       fault 'ec2 create-tags*old/*' 'An error occurred (RequestLimitExceeded): Request limit exceeded'
       failed cluster --yes restore $time
       rm lab/fail
@@ -247,7 +248,7 @@ extension ClusterScriptTests {
       fault 'ec2 terminate-instances --instance*' 'An error occurred (RequestLimitExceeded): Request limit exceeded'
       failed cluster --yes restore $time
       rm lab/fail
-      # Another day is as good.
+      # A different backup can be restored instead.
       cluster --yes restore 2026-12-21 > /dev/null || tail -n 5 lab/said >&2
       has 2026-12-21T03:00
       aside | cmp - <(sort first second)
@@ -263,7 +264,7 @@ extension ClusterScriptTests {
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `backups begin and end with their key in the profile, and nothing is asked where they never were`() throws {
+  func `the backup policy follows the profile, and a cluster without backups needs no dlm permissions`() throws {
     let outcome = try run(
       """
       marked() { tagged describe-volumes Name=tag:kafka-backup,Values=run-backed-up --query 'Volumes[].[VolumeId]' | wc -l; }
@@ -277,7 +278,7 @@ extension ClusterScriptTests {
         grep -oE '^dlm [a-z]*-lifecycle-policy' lab/calls
         grep -oE '"Interval": '$days lab/details
       done
-      # The root volumes have none.
+      # Root volumes are not tagged.
       marked
       draw
       : > lab/calls
@@ -294,7 +295,7 @@ extension ClusterScriptTests {
         dlm update-lifecycle-policy
         "Interval": 30
         3
-        no more backups are made, since `backup` has left the profile. Those that are there stay
+        Stopping daily backups, because the profile no longer has `backup`. Existing snapshots are kept.
         dlm delete-lifecycle-policy
         0
 

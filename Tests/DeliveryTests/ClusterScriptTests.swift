@@ -2,20 +2,20 @@ import Foundation
 import TestSupport
 import Testing
 
-/// `cluster.sh`, run against an API of AWS on this machine; ClusterCommands has what stands in for the nodes.
-@Suite(.waiting, .serialized) struct ClusterScriptTests {
+/// Runs `cluster.sh` against a local AWS API. The stand-ins for the nodes are in ClusterCommands.
+@Suite(.waiting) struct ClusterScriptTests {
   private static let commands = URL(filePath: #filePath).deletingLastPathComponent()
     .appending(path: "ClusterCommands").path
 
-  /// Runs a script beside the rendered folder of a cluster of three brokers, where `cluster` is its cluster.sh.
+  /// Runs a script next to the output directory of a three-broker cluster.
   ///
-  /// `instances` prints each broker's instance, and `volumes` its data volume. `failed` runs what has to fail, and prints the last
-  /// line that it said; `fault CALL ERROR` has calls fail.
+  /// `cluster` runs its cluster.sh, and `draw` renders it again. `instances` and `volumes` print the resource IDs. `failed` runs a
+  /// command that must fail and prints its last message. `fault CALL ERROR` makes AWS calls fail. `interrupted` kills a command
+  /// before each of its changes in turn, and runs it again until it succeeds.
   func run(_ script: String, _ name: String, _ more: String = "") throws -> Outcome {
     let scratch = try Scratch()
     let zones = "[ap-northeast-2a, ap-northeast-2b, ap-northeast-2c]"
     let nodes = "nodes: {count: 3, host: 'kafka-{id}.\(name).internal', zones: \(zones)}"
-    // Without a form of delivery a cluster is a stack.
     let more = more.contains("delivery:") ? more : "delivery: [launch-template]\n\(more)"
     try scratch.write("cluster: \(name)\nrelease: 8.3.0\n\(nodes)\n\(more)\n", to: "cluster.yaml")
     try scratch.write("MOUNT=$LAB/node BOOTSTRAP=localhost:29092\n", to: "lab/node/node.env")
@@ -28,7 +28,7 @@ import Testing
       \(hasTerraform ? "touch lab/terraform; export -f terraform; export TF_CLI_ARGS_apply='-auto-approve -no-color'" : "")
       draw() {
         if grep -q cloudformation cluster.yaml; then
-          # As it is written by `init`: the script finds the VPC and its subnets.
+          # As with a profile from `init`, the script looks up the VPC and its subnets.
           "$PROGRAM" render cluster.yaml --set instance.image=$IMAGE "$@" > /dev/null 2>&1
           return
         fi
@@ -41,7 +41,20 @@ import Testing
       instances() {
         tagged describe-instances Name=instance-state-name,Values=running --query 'Reservations[].Instances[].[InstanceId]' | sort
       }
-      failed() { ! "$@" && tail -n 1 lab/said | sed 's/ i-[0-9a-f]*/ INSTANCE/; s/ vol-[0-9a-f]*/ VOLUME/g'; }
+      masked() { sed -E 's/\\bi-[0-9a-f]+/INSTANCE/g; s/vol-[0-9a-f]+/VOLUME/g; s:output/\(name)/cluster.sh:SELF:g'; }
+      failed() { if "$@"; then echo "succeeded: $*"; else tail -n 1 lab/said | masked; fi; }
+      trap '[ $? = 0 ] || tail -n 12 lab/said >&2' EXIT
+      interrupted() {
+        local status=137
+        : > lab/cut
+        while [ $status = 137 ]; do
+          setsid output/\(name)/cluster.sh "$@" < /dev/null > /dev/null 2>> lab/said & echo $! > lab/pid
+          wait $! 2> /dev/null && status=0 || status=$?
+        done
+        [ -s lab/cut ] || echo "never interrupted: $*"
+        rm lab/cut
+        return $status
+      }
       fault() { printf '%s\\t%s\\n' "$@" > lab/fail; }
       volumes() { tagged describe-volumes Name=tag-key,Values=kafka-broker-id --query 'Volumes[].[VolumeId]' | sort; }
       draw
@@ -54,16 +67,16 @@ import Testing
 
   private static let forms = [
     ("cloudformation", "delivery: [cloudformation]"), ("by-hand", ""), ("groups", "delivery: [autoscaling]"),
-    // The local API doesn't know the hosted zone again that the module would make.
+    // The local API cannot read back the hosted zone that the module would create.
     ("terraform", "delivery: [terraform]\nroute53: {zone_id: Z0123456789}"),
   ]
 
   @Test(.enabled(if: hasAWS, missingAWS), arguments: hasTerraform ? forms : forms.dropLast())
-  func `a cluster is launched once, its brokers are replaced with their data, and it goes by its name alone`(
+  func `launch is idempotent, replace keeps the data volumes, and delete requires the cluster name`(
     _ form: String,
     _ more: String
   ) throws {
-    // One right after the other, where the script itself launches the next instance.
+    // Two in a row where the script launches the instances itself.
     let replaced = form == "by-hand" ? 2 : 1
     let outcome = try run(
       """
@@ -75,7 +88,7 @@ import Testing
       instances | cmp - first
       for broker in $(seq \(replaced)); do
         cluster replace $broker
-        # One instance is another, and the data volumes are the same.
+        # The instance is new, and the data volumes are the same.
         instances | comm -12 - first | wc -l
         instances | wc -l
         volumes | cmp - data
@@ -86,7 +99,7 @@ import Testing
       echo run-\(form) | output/run-\(form)/cluster.sh delete 2> /dev/null | cut -d . -f 1
       instances | wc -l
       volumes | cmp - data
-      # The next one has the data again.
+      # A new launch reuses the data volumes.
       cluster launch > /dev/null || tail -n 9 lab/said >&2
       instances | wc -l
       volumes | cmp - data
@@ -102,18 +115,18 @@ import Testing
     let brokers = (1...3).map { "\($0) kafka-\($0).\(name).internal up, sees 1 2 3, volume 12%\n" }.joined()
     #expect(
       outcome.output
-        == "all brokers are up. To send a first record: output/\(name)/cluster.sh connect\n2\n3\n\(replaced == 2 ? "1\n3\n" : "")\(brokers)all is well\n3\n"
-        + "\(name) is deleted\n0\n3\n0\n",
+        == "All brokers are up. To send a test record, run: output/\(name)/cluster.sh connect\n2\n3\n\(replaced == 2 ? "1\n3\n" : "")\(brokers)healthy\n3\n"
+        + "Deleted \(name)\n0\n3\n0\n",
       "\(outcome.errors)"
     )
     #expect(outcome.status == 0, "\(outcome.errors)")
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `a roll restarts where a restart will do, replaces else, and goes on where it was cut off`() throws {
+  func `roll restarts or replaces as needed, and resumes after a failure`() throws {
     let outcome = try run(
       """
-      # What a node no longer needs leaves its user-data, and asks for nothing.
+      # Removing a package from the profile requires no change on running nodes.
       draw --set cloud_config.packages=[jq]
       cluster launch > /dev/null
       draw
@@ -123,7 +136,7 @@ import Testing
       cluster roll || tail -n 5 lab/said >&2
       instances > first
       draw --set instance.type=m5.xlarge
-      # The connection breaks when broker 3's instance has ended. The quorum's leader, with broker 2, comes last.
+      # The connection breaks after broker 3's instance is terminated. Broker 2, the quorum leader, is last.
       second=$(tagged describe-instances Name=tag:kafka-broker-id,Values=3 --query 'Reservations[].Instances[].[InstanceId]')
       fault "ec2 wait instance-terminated *$second" 'Connection was closed'
       ! cluster roll
@@ -131,7 +144,7 @@ import Testing
       rm lab/fail
       cluster roll || tail -n 5 lab/said >&2
       instances | comm -12 - first | wc -l
-      # Nothing is left to bring, and one isn't well.
+      # Nothing is left to change, but one broker is down.
       echo 3 > lab/down
       failed cluster roll
       : > lab/down
@@ -143,24 +156,27 @@ import Testing
       "run-rolled",
       "delivery: [autoscaling]"
     )
-    let done = "all brokers have what was rendered last\n"
+    let done = "All brokers are up to date.\n"
     #expect(outcome.output.hasPrefix("\(done)1 restart\n3 restart\n2 restart\n\(done)"), "\(outcome.errors)")
-    let unwell = """
-      cluster.sh: waited long enough: broker 3 isn't registered. See output/run-rolled/cluster.sh status, and then run this again
-      cluster.sh: broker 1 can't be asked what it has, so nothing is changed: An error occurred (AccessDeniedException): not authorized. \
-      If it is broken: output/run-rolled/cluster.sh replace 1
+    let unhealthy = """
+      cluster.sh: timed out: broker 3 is not registered. Check SELF status, then run this command again.
+      cluster.sh: cannot read the configuration of broker 1: An error occurred (AccessDeniedException): not authorized. \
+      If the instance is broken, run SELF replace 1.
 
       """
-    #expect(outcome.output.hasSuffix("\(done)1\n\(done)0\n\(unwell)\(done)"), "\(outcome.output)\(outcome.errors)")
+    #expect(outcome.output.hasSuffix("\(done)1\n\(done)0\n\(unhealthy)\(done)"), "\(outcome.output)\(outcome.errors)")
     #expect(outcome.status == 0, "\(outcome.errors)")
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `new users take no restart, and certificates that a node doesn't renew are named`() throws {
+  func `launch waits for users, new ACLs need no restart, and status reports unrenewed certificates`() throws {
     let outcome = try run(
       """
-      cluster launch > /dev/null
       echo "STEPS='verify new-users'" >> lab/node/node.env
+      echo 'Kafka rejected the ACLs' > lab/refuse-new-users
+      failed cluster launch
+      rm lab/refuse-new-users
+      cluster launch > /dev/null
       sed -i 's/topic: orders/topic: bills/' cluster.yaml
       draw
       cluster roll --dry-run
@@ -175,15 +191,17 @@ import Testing
       "run-secured",
       "delivery: [autoscaling]\nsecurity: {users: {shop: [{topic: orders}]}}"
     )
-    let done = "all brokers have what was rendered last\n"
+    let done = "All brokers are up to date.\n"
     #expect(
       outcome.output == """
+        cluster.sh: timed out: INSTANCE has not created the users and ACLs: Kafka rejected the ACLs. Check SELF status, then run this \
+        command again.
         1 grant
         3 grant
         2 grant
         \(done)3
         \(done)1 kafka-1.run-secured.internal up, sees 1 2 3, certificates not renewed, volume 12%
-          output/run-secured/cluster.sh shell 1 sudo kafka-node status
+          Run output/run-secured/cluster.sh shell 1 sudo kafka-node status
 
         """,
       "\(outcome.errors)"
@@ -191,13 +209,13 @@ import Testing
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `a launch that something stops goes on when it is run again, and disks grow`() throws {
+  func `a failed launch resumes, and launch enlarges volumes`() throws {
     let outcome = try run(
       """
       touch lab/no-claim
       "$PROGRAM" render cluster.yaml --set network.administrators=[10.9.0.0/24] > /dev/null 2>&1
       fault 'ec2 describe-vpcs *is-default*' ''
-      failed cluster launch
+      failed cluster launch | grep -o 'no default VPC'
       draw
       vpc=$(aws ec2 create-vpc --cidr-block 10.77.0.0/16 --query Vpc.VpcId --output text)
       other=$(aws ec2 create-security-group --group-name kafka-$CLUSTER --vpc-id $vpc --description other --query GroupId --output text)
@@ -222,13 +240,13 @@ import Testing
     let full = (1...3).map {
       """
       \($0) kafka-\($0).run-faults.internal up, sees 1 2 3, volume 97%
-        its disk is nearly full. Write a larger data.volume.size into the profile, render, launch
+        The data volume is nearly full. Increase data.volume.size, render, and run output/run-faults/cluster.sh launch
 
       """
     }
     #expect(
       outcome.output == """
-        cluster.sh: this region has no default VPC: write network.vpc and network.subnets into the profile, and render
+        no default VPC
         An error occurred (RequestLimitExceeded): Request limit exceeded
         1
         3
@@ -241,7 +259,7 @@ import Testing
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `partitions move to their end, and the web UI is reached by the agent or by SSH`() throws {
+  func `move completes a reassignment, and ui connects through Systems Manager or SSH`() throws {
     let outcome = try run(
       """
       cluster launch > /dev/null
@@ -265,9 +283,9 @@ import Testing
     )
     #expect(
       outcome.output == """
-        cluster.sh: waited long enough: INSTANCE doesn't answer: An error occurred (ThrottlingException): Rate exceeded. \
-        See output/run-moved/cluster.sh status, and then run this again
-        the partitions are on brokers 2,3, and the limit is gone
+        cluster.sh: timed out: INSTANCE is unreachable: An error occurred (ThrottlingException): Rate exceeded. \
+        Check SELF status, then run this command again.
+        All partitions are on brokers 2,3, and the throttle is removed.
         move of {"version": 1, "topics": [{"topic": "__consumer_offsets"},{"topic": "failed-orders"}]}
         move to {"version":1,"partitions":["new"]} --execute --throttle 50000000
         http://localhost:8080, user admin, password ab+c=
@@ -282,7 +300,7 @@ import Testing
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `what would lose data or a majority is refused before anything ends`() throws {
+  func `a command that would lose data or the quorum is refused before anything is terminated`() throws {
     let outcome = try run(
       """
       cluster launch > /dev/null
@@ -297,7 +315,7 @@ import Testing
       aws ssm put-parameter --name /kafka-cloud-init/run-refused/lock --type String --value 'elsewhere, process 1' > /dev/null
       failed cluster roll
       aws ssm delete-parameter --name /kafka-cloud-init/run-refused/lock
-      # Whoever writes the parameter names no folder that a run would take away.
+      # A forged lock cannot make the script remove an arbitrary directory.
       mkdir precious
       aws ssm put-parameter --name /kafka-cloud-init/run-refused/lock --type String > /dev/null \
         --value "$(echo $(hostname) $(readlink /proc/self/ns/pid)), process 4194305 in $PWD/precious"
@@ -319,32 +337,35 @@ import Testing
     )
     #expect(
       outcome.output == """
-        cluster.sh: waited long enough: 1 of 1 partitions lack copies. See output/run-refused/cluster.sh status, and then run this again
-        cluster.sh: broker 1 has several data volumes. Remove the tag kafka-broker-id from those that aren't its own: VOLUME VOLUME
-        cluster.sh: another run changes the cluster, on elsewhere, process 1. If that is gone: aws ssm delete-parameter \
+        cluster.sh: timed out: 1 of 1 partitions are under-replicated. Check SELF status, then run this command again.
+        cluster.sh: broker 1 has more than one data volume: VOLUME VOLUME. Remove the tag kafka-broker-id from the wrong ones.
+        cluster.sh: the cluster is locked by elsewhere, process 1. If that process is gone, run: aws ssm delete-parameter \
         --region ap-northeast-2 --name /kafka-cloud-init/run-refused/lock
         An error occurred (UnauthorizedOperation): You are not authorized
-        cluster.sh: the disk of broker 1 is 97% full, and moving fills it first. Write a larger data.volume.size into the profile, \
-        render, and launch
-        cluster.sh: another cluster run-refused runs in this region: give this one another name
+        cluster.sh: the data volume of broker 1 is 97% full, and a reassignment needs free space. Increase data.volume.size, \
+        render, and run SELF launch.
+        cluster.sh: another cluster named run-refused is running in this region. Choose a different name.
 
         """
     )
     #expect(outcome.status == 0, "\(outcome.errors)")
   }
+}
 
-  @Test func `a Mac has all that the commands use: bash 3.2, and tools that aren't GNU's`() throws {
+/// What can be checked in `cluster.sh` without an AWS API.
+@Suite(.waiting) struct ScriptTextTests {
+  @Test func `the script uses only bash 3.2 and the tools of macOS`() throws {
     let newer =
       #"mapfile|readarray|\|&|&>>|(declare|local) -[An]|\$\{[a-zA-Z_]+(,|\^|@)|wait -n|\[\[ -v|;&|command aws"#
     let ofGNU = "date (-u )?(-d|--)|sed (-i|-r)|grep -[a-zA-Z]*P|xargs -r|stat -c|readlink -f|sort -V|head -c -"
-    // What asks Docker runs on a node.
+    // Lines that call Docker run on a node.
     let outcome = try Scratch().shell(
       "grep -nE '\(newer)|\(ofGNU)' \(Scratch.checkout.path)/Sources/Delivery/Commands/*.sh | grep -vE ':[0-9]+:#|docker'"
     )
     #expect(outcome == Outcome(status: 1, bytes: Data(), errors: ""))
   }
 
-  @Test func `what isn't a command or an option is bad usage, and help is there for each`() throws {
+  @Test func `unknown commands and options are usage errors, and each command has help`() throws {
     let scratch = try Scratch()
     _ = try scratch.run(["render", "kraft-dev"])
     for arguments in ["restart", "status --now", "shell", "shell 4 true", "replace", "replace 1,1", "roll 2"] {
@@ -361,8 +382,56 @@ import Testing
       PATH=$PWD/bin output/kraft-dev/cluster.sh status
       """
     )
-    #expect(bare.errors == "cluster.sh: this needs openssl, which isn't installed here\n")
+    #expect(bare.errors == "cluster.sh: openssl is required but was not found.\n")
     let help = try scratch.shell("cd output; bash kraft-dev/cluster.sh status --help")
-    #expect(help.status == 0 && help.output.contains("\n  status\n    A line for each broker"))
+    #expect(help.status == 0 && help.output.contains("\n  status\n    Print one line for each broker"))
+  }
+
+  private static let profiles = ["cloudformation", "terraform", "launch-template"].flatMap { form in
+    ["", "security: {}\nbackup: {days: 7}\ncluster_id: KW5G_gHGGG2lmAZFYR_8Ww"].map { "delivery: [\(form)]\n\($0)" }
+  }
+
+  @Test(arguments: profiles)
+  func `a script defines every function that it calls, and calls every one that it defines`(_ more: String) throws {
+    let outcome = try rendered(profile("shop", release: "8.3.0", more)).shell(
+      #"""
+      functions() { grep -ohE '^[a-z_]+\(\)' "$@" | tr -d '()' | sort -u; }
+      script=output/shop/cluster.sh
+      bash -n $script
+      grep -E '^#(if|else|endif)' $script
+      grep -v '^ *#' $script | grep -oE '\b[a-z]+_[a-z_]+\b' | sort | uniq -c | awk '$1 > 1 {print $2}' > repeated
+      grep -v '^ *#' $script | grep -oE '\b[a-z]+_[a-z_]+\b' | sort -u > mentioned
+      functions \#(Scratch.checkout.path)/Sources/Delivery/Commands/*.sh | comm -12 - mentioned | comm -23 - <(functions $script)
+      echo unused:
+      functions $script | grep _ | grep -vE '^(run|make|remove)_' | comm -23 - repeated
+      """#
+    )
+    #expect(outcome.output == "unused:\n" && outcome.errors.isEmpty, "\(outcome)")
+  }
+
+  @Test func `every AWS command in a message has a region`() throws {
+    let outcome = try Scratch().shell(
+      #"""
+      cat \#(Scratch.checkout.path)/Sources/Delivery/Commands/*.sh | grep -oE '(run: |^ *"|log "  )aws [a-z0-9]+ [a-z-]+ .*' > printed
+      [ -s printed ] && ! grep -v -e --region printed
+      """#
+    )
+    #expect(outcome.status == 0, "\(outcome)")
+  }
+
+  @Test func `a manifest without hashes accepts only instances of its own type and user-data`() throws {
+    let scratch = try rendered(profile("shop", release: "8.3.0", ""))
+    let outcome = try scratch.shell(
+      #"""
+      cd output/shop
+      sed -i '/"fits[.]/d' cluster.json
+      printf '%s\n' write_files: '- path: /etc/kafka-node/docker-compose.yml' '  content: a' '- path: /b' '' 'runcmd: []' > broker-1/user-data.yaml
+      hash=$(printf '%s\n' m5.large write_files: '- path: /b' '' 'runcmd: []' | sha256sum | cut -c -8)
+      cd ../..
+      "$PROGRAM" render cluster.yaml > /dev/null
+      grep ^ACCEPTED_HASHES= output/shop/cluster.sh | grep -oE "\b1:launch:(none|old-$hash)" | sed "s/$hash/HASH/"
+      """#
+    )
+    #expect(outcome.output == "1:launch:old-HASH\n", "\(outcome)")
   }
 }

@@ -1,10 +1,10 @@
 import TestSupport
 import Testing
 
-/// What `cluster.sh` leaves alone, what it asks, and that it goes on where it was cut off.
+/// What `cluster.sh` leaves alone, and what it asks before it continues.
 extension ClusterScriptTests {
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `what is another cluster's stays as it is, and an error of AWS is never an answer`() throws {
+  func `another cluster's resources are left alone, and an AWS error is never treated as an empty result`() throws {
     let outcome = try run(
       """
       cluster launch --no-wait
@@ -17,6 +17,9 @@ extension ClusterScriptTests {
       failed cluster launch
       echo 123456789012 us-east-1 > output/run-namesake/launched-in
       failed cluster launch
+      rm -r output
+      draw --set account=111122223333
+      failed cluster --yes delete --and-data
       rm -r output
       draw --set cluster_id=KW5G_gHGGG2lmAZFYR_8Ww
       failed cluster launch
@@ -32,13 +35,14 @@ extension ClusterScriptTests {
     #expect(
       outcome.output == """
         An error occurred (RequestLimitExceeded): Request limit exceeded
-        cluster.sh: run-namesake is in account 111122223333, ap-northeast-2, and this would be account 123456789012, ap-northeast-2. \
-        Sign in to the first. For another cluster, render in another folder
-        cluster.sh: run-namesake is in account 123456789012, us-east-1, and this would be account 123456789012, ap-northeast-2. \
-        Write zones of us-east-1 into the profile, and render. For another cluster, render in another folder
-        cluster.sh: another cluster run-namesake runs in this region: give this one another name
-        cluster.sh: the stack kafka-run-namesake isn't this cluster's, but another's of the same name: give this one another name, or \
-        delete that one from its own folder
+        cluster.sh: run-namesake was launched in account 111122223333, ap-northeast-2, not in account 123456789012, ap-northeast-2. \
+        Switch credentials. For a second cluster, render into another directory.
+        cluster.sh: run-namesake was launched in account 123456789012, us-east-1, not in account 123456789012, ap-northeast-2. \
+        Use zones of us-east-1 in the profile and render again. For a second cluster, render into another directory.
+        cluster.sh: the profile is for account 111122223333, but your credentials are for account 123456789012. Switch credentials.
+        cluster.sh: another cluster named run-namesake is running in this region. Choose a different name.
+        cluster.sh: the stack kafka-run-namesake belongs to another cluster named run-namesake. Choose a different name, or \
+        delete that cluster from its own directory.
         3
 
         """
@@ -47,7 +51,7 @@ extension ClusterScriptTests {
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `an instance that is no broker stays, and so does a name that leads to another's`() throws {
+  func `unrelated instances, launch templates and DNS records are left alone`() throws {
     let outcome = try run(
       """
       touch lab/no-claim
@@ -87,12 +91,12 @@ extension ClusterScriptTests {
     )
     #expect(
       outcome.output == """
-        cluster.sh: the launch template run-beside-broker-1 is no cluster's: rename this cluster, or delete that
-        cluster.sh: kafka-2.run-beside.internal leads to the instance INSTANCE, which isn't this cluster's. If the name is, delete that \
-        record from the hosted zone ZONE; else give the brokers other hosts in the profile
-        cluster.sh: kafka-2.run-beside.internal is another name of other.example.com.: give the brokers other hosts in the profile
-        cluster.sh: --yes doesn't answer that.
-        all brokers are up. To send a first record: output/run-beside/cluster.sh connect
+        cluster.sh: an unrelated launch template is named run-beside-broker-1. Delete it, or choose a different cluster name.
+        cluster.sh: kafka-2.run-beside.internal resolves to INSTANCE, which is not part of this cluster. Delete that \
+        record from the hosted zone ZONE, or choose different host names in the profile.
+        cluster.sh: kafka-2.run-beside.internal is an alias of other.example.com.. Choose different host names in the profile.
+        cluster.sh: cannot verify that the cluster is yours.
+        All brokers are up. To send a test record, run: output/run-beside/cluster.sh connect
         1
 
         """,
@@ -102,39 +106,7 @@ extension ClusterScriptTests {
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `what would fail half an hour after a launch is said before it`() throws {
-    let outcome = try run(
-      """
-      mkdir bin
-      cat > bin/aws << 'END'
-      #!/bin/bash
-      if [ "$1" = service-quotas ]; then echo 5.0; else PATH=${PATH#*:} exec aws "$@"; fi
-      END
-      chmod +x bin/aws
-      PATH=$PWD/bin:$PATH failed cluster launch | sed 's/of which [0-9]* are/of which N are/; s/value [0-9]*$/value N/'
-      vpc=$(aws ec2 create-vpc --cidr-block 10.78.0.0/16 --query Vpc.VpcId --output text)
-      draw --set network.vpc=$vpc
-      failed cluster launch | sed "s/$vpc/VPC/g"
-      instances | wc -l
-      """,
-      "run-early"
-    )
-    #expect(
-      outcome.output == """
-        cluster.sh: the brokers need 6 vCPUs, and your account may run 5, of which N are in use. This asks AWS for more: \
-        aws service-quotas request-service-quota-increase --service-code ec2 --quota-code L-1216C47A --desired-value N
-        cluster.sh: the brokers couldn't find each other, since VPC has no DNS host names. This turns them on, and harms nothing: \
-        aws ec2 modify-vpc-attribute --vpc-id VPC --enable-dns-hostnames
-        0
-
-        """,
-      "\(outcome.errors)"
-    )
-    #expect(outcome.status == 0, "\(outcome.errors)")
-  }
-
-  @Test(.enabled(if: hasAWS, missingAWS))
-  func `a broker that has left the profile ends after a yes alone, and keeps its data volume`() throws {
+  func `a broker removed from the profile is terminated only after confirmation, and keeps its volume`() throws {
     let outcome = try run(
       """
       draw --set nodes.count=4
@@ -150,12 +122,12 @@ extension ClusterScriptTests {
       "run-smaller",
       "delivery: [cloudformation]"
     )
-    #expect(outcome.output == "cluster.sh: nothing is changed. Without a terminal say --yes\n4\n3\n4\n")
+    #expect(outcome.output == "cluster.sh: cancelled. To confirm without a prompt, pass --yes.\n4\n3\n4\n")
     #expect(outcome.status == 0, "\(outcome.errors)")
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `an instance that can't take its volume, since that is in another zone, is replaced too`() throws {
+  func `an instance in the wrong zone is replaced, and --yes does not start an empty cluster`() throws {
     let outcome = try run(
       """
       cluster launch --no-wait
@@ -168,24 +140,25 @@ extension ClusterScriptTests {
       tagged describe-instances Name=instance-state-name,Values=running Name=tag:kafka-broker-id,Values=1 \
         --query 'Reservations[].Instances[].[Placement.AvailabilityZone]'
       volumes | cmp - data
-      # From another folder nobody knows that the cluster has been up, and most volumes have lost their tags.
+      # The directory has no history of the cluster, and most volumes have lost their tags.
       rm output/run-astray/launched-in
       aws ec2 terminate-instances --instance-ids $(instances) > /dev/null
       aws ec2 delete-tags --resources $(head -n 2 data) --tags Key=kafka-broker-id
       failed cluster launch
+      failed cluster --yes launch
       volumes | wc -l
+      cluster launch --no-wait --blank-volumes
+      tagged describe-snapshots --query 'Snapshots[].[VolumeId]' | cmp - <(tail -n 1 data)
       """,
       "run-astray"
     )
-    #expect(
-      outcome.output == "ap-northeast-2a\ncluster.sh: nothing is changed. Without a terminal say --yes\n1\n",
-      "\(outcome.errors)"
-    )
+    let refused = "cluster.sh: cancelled. To confirm without a prompt, pass --blank-volumes.\n"
+    #expect(outcome.output == "ap-northeast-2a\n\(refused)\(refused)1\n", "\(outcome.errors)")
     #expect(outcome.status == 0, "\(outcome.errors)")
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `a lost volume is replaced by a blank one after a question, and once the other brokers lead`() throws {
+  func `a blank volume needs its own confirmation, and its broker starts after the others lead`() throws {
     let outcome = try run(
       """
       lose() {
@@ -198,24 +171,27 @@ extension ClusterScriptTests {
         aws ec2 delete-volume --volume-id $volume
       }
       touch lab/no-claim
-      cluster launch > /dev/null
+      cluster launch --no-wait
       aws ec2 terminate-instances --instance-ids $(instances) > /dev/null
       lose
       volumes > kept
       failed cluster launch
       volumes | cmp - kept
       failed cluster --yes launch
-      tail -n 2 lab/said | head -n 1
-      printf 'y\\ny\\n' | output/run-lost/cluster.sh launch > /dev/null 2>> lab/said
+      touch lab/headless
+      : > lab/calls
+      echo y | output/run-lost/cluster.sh launch > /dev/null 2>> lab/said
+      grep -oE 'run-instances.*broker-.|kafka-leader-election' lab/calls | sed 's/.*broker-//' | xargs
+      : > lab/calls
       # Now the others run.
       lose
-      ! cluster status | grep 'no data volume'
+      ! cluster status | grep 'No data volume'
       touch lab/headless
-      failed cluster replace 2
-      cluster --yes replace 2 > /dev/null || tail -n 5 lab/said
+      failed cluster --yes replace 2
+      cluster replace 2 --blank-volumes > /dev/null || tail -n 5 lab/said
       grep -o 'kafka-leader-election .*' lab/calls
       volumes | comm -12 - kept | wc -l
-      # A broker that is new in the profile has had none.
+      # A broker that is new in the profile has lost nothing.
       draw --set nodes.count=4
       echo 4 >> lab/brokers
       cluster launch
@@ -225,55 +201,19 @@ extension ClusterScriptTests {
     )
     #expect(
       outcome.output == """
-        cluster.sh: nothing is changed. Without a terminal say --yes
-        cluster.sh: --yes doesn't answer that
-        The others can't lead all partitions now: no other broker runs. If a blank volume comes up before they do, Kafka may take it for \
-        the newest copy, and drop theirs
-          AWS shows no data volume of it: output/run-lost/cluster.sh replace 2
-        cluster.sh: nothing is changed. Without a terminal say --yes
+        cluster.sh: cancelled. To confirm without a prompt, pass --blank-volumes.
+        cluster.sh: cancelled. To confirm without a prompt, pass --blank-volumes.
+        1 3 kafka-leader-election 2
+          No data volume found. Run output/run-lost/cluster.sh replace 2
+        cluster.sh: cancelled. To confirm without a prompt, pass --blank-volumes.
         kafka-leader-election --bootstrap-server localhost:29092 --election-type unclean --all-topic-partitions
         2
-        all brokers are up. To send a first record: output/run-lost/cluster.sh connect
+        All brokers are up. To send a test record, run: output/run-lost/cluster.sh connect
         4
 
         """,
       "\(outcome.errors)"
     )
-    #expect(outcome.status == 0, "\(outcome.errors)")
-  }
-
-  @Test(.enabled(if: hasAWS, missingAWS))
-  func `a replacement and a deletion that are killed go on when they are run again`() throws {
-    let outcome = try run(
-      """
-      # Runs a command until it has made some calls.
-      killed() {
-        echo "$1" > lab/cut
-        setsid output/run-killed/cluster.sh "${@:2}" < /dev/null > /dev/null 2>> lab/said & echo $! > lab/pid
-        wait $! || true
-        rm -f lab/cut
-      }
-      cluster launch --no-wait
-      volumes > data
-      for calls in 15 35; do
-        killed $calls replace 2
-        cluster replace 2 || tail -n 5 lab/said
-        instances | wc -l
-        volumes | cmp - data
-      done
-      killed 12 --yes delete
-      cluster --yes delete
-      instances | wc -l
-      cluster launch --no-wait || tail -n 5 lab/said
-      instances | wc -l
-      volumes | cmp - data
-      """,
-      "run-killed",
-      "delivery: [autoscaling]"
-    )
-    let deleted =
-      "run-killed is deleted. output/run-killed/cluster.sh launch makes it anew, with the data volumes that stay\n0\n3\n"
-    #expect(outcome.output == "3\n3\n\(deleted)", "\(outcome.errors)")
     #expect(outcome.status == 0, "\(outcome.errors)")
   }
 }

@@ -1,9 +1,9 @@
 import TestSupport
 import Testing
 
-/// What `cluster.sh connect` does on a node, with the node's tools played by a shell.
+/// The node functions of `cluster.sh connect`, with stand-ins for Kafka's tools.
 @Suite(.waiting) struct ConnectTests {
-  /// The functions that run on a node of a profile's cluster, below stand-ins of what it has.
+  /// Renders a single-node cluster, and returns shell text that loads its node functions.
   private func node(_ more: String, release: String = "8.3.0") throws -> (scratch: Scratch, functions: String) {
     let scratch = try Scratch()
     let profile = "cluster: shop\nrelease: \(release)\nnodes: {count: 1, host: kafka.internal, zones: [us-east-1a]}\n"
@@ -14,7 +14,7 @@ import Testing
     let functions = """
       set -o pipefail
       MOUNT=$PWD/data BROKERS=1 RELEASE=\(release) BOOTSTRAP='broker:29094 --command-config /etc/client.properties'
-      sed -n '/^# On a node/,/^# Here again/p' output/shop/cluster.sh | sed "s:/etc/kafka-node:$PWD/etc:; s:/run/:$PWD/:" > functions
+      sed -n '/^# BEGIN node/,/^# END node/p' output/shop/cluster.sh | sed "s:/etc/kafka-node:$PWD/etc:; s:/run/:$PWD/:" > functions
       . ./functions
       tool() {
         if [ "$1" = timeout ]; then shift 2; fi
@@ -30,7 +30,7 @@ import Testing
     return (scratch, functions)
   }
 
-  @Test func `a record is written and read, and its topic made once`() throws {
+  @Test func `a record is written and read, and its topic is created once`() throws {
     let (scratch, functions) = try node("")
     let outcome = try scratch.shell(functions + "try_record; try_record; grep -c create tools")
     #expect(outcome.output == "hello\nhello\n1\n", "\(outcome.errors)")
@@ -41,19 +41,19 @@ import Testing
     )
   }
 
-  @Test func `a producer that can't write ends well, and is found out`() throws {
+  @Test func `a producer error is detected although the producer exits with status 0`() throws {
     let (scratch, functions) = try node("")
     let outcome = try scratch.shell(functions + "touch broken; try_record")
     #expect(outcome.status == 1 && outcome.output.isEmpty && outcome.errors.contains("Error when sending message"))
   }
 
-  @Test func `a producer of old releases is told the brokers by the option that it has`() throws {
+  @Test func `the producer of old releases gets --broker-list`() throws {
     let (scratch, functions) = try node("", release: "5.4.0")
     #expect(try scratch.shell(functions + "try_record").status == 0)
     #expect(try scratch.read("tools").contains("kafka-console-producer --broker-list broker:29094"))
   }
 
-  /// A certificate and its key, as a node has them.
+  /// Creates a node's certificate files.
   private static let files = """
     mkdir -p data/.certificates/broker data/.user-certificates
     openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=a -keyout key -out data/.certificates/ca.pem 2> /dev/null
@@ -62,11 +62,11 @@ import Testing
 
     """
 
-  @Test func `a user's settings have the password, the authority and the certificate`() throws {
+  @Test func `client settings contain the password, the CA and the client certificate`() throws {
     let (scratch, functions) = try node("security: {}\n")
     let outcome = try scratch.shell(
       functions + Self.files
-        + "mkdir got; pack_access client SASL_SSL SCRAM-SHA-512 kafka.internal:9094 | tar -x -f - -C got; cd got; ls; stat -c %a kcat.conf; cat kcat.conf"
+        + "mkdir got; pack_client_files client SASL_SSL SCRAM-SHA-512 kafka.internal:9094 | tar -x -f - -C got; cd got; ls; stat -c %a kcat.conf; cat kcat.conf"
     )
     #expect(
       outcome.output == """
@@ -91,15 +91,17 @@ import Testing
     let properties = try scratch.read("got/client.properties").split(separator: "\n")
     #expect(properties.contains { $0.hasPrefix(#"ssl.truststore.certificates=-----BEGIN CERTIFICATE-----\nMII"#) })
     #expect(properties.contains { $0.hasSuffix(#"ScramLoginModule required username="client" password="secret";"#) })
-    #expect(properties.count == 9, "a certificate in several lines would be no value")
+    #expect(properties.count == 9, "each certificate must be on one line")
   }
 
-  @Test func `a user without a password or a certificate gets no half of the settings`() throws {
+  @Test func `a user without a password or certificate gets no partial settings`() throws {
     let (scratch, functions) = try node("security: {}\n")
     let outcome = try scratch.shell(
-      functions + Self.files + "pack_access stranger SASL_SSL PLAIN a:1 || pack_access stranger SSL certificates a:1"
+      functions + Self.files
+        + "pack_client_files stranger SASL_SSL PLAIN a:1 || pack_client_files stranger SSL certificates a:1"
     )
     #expect(outcome.status == 1 && outcome.output.isEmpty)
-    #expect(outcome.errors.contains("no password of stranger") && outcome.errors.contains("no certificate of stranger"))
+    #expect(outcome.errors.contains("no password for stranger"))
+    #expect(outcome.errors.contains("no certificate for stranger"))
   }
 }

@@ -2,14 +2,14 @@ import Foundation
 import TestSupport
 import Testing
 
-/// How `cluster.sh renew --authority` changes the authority, without nodes.
+/// The CA rotation of `cluster.sh renew --authority`, without nodes.
 struct RenewalTests {
   private func run(_ script: String) throws -> String {
     let commands = URL(filePath: #filePath).deletingLastPathComponent()
       .appending(path: "../../Sources/Delivery/Commands/authority.sh").standardized.path
     let outcome = try Scratch().shell(
       """
-      set -u; CLUSTER=test CLIENT_MECHANISM=SCRAM-SHA-512 NODE_FUNCTIONS=''; . \(commands)
+      set -u; CLUSTER=test CLIENT_MECHANISM=SCRAM-SHA-512; . \(commands)
       key() { openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 2> /dev/null; }
       printf '%s\\n' '[req]' distinguished_name=req > settings; key > key
       { cat key; openssl req -x509 -new -key key -subj /CN=old -days 9 -config settings; } > 0
@@ -19,17 +19,17 @@ struct RenewalTests {
     return outcome.output
   }
 
-  @Test func `the old authority signs first, then the new one, which is alone in the end`() throws {
+  @Test func `rotation adds a new CA, makes it the signer, and removes the old one`() throws {
     let output = try run(
       """
       echo ZOOKEEPER_PASSWORD=kept >> 0
       for step in 1 2 3; do
         change_authority $step < $((step - 1)) > $step
-        openssl x509 -noout -subject -in $step; tell_step < $step
+        openssl x509 -noout -subject -in $step; read_rotation_step < $step
         grep -c 'BEGIN CERT' $step; openssl pkey -in $step | cmp -s - key && echo 'by the old key'
         grep ZOO $step; sed -n 's/^PASSWORD_SECRET=//p' $step | base64 -d | cmp -s - key && echo 'passwords stay'
       done
-      note_step '' < 3 | tell_step
+      write_rotation_step '' < 3 | read_rotation_step
       """
     )
     #expect(
@@ -55,7 +55,7 @@ struct RenewalTests {
     )
   }
 
-  @Test func `the old authority's signature stands beside the new one until the next renewal`() throws {
+  @Test func `the old CA's signature of the new one is kept through all steps`() throws {
     let output = try run(
       """
       for step in 1 2 3; do
@@ -70,7 +70,7 @@ struct RenewalTests {
   }
 
   @Test(arguments: ["sed -i /PRIVATE/,/PRIVATE/d 0", "sed -i /CERT/,/CERT/d 0", ": > 0"])
-  func `an authority without key or certificate is left alone`(change: String) throws {
+  func `a CA without a key or certificate is not changed`(change: String) throws {
     #expect(try run("\(change); change_authority 1 < 0 > /dev/null || echo refused") == "refused\n")
   }
 }

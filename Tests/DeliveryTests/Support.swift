@@ -2,11 +2,10 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Whether the tools that talk to an AWS API are there.
 let hasAWS = LocalAWS.shared != nil
 let missingAWS: Comment = "needs the AWS CLI, moto and cfn-lint: Scripts/install-python-tools"
 
-/// A profile of three brokers under a name of its own, since tests share the API; by launch templates, unless it says otherwise.
+/// A profile of three brokers, delivered as launch templates by default. Tests share the API, so each needs its own name.
 func profile(_ cluster: String, release: String = "5.3.1", _ more: String) -> String {
   let more = more.contains("delivery:") ? more : "delivery: [launch-template]\n\(more)"
   return """
@@ -20,7 +19,7 @@ func profile(_ cluster: String, release: String = "5.3.1", _ more: String) -> St
     """
 }
 
-/// The API's subnets and an image, which it has from the start, as `SUBNETS`, `VPC`, `GROUP` and `IMAGE` of a script.
+/// Shell text that sets `SUBNETS`, `VPC`, `GROUP` and `IMAGE` to the local API's default resources, and defines `render`.
 let region: String = {
   let script = """
     subnet() { aws ec2 describe-subnets --filters Name=availability-zone,Values=$1 --query 'Subnets[0].SubnetId' --output text; }
@@ -34,15 +33,14 @@ let region: String = {
   let variables = (try? LocalAWS.shared?.shell(script, in: Scratch()))?.output ?? ""
   return """
     \(variables)
-    render() { "$PROGRAM" render cluster.yaml --set "network.subnets=$SUBNETS" --set network.vpc=$VPC --set instance.image=$IMAGE "$@" > /dev/null 2>&1; }
+    render() { "$PROGRAM" render cluster.yaml --set "network.subnets=$SUBNETS" --set network.vpc=$VPC ${IMAGE:+--set instance.image=$IMAGE} "$@" > /dev/null 2>&1; }
     """
 }()
 
-/// Whether Terraform is there, with the provider that a module needs.
 let hasTerraform = hasAWS && LocalAWS.has("terraform") && LocalAWS.providers != nil
 let missingTerraform: Comment = "needs the AWS CLI, moto, terraform and a mirror of its provider hashicorp/aws 5"
 
-/// A folder in which a profile `cluster.yaml` is rendered.
+/// A scratch directory in which the profile has been saved as `cluster.yaml` and rendered.
 func rendered(_ profile: String, _ arguments: String...) throws -> Scratch {
   let scratch = try Scratch()
   try scratch.write(profile, to: "cluster.yaml")

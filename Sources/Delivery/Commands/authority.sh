@@ -1,37 +1,38 @@
 #!/bin/bash
-# A node makes new certificates each month, for a year.
-is_renewed() {
-  local ends=/etc/kafka-node/keys/ends
-  [ ! -e $ends ] || (($(awk 'END {print $2}' $ends) > $(date +%s) + 300 * 86400))
+# A node renews its one-year certificates every month.
+are_certificates_fresh() {
+  local expiry=/etc/kafka-node/keys/ends
+  [ ! -e $expiry ] || (($(awk 'END {print $2}' $expiry) > $(date +%s) + 300 * 86400))
 }
 
-# Says whether the node has taken an authority.
-has_authority() { if [ -e /etc/kafka-node/keys/ca.pem ]; then echo yes; fi; }
+has_ca() { if [ -e /etc/kafka-node/keys/ca.pem ]; then echo yes; fi; }
 
-# on_file FUNCTION ARGUMENT...: gives the file with the authority of a single node to a function, and keeps what that makes of it.
-on_file() {
+#if !shared-authority
+# edit_ca_file FUNCTION ARGUMENT...: edit_ca for a single node, which keeps its CA in a file.
+edit_ca_file() {
   local file=${AUTHORITY_FILE:-$MOUNT/.authority}
   umask 077
   "$@" < "$file" > "$file.new" || return
   if grep -q 'PRIVATE KEY' "$file.new"; then mv "$file.new" "$file"; else cat "$file.new" && rm "$file.new"; fi
 }
+#endif
 
-tell_step() { sed -n 's/^RENEWAL=//p' | grep . || echo '1 next'; }
+read_rotation_step() { sed -n 's/^RENEWAL=//p' | grep . || echo '1 next'; }
 
-note_step() {
+write_rotation_step() {
   grep -v ^RENEWAL=
   if [ "$1" ]; then echo "RENEWAL=$1"; fi
 }
 
-sum_certificates() { sed -n '/^-----BEGIN CERT/,/^-----END /p' | openssl sha256 -r | cut -d ' ' -f 1; }
+hash_certificates() { sed -n '/^-----BEGIN CERT/,/^-----END /p' | openssl sha256 -r | cut -d ' ' -f 1; }
 
-# change_authority STEP: 1 adds another authority, which is trusted, 2 has that one sign, and 3 leaves it alone. Nodes take it since the
-# old one has signed its certificate, without the ends of the lines.
+# change_authority STEP: step 1 adds a new CA, step 2 makes it the signer, and step 3 removes the old one. Nodes accept the
+# new CA because the old one has signed its certificate (with line breaks removed).
 change_authority() {
   local text secret next signature
   text=$(cat)
   secret=$(sed -n 's/^PASSWORD_SECRET=//p' <<< "$text")
-  # In clusters of earlier releases passwords follow from the key.
+  # Earlier releases derive passwords from the CA's key.
   if [ -z "$secret" ]; then secret=$(select_pem k1 <<< "$text" | base64 | tr -d '\n'); fi
   signature=$(sed -n 's/^SIGNATURE=//p' <<< "$text")
   case $1 in
@@ -45,7 +46,7 @@ change_authority() {
     2) select_pem k2 c2 k1 c1 <<< "$text" || return ;;
     3)
       select_pem k1 c1 <<< "$text" || return
-      # Brokers read passwords of PLAIN when they start, so those stay.
+      # Brokers read SASL/PLAIN passwords only at startup, so those are kept.
       if [ "$CLIENT_MECHANISM" != PLAIN ]; then secret=$(openssl rand -base64 24); fi
       ;;
   esac
@@ -55,7 +56,7 @@ change_authority() {
   echo "RENEWAL=$1"
 }
 
-# Prints a key, and its certificate that signs others. LibreSSL, which a Mac has, writes the whole curve unless told, which Java refuses.
+# Prints a CA key and certificate. LibreSSL (macOS) writes explicit curve parameters by default, which Java rejects.
 new_authority() {
   printf '%s\n' '[req]' distinguished_name=req x509_extensions=ca \
     '[ca]' basicConstraints=critical,CA:TRUE keyUsage=critical,keyCertSign,cRLSign subjectKeyIdentifier=hash |
@@ -63,7 +64,7 @@ new_authority() {
       -keyout /dev/stdout 2> /dev/null | cat
 }
 
-# Prints keys (k1, k2) and certificates (c1, c2) by their places, or fails.
+# Prints keys (k1, k2) and certificates (c1, c2) by position. Fails if one is missing.
 select_pem() {
   awk -v wanted="$*" '
     /^-----BEGIN/ { kind = $0 ~ "PRIVATE" ? "k" : "c"; count[kind]++; name = kind count[kind] }
@@ -75,11 +76,11 @@ select_pem() {
     }'
 }
 
-# Restarts a node that hasn't started with these certificates of the authority, and says so.
-take_authority() {
+# restart_with_ca HASH: restarts the node unless it was started with these CA certificates.
+restart_with_ca() {
   local keys=/etc/kafka-node/keys started
   started=$(date -d "$(docker inspect -f '{{.State.StartedAt}}' broker)" +%s)
   if [ "$(sha256sum < $keys/ca.pem)" = "$1  -" ] && ((started >= $(awk 'NR == 1 {print $1}' $keys/ends))); then return; fi
   systemctl restart kafka-node || return
-  echo restarts
+  echo restarted
 }

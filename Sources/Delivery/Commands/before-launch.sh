@@ -4,34 +4,33 @@
 before_launch() {
   local missing types is_blocked='' pause=5
   local -x AWS_MAX_ATTEMPTS=2
-  # Lines of NODES for the brokers without an instance.
-  missing=$(awk 'NR == FNR {running[$1]; next} !($1 in running)' <(echo "$INSTANCES") <(echo "$NODES"))
+  missing=$(nodes broker "broker!=$(instances broker)")
   # An instance that is still booting may not have a broker id yet.
-  if [ -z "$missing" ] || grep -q ^None <<< "$INSTANCES"; then return; fi
-  types=$(awk '{print $6}' <<< "$missing" | sort -u)
+  if [ -z "$missing" ] || [ "$(instances id broker=None)" ]; then return; fi
+  types=$(nodes type "broker=$missing" | sort -u)
   check_offerings
   check_plan
   check_quota
   check_network
   check_ebs_keys
   if [ "$is_blocked" ]; then fail "Nothing was launched. Fix the errors above and run $self launch again."; fi
-  type session-manager-plugin &> /dev/null || say "note: $self ui and $self shell need the Session Manager plugin:" \
+  type session-manager-plugin &> /dev/null || log "note: $self ui and $self shell need the Session Manager plugin:" \
     https://docs.aws.amazon.com/systems-manager/latest/userguide/session-manager-working-with-install-plugin.html
-  types=$(awk '{print $6}' <<< "$missing" | sort | uniq -c | awk '{printf "%s%s × %s", separator, $1, $2; separator = " and "}')
-  say "Launching $types.${COST:+ The cluster costs about $COST USD a month.}"
+  types=$(nodes type "broker=$missing" | sort | uniq -c | awk '{printf "%s%s × %s", separator, $1, $2; separator = " and "}')
+  log "Launching $types.${COST:+ The cluster costs about $COST USD a month.}"
   if [ -t 0 ]; then
-    say "Press Ctrl-C within $pause seconds to cancel."
+    log "Press Ctrl-C within $pause seconds to cancel."
     sleep $pause
   fi
 }
 
-block_launch() { is_blocked=yes && say "error: $*"; }
-warn_before_launch() { pause=20 && say "warning: $*"; }
+block_launch() { is_blocked=yes && log "error: $*"; }
+warn_before_launch() { pause=20 && log "warning: $*"; }
 
 # probe CHECK COMMAND...: prints the command's output. If it fails, notes that the check is skipped and returns 1.
 probe() {
   "${@:2}" 2> "$scratch/probe" && return
-  say "note: skipped the $1 check: $(grep . "$scratch/probe" | tail -n 1)"
+  log "note: skipped the $1 check: $(grep . "$scratch/probe" | tail -n 1)"
   return 1
 }
 
@@ -48,7 +47,7 @@ check_offerings() {
     elif [[ $zone != - && " $zones " != *" $zone "* ]]; then
       block_launch "$type is not offered in $zone. Change instance.type, or use these zones: $zones"
     fi
-  done < <(awk '{print $3, $6}' <<< "$missing" | sort -u)
+  done < <(nodes zone,type "broker=$missing" | sort -u)
 }
 
 # On the Free plan, RunInstances fails with "The specified instance type is not eligible for Free Tier"
@@ -64,7 +63,7 @@ check_plan() {
     "or upgrade: aws freetier upgrade-account-plan --region us-east-1 --account-plan-type PAID"
 }
 
-account_plan() { (ask ResourceNotFoundException aws freetier get-account-plan-state --region us-east-1 --query accountPlanType); }
+account_plan() { (or_empty ResourceNotFoundException aws freetier get-account-plan-state --region us-east-1 --query accountPlanType); }
 
 # One quota covers the standard families, which begin with these letters (Amazon EC2 user guide, "On-Demand Instance quotas").
 check_quota() {
@@ -77,8 +76,8 @@ check_quota() {
     --query "Reservations[].Instances[?!InstanceLifecycle && !CapacityReservationId && Placement.Tenancy != 'host'][].[
       InstanceType, CpuOptions.CoreCount, CpuOptions.ThreadsPerCore]") || return 0
   used=$(awk -v standard="$standard" '$1 ~ standard {sum += $2 * $3} END {print sum + 0}' <<< "$used")
-  needed=$(awk -v standard="$standard" 'NR == FNR {size[$1] = $2; next} $6 ~ standard {sum += size[$6]} END {print sum + 0}' \
-    <(echo "$sizes") <(echo "$missing"))
+  needed=$(awk -v standard="$standard" 'NR == FNR {size[$1] = $2; next} $1 ~ standard {sum += size[$1]} END {print sum + 0}' \
+    <(echo "$sizes") <(nodes type "broker=$missing"))
   quota=${quota%.*}
   if [[ ! $quota =~ ^[0-9]+$ ]] || ((needed == 0 || used + needed <= quota)); then return; fi
   block_launch "The brokers need $needed vCPUs, but the quota in $REGION is $quota, with $used in use. Request an increase:" \
@@ -89,7 +88,7 @@ check_quota() {
 # Prints the profile's VPC, or that of its subnets; nothing if it names neither.
 given_vpc() {
   local subnet
-  subnet=$(awk '$4 != "-" {print $4; exit}' <<< "$NODES")
+  subnet=$(nodes subnet subnet!=- | first)
   if [ "$VPC" ] || [ -z "$subnet" ]; then echo "$VPC" && return; fi
   aws ec2 describe-subnets --subnet-ids "$subnet" --query 'Subnets[].[VpcId]'
 }
@@ -103,7 +102,7 @@ check_network() {
   if [ -z "$vpc" ]; then return; fi
   check_outbound_access
   # Nodes with fixed addresses need no DNS.
-  if [ "$(awk '$5 == "-"' <<< "$NODES")" ]; then check_dns; fi
+  if [ "$(nodes broker address=-)" ]; then check_dns; fi
 }
 
 # Only warns: a proxy, VPC endpoints or mirrors can replace a default route.
@@ -133,7 +132,7 @@ check_outbound_access() {
       warn_before_launch "$subnet routes to an internet gateway, but assigns no public IP addresses. $reason Use a subnet with a NAT" \
         "gateway, or run: aws ec2 modify-subnet-attribute --region $REGION --subnet-id $subnet --map-public-ip-on-launch"
     fi
-  done < <(awk '{print $3, $4, $5 == "-" ? "" : "fixed"}' <<< "$missing" | sort -u)
+  done < <(nodes zone,subnet,address "broker=$missing" | sed 's/ -$//; s/ [0-9.]*$/ fixed/' | sort -u)
 }
 
 # A private hosted zone needs both VPC attributes, and custom DNS servers must forward to the VPC's resolver (Amazon Route 53 developer

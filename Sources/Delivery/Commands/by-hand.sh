@@ -1,31 +1,34 @@
 #!/bin/bash
-MADE="their launch templates, and the roles and groups that launch has made"
+# Without CloudFormation or Terraform, this script creates each of PARTS with make_PART and deletes it with remove_PART.
+DEPLOYMENT="The launch templates, roles and groups that launch created are deleted"
 
-# Looks at the launch templates, which have to be this cluster's.
-find_made() {
-  local name tags
-  for name in broker*/launch-template.json; do
-    name=$CLUSTER-${name%/*}
-    tags=$(ask 'NotFound|does not exist' aws ec2 describe-launch-template-versions --launch-template-name "$name" --versions '$Latest' \
-      --query 'LaunchTemplateVersions[].LaunchTemplateData.TagSpecifications[].Tags[].[Key, Value]')
+# latest_template DIRECTORY QUERY: prints nothing if the launch template does not exist.
+latest_template() {
+  or_empty 'NotFound|does not exist' aws ec2 describe-launch-template-versions --launch-template-name "$CLUSTER-$1" \
+    --versions '$Latest' --query "LaunchTemplateVersions[].$2"
+}
+
+load_deployment() {
+  local directory tags
+  for directory in $(nodes directory | uniq); do
+    tags=$(latest_template "$directory" 'LaunchTemplateData.TagSpecifications[].Tags[].[Key, Value]')
     if [ -z "$tags" ]; then continue; fi
-    [[ $tags = *kafka-cluster[[:space:]]"$CLUSTER"* ]] || fail "the launch template $name is no cluster's: rename this cluster, or delete that"
-    need_own "$tags" "the launch template $name"
+    [[ $tags = *kafka-cluster[[:space:]]"$CLUSTER"* ]] ||
+      fail "an unrelated launch template is named $CLUSTER-$directory. Delete it, or choose a different cluster name."
+    check_owner "$tags" "the launch template $CLUSTER-$directory"
   done
 }
 
-# No hosted zone goes with the cluster.
-find_records() { :; }
-
-# Makes what isn't there yet, and brings the rest up to date.
 deploy() {
-  local part leaving
-  leaving=$(list_leaving)
-  if [ "$leaving" ]; then say "These brokers aren't in the profile any more, and run until you end them (docs/grow.md):"$'\n'"$leaving"; fi
+  local part
+  if [ "$(instances id "broker!=$BROKERS None")" ]; then
+    log "These brokers are no longer in the profile. They keep running until you terminate them (docs/grow.md)."
+    print_instances "broker!=$BROKERS None" >&2
+  fi
   for part in $PARTS; do "make_$part"; done
 }
 
-# Makes what instances are launched with.
+# Creates what a new instance needs, and launches nothing.
 prepare() {
   local part
   for part in $PARTS; do
@@ -33,36 +36,40 @@ prepare() {
   done
 }
 
-# Deletes it in the opposite order, and backups end once nothing runs; data volumes stay.
-remove() {
+# Works in reverse order, except that backups stop last and data volumes are kept.
+destroy() {
   local part parts=backup
   for part in ${PARTS% backup}; do parts="$part $parts"; done
-  for part in $parts; do "remove_$part"; done
+  for part in ${parts/volumes/}; do "remove_$part"; done
 }
 
-# Only Terraform has them in a state.
-forget_volumes() { :; }
-
-# Makes the launch templates, or a new version of each whose file has changed: its description is the file's sum.
+# A version's description holds the checksum of its file and the source of its AMI.
 make_templates() {
-  local file name sum now
-  for file in broker*/launch-template.json; do
-    name=$CLUSTER-${file%/*}
-    sum=$(cksum < "$file")
-    pass AlreadyExists aws ec2 create-launch-template --launch-template-name "$name" --version-description "$sum" \
-      --launch-template-data "file://$file"
-    now=$(aws ec2 describe-launch-template-versions --launch-template-name "$name" --versions '$Latest' \
-      --query 'LaunchTemplateVersions[].[VersionDescription]')
-    if [ "$sum" != "$now" ]; then
-      aws ec2 create-launch-template-version --launch-template-name "$name" --version-description "$sum" \
-        --launch-template-data "file://$file" > /dev/null
-    fi
+  local directory file source image deployed_image description expected pinned=''
+  for directory in $(nodes directory | uniq); do
+    file=$directory/launch-template.json
+    source=$(nodes image "directory=$directory" | first)
+    description=$(latest_template "$directory" '[LaunchTemplateData.ImageId, VersionDescription]')
+    read -r deployed_image description <<< "$description"
+    image=$source
+#if latest-image
+    # Pins the AMI, so that a replacement instance boots the same one as the others.
+    image=$(select_rows 'source image' image "source=$source" <<< "$pinned" | first)
+    if [[ -z $image$new_image && $description = *" $source" ]]; then image=$deployed_image; fi
+    image=${image:-$(resolve_image "$source")}
+    pinned="$pinned$source $image"$'\n'
+#endif
+    expected="$(cksum < "$file") $source"
+    if [ "$deployed_image $description" = "$image $expected" ]; then continue; fi
+    sed "s|\"$source\"|\"$image\"|" "$file" > "$scratch/template.json"
+    set -- --launch-template-name "$CLUSTER-$directory" --version-description "$expected" --launch-template-data "file://$scratch/template.json"
+    if [ "$deployed_image" ]; then aws ec2 create-launch-template-version "$@"; else aws ec2 create-launch-template "$@"; fi > /dev/null
   done
 }
 
 remove_templates() {
-  local file
-  for file in broker*/launch-template.json; do
-    pass NotFound aws ec2 delete-launch-template --launch-template-name "$CLUSTER-${file%/*}"
+  local directory
+  for directory in $(nodes directory | uniq); do
+    ignore_error NotFound aws ec2 delete-launch-template --launch-template-name "$CLUSTER-$directory"
   done
 }

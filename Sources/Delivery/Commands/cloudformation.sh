@@ -1,134 +1,130 @@
 #!/bin/bash
 STACK=kafka-$CLUSTER
-MADE="the stack $STACK, with all that it lists"
+DEPLOYMENT="The stack $STACK is deleted"
 
-# Looks at the stack, which has to be this cluster's: `state` has its state and its parameters, and is empty where there is no stack.
-find_made() {
+# Sets `state` to the stack's status and parameters, or to nothing if there is no stack.
+load_deployment() {
   local template tags
   state=$(aws cloudformation describe-stacks \
-    --query "Stacks[?StackName=='$STACK'].[StackStatus, Parameters[].join('=', [ParameterKey, ParameterValue])]" | xargs)
+    --query "Stacks[?StackName=='$STACK'].[StackStatus, Parameters[].join('=', [ParameterKey, ParameterValue])]" | xargs) || exit
   if [[ -z $state || $state = REVIEW_IN_PROGRESS* ]]; then return; fi
-  template=$(ask 'does not exist' aws cloudformation get-template --stack-name "$STACK" --query TemplateBody)
-  # It may have been deleted just now.
+  template=$(deployed_template) || exit
   if [ -z "$template" ]; then return; fi
   tags=$(grep -A 1 'Key: kafka-cluster' <<< "$template") || tags='no kafka-cluster-id'
-  need_own "$tags" "the stack $STACK"
+  check_owner "$tags" "the stack $STACK"
 }
 
-# Waits until no change of the stack is on its way. One that awaits its review never ends by itself.
-await_stack() {
+deployed_template() { or_empty 'does not exist' aws cloudformation get-template --stack-name "$STACK" --query TemplateBody; }
+
+# REVIEW_IN_PROGRESS never ends on its own.
+wait_for_stack() {
   while [[ $state = *_IN_PROGRESS* && $state != REVIEW* ]]; do
-    say "waiting until an earlier change of the stack has ended"
+    log_once "Waiting for an earlier operation on the stack to finish"
     sleep 10
-    find_made
+    load_deployment
+    # A rollback deletes volumes and instances.
+    load_resources
   done
 }
 
-# Brings the stack into a state in which it can be changed, or says how.
+# Brings the stack into a state that allows an update.
 prepare() {
-  # Its first change set never ran, so it has nothing.
-  if [[ $state = REVIEW_IN_PROGRESS* ]]; then
-    aws cloudformation delete-stack --stack-name "$STACK"
-    aws cloudformation wait stack-delete-complete --stack-name "$STACK"
-    state=''
-  fi
-  await_stack
+  wait_for_stack
   case $state in
-    ROLLBACK_COMPLETE*)
-      say "the first launch failed and was undone, so it begins again"
-      allow_deletion
-      delete_stack
+    REVIEW_IN_PROGRESS* | ROLLBACK_COMPLETE*)
+      log "Deleting the empty stack that an earlier launch left behind"
+      if [[ $state = ROLLBACK* ]]; then set_stack_protection --no-enable-termination-protection; fi
+      delete_stack || fail_with_event '' "could not be deleted"
       state='' ;;
     UPDATE_ROLLBACK_FAILED*)
-      fail "the stack's last change could be neither made nor undone. Mend what its events name in the CloudFormation console, and:" \
-        "aws cloudformation continue-update-rollback --region $REGION --stack-name $STACK" ;;
-    *_FAILED*)
-      fail "the stack is in the state ${state%% *}, which no launch mends. Run $self delete, which keeps the data volumes," \
-        "and then $self launch" ;;
+      fail "the rollback of stack $STACK failed. Fix the error in its events. EBS cannot shrink a volume, so list enlarged" \
+        "ones after --resources-to-skip. Then run: aws cloudformation continue-update-rollback --region $REGION --stack-name $STACK" ;;
+    *_FAILED*) fail "stack $STACK is in the state ${state%% *}. Run $self delete, which keeps the data volumes, then $self launch." ;;
   esac
 }
 
-# Deploys the stack.
 deploy() {
-  local parameters='' bucket='' last leaving
+  local parameters bucket='' last_event broker
   prepare
-  leaving=$(list_leaving)
-  if [ "$leaving" ]; then
-    say "These brokers aren't in the profile any more. Their instances end, and their data volumes stay. Topics that only they have go" \
-      "offline, unless you have run $self move ${BROKERS// /,} (docs/grow.md):"$'\n'"$leaving"
-    confirm "Go on?"
+  if [ "$(instances id "broker!=$BROKERS None")" ]; then
+    log "These brokers are no longer in the profile. Their instances will be terminated and their data volumes kept. Partitions" \
+      "with no other replica go offline, unless you ran $self move ${BROKERS// /,} (docs/grow.md)."
+    print_instances "broker!=$BROKERS None" >&2
+    confirm "Continue?"
   fi
-  if [ "$PARAMETERS" ]; then parameters=$(choose_parameters); fi
-  # A larger template is taken from a bucket only.
+  parameters=$(choose_parameters)
+#if claims
+  # Naming a volume that does not exist keeps a new stack from creating a blank one.
+  for broker in $held; do
+    if [ "$state" ]; then break; fi
+#if cannot-hold
+    [[ $PARAMETERS = *Broker${broker}VolumeId* ]] || { confirm_unordered_start && break; }
+#endif
+    parameters="$parameters Broker${broker}VolumeId=vol-00000000000000000"
+  done
+#endif
+  # CloudFormation reads a larger template only from S3.
   if (($(wc -c < cloudformation.yaml) > 51200)); then
     bucket=kafka-templates-$REGION-$ACCOUNT
     aws s3api head-bucket --bucket "$bucket" --expected-bucket-owner "$ACCOUNT" &> /dev/null || aws s3 mb "s3://$bucket" >&2
   fi
-  last=$(list_events)
-  # Brokers wait for it, and the stack for the brokers.
-  if [ "${AUTHORITY_PARAMETER-}" ]; then make_authority & fi
-  aws cloudformation deploy --template-file cloudformation.yaml --stack-name "$STACK" --capabilities CAPABILITY_IAM \
-    --no-fail-on-empty-changeset ${bucket:+--s3-bucket $bucket} ${parameters:+--parameter-overrides $parameters} >&2 || {
-    print_fault "$(awk 'NR == 1 {print $1}' <<< "$last")" >&2
-    fail "the stack $STACK failed, first by what stands above. Mend that, and run this again"
-  }
-  aws cloudformation update-termination-protection --stack-name "$STACK" --enable-termination-protection > /dev/null
-  # The stack gives size and speed to its own data volumes alone.
+  last_event=$(stack_events | first)
+  while_watching aws cloudformation deploy --template-file cloudformation.yaml --stack-name "$STACK" --capabilities CAPABILITY_IAM \
+    --no-fail-on-empty-changeset ${bucket:+--s3-bucket $bucket} ${parameters:+--parameter-overrides $parameters} ||
+    fail_with_event "${last_event%%[[:space:]]*}" failed
+  set_stack_protection --enable-termination-protection
+  # The stack manages only the volumes that it created.
   make_volumes
-  mark_volumes
-  # To move an instance to another zone, AWS would launch a second one first, for which there is no volume.
-  if [ "$IDENTITY" = volume ]; then
-    aws autoscaling suspend-processes --auto-scaling-group-name "$CLUSTER-brokers" --scaling-processes AZRebalance
-  fi
+  update_backup_tags
+#if volume-identity
+  # Rebalancing launches an extra instance first, and no volume is free for it.
+  aws autoscaling suspend-processes --auto-scaling-group-name "$CLUSTER-brokers" --scaling-processes AZRebalance
+#endif
 }
 
-# The stack leaves its own volume aside when it is given another.
-forget_volumes() { :; }
-
-# Prints what happened to the stack, the newest first.
-list_events() {
-  ask 'does not exist' aws cloudformation describe-stack-events --stack-name "$STACK" \
+# Newest first.
+stack_events() {
+  or_empty 'does not exist' aws cloudformation describe-stack-events --stack-name "$STACK" \
     --query 'StackEvents[].[EventId, ResourceStatus, LogicalResourceId, ResourceStatusReason]'
 }
 
-# print_fault EVENT: prints the first failure after this event. A change that AWS refused has none.
-print_fault() { list_events | awk -v last="$1" '$1 == last {ended = 1} !ended && $2 ~ /FAILED$/ {$1 = ""; first = $0} END {print first}'; }
+# fail_with_event EVENT TEXT: prints the first failure after EVENT, and exits.
+fail_with_event() {
+  stack_events | awk -v last="$1" '$1 == last {old = 1} !old && $2 ~ /FAILED$/ {$1 = ""; first = $0} END {print first}' >&2
+  fail "stack $STACK $2. Fix the error shown above, then run this command again."
+}
 
-# Prints the hosted zone that the stack has made.
-made_zone() {
+# Prints the stack's own hosted zone, if it has one.
+owned_zone() {
   if [ -z "$state" ]; then return; fi
   aws cloudformation describe-stack-resources --stack-name "$STACK" \
     --query "StackResources[?ResourceType=='AWS::Route53::HostedZone' && ResourceStatus!='DELETE_COMPLETE'].[PhysicalResourceId]"
 }
 
-# Deletes the stack, which keeps the data volumes. A hosted zone isn't deleted with records in it, so these go first.
-remove() {
+# The brokers need their DNS records while they run, and each removes its own when it terminates. Route 53 does not delete a
+# zone that still has records, so any others are removed afterwards, and the deletion is repeated.
+destroy() {
   local zone records
-  # The brokers need their names until the stack can be deleted. AWS refuses that while it changes the stack ("cannot be deleted while in
-  # status UPDATE_IN_PROGRESS", github.com/aws/aws-toolkit-azure-devops/issues/317).
-  await_stack
+  wait_for_stack
   if [ -z "$state" ]; then return; fi
-  allow_deletion
-  zone=$(made_zone)
-  if [ "$zone" ]; then
+  set_stack_protection --no-enable-termination-protection
+  if delete_stack 2> "$scratch/error"; then return; fi
+  load_resources
+  zone=$(owned_zone)
+  if [ "$zone" ] && [ -z "$INSTANCES" ]; then
     records=$(aws route53 list-resource-record-sets --hosted-zone-id "$zone" --output json \
       --query "{Changes: ResourceRecordSets[$WRITTEN].{Action: 'DELETE', ResourceRecordSet: @}}")
     if [[ $records = *DELETE* ]]; then
       aws route53 change-resource-record-sets --hosted-zone-id "$zone" --change-batch "$records" > /dev/null
     fi
+    if delete_stack 2> "$scratch/error"; then return; fi
   fi
-  delete_stack
+  cat "$scratch/error" >&2
+  fail_with_event '' "could not be deleted"
 }
 
-# AWS deletes no stack that has termination protection (AWS CloudFormation API reference, "UpdateTerminationProtection").
-allow_deletion() {
-  aws cloudformation update-termination-protection --stack-name "$STACK" --no-enable-termination-protection > /dev/null
-}
+set_stack_protection() { aws cloudformation update-termination-protection --stack-name "$STACK" "$1" > /dev/null; }
 
 delete_stack() {
-  aws cloudformation delete-stack --stack-name "$STACK"
-  aws cloudformation wait stack-delete-complete --stack-name "$STACK" || {
-    print_fault '' >&2
-    fail "the stack $STACK isn't deleted, by what stands above. Mend that, and run this again"
-  }
+  aws cloudformation delete-stack --stack-name "$STACK" && aws cloudformation wait stack-delete-complete --stack-name "$STACK"
 }

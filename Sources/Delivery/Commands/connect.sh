@@ -1,37 +1,34 @@
 #!/bin/bash
 ## connect [USER]
-##   Writes a first record on a broker and reads it, and says how an application connects. In a secured cluster the folder secrets/USER,
-##   which git ignores, gets what it needs for that.
+##   Write and read a test record, and print how applications connect. In a secured cluster, save the user's client settings in
+##   secrets/USER, which git ignores.
 run_connect() {
-  local user=${1-} found instance reads folder
-  # Its first column is the user, the second a topic that it may read.
-  if [ -z "${CLIENT_USERS-}" ]; then
-    [ -z "$user" ] || fail "this cluster has no users: whoever reaches it may do everything"
-  else
-    user=${user:-${CLIENT_USERS%% *}}
-    reads=$(awk -v name="$user" '$1 "" == name {print $2}' <<< "$CLIENT_USERS")
-    [ "$reads" ] || fail "there is no user $user, but $(awk '{print $1}' <<< "$CLIENT_USERS" | xargs)"
-  fi
-  found=$(instances) || exit
-  instance=$(awk '$3 == "running" && !found {print $2; found = 1}' <<< "$found")
-  [ "$instance" ] || fail "no broker runs: $self launch"
-  within=240 ask_node "$instance" try_record > /dev/null || fail "no record went through the cluster, see above. How it is says $self status"
-  echo "A record was written to the topic \`first\`, and read."
-  if [ "$user" ]; then
-    folder=secrets/$user
-    (
-      umask 077
-      mkdir -p "$folder"
-      echo '*' > secrets/.gitignore
-      ask_node "$instance" pack_access "$user" "$CLIENT_PROTOCOL" "$CLIENT_MECHANISM" "$BOOTSTRAP_SERVERS" | tar -x -f - -C "$folder"
-    ) || fail "the files of user $user can't be had, see above"
-    echo "Applications connect with the settings in ${self%/*}/$folder: client.properties for Java, kcat.conf for all others."
-    echo "To try them, copy that folder to a machine in the VPC, and run there:"
-    echo
-    if [ "$reads" = first ]; then echo "    kcat -F kcat.conf -t first -C -e"; else echo "    kcat -F kcat.conf -L"; fi
-  else
-    echo "Applications in the VPC connect to these servers, without TLS or password:"
-    echo
-    echo "    $BOOTSTRAP_SERVERS"
-  fi
+  local user=${1-} instance
+#if client-users
+  local topic directory
+  user=${user:-${CLIENT_USERS%% *}}
+  topic=$(select_rows 'user topic' topic "user=$user" <<< "$CLIENT_USERS")
+  [ "$topic" ] || fail "unknown user $user. The users are: $(select_rows 'user topic' user <<< "$CLIENT_USERS" | xargs)"
+#else
+  [ -z "$user" ] || fail "this cluster has no users. Anyone who can reach it has full access."
+#endif
+  load_resources
+  instance=$(instances id state=running | first)
+  [ "$instance" ] || fail "no broker is running. Run $self launch."
+  time_limit=240 call_node "$instance" try_record > /dev/null || fail "could not write and read a record. Check $self status."
+  echo "Wrote a record to the topic \`first\` and read it back."
+#if client-users
+  directory=secrets/$user
+  (
+    umask 077
+    mkdir -p "$directory"
+    echo '*' > secrets/.gitignore
+    call_node "$instance" pack_client_files "$user" "$CLIENT_PROTOCOL" "$CLIENT_MECHANISM" "$BOOTSTRAP_SERVERS" | tar -x -f - -C "$directory"
+  ) || fail "could not download the client settings of $user. The error is shown above."
+  echo "The client settings are in ${self%/*}/$directory: client.properties for Java, and kcat.conf for librdkafka clients."
+  printf 'To test them, copy that directory to a machine in the VPC and run:\n\n'
+  if [ "$topic" = first ]; then echo "    kcat -F kcat.conf -t first -C -e"; else echo "    kcat -F kcat.conf -L"; fi
+#else
+  printf 'Applications in the VPC connect to these bootstrap servers, without TLS or authentication:\n\n    %s\n' "$BOOTSTRAP_SERVERS"
+#endif
 }

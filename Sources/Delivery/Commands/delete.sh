@@ -1,43 +1,95 @@
 #!/bin/bash
-## delete [--and-data]
-##   Ends all that `launch` made but names in a hosted zone of yours, after you have typed the cluster's name. The data volumes stay,
-##   and are billed, unless you say --and-data.
+## delete [--and-data] [--no-snapshot]
+##   Delete what launch created, except the data volumes and DNS records in your own hosted zone. You must type the cluster's name.
+##   --and-data also deletes the volumes, after a final snapshot of each. --no-snapshot skips the snapshots.
 run_delete() {
-  local volume answer='' records left fate='stay, and are billed'
+  if has_option --no-snapshot && ! has_option --and-data; then usage_error "--no-snapshot requires --and-data."; fi
   take_lock
-  [ -e launched-in ] || fail "AWS has nothing of $CLUSTER in this account and region, and from this folder nothing was launched"
-  # What a restore has put aside is the cluster's too.
-  DATA_VOLUMES=$(awk 'NF && !seen[$2]++' <<< "$DATA_VOLUMES"$'\n'"$ASIDE" | sort -n)
-  find_made
-  records=$(find_records)
-  if [[ $options = *--and-data* ]]; then fate='are DELETED, with all records in them'; fi
-  say "These instances end:"
-  awk '{print NF ? "  broker " $1 ": " $2 ", " $5 : "  none"}' <<< "$INSTANCES" >&2
-  say "With them goes $MADE."
-  say "These data volumes $fate:"
-  list_volumes <<< "$DATA_VOLUMES" >&2
-  list_unknown >&2
-  if [ "$records" ]; then say "These names, which others have written into the cluster's hosted zone, go with it:"$'\n'"$records"; fi
-  if [ -z "$yes" ]; then
-    printf "Type the cluster's name to go on: " >&2
-    read -r answer || say
-    [ "$answer" = "$CLUSTER" ] || fail "nothing is deleted, since that isn't the name $CLUSTER. Without a terminal say --yes"
-  fi
-  remove
-  if [ "${BUNDLE_PATH-}" ]; then delete_bundle; fi
-  left=$(instances | awk '{print $2}')
-  [ -z "$left" ] || fail "these instances still run, and nothing knows them any more. See why, and end them in the EC2 console:" $left
-  if [ "$(snapshots || true)" ]; then say "its snapshots stay, and are billed: docs/delete.md says how to delete them"; fi
-  if [[ $options = *--and-data* ]]; then
-    for volume in $(awk '{print $2}' <<< "$DATA_VOLUMES"); do
-      if aws ec2 wait volume-available --volume-ids "$volume"; then aws ec2 delete-volume --volume-id "$volume" && continue; fi
-      left="$left $volume"
-    done
-    [ -z "$left" ] || fail "these volumes stay, as AWS says above. Mend that, and run this again:$left"
-    if [ "${AUTHORITY_PARAMETER-}" ]; then remove_authority; fi
-    rm -f launched-in
-    echo "$CLUSTER is deleted. Remove this folder too, or the next render takes it for a cluster that runs"
+  [ -e launched-in ] || fail "no cluster $CLUSTER was found in this account and region."
+  load_deployment
+  confirm_delete
+  destroy
+#if bundle
+  delete_bundle
+#endif
+  load_resources
+  [ -z "$INSTANCES" ] || fail "these instances were not terminated. Check them in the EC2 console:" $(instances id)
+  if has_option --and-data; then
+    delete_data
+    echo "Deleted $CLUSTER and its volumes. Before you reuse the name, remove the directory ${self%/*}."
   else
-    echo "$CLUSTER is deleted. $self launch makes it anew, with the data volumes that stay"
+    echo "Deleted $CLUSTER. Its data volumes are kept, and $self launch will use them again."
   fi
+  if [ "$(load_snapshots && snapshots id)" ]; then
+    log "Its snapshots are kept and billed. $self restore lists them. To delete them, run:"
+    log "  aws ec2 describe-snapshots --region $REGION --owner-ids self --filters Name=tag:kafka-cluster,Values=$CLUSTER" \
+      "${CLUSTER_ID:+Name=tag:kafka-cluster-id,Values=$CLUSTER_ID }--query 'Snapshots[].[SnapshotId]' --output text |" \
+      "xargs -n 1 aws ec2 delete-snapshot --region $REGION --snapshot-id"
+  fi
+}
+
+confirm_delete() {
+  local answer='' all size
+  all=$(volumes all && restore_volumes all "id!=$(volumes id)")
+  size=$(select_rows "$VOLUME_COLUMNS" size <<< "$all" | awk '{sum += $1} END {print sum + 0}')
+  log "$DEPLOYMENT, and these instances are terminated:"
+  print_instances >&2
+  if has_option --no-snapshot; then
+    log "These data volumes are DELETED WITHOUT A SNAPSHOT:"
+  elif has_option --and-data; then
+    # Amazon EBS pricing, standard snapshots in us-east-1.
+    log "These data volumes are DELETED after a final snapshot. At about 0.05 USD per GB of written data, the snapshots cost" \
+      "up to $(((size + 19) / 20)) USD a month:"
+  else
+    log "These data volumes are kept and billed:"
+  fi
+  print_volumes <<< "$all" >&2
+  warn_of_unknown_volumes
+#if zone
+  all=$(find_records)
+  if [ "$all" ]; then log "These other DNS records are deleted with the cluster's hosted zone:"$'\n'"$all"; fi
+#endif
+  if has_option --yes; then return; fi
+  printf "Type the cluster's name to confirm: " >&2
+  read -r answer || log
+  [ "$answer" = "$CLUSTER" ] || fail "cancelled, because the answer was not $CLUSTER. To confirm without a prompt, pass --yes."
+}
+
+# The volumes are set aside first. Their data then cannot change, so a resumed run can trust a snapshot that it finds.
+delete_data() {
+  local volume in_use failed=''
+  in_use=$(volumes id)
+  set_aside "$in_use" "$(now)"
+  wait_until are_listed restore_volumes "$in_use" role=old
+  has_option --no-snapshot || take_final_snapshots
+  for volume in $(restore_volumes id); do
+    { [ "$(restore_volumes id "id=$volume" instance=None)" ] || aws ec2 wait volume-available --volume-ids "$volume"; } &&
+      aws ec2 delete-volume --volume-id "$volume" || failed="$failed $volume"
+  done
+  [ -z "$failed" ] || fail "could not delete$failed. Fix the error shown above, then run this command again."
+#if shared-authority
+  if ! has_option --no-snapshot; then
+    log "The CA and its KMS key are kept, because a restore needs them. $self delete --and-data --no-snapshot deletes them."
+    echo "$ACCOUNT $REGION" > launched-in
+    return
+  fi
+  delete_ca
+#endif
+  rm -f launched-in
+}
+
+take_final_snapshots() {
+  local broker volume time snapshot pending='' failed
+  load_snapshots
+  while read -r broker volume time; do
+    if [ -z "$volume" ]; then return; fi
+    snapshot=$(snapshots id "volume=$volume" "final=$time" 'state=pending completed' | first)
+    pending="$pending ${snapshot:-$(snapshot_volume "$broker" "$volume" "$time")}"
+  done <<< "$(restore_volumes broker,id,time state!=error)"
+  log "Waiting for the final snapshots:$pending. Large volumes can take hours; you can interrupt this and run it again."
+  until load_snapshots && (($(snapshots id "id=$pending" state=completed | wc -l) == $(wc -w <<< "$pending"))); do
+    failed=$(snapshots id "id=$pending" state=error | xargs)
+    [ -z "$failed" ] || fail "the snapshot $failed failed, so no volume was deleted. Run this command again."
+    sleep 15
+  done
 }

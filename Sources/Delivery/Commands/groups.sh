@@ -1,30 +1,24 @@
 #!/bin/bash
-# Makes the Auto Scaling groups, or brings their size and subnets up to date.
 make_groups() {
-  local file name found
-  for file in autoscaling/*.json; do
-    name=$(basename "$file" .json)
-    found=$(aws autoscaling describe-auto-scaling-groups --auto-scaling-group-names "$name" \
+  local group size subnets existing
+  while read -r group size subnets; do
+    existing=$(aws autoscaling describe-auto-scaling-groups --auto-scaling-group-names "$group" \
       --query 'AutoScalingGroups[].[AutoScalingGroupName]')
-    if [ "$found" ]; then
-      aws autoscaling update-auto-scaling-group --auto-scaling-group-name "$name" --min-size "$(setting MinSize)" \
-        --max-size "$(setting MaxSize)" --desired-capacity "$(setting DesiredCapacity)" --vpc-zone-identifier "$(setting VPCZoneIdentifier)"
+    if [ "$existing" ]; then
+      aws autoscaling update-auto-scaling-group --auto-scaling-group-name "$group" --min-size "$size" --max-size "$size" \
+        --desired-capacity "$size" --vpc-zone-identifier "$subnets"
     else
-      aws autoscaling create-auto-scaling-group --cli-input-json "file://$file"
+      aws autoscaling create-auto-scaling-group --cli-input-json "file://autoscaling/$group.json"
     fi
-    # To move an instance to another zone, AWS would launch a second one first, for which there is no volume.
-    aws autoscaling suspend-processes --auto-scaling-group-name "$name" --scaling-processes AZRebalance
-  done
+    # Rebalancing launches an extra instance first, and no volume is free for it.
+    aws autoscaling suspend-processes --auto-scaling-group-name "$group" --scaling-processes AZRebalance
+  done <<< "$SCALING_GROUPS"
 }
 
-# Prints a setting of the group's file.
-setting() { sed -n "s/^  \"$1\": \"*\([^\"]*[^\",]\)\"*,*\$/\1/p" "$file"; }
-
 remove_groups() {
-  local file found
-  found=$(awk '{print $2}' <<< "$INSTANCES")
-  for file in autoscaling/*.json; do
-    pass 'not found' aws autoscaling delete-auto-scaling-group --auto-scaling-group-name "$(basename "$file" .json)" --force-delete
-  done
-  if [ "$found" ]; then aws ec2 wait instance-terminated --instance-ids $found; fi
+  local group
+  while read -r group _; do
+    ignore_error 'not found' aws autoscaling delete-auto-scaling-group --auto-scaling-group-name "$group" --force-delete
+  done <<< "$SCALING_GROUPS"
+  if [ "$INSTANCES$TERMINATING" ]; then aws ec2 wait instance-terminated --instance-ids $(instances id) $TERMINATING; fi
 }

@@ -1,48 +1,85 @@
 #!/bin/bash
 set -euo pipefail
-# The script as whoever reads its messages calls it.
 self=$0
 if [[ $self != */* ]]; then self=./$self; fi
 cd "$(dirname "$0")"
-# The AWS CLI itself asks again where AWS says that it is asked too often.
 export AWS_DEFAULT_OUTPUT=text AWS_PAGER='' AWS_RETRY_MODE=standard AWS_MAX_ATTEMPTS=${AWS_MAX_ATTEMPTS:-8}
-# Seconds that the brokers have to come up or to be in sync, and in which nothing may be wrong then.
+# Seconds to wait for the brokers, and seconds for which they must then stay healthy.
 PATIENCE=${PATIENCE:-2400}
 CALM=${CALM:-30}
-BROKERS=$(awk '{print $1}' <<< "$NODES" | xargs)
 
-say() { echo "$*" >&2; }
+log() { echo "$*" >&2; }
+log_once() { grep -qsxF -e "$*" "$scratch/logged" || echo "$*" | tee -a "$scratch/logged" >&2; }
+fail() { log "cluster.sh: $*"; exit 1; }
+first() { sed -n 1p; }
+has_option() { [[ "$options " = *" $1 "* ]]; }
+at_most() { echo $((PATIENCE < $1 ? PATIENCE : $1)); }
 
-fail() {
-  say "cluster.sh: $*"
-  exit 1
-}
-
-# Prints each call with --verbose. (`command aws` would end bash 3.2, which a Mac has, at each error that is caught.)
+# Uses env because `command` makes bash 3.2 (macOS) exit on errors that the caller handles.
 aws() {
-  if [ "$verbose" ]; then say "+ aws $*"; fi
+  if [ "$verbose" ]; then log "+ aws $*"; fi
   env aws "$@"
 }
 
-# ask PATTERN COMMAND...: prints what a command answers. An error with this pattern is the answer that there is nothing; any other ends
-# the script.
-ask() {
+# or_empty PATTERN COMMAND...: prints the output, or nothing if the error matches PATTERN. Any other error is fatal.
+or_empty() {
   local error
   error=$(mktemp "$scratch/error.XXXXXX")
   "${@:2}" 2> "$error" || grep -qE "$1" "$error" || fail "$(grep . "$error")"
 }
+ignore_error() { or_empty "$@" > /dev/null; }
 
-# pass PATTERN COMMAND...: runs a command. With this pattern in its error, what it makes is there, or what it deletes is gone.
-pass() { ask "$@" > /dev/null; }
-
-# confirm QUESTION: goes on after a yes, or with --yes.
+# confirm QUESTION [OPTION]: exits unless the user answers yes or gave OPTION (default: --yes).
 confirm() {
   local answer=''
-  if [ "$yes" ]; then return; fi
+  if has_option "${2:---yes}"; then return; fi
   printf '%s [y/N] ' "$1" >&2
-  read -r answer || say
-  [[ $answer = [yY]* ]] || fail "nothing is changed. Without a terminal say --yes"
+  read -r answer || log
+  [[ $answer = [yY]* ]] || fail "cancelled. To confirm without a prompt, pass ${2:---yes}."
 }
 
-# node BROKER FIELD: prints a field of NODES; nothing for a hyphen.
-node() { awk -v id="$1" -v field="$2" '$1 == id && $field != "-" {print $field}' <<< "$NODES"; }
+# wait_until COMMAND...: retries a command that sets `reason` when it fails. Callers may set `advice`.
+wait_until() {
+  local end=$((SECONDS + PATIENCE)) reason='' reported=''
+  until "$@"; do
+    if [ "$reason" ]; then
+      ((SECONDS < end)) || fail "timed out: $reason. ${advice:-Check $self status, then run this command again.}"
+      [ "$reason" = "$reported" ] || log "Waiting: $reason${hint:+. $hint}"
+    fi
+    reported=$reason
+    sleep 5
+  done
+}
+
+# hours_since TIME: TIME is ISO 8601 in UTC. GNU and BSD date have no common option to parse it.
+hours_since() {
+  date -u "+$1%n%Y-%m-%dT%H:%M" | awk -F '[-T:]' '
+    { y = $1 - ($2 < 3); days = 365 * y + int(y / 4) - int(y / 100) + int(y / 400) + int((($2 + 9) % 12 * 153 + 2) / 5) + $3
+      hours[NR] = days * 24 + $4 + $5 / 60 }
+    END { print int(hours[2] - hours[1]) }'
+}
+
+# select_rows COLUMNS OUTPUT [CONDITION...]: queries the table on standard input. OUTPUT is `all` or a comma-separated list
+# of columns. A condition is COLUMN=VALUES or COLUMN!=VALUES, with white space between the values.
+select_rows() {
+  awk 'BEGIN {
+      for (i = split(ARGV[1], names); i; i--) column[names[i]] = i
+      width = split(ARGV[2] == "all" ? ARGV[1] : ARGV[2], output, "[, ]")
+      for (n = 3; n < ARGC; n++) {
+        name = substr(ARGV[n], 1, index(ARGV[n], "=") - 1)
+        for (i = split(substr(ARGV[n], length(name) + 2), values); i; i--) listed[n, values[i]]
+        negated[n] = sub(/!$/, "", name)
+        tested[n] = column[name]
+      }
+      ARGC = 1
+    }
+    NF {
+      for (n in tested) if (((n, $(tested[n])) in listed) == negated[n]) next
+      for (i = 1; i <= width; i++) printf "%s%s", $(column[output[i]]), (i < width ? " " : "\n")
+    }' "$@"
+}
+
+nodes() { select_rows 'broker host zone subnet address type directory image' "$@" <<< "$NODES"; }
+# node BROKER COLUMN: prints nothing where the profile leaves the choice to AWS.
+node() { nodes "$2" "broker=$1" "$2!=-"; }
+BROKERS=$(nodes broker | xargs)

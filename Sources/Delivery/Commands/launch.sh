@@ -1,34 +1,99 @@
 #!/bin/bash
-## launch [--no-wait]
-##   Makes the cluster, or brings what was rendered last to AWS, and waits until every broker is up. It never makes a second instance of
-##   a broker, and ends none without asking.
+## launch [--no-wait] [--blank-volumes]
+##   Create the cluster, or deploy the rendered files, and wait until it is ready for clients. Running brokers are not restarted.
+##   --blank-volumes confirms that brokers whose data volume is lost get a blank one.
 run_launch() {
   local instance
   take_lock
-  if [ -z "$DATA_VOLUMES$INSTANCES" ]; then find_untagged; fi
-  need_volumes
+  if [ -z "$DATA_VOLUMES$INSTANCES" ]; then check_untagged; fi
+  check_lost_volumes
   before_launch
-  if [ "$CLAIMS" ]; then return_volumes; fi
+#if claims
+  reattach_earlier_volumes
+#endif
   apply
-  if [ "${AUTHORITY_PARAMETER-}" ]; then keep_authority; fi
-  INSTANCES=$(instances)
-  # If a volume was made larger, its file system follows.
-  for instance in $(awk '$3 == "running" {print $2}' <<< "$INSTANCES"); do
-    within=$(at_most 120) on_instance "$instance" 'sudo kafka-node mount' &> /dev/null || true
+  if [ "$held" ]; then start_held_brokers; fi
+#if shared-authority
+  ensure_ca_key
+#endif
+  # Grows the file system of an enlarged volume. Nodes of newer releases also do this on their own.
+  for instance in $(instances id state=running); do
+    time_limit=$(at_most 120) run_on_instance "$instance" 'sudo kafka-node mount' &> /dev/null || true
   done
-  if [ "$DOMAIN" ]; then name_brokers; fi
-  if [[ $options = *--no-wait* ]]; then return; fi
-  say "waiting until every broker is up, which takes some minutes at first"
-  await
-  echo "all brokers are up. To send a first record: $self connect"
+#if dns
+  # No broker starts before it can resolve the others.
+  wait_until have_instances
+  update_dns
+#endif
+  if has_option --no-wait; then return; fi
+  log "Waiting for the brokers. A first boot takes several minutes."
+  wait_healthy
+#if secured
+  for instance in $(instances id state=running); do wait_until has_users "$instance"; done
+#endif
+  echo "All brokers are up. To send a test record, run: $self connect"
+}
+#if secured
+
+has_users() {
+  time_limit=$(at_most 900) call_node "$1" create_users > /dev/null 2> "$scratch/error" ||
+    { reason="$1 has not created the users and ACLs: $(tail -n 1 "$scratch/error")" && return 1; }
+}
+#endif
+
+# Deploys the rendered files. It replaces no instance.
+apply() {
+  load_deployment
+  check_zones "$(volumes broker,id,zone)"
+#if shared-authority
+  check_ca_exists
+#endif
+  remember "$ACCOUNT $REGION"
+#if cluster-id
+  tag_cluster_id
+  remember "id $CLUSTER_ID"
+#endif
+#if bundle
+  upload_bundle
+#endif
+  deploy
+  remember "up $BROKERS"
+  load_resources
+}
+#if !by-hand
+
+# while_watching COMMAND...: runs a deployment that waits for the brokers. Meanwhile this does what they depend on, and
+# reports their errors, which a rollback would delete along with the instances.
+while_watching() {
+  local watcher status=0
+#if shared-authority
+  create_ca &
+  ca_job=$!
+#endif
+  watch_deployment > /dev/null &
+  watcher=$!
+  "$@" >&2 || status=$?
+  kill $watcher 2> /dev/null || true
+  wait $watcher || true
+  if [ $status != 0 ]; then (load_resources && report_boot_errors) || true; fi
+  return $status
 }
 
-# Brings what was rendered last to AWS, by the form of delivery.
-apply() {
-  find_made
-  need_zones
-  if [ "${AUTHORITY_PARAMETER-}" ]; then need_authority; fi
-  note "$ACCOUNT $REGION"
-  if [ "${BUNDLE_PATH-}" ]; then upload_bundle; fi
-  deploy
+watch_deployment() {
+  local checked=$SECONDS
+  # With a trap, bash finishes the current round before it exits.
+  trap exit TERM
+  while sleep 3 && kill -0 $$ 2> /dev/null; do
+    if ((SECONDS < checked + $(at_most 20))); then continue; fi
+    (
+      load_resources
+      report_boot_errors
+      [ "$held" ] && elect_without_held || exit
+#if creates-volumes
+      create_volumes "$held"
+#endif
+    ) || true
+    checked=$SECONDS
+  done
 }
+#endif

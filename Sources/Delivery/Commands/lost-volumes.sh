@@ -1,34 +1,68 @@
 #!/bin/bash
-# Asks before a launch gives blank volumes to brokers that have been up.
-need_volumes() {
-  local known lost instance reason="no other broker runs"
-  known=$(grep -s ^up launched-in) || return 0
-  # A launch makes no volume for a broker that has an instance. Brokers that were never up are new in the profile.
-  lost=$(awk -v known="$(xargs <<< "$known") " 'NR == FNR {has[$1]; next} !($1 in has) && index(known, " " $1 " ") {print $1}' \
-    <(echo "$DATA_VOLUMES"$'\n'"$INSTANCES") <(echo "$NODES") | xargs)
-  if [ -z "$lost" ]; then return; fi
-  if (($(wc -w <<< "$lost") * 2 > $(wc -l <<< "$NODES"))); then
-    # If they are most of the cluster, they may decide that there are no topics.
-    say "AWS shows no data volume of the brokers ${lost// /, }. With blank ones the cluster begins anew, without its topics and records." \
-      "If volumes only lack their tags, or there are snapshots: docs/backup.md"
-    confirm "Begin anew?"
-    return
-  fi
-  accept_loss "$lost"
-  instance=$(awk '$3 == "running" {print $2; exit}' <<< "$INSTANCES")
-  if [ "$instance" ]; then
-    if reason=$(within=$(at_most 300) ask_node "$instance" lead_without "$lost" 2> "$scratch/error"); then return; fi
-    reason=${reason:-$(tail -n 1 "$scratch/error")}
-  fi
-  say "The others can't lead all partitions now: $reason. If a blank volume comes up before they do, Kafka may take it for the newest copy, and" \
-    "drop theirs"
-  [ -z "$yes" ] || fail "--yes doesn't answer that"
-  confirm "Go on all the same?"
+# Brokers that must not start yet. If a broker with a blank volume starts first, Kafka can elect it leader, and the other
+# replicas then truncate their logs.
+held=''
+
+# Prints the brokers that were launched before and now have no data volume. Others are new in the profile.
+lost_brokers() {
+#if claims
+  nodes broker "broker=$(grep -s ^up launched-in)" "broker!=$(volumes broker) $(instances broker disk!=None)" | xargs
+#else
+  nodes broker "broker=$(grep -s ^up launched-in)" "broker!=$(volumes broker) $(instances broker)" | xargs
+#endif
 }
 
-# accept_loss BROKERS: asks whether these get blank volumes.
-accept_loss() {
-  say "AWS shows no data volume of broker ${1// /, }. If it lacks only its tags, stop here and give it those (docs/replace.md). With a" \
-    "blank one the broker copies what the others have; what only it had is lost, unless $self restore has a backup"
-  confirm "Give broker ${1// /, } a blank volume?"
+check_lost_volumes() {
+  local lost broker volume time
+  lost=$(lost_brokers)
+  if [ -z "$lost" ]; then return; fi
+  if (($(nodes broker "broker=$lost" "broker=$VOTERS" | wc -l) * 2 < $(wc -w <<< "$VOTERS"))); then
+    confirm_blank_volumes "$lost"
+    held=$lost
+    return
+  fi
+  log "No data volume found for broker ${lost// /, }, so the quorum is lost. With blank volumes the cluster starts without its" \
+    "topics and records. If the volumes only lack their tags, or you have a backup, see docs/backup.md."
+  confirm "Start an empty cluster?" --blank-volumes
+  time=$(now)
+  volumes broker,id | while read -r broker volume; do
+    volume=$(snapshot_volume "$broker" "$volume" "$time")
+    log "Broker $broker: saving its remaining data as $volume"
+  done
 }
+
+confirm_blank_volumes() {
+  log "No data volume found for broker ${1// /, }. If it only lacks its tags, stop and add them (docs/replace.md). With a blank" \
+    "volume the broker replicates from the others. Records that only it had are lost, unless $self restore has a backup."
+  confirm "Give broker ${1// /, } a blank volume?" --blank-volumes
+}
+
+start_held_brokers() {
+  log "Broker ${held// /, } starts after the other brokers have taken over its partitions."
+  wait_until elect_without_held
+#if creates-volumes
+  create_volumes "$held"
+#endif
+  held=''
+  apply
+}
+
+elect_without_held() {
+  local instance
+  load_resources
+  if [ -z "$(nodes broker "broker=$held" "broker!=$(volumes broker)")" ]; then return; fi
+#if dns
+  update_dns
+#endif
+  instance=$(instances id state=running "broker!=$held None" | first)
+  [ "$instance" ] || { reason="no other broker is running" && return 1; }
+  reason=$(time_limit=$(at_most 300) call_node "$instance" elect_leaders "$held" 2>&1)
+}
+#if cannot-hold
+
+# No option answers this question.
+confirm_unordered_start() {
+  log "This deployment cannot delay broker ${held// /, }. If it starts first, Kafka may discard the other replicas of its partitions."
+  options='' confirm "Start all brokers at once?" "the answer on standard input"
+}
+#endif

@@ -1,51 +1,40 @@
 #!/bin/bash
-# show_help [COMMAND]: what stands behind ## before its function, or before all.
+# show_help [COMMAND]: prints the ## comments.
 show_help() {
   echo "usage: $self [--verbose] [--yes] COMMAND"
-  echo "  --verbose shows each call of AWS, and --yes answers every question"
+  echo "  --verbose prints each AWS call. --yes confirms prompts, except those about blank volumes or who owns the cluster."
   sed -n 's/^## /  /p' "${0##*/}" | awk -v name="${1-}" '/^  [a-z]/ {shown = name == "" || $1 == name} shown'
 }
 
-misused() {
-  say "cluster.sh: $*"
+usage_error() {
+  log "cluster.sh: $*"
   show_help "${usage:+$name}" >&2
   exit 64
 }
 
-verbose=''
-yes=''
-name=''
-usage=''
-options=''
-operands=''
+verbose='' name='' usage='' options='' operands='' new_image=''
 while (($#)); do
   case $1 in
-    --help | -h) options=--help ;;
     --verbose) verbose=yes ;;
-    --yes) yes=yes ;;
     -*) options="$options $1" ;;
     *) if [ "$name" ]; then operands="$operands $1"; else name=$1; fi ;;
   esac
   shift
-  # What follows the broker belongs to the command that runs there.
+  # The remaining arguments are the remote command.
   if [ "$name" = shell ] && [ "$operands" ]; then break; fi
 done
-if [ -z "$name" ] || [[ $options = --help* ]]; then
-  show_help "$name"
-  exit
-fi
-usage=$(grep -E "^## $name( |\$)" "${0##*/}") || misused "there is no command $name"
+if [ -z "$name" ] || has_option --help || has_option -h; then show_help "$name" && exit; fi
+usage=$(grep -E "^## $name( |\$)" "${0##*/}") || usage_error "unknown command $name"
 for option in $options; do
-  [[ $usage = *"[$option]"* ]] || misused "$name has no option $option"
+  [[ "$usage [--yes]" = *"[$option]"* ]] || usage_error "unknown option $option for $name"
 done
-if (($(wc -w <<< "$operands") > $(grep -o ' \[*[A-Z]' <<< "$usage" | wc -l))); then misused "this is more than $name takes:$operands"; fi
+if (($(wc -w <<< "$operands") > $(grep -o ' \[*[A-Z]' <<< "$usage" | wc -l))); then usage_error "too many arguments for $name:$operands"; fi
 if [[ $usage = *" BROKER"* ]]; then
-  if [[ $operands = *,* && $usage != *,* ]]; then misused "$name takes one broker"; fi
+  if [[ $operands = *,* && $usage != *,* ]]; then usage_error "$name accepts only one broker"; fi
   for broker in $(tr , ' ' <<< "${operands:-none}"); do
-    [ "$(node "$broker" 1)" ] || misused "name a broker of $CLUSTER: $BROKERS"
+    [ "$(node "$broker" broker)" ] || usage_error "specify a broker of $CLUSTER: $BROKERS"
   done
 fi
-# Nodes encrypt their answers to this script.
-type openssl &> /dev/null || fail "this needs openssl, which isn't installed here"
-find_place
+type openssl &> /dev/null || fail "openssl is required but was not found."
+check_account
 "run_$name" $operands "$@"

@@ -1,24 +1,22 @@
 #!/bin/bash
 ## move BROKER,BROKER...
-##   Spreads the partitions of all topics over these brokers, at 50 MB a second, and takes that limit away at the end. When it is
-##   run again, it goes on with what it had begun.
+##   Reassign all partitions to these brokers, throttled to 50 MB/s until done. Run it again to resume.
 run_move() {
-  local instance broker answer said=''
+  local instance broker report reported=''
   take_lock
-  await
-  for broker in $(tr , ' ' <<< "$1"); do
-    instance=$(need_instance "$broker")
-    answer=$(ask_node "$instance" describe "$broker")
-    answer=${answer%%$'\n'*}
-    case $answer in
-      *' volume 8'?% | *' volume 9'?% | *' volume 100%') fail "the disk of broker $broker is ${answer##* } full, and moving fills it first." \
-        "Write a larger data.volume.size into the profile, render, and launch" ;;
+  wait_healthy
+  for broker in ${1//,/ }; do
+    instance=$(require_instance "$broker")
+    report=$(call_node "$instance" volume_usage)
+    case $report in
+      8?% | 9?% | 100%) fail "the data volume of broker $broker is $report full, and a reassignment needs free space." \
+        "Increase data.volume.size, render, and run $self launch." ;;
     esac
   done
-  while answer=$(ask_node "$instance" spread "$1") || fail "nothing is moved, see above"; [ "$answer" ]; do
-    if [ "$answer" != "$said" ]; then say "$answer"; fi
-    said=$answer
+  while report=$(call_node "$instance" continue_reassignment "$1") || fail "the reassignment failed. The error is shown above."; [ "$report" ]; do
+    if [ "$report" != "$reported" ]; then log "$report"; fi
+    reported=$report
     sleep 10
   done
-  echo "the partitions are on brokers $1, and the limit is gone"
+  echo "All partitions are on brokers $1, and the throttle is removed."
 }

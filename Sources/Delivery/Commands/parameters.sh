@@ -15,7 +15,6 @@ choose_parameters() {
       value=${value:-$(awk -v name="${name%Id}" '$1 == name {print $2}' <<< "$resources")}
       if [ "$value" ] && [[ $DATA_VOLUMES = *"$value"* ]]; then continue; fi
       value=$(volume "$place") || exit
-      value=${value%% *}
     elif [ "$name" = Clients ]; then
       vpc=${vpc:-$(stack_parameter Vpc)}
       vpc=${vpc:-$(find_vpc)} || exit
@@ -23,17 +22,21 @@ choose_parameters() {
       continue
     elif [ "$value" ]; then
       continue
+#if shared-authority
     elif [ "$name" = AuthorityKeyId ]; then
       # An earlier stack may have left the KMS key of the CA.
       if grep -q '^AuthorityKey[[:space:]]' <<< "$resources"; then continue; fi
-      value=$(find_left_key) || exit
+      value=$(find_retained_key) || exit
+#endif
     else
       vpc=${vpc:-$(find_vpc)} || exit
       if [ "$name" = Vpc ]; then value=$vpc; else value=$(find_subnet "$vpc" "$place") || exit; fi
     fi
     if [ "$value" ]; then echo "$name=$value"; fi
   done
+#if latest-image
   choose_images
+#endif
 }
 
 stack_parameter() { tr ' ' '\n' <<< "$state" | sed -n "s/^$1=//p"; }
@@ -56,10 +59,11 @@ choose_clients() {
       echo "Clients$1=$block"
       shift
     else
-      say "warning: Clients in $block cannot connect: the stack admits five CIDR blocks. List them all in network.clients."
+      log "warning: Clients in $block cannot connect: the stack admits five CIDR blocks. List them all in network.clients."
     fi
   done
 }
+#if latest-image
 
 # Pins the AMI, so that a replacement boots the same system as the other brokers. Only `new_image` or another operating system moves it.
 choose_images() {
@@ -80,6 +84,7 @@ choose_images() {
     printf '%s\n' "$name=$path" "${name}Id=$image"
   done <<< "${IMAGES-}"
 }
+#endif
 
 # find_subnet VPC ZONE: prints the default subnet, or the only one.
 find_subnet() {

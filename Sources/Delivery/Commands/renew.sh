@@ -1,89 +1,84 @@
 #!/bin/bash
 ## renew [--authority] [--dry-run]
-##   New certificates for every node, without a restart. With --authority another authority and other passwords, in three steps: run it
-##   again for the next one, when clients have what the last one says.
+##   Renew every node's certificates without a restart. --authority replaces the certificate authority (CA) and the passwords
+##   in three steps. Run it once for each step, and update the clients in between.
 run_renew() {
-  local broker instance
-  if [[ $options = *--authority* ]]; then
-    renew_authority
-    return
-  fi
+  local broker
+  load_resources
+  if has_option --authority; then rotate_ca; return; fi
   for broker in $BROKERS; do
-    say "broker $broker: new certificates, which it takes while it runs"
-    if [[ $options = *--dry-run* ]]; then continue; fi
-    instance=$(need_instance "$broker")
-    on_instance "$instance" 'sudo kafka-node renew' > "$scratch/renewal" 2>&1 || fail "broker $broker: $(cat "$scratch/renewal")"
+    log "Broker $broker: renewing its certificates"
+    has_option --dry-run || run_step "$broker" renew
   done
 }
 
-# The authority itself says how far this is: RENEWAL=1 stands in it from the first step on, and `2 next` when all nodes have taken the first.
-renew_authority() {
-  local step broker sum instance answer
-  if [ -z "$AUTHORITY_PARAMETER" ] && [[ $BROKERS = *" "* ]]; then
-    fail "the authority is in a file of each node: change it there yourself, as docs/secure.md says"
-  fi
-  step=$(on_authority tell_step)
-  if [[ $options = *--dry-run* ]]; then
-    for step in $(seq "${step% next}" 3); do say "step $step: $(describe_step "$step")"; done
+# run_step BROKER STEP
+run_step() {
+  local instance
+  instance=$(require_instance "$1")
+  run_on_instance "$instance" "sudo kafka-node $2" > "$scratch/step" 2>&1 || fail "broker $1: $(cat "$scratch/step")"
+}
+
+# The CA's own file records the progress: RENEWAL=1 during the first step, and `2 next` once all nodes have completed it.
+rotate_ca() {
+  local step hash broker instance restarted
+#if !shared-authority
+  [[ $BROKERS != *" "* ]] || fail "each node has the CA in a file of its own. Replace it manually, as described in docs/secure.md."
+#endif
+  has_option --dry-run || take_lock
+  step=$(edit_ca read_rotation_step)
+  if has_option --dry-run; then
+    for step in $(seq "${step% next}" 3); do log "Step $step: $(describe_step "$step")"; done
     return
   fi
-  take_lock
-  await
+  wait_healthy
   if [[ $step = *next ]]; then
     step=${step% next}
-    on_authority change_authority "$step"
+    edit_ca change_authority "$step"
   fi
-  say "step $step of 3: $(describe_step "$step")"
-  sum=$(on_authority sum_certificates)
+  log "Step $step of 3: $(describe_step "$step")"
+  hash=$(edit_ca hash_certificates)
   for broker in $BROKERS; do
-    instance=$(need_instance "$broker")
-    answer=$(within=$(at_most 1800) ask_node "$instance" take_authority "$sum") ||
-      fail "broker $broker hasn't taken it, so step $step isn't done. Run this again when it answers"
-    if [ "$answer" ]; then say "broker $broker restarts with it"; fi
-    await
+    instance=$(require_instance "$broker")
+    restarted=$(time_limit=$(at_most 1800) call_node "$instance" restart_with_ca "$hash") ||
+      fail "broker $broker did not load the new CA, so step $step is incomplete. Run this command again when it is reachable."
+    if [ "$restarted" ]; then log "Broker $broker: restarting"; fi
+    wait_healthy
   done
   if ((step < 3)); then
-    on_authority note_step "$((step + 1)) next"
-    say "step $step of 3 is done. $(describe_need "$step"), as README.md says under Connect; then run this again"
-    return
+    edit_ca write_rotation_step "$((step + 1)) next"
+  else
+    if [ "$CLIENT_MECHANISM" = SCRAM-SHA-512 ]; then for broker in $BROKERS; do run_step "$broker" new-passwords; done; fi
+    edit_ca write_rotation_step ''
   fi
-  for broker in $BROKERS; do
-    if [ "$CLIENT_MECHANISM" != SCRAM-SHA-512 ]; then break; fi
-    instance=$(need_instance "$broker")
-    on_instance "$instance" 'sudo kafka-node new-passwords' > "$scratch/renewal" 2>&1 || fail "broker $broker: $(cat "$scratch/renewal")"
-  done
-  on_authority note_step ''
-  say "done. $(describe_need 3), as README.md says under Connect"
+  case $step in
+    1) log "Step 1 of 3 is complete. Give every client the new ca.pem ($self connect USER), then run this command again." ;;
+    2) log "Step 2 of 3 is complete. Give mutual TLS clients their new certificate ($self connect USER), then run this command again." ;;
+    3) log "Step 3 of 3 is complete. Clients stay connected, but need their new password to reconnect ($self connect USER)." ;;
+  esac
 }
 
 describe_step() {
   case $1 in
-    1) echo "every node trusts another authority besides, one node after the other" ;;
-    2) echo "the other authority signs the nodes' certificates" ;;
-    3) echo "the old authority is gone, with all that it has signed, and each user gets another password" ;;
+    1) echo "the nodes trust a second CA" ;;
+    2) echo "the new CA signs the nodes' certificates" ;;
+    3) echo "the old CA is removed, and each user gets a new password" ;;
   esac
 }
 
-describe_need() {
-  case $1 in
-    1) echo "Every client needs the new ca.pem" ;;
-    2) echo "Clients that come by a certificate need the new one of their user" ;;
-    3) echo "Connected clients stay connected, and need the new password of their user to connect again" ;;
-  esac
-}
-
-# on_authority FUNCTION ARGUMENT...: gives the authority to a function, and keeps what that makes of it. A single node has its own.
-on_authority() {
-  local text key instance
-  if [ -z "$AUTHORITY_PARAMETER" ]; then
-    instance=$(need_instance "$BROKERS") || exit
-    ask_node "$instance" on_file "$@"
-    return
-  fi
-  text=$(read_authority) || exit
-  text=$(printf '%s\n' "$text" | "$@") || fail "the authority has another form than this command knows, and stays as it is"
+# edit_ca FUNCTION ARGUMENT...: pipes the CA through a function. If the output is a CA, it is stored; otherwise it is printed.
+edit_ca() {
+#if shared-authority
+  local text key
+  text=$(read_ca) || exit
+  text=$(printf '%s\n' "$text" | "$@") || fail "$AUTHORITY_PARAMETER has an unexpected format and was not changed."
   if [[ $text != *'PRIVATE KEY'* ]]; then echo "$text" && return; fi
-  # Without its key the parameter would be encrypted with the account's.
-  key=$(find_authority) || exit
-  put_authority --overwrite --key-id "$key" <<< "$text"
+  # Without --key-id, Parameter Store would switch to the account's default key.
+  key=$(current_ca_key) || exit
+  write_ca --overwrite --key-id "$key" <<< "$text"
+#else
+  local instance
+  instance=$(require_instance "$BROKERS") || exit
+  call_node "$instance" edit_ca_file "$@"
+#endif
 }

@@ -1,51 +1,56 @@
 #!/bin/bash
-## replace BROKER
-##   A new instance that goes on with the broker's data volume. Nothing is ended unless all other brokers are in sync. If the volume is
-##   lost, this asks whether to go on with a blank one.
+## replace BROKER [--blank-volumes]
+##   Replace the broker's instance and keep its data volume. Nothing is terminated unless all other brokers are in sync.
+##   --blank-volumes confirms a blank volume if the broker's own is lost.
 run_replace() {
   take_lock
+  check_replaceable "$1"
+  if [ -z "$(volumes id "broker=$1")" ]; then confirm_blank_volumes "$1"; fi
   replace "$1"
 }
 
-# replace BROKER: goes by the survey.
+check_replaceable() {
+  local instance
+  volume "$1" > /dev/null
+  instance=$(instance "$1")
+#if !claims
+  [ -z "$(instances id "broker=$1" group!=None)" ] ||
+    fail "the Auto Scaling group would give the new instance a blank volume, because data.claim is false. If every partition has" \
+      "another replica, run: aws autoscaling terminate-instance-in-auto-scaling-group --region $REGION" \
+      "--no-should-decrement-desired-capacity --instance-id $instance"
+#endif
+  check_zones "$(volumes broker,id,zone "broker=$1")"
+  check_can_terminate "$instance"
+}
+
 replace() {
-  local found volume holder old group zone launched place made after='' hint='' status=0
-  found=$(volume "$1")
-  read -r volume holder <<< "$found"
+  local old group status=0
   old=$(instance "$1")
-  read -r group zone launched <<< "$(awk -v id="$1" '$1 == id {print $6, $7, $8}' <<< "$INSTANCES")"
-  read -r place made <<< "$(awk -v id="$1" '$1 == id {print $5, $7}' <<< "$DATA_VOLUMES")"
-  if [ -z "$CLAIMS" ] && [ "${group:-None}" != None ]; then
-    fail "a group gives a new instance a blank volume, since data.claim is false in the profile. If every topic has copies elsewhere:" \
-      "aws autoscaling terminate-instance-in-auto-scaling-group --no-should-decrement-desired-capacity --instance-id $old"
-  fi
-  need_zones "$1"
-  if [ -z "$volume" ]; then
-    accept_loss "$1"
-    await "$1" lead_without
-    make_volumes "$1"
-    DATA_VOLUMES=$(volumes)
+  group=$(instances group "broker=$1" group!=None)
+  if [ -z "$(volumes id "broker=$1")" ]; then
+    wait_healthy "$1" elect_leaders
+#if creates-volumes
+    create_volumes "$1"
+#endif
     apply
   fi
-  # One that is newer than the volume, in its zone, and hasn't it yet, was launched by an earlier run.
-  if [ "$old" ] && [ "$old" != "$holder" ] && [ "$zone" = "$place" ] && [[ ${launched%%[.+Z]*} > ${made%%[.+Z]*} ]]; then
-    say "broker $1: its new instance $old is about to take the data volume $volume. If it never does, end it in the EC2 console"
-  elif [ "$old" ]; then
-    may_end "$old"
-    hint="If broker $1 is down itself, end its instance $old in the EC2 console and run $self launch instead: its data volume stays"
-    await "$1"
-    hint=''
-    say "broker $1: stopping Kafka, and ending instance $old"
-    within=$(at_most 600) on_instance "$old" 'sudo systemctl stop kafka-node' || status=$?
-    if [ "$status" = 254 ]; then confirm "Kafka can't be stopped there, as AWS says above. End the instance as it is?"; fi
-    [ "$status" = 0 ] || say "it doesn't answer, so it ends as it is"
-    # If it is in an Auto Scaling group, that launches the next one.
+  if [ "$old" ]; then
+    hint="If broker $1 is also down, terminate $old in the EC2 console and run $self launch. Its data volume is kept." wait_healthy "$1"
+    log "Broker $1: stopping Kafka and terminating $old"
+    time_limit=$(at_most 600) run_on_instance "$old" 'sudo systemctl stop kafka-node' || status=$?
+    if [ "$status" = 254 ]; then confirm "AWS refused the request to stop Kafka. Terminate the instance anyway?"; fi
+    [ "$status" = 0 ] || log "Could not stop Kafka. Terminating the instance without a controlled shutdown."
     aws ec2 terminate-instances --instance-ids "$old" > /dev/null
-    aws ec2 wait instance-terminated --instance-ids "$old"
+    wait_terminated "$old"
   fi
-  if [ "${group:-None}" = None ]; then make_instances; fi
-  say "broker $1: waiting until it is back, which takes some minutes"
-  after=": that says when broker $1 is back, and a second replace would end its new instance"
-  await
-  say "broker $1 is back"
+#if instances
+  # The instance may belong to an Auto Scaling group of your own.
+  [ "$group" ] || make_instances
+#endif
+  log "Broker $1: waiting for the new instance. This takes several minutes."
+  advice=${advice:-"Check $self status. Running replace again would terminate the new instance."} wait_healthy
+  log "Broker $1 is up"
 }
+
+# Gives up after 10 minutes without failing, because an instance on a failed host can take hours.
+wait_terminated() { ignore_error 'Max attempts exceeded' aws ec2 wait instance-terminated --instance-ids $1; }

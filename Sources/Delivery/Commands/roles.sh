@@ -11,12 +11,12 @@ make_roles() {
   done
   for policy in iam/policy*.json; do
     role=$(role_of "$policy")
-    pass EntityAlreadyExists aws iam create-role --role-name "$role" --assume-role-policy-document file://iam/trust.json \
+    ignore_error EntityAlreadyExists aws iam create-role --role-name "$role" --assume-role-policy-document file://iam/trust.json \
       --description "For $CLUSTER in $REGION"
     aws iam put-role-policy --role-name "$role" --policy-name boot \
       --policy-document "$(sed "s/:\*:ACCOUNT:/:$REGION:ACCOUNT:/; s/:ACCOUNT:/:$ACCOUNT:/; s/arn:aws:/arn:$partition:/" "$policy")"
-    pass EntityAlreadyExists aws iam create-instance-profile --instance-profile-name "$role"
-    pass LimitExceeded aws iam add-role-to-instance-profile --instance-profile-name "$role" --role-name "$role"
+    ignore_error EntityAlreadyExists aws iam create-instance-profile --instance-profile-name "$role"
+    ignore_error LimitExceeded aws iam add-role-to-instance-profile --instance-profile-name "$role" --role-name "$role"
   done
   # A new role takes a few seconds to become visible to EC2.
   if [ -z "$INSTANCES" ]; then sleep 15; fi
@@ -27,11 +27,11 @@ role_of() { basename "kafka-$CLUSTER${1#iam/policy}" .json; }
 # region_of ROLE: prints the region of the cluster that owns the role, if it exists. Earlier releases recorded it only in the policy.
 region_of() {
   local text
-  text=$(ask NoSuchEntity aws iam get-role --role-name "$1" --query Role.Description) || exit
+  text=$(or_empty NoSuchEntity aws iam get-role --role-name "$1" --query Role.Description) || exit
   if [[ $text = "For $CLUSTER in "* ]]; then
     echo "${text##* }"
   elif [ "$text" ]; then
-    text=$(ask NoSuchEntity aws iam get-role-policy --role-name "$1" --policy-name boot --query PolicyDocument --output json) || exit
+    text=$(or_empty NoSuchEntity aws iam get-role-policy --role-name "$1" --policy-name boot --query PolicyDocument --output json) || exit
     sed -nE 's/.*"arn:[^:]*:[^:]*:([a-z0-9-]+):.*/\1/p' <<< "$text" | head -n 1
   fi
 }
@@ -43,9 +43,9 @@ remove_roles() {
     role=$(role_of "$policy")
     region=$(region_of "$role") || exit
     if [ "${region:-$REGION}" != "$REGION" ]; then continue; fi
-    pass NoSuchEntity aws iam remove-role-from-instance-profile --instance-profile-name "$role" --role-name "$role"
-    pass NoSuchEntity aws iam delete-instance-profile --instance-profile-name "$role"
-    pass NoSuchEntity aws iam delete-role-policy --role-name "$role" --policy-name boot
-    pass NoSuchEntity aws iam delete-role --role-name "$role"
+    ignore_error NoSuchEntity aws iam remove-role-from-instance-profile --instance-profile-name "$role" --role-name "$role"
+    ignore_error NoSuchEntity aws iam delete-instance-profile --instance-profile-name "$role"
+    ignore_error NoSuchEntity aws iam delete-role-policy --role-name "$role" --policy-name boot
+    ignore_error NoSuchEntity aws iam delete-role --role-name "$role"
   done
 }

@@ -1,141 +1,142 @@
 #!/bin/bash
-## roll [--dry-run]
-##   Brings what was rendered last to all nodes, one after the other, in the way that `render` has named: a restart, or a new instance.
-##   New users and rights need neither. Brokers that are down come first, the quorum's leader last. If a broker isn't well, it stops
-##   before the next, and goes on when it is run again. --dry-run only prints what would happen, in this order.
+## roll [--dry-run] [--new-image]
+##   Apply the rendered changes one broker at a time, by a restart or a new instance. Brokers that are down go first, and the
+##   quorum leader last. The roll stops at the first unhealthy broker; run it again to resume.
+##   --dry-run prints the plan. --new-image also moves the brokers to the latest AMI.
 run_roll() {
-  local broker order stack=''
-  take_lock
-  if [[ $options != *--dry-run* ]]; then
-    need_volumes
-    apply
-    INSTANCES=$(instances)
-  elif [ "${STACK-}" ]; then
-    stack=$(aws cloudformation get-template --stack-name "$STACK" --query TemplateBody)
-    if [ "$stack" = "$(cat cloudformation.yaml)" ]; then stack=''; else stack="$STACK deploy"; fi
+  local plan lost broker action replaced
+  if has_option --new-image; then
+    [ "$IMAGES" ] || usage_error "--new-image has no effect, because the profile sets instance.image."
+    new_image=yes
   fi
-  order=$(for broker in $BROKERS; do compare "$broker"; done | sort -n | cut -d ' ' -f 2-)
-  if [ "$stack$order" ] && [[ $options = *--dry-run* ]]; then
-    printf '%s\n' ${stack:+"$stack"} ${order:+"$order"}
+  if has_option --dry-run; then load_cluster; else take_lock; fi
+  plan=$(plan_roll)
+  if has_option --dry-run; then
+#if cloudformation
+    action=$(deployed_template)
+    [ "$action" = "$(cat cloudformation.yaml)" ] || log "The stack $STACK would be deployed first."
+#endif
+    echo "${plan:-All brokers are up to date.}"
     return
   fi
-  set -- $order
+  lost=$(lost_brokers)
+  [ -z "$lost" ] || fail "no data volume found for broker ${lost// /, }. Run $self launch first."
+  replaced=$(select_rows 'broker action' broker action=replace <<< "$plan")
+  for broker in $(instances broker "broker=$replaced"); do
+    [ "$(volumes id "broker=$broker")" ] || fail "no data volume found for broker $broker. Run $self replace $broker first."
+    check_replaceable "$broker"
+  done
+  check_can_launch "$replaced"
+  replaced=$(nodes broker "broker!=$(instances broker)")
+  apply
+  # Brokers without an instance have just been given one.
+  if [ "$replaced" ]; then wait_until have_instances; plan=$(plan_roll); fi
+  set -- $plan
   while (($#)); do
-    survey
-    "$2" "$1"
+    load_resources
+    advice=$(rollback_advice "$1" "$2") "$2" "$1"
     shift 2
   done
-  if [ -z "$order" ]; then CALM=0; fi
-  if [[ $options != *--dry-run* ]]; then await; fi
-  echo "all brokers have what was rendered last"
+  CALM=0 wait_healthy
+  echo "All brokers are up to date."
 }
 
-# Prints rank, broker, and replace, restart or grant; nothing for a broker that has what was rendered last.
-compare() {
-  local instance found launch way='' rank
+rollback_advice() {
+  local undo='revert the profile'
+  if [ "$new_image" ]; then undo="set instance.image to $(instances image "broker=$1" | first) in the profile"; fi
+  echo "The roll stopped at broker $1; check $self status. To go back, $undo, render, and run $self roll." \
+    "Do this soon: until then, any replacement instance gets the new configuration."
+}
+
+# Prints "BROKER ACTION" for each broker that is out of date, in the order of the roll.
+plan_roll() {
+  local broker
+  for broker in $BROKERS; do plan_broker "$broker"; done | sort -n | cut -d ' ' -f 2-
+}
+
+# Prints "RANK BROKER ACTION". The action is replace, restart or grant.
+plan_broker() {
+  local instance action='' files rank
   instance=$(instance "$1") || exit
-  if [ -z "$instance" ]; then
-    echo "0 $1 replace"
-    return
+  if [ -z "$instance" ]; then echo "0 $1 replace" && return; fi
+  is_instance_current "$1" "$instance" || action=replace
+  wait_until read_node_files "$1" "$instance" "$action"
+  # The instance of a failed roll may never answer.
+  if [ -z "$files" ]; then echo "0 $1 replace" && return; fi
+  [ "$(sed 1,2d <<< "$files" | quorum)" = "$(quorum < "broker-$1/docker-compose.yml")" ] ||
+    fail "this change alters the quorum of broker $1, which roll cannot do. Follow the steps that render printed (docs/upgrade.md)."
+  is_accepted "$1" docker-compose.yml "$(first <<< "$files")" || action=${action:-restart}
+#if secured
+  if [ -z "$action" ] && ! is_accepted "$1" acls "$(sed -n 2p <<< "$files")"; then
+    # Brokers read SASL/PLAIN users only at startup.
+    if [ "$CLIENT_MECHANISM" = PLAIN ]; then action=restart; else action=grant; fi
   fi
-  found=$(parts_of "$1" "$instance") || exit
-  [ "$(sed 1,2d <<< "$found" | quorum)" = "$(quorum < "broker-$1/docker-compose.yml")" ] ||
-    fail "broker $1 would get another quorum. That takes an order of its own, which render has printed: see docs/upgrade.md"
-  launch=$(launch_of "$instance") || exit
-  if ! fits "$1" launch "$launch"; then
-    way=replace
-  elif ! fits "$1" docker-compose.yml "$(sed -n 1p <<< "$found")"; then
-    way=restart
-  elif [ -e acls ] && ! fits "$1" acls "$(sed -n 2p <<< "$found")"; then
-    way=grant
-    # Brokers read the users of PLAIN when they start.
-    if [ "$CLIENT_MECHANISM" = PLAIN ]; then way=restart; fi
+#endif
+  if [ -z "$action" ]; then return; fi
+  rank=$(call_node "$instance" roll_rank "$1") || fail "could not check whether broker $1 is up. Check $self status."
+  echo "$rank $1 $action"
+}
+
+# is_accepted BROKER PART HASH: `render` decides which versions of a part a broker may keep.
+is_accepted() { [[ " $ACCEPTED_HASHES " = *" $1:$2:$3 "* ]]; }
+
+# is_instance_current BROKER INSTANCE
+is_instance_current() {
+  local data hash
+#if latest-image
+  if [ "$new_image" ]; then
+    data=$(resolve_image "$(node "$1" image)") || exit
+    [ "$(instances image "id=$2")" = "$data" ] || return
   fi
-  if [ -z "$way" ]; then return; fi
-  rank=$(ask_node "$instance" rank "$1") || fail "broker $1 doesn't say whether it is up, so nothing is changed"
-  echo "$rank $1 $way"
+#endif
+  data=$(user_data "$2") || exit
+  hash=$(sed -n '2s/.*, launch \([0-9a-f]*\)$/\1/p' <<< "$data")
+  if [ "$hash" ]; then is_accepted "$1" launch "$hash"; return; fi
+  # Earlier releases wrote no hash. They compared the instance type, and the user-data without the files that a restart updates.
+  hash=$({
+    instances type "id=$2"
+    awk '/^- path: / {skip = $3 ~ /(docker-compose.yml|broker-[0-9]+.yml|acls)$/} /^[a-z]/ {skip = 0} !skip' <<< "$data"
+  } | openssl sha256 -r | cut -c -8)
+  is_accepted "$1" launch none || is_accepted "$1" launch "old-$hash"
 }
 
-# fits BROKER PART MARK: whether a broker may keep a part that it has. `render` judges that, and keeps the marks of what fits.
-fits() {
-  local marks
-  [ -r cluster.json ] || fail "cluster.json isn't here, which says what the brokers may keep: render again"
-  marks=$(awk -F '"' -v broker="$1" -v key="fits.$2" '
-    /^  "/ { all = $2 == "instances" }
-    /^    "[0-9]+": / { own = $2 == broker }
-    $2 == key && (all || own) { print $4 }' cluster.json)
-  [[ " $marks " = *" $3 "* ]]
+# read_node_files BROKER INSTANCE ACTION: sets `files` to the output of describe_files. An unreachable node is waited for,
+# unless it is to be replaced anyway.
+read_node_files() {
+  local status=0
+  files=$(call_node "$2" describe_files 2> "$scratch/error") || status=$?
+  if [ $status = 0 ]; then return; fi
+  if [ "$3" ] && [ $status != 254 ]; then files='' && return; fi
+  reason="cannot read the configuration of broker $1: $(tail -n 1 "$scratch/error")"
+  advice="If the instance is broken, run $self replace $1."
+  if [ $status != 255 ] || has_option --dry-run; then fail "$reason. $advice"; fi
+  return 1
 }
 
-# Prints the mark of the launch that an instance comes from, which stands in its user-data; none for one of an earlier version.
-launch_of() {
-  local data
-  data=$(aws ec2 describe-instance-attribute --instance-id "$1" --attribute userData --query UserData.Value) || exit
-  data=$(base64 --decode <<< "$data" | gzip -dcf | sed -n '2s/.*, launch \([0-9a-f]*\)$/\1/p') || true
-  echo "${data:-none}"
-}
-
-# parts_of BROKER INSTANCE: prints the marks of the node's compose file and list of users, and who has a vote. A node that boots
-# answers later. One that can't be asked isn't known to differ, so it is left alone.
-parts_of() {
-  local found status end=$((SECONDS + PATIENCE)) said=''
-  while true; do
-    status=0
-    found=$(on_instance "$2" "for file in docker-compose.yml acls; do
-        sudo cat /etc/kafka-node/\$file 2> /dev/null | sha256sum | cut -c -8
-      done
-      sudo cat /etc/kafka-node/docker-compose.yml | grep -E 'SERVERS|VOTERS' || true" 2> "$scratch/parts") || status=$?
-    if [ $status = 0 ]; then break; fi
-    if [ $status != 255 ] || [[ $options = *--dry-run* ]] || ((SECONDS >= end)); then
-      fail "broker $1 can't be asked what it has, so nothing is changed: $(tail -n 1 "$scratch/parts"). If it is broken: $self replace $1"
-    fi
-    if [ -z "$said" ]; then say "waiting, because broker $1 doesn't answer: $(tail -n 1 "$scratch/parts")"; fi
-    said=yes
-    sleep 5
-  done
-  echo "$found"
-}
-
-# Prints who has a vote. The controllers' port is another when a cluster is secured, and they are the same.
+# Ports are ignored, because securing a cluster changes the controllers' port but not the voters.
 quorum() { grep -E 'ZOOKEEPER_SERVERS|QUORUM_VOTERS' | sed 's/:[0-9]*//g'; }
 
 restart() {
-  local store=''
-  await "$1"
-  say "broker $1: restarting Kafka with its new compose file"
-  # On nodes of version 0.2 Schema Registry has one key for all that it does.
-  if [ -e acls ]; then
-    store="sudo bash -c '. /etc/kafka-node/node.env; cd \$MOUNT/.certificates/schema-registry 2> /dev/null || exit 0
-      if [ ! -e https.p12 ]; then ln -s node.p12 https.p12; fi'; "
-  fi
-  bring "$1" "${store}sudo systemctl restart kafka-node"
-  await
+  wait_healthy "$1"
+  log "Broker $1: restarting Kafka with the new compose file"
+  update_files "$1" restart_kafka "$1" "$(at_most 900)"
+  wait_healthy
 }
+#if secured
 
 grant() {
-  say "broker $1: new users and rights"
-  # One node tells Kafka of them for all.
-  bring "$1" "sudo bash -c 'set -o pipefail; . /etc/kafka-node/node.env
-    case \" \$STEPS \" in *[-\\ ]users\\ *) kafka-node users | sed -n \"/no longer in the profile/p\" ;; esac'"
+  log "Broker $1: updating users and ACLs"
+  update_files "$1" update_users
 }
+#endif
 
-# bring BROKER COMMAND: gives the node its new files, and runs the command by which they take effect. If that fails, the old files come
-# back and take effect, by which the next roll knows that there is something to do. The node does this by itself, also when the connection breaks.
-bring() {
-  local instance file files=''
-  instance=$(instance "$1")
+# update_files BROKER FUNCTION ARGUMENT...: see install_files.
+update_files() {
+  local instance file
+  instance=$(require_instance "$1")
   for file in "broker-$1/docker-compose.yml" acls; do
-    if [ -e "$file" ]; then
-      send_file "$instance" "$file" "/etc/kafka-node/${file##*/}.new"
-      files="$files ${file##*/}"
-    fi
+    if [ -e "$file" ]; then send_file "$instance" "$file" "/etc/kafka-node/${file##*/}.new"; fi
   done
-  on_instance "$instance" "trap '' HUP
-    put() { sudo cat /etc/kafka-node/\$1 | sudo tee /etc/kafka-node/\$2 > /dev/null; }
-    for file in$files; do put \$file \$file.old; put \$file.new \$file; done
-    status=0
-    $2 || { status=1; for file in$files; do put \$file.old \$file; done; $2 || true; }
-    for file in$files; do sudo rm -f /etc/kafka-node/\$file.old /etc/kafka-node/\$file.new; done
-    exit \$status" ||
-    fail "broker $1 didn't take its new files, see above. Mend that, and run this again"
+  time_limit=3600 call_node "$instance" install_files "${@:2}" ||
+    fail "the update of broker $1 failed, so the roll stopped. Fix the error shown above, render, and run $self roll again."
 }

@@ -19,7 +19,7 @@ make_security_group() {
     esac
     for port in $ports; do
       for address in $source; do
-        pass InvalidPermission.Duplicate aws ec2 authorize-security-group-ingress --group-id "$security_group" --protocol tcp \
+        ignore_error InvalidPermission.Duplicate aws ec2 authorize-security-group-ingress --group-id "$security_group" --protocol tcp \
           --port "$port" $option "$address"
       done
     done

@@ -1,111 +1,98 @@
 #!/bin/bash
 ## shell BROKER [COMMAND]
-##   A shell on the broker's instance, or what a command prints there.
+##   Open a shell on the broker's instance, or run a command there.
 run_shell() {
   local instance
-  instance=$(need_instance "$1")
+  load_resources
+  instance=$(require_instance "$1")
   if (($# > 1)); then
-    on_instance "$instance" "${*:2}"
+    run_on_instance "$instance" "${*:2}"
   elif has_agent "$instance"; then
     aws ssm start-session --target "$instance"
   else
-    by_ssh "$instance"
+    run_ssh "$instance"
   fi
 }
 
-# Whether Systems Manager reaches the instance, which takes no open port and no key. Who may not ask it comes by SSH.
+# has_agent INSTANCE...: whether Systems Manager reaches all of them.
 has_agent() {
-  local state
-  state=$(aws ssm describe-instance-information --filters "Key=InstanceIds,Values=$1" \
-    --query 'InstanceInformationList[].PingStatus' 2> "$scratch/refused") || return
-  rm "$scratch/refused"
-  [ "$state" = Online ]
+  local states
+  if [ "${all_online-}" ]; then return; fi
+  states=$(aws ssm describe-instance-information --filters "Key=InstanceIds,Values=$(tr ' ' , <<< "$*")" \
+    --query 'InstanceInformationList[].[PingStatus]' 2> "$scratch/$1.denied") || return
+  rm "$scratch/$1.denied"
+  [ "$(grep -cx Online <<< "$states")" = $# ]
 }
 
-# on_instance INSTANCE COMMAND: returns what the command returns, 255 if the node doesn't answer, and 254 if AWS lets nobody ask it. `within`
-# is how many seconds the command has.
-on_instance() {
-  local limit=${within:-3600}
-  if has_agent "$1"; then
-    by_agent "$@"
-  elif by_ssh "$1" "if grep -sqvx $1 /var/lib/cloud/data/instance-id; then echo 'another machine has the address now' >&2; exit 255; fi
-      ${within:+timeout $within} bash -c \"\$(echo $(encode <<< "$2") | base64 --decode)\"" < /dev/null; then
-    return
-  else
-    set -- $?
-    if [ "$1" != 255 ] || [ ! -s "$scratch/refused" ]; then return "$1"; fi
-    grep . "$scratch/refused" >&2
-    return 254
-  fi
+# run_on_instance INSTANCE COMMAND: uses Systems Manager, or else SSH. Returns the command's status, 255 if the node is
+# unreachable, or 254 if AWS refuses the request. `time_limit` is in seconds.
+run_on_instance() {
+  local status=0
+  if has_agent "$1"; then run_by_agent "$@"; return; fi
+  run_ssh "$1" "if grep -sqvx $1 /var/lib/cloud/data/instance-id; then echo 'another instance now has this address' >&2; exit 255; fi
+    ${time_limit:+timeout $time_limit} $(quoted_command "$2")" < /dev/null || status=$?
+  if [ $status != 255 ] || [ ! -s "$scratch/$1.denied" ]; then return $status; fi
+  grep . "$scratch/$1.denied" >&2
+  return 254
 }
 
-# at_most SECONDS: prints how long an answer may take.
-at_most() { echo $((PATIENCE < $1 ? PATIENCE : $1)); }
-
-# Systems Manager has the output when the command has ended, and only its first 24,000 characters. It keeps them for 30 days, passwords
-# too, so they are encrypted for this run alone.
-by_agent() {
-  local id answer output end=$((SECONDS + limit))
-  if [ ! -e "$scratch/seal" ]; then
-    openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=cluster.sh -keyout "$scratch/seal" -out "$scratch/seal.pem" 2> /dev/null ||
-      fail "openssl makes no key"
-  fi
+# Systems Manager returns 24,000 characters of output and stores them for 30 days. They may contain passwords, so the node
+# encrypts them. The reply is OUTPUT:STATUS:ERRORS, because the agent appends its own message to standard error.
+run_by_agent() {
+  local limit=${time_limit:-3600} id script reply output status errors end
+  end=$((SECONDS + limit))
+  create_reply_key
+  script="set -o pipefail
+    encrypt() { gzip | openssl smime -encrypt -aes256 -binary -outform DER <(echo '$(cat "$scratch/reply.pem")') | base64 -w 0; }
+    { errors=\$({ $(quoted_command "$2") 3>&- | encrypt >&3; } 2>&1); status=\$?; } 3>&1
+    echo \":\$status:\$(printf %s \"\$errors\" | tail -c 4000 | base64 -w 0)\""
   id=$(aws ssm send-command --instance-ids "$1" --document-name AWS-RunShellScript --query Command.CommandId --timeout-seconds 60 \
     --parameters "{\"executionTimeout\": [\"$((limit > 30 ? limit : 30))\"],
-      \"commands\": [\"bash -c \\\"\$(echo $(encode <<< "$(seal "$2")") | base64 --decode)\\\"\"]}") || return 254
-  # At first Systems Manager may not know the command yet.
-  while answer=$(invocation "$1" "$id" '[Status, ResponseCode]' 2>&1) || [[ $answer = *InvocationDoesNotExist* ]] || { say "$answer" && return 254; }
-    grep -qE 'InvocationDoesNotExist|Pending|InProgress|Delayed|Cancelling' <<< "$answer"; do
-    ((SECONDS < end)) || { say "no answer within $limit seconds" && return 255; }
-    sleep 1
+      \"commands\": [\"$(quoted_command "$script" | sed 's/"/\\"/g')\"]}") || return 254
+  while
+    reply=$(or_empty InvocationDoesNotExist aws ssm get-command-invocation --instance-id "$1" --command-id "$id" \
+      --query '[Status, StandardOutputContent]') || return 254
+    [[ ${reply:-Pending} =~ ^(Pending|InProgress|Delayed|Cancelling) ]]
+  do
+    ((SECONDS < end)) || { log "no answer within $limit seconds" && return 255; }
+    sleep 2
   done
-  invocation "$1" "$id" StandardErrorContent >&2 || return 254
-  output=$(invocation "$1" "$id" StandardOutputContent) || return 254
-  if [ "$output" ]; then
-    base64 --decode <<< "$output" | openssl smime -decrypt -inform DER -inkey "$scratch/seal" 2> /dev/null | gzip -dc 2> /dev/null ||
-      fail "the command prints more than Systems Manager returns: use $self shell without a command"
-  fi
-  answer=${answer##*[[:space:]]}
-  # A command that never ran has the code -1, and one that ended well has printed something, if only what encrypts nothing.
-  if [ "$answer" = -1 ] || [ "$answer$output" = 0 ]; then return 255; fi
-  return "$answer"
+  IFS=: read -r output status errors <<< "${reply#*$'\t'}"
+  if ((${#reply} >= 24000)); then fail "the output exceeds the limit of Systems Manager. Run $self shell without a command."; fi
+  [ "$status" ] || { log "the command did not finish: ${reply%%$'\t'*}" && return 255; }
+  if [ "$errors" ]; then log "$(base64 --decode <<< "$errors")"; fi
+  base64 --decode <<< "$output" | openssl smime -decrypt -inform DER -inkey "$scratch/reply.key" | gzip -dc || return 255
+  return "$status"
 }
 
-# Makes a command print its output encrypted.
-seal() {
-  cat << COMMAND
-set -o pipefail
-bash -c "\$(echo $(encode <<< "$1") | base64 --decode)" |
-  gzip | openssl smime -encrypt -aes256 -binary -outform DER <(echo '$(cat "$scratch/seal.pem")') | base64 -w 0
-COMMAND
+create_reply_key() {
+  [ -e "$scratch/reply.pem" ] ||
+    openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=cluster.sh -keyout "$scratch/reply.key" -out "$scratch/reply.pem" 2> /dev/null ||
+    fail "openssl could not create a key."
 }
 
-# send_file INSTANCE FILE PATH: brings a file to an instance. It may have secrets, and Systems Manager keeps commands for 30 days, so it is
-# encrypted with a key that the instance makes for it alone.
+# send_file INSTANCE FILE PATH: Systems Manager stores commands too, so the file is encrypted with a one-time key of the node.
 send_file() {
   local key=/run/kafka-node.seal
-  on_instance "$1" "sudo bash -c 'umask 077; openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=node -keyout $key 2> /dev/null'" \
-    > "$scratch/node.pem" || fail "$1 makes no key: is openssl there?"
-  on_instance "$1" "echo $(openssl smime -encrypt -aes256 -binary -outform DER "$scratch/node.pem" < "$2" | encode) |
-    base64 --decode | sudo openssl smime -decrypt -inform DER -inkey $key -out $key.text &&
-    sudo cat $key.text | sudo tee $3 > /dev/null && sudo rm $key $key.text"
+  run_on_instance "$1" "sudo bash -c 'umask 077; openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=node -keyout $key 2> /dev/null'" \
+    > "$scratch/node.pem" || fail "could not create a key on $1. Check that it is reachable and has openssl."
+  run_on_instance "$1" "echo $(openssl smime -encrypt -aes256 -binary -outform DER "$scratch/node.pem" < "$2" | encode) |
+    base64 --decode | sudo bash -c 'umask 077; openssl smime -decrypt -inform DER -inkey $key -out $3 && rm $key'"
 }
 
-# The AWS CLI ends each text with a line more.
-invocation() { aws ssm get-command-invocation --instance-id "$1" --command-id "$2" --query "$3" | sed '${/^$/d;}'; }
-
-# Prints its input as one word that no shell changes.
 encode() { base64 | tr -d '\n'; }
+# quoted_command SCRIPT: prints a one-line command that runs the script.
+quoted_command() { echo "bash -c \"\$(echo $(encode <<< "$1") | base64 --decode)\""; }
 
-# by_ssh INSTANCE [ARGUMENT...]: EC2 lets a new key in for a minute, if the image has EC2 Instance Connect; your own keys are tried
-# too. The instance is known by its id, since its address may have been another's.
-by_ssh() {
-  local address
+# run_ssh INSTANCE [ARGUMENT...]: tries EC2 Instance Connect and your own keys. The host key is stored under the instance ID,
+# because addresses are reused.
+run_ssh() {
+  local address key=$scratch/$1.ssh
   address=$(aws ec2 describe-instances --instance-ids "$1" \
     --query "Reservations[].Instances[].[$SSH_ADDRESS || PrivateIpAddress]") || return
-  if [ ! -e "$scratch/key" ]; then ssh-keygen -q -t ed25519 -N '' -f "$scratch/key"; fi
+  if [ ! -e "$key" ]; then ssh-keygen -q -t ed25519 -N '' -f "$key"; fi
   aws ec2-instance-connect send-ssh-public-key --instance-id "$1" --instance-os-user "$SSH_USER" \
-    --ssh-public-key "file://$scratch/key.pub" &> /dev/null || true
-  ssh -i "$scratch/key" -o "HostKeyAlias=$1" -o StrictHostKeyChecking=accept-new -o LogLevel=ERROR -o ConnectTimeout=10 \
+    --ssh-public-key "file://$key.pub" &> /dev/null || true
+  ssh -i "$key" -o "HostKeyAlias=$1" -o StrictHostKeyChecking=accept-new -o LogLevel=ERROR -o ConnectTimeout=10 \
     -o ServerAliveInterval=15 "$SSH_USER@$address" "${@:2}"
 }

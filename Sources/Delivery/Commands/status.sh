@@ -1,50 +1,87 @@
 #!/bin/bash
 ## status
-##   A line for each broker, below it what is wrong and what to do.
+##   Print one line for each broker, any problems and what to do about them, and the age of the newest backup.
 run_status() {
-  local broker found data instance state zone answer advice line wrong='' said=''
-  found=$(instances)
-  data=$(volumes)
-  for broker in $BROKERS; do
-    read -r instance state zone <<< "$(awk -v id="$broker" '$1 == id {print $2, $3, $7; exit}' <<< "$found")"
-    answer=${state:-no instance}
-    if [ "$state" = running ]; then
-      answer=$(ask_node "$instance" describe "$broker" 2> "$scratch/error") || answer='no answer'
-    fi
-    echo "$broker $(node "$broker" 2) $instance ${answer%%$'\n'*}"
-    # What is wrong with all brokers is said once.
-    while read -r line; do
-      if [ "$line" ] && [[ $said != *"$line"* ]]; then echo "  $line"; fi
-      said="$said$line "
-    done <<< "$(sed 1d <<< "$answer")"
-    if [[ $answer = *$'\n'* ]]; then wrong=yes; fi
-    line=$(awk -v id="$broker" -v zone="$zone" '$1 == id && zone && $5 != zone {print $2 " is in " $5}' <<< "$data")
-    case ${answer%%$'\n'*} in
-      'no instance') advice="$self launch" ;;
-      'no answer')
-        advice="neither Systems Manager nor SSH reaches it: $(tail -n 1 "$scratch/error")"
-        # What this command may not ask says nothing of the broker.
-        [[ $advice =~ AccessDenied|ExpiredToken|Throttling|RequestLimit ]] || advice="$advice. If it isn't new: $self replace $broker"
-        ;;
-      'not up, '*)
-        advice="$self shell $broker sudo kafka-node status"
-        if ! grep -q "^$broker " <<< "$data"; then advice="AWS shows no data volume of it: $self replace $broker"; fi
-        if [ "$line" ]; then advice="its data volume $line, and the instance in $zone: $self replace $broker"; fi
-        ;;
-      *' volume 9'?% | *' volume 100%')
-        advice="its disk is nearly full. Write a larger data.volume.size into the profile, render, launch"
-        ;;
-      *'not renewed, '*) advice="$self shell $broker sudo kafka-node status" ;;
-      *) continue ;;
-    esac
-    echo "  $advice"
-    wrong=yes
+  local broker running instance problems=''
+  load_resources
+  running=$(instances id state=running "broker=$BROKERS")
+  if [ "$running" ] && has_agent $running; then all_online=yes; fi
+  create_reply_key
+  # The first node also checks the cluster as a whole.
+  for instance in $running; do
+    time_limit=$(at_most 240) call_node "$instance" report_status "$(instances broker "id=$instance")" "${running##"$instance"*}" \
+      > "$scratch/$instance.status" 2> "$scratch/$instance.error" || echo 'no answer' > "$scratch/$instance.status" &
   done
-  if [ "$wrong" ]; then return 1; fi
-  DATA_VOLUMES=$data
-  ASIDE=$(aside)
-  need_restored
-  wrong=$(ask_node "$instance" look)
-  [ -z "$wrong" ] || fail "$wrong"
-  echo "all is well"
+  wait
+  for broker in $BROKERS; do print_broker "$broker" || problems=yes; done
+  check_no_pending_restore
+#if has-backup
+  print_backup_age
+#endif
+#if latest-image
+  print_image_age
+#endif
+  if [ "$problems" ]; then return 1; fi
+  problems=$(sed -n 's/^cluster: //p' "$scratch/$(first <<< "$running").status")
+  [ -z "$problems" ] || fail "$problems"
+  echo healthy
 }
+
+# Fails if the broker has a problem.
+print_broker() {
+  local instance state zone report advice='' line
+  read -r instance state zone <<< "$(instances id,state,zone "broker=$1" | first)"
+  report=${state:-no instance}
+  if [ "$state" = running ]; then report=$(grep -v '^cluster: ' "$scratch/$instance.status"); fi
+  echo "$1 $(node "$1" host) $instance $(first <<< "$report")"
+  case $(first <<< "$report") in
+    'no instance' | stopped) advice="Run $self launch" ;;
+    'no answer')
+      advice="Neither Systems Manager nor SSH can reach it: $(tail -n 1 "$scratch/$instance.error")"
+      # An error on the caller's side says nothing about the broker.
+      [[ $advice =~ AccessDenied|ExpiredToken|Throttling|RequestLimit ]] || advice="$advice. Unless it is still booting, run $self replace $1"
+      ;;
+    'not up, '*)
+      advice="Run $self shell $1 sudo kafka-node status"
+      [ "$(volumes id "broker=$1")" ] || advice="No data volume found. Run $self replace $1"
+      line=$(volumes zone "broker=$1" "zone!=$zone" | first)
+      if [ "$line" ]; then advice="The instance is in $zone, but its data volume is in $line. Run $self replace $1"; fi
+      ;;
+    *' volume 9'?% | *' volume 100%') advice="The data volume is nearly full. Increase data.volume.size, render, and run $self launch" ;;
+    *'not renewed, '*) advice="Run $self shell $1 sudo kafka-node status" ;;
+    up,*) ;;
+    *) advice="Wait for the instance to change its state" ;;
+  esac
+  report=$(sed 1d <<< "$report")
+  # A problem that all brokers report is printed once.
+  grep . <<< "$report" | while read -r line; do log_once "  $line" 2>&1; done
+  line=$(stuck_volume_advice "$1")
+  if [ "$line$advice" ]; then echo "  ${line:-$advice}"; fi
+  [ -z "$report$advice" ]
+}
+#if has-backup
+
+# Not being allowed to list snapshots does not make the cluster unhealthy.
+print_backup_age() {
+  local time untagged
+  untagged=$(volumes broker "backup!=$BACKUP_TAG" | xargs)
+  if [ "$untagged" ]; then echo "Warning: broker ${untagged// /, } is not being backed up. Run $self launch."; fi
+  time=$(load_backups && list_backups time missing=- kind=daily | tail -n 1) || return 0
+  if [ -z "$time" ]; then echo "Newest backup: none yet" && return; fi
+  echo "Newest backup: $time UTC, $(hours_since "$time") hours ago"
+  if (($(hours_since "$time") > 48)); then echo "Warning: backups should be daily. Check the policy in Data Lifecycle Manager."; fi
+}
+#endif
+#if latest-image
+
+# The supported operating systems get a new AMI about monthly, so after 60 days a newer one has been out for 30.
+print_image_age() {
+  local image created
+  if [ -z "$INSTANCES" ]; then return; fi
+  read -r created image <<< "$(aws ec2 describe-images --image-ids $(instances image | sort -u) \
+    --query 'Images[].[CreationDate, ImageId]' 2> /dev/null | sort | first)"
+  if [ "$image" ] && (($(hours_since "$created") >= 60 * 24)); then
+    echo "The AMI $image is $(($(hours_since "$created") / 24)) days old. To move to the latest one, run $self roll --new-image."
+  fi
+}
+#endif

@@ -1,73 +1,76 @@
 #!/bin/bash
-MADE="all that is in the state of terraform/"
+DEPLOYMENT="The resources in the Terraform state are destroyed"
 
-# Looks at the module's state: `state` has the addresses in it.
-find_made() {
+# Sets `state` to the addresses in the Terraform state.
+load_deployment() {
   terraform -chdir=terraform init -input=false > /dev/null
-  state=$(ask 'No state file was found' terraform -chdir=terraform state list)
+  state=$(or_empty 'No state file was found' terraform -chdir=terraform state list)
   [[ -z $INSTANCES || $state = *aws_autoscaling_group* ]] ||
-    fail "$(wc -l <<< "$INSTANCES" | xargs) instances run, of which Terraform has no state here. Bring back terraform/terraform.tfstate, or the" \
-      "backend that has it. Without it nothing can be changed or deleted"
+    fail "the cluster is running, but its Terraform state is missing. Restore terraform/terraform.tfstate or configure its backend."
 }
 
-# Applies the module. It shows first what it would do, which may be anything but the end of a data volume, and asks.
 deploy() {
-  local broker address volume key plan words=" ${TF_CLI_ARGS_apply-} " status=0
+  local broker address volume plan arguments='' apply_arguments=" ${TF_CLI_ARGS_apply-} " status=0
+#if claims
+  # Imports the volumes of a deleted or restored cluster. The first release had them outside the module.
   for broker in $BROKERS; do
-    # A volume that an earlier cluster of this name has left. The first release had them outside the module.
     address=aws_ebs_volume.broker_$broker
-    volume=$(awk -v id="$broker" '$1 == id {print $2; exit}' <<< "$DATA_VOLUMES")
-    if [ "$CLAIMS" ] && [ "$volume" ] && ! grep -qxE "(module\.kafka\.)?$address" <<< "$state"; then
+    volume=$(volumes id "broker=$broker" | first)
+    if [ "$volume" ] && ! grep -qxE "(module\.kafka\.)?$address" <<< "$state"; then
       terraform -chdir=terraform import -input=false "module.kafka.$address" "$volume" >&2
     fi
   done
+#endif
+#if shared-authority
+  local key
   address=module.kafka.aws_kms_key.authority
-  if [ "${AUTHORITY_KEY-}" = "alias/kafka-$CLUSTER" ] && ! grep -qxF "$address" <<< "$state"; then
-    key=$(find_left_key) || exit
+  if [ "$AUTHORITY_KEY" = "alias/kafka-$CLUSTER" ] && ! grep -qxF "$address" <<< "$state"; then
+    key=$(find_retained_key)
     if [ "$key" ]; then terraform -chdir=terraform import -input=false "$address" "$key" >&2; fi
   fi
-  # If brokers weren't up in time, Terraform would replace their groups, all at once.
+#endif
+  # After a timeout Terraform would replace all groups at once.
   for address in $(grep aws_autoscaling_group <<< "$state"); do
-    pass 'not tainted' terraform -chdir=terraform untaint "$address"
+    ignore_error 'not tainted' terraform -chdir=terraform untaint "$address"
   done
-  # What somebody tells each apply belongs to its plan.
-  TF_CLI_ARGS_plan="${TF_CLI_ARGS_plan-}${words// -auto-approve / }" \
-    terraform -chdir=terraform plan -input=false -detailed-exitcode -out="$scratch/plan" >&2 || status=$?
-  [ $status = 0 ] || [ $status = 2 ] || fail "Terraform can't plan, see above, and nothing is changed"
+#if volume-identity
+  # The single group depends on every volume.
+  if [ "$held" ] && [ "$INSTANCES" ]; then return; elif [ "$held" ]; then confirm_unordered_start; fi
+#else
+  if [ "$held" ]; then arguments=$(nodes broker "broker!=$held" | sed 's/^/-target=module.kafka.aws_autoscaling_group.broker_/'); fi
+#endif
+#if latest-image
+  if [ "$new_image" ]; then arguments=$(select_rows 'name path address' address <<< "$IMAGES" | sed 's/^/-replace=/'); fi
+#endif
+  # A saved plan accepts no arguments, so those meant for apply go to plan.
+  TF_CLI_ARGS_plan="${TF_CLI_ARGS_plan-}${apply_arguments// -auto-approve / }" \
+    terraform -chdir=terraform plan -input=false -detailed-exitcode -out="$scratch/plan" $arguments >&2 || status=$?
+  [ $status = 0 ] || [ $status = 2 ] || fail "terraform plan failed. Fix the error shown above, then run this command again."
   plan=$(terraform -chdir=terraform show -no-color "$scratch/plan")
   if grep -E 'aws_ebs_volume\.broker_.* (will|must) be (destroyed|replaced)' <<< "$plan" >&2; then
-    fail "this plan destroys data volumes, so it isn't applied. If their state was moved, write a \`moved\` block"
+    fail "this plan would destroy data volumes, so it was not applied. If their addresses changed, add a \`moved\` block."
   fi
-  if [ $status = 2 ] && [[ $words != *" -auto-approve "* ]]; then confirm "Apply this plan?"; fi
-  # Brokers wait for it, and Terraform for the brokers.
-  if [ "${AUTHORITY_PARAMETER-}" ]; then make_authority & fi
-  TF_CLI_ARGS_apply='' terraform -chdir=terraform apply -input=false "$scratch/plan" >&2 ||
-    fail "the apply failed, see above. Mend that, and run this again"
+  if [ $status = 2 ] && [[ $apply_arguments != *" -auto-approve "* ]]; then confirm "Apply this plan?"; fi
+  TF_CLI_ARGS_apply='' while_watching terraform -chdir=terraform apply -input=false "$scratch/plan" ||
+    fail "terraform apply failed. Fix the error shown above, then run this command again."
 }
 
-# Takes the data volumes out of the state, so that the next apply takes those in that have their tags then.
-forget_volumes() {
-  local found
-  find_made
-  found=$(grep aws_ebs_volume <<< "$state") || return 0
-  terraform -chdir=terraform state rm $found >&2
+# remove_from_state PATTERN: the resources themselves are kept.
+remove_from_state() {
+  local addresses
+  addresses=$(grep -E "$1" <<< "$state") || return 0
+  terraform -chdir=terraform state rm $addresses >&2
 }
 
-# The module makes the data volumes, and those that are lost.
-make_volumes() { :; }
-prepare() { :; }
-
-# Prints the hosted zone that the module has made.
-made_zone() {
-  local zone
-  zone=$(grep -E 'aws_route53_zone\.nodes$' <<< "$state") || return 0
-  terraform -chdir=terraform state show -no-color "$zone" | sed -n 's/^ *zone_id *= "\(.*\)"/\1/p'
+# Prints the module's own hosted zone, if it has one.
+owned_zone() {
+  local address
+  address=$(grep -E 'aws_route53_zone\.nodes$' <<< "$state") || return 0
+  terraform -chdir=terraform state show -no-color "$address" | sed -n 's/^ *zone_id *= "\(.*\)"/\1/p'
 }
 
-# Destroys all but the data volumes and the key of the authority, which leave the state first.
-remove() {
-  local kept
-  kept=$(grep -E 'aws_ebs_volume|aws_kms_key' <<< "$state") || true
-  if [ "$kept" ]; then terraform -chdir=terraform state rm $kept >&2; fi
-  terraform -chdir=terraform destroy -auto-approve >&2 || fail "not all is destroyed, see above. Mend that, and run this again"
+destroy() {
+  remove_from_state 'aws_ebs_volume|aws_kms_key'
+  terraform -chdir=terraform destroy -auto-approve >&2 ||
+    fail "terraform destroy failed. Fix the error shown above, then run this command again."
 }

@@ -1,23 +1,23 @@
 #!/bin/bash
 ## ui [SERVICE]
-##   The web UI at localhost, until you press Ctrl-C, with its user and password. If its port is taken on your machine, choose
-##   another: LOCAL_PORT=8081 ./cluster.sh ui
+##   Forward a web UI to localhost until you press Ctrl-C, and print its login. To use another port: LOCAL_PORT=8081 ./cluster.sh ui
 run_ui() {
-  local instance broker port url user password here
-  read -r broker port url user password <<< "$(awk -v name="${1-}" 'name == "" || $1 == name {$1 = ""; print; exit}' <<< "$UI")"
-  [ "$broker" ] || misused "the web UIs are $(awk '{print $1}' <<< "$UI" | xargs)"
-  instance=$(need_instance "$broker")
-  here=${LOCAL_PORT:-$port}
-  url=${url/:$port/:$here}
+  local instance broker port url user password local_port columns='service broker port url user password'
+  read -r _ broker port url user password <<< "$(select_rows "$columns" all ${1:+"service=$1"} <<< "$UI" | first)"
+  [ "$broker" ] || usage_error "unknown service $1. The web UIs are: $(select_rows "$columns" service <<< "$UI" | xargs)"
+  load_resources
+  instance=$(require_instance "$broker")
+  local_port=${LOCAL_PORT:-$port}
+  url=${url/:$port/:$local_port}
   if [ "$user" ]; then
-    password=$(on_instance "$instance" "sudo sed -n s/^$password=//p $MOUNT/.kafka-node")
+    password=$(run_on_instance "$instance" "sudo sed -n s/^$password=//p $MOUNT/.kafka-node")
     url="$url, user $user, password $password"
   fi
   echo "$url"
   if has_agent "$instance"; then
     aws ssm start-session --target "$instance" --document-name AWS-StartPortForwardingSession \
-      --parameters "portNumber=$port,localPortNumber=$here"
+      --parameters "portNumber=$port,localPortNumber=$local_port"
   else
-    by_ssh "$instance" -N -L "$here:localhost:$port"
+    run_ssh "$instance" -N -L "$local_port:localhost:$port"
   fi
 }

@@ -2,9 +2,9 @@
 # Prints the DNS records in the cluster's hosted zone that are not the nodes'.
 find_records() {
   local zone hosts
-  zone=$(made_zone) || exit
+  zone=$(owned_zone) || exit
   if [ -z "$zone" ]; then return; fi
-  hosts=$(awk '{print $2 "."}' <<< "$NODES" | xargs)
+  hosts=$(nodes host | sed 's/$/./' | xargs)
   aws route53 list-resource-record-sets --hosted-zone-id "$zone" --query "ResourceRecordSets[$WRITTEN].[Name, Type]" |
     awk -v hosts=" $hosts " '!index(hosts, " " $1 " ") {print "  " $1 " " $2}'
 }

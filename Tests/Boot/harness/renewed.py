@@ -7,7 +7,7 @@ from .machine import Failed
 from .rolled import OPTIONS, Amazon
 from .runner import scenario
 
-STEPS = ("step 1 of 3 is done", "step 2 of 3 is done", None)
+STEPS = ("Step 1 of 3 is complete", "Step 2 of 3 is complete", None)
 # The broker's own key store of before, where its container sees it, and what a thief would do with it.
 STOLEN = "/data/.certificates/broker/stolen"
 ATTEMPT = ("kafka-node tool kafka-broker-api-versions --bootstrap-server broker:29094 "

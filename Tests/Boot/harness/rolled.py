@@ -115,7 +115,7 @@ def rolled(lab, machines):
         reader.start()
         for machine, node in zip(machines, profile.render(profile.folder, *options, "--set", "broker.log.retention.hours=72"), strict=True):
             machine.node, machine.user_data = node, node.user_data
-        checks.expect(amazon.cluster("roll"), "all brokers have what was rendered last\n", "the end of a roll")
+        checks.expect(amazon.cluster("roll"), "All brokers are up to date.\n", "the end of a roll")
         amazon.cluster("replace", "2")
         producer.terminate()
         reader.join()

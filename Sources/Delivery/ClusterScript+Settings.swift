@@ -1,0 +1,158 @@
+import Catalog
+import Cluster
+import Findings
+import Services
+import Text
+import YAML
+
+/// The variables in the header of `cluster.sh`.
+extension ClusterScript {
+  typealias Setting = (name: String, value: String)
+
+  static let acceptedHashesName = "ACCEPTED_HASHES"
+
+  /// The versions of each part that `roll` lets a broker keep, as words of the form `BROKER:PART:HASH`.
+  static func acceptedHashes(of nodes: [Int: Mapping]) -> String {
+    var words: [String] = []
+    for (id, facts) in nodes.sorted(by: { $0.key < $1.key }) {
+      for entry in facts.entries {
+        guard let part = entry.key.rest(after: "fits."), let hashes = entry.value.scalar?.text else { continue }
+        words += hashes.split(at: " ").map { "\(id):\(part):\($0)" }
+      }
+    }
+    return words.joined(separator: " ")
+  }
+
+  static func settings(of cluster: Cluster) -> [Setting] {
+    let network = cluster.network
+    let nodes = cluster.launches.flatMap { launch in
+      launch.nodes.map { node in
+        [
+          String(node.id), node.host, node.zone?.value ?? "-", cluster.subnet(of: node) ?? "-", node.address ?? "-",
+          node.instanceType.value, launch.folder, launch.image,
+        ].joined(separator: " ")
+      }
+    }
+    // If the security group admits only private ranges, SSH to a public address would be blocked.
+    let usesPublicAddress = network.administrators.isEmpty || network.hasRemoteAdministrators
+    return [
+      ("NODES", nodes.joined(separator: "\n")),
+      ("VOTERS", cluster.quorum.map { String($0.id) }.joined(separator: " ")),
+      ("CLUSTER", cluster.name),
+      ("CLUSTER_ID", cluster.givenID?.value ?? ""),
+      ("PROFILE_ACCOUNT", cluster.account ?? ""),
+      ("REGION", cluster.region ?? ""),
+      ("VPC", network.vpc?.value ?? ""),
+      ("DOMAIN", ClusterReadme.namesFollow(cluster) ? "" : ClusterReadme.domain(of: cluster) ?? ""),
+      ("IDENTITY", cluster.identity.value.rawValue),
+      ("CLAIMS", cluster.claimsVolumes ? "yes" : ""),
+      ("RELEASE", cluster.release.version),
+      ("COST", cluster.monthlyCost.map(String.init) ?? ""),
+      ("BOOTSTRAP_SERVERS", cluster.bootstrapServers(cluster.listenerOfClients, most: 3)),
+      ("CLIENT_USERS", clientUsers(of: cluster)),
+      ("CLIENT_PROTOCOL", cluster.listenerOfClients.securityProtocol.value.rawValue),
+      ("SSH_USER", cluster.operatingSystem.user),
+      ("SSH_ADDRESS", usesPublicAddress ? "PublicIpAddress" : "PrivateIpAddress"),
+    ] + userInterfaces(of: cluster)
+      + (cluster.security.map {
+        [("AUTHORITY_PARAMETER", $0.parameter ?? ""), ("CLIENT_MECHANISM", $0.mechanism.rawValue)]
+          + ($0.parameter == nil ? [] : [("AUTHORITY_KEY", cluster.authorityKey ?? "alias/aws/ssm")])
+      } ?? [])
+      + (cluster.bundlePath.map { [("BUNDLE_PATH", $0)] } ?? [])
+      + (form(of: cluster) == .cloudformation ? [("PARAMETERS", parameters(of: cluster))] : [])
+      + settingsByHand(of: cluster) + AccountSettings.all(of: cluster)
+  }
+
+  /// One row for each user: its name, and the test topic if it may read that, otherwise a hyphen. Empty without authentication.
+  static func clientUsers(of cluster: Cluster) -> String {
+    guard let security = cluster.security, cluster.listenerOfClients.securityProtocol.value.hasKeys else { return "" }
+    return security.users.map { user in
+      let reads = user.acls.contains { acl in
+        acl.resource == .topic && acl.operations.contains { [.read, .all].contains($0) }
+          && (["*", "first"].contains(acl.name) || acl.isPrefix && "first".begins(with: acl.name))
+      }
+      return "\(user.name) \(reads ? "first" : "-")"
+    }.joined(separator: "\n")
+  }
+
+  /// One row for each web UI: service, broker, port and URL, then the user and the password's variable if it has a login.
+  private static func userInterfaces(of cluster: Cluster) -> [Setting] {
+    let rows = cluster.services.compactMap { placed -> String? in
+      let service = placed.facts.service
+      guard service.isUserInterface, let port = placed.facts.port, let url = cluster.url(of: placed, on: "localhost")
+      else { return nil }
+      // The profile configures authentication itself.
+      let isOpen = placed.environment.contains { service.openValues[$0.name.value] != nil }
+      let login = isOpen ? nil : service.login
+      let place = [service.name, "\(cluster.nodes[placed.firstIndex].id)", "\(port)", url]
+      return (place + (login.map { [$0.user, $0.password] } ?? [])).joined(separator: " ")
+    }
+    return rows.isEmpty ? [] : [("UI", rows.joined(separator: "\n")), ("MOUNT", cluster.data.mount.value)]
+  }
+
+  /// The stack parameters that the script looks up. A subnet is followed by `:ZONE`, and a volume by `:BROKER`.
+  private static func parameters(of cluster: Cluster) -> String {
+    let zones = cluster.nodes.zones.filter { cluster.network.subnet(in: $0) == nil }
+    let ofGroup = cluster.makesSecurityGroup ? (cluster.network.vpc == nil ? ["Vpc"] : []) : []
+    let clients = cluster.makesSecurityGroup && cluster.network.clients.isEmpty ? ["Clients"] : []
+    let subnets = zones.map { "\(CloudFormation.parameter(ofSubnetIn: $0)):\($0)" }
+    let volumes = (cluster.claimsVolumes ? cluster.launches : []).filter(\.canNameVolumes).flatMap(\.nodes).map {
+      "\(CloudFormation.volumeKey($0.id))Id:\($0.id)"
+    }
+    let key = cluster.authorityAlias == nil ? [] : ["AuthorityKeyId:key"]
+    return (ofGroup + clients + subnets + volumes + key).joined(separator: " ")
+  }
+
+  /// The settings of resources that the script creates itself.
+  private static func settingsByHand(of cluster: Cluster) -> [Setting] {
+    let volume = cluster.data.volume
+    let type = volume.type.value
+    // ModifyVolume keeps omitted values, so defaults are explicit. restore.sh expects the size last.
+    let options = [
+      "--volume-type \(type.rawValue)", (volume.iops?.value ?? type.standardOperations).map { "--iops \($0)" },
+      (volume.throughput?.value ?? type.standardThroughput).map { "--throughput \($0)" },
+      "--size \(volume.size.value)",
+    ]
+    let key = volume.kmsKey.map { " --kms-key-id \($0.value)" } ?? ""
+    let own = cluster.tags.map { Tag(key: $0.name.value, value: $0.value.value) }
+    let tags = (Tag.identity(of: cluster) + own).map {
+      "{\"Key\": \($0.key.jsonText), \"Value\": \($0.value.jsonText)}"
+    }
+    let others = partsByHand(of: cluster).map { $0 == "security-group" ? "security_group" : $0 }
+    // Roles come first, so that a name conflict stops the launch before anything is created.
+    let parts = others.filter { $0 == "roles" } + ["templates"] + others.filter { $0 != "roles" }
+    let groups = cluster.launches.map { launch in
+      let subnets = launch.nodes.zones.compactMap(cluster.network.subnet)
+      return "\(launch.name) \(launch.nodes.count) \(subnets.joined(separator: ","))"
+    }
+    return [
+      ("SCALING_GROUPS", groups.joined(separator: "\n")),
+      ("PARTS", parts.joined(separator: " ")),
+      ("SECURITY_GROUPS", cluster.securityGroups.joined(separator: ",")),
+      ("RULES", rules(of: cluster).joined(separator: "\n")),
+      ("DEVICE", cluster.data.device),
+      ("VOLUME", options.compactMap(\.self).joined(separator: " ")),
+      ("ENCRYPTED", volume.encrypted.value ? "--encrypted\(key)" : "--no-encrypted"),
+      ("TAGS", tags.joined(separator: ", ")),
+    ]
+      + (Backup(of: cluster).map {
+        [("BACKUP_TAG", Tag.backup(of: cluster).value), ("BACKUP_NAME", $0.description), ("LIFECYCLE", $0.line)]
+      } ?? [])
+  }
+
+  /// The security group's rules, one row for each source with its ports. Empty if the profile names a group.
+  private static func rules(of cluster: Cluster) -> [String] {
+    if !cluster.makesSecurityGroup { return [] }
+    let openings = cluster.network.clients.isEmpty ? cluster.openings.filter(\.forClients) : []
+    // Without a role, Systems Manager is unavailable and the script needs SSH.
+    let needsSSH = !cluster.makesRoles && cluster.network.administrators.isEmpty
+    let rules =
+      SecurityGroupRule.all(of: cluster).map { ($0.range ?? "nodes", $0.port) } + openings.map { ("vpc", $0.port) }
+      + (needsSSH ? [("here", 22)] : [])
+    var sources: [String] = []
+    for (source, _) in rules where !sources.contains(source) { sources.append(source) }
+    return sources.map { source in
+      ([source] + rules.filter { $0.0 == source }.map { "\($0.1)" }).joined(separator: " ")
+    }
+  }
+}

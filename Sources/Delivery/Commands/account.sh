@@ -1,0 +1,76 @@
+#!/bin/bash
+# Sets ACCOUNT and REGION. They must match the profile, and the file launched-in that the first launch writes.
+check_account() {
+  local account='' region='' profile_region=$REGION fix='Switch credentials'
+  if [ -e launched-in ]; then read -r account region _ < launched-in || true; fi
+  REGION=${REGION:-${AWS_REGION:-${AWS_DEFAULT_REGION:-${region:-$(env aws configure get region || true)}}}}
+  [ "$REGION" ] || fail "no region is set. Set AWS_REGION, or add nodes.zones to the profile."
+  export AWS_REGION=$REGION AWS_DEFAULT_REGION=$REGION
+  ACCOUNT=$(aws sts get-caller-identity --query Account)
+  [ "${PROFILE_ACCOUNT:-$ACCOUNT}" = "$ACCOUNT" ] ||
+    fail "the profile is for account $PROFILE_ACCOUNT, but your credentials are for account $ACCOUNT. Switch credentials."
+  if [ "${account:-$ACCOUNT} ${region:-$REGION}" = "$ACCOUNT $REGION" ]; then return; fi
+  if [ "$account" = "$ACCOUNT" ]; then fix="Set AWS_REGION=$region"; fi
+  if [ "$account $profile_region" = "$ACCOUNT $REGION" ]; then fix="Use zones of $region in the profile and render again"; fi
+  fail "$CLUSTER was launched in account $account, $region, not in account $ACCOUNT, $REGION. $fix. For a second cluster," \
+    "render into another directory."
+}
+
+# remember LINE: adds a fact about the cluster's history to launched-in.
+remember() {
+  local line
+  for line in "$ACCOUNT $REGION" "$1"; do grep -qsx "$line" launched-in || echo "$line" >> launched-in; done
+}
+
+# Loads the resources for a command that changes them, and verifies that they belong to this cluster.
+load_cluster() {
+  load_resources
+#if cluster-id
+  # The profile has gained a cluster_id since this directory launched the cluster.
+  if [[ $name = launch || $name = roll ]] && [ "$WITHOUT_ID" ] && grep -qs ^up launched-in && ! grep -q ^id launched-in; then
+    add_cluster_id
+  fi
+#endif
+  [ -z "$FOREIGN_INSTANCES" ] || fail "another cluster named $CLUSTER is running in this region. Choose a different name."
+  if [[ $name != restore && $name != delete ]]; then check_no_pending_restore; fi
+  if [ -z "$DATA_VOLUMES$INSTANCES" ] || [ -e launched-in ] || has_option --dry-run; then return; fi
+#if !cluster-id
+  log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
+  # Scripts that predate this question keep working, except for commands that cannot be undone.
+  if has_option --yes || { [ ! -t 0 ] && [[ $name = delete || $name = restore ]]; }; then
+    fail "cannot verify that the cluster is yours. If it is, run: echo $ACCOUNT $REGION > ${self%/*}/launched-in"
+  elif [ -t 0 ]; then
+    confirm "Is it your cluster?"
+  fi
+#endif
+  remember "up $BROKERS"
+}
+#if cluster-id
+
+# Treats the resources without a cluster ID as this cluster's. `apply` tags them once all checks have passed.
+add_cluster_id() {
+  log "The data volumes of $CLUSTER have no cluster ID yet:" $WITHOUT_ID
+  has_option --dry-run || confirm "Tag them, their snapshots and the instances with $CLUSTER_ID?"
+  OWN_IDS="$CLUSTER_ID None"
+  load_resources
+}
+
+tag_cluster_id() {
+  local id
+  if [ "$OWN_IDS" = "$CLUSTER_ID" ] || [ -z "$WITHOUT_ID" ]; then return; fi
+  load_snapshots
+  # The volumes are last and in one call: until they have the tag, another run repeats this.
+  for id in $(snapshots id) $(instances id) "$WITHOUT_ID"; do
+    aws ec2 create-tags --resources $id --tags "Key=kafka-cluster-id,Value=$CLUSTER_ID"
+  done
+}
+#endif
+#if !terraform
+
+# check_owner TAGS NAME: a resource that is older than the profile's cluster_id has no ID tag.
+check_owner() {
+  if [ "$CLUSTER_ID" ] && [[ $1 = *"$CLUSTER_ID"* ]]; then return; fi
+  if [[ $1 != *kafka-cluster-id* && (-z $CLUSTER_ID || -n $DATA_VOLUMES$INSTANCES) ]]; then return; fi
+  fail "$2 belongs to another cluster named $CLUSTER. Choose a different name, or delete that cluster from its own directory."
+}
+#endif

@@ -1,0 +1,55 @@
+#!/bin/bash
+# Checks that run before anything is changed.
+
+# check_zones ROWS: ROWS is "BROKER VOLUME ZONE". A volume cannot be attached in another Availability Zone.
+check_zones() {
+  local broker volume zone expected
+  while read -r broker volume zone; do
+    expected=$(node "$broker" zone)
+#if !claims
+    # The instance is launched in the volume's zone, unless the profile sets its subnet.
+    if [ -z "$(node "$broker" subnet)" ]; then continue; fi
+#endif
+    [ "${expected:-$zone}" = "$zone" ] ||
+      fail "broker $broker is in $expected, but its data volume $volume is in $zone. See docs/backup.md to move a broker."
+  done <<< "$1"
+}
+
+# check_can_terminate INSTANCES: if one instance is protected, EC2 still terminates those in other zones (EC2 API reference,
+# TerminateInstances).
+check_can_terminate() {
+  local instance protected
+  for instance in $1; do
+    protected=$(aws ec2 describe-instance-attribute --instance-id "$instance" --attribute disableApiTermination \
+      --query DisableApiTermination.Value)
+    [ "$protected" != True ] || fail "$instance has termination protection. To turn it off, run:" \
+      "aws ec2 modify-instance-attribute --region $REGION --instance-id $instance --no-disable-api-termination"
+  done
+  if [ "$1" ]; then ignore_error DryRunOperation aws ec2 terminate-instances --dry-run --instance-ids $1; fi
+}
+
+# check_can_launch BROKERS: a dry run with each broker's AMI, type and subnet. A valid request fails with DryRunOperation
+# (EC2 API reference, RunInstances). Only a rejected value is fatal: a policy may require settings that this request lacks.
+check_can_launch() {
+  local broker image subnet result
+  for broker in $1; do
+    image=$(resolve_image "$(node "$broker" image)")
+    subnet=$(node "$broker" subnet)
+    subnet=${subnet:-$(instances subnet "broker=$broker" "zone=$(node "$broker" zone)" subnet!=None | first)}
+    result=$(aws ec2 run-instances --dry-run --image-id "$image" --instance-type "$(node "$broker" type)" \
+      ${subnet:+--subnet-id "$subnet"} 2>&1 | grep .) || true
+    case $result in
+      *DryRunOperation*) ;;
+      *'(InvalidAMIID'* | *'(InvalidSubnetID'* | *'(InvalidParameterValue)'* | *'(Unsupported)'*)
+        fail "EC2 would reject the new instance of broker $broker. Fix the profile and render again. $result" ;;
+      *) log_once "Note: skipped the dry run of the new instances. $result" ;;
+    esac
+  done
+}
+
+# resolve_image SOURCE: SOURCE is an AMI ID, or resolve:ssm:PARAMETER for the latest AMI of an operating system.
+resolve_image() {
+  if [[ $1 = ami-* ]]; then echo "$1" && return; fi
+  aws ssm get-parameters --names "${1#resolve:ssm:}" --query 'Parameters[].[Value]' | grep ^ami- ||
+    fail "found no AMI for $1 in $REGION. Set instance.image in the profile and render again."
+}

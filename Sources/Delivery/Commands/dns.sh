@@ -1,0 +1,41 @@
+#!/bin/bash
+published=''
+
+# Once every broker has an instance, writes the A records to the domain's private hosted zone, or prints them if there is none.
+update_dns() {
+  local addresses vpc zone answer='' broker address
+  if [ "$(nodes broker "broker!=$held $(instances broker)")" ]; then return; fi
+  addresses=$(instances broker,address "broker=$BROKERS")
+  if [ "$addresses" = "$published" ]; then return; fi
+  vpc=$(instances vpc | first)
+  zone=$(aws route53 list-hosted-zones-by-vpc --vpc-id "$vpc" --vpc-region "$REGION" \
+    --query "HostedZoneSummaries[?Name=='$DOMAIN.'].[HostedZoneId]") || exit
+  if [ -z "$zone" ] && [ -t 0 ]; then
+    log "$vpc has no private hosted zone for $DOMAIN. A new one would answer for every name in that domain within the VPC."
+    read -rp "Create it? [y/N] " answer
+  fi
+  if [[ $answer = [yY]* ]]; then
+    zone=$(aws route53 create-hosted-zone --name "$DOMAIN" --vpc "VPCRegion=$REGION,VPCId=$vpc" --caller-reference "$(date +%s)" \
+      --query HostedZone.Id) || exit
+  fi
+  if [ -z "$zone" ]; then log "Create these DNS records. Brokers and clients need them:"; fi
+  while read -r broker address; do
+    if [ "$zone" ]; then write_record "$(node "$broker" host)" "$address"; else log "  $(node "$broker" host) A $address"; fi
+  done <<< "$addresses"
+  published=$addresses
+}
+
+# write_record HOST ADDRESS: never takes a name from another cluster, whose clients would then write to this one.
+write_record() {
+  local old other
+  old=$(aws route53 list-resource-record-sets --hosted-zone-id "$zone" \
+    --query "ResourceRecordSets[?Name=='$1.' && Type=='A'].not_null(ResourceRecords[].Value, [AliasTarget.DNSName])[]" | xargs) || exit
+  if [ "$old" = "$2" ]; then return; fi
+  [[ $old != *[a-z]* ]] || fail "$1 is an alias of $old. Choose different host names in the profile."
+  other=$([ -z "$old" ] || aws ec2 describe-instances --filters "Name=private-ip-address,Values=${old// /,}" --query "Reservations[].Instances[?
+    (VpcId == '$vpc' || Tags[?Key=='kafka-cluster']) && !(Tags[?Key=='kafka-cluster' && Value=='$CLUSTER'])][].[InstanceId]") || exit
+  [ -z "$other" ] || fail "$1 resolves to $other, which is not part of this cluster. Delete that record from the hosted zone" \
+    "$zone, or choose different host names in the profile."
+  aws route53 change-resource-record-sets --hosted-zone-id "$zone" --change-batch "Changes=[{Action=UPSERT,ResourceRecordSet={
+    Name=$1,Type=A,TTL=60,ResourceRecords=[{Value=$2}]}}]" > /dev/null || exit
+}

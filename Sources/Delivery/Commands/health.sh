@@ -1,0 +1,76 @@
+#!/bin/bash
+# END node functions
+
+# call_node INSTANCE FUNCTION ARGUMENT...: runs a node function, for up to `time_limit` seconds.
+call_node() {
+  local script time_limit=${time_limit:-$(at_most 120)}
+  script="set -o pipefail; BROKERS='$BROKERS' RELEASE=$RELEASE; . /etc/kafka-node/node.env
+    fail() { echo \"\$*\" >&2; exit 1; }
+    $(sed -n '/^# BEGIN node/,/^# END node/p' "${0##*/}")
+    $(printf '%q ' "${@:2}")"
+  run_on_instance "$1" "sudo $(quoted_command "$script")"
+}
+
+# wait_healthy [BROKER [elect_leaders]]: waits until the cluster, apart from BROKER, has been healthy for CALM seconds.
+wait_healthy() {
+  local healthy_since='' next_report=0
+  if [ "${1-}" = "$BROKERS" ]; then return; fi
+  if [ "${1-}" ]; then log "Broker $1: checking that all other brokers are in sync"; fi
+  wait_until is_healthy "${1-}" "${2-}"
+  if [ "${1-}" ]; then return; fi
+  remember "up $BROKERS"
+  finish_restore
+}
+
+is_healthy() {
+  local instance
+  load_resources
+#if dns
+  if [ -z "$1" ]; then update_dns; fi
+#endif
+  reason="no instance is running"
+  for instance in $(instances id state=running "broker!=$1"); do
+    if reason=$(call_node "$instance" check_cluster "$1" "$(node "$1" host)" "$2" 2> "$scratch/error"); then break; fi
+    reason="$instance is unreachable: $(tail -n 1 "$scratch/error")"
+    [[ $reason != *AccessDenied* && $reason != *ExpiredToken* ]] || fail "$reason"
+  done
+  if [ -z "$reason" ]; then
+    healthy_since=${healthy_since:-$SECONDS}
+    return $((SECONDS < healthy_since + CALM))
+  fi
+  healthy_since=''
+  if ((SECONDS >= next_report)); then report_boot_errors && next_report=$((SECONDS + 30)); fi
+  return 1
+}
+
+# Prints why new instances are not up yet, each reason once. The serial console needs neither an agent nor a network.
+report_boot_errors() {
+  local broker instance launched text
+  instances broker,id,launched state=running | while read -r broker instance launched; do
+    if (($(hours_since "$launched") > 1)); then continue; fi
+    # Only --latest is live, and only Nitro instances support it (EC2 user guide, "Instance console output").
+    text=$(aws ec2 get-console-output --instance-id "$instance" --latest --query Output 2> /dev/null ||
+      aws ec2 get-console-output --instance-id "$instance" --query Output 2>&1) ||
+      log_once "Note: cannot read boot errors from the console $(grep -o '([A-Za-z.]*)' <<< "$text" | first)"
+    text=$(tr -d '\r' <<< "$text" | LC_ALL=C sed -n 's/.*kafka-node: \(step [^ ]* failed: \)/\1/p' | tail -n 1)
+    if [ "$text" ]; then log_once "Broker ${broker/None/without an ID} ($instance) is retrying: $text"; fi
+  done
+#if has-groups
+  local group
+  for group in $(nodes directory "broker!=$(instances broker)" | uniq); do
+    text=$(aws autoscaling describe-scaling-activities --auto-scaling-group-name "$CLUSTER-$group" --no-paginate \
+      --query "Activities[:1] | [?StatusCode=='Failed' || StatusCode=='Cancelled'].[StatusMessage]" 2> /dev/null) || continue
+    if [ "$text" ]; then log_once "Auto Scaling group $CLUSTER-$group cannot launch an instance: $text"; fi
+  done
+#endif
+  stuck_volume_advice "$BROKERS" | while read -r text; do log_once "$text"; done
+}
+
+# On a failed host an instance can keep its volume for hours (EC2 user guide, "Delayed instance termination").
+stuck_volume_advice() {
+  local volume instance
+  volumes id,instance "broker=$1" "instance=$TERMINATING" | while read -r volume instance; do
+    echo "$volume is still attached to $instance, which is shutting down. If that lasts more than 10 minutes, run:" \
+      "aws ec2 detach-volume --region $REGION --force --volume-id $volume"
+  done
+}

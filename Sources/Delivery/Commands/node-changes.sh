@@ -1,0 +1,84 @@
+#!/bin/bash
+# Prints the hashes of the compose file and the ACL file, then the lines that define the quorum.
+describe_files() {
+  local file
+  for file in docker-compose.yml acls; do sha256sum < <(cat /etc/kafka-node/$file 2> /dev/null) | cut -c -8; done
+  grep -E 'SERVERS|VOTERS' /etc/kafka-node/docker-compose.yml || true
+}
+
+roll_rank() { if ! is_registered "$1"; then echo 0; elif is_quorum_leader "$1"; then echo 2; else echo 1; fi; }
+
+# install_files FUNCTION ARGUMENT...: installs the *.new files and activates them with the function. If that fails, the previous
+# files are restored and activated. The node finishes this even if the connection is lost.
+install_files() {
+  local files file errors status=0
+  trap '' HUP PIPE
+  cd /etc/kafka-node || return
+  files=$(for file in docker-compose.yml acls; do if [ -e $file.new ]; then echo $file; fi; done)
+  for file in $files; do cp -p $file $file.old && cat $file.new > $file || return; done
+  errors=$("$@" 2>&1) || status=1
+  if [ $status = 1 ]; then
+    for file in $files; do cat $file.old > $file; done
+    if "$@" &> /dev/null; then errors+=$'\nRestored the previous configuration.'; else errors+=$'\nRestored the previous files, but they failed too.'; fi
+  fi
+  for file in $files; do rm -f $file.old $file.new; done
+  if [ "$errors" ]; then echo "$errors" >&2; fi
+  return $status
+}
+
+# restart_kafka BROKER SECONDS: systemctl can return before Kafka has started, so this waits for the broker to register.
+restart_kafka() {
+  local end
+#if secured
+  # On nodes of version 0.2, Schema Registry has a single key store.
+  (cd "$MOUNT/.certificates/schema-registry" && [ ! -e https.p12 ] && ln -s node.p12 https.p12) 2> /dev/null
+#endif
+  if timeout 900 systemctl restart kafka-node; then
+    end=$((SECONDS + $2))
+    until is_registered "$1" || ((SECONDS >= end)); do sleep 5; done
+    if is_registered "$1"; then return; fi
+  fi
+  echo "Broker $1 did not start. Its last log lines:"
+  docker logs -n 99 broker 2>&1 | grep -v $'^\tat ' | tail -n 9
+  journalctl -b -t kafka-node -n 3 -o cat
+  find_causes
+  return 1
+}
+#if secured
+
+# Prints the idempotent boot step that creates users and ACLs, on the nodes that have one.
+users_step() { grep -oE '[a-z-]*users\b' <<< "$STEPS" | tail -n 1; }
+create_users() { if [ "$(users_step)" ]; then [ -e /etc/kafka-node/acls ] && kafka-node "$(users_step)"; fi; }
+update_users() { if [ "$(users_step)" ]; then kafka-node users | sed -n '/no longer in the profile/Ip'; fi; }
+#endif
+
+# continue_reassignment BROKERS: starts a reassignment and stores its plan on the volume, or prints its progress. Prints nothing
+# once it is complete; --verify has then removed the throttle.
+continue_reassignment() {
+  local plan=$MOUNT/.move-$1 topics output
+  if [ ! -s "$plan" ]; then
+    topics=$(topics --list | sed 's/.*/{"topic": "&"}/' | paste -sd , -)
+    output=$(reassign --generate --broker-list "$1" --topics-to-move-json-file <<< "{\"version\": 1, \"topics\": [$topics]}")
+    if [[ $output != *Proposed* ]]; then echo "$output" >&2 && return 1; fi
+    grep '^{' <<< "$output" | tail -n 1 > "$plan"
+  fi
+  output=$(reassign --verify --reassignment-json-file < "$plan") || return
+  if grep -q 'still in progress' <<< "$output"; then
+    echo "Partitions still moving: $(grep -c 'still in progress' <<< "$output")"
+  elif grep -qE 'no active reassignment| failed$' <<< "$output"; then
+    output=$(reassign --execute --throttle 50000000 --reassignment-json-file < "$plan")
+    if [[ $output != *Successfully* ]]; then rm "$plan" && echo "$output" >&2 && return 1; fi
+    echo "Started the reassignment"
+  else
+    rm "$plan"
+  fi
+}
+
+# reassign OPTION...: the last option's file is read from standard input. Up to Kafka 2.5 the tool needs ZooKeeper.
+reassign() {
+  local servers="--bootstrap-server $BOOTSTRAP"
+#if zookeeper
+  if ((${RELEASE%%.*} < 6)); then servers="--zookeeper $(docker exec broker printenv KAFKA_ZOOKEEPER_CONNECT)"; fi
+#endif
+  tool timeout 60 sh -c 'cat > /var/tmp/move && exec kafka-reassign-partitions "$@" /var/tmp/move' sh $servers "$@"
+}

@@ -1,0 +1,99 @@
+#!/bin/bash
+# The cluster's resources in AWS. Each listing is requested here, and queried elsewhere by column name (see select_rows).
+# The AWS CLI prints None for a missing value.
+OWN_IDS=${CLUSTER_ID:-None}
+VOLUME_COLUMNS='broker id instance state zone size created cluster_id backup role time'
+INSTANCE_COLUMNS='broker id state address type group zone cluster_id launched image subnet vpc disk'
+SNAPSHOT_COLUMNS='broker id started size volume state backup cluster_id final'
+volumes() { select_rows "$VOLUME_COLUMNS" "$@" <<< "$DATA_VOLUMES"; }
+restore_volumes() { select_rows "$VOLUME_COLUMNS" "$@" <<< "$RESTORE_VOLUMES"; }
+instances() { select_rows "$INSTANCE_COLUMNS" "$@" <<< "$INSTANCES"; }
+snapshots() { select_rows "$SNAPSHOT_COLUMNS" "$@" <<< "$SNAPSHOTS"; }
+tag_query() { echo "Tags[?Key=='$1']|[0].Value"; }
+
+load_resources() {
+  local listed
+  load_volumes
+  listed=$(aws ec2 describe-instances --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
+    Name=instance-state-name,Values=pending,running,stopping,stopped,shutting-down \
+    --query "Reservations[].Instances[].[$(tag_query kafka-broker-id), InstanceId, State.Name, PrivateIpAddress, InstanceType,
+      $(tag_query aws:autoscaling:groupName), Placement.AvailabilityZone, $(tag_query kafka-cluster-id), LaunchTime, ImageId,
+      SubnetId, VpcId, BlockDeviceMappings[?DeviceName=='$DEVICE']|[0].Ebs.VolumeId]") || exit
+  FOREIGN_INSTANCES=$(select_rows "$INSTANCE_COLUMNS" id "cluster_id!=$OWN_IDS" state!=shutting-down <<< "$listed")
+  TERMINATING=$(select_rows "$INSTANCE_COLUMNS" id "cluster_id=$OWN_IDS" state=shutting-down <<< "$listed")
+  # An instance without a broker tag is identified by its volume. With neither, it is a node only if it has yet to claim its ID.
+  INSTANCES=$(select_rows "$INSTANCE_COLUMNS" all "cluster_id=$OWN_IDS" state!=shutting-down <<< "$listed" |
+    while read -r broker id rest; do
+      if [ "$broker" = None ]; then broker=$(volumes broker "instance=$id" | first); fi
+      if [ "$broker" ] || [ "$IDENTITY" = volume ]; then echo "${broker:-None} $id $rest"; fi
+    done | sort -n)
+}
+
+# Root volumes are left out, and a volume in the state `error` has lost its data (Amazon EBS user guide, "Volume states").
+load_volumes() {
+  local listed own
+  listed=$(aws ec2 describe-volumes --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
+    --query "Volumes[?State != 'deleting' && !(Attachments[0].DeleteOnTermination)].[$(tag_query kafka-broker-id), VolumeId,
+      Attachments[0].InstanceId, State, AvailabilityZone, Size, CreateTime, $(tag_query kafka-cluster-id),
+      $(tag_query kafka-backup), $(tag_query kafka-restore)]") || exit
+  own=$(select_rows "$VOLUME_COLUMNS" all "cluster_id=$OWN_IDS" <<< "$listed")
+  DATA_VOLUMES=$(select_rows "$VOLUME_COLUMNS" all broker!=None state!=error <<< "$own" | sort -n)
+  # The last column is the tag kafka-restore, ROLE/BROKER/TIME (see set_aside).
+  RESTORE_VOLUMES=$(awk 'split($NF, tag, "/") == 3 {$1 = tag[2]; $NF = tag[1] " " tag[3]; print}' <<< "$own" | sort -n)
+#if cluster-id
+  WITHOUT_ID=$(select_rows "$VOLUME_COLUMNS" id cluster_id=None <<< "$listed")
+  if [ "$(select_rows "$VOLUME_COLUMNS" id "cluster_id=$CLUSTER_ID" <<< "$listed")" ]; then WITHOUT_ID=''; fi
+#endif
+}
+
+load_snapshots() {
+  SNAPSHOTS=$(aws ec2 describe-snapshots --owner-ids self --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
+    --query "Snapshots[].[$(tag_query kafka-broker-id), SnapshotId, StartTime, VolumeSize, VolumeId, State,
+      $(tag_query kafka-backup), $(tag_query kafka-cluster-id), $(tag_query kafka-final)]") || exit
+  SNAPSHOTS=$(snapshots all "cluster_id=$OWN_IDS" broker!=None)
+}
+
+# volume BROKER: prints the ID of its data volume, if it has one.
+volume() {
+  local ids
+  ids=$(volumes id "broker=$1" | xargs)
+  [[ $ids != *' '* ]] || fail "broker $1 has more than one data volume: $ids. Remove the tag kafka-broker-id from the wrong ones."
+  echo "$ids"
+}
+
+# instance BROKER: prints the ID of its instance, if it has one.
+instance() {
+  local ids
+  ids=$(instances id "broker=$1" | xargs)
+  [[ $ids != *' '* ]] || fail "broker $1 has more than one instance: $ids. Terminate those without its data volume."
+  echo "$ids"
+}
+
+require_instance() { instance "$1" | grep . || fail "broker $1 has no usable instance. Run $self launch."; }
+
+# For wait_until: EC2 lists new volumes and tags with a delay (EC2 API reference, "Eventual consistency").
+# are_listed TABLE IDS [CONDITION...]
+are_listed() {
+  load_volumes
+  reason="EC2 does not list these volumes as ready yet: $(xargs <<< "$2")"
+  (($("$1" id "id=$2" "${@:3}" | wc -l) == $(wc -w <<< "$2")))
+}
+
+have_instances() {
+  load_resources
+  reason="no instance yet for broker $(nodes broker "broker!=$(instances broker)" | xargs)"
+  [ -z "$(nodes broker "broker!=$(instances broker)")" ] || { report_boot_errors && return 1; }
+}
+
+print_instances() { instances broker,id,type "$@" | awk '{print "  broker " $1 ": " $2 ", " $3} END {if (!NR) print "  none"}'; }
+
+# Formats rows of a volume table.
+print_volumes() {
+  select_rows "$VOLUME_COLUMNS" broker,id,size,created |
+    awk '{print "  broker " $1 ": " $2 ", " $3 " GiB, created " substr($4, 1, 10)} END {if (!NR) print "  none"}'
+}
+
+warn_of_unknown_volumes() {
+  instances broker "broker!=$(volumes broker) $(restore_volumes broker)" |
+    sed 's/.*/  broker &: no data volume found. Its data may be deleted with the instance./' >&2
+}

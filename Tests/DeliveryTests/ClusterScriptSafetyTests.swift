@@ -1,0 +1,288 @@
+import TestSupport
+import Testing
+
+/// The safety rules of `cluster.sh`: check before changing, keep the last copy of data, and resume after an interruption.
+extension ClusterScriptTests {
+  @Test(.enabled(if: hasAWS, missingAWS), arguments: ["cloudformation", "launch-template", "autoscaling"])
+  func `a failed first launch prints each node's failing step`(_ form: String) throws {
+    let outcome = try run(
+      """
+      touch lab/no-agent lab/shut
+      printf '[ 61.2] kafka-node[9]: kafka-node: step %s\\r\\n' 'packages failed: timeout' 'disk failed: not blank' > lab/console
+      failed cluster launch > /dev/null
+      grep -m 1 'Broker 1 .* is retrying' lab/said | masked
+      """,
+      "why-\(form)",
+      "delivery: [\(form)]"
+    )
+    #expect(outcome.output == "Broker 1 (INSTANCE) is retrying: step disk failed: not blank\n", "\(outcome.errors)")
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS), arguments: ["launch-template", "autoscaling"])
+  func `commands that are killed before each change end in the same state`(_ form: String) throws {
+    let outcome = try run(
+      """
+      \(Self.snapshots)
+      if [ \(form) = launch-template ]; then touch lab/no-claim; fi
+      count() { tagged describe-$1 "${@:2}" --query '*[][].[VolumeId]' | wc -l; }
+      interrupted launch
+      volumes > data
+      instances > first
+      interrupted replace 2
+      echo replace: $(instances | wc -l) $(instances | comm -12 - first | wc -l)
+      instances > first
+      draw --set instance.type=m5.xlarge
+      interrupted roll
+      echo roll: $(instances | wc -l) $(instances | comm -12 - first | wc -l)
+      volumes | cmp - data
+      back_up 2026-12-20T03:00
+      interrupted --yes restore 2026-12-20
+      has 2026-12-20T03:00
+      echo restore: $(instances | wc -l) $(count volumes Name=tag-key,Values=kafka-restore) $(count volumes Name=tag-key,Values=kafka-backup)
+      interrupted --yes delete --and-data
+      echo delete: $(instances | wc -l) $(count volumes) $(count snapshots Name=tag-key,Values=kafka-final)
+      """,
+      "cut-\(form)",
+      "delivery: [\(form)]\nbackup: {days: 7}"
+    )
+    #expect(outcome.output == "replace: 3 2\nroll: 3 0\nrestore: 3 3 3\ndelete: 0 0 6\n", "\(outcome.errors)")
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `delete removes DNS records last, and its final snapshots restore the cluster`() throws {
+    let outcome = try run(
+      """
+      cluster launch --no-wait
+      volumes > data
+      fault 'cloudformation delete-stack*' 'An error occurred (AccessDenied): not authorized'
+      failed cluster --yes delete
+      grep -c change-resource-record-sets lab/calls || true
+      fault 'ec2 create-snapshot*' 'An error occurred (SnapshotLimitExceeded): too many'
+      failed cluster --yes delete --and-data
+      aws ec2 describe-volumes --volume-ids $(< data) > /dev/null
+      rm lab/fail
+      cluster --yes delete --and-data > /dev/null
+      grep -o 'up to .* USD a month' lab/said | tail -n 1
+      remove=$(tail -n 1 lab/said)
+      tagged describe-snapshots --query 'Snapshots[].[VolumeId]' | sort | cmp - data
+      cluster --yes restore "$(cluster restore | sed -n 's/, final snapshots//p')" > /dev/null
+      aws ec2 describe-volumes --volume-ids $(volumes) --query 'Volumes[].[SnapshotId]' --output text | grep -c snap-
+      cluster --yes delete --and-data --no-snapshot > /dev/null
+      tagged describe-snapshots --query 'Snapshots[].[VolumeId]' | wc -l
+      eval "$remove"
+      tagged describe-snapshots --query 'Snapshots[].[VolumeId]' | wc -l
+      """,
+      "final",
+      "delivery: [cloudformation]"
+    )
+    #expect(
+      outcome.output == """
+        cluster.sh: stack kafka-final could not be deleted. Fix the error shown above, then run this command again.
+        0
+        An error occurred (SnapshotLimitExceeded): too many
+        up to 15 USD a month
+        3
+        3
+        0
+
+        """,
+      "\(outcome.errors)"
+    )
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `roll checks before it deploys, and restores the compose file of a broker that does not start`() throws {
+    let outcome = try run(
+      """
+      cluster roll --dry-run | xargs
+      cluster launch --no-wait
+      instances > first
+      draw --set instance.type=m5.xlarge
+      cluster roll --dry-run | xargs
+      : > lab/calls
+      fault 'ec2 run-instances --dry-run*' 'An error occurred (InvalidAMIID.NotFound): no such image'
+      failed cluster roll
+      rm lab/fail
+      draw --set broker.log.retention.hours=7272
+      files=lab/$(head -n 1 first)
+      sed -i.saved 's/QUORUM_VOTERS: /&9@other,/' $files/docker-compose.yml
+      failed cluster roll | sed 's/ of broker.*//'
+      mv $files/docker-compose.yml{.saved,}
+      grep -v /lock lab/calls | grep -cE '^(cloudformation|ec2)' || true
+      echo 7272 > lab/fatal
+      failed cluster roll
+      grep -E 'did not start|ConfigException|Restored' lab/said
+      grep 'systemctl restart' lab/calls | uniq -c | awk '{print $1}'
+      cluster roll --dry-run | xargs
+      instances | cmp - first
+      """,
+      "undo",
+      "delivery: [cloudformation]"
+    )
+    #expect(
+      outcome.output == """
+        1 replace 2 replace 3 replace
+        1 replace 3 replace 2 replace
+        cluster.sh: EC2 would reject the new instance of broker 1. Fix the profile and render again. \
+        An error occurred (InvalidAMIID.NotFound): no such image
+        cluster.sh: this change alters the quorum
+        0
+        cluster.sh: the update of broker 1 failed, so the roll stopped. Fix the error shown above, render, and run SELF roll again.
+        Broker 1 did not start. Its last log lines:
+        ConfigException: Invalid value
+        Restored the previous configuration.
+        2
+        1 restart 3 restart 2 restart
+
+        """,
+      "\(outcome.errors)"
+    )
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `the AMI stays pinned until roll --new-image, and a failed replacement can be rolled back`() throws {
+    let outcome = try run(
+      """
+      touch lab/no-claim
+      images() { tagged describe-instances Name=instance-state-name,Values=running --query 'Reservations[].Instances[].[ImageId]' | grep -c $IMAGE || true; }
+      echo $IMAGE > lab/latest
+      IMAGE='' draw
+      cluster launch --no-wait
+      aws ec2 register-image --name pinned-newer --query ImageId --output text > lab/latest
+      cluster launch --no-wait
+      cluster replace 1 > /dev/null
+      cluster roll --dry-run
+      images
+      echo 3 > lab/down
+      failed cluster roll --new-image
+      images
+      : > lab/down
+      cluster roll --new-image
+      images
+      """,
+      "pinned"
+    )
+    #expect(
+      outcome.output == """
+        All brokers are up to date.
+        3
+        cluster.sh: timed out: broker 3 is not registered. The roll stopped at broker 3; check SELF status. To go back, set instance.image \
+        to ami-0123456789abcdef0 in the profile, render, and run SELF roll. Do this soon: until then, any replacement instance gets the \
+        new configuration.
+        2
+        All brokers are up to date.
+        0
+
+        """,
+      "\(outcome.errors)"
+    )
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `status takes twelve AWS calls and reports the age of the newest backup`() throws {
+    let outcome = try run(
+      """
+      \(Self.snapshots)
+      echo $IMAGE > lab/latest
+      IMAGE='' draw
+      cluster launch --no-wait
+      back_up $(date -u -d '3 days ago 10 minutes ago' +%Y-%m-%dT%H:%M)
+      : > lab/all
+      cluster status | sed -E '1,3d; s/: 20.* UTC/: TIME/; /^The AMI/d'
+      wc -l < lab/all
+      cluster shell 1 'echo out; echo reason >&2; exit 3' || echo $? $(tail -n 1 lab/said)
+      """,
+      "counted",
+      "delivery: [autoscaling]\nbackup: {days: 7}"
+    )
+    #expect(
+      outcome.output == """
+        Newest backup: TIME, 72 hours ago
+        Warning: backups should be daily. Check the policy in Data Lifecycle Manager.
+        healthy
+        12
+        out
+        3 reason
+
+        """,
+      "\(outcome.errors)"
+    )
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `a stuck instance and an eventually consistent API do not stop a restore`() throws {
+    let outcome = try run(
+      """
+      \(Self.snapshots)
+      touch lab/no-claim
+      cluster launch --no-wait
+      back_up 2026-12-20T03:00
+      tagged describe-instances Name=tag:kafka-broker-id,Values=2 --query 'Reservations[].Instances[].[InstanceId]' > lab/stuck
+      cluster status | grep force | masked || true
+      : > lab/stuck
+      fault 'ssm get-parameter*/lock*' 'An error occurred (ParameterNotFound)'
+      cluster --yes restore 2026-12-20 > /dev/null
+      has 2026-12-20T03:00
+      grep -c 'detach-volume --force' lab/calls
+      aws ssm describe-parameters --query 'Parameters[].[Name]' --output text | grep -c stuck/lock || true
+      """,
+      "stuck"
+    )
+    #expect(
+      outcome.output == """
+          VOLUME is still attached to INSTANCE, which is shutting down. If that lasts more than 10 minutes, run: \
+        aws ec2 detach-volume --region ap-northeast-2 --force --volume-id VOLUME
+        1
+        0
+
+        """,
+      "\(outcome.errors)"
+    )
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `a new stack creates the volume of a lost broker only after the election`() throws {
+    let outcome = try run(
+      """
+      cluster launch --no-wait
+      cluster --yes delete > /dev/null
+      aws ec2 delete-volume --volume-id $(tagged describe-volumes Name=tag:kafka-broker-id,Values=2 --query 'Volumes[].[VolumeId]')
+      touch lab/headless
+      : > lab/calls
+      cluster launch --blank-volumes > /dev/null
+      grep -oE 'cloudformation deploy|kafka-leader-election|create-volume' lab/calls | xargs
+      volumes | wc -l
+      """,
+      "held",
+      "delivery: [cloudformation]"
+    )
+    #expect(
+      outcome.output == "cloudformation deploy kafka-leader-election create-volume cloudformation deploy\n3\n",
+      "\(outcome.errors)"
+    )
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `a cluster that is given a cluster_id keeps its volumes`() throws {
+    let outcome = try run(
+      """
+      touch lab/no-claim
+      cluster launch --no-wait
+      volumes > data
+      mv output/$CLUSTER/launched-in .
+      rm -r output
+      draw --set cluster_id=KW5G_gHGGG2lmAZFYR_8Ww
+      mv launched-in output/$CLUSTER
+      failed cluster launch
+      cluster --yes launch --no-wait
+      tagged describe-volumes Name=tag:kafka-cluster-id,Values=KW5G_gHGGG2lmAZFYR_8Ww --query 'Volumes[].[VolumeId]' | sort | cmp - data
+      instances | wc -l
+      """,
+      "named"
+    )
+    #expect(
+      outcome.output == "cluster.sh: cancelled. To confirm without a prompt, pass --yes.\n3\n",
+      "\(outcome.errors)"
+    )
+  }
+}
