@@ -2,26 +2,25 @@ import CLibYAML
 import Text
 
 extension Node {
-  /// Appends the node as a YAML document, indented by two blanks, without markers, tags or a limit to its lines.
+  /// Appends the node as a YAML document with two-space indentation and no document markers, tags or line wrapping.
   ///
-  /// A `.string` scalar and every key come back as the same string from readers of YAML 1.1 and of 1.2, in the first of
-  /// these forms that can hold them:
-  /// 1. Plain, unless it begins with an indicator, looks like a number, date or time, is a word that some reader takes
-  ///    for a boolean or null, has `: ` or ` #`, or a blank or colon at its end, or in flow a bracket, comma, colon or
+  /// Keys and `.string` scalars are written so that YAML 1.1 and 1.2 parsers both read back the same string. The first
+  /// style that can represent the string is used:
+  /// 1. Plain, unless the string starts with an indicator; looks like a number, date, time, boolean or null to some
+  ///    parser; contains `: ` or ` #`; ends with a space or colon; or, in flow style, contains a bracket, comma, colon or
   ///    question mark.
-  /// 2. Single-quoted, when it has one line and nothing to escape.
-  /// 3. A literal block, when it has several lines, none of them with a blank at its end, and nothing to escape, and
-  ///    stands in block style.
-  /// 4. Double-quoted. What is escaped is what libyaml holds for unprintable: tabs and other control characters,
-  ///    U+0085, U+FEFF and everything beyond U+FFFF, such as most emoji; and U+2028 and U+2029.
+  /// 2. Single-quoted, if it is a single line with nothing to escape.
+  /// 3. A literal block, if it is in block style and has several lines, no trailing spaces and nothing to escape.
+  /// 4. Double-quoted. This escapes U+2028, U+2029 and everything libyaml considers unprintable: tabs and other control
+  ///    characters, U+0085, U+FEFF, and code points above U+FFFF, such as most emoji.
   ///
-  /// The other styles fall back to double quotes; `.folded` is written as `.literal`, which without a limit to lines
-  /// says the same. `.plain` is written as it is, and in flow as `null` when it is empty.
+  /// The other styles fall back to double quotes. `.folded` is written as `.literal`, which is equivalent without line
+  /// wrapping. `.plain` is written unchanged, except that an empty value in flow style becomes `null`.
   package func appendYAML(to output: inout [UInt8]) {
     if hasComments { appendCommented(to: &output, depth: 0) } else { emit(to: &output, depth: 0) }
   }
 
-  /// Lets libyaml write the node, and puts that so many levels in.
+  /// Emits the node with libyaml, indented by `depth` levels.
   private func emit(to output: inout [UInt8], depth: Int) {
     var text: [UInt8] = []
     unsafe withUnsafeMutablePointer(to: &text) { text in
@@ -37,7 +36,7 @@ extension Node {
   }
 
   private func appendCommented(to output: inout [UInt8], depth: Int) {
-    // libyaml writes no comments, so it gets the entries between two of them.
+    // libyaml cannot write comments, so emit each run of entries between two comments separately.
     var plain = Mapping()
     func appendPlain() {
       if !plain.entries.isEmpty { Node(.mapping(plain)).emit(to: &output, depth: depth) }
@@ -62,21 +61,21 @@ extension Node {
     appendPlain()
   }
 
-  /// Whether an entry has a comment in a mapping in block style that no sequence is round.
+  /// Whether this block mapping, or one nested in it outside any sequence, has a commented entry.
   private var hasComments: Bool {
     !isFlow && mapping?.entries.contains { $0.value.comment != nil || $0.value.hasComments } == true
   }
 }
 
-/// An owner of libyaml's emitter, which must not move in memory.
+/// Owns a libyaml emitter, which must stay at a fixed address.
 @safe
 private struct Emitter: ~Copyable {
   private let emitter: UnsafeMutablePointer<yaml_emitter_t>
 
-  /// Makes an emitter that appends to an array, which must outlive it.
+  /// Creates an emitter that appends to `output`; the array must outlive the emitter.
   init(_ output: UnsafeMutablePointer<[UInt8]>) {
     unsafe emitter = .allocate(capacity: 1)
-    precondition(unsafe yaml_emitter_initialize(emitter) == 1, "libyaml has no memory")
+    precondition(unsafe yaml_emitter_initialize(emitter) == 1, "libyaml is out of memory")
     unsafe yaml_emitter_set_output(
       emitter,
       { output, bytes, count in
@@ -97,7 +96,7 @@ private struct Emitter: ~Copyable {
     unsafe emitter.deallocate()
   }
 
-  /// Emits a document; the stream is left open, as its end would write `...` after a block that ends in empty lines.
+  /// Emits a document without ending the stream, which would write `...` after a block with trailing empty lines.
   func emit(document root: Node) {
     unsafe emit { unsafe yaml_stream_start_event_initialize($0, YAML_UTF8_ENCODING) }
     unsafe emit { unsafe yaml_document_start_event_initialize($0, nil, nil, nil, 1) }
@@ -127,7 +126,7 @@ private struct Emitter: ~Copyable {
   }
 
   private func emit(_ scalar: Scalar, isInFlow: Bool) {
-    // libyaml would write '' in flow, which is a string.
+    // In flow style libyaml would write '', which is an empty string rather than null.
     var text = scalar.style == .plain && scalar.text.isEmpty && isInFlow ? "null" : scalar.text
     text.withUTF8 { bytes in
       let style = unsafe scalar.style(bytes)
@@ -137,16 +136,18 @@ private struct Emitter: ~Copyable {
     }
   }
 
-  /// Lets libyaml make an event and hands it over; libyaml owns it even when it can't be emitted.
+  /// Initializes and emits an event; libyaml takes ownership of it even if emitting fails.
   private func emit(_ initialize: (UnsafeMutablePointer<yaml_event_t>) -> Int32) {
     var event = unsafe yaml_event_t()
-    precondition(unsafe initialize(&event) == 1 && yaml_emitter_emit(emitter, &event) == 1, "libyaml has no memory")
+    precondition(unsafe initialize(&event) == 1 && yaml_emitter_emit(emitter, &event) == 1, "libyaml is out of memory")
   }
 }
 
 extension Scalar {
-  /// The form to ask libyaml for; where the text can't have it, libyaml goes from plain to single to double quotes, and
-  /// from a block to double quotes, which makes the rest of the policy of `appendYAML`.
+  /// The style to request from libyaml.
+  ///
+  /// libyaml's own fallbacks implement the rest of the rules in `appendYAML`: plain to single-quoted to double-quoted, and
+  /// literal block to double-quoted.
   fileprivate func style(_ bytes: UnsafeBufferPointer<UInt8>) -> yaml_scalar_style_t {
     switch style {
     case .plain: YAML_PLAIN_SCALAR_STYLE
@@ -159,7 +160,7 @@ extension Scalar {
     }
   }
 
-  /// Whether the text is a word that a reader of YAML 1.1 or 1.2 may take for a boolean, null, number or merge key.
+  /// Whether a YAML 1.1 or 1.2 parser could read the text as a boolean, null, number or merge key.
   private var isSpecialWord: Bool {
     text.utf8.count <= 5 && specialWords.contains(text.lowercased())
   }
@@ -169,7 +170,7 @@ private let specialWords: Set<String> = [
   "true", "false", "yes", "no", "on", "off", "y", "n", "null", "~", ".inf", "+.inf", "-.inf", ".nan", "<<", "=",
 ]
 
-/// Whether there is a U+2028 or U+2029: libyaml would not escape it, and only YAML 1.1 takes it for a line break.
+/// Whether the text contains U+2028 or U+2029, which libyaml does not escape and only YAML 1.1 treats as a line break.
 private func hasSeparator(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
   var start = 0
   while let place = unsafe text.firstPlace(of: 0xE2, from: start) {
@@ -179,7 +180,7 @@ private func hasSeparator(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
   return false
 }
 
-/// Whether a text begins like a number and has nothing that no number, date or time has, in any base and notation.
+/// Whether the text starts like a number and contains only characters used in numbers (of any base), dates or times.
 private func looksNumeric(_ text: Span<UInt8>) -> Bool {
   for index in text.indices {
     switch text[index] {

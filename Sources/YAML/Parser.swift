@@ -89,7 +89,7 @@ struct Parser: ~Copyable {
     self.limit = limit
     self.lineLengths = lineLengths
     unsafe parser = .allocate(capacity: 1)
-    precondition(unsafe yaml_parser_initialize(parser) == 1, "libyaml has no memory")
+    precondition(unsafe yaml_parser_initialize(parser) == 1, "libyaml is out of memory")
     unsafe yaml_parser_set_input_string(parser, bytes.baseAddress, bytes.count)
   }
 
