@@ -3,21 +3,21 @@ import Services
 import Text
 package import YAML
 
-/// What earlier versions of the program wrote otherwise, which asks for nothing.
+/// Differences from the output of earlier releases that need no action on a running node.
 extension NodeChange {
-  /// Which boot steps a node has; the number grows when today's compose files lack what older steps need of them.
+  /// The version of the boot steps; increase it when new compose files omit something that older steps depend on.
   ///
-  /// With steps of the second, Docker itself has the log driver of all services and the range of their network.
+  /// Since version 2, the log driver and the network range are set in the Docker daemon instead of the compose file.
   package static let steps = 2
-  /// The key in a node's record.
+  /// The key for `steps` in a node's manifest entry.
   package static let stepsKey = "boot_steps"
 
-  /// A node's new compose file with what its boot steps need of it, so that a restart brings it.
+  /// Adds the settings that a node's older boot steps need to its new compose file, so that a restart can apply the file.
   /// - Parameters:
-  ///   - new: the file as new instances need it; they do as well with more.
-  ///   - old: the one that the node has.
-  ///   - given: what its record says.
-  /// - Returns: the file that fits both.
+  ///   - new: the compose file for new instances, which also work with the added settings.
+  ///   - old: the node's current compose file.
+  ///   - given: the node's entry in the render manifest.
+  /// - Returns: a compose file that works on both old and new instances.
   package static func fitting(_ new: Node, to old: Node, given: Mapping) -> Node {
     // Once a file has the log driver it keeps it, so that the next render changes nothing.
     let logging = old.mapping?["services"]?.mapping?["broker"]?.mapping?["logging"]?.mapping?["driver"]?.scalar?.text
@@ -41,7 +41,7 @@ extension NodeChange {
   ]
   private static let keyStoreOfRegistry = "SCHEMA_REGISTRY_SSL_KEYSTORE_LOCATION"
 
-  /// A compose file without what no profile says, and what the released programs wrote in another way.
+  /// Normalizes a compose file by removing settings that no profile controls and differences between releases.
   static func withoutOwn(_ file: Node, since earlier: Node? = nil) -> Mapping {
     guard var file = file.mapping, var services = file["services"]?.mapping else { return Mapping() }
     let before = earlier?.mapping?["services"]?.mapping
@@ -50,44 +50,45 @@ extension NodeChange {
       if let known = Service.named(services.entries[index].key), !known.isOwn { service["command"] = nil }
       if service["logging"]?.mapping?["driver"]?.scalar?.text == "local" { service["logging"] = nil }
       service["hostname"] = nil
-      // Its group follows from the image. A container whose user the image chose keeps that.
+      // Ignore the group, which depends on the image. Also ignore the user if the old file left it to the image.
       if let user = service["user"]?.scalar?.text { service["user"] = .string(String(user.before(":"))) }
       if let before = before?[services.entries[index].key]?.mapping, before["user"] == nil { service["user"] = nil }
-      // Version 0.2 let containers of secured clusters do more.
+      // Version 0.2 did not restrict container privileges in secured clusters.
       if service["security_opt"]?.isSame(as: ["no-new-privileges:true"]) == true { service["security_opt"] = nil }
       if service["cap_drop"]?.isSame(as: ["ALL"]) == true { service["cap_drop"] = nil }
       if let ports = service["ports"]?.sequence, services.entries[index].key == Service.oncePublishedHere.name {
         service["ports"] = Node(.sequence(ports.map { .string($0.scalar?.text.putting("", for: "127.0.0.1:") ?? "") }))
       }
-      // It tells how a container is, and changes nothing of it.
+      // A health check only reports a container's state.
       service["healthcheck"] = nil
       // Earlier versions gave a broker a minute less to stop.
       if service["stop_grace_period"]?.scalar?.text == "5m" { service["stop_grace_period"] = "6m" }
-      // It tells Compose in which order to start and stop.
+      // `depends_on` only affects the start and stop order.
       service["depends_on"] = nil
       if let hosts = service["extra_hosts"]?.sequence?.filter({ $0.scalar?.text.ends(with: ":host-gateway") != true }) {
         service["extra_hosts"] = hosts.isEmpty ? nil : Node(.sequence(hosts))
       }
       if var environment = service["environment"]?.mapping {
-        // How many brokers a service waits for when it starts, and which it asks first.
+        // These only matter at startup: how many brokers to wait for, and which to contact first.
         environment.entries.removeAll {
           $0.key.ends(with: "_CUB_KAFKA_MIN_BROKERS") || $0.key.ends(with: "BOOTSTRAP_SERVERS")
             || $0.key.ends(with: "BOOTSTRAPSERVERS")
         }
-        // What the image has and the process must not.
+        // Null values only unset variables inherited from the image.
         environment.entries.removeAll { $0.value.scalar?.type == .null }
-        // Version 0.2 wrote down what Kafka takes by itself, and its nodes run as well without Java's option.
+        // Version 0.2 set Kafka's default replication settings explicitly.
         environment.entries.removeAll { entry in
           BrokerProperty.copiesByDefault.contains { $0.key == entry.key && "\($0.value)" == entry.value.scalar?.text }
         }
-        // Version 0.2 let users stay for ever, which is no reason for a restart.
+        // Version 0.2 did not limit session lifetime; the new default does not justify a restart.
         let session = BrokerProperty.session
         if environment[session.name]?.scalar?.text == session.standard { environment[session.name] = nil }
-        // It also let Kafka UI write, and had one key for all that Schema Registry does.
+        // Version 0.2 also gave Kafka UI write access, and used one Schema Registry key for all connections.
         for (name, value) in ownVariables where environment[name]?.scalar?.text == value { environment[name] = nil }
         if let place = environment[keyStoreOfRegistry]?.scalar?.text {
           environment[keyStoreOfRegistry] = .string(place.putting("/node.p12", for: "/https.p12"))
         }
+        // Nodes from version 0.2 run correctly without the JVM's out-of-memory option.
         if let heap = environment["KAFKA_HEAP_OPTS"]?.scalar?.text {
           environment["KAFKA_HEAP_OPTS"] = .string(heap.putting("", for: " \(KRaft.endWithoutMemory)"))
         }

@@ -4,29 +4,28 @@ import Services
 import Text
 package import YAML
 
-/// What a change means for the instance that runs a broker with its old files.
+/// The action needed to apply a change to a running broker's instance.
 ///
-/// cloud-init writes files once in an instance's life (documentation of its module Write Files), and neither Terraform,
-/// CloudFormation nor a new version of a launch template replaces an instance of ours. A newer program has other boot steps; a node
-/// runs well with those that it has, so only what a person chose asks for anything.
+/// cloud-init writes files only once per instance (cloud-init documentation, Write Files module), and our instances are
+/// never replaced by Terraform, CloudFormation or a new launch template version. A node keeps working with the boot steps
+/// of an older release, so only changes made by the user require an action.
 package struct NodeChange: Hashable, Sendable {
-  /// How the change reaches the instance.
   package private(set) var action = ChangePlan.Action.nothing
-  /// What a person changed; where that is nothing, what the next new instance gets.
+  /// The parts the user changed or, if there are none, the parts that change with the next new instance.
   package var parts: [ChangePlan.Part] { chosen.isEmpty ? waiting : chosen }
   private var chosen: [ChangePlan.Part] = []
   private var waiting: [ChangePlan.Part] = []
 
-  /// Sets what a node would be given against what it was given.
+  /// Compares a node's previous and new configuration.
   /// - Parameters:
-  ///   - composeFile: its compose files.
-  ///   - facts: what its record says and would say; nil where nothing is known of the old one.
+  ///   - composeFile: the node's previous and new compose files.
+  ///   - facts: its previous and new entries in the render manifest; nil if the previous entry is unknown.
   package init(composeFile: (old: Node, new: Node), facts: (old: Mapping, new: Mapping)?) {
     addComposeFile(from: composeFile.old, to: composeFile.new)
     if let facts { addFacts(from: facts.old, to: facts.new) }
   }
 
-  /// Each brings what those before it bring too.
+  /// In increasing order: each action also applies the changes of those before it.
   private static let actions: [ChangePlan.Action] = [.nothing, .users, .restart, .replacement]
 
   private mutating func add(_ action: ChangePlan.Action, _ part: ChangePlan.Part) {
@@ -34,7 +33,7 @@ package struct NodeChange: Hashable, Sendable {
     if action == .nothing { waiting.append(part) } else { chosen.append(part) }
   }
 
-  /// Whether the node has to get another part of a kind.
+  /// Whether the node's deployed part of this kind is out of date.
   func needsNew(_ kind: FittingParts.Kind) -> Bool {
     switch kind {
     case .launch: action == .replacement
@@ -51,15 +50,17 @@ package struct NodeChange: Hashable, Sendable {
 
   // MARK: The compose file
 
-  /// The keys of a compose file that only a new instance can change: the containers of another compose project would be in the way of
-  /// the new ones, and Docker itself has a part of the range.
+  /// Top-level compose keys that can only change with a new instance.
+  ///
+  /// After a project rename, the old project's containers would conflict with the new ones. Part of the network range is
+  /// in the Docker daemon's own configuration.
   static let projectKeys: Set = ["name", "networks"]
 
   private mutating func addComposeFile(from old: Node, to new: Node) {
     if old.isSame(as: new) { return }
     let (before, after) = (Self.withoutOwn(old), Self.withoutOwn(new, since: old))
     let services = Self.changedKeys(before["services"]?.mapping, after["services"]?.mapping)
-    // The range of the containers' network is the program's own, unless it becomes another.
+    // Adding or removing `networks` comes from a new release; only a changed range counts as a user change.
     let others = Self.changedKeys(before, after).filter {
       $0 != "services" && ($0 != "networks" || (before[$0] != nil && after[$0] != nil))
     }
@@ -69,9 +70,9 @@ package struct NodeChange: Hashable, Sendable {
     if parts.isEmpty { add(.nothing, .file("docker-compose.yml")) }
   }
 
-  // MARK: What only a new instance learns
+  // MARK: Settings that require a new instance
 
-  /// The settings of the boot steps that follow from a person's choice; all others are between the program and its steps.
+  /// The boot step settings that the user controls; all others are internal.
   package static let settings: Set = [
     "CLUSTER", "CLUSTER_ID", "DEVICE", "FORMAT", "MOUNT", "FSTAB_OPTIONS", "OWNER", "REPOSITORY", "DIRECTORY",
     "INSTANCE_METADATA",
@@ -80,15 +81,15 @@ package struct NodeChange: Hashable, Sendable {
     "ZOOKEEPER_ACL",
   ]
 
-  /// The key in a node's record of what the profile says of users and rights.
+  /// The key in a node's manifest entry for the digest of the profile's users and ACLs.
   package static let rightsKey = "rights"
 
-  /// Settings that are lists, of which a node does with a longer one than it needs.
+  /// List settings, where removing an item needs no action because extra items do no harm.
   package static let lists: Set = [
     "DATA_DIRECTORIES", "PACKAGES", "SECRETS", "CERTIFICATES", "CERTIFICATE_NAMES", "JAAS", "TLS_LISTENERS", "STEPS",
   ]
 
-  /// Whether a new instance alone learns what a key of its record says.
+  /// Whether a change to this manifest key takes effect only on a new instance.
   static func isOfInstance(_ key: String) -> Bool {
     ["node.env.", "launch_template.", "user_data.", "write_files."].contains { key.begins(with: $0) }
       && key != "write_files.\(Security.aclsPath)" || key == stepsKey
@@ -98,7 +99,7 @@ package struct NodeChange: Hashable, Sendable {
     var variables: [String] = []
     for key in Self.changedKeys(old, new) {
       if let name = key.rest(after: "node.env.").map(String.init) {
-        // A node keeps what it no longer needs.
+        // A removed setting can stay on the node.
         guard let value = new[key] else { continue }
         if !Self.lists.contains(name) || !Self.words(value, of: name).isSubset(of: Self.words(old[key], of: name)) {
           variables.append(name)
@@ -112,7 +113,7 @@ package struct NodeChange: Hashable, Sendable {
         {
           continue
         }
-        // Brokers read the users of PLAIN when they start.
+        // Brokers read SASL/PLAIN users only at startup.
         let isPlain = new["node.env.CLIENT_MECHANISM"]?.scalar?.text == "PLAIN"
         add(path.isSame(as: Security.aclsPath) ? isPlain ? .restart : .users : .replacement, .file(String(path)))
       }
@@ -122,11 +123,11 @@ package struct NodeChange: Hashable, Sendable {
 
   private static func words(_ value: Node?, of name: String) -> Set<Substring> {
     let words = (value?.scalar?.text ?? "").split(at: " ")
-    // Version 0.2 didn't say as which user a service reads its certificates.
+    // Version 0.2 did not record which user reads a service's certificates, so ignore that part.
     return Set(name == "CERTIFICATES" ? words.map { $0.before(":") } : words)
   }
 
-  /// The keys whose values aren't the same, in their order; those that go come last.
+  /// The keys whose values differ, in document order, with removed keys last.
   private static func changedKeys(_ old: Mapping?, _ new: Mapping?) -> [String] {
     let keys = (new?.entries ?? []).map(\.key) + (old?.entries ?? []).map(\.key).filter { new?[$0] == nil }
     return keys.filter { key in !(old?[key]?.isSame(as: new?[key]) ?? (new?[key] == nil)) }
