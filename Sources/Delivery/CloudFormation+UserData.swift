@@ -3,9 +3,9 @@ import Cluster
 import Text
 import YAML
 
-/// User-data in the template: what all nodes have in common stands there once.
+/// Embeds user-data in the template, storing the part that all nodes share only once.
 extension CloudFormation {
-  /// What the documents end with alike, where the template has it.
+  /// A reference to the shared suffix in the template's `Mappings` section.
   private static func common(asGzip: Bool) -> Node {
     ["Fn::FindInMap": ["UserData", "OfAllNodes", .string(key(asGzip: asGzip))]]
   }
@@ -16,15 +16,15 @@ extension CloudFormation {
 
   private static func key(asGzip: Bool) -> String { asGzip ? "Gzip" : "Text" }
 
-  /// User-data as the template's parts have it.
+  /// User-data split between the launch templates and the `Mappings` section.
   struct Documents {
-    /// What the launch templates have, in the order of the documents.
+    /// The `UserData` value of each launch template, in the order of the documents.
     let ofLaunches: [Node]
-    /// The mapping of what they have in common; nil where each has the whole.
+    /// The mapping that holds the shared suffix; nil if each launch template holds its whole document.
     let mapping: Node?
   }
 
-  /// The user-data of launches: as text, which CloudFormation encodes, or as gzip in base64.
+  /// Embeds the documents either as text, which CloudFormation encodes, or as base64-encoded gzip.
   static func documents(_ documents: [[UInt8]], asGzip: Bool) -> Documents {
     if asGzip || documents.contains(where: { String(decoding: $0, as: UTF8.self).hasDynamicReference }) {
       return packed(documents, asGzip: asGzip)
@@ -38,9 +38,10 @@ extension CloudFormation {
     return Documents(ofLaunches: nodes, mapping: shared.isEmpty ? nil : mapping(.literal(text), asGzip: false))
   }
 
-  /// Documents in base64, in which CloudFormation looks for nothing to fill in.
+  /// Embeds the documents as base64, which keeps CloudFormation from resolving dynamic references in them.
   ///
-  /// Of gzip each has two members, of which the second is common to all. Whoever unpacks them gets one text (RFC 1952, section 2.2).
+  /// With gzip, each document has two members and the second is shared. Concatenated members decompress to a single
+  /// text (RFC 1952, section 2.2).
   private static func packed(_ documents: [[UInt8]], asGzip: Bool) -> Documents {
     let shared = asGzip ? commonEnd(of: documents) : []
     let end = gzip(shared)
@@ -54,14 +55,13 @@ extension CloudFormation {
     )
   }
 
-  /// What documents end with alike, from the beginning of a part of them on; empty where that isn't worth a look elsewhere.
+  /// The longest common suffix that starts at an unindented line; empty if it is too short to be worth sharing.
   private static func commonEnd(of documents: [[UInt8]]) -> [UInt8] {
     guard documents.count > 1, var shared = documents.first?[...] else { return [] }
     for document in documents.dropFirst() {
       let length = zip(shared.reversed(), document.reversed()).prefix { $0 == $1 }.count
       shared = shared.suffix(length)
     }
-    // A part begins at the margin.
     let start = shared.indices.dropFirst().first { index in
       shared[index - 1] == UInt8(ascii: "\n") && shared[index] > UInt8(ascii: " ")
     }
