@@ -10,7 +10,7 @@ import Text
 import YAML
 
 extension Rendering {
-  /// What later runs have to know, with the paths of all files that are written.
+  /// Builds the render manifest that later runs compare against, including the paths of all generated files.
   func record(of paths: [String]) -> ClusterRecord {
     func list(_ texts: [String]) -> Node { Node(.sequence(Set(texts).sorted().map(Node.string))) }
     let names = launches.map(\.launch.name)
@@ -34,7 +34,7 @@ extension Rendering {
     return ClusterRecord(facts: facts, nodes: given)
   }
 
-  /// What a node is given that is launched from a template together with others, by the keys of a record.
+  /// Builds the manifest entry for one node; `nodes` are all the nodes that share its launch template.
   static func given(
     to rendered: RenderedNode,
     of nodes: [RenderedNode],
@@ -62,7 +62,7 @@ extension Rendering {
   }
 }
 
-/// What a node is given, from the forms in which it stands in the files: those of today and of released programs.
+/// Builds a node's manifest entry from the file formats of the current and earlier releases.
 extension Mapping {
   /// Adds the data of a launch template.
   mutating func add(template: Node, isProfileGiven: Bool) {
@@ -70,12 +70,12 @@ extension Mapping {
       let value: Node?
       switch entry.key {
       case "UserData", "TagSpecifications": continue
-      // The names of profiles that are made are the program's.
+      // The name of a generated instance profile is not a user setting, so it is not compared.
       case "IamInstanceProfile": value = isProfileGiven ? entry.value : nil
       case "MetadataOptions":
         value = entry.value.mapping?["HttpPutResponseHopLimit"].map { ["HttpPutResponseHopLimit": $0] }
       case "BlockDeviceMappings":
-        // A replacement goes on with the data volume that is there, so only the one with the system is new.
+        // A replacement reuses the existing data volume, so only the root volume's settings apply to it.
         let devices = entry.value.sequence ?? []
         value = Node(
           .sequence(devices.prefix(1) + devices.dropFirst().map { ["DeviceName": $0.mapping?["DeviceName"] ?? .null] })
@@ -86,27 +86,27 @@ extension Mapping {
     }
   }
 
-  /// Adds the settings of the boot steps that follow from the profile.
+  /// Adds the boot step settings that come from the profile.
   mutating func add(settings: [(name: String, value: String)], makesUsers: Bool) {
-    // Where a node writes no record, its name is in its compose file alone.
+    // A node that writes no DNS record uses its host name only in its compose file.
     let unread = settings.contains { $0.name == "HOSTED_ZONE" && !$0.value.isEmpty } ? ["STEPS"] : ["STEPS", "HOST"]
     for (name, value) in settings
     where !unread.contains(name) && !value.isEmpty
       && (NodeChange.settings.contains(name) || NodeChange.lists.contains(name))
     {
-      // Version 0.3 marks its lines of the hosts file.
+      // Ignore the marker that version 0.3 appends to its lines in the hosts file.
       self["node.env.\(name)"] = .string(value.putting("", for: " # kafka-node"))
     }
     if makesUsers { self["node.env.STEPS"] = "users" }
   }
 
-  /// Adds the files of the profile, as `write_files` has them.
+  /// Adds the profile's files, given as `write_files` entries.
   mutating func add(files: [Node]) {
     for file in files {
       guard let path = file.mapping?["path"]?.scalar?.text else { continue }
       self["write_files.\(path)"] = file.digest
       if path.isSame(as: Security.aclsPath), let list = file.mapping?["content"]?.scalar?.text {
-        // Those of the program's own services are between it and them.
+        // The ACLs of built-in services are not user settings, so leave them out of the digest.
         let own = list.split(at: "\n").filter { line in
           !line.begins(with: "--deny-principal ")
             && line.rest(after: "--allow-principal User:CN=").flatMap { Service.named(String($0.before(" "))) } == nil
@@ -116,7 +116,7 @@ extension Mapping {
     }
   }
 
-  /// Adds what else the profile has cloud-init do.
+  /// Adds the profile's remaining cloud-config keys.
   mutating func add(userData: Mapping) {
     for entry in userData.entries where entry.key != "write_files" && entry.value.sequence?.isEmpty != true {
       self["user_data.\(entry.key)"] = entry.value.digest

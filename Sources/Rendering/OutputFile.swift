@@ -9,35 +9,31 @@ import Delivery
 package import Findings
 import YAML
 
-/// A file of a cluster's folder, which is made when its bytes are asked for, so that a large cluster's never are all there
-/// at once.
+/// A file in a cluster's output directory, generated on demand so that a large cluster is never in memory all at once.
 package struct OutputFile: Sendable {
-  /// Where it is in the folder.
+  /// Relative to the output directory.
   package let path: String
-  /// Whether it is a program.
   package let isExecutable: Bool
   private let make: @Sendable () -> [UInt8]
 
-  /// Makes a file of its path and what makes its bytes.
   fileprivate init(_ path: String, isExecutable: Bool = false, _ make: @escaping @Sendable () -> [UInt8]) {
     self.path = path
     self.isExecutable = isExecutable
     self.make = make
   }
 
-  /// Its bytes.
+  /// Generates the contents on every access.
   package var bytes: [UInt8] { make() }
 }
 
 extension OutputFile {
-  /// A file of a JSON document.
   fileprivate static func json(path: String, make: @escaping @Sendable () -> Node) -> OutputFile {
     OutputFile(path) { make().jsonBytes }
   }
 }
 
 extension RenderedLaunch {
-  /// The file that Terraform reads: the form that EC2 gets, where there is a file of it.
+  /// The user-data file that Terraform reads: the compressed file if there is one, otherwise the YAML.
   fileprivate var terraformFile: Terraform.UserDataFile {
     let name = form.isCompressed ? "user-data.\(form.fileExtension)" : "user-data.yaml"
     return Terraform.UserDataFile(path: "\(launch.folder)/\(name)", isBase64: form == .gzipBase64)
@@ -45,7 +41,7 @@ extension RenderedLaunch {
 }
 
 extension Rendering {
-  /// Makes the list of the files: the record first, then those of each launch together, then those of the cluster.
+  /// Lists the output files: the render manifest, then the files of each launch, then the cluster-wide files.
   func makeFiles() -> [OutputFile] {
     let files = launches.flatMap(files) + scripts + filesOfAWS + filesOfMetrics + filesForPeople
     let paths = files.map(\.path)
@@ -67,12 +63,12 @@ extension Rendering {
       + (builder.bundle.map { bundle in [OutputFile(NodeBundle.path) { Array(bundle.text.utf8) }] } ?? [])
   }
 
-  /// What AWS and the tools for it take.
+  /// Input files for the AWS CLI, Terraform and CloudFormation.
   private var filesOfAWS: [OutputFile] {
     var files: [OutputFile] = []
     if cluster.isSecured { files.append(OutputFile("acls") { Array(cluster.aclsFile.utf8) }) }
     if cluster.delivers(.autoscaling) { files += AutoScaling.files(of: stack).map(OutputFile.json) }
-    // Terraform and CloudFormation have the policies of the roles that they make.
+    // Terraform and CloudFormation embed the policies of the roles they create, so they need no policy files.
     if cluster.needsRights, !cluster.makesRoles || cluster.isMadeByHand {
       files += launches.map(\.launch).map { launch in
         .json(path: AccessPolicy.path(of: launch, in: cluster)) { AccessPolicy.document(of: launch, in: cluster) }
@@ -80,7 +76,7 @@ extension Rendering {
       if cluster.makesRoles { files.append(.json(path: "iam/trust.json") { AccessPolicy.trust(of: cluster) }) }
     }
     if cluster.delivers(.terraform) {
-      // The module has its user-data in its own folder, which may be all that a run gets.
+      // Copy the user-data into the Terraform directory, because a Terraform run may only have access to that directory.
       files += launches.map { launch in
         OutputFile("\(Terraform.folder)/\(launch.terraformFile.path)") {
           launch.form.isCompressed ? launch.encoded(launch.form) : launch.document
@@ -88,7 +84,7 @@ extension Rendering {
       }
       files += terraform.files.map(OutputFile.json)
     } else if let rest = Terraform.remainder(of: earlier.terraform, cluster) {
-      // What mustn't be forgotten of an earlier one.
+      // Terraform is no longer used, but part of the previous module must be kept.
       files.append(.json(path: Terraform.File.root.path) { rest })
     }
     if cluster.delivers(.cloudformation) {
@@ -97,7 +93,7 @@ extension Rendering {
     return files
   }
 
-  /// What Prometheus and Grafana take.
+  /// Configuration for Prometheus and Grafana.
   private var filesOfMetrics: [OutputFile] {
     if !cluster.hasMetrics { return [] }
     let metrics = Metrics(of: cluster)
@@ -108,7 +104,7 @@ extension Rendering {
     ]
   }
 
-  /// What people run and read; the page shows the picture and the README.
+  /// The script and documentation for operators; the HTML page embeds the diagram and the README.
   private var filesForPeople: [OutputFile] {
     let picture = TopologyPicture(of: cluster)
     let readme = readme
@@ -124,29 +120,28 @@ extension Rendering {
 }
 
 extension Rendering {
-  /// What AWS is to have.
+  /// The AWS resources that the cluster needs.
   fileprivate var stack: Stack {
     Stack(of: cluster, templates: launches.map(\.template), earlier: earlier)
   }
 
-  /// The Terraform module.
   fileprivate var terraform: Terraform {
     Terraform(of: stack, userData: launches.map(\.terraformFile), before: earlier.terraform)
   }
 
-  /// Reports what the Terraform module breaks in a file of a person's own beside it.
+  /// Reports conflicts between the generated Terraform module and a user's own file in the same directory.
   package func checkTerraform(_ file: Source, into diagnostics: inout Diagnostics) {
     if cluster.delivers(.terraform) { terraform.check(file, into: &diagnostics) }
   }
 
-  /// The largest template that CloudFormation takes inline (AWS CloudFormation user guide, "Quotas").
+  /// CloudFormation's size limit in bytes for an inline template (AWS CloudFormation user guide, "Quotas").
   private static let largestTemplate = 51_200
 
-  /// The CloudFormation template, with the user-data as text where EC2 takes that.
+  /// The CloudFormation template, with plain-text user-data if that fits the EC2 and inline template limits.
   ///
-  /// Beside gzip it says as much of the nodes as there is room for.
+  /// Otherwise the user-data is compressed, and the template includes the most detailed readable description that fits.
   var cloudFormation: [UInt8] {
-    // Many launches can't be short.
+    // With this many launches, the template exceeds the inline limit in any form.
     if launches.count > 16 { return template(asGzip: true).bytes() }
     if !launches.contains(where: \.form.isCompressed) {
       let text = template(asGzip: false).bytes()
@@ -171,19 +166,20 @@ extension Rendering {
     )
   }
 
-  /// Whether a group spreads its instances over zones, which the AWS CLI only knows since November 2024 (release notes of Amazon EC2 Auto
-  /// Scaling).
+  /// Whether an Auto Scaling group spans several zones.
+  ///
+  /// The setting for this requires an AWS CLI from November 2024 or later (Amazon EC2 Auto Scaling release notes).
   package var spreadsGroups: Bool {
     cluster.delivers(.autoscaling) && cluster.launches.contains { $0.nodes.zones.count > 1 }
   }
 
-  /// The most launches whose user-data the page carries: some 16 KiB each.
+  /// The maximum number of launches whose user-data is embedded in the HTML page, at about 16 KiB each.
   private static let mostOfPage = 120
 
-  /// The picture of the cluster as an SVG document.
+  /// The topology diagram as an SVG document.
   package var picture: [UInt8] { TopologyPicture(of: cluster).bytes }
 
-  /// The page for whoever pastes.
+  /// The HTML page from which users copy user-data into the EC2 console.
   fileprivate func page(_ picture: TopologyPicture, readme: String) -> [UInt8] {
     let pasted = launches.map { launch in
       let hasText = launch.form != .gzip && launches.count <= Self.mostOfPage
@@ -197,13 +193,12 @@ extension Rendering {
     return Page(of: cluster, picture: picture, pasted: pasted, limit: UserData.limit, readme: readme).bytes
   }
 
-  /// The README of the cluster.
   fileprivate var readme: String {
     var otherPorts: [OtherPort] = []
     for node in launches.flatMap(\.nodes) { otherPorts += node.otherPorts.filter { !otherPorts.contains($0) } }
     return ClusterReadme.text(
       of: cluster,
-      // The reader stands where the output folder is, wherever the program ran.
+      // Paths in the README start at the output directory, regardless of where the program was run.
       in: folder.split(at: "/").suffix(2).joined(separator: "/"),
       encodings: launches.flatMap { launch in launch.nodes.map { _ in launch.form } },
       otherPorts: otherPorts,

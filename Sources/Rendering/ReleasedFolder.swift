@@ -5,19 +5,18 @@ import Findings
 import Text
 import YAML
 
-/// A cluster's folder as versions 0.1 and 0.2 of the program wrote it, without a record.
+/// Reads an output directory written by version 0.1 or 0.2, which had no render manifest.
 ///
-/// What a record would say stands in prose, launch templates and user-data there. Nothing else reads any of these.
+/// The manifest's facts are recovered from the README, launch templates and user-data. No other code parses those files.
 enum ReleasedFolder {
-  /// Whether one of them has rendered last: a colleague or CI may still have it, and it leaves the record of a later version as it is.
-  /// - Parameters:
-  ///   - names: the names in the folder.
-  ///   - read: reads a file of the folder; nil where there is none.
-  /// - Returns: whether one has.
+  /// Whether version 0.1 or 0.2 was the last to render into the directory.
+  ///
+  /// A colleague or a CI job may still run those versions, and they leave a newer version's manifest in place.
+  /// `names` lists the directory, and `read` returns a file's contents, or nil if it is missing.
   static func isLast(_ names: [String], read: (String) -> [UInt8]?) -> Bool {
     names.contains { name in
       guard hasCluster([name]), let userData = read("\(name)/user-data.yaml") else { return false }
-      // The third line says what runs at a boot.
+      // Those versions are recognized by the comment on the third line.
       let lines = userData.split(separator: UInt8(ascii: "\n"), maxSplits: 3).map {
         String(decoding: $0, as: UTF8.self)
       }
@@ -26,17 +25,17 @@ enum ReleasedFolder {
     }
   }
 
-  /// Whether a folder of these names holds a cluster.
+  /// Whether a directory with these entries contains a rendered cluster.
   static func hasCluster(_ names: [String]) -> Bool {
     names.contains { $0.isSame(as: "brokers") || PathPattern("broker-{id}").matches($0) }
   }
 
-  /// The record that the program would have written.
+  /// Reconstructs the render manifest.
   /// - Parameters:
-  ///   - names: the names in the folder.
-  ///   - text: reads a file of the folder; nil where there is none.
-  ///   - document: reads one that holds YAML or JSON.
-  /// - Returns: the record.
+  ///   - names: the entries of the output directory.
+  ///   - text: returns a file's contents, or nil if it is missing.
+  ///   - document: parses a YAML or JSON file.
+  /// - Returns: the manifest that the current version would have written.
   static func record(
     names: [String],
     text: (String) -> [UInt8]?,
@@ -50,7 +49,7 @@ enum ReleasedFolder {
     var devices: Int?
     for id in names.compactMap({ PathPattern("broker-{id}").id(in: $0) }) {
       let folder = hasVolumeIdentity ? "brokers" : "broker-\(id)"
-      // What is left of a broker that is gone has none of these.
+      // Skip the leftover directory of a removed broker, which has neither file.
       guard text("broker-\(id)/docker-compose.yml") != nil || text("\(folder)/user-data.yaml") != nil else { continue }
       var facts = given(to: id, in: document("\(folder)/user-data.yaml"))
       if let template = document("\(folder)/launch-template.json") {
@@ -97,7 +96,7 @@ enum ReleasedFolder {
     facts.add(settings: all, makesUsers: " \(steps) ".includes(" users "))
     facts.add(files: files.filter { !isOwn($0.mapping?["path"]?.scalar?.text ?? "") })
     var others = userData
-    // The first command starts the node.
+    // The first command is generated: it starts the node.
     others["runcmd"] = Node(.sequence(Array((userData["runcmd"]?.sequence ?? []).dropFirst())))
     facts.add(userData: others)
     return facts
@@ -114,7 +113,7 @@ enum ReleasedFolder {
         && !path.begins(with: "/etc/kafka-node/services/")
   }
 
-  /// The variables of a file for the shell, whose values are in single quotes and may have several lines.
+  /// Parses shell variable assignments whose values are single-quoted and may span several lines.
   private static func variables(_ text: String) -> [(name: String, value: String)] {
     var variables: [(name: String, value: String)] = []
     for line in text.split(at: "\n") {
@@ -131,7 +130,7 @@ enum ReleasedFolder {
 
   // MARK: README
 
-  /// The commands of a kind, each as one line.
+  /// Returns the arguments of each command that starts with `beginning`, with continuation lines joined.
   private static func commands(_ beginning: String, in readme: [String]) -> [Substring] {
     readme.joined(separator: "\n").putting(" ", for: "\\\n").split(at: beginning).dropFirst().map { $0.before("\n") }
   }
@@ -141,7 +140,7 @@ enum ReleasedFolder {
     return zip(words, words.dropFirst()).first { $0.0 == name }.map { String($0.1) }
   }
 
-  /// Whom the commands let in: a port and a range of addresses each.
+  /// Returns the ingress rules that the README's commands create, each as a port and a CIDR range.
   private static func openings(in readme: [String]) -> [String] {
     var ports: [Substring] = []
     var openings: Set<String> = []
@@ -149,13 +148,13 @@ enum ReleasedFolder {
       let loop = line.split(at: "for PORT in ", maxSplits: 1, omittingEmptySubsequences: false)
       if loop.count == 2 { ports = loop[1].before(";").split(at: " ") }
       let rule = line.split(at: "--cidr ", maxSplits: 1, omittingEmptySubsequences: false)
-      // A variable is the reader's own range.
+      // Skip shell variables, which are placeholders for the user's own range.
       if rule.count == 2, !rule[1].begins(with: "\"") { openings.formUnion(ports.map { "\($0) \(rule[1])" }) }
     }
     return openings.sorted()
   }
 
-  /// Adds the data volumes that the commands make.
+  /// Adds the data volumes that the `create-volume` commands create.
   private static func addVolumes(of commands: [Substring], to nodes: inout [Int: Mapping]) {
     for command in commands {
       let tag = command.split(at: "\"\(Tag.brokerKey)\", \"Value\": \"", maxSplits: 1, omittingEmptySubsequences: false)
@@ -165,27 +164,27 @@ enum ReleasedFolder {
         ("VolumeType", "--volume-type"), ("VolumeSize", "--size"), ("Iops", "--iops"), ("Throughput", "--throughput"),
       ] { volume[key] = option(name, of: command).map(Node.string) }
       nodes[broker]?["volume"] = Node(.mapping(volume))
-      // Without zones in the profile it is the reader's to say.
+      // `ZONE` is the placeholder used when the profile sets no zones.
       let zone = option("--availability-zone", of: command)
       nodes[broker]?["zone"] = zone == "ZONE" ? nil : zone.map(Node.string)
     }
   }
 }
 
-/// Which files of a cluster's folder are the program's: those that the record lists, or else those that released versions wrote.
+/// The generated files in an output directory: those in the render manifest, or those that versions 0.1 and 0.2 wrote.
 package struct WrittenFiles: Sendable {
   private let listed: Set<String>?
   private let isReleased: Bool
   private let patterns: [PathPattern]
 
-  /// Takes them from the record of a folder, or from the names in one that a released version has rendered last.
+  /// Uses the manifest, plus the known file names if there is no manifest or version 0.1 or 0.2 rendered last.
   init(_ record: ClusterRecord?, names: [String], isReleased: Bool) {
     listed = record?.texts("files").map { Set($0 + [ClusterRecord.path]) }
     self.isReleased = isReleased || listed == nil
     patterns = Self.first + (names.contains { $0.isSame(as: "kafka-node.sh") } ? Self.second : [])
   }
 
-  /// Takes them from the bytes of a folder's record, and from the names in it; `read` reads another file of the folder.
+  /// Parses the manifest in `record`; `names` lists the output directory and `read` reads a file in it.
   package init(record: [UInt8]?, names: [String], read: (String) -> [UInt8]? = { _ in nil }) {
     var ignored = Diagnostics()
     let document = record.flatMap { Node.parse(Source(name: ClusterRecord.path, bytes: $0), into: &ignored) }
@@ -193,12 +192,12 @@ package struct WrittenFiles: Sendable {
     self.init(document.flatMap(ClusterRecord.init), names: names, isReleased: isReleased)
   }
 
-  /// Whether a file is the program's.
+  /// Whether this program generated the file.
   package func contains(_ path: String) -> Bool {
     listed?.contains(path) == true || isReleased && patterns.contains { $0.matches(path) }
   }
 
-  /// What version 0.1 wrote.
+  /// The files that version 0.1 wrote.
   private static let first: [PathPattern] =
     ["README.md", "cloudformation.yaml", "terraform/main.tf.json", "iam/policy.json", "iam/trust.json"]
     + ["autoscaling/{name}-broker-{id}.json", "autoscaling/{name}-brokers.json", "broker-{id}/docker-compose.yml"]
@@ -208,7 +207,7 @@ package struct WrittenFiles: Sendable {
       }
     }
 
-  /// What version 0.2 wrote beside that.
+  /// The files that version 0.2 added.
   private static let second: [PathPattern] =
     ["kafka-node.sh", "acls", "topology.svg", "index.html", "iam/policy-broker-{id}.json"]
     + ["variables", "outputs", "moved", "kafka/main", "kafka/variables", "kafka/outputs", "kafka/versions"].map {

@@ -6,13 +6,15 @@ import Services
 import Text
 import YAML
 
-/// The compose files of the nodes, as many as memory has room for.
+/// Generates the nodes' compose files, with a total size limit that bounds memory use.
 extension Rendering {
-  /// The most bytes of a cluster's compose files: a thousand nodes have 4 MiB.
+  /// The size limit for all of a cluster's compose files; a typical cluster of 1,000 nodes needs 4 MiB.
   private static let mostComposeBytes = 8 << 20
 
-  /// What the compose files have at least, known before any is made: what every service is given, the variables of the
-  /// profile, a line each, and the listeners in three variables of the broker.
+  /// A lower bound on the total size of the compose files, computed without generating them.
+  ///
+  /// It counts the keys that every service has, one line per variable in the profile, and the listeners, which appear in
+  /// three broker variables.
   private static func leastComposeBytes(of cluster: Cluster) -> Int {
     func size(_ name: String, _ value: String) -> Int { "      : \n".utf8.count + name.utf8.count + value.utf8.count }
     let ofBroker =
@@ -28,24 +30,24 @@ extension Rendering {
     }
   }
 
-  /// The compose files of a cluster's nodes, in the order of its launches; nil after errors.
+  /// Returns the rendered nodes grouped by launch, or nil after errors.
   static func nodes(
     of cluster: Cluster,
     upstream: Node?,
     into diagnostics: inout Diagnostics,
     look: (ClusterNode, inout Node) -> Void
   ) -> [[RenderedNode]]? {
-    // An error about something else leaves what can be said about these.
+    // Collect diagnostics separately, so that an unrelated earlier error does not suppress these.
     var found = Diagnostics()
     defer { diagnostics.append(contentsOf: found) }
     func reportSize() {
       found.error(
         .tooMuchOutput,
-        "the compose files of \(cluster.nodes.count) nodes have more than \(mostComposeBytes) bytes",
+        "the compose files of \(cluster.nodes.count) nodes total more than \(mostComposeBytes) bytes",
         at: cluster.nodes.first { $0.address != nil }?.mark ?? cluster.mark,
         help: cluster.nodes.contains { $0.address != nil }
-          ? "leave the addresses out: every node's file has those of all, and DNS or `route53` leads to the nodes as well"
-          : "write shorter values, or fewer of them"
+          ? "remove the addresses and use DNS or `route53` instead; each node's compose file lists every node's address"
+          : "use shorter values, or fewer of them"
       )
     }
     if leastComposeBytes(of: cluster) > mostComposeBytes {

@@ -9,45 +9,43 @@ package import Findings
 import Text
 package import YAML
 
-/// What a cluster's folder gets: everything is decided and checked, and `files` are made as their bytes are asked for.
+/// The checked result of rendering a cluster; the contents of `files` are generated on demand.
 package struct Rendering: Sendable {
-  /// The cluster.
   package let cluster: Cluster
-  /// What is launched, in the order of the cluster's launches.
+  /// In the same order as the cluster's launches.
   package let launches: [RenderedLaunch]
-  /// What to do for the change beside what each node needs.
+  /// The cluster-wide steps of the change, in addition to the action on each node.
   package let order: ChangeOrder
-  /// What changes about each node that the folder has, by its broker id.
+  /// The change to each previously rendered node, by broker id.
   package private(set) var changes: [Int: NodeChange] = [:]
-  /// Which files of the folder are the program's.
+  /// The files in the output directory that this program generated.
   package let written: WrittenFiles
-  /// What each node is given, by its broker id.
+  /// Each node's entry in the render manifest, by broker id.
   private(set) var given: [Int: Mapping] = [:]
-  /// The files of the cluster's folder.
   package private(set) var files: [OutputFile] = []
-  /// The support functions and the bundle.
+  /// Provides the support script and the bundle.
   let builder: UserDataBuilder
-  /// The version of the program.
+  /// The version of kafka-cloud-init.
   let program: String
-  /// The compose file that was given, if one was.
+  /// The compose file passed with `--upstream`, if any.
   let upstream: Source?
-  /// What tools with a state of their own have in the folder.
+  /// The Terraform and CloudFormation files of the previous render.
   let earlier: DeployedFiles
-  /// The folder, as the operator knows it.
+  /// The output directory's path, as shown to the user.
   let folder: String
 
-  /// Renders a cluster; nil after errors that leave nothing to show.
+  /// Renders a cluster, or returns nil if errors leave nothing to show.
   ///
-  /// The findings come before any file: first those about the folder, then those about the compose files, about what lies
-  /// between the folder and these, and about their size. A change that is refused is an error, and its files can be made
-  /// all the same.
+  /// All diagnostics are reported before any file is generated, in this order: the output directory, the compose files,
+  /// the changes since the previous render, and size limits. A rejected change is an error, but its files can still be
+  /// generated.
   /// - Parameters:
-  ///   - cluster: the cluster.
-  ///   - program: the version of the program.
+  ///   - cluster: the resolved profile.
+  ///   - program: the version of kafka-cloud-init.
   ///   - upstream: the compose file to start from instead of the release's own.
-  ///   - encoding: the form of the user-data.
-  ///   - earlier: what the folder has; nil compares with nothing.
-  ///   - diagnostics: where to report.
+  ///   - encoding: the requested user-data encoding.
+  ///   - earlier: the previous render; nil skips the comparison.
+  ///   - diagnostics: receives errors, warnings and notes.
   package init?(
     of cluster: Cluster,
     by program: String,
@@ -58,7 +56,7 @@ package struct Rendering: Sendable {
   ) {
     if let earlier { diagnostics.append(contentsOf: earlier.findings) }
     var cluster = cluster
-    // Whoever runs a cluster has made its names lead to it already.
+    // A running cluster already has working DNS, so don't add a hosted zone to it.
     if cluster.madeZone != nil, let deployment = earlier?.deployment, deployment.hostedZone == nil {
       cluster.hostedZone = nil
     }
@@ -83,9 +81,13 @@ package struct Rendering: Sendable {
     if let deployment = earlier?.deployment {
       var found = Diagnostics()
       order = ChangeCheck.check(from: deployment, to: after, of: cluster, into: &found)
-      // Whoever lacks files is told so already.
+      // The error about missing files has its own advice.
       if found.all.contains(where: { $0.severity == .error && $0.id != .missingEarlierOutput }) {
-        found.note(.neverLaunched, "not launched yet? Remove \(deployment.folder) and render again", at: nil)
+        found.note(
+          .neverLaunched,
+          "if this cluster was never launched, remove \(deployment.folder) and render again",
+          at: nil
+        )
       }
       diagnostics.append(contentsOf: found)
     } else if earlier != nil {
@@ -122,10 +124,12 @@ package struct Rendering: Sendable {
     AccessPolicy.checkSize(in: cluster, into: &diagnostics)
   }
 
-  /// The name of a file without its folders.
+  /// The last component of the source's path.
   static func fileName(of source: Source) -> String { String(source.name.split(at: "/").last ?? "") }
 
-  /// Finds what changes about the nodes that are there; each keeps its boot steps until it is replaced, and what else still fits.
+  /// Computes the change to each existing node.
+  ///
+  /// A node keeps its boot steps until it is replaced, and its deployed parts stay accepted unless the change affects them.
   private mutating func compare(
     _ after: [NodeFacts],
     with before: Deployment,
@@ -145,13 +149,13 @@ package struct Rendering: Sendable {
     }
   }
 
-  /// What a compose file of the operator's says of the brokers goes without it, their retention say.
+  /// Warns that rendering without `--upstream` drops the settings that came from that file, such as retention.
   private static func reportGone(_ upstream: String, of cluster: Cluster, into diagnostics: inout Diagnostics) {
     diagnostics.warning(
       .upstreamGone,
-      "the nodes' files were made of `\(upstream)`, and what that says and the profile doesn't would be gone from them",
+      "the previous render used `\(upstream)`; without it, settings that are only in that file are removed from the nodes",
       at: cluster.mark,
-      help: "give it again: `--upstream FILE`"
+      help: "pass the file again with `--upstream FILE`"
     )
   }
 
@@ -165,13 +169,13 @@ package struct Rendering: Sendable {
     )
   }
 
-  /// The largest template that CloudFormation takes, from S3 (AWS CloudFormation user guide, "Quotas").
+  /// CloudFormation's size limit in bytes for a template stored in S3 (AWS CloudFormation user guide, "Quotas").
   private static let largestStoredTemplate = 1 << 20
-  /// The most entries that it takes of a section.
+  /// CloudFormation's limits on the number of entries in each section.
   private static let mostEntries = [("Resources", 500), ("Parameters", 200), ("Outputs", 200)]
 
   private func checkTemplate(into diagnostics: inout Diagnostics) {
-    // A few launches can't be too much.
+    // A template with 16 launches or fewer cannot reach these limits.
     guard cluster.delivers(.cloudformation), launches.count > 16 else { return }
     let template = template(asGzip: true)
     let excess = Self.mostEntries.compactMap { section, most -> (what: String, most: Int)? in
@@ -185,19 +189,19 @@ package struct Rendering: Sendable {
     else { return }
     diagnostics.error(
       .templateTooLarge,
-      "the CloudFormation template has \(what), and AWS takes \(most)",
+      "the CloudFormation template has \(what), but the AWS limit is \(most)",
       at: cluster.forms.first { $0.value == .cloudformation }?.mark ?? cluster.mark,
-      help: "write `terraform` in its place, or `identity: volume`, with which all nodes have one user-data"
+      help: "use `terraform` instead, or set `identity: volume` so that all nodes share the same user-data"
     )
   }
 
-  /// Warns of a name that others have too, as long as nothing is rendered: a cluster that runs can't change it.
+  /// Warns about a shipped profile's name, on the first render only, because a running cluster cannot be renamed.
   private static func checkName(of cluster: Cluster, into diagnostics: inout Diagnostics) {
     if cluster.givenID != nil || !Cluster.shippedNames.contains(cluster.name) { return }
     diagnostics.warning(
       .sharedName,
-      "the program comes with a profile called `\(cluster.name)`, and two clusters of one name in an account take each "
-        + "other's volumes",
+      "`\(cluster.name)` is the name of an example profile; two clusters with the same name in one AWS account can "
+        + "claim each other's volumes",
       at: cluster.mark,
       help: "choose another name"
     )
@@ -205,12 +209,12 @@ package struct Rendering: Sendable {
 
   // MARK: Sizes
 
-  /// The launch with the largest document, the first of several; nil when all are empty.
+  /// The launch with the largest user-data, or the first of them in a tie; nil if there are no launches.
   package var largest: RenderedLaunch? {
     launches.max { $0.document.count < $1.document.count }
   }
 
-  /// The bytes that EC2 would count of each launch's user-data as gzip.
+  /// The gzip size in bytes of each launch's user-data, as counted against EC2's limit.
   package var compressedSizes: [Int] {
     launches.map(\.compressed.count)
   }

@@ -83,10 +83,10 @@ struct LargeInputTests {
     #expect(outcome.status == 1)
     #expect(
       outcome.errors == """
-        p.yaml:1:10: error: the compose files of 1000 nodes have more than 8388608 bytes [too-much-output]
+        p.yaml:1:10: error: the compose files of 1000 nodes total more than 8388608 bytes [too-much-output]
           cluster: dev
                    ^~~
-          help: write shorter values, or fewer of them
+          help: use shorter values, or fewer of them
 
         """
     )

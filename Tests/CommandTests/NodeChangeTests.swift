@@ -156,8 +156,8 @@ import Testing
 /// Clusters whose name another cluster in the account may also have.
 @Suite(.waiting) struct SharedNameTests {
   private static let warning = """
-    profiles/kraft-prod.yaml:3:10: warning: the program comes with a profile called `kraft-prod`, and two clusters of one name in \
-    an account take each other's volumes [shared-name]
+    profiles/kraft-prod.yaml:3:10: warning: `kraft-prod` is the name of an example profile; two clusters with the same name in \
+    one AWS account can claim each other's volumes [shared-name]
       cluster: kraft-prod
                ^~~~~~~~~~
       help: choose another name

@@ -5,7 +5,7 @@ import Rendering
 import TestSupport
 import Testing
 
-/// What is in a cluster's folder, as values.
+/// Comparison with a previous render, using in-memory files.
 @Suite struct EarlierOutputTests {
   private static let profile = """
     cluster: a
@@ -16,7 +16,7 @@ import Testing
 
     """
 
-  /// The files of a rendering, by their paths.
+  /// Renders a profile and returns its files by path.
   private func files(_ profile: String = profile) throws -> [String: [UInt8]] {
     let (rendering, diagnostics) = render(Source(name: "t.yaml", text: profile))
     let files = try #require(rendering, "\(diagnostics.findings)").files
@@ -28,7 +28,7 @@ import Testing
     return EarlierOutput(folder: "output/a", names: names) { path in files[path].map { .success($0) } }
   }
 
-  /// The findings when a profile follows what is in a folder, but for those that it has by itself.
+  /// The diagnostic ids caused by rendering over `files`, excluding those that the profile produces on its own.
   private func findings(_ profile: String = profile, after files: [String: [UInt8]]) -> [String] {
     let alone = render(Source(name: "t.yaml", text: profile)).diagnostics.all.map(\.id.rawValue)
     return render(Source(name: "t.yaml", text: profile), earlier: earlier(files)).diagnostics.all.map(\.id.rawValue)
@@ -37,30 +37,30 @@ import Testing
       }
   }
 
-  @Test func `an empty folder has nothing to compare with`() {
+  @Test func `an empty output directory counts as a first render`() {
     #expect(earlier([:]).deployment == nil)
     #expect(findings(after: [:]) == [])
   }
 
-  @Test func `the same profile changes nothing`() throws {
+  @Test func `rendering the same profile again reports nothing`() throws {
     #expect(findings(after: try files()) == [])
   }
 
-  @Test func `a change is judged by the compose files that are to come`() throws {
+  @Test func `changes are checked against the new compose files`() throws {
     #expect(
       findings(Self.profile + "data: {mount: /srv/kafka}\n", after: try files())
         == Array(repeating: "data-moved", count: 3) + ["never-launched"]
     )
   }
 
-  @Test func `a change that is refused can be shown all the same`() throws {
+  @Test func `a rejected change still produces files for preview`() throws {
     let profile = Source(name: "t.yaml", text: Self.profile + "data: {mount: /srv/kafka}\n")
     let (rendering, diagnostics) = render(profile, earlier: earlier(try files()))
     #expect(diagnostics.hasErrors)
     #expect(rendering?.files.count == 25)
   }
 
-  @Test func `a module that can't be read leaves nothing to show, since it isn't known what must be kept`() throws {
+  @Test func `an unreadable Terraform module stops the render, because the resources to keep are unknown`() throws {
     var files = try files()
     files["terraform/kafka/main.tf.json"] = Array("{".utf8)
     let (rendering, diagnostics) = render(Source(name: "t.yaml", text: Self.profile), earlier: earlier(files))
@@ -68,7 +68,7 @@ import Testing
     #expect(diagnostics.all.filter { $0.id == .unreadableEarlierOutput }.map(\.severity) == [.error])
   }
 
-  @Test func `what the module of before had is kept in the one to come`() throws {
+  @Test func `volumes from the previous Terraform module are carried into the new one`() throws {
     let next = Self.profile.replacing("[terraform]", with: "[launch-template]") + "data: {claim: true}\n"
     let rendering = render(Source(name: "t.yaml", text: next), earlier: earlier(try files())).rendering
     let module = rendering?.files.first { $0.path == "terraform/main.tf.json" }?.bytes
@@ -83,7 +83,7 @@ import Testing
   ]
 
   @Test(arguments: ["broker-2/docker-compose.yml", "cluster.json", "terraform/kafka/main.tf.json"], damages)
-  func `a file that can't be read is an error, and nothing is rendered`(
+  func `an unreadable file is an error and nothing is rendered`(
     path: String,
     damage: (text: String, message: String)
   ) throws {
@@ -97,7 +97,7 @@ import Testing
     #expect(errors.first?.help?.contains("git ") == true)
   }
 
-  @Test func `a compose file that is missing is an error, alone or with all others`() throws {
+  @Test func `each missing compose file is an error, even if all are missing`() throws {
     for missing in [[2], [1, 2, 3]] {
       var files = try files()
       for id in missing { files["broker-\(id)/docker-compose.yml"] = nil }
@@ -105,9 +105,9 @@ import Testing
     }
   }
 
-  @Test func `line ends, a byte order mark and blanks at line ends change nothing`() throws {
+  @Test func `CRLF, a byte order mark and trailing spaces do not count as changes`() throws {
     let files = try files().mapValues { bytes in
-      // What is in base64 has no last line end to lose.
+      // Base64 files have no final newline, so leave them unchanged.
       if bytes.last != UInt8(ascii: "\n") { return bytes }
       return [0xEF, 0xBB, 0xBF]
         + Array(String(decoding: bytes, as: UTF8.self).replacing("\n", with: " \r\n").utf8).dropLast(3)

@@ -4,7 +4,6 @@ import Rendering
 import TestSupport
 import Testing
 
-/// The files of a cluster's folder.
 @Suite struct OutputFileTests {
   private static let heads = [
     "cluster: a-b\nrelease: 8.3.0\nnodes: {count: 3, host: 'k{id}.example', zones: [eu-west-1a]}\n",
@@ -22,7 +21,7 @@ import Testing
     "launch-template", "autoscaling", "terraform", "cloudformation", "autoscaling, terraform",
   ]
 
-  /// The rendering of a profile that must be right.
+  /// Renders a profile that is expected to be valid.
   private func rendering(_ profile: String, encoding: Encoding = .plain) throws -> Rendering {
     let (rendering, diagnostics) = render(Source(name: "t.yaml", text: profile), encoding: encoding)
     return try #require(rendering, "\(diagnostics.findings)")
@@ -39,7 +38,7 @@ import Testing
   }
 
   @Test(arguments: heads, deliveries)
-  func `every file that is written is known as the program's, and has a path of its own`(
+  func `every output file is listed in the render manifest and has a unique path`(
     head: String,
     delivery: String
   ) throws {
@@ -58,7 +57,7 @@ import Testing
     "broker-1/user-data.yaml/x", "x/broker-1/user-data.yaml", "brokers/docker-compose.yml", "autoscaling/-brokers.json",
     "autoscaling/a-broker-1.json.bak", "autoscaling/a/b-brokers.json", "iam/policy-broker-1x.json", "readme.md", "",
   ])
-  func `a file of another name is somebody else's`(path: String) {
+  func `a file with an unknown name is not treated as generated`(path: String) {
     #expect(!WrittenFiles(record: nil, names: ["kafka-node.sh"]).contains(path))
   }
 
@@ -68,22 +67,22 @@ import Testing
     "broker-4294967295/user-data.gz.base64", "brokers/user-data.yaml", "autoscaling/a-broker-1-brokers.json",
     "autoscaling/a-brokers-broker-12.json", "iam/policy.json", "iam/policy-broker-1.json", "iam/trust.json",
   ])
-  func `a file that a released version wrote is the program's`(path: String) {
+  func `a file written by an earlier release is treated as generated`(path: String) {
     #expect(WrittenFiles(record: nil, names: ["kafka-node.sh"]).contains(path))
   }
 
-  @Test func `the first version wrote no page, so that is a person's own`() {
+  @Test func `an HTML page in the first release's output is treated as the user's file`() {
     #expect(!WrittenFiles(record: nil, names: []).contains("index.html"))
   }
 
-  @Test func `the files of a node stand together, those of the cluster behind them`() throws {
+  @Test func `files are grouped by node, followed by the cluster-wide files`() throws {
     let paths = try rendering(Self.heads[0], encoding: .gzip).files.map(\.path)
     let node = ["user-data.yaml", "user-data.gz", "docker-compose.yml", "launch-template.json"]
     let nodes = (1...3).flatMap { id in node.map { "broker-\(id)/\($0)" } }
     #expect(paths == ["cluster.json"] + nodes + ["cluster.sh", "topology.svg", "index.html", "README.md"])
   }
 
-  @Test func `a file is the same whenever it is asked for`() throws {
+  @Test func `file contents do not depend on the order of generation`() throws {
     let files = try rendering(profile(Self.heads[0], "terraform, cloudformation")).files
     #expect(files.map(\.bytes) == files.reversed().map(\.bytes).reversed())
   }

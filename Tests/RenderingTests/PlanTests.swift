@@ -3,7 +3,7 @@ import Rendering
 import TestSupport
 import Testing
 
-/// What `plan` says of a cluster before it is launched.
+/// The output of `plan` for a cluster that has not been launched.
 struct PlanTests {
   private func plan(
     _ more: String = "",
@@ -22,7 +22,7 @@ struct PlanTests {
     return Plan(of: try #require(rendering, "\(diagnostics.all.map(\.message))"), rate: rate).text
   }
 
-  @Test func `clients see the listener that is theirs`() throws {
+  @Test func `the clients line shows the client listener`() throws {
     let text = try plan()
     #expect(
       text.contains(
@@ -47,7 +47,7 @@ struct PlanTests {
       "150 GiB of records, kept for 7 days: enough for an average of 266 kB/s"
     ),
   ])
-  func `it says what fits for as long as records are kept`(_ more: String, _ capacity: String) throws {
+  func `capacity is calculated from the retention period`(_ more: String, _ capacity: String) throws {
     #expect(try plan(more).contains("  capacity   \(capacity)"))
   }
 
@@ -59,11 +59,11 @@ struct PlanTests {
       2_000_000, "broker: {log.retention.ms: -1}", "at 2000 kB/s: full after 14 hours; there is no time-based retention"
     ),
   ])
-  func `it says when the volumes are full at a rate`(_ rate: Int, _ more: String, _ expected: String) throws {
+  func `a write rate shows how full the volumes get, and when`(_ rate: Int, _ more: String, _ expected: String) throws {
     #expect(try plan(more, rate: rate).contains("             \(expected)\n"))
   }
 
-  @Test func `the cost stands beside the managed service's, with what isn't counted`() throws {
+  @Test func `the cost estimate is compared with Amazon MSK and lists what it excludes`() throws {
     // 3 × (0.096 × 730 + 100 × 0.08) and 3 × (0.21 × 730 + 100 × 0.10).
     let text = try plan()
     #expect(text.contains("  cost       about 234 USD a month (list prices in N. Virginia, October 2026)\n"))
@@ -72,11 +72,11 @@ struct PlanTests {
   }
 
   @Test(arguments: ["instance: {type: r6i.large}", "data: {volume: {type: io1, iops: 3000}}"])
-  func `what has no known price is left out`(_ more: String) throws {
+  func `the cost estimate is omitted when a price is unknown`(_ more: String) throws {
     #expect(!(try plan(more).contains("USD")))
   }
 
-  @Test func `a region without known prices is measured by another's, and told so`() throws {
+  @Test func `a region without known prices uses those of us-east-1, with a note`() throws {
     let text = try plan(zones: "eu-south-2a")
     #expect(
       text.contains(
@@ -85,9 +85,9 @@ struct PlanTests {
     )
   }
 
-  @Test func `nodes of which the same is said have it once`() throws {
+  @Test func `identical nodes are described only once`() throws {
     let text = try plan(count: 100)
-    // The web UI is on the first, and the quorum on the first five.
+    // There are three kinds of node: the first runs the web UI, and the first five form the quorum.
     #expect(text.split(separator: "\n").count { $0.hasPrefix("  heaps") } == 3)
     #expect(text.contains("\nbroker 1  kafka-1.shop.test  us-east-1a  m5.large\n"))
     #expect(text.contains("\nand 86 more, up to broker 100\n"))

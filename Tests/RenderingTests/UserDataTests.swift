@@ -7,9 +7,9 @@ import Testing
 import Text
 import YAML
 
-/// What the nodes of a cluster have in common is made once, and nobody can tell.
+/// Generating the shared part of the user-data only once must not affect any node's document.
 @Suite struct UserDataTests {
-  /// A cluster with files of the operator's own that end in all the ways in which a block can.
+  /// A cluster whose user-supplied files cover every way a YAML block scalar can end.
   private func launches(_ encoding: Encoding) throws -> [RenderedLaunch] {
     let profile = """
       cluster: a-b
@@ -26,7 +26,7 @@ import YAML
     return try #require(rendering, "\(diagnostics.findings)").launches
   }
 
-  @Test func `what a document writes is each file's own text, whatever that begins and ends with`() throws {
+  @Test func `file contents are preserved, including leading and trailing whitespace`() throws {
     for launch in try launches(.plain) {
       var diagnostics = Diagnostics()
       let tree = Node.parse(Source(name: "u.yaml", bytes: launch.document), into: &diagnostics)?.mapping
@@ -64,7 +64,7 @@ import YAML
     for unit in ["kafka-node", "kafka-node-boot"] { #expect(document.includes("/\(unit).service.d/a.conf")) }
   }
 
-  @Test func `each gzip member has its own document whole`() throws {
+  @Test func `gzip user-data decompresses to the launch's complete document`() throws {
     for launch in try launches(.gzip) {
       #expect(gunzipped(launch.encoded(.gzip)) == launch.document)
     }
