@@ -3,12 +3,12 @@ import TestSupport
 import Testing
 import Text
 
-/// Whole output folders: each form of delivery by each identity in each mode, and what makes an output another.
+/// Compares whole output directories with golden files, for each delivery method, identity, mode and major option.
 ///
-/// The profiles and what they give are in `Tests/Goldens`; `make goldens` writes the latter anew. The folders in `output`,
-/// which hold the user-data of the shipped profiles byte for byte, are held by `RepositoryTests`.
+/// The profiles and their expected output are in `Tests/Goldens`; `make goldens` regenerates the output. `RepositoryTests`
+/// checks the `output` directory, which holds the exact user-data of the shipped profiles.
 @Suite(.waiting) struct GoldenTests {
-  /// Whether this run writes them.
+  /// Whether this run regenerates the golden files.
   private static let isWritten = ProcessInfo.processInfo.environment["RENEW_GOLDENS"] != nil
 
   /// A profile in `Tests/Goldens`.
@@ -22,17 +22,17 @@ import Text
 
     var testDescription: String { name }
 
-    /// The folder of what the profile gives.
+    /// The directory with the expected output.
     var url: URL { Self.folder.appending(path: name) }
 
-    /// Renders the profile, with what is a file of its own left out of those that carry it.
+    /// Renders the profile, replacing embedded copies of other output files with their paths.
     func rendered() throws -> [String: String] {
       let scratch = try Scratch()
       let upstream = Self.folder.appending(path: "\(name).upstream.yml").path
       let outcome = try scratch.run(
         ["render", Self.folder.appending(path: "\(name).yaml").path]
           + (FileManager.default.fileExists(atPath: upstream) ? ["--upstream", upstream] : [])
-          // User-data near EC2's limit would change its form whenever a step of the boot gains a line.
+          // Fix the encoding: user-data near EC2's limit could switch to gzip whenever a boot step gains a line.
           + (name == "plain" ? [] : ["--encoding", "gzip+base64"])
       )
       try #require(outcome.status == 0, "\(outcome.errors)")
@@ -42,16 +42,17 @@ import Text
         files["cloudformation.yaml"] = try Self.withoutCopies(String(decoding: template, as: UTF8.self), files, scratch)
       }
       return files.filter { $0.key.hasSuffix("user-data.gz.base64") == false }
-        // README, picture and user-data once more.
+        // The page only repeats the README, the diagram and the user-data.
         .filter { $0.key != "index.html" }
         .mapValues { data in parts.reduce(String(decoding: data, as: UTF8.self)) { $1.cut(out: $0) } }
         .mapValues { hasScript ? $0 : Self.withoutScript($0) }
-        // The same for all behind the settings, and whole in `output`.
+        // After its settings, the script is the same for every cluster, and `output` has a full copy.
         .mapValues { $0.hasPrefix("#!") ? $0.replacing(#/\nset -e(.|\n)*/#, with: "\n") : $0 }
     }
 
-    /// A CloudFormation template with the names of what it copies: the comments of the boot steps, and user-data in two gzip members, of
-    /// which all launches share the second.
+    /// Replaces duplicated content in a CloudFormation template with placeholders.
+    ///
+    /// That content is the boot step comments and the two gzip members of the user-data, of which the second is shared.
     private static func withoutCopies(_ template: String, _ files: [String: Data], _ scratch: Scratch) throws -> Data {
       let words = Set(template.matches(of: #/H4sI[A-Za-z0-9+\/]{200,}=*/#).map { String($0.0) })
       let documents = files.filter { $0.key.hasSuffix("/user-data.yaml") }
@@ -73,10 +74,10 @@ import Text
       return Data(template.utf8)
     }
 
-    /// Whether the script is in it: in one alone, so that a change of a boot step changes that one and no other.
+    /// Only one golden includes the boot script, so that editing a boot step changes no other golden.
     private var hasScript: Bool { name == "every-step" }
 
-    /// A text with the script's name in its place.
+    /// Replaces the boot script with a placeholder.
     private static func withoutScript(_ text: String) -> String {
       text.replacing(#/( path: /usr/sbin/kafka-node\n *permissions: '0755'\n *content: \|\n)(?: {2}.*\n|\n)+/#) {
         "\($0.1)  (the script)\n"
@@ -84,14 +85,14 @@ import Text
     }
   }
 
-  /// A file that others carry: as a block of text, or as one word in base64.
+  /// A file that is embedded in other files, as a text block or as a base64 string.
   struct Part {
     let path: String
     let lines: [Substring]
     let words: [String]
 
     static func all(of files: [String: Data]) -> [Part] {
-      // The largest first: user-data carry the other two. Of two copies, the one in the node's own folder.
+      // Largest first, because user-data embeds the other files. Between two copies, prefer the node's own directory.
       files.sorted { ($1.value.count, $0.key.count, $0.key) < ($0.value.count, $1.key.count, $1.key) }.compactMap {
         path,
         data in
@@ -109,7 +110,7 @@ import Text
       }
     }
 
-    /// Puts the path of the file where a text has the file.
+    /// Replaces each copy of the file in `text` with the file's path.
     func cut(out text: String) -> String {
       var text = text
       for word in words { text = text.putting("(\(path))", for: word) }
@@ -131,7 +132,7 @@ import Text
   }
 
   @Test(arguments: Golden.all)
-  func `what a profile gives is what it gave; make goldens takes what it gives now`(_ golden: Golden) throws {
+  func `the output matches the golden files, which make goldens regenerates`(_ golden: Golden) throws {
     let rendered = try golden.rendered()
     if Self.isWritten {
       try? FileManager.default.removeItem(at: golden.url)
@@ -154,21 +155,21 @@ import Text
     let lines = difference.output.split(separator: "\n")
     #expect(
       lines.isEmpty && difference.errors.isEmpty,
-      "\(difference.errors)\(lines.prefix(24).joined(separator: "\n"))\n… \(lines.count) lines of difference in all"
+      "\(difference.errors)\(lines.prefix(24).joined(separator: "\n"))\n… \(lines.count) diff lines in total"
     )
   }
 
-  @Test(.enabled(if: !isWritten, "they are being written"))
-  func `each golden has its profile`() throws {
+  @Test(.enabled(if: !isWritten, "the golden files are being regenerated"))
+  func `each golden directory has a profile`() throws {
     let names = try FileManager.default.contentsOfDirectory(atPath: Golden.folder.path)
     let folders = names.filter { !$0.contains(".") }
     #expect(folders.sorted() == Golden.all.map(\.name))
     #expect(folders.count > 15)
   }
 
-  @Test(.enabled(if: !isWritten, "they are being written"))
-  func `a change of a boot step changes one golden`() throws {
-    // Its function, its comment, and whatever is packed.
+  @Test(.enabled(if: !isWritten, "the golden files are being regenerated"))
+  func `editing a boot step affects only one golden`() throws {
+    // Search for a step's function, its comment, and any base64-encoded gzip data.
     let signs = "step_mount|Mounts the volume, now|H4sI"
     let found = try Scratch().shell("grep -rlE '\(signs)' \"$GOLDENS\"", environment: ["GOLDENS": Golden.folder.path])
     let names = Set(

@@ -2,11 +2,11 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Output folders as released programs wrote them, which people have kept: Tests/Released has some of each.
+/// Compatibility with output directories written by earlier releases, using the samples in Tests/Released.
 ///
-/// Their nodes run. A newer program by itself asks nothing of them but what is written down here, with its reason.
+/// Users still run those clusters. Upgrading the program must require no action on them, except as explained here.
 @Suite(.waiting) struct ReleasedTests {
-  /// What `check` says of a profile whose cluster a released program rendered.
+  /// Runs `check` on a profile whose output was rendered by an earlier release.
   private func check(_ profile: String, by commit: String, _ more: [String] = []) throws -> Outcome {
     try released(commit).run(["check", "profiles/\(profile).yaml"] + more, in: "released")
   }
@@ -18,7 +18,7 @@ import Testing
     return scratch
   }
 
-  /// The findings of a run that aren't about the profile alone, without their help.
+  /// The first line of each diagnostic, excluding those that are unrelated to the previous render.
   private func findings(_ outcome: Outcome) -> [Substring] {
     outcome.errors.split(separator: "\n").filter { line in
       line.contains(#/: (note|warning|error): /#)
@@ -34,7 +34,7 @@ import Testing
     ("a0ca915", "secured", "broker 1"), ("a0ca915", "terraform", "broker 1"),
     ("a0ca915", "cloudformation", "brokers 1, 2 and 3"),
   ])
-  func `a newer program asks nothing of nodes that run`(commit: String, profile: String, brokers: String) throws {
+  func `running nodes need nothing after an upgrade`(commit: String, profile: String, brokers: String) throws {
     let outcome = try check(profile, by: commit)
     #expect(outcome.status == 0)
     for line in findings(outcome) {
@@ -42,9 +42,9 @@ import Testing
     }
   }
 
-  /// Version 0.1 ran Connect in the image of a sample, which could have another release, and had no folder for plug-ins.
+  /// Version 0.1 ran Connect from a sample image, possibly of a different release, and had no plugin directory.
   @Test(arguments: [("terraform", "broker 1"), ("cloudformation", "brokers 1, 2 and 3")])
-  func `Connect of version 0.1 becomes the release's own with the next instance`(
+  func `Connect from version 0.1 needs a new instance to move to the release's image`(
     profile: String,
     brokers: String
   ) throws {
@@ -55,7 +55,7 @@ import Testing
   }
 
   @Test(arguments: [("9c89dd4", "prod"), ("a0ca915", "prod"), ("a0ca915", "secured")])
-  func `a changed property takes a restart of them`(commit: String, profile: String) throws {
+  func `changing a broker property requires only a restart`(commit: String, profile: String) throws {
     let outcome = try check(profile, by: commit, ["--set", "broker.log.retention.hours=200"])
     #expect(
       findings(outcome).contains { $0.hasSuffix(": the change to `broker` needs a restart") },
@@ -63,8 +63,8 @@ import Testing
     )
   }
 
-  /// Version 0.1 and 0.2 wrote files for systemd themselves.
-  @Test func `a proxy for Docker is the profile's own file, which stays the same`() throws {
+  /// Versions 0.1 and 0.2 generated systemd files too, and the user's files must not be mistaken for those.
+  @Test func `an unchanged Docker proxy file from the profile requires no action`() throws {
     let scratch = try released("a0ca915")
     let path = "/etc/systemd/system/docker.service.d/proxy.conf"
     let userData = "released/output/dev/broker-1/user-data.yaml"
@@ -75,8 +75,8 @@ import Testing
     #expect(outcome.errors.contains("output/dev, broker 1: nothing to do"), "\(outcome.errors)")
   }
 
-  /// They leave the record of a later version as it is.
-  @Test func `a folder that one of them has rendered last is read as theirs`() throws {
+  /// Versions 0.1 and 0.2 leave a newer version's render manifest in place.
+  @Test func `a stale manifest is ignored when an earlier release rendered last`() throws {
     let scratch = try released("a0ca915")
     let render = "\"$PROGRAM\" render profiles/dev.yaml"
     #expect(try scratch.shell("cd released; \(render); cp output/dev/cluster.json output/kraft-prod").status == 0)
@@ -86,7 +86,7 @@ import Testing
     #expect(try scratch.shell("cat released/output/kraft-prod/kafka-node.sh").status != 0)
   }
 
-  @Test func `files of a person's own are neither written over nor broken without a word`() throws {
+  @Test func `the user's own files are never overwritten or silently broken`() throws {
     let scratch = try released("9c89dd4")
     try scratch.write("mine", to: "released/output/terraform/index.html")
     let own = "output \"volume_ids\" { value = aws_security_group.nodes.id }\n"
@@ -111,7 +111,7 @@ import Testing
   ]
 
   @Test(arguments: ["9c89dd4", "a0ca915"], changes)
-  func `what a person changes is told all the same`(commit: String, change: (set: String, part: String)) throws {
+  func `profile changes are still reported`(commit: String, change: (set: String, part: String)) throws {
     let outcome = try check("kraft-prod", by: commit, ["--set", change.set])
     let found = findings(outcome).filter { $0.contains(" needs a new instance") }
     #expect(found.count == 1 && found[0].contains(change.part), "\(outcome.errors)")

@@ -4,7 +4,7 @@ import Testing
 
 /// User-data at EC2's limit of 16,384 bytes.
 @Suite(.waiting) struct SizeTests {
-  /// A profile whose user-data has about so many bytes more: of text, or of what can't be compressed.
+  /// Writes a profile that adds about `count` bytes of compressible or random text to the user-data.
   private func scratch(adding count: Int, compressible: Bool) throws -> Scratch {
     let scratch = try Scratch()
     var generator = SeededGenerator(seed: 1)
@@ -17,7 +17,7 @@ import Testing
     return scratch
   }
 
-  @Test func `a document above the limit is given as gzip, and everything says so`() throws {
+  @Test func `user-data over the limit is compressed, and the template, README and plan reflect that`() throws {
     let scratch = try scratch(adding: 20_000, compressible: true)
     let outcome = try scratch.run(["render", "./large.yaml"])
     #expect(outcome.status == 0)
@@ -40,7 +40,7 @@ import Testing
   }
 
   @Test(arguments: [("plain", true), ("base64", true), ("gzip", false), ("gzip+base64", false)])
-  func `--stdout gives what was asked for, and warns when EC2 won't take it`(encoding: String, isWarned: Bool) throws {
+  func `--stdout keeps the encoding and warns above the EC2 limit`(encoding: String, isWarned: Bool) throws {
     let scratch = try scratch(adding: 20_000, compressible: true)
     let outcome = try scratch.run(["render", "./large.yaml", "--stdout", "--node", "1", "--encoding", encoding])
     #expect(outcome.status == 0)
@@ -52,7 +52,7 @@ import Testing
   }
 
   @Test(arguments: ["render", "render --encoding gzip", "plan", "check", "diff", "render --node 1 --stdout"])
-  func `a document that is too large even as gzip is refused with its parts`(command: String) throws {
+  func `user-data that is too large even as gzip is rejected with a size breakdown`(command: String) throws {
     let scratch = try scratch(adding: 40_000, compressible: false)
     let outcome = try scratch.run(command.split(separator: " ").map(String.init) + ["./large.yaml"])
     #expect(outcome.status == 1)
@@ -74,7 +74,7 @@ import Testing
     )
   }
 
-  @Test func `a profile that grew too large leaves the old files`() throws {
+  @Test func `a profile that has grown too large leaves the previous output unchanged`() throws {
     let scratch = try scratch(adding: 40_000, compressible: false)
     _ = try scratch.run(["render", "prod"])
     let before = try scratch.tree("output")
@@ -82,7 +82,7 @@ import Testing
     #expect(try scratch.tree("output") == before)
   }
 
-  /// Renders dev with a file of so many letters, and gives the document.
+  /// Renders dev with an extra file of `padding` bytes and returns the user-data.
   private func rendered(_ scratch: Scratch, padding: Int) throws -> String {
     try scratch.write(
       "extends: profiles/dev.yaml\ncloud_config:\n  write_files: [{path: /etc/a, content: \(String(repeating: "a", count: padding))}]\n",
@@ -92,7 +92,7 @@ import Testing
     return try scratch.read("output/dev/broker-1/user-data.yaml")
   }
 
-  @Test func `exactly the limit isn't compressed, and a byte more is`() throws {
+  @Test func `user-data is compressed only when it is at least one byte over the limit`() throws {
     let scratch = try Scratch()
     func size(_ padding: Int) throws -> Int { try rendered(scratch, padding: padding).utf8.count }
     let padding = 1 + 16_384 - (try size(1))
@@ -102,7 +102,7 @@ import Testing
     #expect(scratch.exists("output/dev/broker-1/user-data.gz.base64"))
   }
 
-  /// A longer zone or host name than the profile's must fit too.
+  /// The margin leaves space for longer zone and host names.
   @Test(arguments: ["dev", "prod", "kraft-dev", "kraft-prod"])
   func `the shipped profiles fit as plain text with 500 bytes to spare`(profile: String) throws {
     let scratch = try Scratch()

@@ -1,4 +1,4 @@
-# What user-data and the stack can have, in one cluster.
+# One cluster that uses every feature of the user-data and the stack.
 cluster: every-step
 release: 5.3.1
 cluster_id: Zm9vYmFyYmF6cXV4cXV1eA

@@ -1,4 +1,4 @@
-# Few bytes, so that the user-data goes as it is whatever a boot step gains.
+# A small profile, so that the user-data stays uncompressed even when the boot steps grow.
 cluster: plain
 release: 8.3.0
 nodes: {count: 1, host: kafka.example.com, zones: [ap-northeast-2a]}

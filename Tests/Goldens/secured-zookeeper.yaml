@@ -1,4 +1,4 @@
-# A secured node of the oldest release, with every service, users of its own and nobody as root.
+# A secured node on the oldest release, with every service, custom users, and no container running as root.
 cluster: secured-zookeeper
 release: 5.3.1
 nodes: {count: 1, host: kafka.example.com}
