@@ -1,8 +1,7 @@
 #!/bin/bash
-# machine.sh DIRECTORY: runs standard input as a root's script on a throw-away copy of this machine.
-# The copy is an overlay over /: what is written lands in DIRECTORY/upper and is there again in the next run; mounts and
-# /run are not, as after a reboot. Commands of DIRECTORY/upper/commands stand in for the machine's own, and network.py for
-# all of the network.
+# machine.sh DIRECTORY: runs the script on standard input as root, in a disposable copy of this machine.
+# The copy is an overlay on /. Writes go to DIRECTORY/upper and persist between runs; mounts and /run do not, as after a
+# reboot. Commands in DIRECTORY/upper/commands override the real ones, and network.py is the only network service.
 set -eu
 directory=$1
 if [ "${2-}" != inside ]; then
@@ -10,7 +9,7 @@ if [ "${2-}" != inside ]; then
 fi
 if [ ! -e "$directory/root" ]; then
   mkdir -p "$directory/upper"/{usr/local,etc/docker,var/lib/cloud/instance} "$directory/work" "$directory/root"
-  # What else lies in / here, such as a /data, would look like the machine's own. Overlayfs hides what has such a device.
+  # Hide the host's other top-level paths, such as /data. Overlayfs treats a 0/0 character device as a deleted file.
   for path in /*; do
     case $path in
       /bin | /dev | /etc | /home | /lib* | /mnt | /opt | /proc | /root | /run | /sbin | /srv | /sys | /tmp | /usr | /var) ;;
@@ -18,7 +17,7 @@ if [ ! -e "$directory/root" ]; then
     esac
   done
 fi
-# What somebody installed here beside the distribution's packages, or told Docker, isn't so on the machine.
+# The bind mounts hide the host's locally installed software and its Docker configuration.
 echo "overlay $directory/root overlay lowerdir=/,upperdir=$directory/upper,workdir=$directory/work 0 0
 /dev $directory/root/dev none rbind 0 0
 /sys $directory/root/sys none bind 0 0

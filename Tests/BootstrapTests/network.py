@@ -1,8 +1,8 @@
 #!/usr/bin/python3
-"""The network of a machine: instance metadata and a download on port 80, kafka-manager on port 9000.
+"""Fake network services: instance metadata and a download on port 80, and kafka-manager on port 9000.
 
-kafka-manager answers as release 2.0.0.2 does: an error with status 200 too, 400 for an unknown cluster and a form that
-it does not take. Files of the machine are the state: /metadata/NAME, /kafka-manager-brokers, /registered.
+kafka-manager responds like release 2.0.0.2: some errors have status 200, and an unknown cluster or an invalid form gets
+status 400. State is kept in files on the test machine: /metadata/NAME, /kafka-manager-brokers and /registered.
 """
 import base64
 import os
@@ -15,7 +15,7 @@ VERSIONS = ["1.1.1", "2.0.0", "2.1.0", "2.1.1", "2.2.0"]
 
 
 class Handler(socketserver.StreamRequestHandler):
-    """One request of HTTP, since to load http.server takes longer than to answer all that a test asks."""
+    """A minimal HTTP handler, because importing http.server takes longer than serving all of a test's requests."""
 
     def handle(self):
         method, self.path, _ = self.rfile.readline().decode().split()
