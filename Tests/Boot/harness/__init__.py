@@ -1,1 +1,1 @@
-"""What `make boot-test` is made of. The scenarios are in scenarios.py; run is the command."""
+"""The harness for `make boot-test`. The scenarios are in scenarios.py, and the entry point is ../run."""

@@ -1,11 +1,11 @@
-"""The certificate authority that the machines' images trust, so that stand-ins can answer for names outside."""
+"""A certificate authority (CA) that the test images trust, so that fake servers can serve TLS for external host names."""
 import os
 
 from .places import cache, sh
 
 
 def certificate(names):
-    """Returns the file with key and certificate for these names, signed by the authority, made when needed."""
+    """Issues a certificate for these host names, and returns the file that contains it and its key."""
     folder = authority().parent
     request, extensions, both = folder / "server.csr", folder / "server.ext", folder / "server.pem"
     extensions.write_text("subjectAltName=" + ",".join("DNS:" + name for name in names) + "\n")
@@ -17,7 +17,7 @@ def certificate(names):
 
 
 def authority():
-    """Returns the authority's certificate. Its key stays in the cache, readable for its owner alone."""
+    """Returns the path of the CA certificate. The CA key stays in the cache, readable only by its owner."""
     folder = cache / "authority"
     if not (folder / "ca.pem").exists():
         folder.mkdir(parents=True, exist_ok=True)
@@ -28,7 +28,7 @@ def authority():
 
 
 def shared_authority():
-    """An authority for the nodes of a cluster, as the command in its README makes it."""
+    """Creates a CA for a cluster's nodes in the same way as the command in the generated README."""
     made = sh("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "3650", "-subj", "/CN=boot-test",
               "-addext", "keyUsage=critical,keyCertSign,cRLSign", "-keyout", "/dev/stdout")
     return made + "ZOOKEEPER_PASSWORD=0123456789abcdef\n"

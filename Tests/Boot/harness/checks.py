@@ -1,4 +1,4 @@
-"""What a node must look like, up and stopped."""
+"""Assertions about running and waiting nodes."""
 import json
 import re
 import subprocess
@@ -12,28 +12,27 @@ from .volume import cluster_uuid
 
 
 def expect(actual, expected, what):
-    """A fact must be so; what is found instead is the failure's text."""
     if actual != expected:
-        raise Failed(f"{what}: {actual!r} instead of {expected!r}")
+        raise Failed(f"{what}: expected {expected!r}, got {actual!r}")
 
 
 def expect_match(text, pattern, what):
     if not re.search(pattern, text, re.M):
-        raise Failed(f"{what}: nothing like {pattern!r} in {text[-1500:]!r}")
+        raise Failed(f"{what}: no match for {pattern!r} in {text[-1500:]!r}")
 
 
 def is_up(lab, machine, broker_ids=None):
-    """The node is as its profile says: volume, fstab, owners, compose file, containers, broker, checkout."""
+    """Checks the node against its profile: volume, fstab, ownership, compose file, containers, broker and checkout."""
     node, ids = machine.node, broker_ids or [machine.node.id]
     status = json.loads(machine.out("kafka-node status --json"))
-    expect((status["up"], status["sees"]), (True, ids), f"up and sees of the status {status}")
+    expect((status["up"], status["sees"]), (True, ids), f"`up` and `sees` in the status {status}")
     expect({step: one["state"] for step, one in status["steps"].items()}, dict.fromkeys(node.STEPS.split(), "done"), "the steps' states")
     give_keys(lab, machine)
     expect_match(machine.out("cloud-init status --long"), r"^status: done$", "cloud-init status")
     expect(machine.out("systemctl list-units --failed --plain --no-legend '*.mount' 'cloud-*' 'containerd*' 'docker*' 'kafka-node*'"), "", "failed units")
-    expect(machine.out("systemctl is-active kafka-room.scope"), "active", "what looks after the room of the volume each minute")
+    expect(machine.out("systemctl is-active kafka-room.scope"), "active", "the free space monitor (kafka-room.scope)")
     expect(machine.out(f"findmnt -nro UUID,FSTYPE {node.MOUNT}"), f"{cluster_uuid(node.CLUSTER, node.BROKER_ID, *node.environment.get('CLUSTER_ID', '').split())} xfs", "the mount")
-    expect(machine.out(f"awk '$2 == \"{node.MOUNT}\"' /etc/fstab | wc -l"), "1", "lines for the mount in fstab")
+    expect(machine.out(f"awk '$2 == \"{node.MOUNT}\"' /etc/fstab | wc -l"), "1", "number of fstab entries for the mount")
     for directory in node.DATA_DIRECTORIES.split():
         expect(machine.out(f"stat -c %u:%g {node.MOUNT}/{directory}"), node.OWNER, f"the owner of {directory}")
     expect(machine.out("cat /etc/kafka-node/docker-compose.yml") + "\n", node.compose, "the compose file")
@@ -45,23 +44,23 @@ def is_up(lab, machine, broker_ids=None):
 
 
 def containers_run(machine):
-    """All containers of the compose file run and no other is there. One that gave up waiting for another starts again."""
+    """Waits until exactly the compose file's containers are running; one that timed out on a dependency may restart first."""
     expected = [f"{name} running" for name in machine.node.containers]
 
     def states():
         return sorted(machine.out("docker ps -a --format '{{.Names}} {{.State}}'").splitlines())
-    wait_until(lambda: states() == expected, PATIENCE, lambda: f"containers {expected} instead of {states()}")
+    wait_until(lambda: states() == expected, PATIENCE, lambda: f"containers {expected}, got {states()}")
 
 
 def sees_brokers(lab, node, ids):
-    """A client outside is told of these brokers, no more and no less."""
+    """Waits until an external client sees exactly these brokers."""
     client = Client(lab.profile.release, node.bootstrap, node.settings)
-    wait_until(lambda: client.brokers() == ids, PATIENCE, lambda: f"brokers {ids} at {node.bootstrap}, which has {client.brokers()}")
-    lab.note(f"a client outside sees brokers {ids} at {node.bootstrap}")
+    wait_until(lambda: client.brokers() == ids, PATIENCE, lambda: f"brokers {ids} at {node.bootstrap}, got {client.brokers()}")
+    lab.note(f"an external client sees brokers {ids} at {node.bootstrap}")
 
 
 def verify(lab, wait="0s"):
-    """What `verify`, run outside as an operator does, finds wrong with the cluster."""
+    """Runs `verify` from outside the cluster, as an operator would, and returns the failed checks."""
     command = [program, "verify", *lab.profile.arguments, "--json", "--wait", wait]
     done = subprocess.run(command, cwd=checkout, stdin=subprocess.DEVNULL, capture_output=True, text=True)
     if done.returncode > 1:
@@ -69,12 +68,12 @@ def verify(lab, wait="0s"):
     report = json.loads(done.stdout)
     expect(done.returncode, 0 if report["holds"] else 1, "the exit code of verify")
     wrong = [f"{row['what']} of {row['of']}: {row['seen']}" for row in report["checks"] if row["state"] == "fails"]
-    lab.note(f"verify sets {len(report['checks'])} things against the plan, of which are wrong: {'; '.join(wrong) or 'none'}")
+    lab.note(f"verify ran {len(report['checks'])} checks; failed: {'; '.join(wrong) or 'none'}")
     return wrong
 
 
 def timings(lab, machine):
-    """When each step began."""
+    """Adds the start time of each step to the report."""
     began = {}
     for seconds, line in list(machine.steps):
         if found := re.fullmatch(r"kafka-node: ([\w-]+)", line):
@@ -83,17 +82,17 @@ def timings(lab, machine):
 
 
 def waits(machine, reason, since=0):
-    """The node says on the console and in its status why it can't go on, and runs no container."""
+    """Checks that the node reports why it is blocked, on the console and in its status, and runs no containers."""
     machine.wait_for_console(f"kafka-node: step disk failed: {reason}", since=since)
     machine.wait_for_agent()
     expect_match(machine.out("kafka-node status"), f"^step disk failed: {reason}", "the status")
     expect(machine.out("systemctl show -P SubState kafka-node-boot"), "running", "kafka-node-boot.service")
-    # Asked through its socket, a daemon that isn't there would be started.
+    # Check the unit first, because `docker ps` would start the daemon through socket activation.
     expect(machine.out("systemctl -q is-active docker && docker ps -q"), "", "running containers")
 
 
 def write_records(lab, machine, topic="orders", count=300, partitions=3, replicas=1):
-    """Makes a topic and writes to it; returns the values that were acknowledged."""
+    """Creates a topic and writes to it; returns the values that were acknowledged."""
     client = Client(lab.profile.release, machine.node.bootstrap, machine.node.settings)
     client.create_topic(topic, partitions, replicas)
     return client.write(topic, count)
@@ -106,17 +105,17 @@ def records_are_there(lab, machine, values, topic="orders"):
 
 
 def facts(machine):
-    """What a reboot or a new instance mustn't change, least of all by formatting: a file's inode and its time of birth."""
+    """File checksums, inodes and creation times that must survive a reboot or replacement; formatting would change them."""
     mount = machine.node.MOUNT
     return machine.out(f"sha256sum {mount}/.kafka-node {mount}/kafka-data/meta.properties | cut -d' ' -f1; "
                        f"stat -c '%n %i %W' {mount} {mount}/.kafka-node {mount}/kafka-data/meta.properties")
 
 
 def wait_until(question, timeout, what, pause=5):
-    """Asks until the answer is true."""
+    """Polls `question` until it returns true; `what` describes the condition for the timeout message."""
     until = time.monotonic() + timeout
     while time.monotonic() < until:
         if question():
             return
         time.sleep(pause)
-    raise Failed(f"{what() if callable(what) else what}: not in {timeout} s")
+    raise Failed(f"timed out after {timeout} s waiting for: {what() if callable(what) else what}")

@@ -1,7 +1,7 @@
-"""Container images for the stand-in registry: real Kafka where ../shared/kafka-runtime builds it, else none.
+"""Container images for the fake registry: real Kafka if ../shared/kafka-runtime is available, otherwise none.
 
-A service that it doesn't build (Schema Registry, REST Proxy, ksqlDB, Kafka Manager) gets a small web server that
-answers on its port. That tells whether the node starts the container, not whether the service works.
+Services that kafka-runtime does not build (Schema Registry, REST Proxy, ksqlDB, Kafka Manager) are replaced by a small web
+server on the same port. That shows whether the node starts the container, but not whether the service works.
 """
 import functools
 import hashlib
@@ -23,16 +23,16 @@ MEDIA_TYPE = "application/vnd.docker."
 REAL = re.compile(r"confluentinc/cp-(?:kafka|zookeeper|server):([\d.]+)$")
 
 
-# What spares an emulated Java work without changing what Kafka does: the second compiler, the check of classes that come
-# from Kafka's own jars, counters in shared memory.
+# Speeds up an emulated JVM without changing Kafka's behavior, by disabling the C2 compiler, bytecode verification of Kafka's
+# jars, and shared-memory performance counters.
 EMULATED = "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-UsePerfData"
 
-# kafka-runtime's has not the word that Kafka's own bin/zookeeper-shell.sh puts before the arguments.
+# kafka-runtime's version omits the `-server` argument that Kafka's own bin/zookeeper-shell.sh passes.
 ZOOKEEPER_SHELL = """#!/bin/bash
 exec /opt/java/bin/java -Xmx256M ${KAFKA_OPTS-} -cp '/usr/share/java/kafka/*' org.apache.zookeeper.ZooKeeperMain -server "$@"
 """
 
-# Confluent's images have it from their base, and kafka-runtime's images lack it.
+# Confluent's images get printenv from their base image; kafka-runtime's images do not have it.
 PRINTENV = """#!/bin/bash
 [ "${!1+set}" ] && echo "${!1}"
 """
@@ -40,7 +40,7 @@ PRINTENV = """#!/bin/bash
 
 @dataclass
 class Blob:
-    """What the registry gives for a digest or a tag."""
+    """The content that the registry serves for a digest or tag."""
     bytes: bytes
 
     @property
@@ -56,7 +56,7 @@ def images_for(composes, emulated):
     for compose in composes:
         for service in re.split(r"\n  (?=[\w-]+:\n)", compose):
             if image := re.search(r"image: (\S+)", service):
-                # Without the registry's host, which an image of Docker Hub's has none of.
+                # Remove the registry host, if any; Docker Hub image names have none.
                 name = re.sub(r"^[^/]+\.[^/]+/", "", image[1])
                 names[name] = re.search(r"'(?:[\d.]+:)?\d+:(\d+)'", service)
     for release in sorted({found[1] for name in names if (found := REAL.match(name))}):
@@ -68,7 +68,7 @@ def images_for(composes, emulated):
 
 
 def saved_images(release, emulated):
-    """The images of a release that kafka-runtime builds."""
+    """Returns the registry content for a release's images, building them with kafka-runtime unless they are cached."""
     options = [f"--jvm-options={EMULATED}"] if emulated else []
     folder = cache / "container-images" / hashlib.sha256(repr(options).encode()).hexdigest()[:12]
     tar = folder / f"cp-{release}.tar"
@@ -104,7 +104,7 @@ COMPOSE = "docker/compose-bin"
 
 
 def compose_program():
-    """The program of Debian 13's package docker-compose, which is fetched unless the cache has it."""
+    """Returns the path of the binary from Debian 13's docker-compose package, downloading it unless it is cached."""
     program = cache / "docker-compose"
     if not program.exists():
         site = mirrors()[0]
@@ -122,7 +122,7 @@ def compose_program():
 
 @functools.cache
 def compose_image():
-    """The registry's content for the image of Compose, which holds its program alone."""
+    """The registry content for the Compose image, which contains only the binary."""
     buffer, content = io.BytesIO(), {}
     with tarfile.open(fileobj=buffer, mode="w") as archive:
         put(archive, "docker-compose", compose_program().read_bytes(), 0o755)
@@ -138,8 +138,10 @@ def put(archive, name, data, mode):
 
 
 def tool_layer(emulated):
-    """The two tools above. Nodes run Kafka's tools without the image's environment, so the tools of emulated images, whose layers are
-    given, get their options here."""
+    """Builds a layer with zookeeper-shell, printenv, and the Kafka tools from the `emulated` layers patched to use EMULATED.
+
+    The options must be in the scripts, because nodes run Kafka's tools without the image's environment.
+    """
     buffer = io.BytesIO()
     with tarfile.open(fileobj=buffer, mode="w") as archive:
         put(archive, "usr/bin/zookeeper-shell", ZOOKEEPER_SHELL.encode(), 0o755)
@@ -153,8 +155,8 @@ def tool_layer(emulated):
     return buffer.getvalue()
 
 
-# Reads a request, and says what anybody wants to hear: Kafka Manager's status of a cluster has the ids of its brokers, and its
-# answer to who adds a cluster again that it is there.
+# Answers every request with one body that satisfies both Kafka Manager calls: the cluster status (broker ids) and adding a
+# cluster ("already exists").
 ANSWER = """#!/bin/sh
 length=0
 while read -r name value && [ "$name" != "$(printf '\\r')" ]; do
@@ -167,7 +169,7 @@ printf 'HTTP/1.1 200 OK\\r\\nContent-Type: application/json\\r\\nContent-Length:
 
 
 def web_server_layer():
-    """busybox, and a web server made of it."""
+    """Builds a layer with busybox and a minimal web server."""
     busybox = next(path for path in map(pathlib.Path, ("/usr/bin/busybox", "/bin/busybox")) if path.exists())
     buffer = io.BytesIO()
     with tarfile.open(fileobj=buffer, mode="w") as archive:

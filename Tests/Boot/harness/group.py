@@ -116,5 +116,5 @@ def group_replaced(lab, state):
     if machine.instance_id == old.instance_id:
         raise Failed("the group launched no new instance")
     checks.is_up(lab, machine)
-    checks.expect(checks.facts(machine), before, "facts of the volume after the replacement")
+    checks.expect(checks.facts(machine), before, "the volume's files after the replacement")
     checks.records_are_there(lab, machine, old.records)

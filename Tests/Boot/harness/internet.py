@@ -1,7 +1,7 @@
-"""The internet as the machines see it: every name outside has one address, and this answers there.
+"""A simulated internet: every external host name resolves to one address, where this server listens.
 
-A connection says which host it wants, by TLS's server name or by HTTP's Host. That host is answered by a stand-in, or
-passed on to the real one. If a scenario says that it is down, it doesn't answer.
+The target host is read from the TLS server name or the HTTP Host header. The connection is then handled by a fake server or
+forwarded to the real host. A host that a scenario marks as down does not respond.
 """
 import http.client
 import json
@@ -19,7 +19,7 @@ from . import outside
 
 GIT = "github.com"
 REGISTRIES = ("registry-1.docker.io", "auth.docker.io", "index.docker.io", "ghcr.io")
-# Where an instance of the metadata service's region asks for parameters.
+# The Parameter Store endpoint for the region that the metadata service reports.
 SYSTEMS_MANAGER = "ssm.eu-west-1.amazonaws.com"
 # The endpoints that a node calls to claim a volume and to write its DNS record.
 AWS = ("ec2.eu-west-1.amazonaws.com", "route53.amazonaws.com")
@@ -27,13 +27,13 @@ MEDIA_TYPE = "application/vnd.docker."
 
 
 class Internet:
-    """`down` holds the hosts that don't answer, and `parameters` those of Systems Manager; a scenario may change both."""
+    """Scenarios may modify `down` (the hosts that do not respond) and `parameters` (the contents of Parameter Store)."""
 
     def __init__(self, address, gateway, certificate, repositories, images, log):
         self.gateway, self.repositories, self.images = gateway, repositories, images
         self.down, self.parameters = set(), {}
         self.log_file, self.lock = open(log, "a", buffering=1), threading.Lock()
-        # Without images of our own, registries and repositories are the real ones.
+        # Without locally built images, use the real registries and git repositories.
         self.stand_ins = {GIT: Git} | dict.fromkeys(REGISTRIES, Registry) if images else {}
         self.stand_ins |= {SYSTEMS_MANAGER: SystemsManager} | dict.fromkeys(AWS, LocalAWS)
         self.aws_port = None
@@ -54,13 +54,13 @@ class Internet:
             threading.Thread(target=self.answer, args=(client, address, port), daemon=True).start()
 
     def answer(self, client, address, port):
-        """Answers one connection, whatever may go wrong with it."""
+        """Handles one connection, logging network errors instead of raising them."""
         try:
             client.settimeout(300)
             host = wanted_host(client)
             if host in self.down:
                 self.log(address, port, host, "is down")
-                # Who asks has to notice by himself that nothing comes.
+                # Keep the connection open without responding, so that the client must rely on its own timeout.
                 while host in self.down:
                     time.sleep(1)
             if not host:
@@ -68,7 +68,7 @@ class Internet:
             elif host in self.stand_ins:
                 self.stand_ins[host](self.tls.wrap_socket(client, server_side=True), (address, port), self)
             else:
-                self.log(address, port, host, "passed on")
+                self.log(address, port, host, "forwarded")
                 outside.join(client, outside.connect(self.gateway, host, port))
         except OSError as error:
             self.log(address, port, "error:", error)
@@ -76,7 +76,7 @@ class Internet:
 
 
 def wanted_host(client):
-    """The host that a connection is for, read without taking anything from it."""
+    """Returns the connection's target host without consuming any of its data."""
     until = time.monotonic() + 20
     while time.monotonic() < until:
         start = client.recv(4096, socket.MSG_PEEK)
@@ -110,7 +110,7 @@ def server_name(hello):
 
 
 class StandIn(BaseHTTPRequestHandler):
-    """What the stand-ins have in common."""
+    """Base class of the fake servers."""
     protocol_version = "HTTP/1.1"
 
     def log_message(self, format, *arguments):
@@ -126,7 +126,7 @@ class StandIn(BaseHTTPRequestHandler):
 
 
 class Git(StandIn):
-    """Serves the repositories by git's own http-backend."""
+    """Serves the repositories through git's http-backend."""
 
     def do_GET(self):
         url = urlsplit(self.path)
@@ -161,7 +161,7 @@ class Git(StandIn):
 
 
 class Registry(StandIn):
-    """Serves images by the registry's HTTP API v2, read only."""
+    """Serves images through a read-only Docker Registry HTTP API v2."""
 
     def do_GET(self):
         found = re.fullmatch(r"/v2/(.+)/(manifests|blobs)/([^/]+)", self.path)
@@ -200,7 +200,7 @@ class LocalAWS(StandIn):
 
 
 class SystemsManager(StandIn):
-    """Answers GetParameter, in the form of AWS JSON 1.1, to whoever signs the request."""
+    """Serves signed GetParameter requests using the AWS JSON 1.1 protocol."""
 
     def do_POST(self):
         name = json.loads(self.rfile.read(int(self.headers["Content-Length"])))["Name"]

@@ -1,4 +1,4 @@
-"""A Kafka client outside the machines, which finds the brokers as any client does: by their advertised names."""
+"""An external Kafka client, which finds the brokers through their advertised listeners like any other client."""
 import itertools
 import json
 import re
@@ -9,14 +9,14 @@ from .machine import PATIENCE, Failed
 from .places import kafka_runtime
 
 
-# What a tool calls the file with a client's settings, where that isn't --command-config.
+# The option for the client properties file, for tools that do not use --command-config.
 SETTINGS = {"kafka-console-consumer": "--consumer.config", "kafka-verifiable-producer": "--producer.config"}
 
 
 class Client:
-    """Kafka's own tools of a release, run in the machines' network: from kafka-runtime, or from PATH.
+    """Runs a release's Kafka command-line tools, from kafka-runtime or PATH, on the machines' network.
 
-    A secured cluster takes them with a file of settings.
+    For a secured cluster, `settings` is the client properties file.
     """
 
     def __init__(self, release, bootstrap, settings=None):
@@ -29,11 +29,11 @@ class Client:
             return [str(kafka_runtime / "kafka"), self.release, name, *arguments]
         found = shutil.which(name) or shutil.which(name + ".sh")
         if not found:
-            raise Failed(f"no {name} on PATH")
+            raise Failed(f"{name} was not found on PATH")
         return [found, *arguments]
 
     def run(self, name, *arguments):
-        """What a tool says; it is given three tries, since an emulated broker may take longer than a client waits."""
+        """Returns a tool's output. Tries three times, because an emulated broker can be slower than the client's timeout."""
         for _ in range(3):
             done = subprocess.run(self.tool(name, *arguments), stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=PATIENCE)
             said = done.stdout + done.stderr
@@ -51,14 +51,14 @@ class Client:
                  "--partitions", str(partitions), "--replication-factor", str(replicas))
 
     def replicas(self, topic):
-        """For each partition, its replicas and those in sync."""
+        """For each partition, its replicas and in-sync replicas."""
         said = self.run("kafka-topics", "--bootstrap-server", self.bootstrap, "--describe", "--topic", topic)
         return [(sorted(found[0].split(",")), sorted(found[1].split(","))) for found in re.findall(r"Replicas: ([\d,]+)\s+Isr: ([\d,]+)", said)]
 
     def produce(self, topic, count, rate=-1, prefix=0):
         """Starts a producer that waits for all replicas; see `acknowledged`."""
-        # The tool of older releases has another name for --bootstrap-server, and kafka-runtime's lack a jar that it
-        # needs; brokers since Kafka 0.10 understand a newer one.
+        # In older releases this tool has no --bootstrap-server option, and kafka-runtime's builds lack a jar it needs.
+        # Use a newer tool, which works with brokers since Kafka 0.10.
         newer = Client(self.release if int(self.release.split(".")[0]) > 6 else "6.2.0", self.bootstrap, self.settings)
         return subprocess.Popen(newer.tool("kafka-verifiable-producer", "--bootstrap-server", self.bootstrap, "--topic", topic,
                                            "--acks", "-1", "--max-messages", str(count), "--throughput", str(rate),
@@ -66,18 +66,18 @@ class Client:
                                 stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
 
     def acknowledged(self, producer, timeout):
-        """Waits for a producer's end; returns the values that were acknowledged."""
+        """Waits for a producer to exit; returns the acknowledged values and its output."""
         said, _ = producer.communicate(timeout=timeout)
         return [event["value"] for event in answers(said)], said
 
     def offer(self, topic):
-        """Sends one record without patience; returns what comes of it."""
+        """Sends one record without retries and returns the producer's output."""
         with open(self.settings, "a") as settings:
             settings.write("max.block.ms=60000\nretries=0\n")
         return self.acknowledged(self.produce(topic, 1), 300)[1]
 
     def write(self, topic, count):
-        """Writes until so many records are acknowledged; returns their values. The producer doesn't try a record again."""
+        """Writes until `count` records are acknowledged and returns their values. The producer itself does not retry."""
         values = []
         for attempt in range(5):
             more, said = self.acknowledged(self.produce(topic, count - len(values), prefix=attempt), 1800)
@@ -87,7 +87,7 @@ class Client:
         raise Failed(f"{len(values)} of {count} records acknowledged: {said[-600:]}")
 
     def takes_a_record(self, topic):
-        """Whether a broker makes the topic and acknowledges a record."""
+        """Whether a broker creates the topic and acknowledges a record."""
         try:
             self.create_topic(topic, 1, 1)
             return bool(self.write(topic, 1))
@@ -95,8 +95,8 @@ class Client:
             return False
 
     def missing(self, topic, values, quiet=300):
-        """Those of the values that a consumer doesn't find in a topic, which it leaves as soon as it has found all."""
-        # A new group needs the offsets topic, whose partitions an emulated broker takes a minute to make.
+        """Returns the values that a consumer cannot find in the topic. Stops as soon as all have been found."""
+        # A new consumer group needs the offsets topic, which an emulated broker takes a minute to create.
         consumer = subprocess.Popen(self.tool("kafka-console-consumer", "--bootstrap-server", self.bootstrap, "--topic", topic,
                                               "--from-beginning", "--timeout-ms", str(quiet * 1000)),
                                     stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
@@ -111,13 +111,13 @@ class Client:
 
 
 def answers(said):
-    """Of what a producer said, the events of records that were acknowledged."""
+    """Extracts the acknowledgment events from a producer's output."""
     events = [json.loads(line) for line in said.splitlines() if line.startswith("{")]
     return [event for event in events if event["name"] == "producer_send_success"]
 
 
 def longest_pause(said):
-    """For how many seconds a producer had no answer."""
+    """The longest gap between two acknowledgments, in seconds."""
     times = [event["timestamp"] / 1000 for event in answers(said)]
     return max(after - before for before, after in itertools.pairwise(times))
 

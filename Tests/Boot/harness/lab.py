@@ -1,4 +1,4 @@
-"""What the scenarios are run with: machines, their network, and a folder for what is seen."""
+"""The environment that scenarios run in: virtual machines, their network, and a report directory."""
 import pathlib
 import time
 
@@ -8,7 +8,7 @@ from .volume import Volume
 
 
 class Lab:
-    """Lives inside the tests' namespaces; everything that it starts ends with them."""
+    """Runs inside the test namespaces, so every process it starts exits with them."""
 
     def __init__(self, folder, report, profiles, images, kvm, repositories, certificate, mirrors):
         self.folder, self.report, self.profiles, self.images, self.kvm = pathlib.Path(folder), report, profiles, images, kvm
@@ -22,7 +22,7 @@ class Lab:
         metadata.serve(self.instances)
 
     def machine(self, node, slot=0, user_data=None, **options):
-        """A machine for a node, of the scenario's image, to which the node's host name resolves."""
+        """Creates a machine from the scenario's image and points the node's host name at it."""
         machine = Machine(self, slot, self.image, user_data or node.user_data, **options)
         machine.node = node
         self.machines.append(machine)
@@ -36,12 +36,12 @@ class Lab:
         return volume
 
     def note(self, text):
-        """Something that was seen, for the report."""
+        """Adds an observation to the report."""
         self.notes.append(text)
         print(f"  {time.strftime('%H:%M:%S')} {text}", flush=True)
 
     def keep(self, name, outcome):
-        """Writes what is known of every machine into the report's folder of a scenario."""
+        """Saves each machine's diagnostics, console log and step timings in the scenario's report directory."""
         folder = self.report / name
         folder.mkdir(parents=True, exist_ok=True)
         (folder / "seen.txt").write_text("".join(note + "\n" for note in self.notes))
@@ -56,7 +56,7 @@ class Lab:
                 "".join(f"{seconds:7.1f} s  {line}\n" for seconds, line in machine.steps))
 
     def clear(self):
-        """Ends all machines and throws their disks away."""
+        """Kills all machines and deletes their disks."""
         for machine in self.machines:
             machine.kill()
             for disk in [machine.root, *machine.folder.glob("*.qcow2")]:

@@ -12,11 +12,11 @@ import uuid
 from . import network
 from .places import guest, sh
 
-# Debian's cloud kernel starts these whether or not user-data has anything to do with them.
+# Debian's cloud image starts these by default, but they are unrelated to the user-data.
 LEFT_OUT = "apparmor=0 " + " ".join("systemd.mask=" + unit for unit in (
     "apparmor.service", "apt-daily.timer", "apt-daily-upgrade.timer", "e2scrub_reap.service", "man-db.timer", "systemd-update-utmp.service"))
 PORTS = ("data", "spare1", "spare2")
-# Seconds for what takes one second where KVM is: a hang must fail, and slowness mustn't.
+# Timeout in seconds for an operation that takes one second with KVM: long enough for emulation, but still catches hangs.
 PATIENCE = 600
 
 
@@ -39,13 +39,13 @@ class Machine:
         self.new_instance()
 
     def new_instance(self, instance_id=None):
-        """A new root disk and a new instance id: what an Auto Scaling group does when an instance dies."""
+        """Assigns a new root disk and instance id, like an Auto Scaling group replacing a failed instance."""
         self.instance_id = instance_id or "i-" + uuid.uuid4().hex[:17]
         self.root = self.folder / f"{self.instance_id}.qcow2"
         sh("qemu-img", "create", "-q", "-f", "qcow2", "-F", "qcow2", "-b", self.image / "disk.qcow2", self.root, "12G")
         self.lab.instances[self.address] = self
 
-    # What happens to a machine.
+    # Lifecycle
 
     def power_on(self):
         self.boots += 1
@@ -61,28 +61,28 @@ class Machine:
         threading.Thread(target=self.watch, args=(self.console_path, self.process), daemon=True).start()
 
     def kill(self):
-        """The power is cut."""
+        """Simulates a power failure."""
         if self.process and self.process.poll() is None:
             self.process.kill()
             self.process.wait()
 
     def shut_down(self):
-        """An orderly stop, as EC2's Stop."""
+        """Shuts down cleanly, like stopping an EC2 instance."""
         self.start_command("systemctl poweroff")
         try:
             self.process.wait(2 * PATIENCE)
         except subprocess.TimeoutExpired:
             self.kill()
-            raise Failed("does not power off") from None
+            raise Failed("timed out waiting for the machine to power off") from None
 
     def reboot(self):
-        """A reboot by the guest itself. QEMU ends with it, so that each boot has its own console."""
+        """Reboots from inside the guest. QEMU exits and is restarted, so that each boot has its own console log."""
         self.start_command("systemctl reboot")
         try:
             self.process.wait(2 * PATIENCE)
         except subprocess.TimeoutExpired:
             self.kill()
-            raise Failed("does not reboot") from None
+            raise Failed("timed out waiting for the machine to reboot") from None
         self.power_on()
 
     def attach(self, volume, port="data"):
@@ -95,7 +95,7 @@ class Machine:
             until = time.monotonic() + PATIENCE
             while volume.serial not in self.out("udevadm settle; lsblk -dno SERIAL"):
                 if time.monotonic() > until:
-                    raise Failed("an attached volume does not show in the machine")
+                    raise Failed("the attached volume did not appear in the guest")
                 time.sleep(1)
 
     def detach(self, port="data"):
@@ -106,10 +106,10 @@ class Machine:
             self.monitor.call("blockdev-del", **{"node-name": volume.serial})
         return volume
 
-    # What a machine tells.
+    # Inspection
 
     def run(self, command, timeout=PATIENCE):
-        """Runs a shell command as root in the guest; returns its exit code and all it said."""
+        """Runs a shell command as root in the guest; returns its exit status and combined output."""
         until = time.monotonic() + timeout
         pid = self.start_command(command)
         while time.monotonic() < until:
@@ -118,10 +118,10 @@ class Machine:
                 said = base64.b64decode(status.get("out-data", "")) + base64.b64decode(status.get("err-data", ""))
                 return status.get("exitcode", 255), said.decode(errors="replace")
             time.sleep(0.5)
-        raise Failed(f"no end of `{command[:80]}` in {timeout} s")
+        raise Failed(f"`{command[:80]}` did not finish within {timeout} s")
 
     def out(self, command, timeout=PATIENCE):
-        """What a shell command in the guest says, without the newline at the end."""
+        """Returns the output of a shell command in the guest, without trailing newlines."""
         return self.run(command, timeout)[1].rstrip("\n")
 
     def start_command(self, command):
@@ -134,7 +134,7 @@ class Machine:
             return self.agent.call(command, timeout, **arguments)
 
     def answers(self):
-        """Whether the guest's agent is there."""
+        """Whether the guest agent responds."""
         try:
             with self.one_at_a_time:
                 self.agent.synchronize(5)
@@ -143,16 +143,15 @@ class Machine:
             return False
 
     def wait_for_agent(self, timeout=1800):
-        """Waits until the guest can be asked something."""
         until = time.monotonic() + timeout
         while not self.answers():
             self.alive()
             if time.monotonic() > until:
-                raise Failed(f"the guest does not answer in {timeout} s")
+                raise Failed(f"the guest agent did not respond within {timeout} s")
             time.sleep(1)
 
     def wait_for_boot(self, timeout=3600):
-        """Waits until cloud-init has ended and all steps have succeeded."""
+        """Waits until cloud-init has finished and all steps have succeeded."""
         until = time.monotonic() + timeout
         self.wait_for_agent()
         while time.monotonic() < until:
@@ -160,31 +159,31 @@ class Machine:
             if self.out("test -e /run/cloud-init/result.json && systemctl show -P SubState kafka-node-boot") == "exited":
                 return
             time.sleep(5)
-        raise Failed(f"the steps do not end in {timeout} s: {self.console()[-600:]}")
+        raise Failed(f"the boot steps did not finish within {timeout} s: {self.console()[-600:]}")
 
     def wait_for_console(self, text, timeout=1800, since=0):
-        """Waits until this start's console shows a text, behind its first `since` characters."""
+        """Waits until the current boot's console log matches the pattern `text`, skipping the first `since` characters."""
         until = time.monotonic() + timeout
         while time.monotonic() < until:
             self.alive()
             if re.search(text, self.console()[since:]):
                 return
             time.sleep(0.1)
-        raise Failed(f"the console does not show {text!r} in {timeout} s")
+        raise Failed(f"the console did not show {text!r} within {timeout} s")
 
     def alive(self):
         if self.process.poll() is not None:
-            # Emulated, a kernel sometimes trips over code that it is just patching, before any program runs.
+            # Under emulation, the kernel sometimes crashes while patching its own code, before user space starts. Boot again.
             if "Oops: int3" in self.console() and "systemd[1]" not in self.console():
                 self.power_on()
                 return
-            raise Failed(f"QEMU ended: {(self.folder / 'qemu.log').read_text()[-500:]}")
+            raise Failed(f"QEMU exited: {(self.folder / 'qemu.log').read_text()[-500:]}")
 
     def console(self):
         return self.console_path.read_text(errors="replace")
 
     def watch(self, path, process):
-        """Notes when each line of kafka-node shows on the console."""
+        """Records when each kafka-node line appears on the console."""
         seen = 0
         while process.poll() is None and path == self.console_path:
             lines = re.findall(r"kafka-node: .*", self.console())
@@ -194,19 +193,19 @@ class Machine:
             time.sleep(0.3)
 
     def evidence(self, outcome):
-        """Everything that is worth keeping about the machine as it is now; emulated, each `docker logs` takes seconds."""
+        """Collects diagnostics. Container logs are skipped after a pass, because each takes seconds under emulation."""
         if not self.process or self.process.poll() is not None or not self.answers():
-            return "the machine does not answer\n"
+            return "the machine is not responding\n"
         script = base64.b64encode((guest / "evidence.sh").read_bytes()).decode()
         return self.out(f"echo {script} | base64 -d | bash -s {outcome} 2>&1") + "\n"
 
     def arguments(self):
-        """QEMU's command line. DMI says `Amazon EC2`, which is how cloud-init knows where it is."""
+        """QEMU's command line. The DMI vendor is `Amazon EC2`, which is how cloud-init detects EC2."""
         identity = str(uuid.UUID(int=random.Random(self.instance_id).getrandbits(128)))
         identity = "ec2" + identity[3:]
         smbios = ["type=0,vendor=Amazon EC2,version=1.0", f"type=1,manufacturer=Amazon EC2,product=m5.large,serial={identity},uuid={identity}",
                   f"type=2,manufacturer=Amazon EC2,asset={self.instance_id}", "type=3,manufacturer=Amazon EC2,asset=Amazon EC2"]
-        # An emulated timer may tick too late for the kernel's check of it, which then panics.
+        # no_timer_check: an emulated timer can tick too late for the kernel's check, which causes a panic.
         kernel = (f"root=PARTUUID={self.partition} rootwait ro console=tty0 console=ttyS0,115200 consoleblank=0 "
                   f"nvme_core.io_timeout=4294967295 mitigations=off tsc=reliable no_timer_check panic=10 {LEFT_OUT}")
         words = ["-nodefaults", "-no-user-config", "-display", "none", "-no-reboot", "-machine", "q35", "-m", str(self.memory), "-smp", str(self.cpus),
@@ -219,7 +218,7 @@ class Machine:
                   "-device", "virtserialport,chardev=agent,name=org.qemu.guest_agent.0",
                   "-qmp", f"unix:{self.folder}/monitor,server=on,wait=off",
                   "-chardev", f"file,id=console,path={self.console_path},append=on", "-device", "isa-serial,chardev=console"]
-        # Which of the two disks comes first on the bus; as on EC2, the order of names is not sure to follow.
+        # Set the order of the disks on the bus. As on EC2, device names are not guaranteed to follow that order.
         places = ["root", *PORTS] if not self.data_first else [*PORTS, "root"]
         for number, port in enumerate(places):
             words += ["-device", f"pcie-root-port,id={port},chassis={number + 1},slot={number + 1},addr={16 + number:x}"]
@@ -238,7 +237,7 @@ def accelerator(kvm):
 
 
 def kvm_works(image):
-    """Whether KVM really runs this kernel: without a root disk it must come as far as missing it."""
+    """Whether KVM can run this kernel: booted without a root disk, it must get as far as failing to mount one."""
     command = ["timeout", "15", "qemu-system-x86_64", "-nodefaults", "-display", "none", "-no-reboot", "-m", "512", *accelerator(True),
                "-kernel", str(image / "vmlinuz"), "-append", "console=ttyS0 panic=-1", "-serial", "stdio"]
     said = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True).stdout
@@ -246,7 +245,7 @@ def kvm_works(image):
 
 
 class Channel:
-    """A socket of QEMU on which commands and answers are lines of JSON. Events are kept."""
+    """A QEMU socket that carries commands and responses as JSON lines. Events are saved for `wait_for`."""
 
     def __init__(self, path, process):
         until = time.monotonic() + 30
@@ -257,11 +256,11 @@ class Channel:
                 return
             except OSError:
                 if time.monotonic() > until or process.poll() is not None:
-                    raise Failed("QEMU does not start: see qemu.log") from None
+                    raise Failed("QEMU failed to start; see qemu.log") from None
                 time.sleep(0.2)
 
     def read(self, timeout=PATIENCE):
-        """The next line."""
+        """Reads and parses the next JSON line."""
         until = time.monotonic() + timeout
         while b"\n" not in self.rest:
             self.socket.settimeout(max(0.1, until - time.monotonic()))
@@ -272,7 +271,7 @@ class Channel:
             except OSError:
                 data = b""
             if data == b"" or time.monotonic() > until:
-                raise Failed("no answer from the machine")
+                raise Failed("no response from the machine")
             self.rest += data or b""
         line, self.rest = self.rest.split(b"\n", 1)
         try:
@@ -295,14 +294,14 @@ class Channel:
         until = time.monotonic() + timeout
         while event not in self.events:
             if time.monotonic() > until:
-                raise Failed(f"no {event}")
+                raise Failed(f"timed out waiting for the QEMU event {event}")
             answer = self.read(timeout)
             if "event" in answer:
                 self.events.append(answer["event"])
         self.events.remove(event)
 
     def synchronize(self, timeout):
-        """Throws away answers that came too late for whoever asked."""
+        """Discards late responses to earlier commands that timed out."""
         number = random.getrandbits(40)
         self.socket.sendall(json.dumps({"execute": "guest-sync", "arguments": {"id": number}}).encode() + b"\n")
         until = time.monotonic() + timeout

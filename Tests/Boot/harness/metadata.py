@@ -1,4 +1,4 @@
-"""The instance metadata service, version 2 only: without a token from PUT it answers nothing, as HttpTokens=required."""
+"""A fake instance metadata service. Like HttpTokens=required (IMDSv2), it rejects requests that have no session token."""
 import json
 import secrets
 import socket
@@ -12,7 +12,7 @@ ZONE = "eu-west-1"
 
 
 def serve(instances):
-    """Answers for the instances, by the address that asks; the mapping may change while it serves."""
+    """Serves metadata for `instances`, keyed by client IP address. The mapping may change while the server runs."""
     server = ThreadingHTTPServer((ADDRESS, 80), Service, bind_and_activate=False)
     server.instances, server.tokens = instances, {}
     server.socket.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
@@ -22,14 +22,14 @@ def serve(instances):
 
 
 def categories(instance):
-    """The categories that cloud-init's Ec2 data source and kafka-node ask for, by EC2's names."""
+    """The metadata categories that cloud-init's Ec2 data source and kafka-node read, under their EC2 names."""
     host = f"ip-{instance.address.replace('.', '-')}.{ZONE}.compute.internal"
     interface = {"device-number": "0", "interface-id": "eni-" + instance.instance_id[2:], "local-hostname": host,
                  "local-ipv4s": instance.address, "mac": instance.mac, "owner-id": "123456789012",
                  "security-groups": "boot-test", "subnet-id": "subnet-0123456789abcdef0",
                  "subnet-ipv4-cidr-block": "10.42.0.0/24", "vpc-id": "vpc-0123456789abcdef0",
                  "vpc-ipv4-cidr-block": "10.42.0.0/24", "vpc-ipv4-cidr-blocks": "10.42.0.0/24"}
-    # Of the instance's role, which no request of the tests leaves the machine with.
+    # Dummy credentials for the instance role. Requests signed with them never leave the test host.
     credentials = {"Code": "Success", "Type": "AWS-HMAC", "AccessKeyId": "boot-test", "SecretAccessKey": "boot-test", "Token": "boot-test",
                    "LastUpdated": "2026-01-01T00:00:00Z", "Expiration": "2099-01-01T00:00:00Z"}
     return {"ami-id": "ami-0123456789abcdef0", "ami-launch-index": "0", "ami-manifest-path": "(unknown)",
@@ -45,7 +45,6 @@ def categories(instance):
 
 
 class Service(BaseHTTPRequestHandler):
-    """One request of an instance."""
 
     def log_message(self, format, *arguments):
         pass

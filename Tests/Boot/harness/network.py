@@ -1,4 +1,4 @@
-"""The machines' network: a bridge inside the tests' own network namespace, with DHCP and DNS by dnsmasq."""
+"""The machines' network: a bridge inside the tests' own network namespace, with DHCP and DNS from dnsmasq."""
 import pathlib
 import signal
 import subprocess
@@ -19,7 +19,7 @@ def mac(slot):
 
 
 class Network:
-    """`names` are host names outside that resolve; None lets every name outside resolve."""
+    """`names` lists the external host names that resolve; if it is None, all of them do."""
 
     def __init__(self, folder, names):
         self.hosts = pathlib.Path(folder, "hosts")
@@ -36,9 +36,8 @@ class Network:
                                         stdin=subprocess.DEVNULL)
         time.sleep(0.5)
         if self.dnsmasq.poll() is not None:
-            raise RuntimeError("dnsmasq does not start")
-        # The clients of this machine that run in the namespace resolve names as the machines do. The mount namespace
-        # is the tests' own.
+            raise RuntimeError("dnsmasq failed to start")
+        # Make clients in the namespace use the same DNS as the machines. The mount namespace is private to the tests.
         resolver = pathlib.Path(folder, "resolv.conf")
         resolver.write_text(f"nameserver {GATEWAY}\n")
         sh("mount", "--bind", resolver, pathlib.Path("/etc/resolv.conf").resolve())
@@ -56,7 +55,7 @@ class Network:
         return path
 
     def resolve(self, hosts):
-        """Makes these host names, and no other nodes', resolve to the addresses."""
+        """Replaces the nodes' DNS records with `hosts`, a mapping from host name to address."""
         lines = [f"{address(slot)} ip-{address(slot).replace('.', '-')}.eu-west-1.compute.internal" for slot in range(SLOTS)]
         self.hosts.write_text("\n".join(lines + [f"{where} {name}" for name, where in hosts.items()]) + "\n")
         self.dnsmasq.send_signal(signal.SIGHUP)

@@ -1,4 +1,4 @@
-"""Nodes as network namespaces of this machine, whose containers are started from rendered compose files without Docker."""
+"""Simulates nodes as network namespaces on this host, and starts their compose services without Docker."""
 import json
 import os
 import subprocess
@@ -10,8 +10,8 @@ import yaml
 from .places import kafka_runtime, sh
 
 NETWORK = "10.88.0"
-# A container's own mounts, and then its process in the place of the shell's. Several containers share an image, so each has the folder
-# that its start script writes to by itself, for the same users.
+# Sets up a container's mounts, then execs its process. Containers can share an image, so each gets a private tmpfs, with the
+# original owner and mode, for the directories that its start script writes to.
 START = """
 root=$1 user=$2; shift 2
 mount -t proc proc "$root/proc"
@@ -24,7 +24,7 @@ exec chroot --userspec="$user" "$root" env -i "$@"
 
 
 def unpacked(name, folder):
-    """The file system and the settings of a stand-in image, such as `7.9.0` or `kminion:v2.3.5`, by its name."""
+    """Builds and unpacks the images for a name such as `7.9.0` or `kminion:v2.3.5`; returns each one's root and config by tag."""
     sh(kafka_runtime / "make-images", "--out", folder, name)
     archive = next(folder.glob("*.tar"))
     images = {}
@@ -42,10 +42,10 @@ def unpacked(name, folder):
 
 
 class Network:
-    """A bridge of the calling process's own network namespace, with a namespace for each node."""
+    """A bridge in the calling process's network namespace, connected to one namespace per node."""
 
     def __init__(self, names):
-        """Takes the names of the nodes, each of which gets the next address."""
+        """Assigns consecutive addresses to the nodes' host names."""
         self.addresses = {name: f"{NETWORK}.{number}" for number, name in enumerate(names, 1)}
         os.makedirs("/run/netns", exist_ok=True)
         sh("mount", "-t", "tmpfs", "tmpfs", "/run/netns")
@@ -70,17 +70,17 @@ class Machine:
     """A node with the containers of its compose file."""
 
     def __init__(self, node, network, folder, images):
-        """Takes the rendered files of a node, and a folder for what it writes."""
+        """`node` holds the rendered files, and `folder` is the directory for everything that the node writes."""
         self.node, self.folder, self.images = node, folder, images
         self.address = network.addresses[node.host]
         self.services = yaml.safe_load(node.compose)["services"]
         self.processes = {}
         folder.mkdir(parents=True, exist_ok=True)
-        # Containers of a node know each other by their services' names, and themselves by the host's.
+        # Containers resolve each other by service name, and must also resolve the test host's name, which they inherit.
         (folder / "hosts").write_text(f"{network.hosts}{self.address} {' '.join(self.services)} {os.uname().nodename}\n")
 
     def place(self, source):
-        """Where this machine has a folder or file of the node; what user-data writes is there."""
+        """Returns the host directory for a path on the node, creating it with the files that the user-data writes there."""
         path = self.folder / source.lstrip("/")
         if not path.exists():
             path.mkdir(parents=True)
@@ -91,7 +91,7 @@ class Machine:
         return path
 
     def start(self, name, **variables):
-        """Starts a container; its metrics move to the port of the instance, since containers share the node's network here."""
+        """Starts a container. It shares the node's network here, so its metrics listen directly on the published port."""
         service = self.services[name]
         root, config = self.images[service["image"]]
         command = [word.replace("$$", "$") for word in service.get("command", config["Cmd"])]
@@ -113,13 +113,13 @@ class Machine:
              *map(str, mounts), "--", *words, *command], stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
     def run(self, name, *command, **options):
-        """Starts a program of this machine in the node's network."""
+        """Starts a host program in the node's network namespace."""
         log = open(self.folder / f"{name}.log", "a")
         self.processes[name] = subprocess.Popen(["ip", "netns", "exec", self.address, *map(str, command)], stdin=subprocess.DEVNULL,
                                                 stdout=log, stderr=log, **options)
 
     def stop(self, name, now=False):
-        """Ends a container's process, by force if asked."""
+        """Stops a container's process with SIGTERM, or with SIGKILL if `now` is set."""
         process = self.processes.pop(name)
         process.kill() if now else process.terminate()
         process.wait()
@@ -129,12 +129,12 @@ class Machine:
 
 
 def wait(what, holds, seconds=180):
-    """Waits until something holds, and returns it; `what` is a text or a function of one, for the error."""
+    """Polls `holds` and returns its first true result. `what` is the text for the timeout error, or a function returning it."""
     end = time.monotonic() + seconds
     while True:
         found = holds()
         if found:
             return found
         if time.monotonic() > end:
-            raise RuntimeError(f"not within {seconds} s: {what() if callable(what) else what}")
+            raise RuntimeError(f"timed out after {seconds} s waiting for: {what() if callable(what) else what}")
         time.sleep(1)

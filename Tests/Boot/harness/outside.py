@@ -1,13 +1,13 @@
-"""The one way out of the tests' network namespace: a Unix socket, behind which a thread outside makes connections.
+"""Outbound access from the test network namespace, through a Unix socket served by a proxy thread outside it.
 
-The tests need no NAT, no firewall rule and no forwarding on the machine that they run on.
+This avoids the need for NAT, firewall rules or IP forwarding on the test host.
 """
 import socket
 import threading
 
 
 def serve(path):
-    """Outside: answers each connection on the socket, whose first line is a host and a port, by one to there."""
+    """Runs outside the namespace, and proxies each connection to the host and port given on its first line."""
     listener = socket.socket(socket.AF_UNIX)
     listener.bind(str(path))
     listener.listen(64)
@@ -29,7 +29,7 @@ def serve(path):
 
 
 def connect(path, host, port):
-    """Inside: a connection to a host outside."""
+    """Runs inside the namespace, and connects to an external host through the proxy."""
     server = socket.socket(socket.AF_UNIX)
     server.connect(str(path))
     server.sendall(f"{host} {port}\n".encode())
@@ -41,13 +41,13 @@ def read_line(client):
     while not line.endswith(b"\n"):
         byte = client.recv(1)
         if not byte or len(line) > 300:
-            raise ValueError("no line")
+            raise ValueError("missing or overlong first line")
         line += byte
     return line.decode()
 
 
 def join(client, server):
-    """Passes on what each of the two says until both are done."""
+    """Copies data in both directions until both sides have closed."""
     def pump(source, target):
         try:
             while data := source.recv(65536):

@@ -1,4 +1,4 @@
-"""Where the boot tests keep things, and what lies beside the checkout."""
+"""Paths used by the boot tests, inside and outside the checkout."""
 import os
 import pathlib
 import subprocess
@@ -7,17 +7,17 @@ checkout = pathlib.Path(__file__).resolve().parents[3]
 cache = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache") / "kafka-cloud-init"
 report = checkout / ".build" / "boot-test"
 program = pathlib.Path(os.environ.get("PROGRAM") or checkout / ".build" / "debug" / "kafka-cloud-init").absolute()
-# The program of the release whose nodes must be able to go on with the checkout's files.
+# The earlier release from which nodes must be able to upgrade to this checkout's output.
 RELEASED = "a0ca915"
 guest = pathlib.Path(__file__).parent / "guest"
 
-# Builds images that run real Kafka under Confluent's names, and brings Kafka's command-line tools. A machine without
-# it pulls Confluent's own images from their registry.
+# Builds images that run real Kafka under Confluent's image names, and provides Kafka's command-line tools. If it is
+# missing, Confluent's own images are pulled from their registry.
 kafka_runtime = checkout.parent / "shared" / "kafka-runtime"
 
 
 def released_program():
-    """The released program, built in a clone of its own unless it is there."""
+    """Returns the path of the earlier release's binary, building it in a separate clone if necessary."""
     clone = checkout / ".build" / "released"
     program = clone / ".build" / "debug" / "kafka-cloud-init"
     if not program.exists():
@@ -28,7 +28,7 @@ def released_program():
 
 
 def sh(*command, **options):
-    """Runs a command that must succeed; what it said is in the error when it doesn't."""
+    """Runs a command and returns its standard output. If it fails, raises an error that includes its output."""
     options = {"text": True, "errors": "replace", "stdin": subprocess.DEVNULL} | options
     if "input" in options:
         del options["stdin"]

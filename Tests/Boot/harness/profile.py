@@ -1,4 +1,4 @@
-"""The shipped profiles as the program renders them, and what the machines need from outside for them."""
+"""Renders the shipped profiles for the boot tests, and creates the git repositories that the nodes check out."""
 import base64
 import gzip
 import os
@@ -16,18 +16,18 @@ from .places import checkout, kafka_runtime, program, released_program, sh
 
 
 KAFKA = ("zookeeper", "controller", "broker")
-# The AWS CLI trusts a list of its own unless it is told.
+# The AWS CLI uses its own CA bundle unless it is configured to use the system's.
 TRUST = r'{path: /root/.aws/config, content: "[default]\nca_bundle = /etc/ssl/certs/ca-certificates.crt\n"}'
 
-# Three emulated machines on two cores answer too late for Kafka's two seconds and elect for ever, or give up; the times of
-# a cluster by who keeps its metadata.
+# Longer timeouts, by metadata service. Three emulated machines on two cores miss Kafka's two-second default, and then hold
+# elections forever or give up.
 PATIENT = {"controller": {
     "controller.quorum.election.timeout.ms": 20000,
     "controller.quorum.fetch.timeout.ms": 60000,
     "controller.quorum.request.timeout.ms": 60000,
     "initial.broker.registration.timeout.ms": 1200000,
     "broker.session.timeout.ms": 60000,
-    # What a cluster at rest says twice a second by default leaves an emulated processor no time for a tool.
+    # By default an idle cluster sends messages twice a second, which leaves an emulated CPU no time to run a tool.
     "broker.heartbeat.interval.ms": 15000,
     "metadata.max.idle.interval.ms": 20000,
 }, "zookeeper": {
@@ -56,14 +56,14 @@ class Node:
         self.containers = sorted(re.findall(r"container_name: (\S+)", self.compose))
         advertised = re.search(r"KAFKA_ADVERTISED_LISTENERS: (\S+)", self.compose)[1].split(",")
         self.listeners = dict(listener.split("://") for listener in advertised)
-        # That of clients with a password, or the first that isn't for the instance alone.
+        # Use the SASL client listener if there is one, otherwise the first listener that is not on localhost.
         self.bootstrap = self.listeners.get("CLIENT") or next(address for address in self.listeners.values() if "localhost" not in address)
-        # The settings that a client needs.
+        # The client properties file, which is only set for a secured cluster.
         self.settings = None
 
     @property
     def user_data(self):
-        """What the machine boots, in the form that the program chose."""
+        """The user-data to boot with, in the encoding that the program chose."""
         return self.for_lab(gzip.compress(self.document) if self.is_gzip else self.document)
 
     def for_lab(self, user_data):
@@ -75,7 +75,7 @@ class Node:
         return gzip.compress(text, mtime=0) if self.is_gzip else text
 
     def spare(self):
-        """Has Docker ask less often how the containers are, which takes an emulated machine seconds each time."""
+        """Runs health checks less often, because each one takes seconds under emulation."""
         often, seldom = "healthcheck: {test", "healthcheck: {interval: 10m, test"
         self.document = self.document.replace(often.encode(), seldom.encode())
         self.compose = self.compose.replace(often, seldom)
@@ -85,11 +85,11 @@ class Node:
         return next(file["content"] for file in yaml.safe_load(self.document)["write_files"] if file["path"] == path)
 
     def files_below(self, folder):
-        """The paths of the files that the user-data writes below a folder."""
+        """The paths of the files that the user-data writes under a directory."""
         return [file["path"] for file in yaml.safe_load(self.document)["write_files"] if file["path"].startswith(f"{folder}/")]
 
     def __getattr__(self, name):
-        """A value of node.env, by its name there."""
+        """Exposes the variables in node.env as attributes."""
         try:
             return self.environment[name]
         except KeyError:
@@ -114,18 +114,18 @@ class Profile:
             padding = base64.b32encode(random.Random(1).randbytes(3000 if variant == "bundled" else 5)).decode()
             options += ["--set", f"cloud_config={{write_files: [{TRUST}, {{path: /etc/padding, content: {padding}}}]}}"]
         if len(self.nodes) > 1 or variant:
-            # Three machines on one host, emulated where there is no KVM, have no room for the services round Kafka;
-            # the single broker's machine runs them all, but their stand-ins know nothing of certificates.
+            # Three machines on one host, possibly emulated, lack the resources for the companion services. The single-broker
+            # profiles run them all, except in the variants, because the fake services do not support certificates.
             services = [service for service in KAFKA if service in self.nodes[0].services]
             if len(self.nodes) > 1 and secured and "controller" in services:
-                # Within the brokers: two Javas with TLS on one emulated processor keep a third one, a tool, from ever getting through.
+                # Use combined mode: two JVMs with TLS on one emulated CPU starve any Kafka tool that runs beside them.
                 services.remove("controller")
             options += ["--set", f"services=[{', '.join(services)}]"]
         if len(self.nodes) > 1:
             times = PATIENT[next(keeper for keeper in PATIENT if keeper in self.nodes[0].services)]
             options += [word for name, milliseconds in times.items() for word in ("--set", f"broker.{name}={milliseconds}")]
         if kafka_runtime.exists():
-            # A stand-in can't have the commit of the real branch.
+            # The fake repository cannot contain the real branch's commit.
             with tempfile.TemporaryDirectory() as tree:
                 options += ["--set", f"checkout.commit={stand_in(self.nodes[0], tree)}"]
         if options:
@@ -136,14 +136,14 @@ class Profile:
 
     def render(self, folder, *options):
         self.arguments = [self.name, *options]
-        # Not a change of a cluster that is there.
+        # Remove the previous output, so that this render is not checked as a change to an existing cluster.
         shutil.rmtree(folder / self.name, ignore_errors=True)
         sh(program, "render", *self.arguments, "--output", folder, cwd=checkout)
         return sorted((Node(path) for path in (folder / self.name).glob("broker-*")), key=lambda node: node.id)
 
     def released_user_data(self, folder):
         """The first broker's user-data as the released program renders it."""
-        # It takes a disk without a name if it has the volume's size, and no other one comes within minutes.
+        # That release accepts an unnamed disk of the volume's size if no other disk appears within a few minutes.
         sh(released_program(), "render", *self.arguments, "--set", "data.volume.size=1", "--output", folder, cwd=checkout)
         text = (folder / self.name / "broker-1" / "user-data.yaml").read_text()
         return text.replace("    VOLUME_SIZE='1'\n", "    VOLUME_SIZE='1'\n    WAIT='20'\n").encode()
@@ -154,7 +154,7 @@ class Profile:
 
 
 def repositories(profiles, folder):
-    """Stand-ins for the repositories that the nodes check out. None where the real ones are used."""
+    """Creates fakes of the repositories that the nodes check out. Returns None if the real ones are used."""
     if not kafka_runtime.exists():
         return None
     for node in {(node.REPOSITORY, node.DIRECTORY): node for profile in profiles for node in profile.nodes}.values():
@@ -168,7 +168,7 @@ def repositories(profiles, folder):
 
 
 def stand_in(node, tree):
-    """Makes a branch with the folder of a node's checkout in an empty folder, and gives its commit, which is always the same."""
+    """Creates a repository in the empty directory `tree` with the node's checkout branch; returns its reproducible commit id."""
     def git(*words):
         return sh("git", "-C", tree, "-c", "user.name=boot-test", "-c", "user.email=boot-test@example.internal", *words,
                   env=os.environ | {"GIT_AUTHOR_DATE": "@0 +0000", "GIT_COMMITTER_DATE": "@0 +0000"})

@@ -1,4 +1,4 @@
-"""Which scenarios there are, in which order they run, and the table of what came of them."""
+"""Registers, selects and runs scenarios, and prints the table of results."""
 import time
 import traceback
 from collections.abc import Callable
@@ -8,7 +8,7 @@ from .machine import Failed
 
 
 class Skipped(Exception):
-    """A scenario that can't be tried here, with the reason."""
+    """Raised, with the reason, when a scenario cannot run on this host."""
 
 
 @dataclass
@@ -26,7 +26,7 @@ SCENARIOS = {}
 
 
 def scenario(name, summary, after=None, fast=False, image="bookworm", profile="dev"):
-    """Makes a scenario of a function. One that comes after another goes on with that one's machines, which saves a boot."""
+    """Registers a function as a scenario. With `after`, it reuses that scenario's machines, which saves a boot."""
     def register(function):
         same = SCENARIOS[after] if after else None
         SCENARIOS[name] = Scenario(name, summary, function, after, fast, same.image if same else image, same.profile if same else profile)
@@ -35,7 +35,7 @@ def scenario(name, summary, after=None, fast=False, image="bookworm", profile="d
 
 
 def chosen(words):
-    """The scenarios that the words ask for (names, `fast`, `all`), and those that they go on from."""
+    """Returns the scenarios selected by `words` (names, `fast` or `all`) and those they depend on."""
     names = set()
     for word in words or ["all"]:
         if word in ("all", "fast"):
@@ -43,7 +43,7 @@ def chosen(words):
         elif word in SCENARIOS:
             names.add(word)
         else:
-            raise SystemExit(f"no scenario {word}; there are: fast, all, {', '.join(SCENARIOS)}")
+            raise SystemExit(f"unknown scenario {word}; choose from: fast, all, {', '.join(SCENARIOS)}")
     for one in reversed(SCENARIOS.values()):
         if one.name in names and one.after:
             names.add(one.after)
@@ -75,7 +75,7 @@ def run(lab, words):
 
 
 def skip(words, reason):
-    """Says of every scenario that it can't be tried on this machine."""
+    """Reports every selected scenario as skipped."""
     for one in chosen(words):
         print(f"{'skipped':8} {one.name:22} {reason}")
     print(f"0 passed, 0 failed, {len(chosen(words))} skipped")
@@ -84,7 +84,7 @@ def skip(words, reason):
 def attempt(lab, one, states, outcomes):
     """Runs one scenario; returns its outcome and the reason, if there is one."""
     if one.after and outcomes[one.after] != "passed":
-        return "skipped", f"goes on from {one.after}, which {outcomes[one.after]}"
+        return "skipped", f"depends on {one.after} ({outcomes[one.after]})"
     try:
         lab.profile, lab.image = lab.profiles[one.profile], lab.images[one.image]
         states[one.name] = one.function(lab, *([states[one.after]] if one.after else []))
@@ -94,6 +94,6 @@ def attempt(lab, one, states, outcomes):
     except Failed as reason:
         lab.note(f"failed: {reason}")
         return "failed", str(reason).replace("\n", " ")[:300]
-    except Exception as error:  # a fault of the harness is a failure of the scenario, not the end of the others
+    except Exception as error:  # a harness bug fails this scenario, but the others still run
         lab.note(traceback.format_exc())
         return "failed", f"{type(error).__name__}: {error}"[:300]

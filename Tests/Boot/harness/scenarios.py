@@ -1,6 +1,6 @@
-"""The scenarios: what happens to a machine, and what must come of it.
+"""Boot test scenarios and their expected results.
 
-A chain of scenarios shares its machines, since a boot takes minutes where there is no KVM.
+Chained scenarios share their machines, because a boot takes minutes without KVM.
 """
 import gzip
 import re
@@ -24,9 +24,9 @@ def need_client():
         raise Skipped("no Kafka client on this machine: put Kafka's tools on PATH")
 
 
-# One broker, from its first boot on.
+# The life cycle of a single broker
 
-@scenario("first-boot", "a blank volume is formatted, the broker is up and takes records")
+@scenario("first-boot", "a blank volume is formatted, and the broker starts and accepts records")
 def first_boot(lab):
     need_client()
     machine = one_machine(lab)
@@ -36,13 +36,13 @@ def first_boot(lab):
     checks.is_up(lab, machine)
     machine.records = checks.write_records(lab, machine)
     checks.records_are_there(lab, machine, machine.records)
-    # An operator without the users' settings can't ask the brokers.
+    # `verify` cannot query a secured cluster without client credentials.
     if not machine.node.settings:
-        expect(checks.verify(lab, wait="10m"), [], "what verify finds wrong")
+        expect(checks.verify(lab, wait="10m"), [], "failed verify checks")
     return machine
 
 
-@scenario("reboot", "no mirror, registry or git server answers: same volume, same files, the broker is up", after="first-boot")
+@scenario("reboot", "with the mirror, registry and git server down, the broker starts again with its data intact", after="first-boot")
 def reboot(lab, machine):
     before = checks.facts(machine)
     lab.internet.down = {internet.GIT, internet.SYSTEMS_MANAGER, *internet.REGISTRIES, *lab.mirrors}
@@ -50,13 +50,13 @@ def reboot(lab, machine):
     machine.wait_for_boot()
     lab.internet.down = set()
     checks.is_up(lab, machine)
-    expect(checks.facts(machine), before, "facts after the reboot")
+    expect(checks.facts(machine), before, "the volume's files after the reboot")
     expect_match(machine.out("journalctl -b -1 -u kafka-node"), "Container broker +Stopped", "the journal of the shutdown")
     checks.records_are_there(lab, machine, machine.records)
     return machine
 
 
-@scenario("shutdown", "while a step is at work: the broker is stopped in order, and the next boot does the rest", after="reboot")
+@scenario("shutdown", "a shutdown during a step stops the broker cleanly, and the next boot completes the steps", after="reboot")
 def shutdown(lab, machine):
     lab.internet.down, seen = {internet.GIT}, len(machine.console())
     machine.out("rm -r /opt/kafka-node; systemctl restart kafka-node-boot")
@@ -67,13 +67,13 @@ def shutdown(lab, machine):
     lab.internet.down = set()
     machine.power_on()
     machine.wait_for_boot()
-    expect(int(machine.out(stops)), before + 1, "orderly stops in the broker's log")
+    expect(int(machine.out(stops)), before + 1, "clean shutdowns in the broker's log")
     checks.is_up(lab, machine)
     checks.records_are_there(lab, machine, machine.records)
     return machine
 
 
-@scenario("missing-volume", "started without its volume: nothing runs or writes on the root disk; attached, larger than before, the node goes on",
+@scenario("missing-volume", "without its volume the node waits and writes no data to the root disk; it continues when the enlarged volume is attached",
           after="shutdown")
 def missing_volume(lab, machine):
     machine.shut_down()
@@ -87,14 +87,14 @@ def missing_volume(lab, machine):
     checks.is_up(lab, machine)
     size = int(machine.out("findmnt -nbro SIZE /data"))
     if size < 1.8 * volume.SIZE:
-        raise Failed(f"/data has {size} bytes of {2 * volume.SIZE}")
+        raise Failed(f"/data was not resized: it is {size} bytes on a volume of {2 * volume.SIZE} bytes")
     checks.records_are_there(lab, machine, machine.records)
     return machine
 
 
-# A volume that isn't this broker's, and what comes late.
+# Wrong volumes and late attachments
 
-@scenario("other-volume", "a first boot with only a blank volume under another name: untouched, and the node says what it waits for", fast=True)
+@scenario("other-volume", "a blank volume with a different device name is left untouched, and the node reports what it is waiting for", fast=True)
 def other_volume(lab):
     machine, other = one_machine(lab), lab.volume(name="/dev/sdg")
     before = other.fingerprint()
@@ -105,7 +105,7 @@ def other_volume(lab):
     return machine
 
 
-@scenario("foreign-volume", "ext4, a partition table, another broker's volume, unknown bytes: refused and untouched to the byte",
+@scenario("foreign-volume", "volumes with ext4, a partition table, another broker's data or unknown data are rejected and left unchanged",
           after="other-volume", fast=True)
 def foreign_volume(lab, machine):
     for state in (volume.ext4, volume.partition_table, volume.other_broker, volume.no_signature):
@@ -115,21 +115,21 @@ def foreign_volume(lab, machine):
         checks.waits(machine, r"/dev/nvme\dn1 holds other data", seen)
         machine.out("sync")
         expect(data.fingerprint(), before, f"the bytes of {state.__name__}")
-        lab.note(f"refused: {state.__name__}")
+        lab.note(f"rejected: {state.__name__}")
         machine.detach()
     return machine
 
 
-@scenario("late-volume", "attached to the waiting machine, it is taken; a git server that doesn't answer keeps no broker down", after="foreign-volume", fast=True)
+@scenario("late-volume", "a volume attached to a waiting node is used, and the broker starts even though the git server is down", after="foreign-volume", fast=True)
 def late_volume(lab, machine):
     need_client()
     lab.internet.down = {internet.GIT}
     machine.attach(lab.volume(name="/dev/sdf"))
     machine.wait_for_console("kafka-node: checkout", 3600)
     machine.records = checks.write_records(lab, machine)
-    # While the other services start, Kafka's own tool may take longer than it waits for an answer.
+    # Kafka's tool can time out while the other services are starting.
     wanted = re.compile("^broker 1 of dev sees brokers: 1$(?s:.*)kafka-node: checkout", re.MULTILINE)
-    checks.wait_until(lambda: wanted.search(machine.out("kafka-node status; true")), 900, "the status has the broker and the step")
+    checks.wait_until(lambda: wanted.search(machine.out("kafka-node status; true")), 900, "a status that shows the broker and the checkout step")
     started = "docker inspect -f '{{.State.StartedAt}}' broker"
     before = machine.out(started)
     machine.out("systemctl restart kafka-node-boot")
@@ -140,10 +140,10 @@ def late_volume(lab, machine):
     return machine
 
 
-@scenario("replaced-instance", "new root disk and instance id, old volume: nothing formatted, same broker, same records", after="late-volume", fast=True)
+@scenario("replaced-instance", "a new instance reuses the volume without formatting it, and keeps the broker id and records", after="late-volume", fast=True)
 def replaced_instance(lab, machine):
     before = checks.facts(machine)
-    # Kafka leaves it to Linux when records reach the disk, and a single broker has no other copy.
+    # Kafka relies on Linux to flush records to disk, and a single broker has no other replica.
     machine.out("sync")
     machine.kill()
     machine.new_instance()
@@ -151,18 +151,18 @@ def replaced_instance(lab, machine):
     machine.power_on()
     machine.wait_for_boot()
     checks.is_up(lab, machine)
-    expect(checks.facts(machine), before, "facts of the volume after the replacement")
+    expect(checks.facts(machine), before, "the volume's files after the replacement")
     checks.records_are_there(lab, machine, machine.records)
     return machine
 
 
 scenario("replaced-reboot", "the replacement reboots without a network", after="replaced-instance")(reboot)
-scenario("kraft-first-boot", "KRaft: an unused volume is formatted, the broker is up and takes records", profile="kraft-dev")(first_boot)
+scenario("kraft-first-boot", "KRaft: an unused volume is formatted, and the broker starts and accepts records", profile="kraft-dev")(first_boot)
 scenario("kraft-reboot", "KRaft: a reboot without a network keeps volume and records", after="kraft-first-boot")(reboot)
 scenario("kraft-replaced", "KRaft: a new instance on the old volume has the same records", after="kraft-reboot")(replaced_instance)
 
 
-# Other systems, other forms of the user-data, nodes of earlier releases.
+# Other operating systems, other user-data encodings, and nodes from earlier releases
 
 @scenario("debian-13", "Debian 13 with its own Compose; KRaft; gzip'd user-data", image="trixie", profile="kraft-dev")
 def debian_13(lab):
@@ -174,7 +174,7 @@ def debian_13(lab):
     return machine
 
 
-@scenario("bare-image", "without Docker, git and xfsprogs; the mirror down for a minute; user-data pasted with CRLF and a newline more",
+@scenario("bare-image", "a node boots without Docker, git or xfsprogs preinstalled, despite a one-minute mirror outage and CRLF user-data with an extra newline",
           image="bookworm-bare")
 def bare_image(lab):
     pasted = lab.profile.nodes[0].user_data.replace(b"\n", b"\r\n") + b"\r\n"
@@ -190,7 +190,7 @@ def bare_image(lab):
     return machine
 
 
-@scenario("upgraded", "a node of the released program, replaced on its volume: same file system, meta.properties, passwords and records", image="trixie")
+@scenario("upgraded", "replacing a node from an earlier release keeps its file system, meta.properties, passwords and records", image="trixie")
 def upgraded(lab):
     need_client()
     machine = one_machine(lab, user_data=lab.profile.released_user_data(lab.folder / "released"))
@@ -203,9 +203,9 @@ def upgraded(lab):
     return replaced_instance(lab, machine)
 
 
-# The power is cut.
+# Power failures
 
-@scenario("power-cut", "the power is cut in steps of a first boot, and while records are written: the next boot goes on, and has the records")
+@scenario("power-cut", "the node recovers with its records after power failures during the first boot and during writes")
 def power_cut(lab):
     need_client()
     machine = one_machine(lab)
@@ -214,11 +214,11 @@ def power_cut(lab):
         machine.power_on()
         machine.wait_for_console(f"kafka-node: {step}")
         if step == "services":
-            # The first pull of images needs some seconds until it is on the disk, which docs/boot-stops.md says.
+            # The first image pull takes a few seconds to reach the disk; docs/boot-stops.md describes this limitation.
             machine.wait_for_agent()
             machine.out("sync")
         machine.kill()
-        lab.note(f"cut in {step}, {time.monotonic() - machine.started:.0f} s after power-on")
+        lab.note(f"power cut during step {step}, {time.monotonic() - machine.started:.0f} s after power-on")
     machine.power_on()
     machine.wait_for_boot()
     checks.is_up(lab, machine)
@@ -239,7 +239,7 @@ def power_cut(lab):
 
 # Three brokers.
 
-@scenario("prod", "three machines, the last first: one quorum; 10,000 records with acks=all read back by a client outside", profile="prod")
+@scenario("prod", "three nodes started in reverse order form a quorum; an external client writes 10,000 records with acks=all and reads them back", profile="prod")
 def cluster(lab):
     need_client()
     profile = lab.profile
@@ -256,11 +256,11 @@ def cluster(lab):
     machines[0].records = checks.write_records(lab, machines[0], count=10000, partitions=6, replicas=3)
     checks.records_are_there(lab, machines[0], machines[0].records)
     if not machines[0].node.settings:
-        expect(checks.verify(lab, wait="15m"), [], "what verify finds wrong")
+        expect(checks.verify(lab, wait="15m"), [], "failed verify checks")
     return machines
 
 
-@scenario("prod-replaced", "one of three killed while records are produced, and replaced on its volume: none lost, all in sync again", after="prod")
+@scenario("prod-replaced", "one of three brokers is killed and replaced during writes; no records are lost and all replicas catch up", after="prod")
 def one_of_three_replaced(lab, machines):
     profile, victim = lab.profile, machines[1]
     before = checks.facts(victim)
@@ -271,18 +271,18 @@ def one_of_three_replaced(lab, machines):
     reader.start()
     time.sleep(40)
     victim.kill()
-    lab.note("broker 2 is killed while the producer is at work")
+    lab.note("killed broker 2 while the producer is running")
     time.sleep(20)
     if not victim.node.settings:
-        expect_match("\n".join(checks.verify(lab)), "broker 2", "what verify finds wrong while it is down")
+        expect_match("\n".join(checks.verify(lab)), "broker 2", "failed verify checks while the broker is down")
     victim.new_instance()
     victim.power_on()
     victim.wait_for_boot()
     checks.is_up(lab, victim, [node.id for node in profile.nodes])
-    expect(checks.facts(victim), before, "facts of the volume after the replacement")
+    expect(checks.facts(victim), before, "the volume's files after the replacement")
     reader.join()
     values = answered[0][0]
-    lab.note(f"{len(values)} of 15000 records acknowledged meanwhile")
+    lab.note(f"{len(values)} of 15000 records acknowledged during the replacement")
     if len(values) < 10000:
         raise Failed(f"only {len(values)} of 15000 records acknowledged: {answered[0][1][-500:]}")
     checks.wait_until(lambda: all(replicas == in_sync for replicas, in_sync in client.replicas("orders")), 900, "all replicas in sync")
@@ -291,5 +291,5 @@ def one_of_three_replaced(lab, machines):
     return machines
 
 
-scenario("kraft-prod", "KRaft: three controllers and three brokers; 10,000 records read back by a client outside", profile="kraft-prod")(cluster)
-scenario("kraft-prod-replaced", "KRaft: one of three killed while records are produced, and replaced: none lost", after="kraft-prod")(one_of_three_replaced)
+scenario("kraft-prod", "KRaft: three controllers and three brokers; 10,000 records read back by an external client", profile="kraft-prod")(cluster)
+scenario("kraft-prod-replaced", "KRaft: one of three brokers is killed and replaced during writes; no records are lost", after="kraft-prod")(one_of_three_replaced)

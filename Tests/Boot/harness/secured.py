@@ -1,4 +1,4 @@
-"""The scenarios of a cluster that strangers can't use."""
+"""Scenarios for secured clusters."""
 import base64
 import gzip
 import textwrap
@@ -11,7 +11,7 @@ from .scenarios import cluster, first_boot, need_client, one_machine, replaced_i
 
 
 def secured(lab):
-    """A user with a password writes and reads, and nobody else."""
+    """An authorized user can write and read, and all other clients are rejected."""
     machine = first_boot(lab)
     security.refuse_strangers(machine.clients, "orders", lab.note, has_peers=False)
     refuse_at_zookeeper(lab, machine)
@@ -19,15 +19,15 @@ def secured(lab):
 
 
 def refuse_at_zookeeper(lab, machine):
-    """Whoever reaches ZooKeeper without a login can do nothing there."""
+    """ZooKeeper rejects operations from unauthenticated clients."""
     if "zookeeper" in machine.node.services:
         for command in security.ATTEMPTS:
             security.refuse_at_zookeeper(machine.out, command)
-        lab.note("refused: a stranger at ZooKeeper")
+        lab.note("rejected: an unauthenticated ZooKeeper client")
 
 
 def secured_cluster(lab):
-    """Three nodes find their authority in Systems Manager, by their role, once somebody has put it there."""
+    """Three nodes wait for their CA to appear in Parameter Store, and read it with their instance role."""
     parameter = {lab.profile.nodes[0].AUTHORITY_PARAMETER: shared_authority()}
     threading.Timer(600, lab.internet.parameters.update, [parameter]).start()
     machines = cluster(lab)
@@ -51,7 +51,7 @@ def bundled(lab):
 
 
 for name, profile in [("secured-dev", "kraft-dev secured"), ("secured-zookeeper", "dev secured")]:
-    scenario(name, "strangers are refused, a user with a password writes and reads", profile=profile)(secured)
-    scenario(f"{name}-replaced", "new instance, old volume: clients notice nothing", after=name)(replaced_instance)
-scenario("secured-prod", "three nodes that get their authority late: one quorum, brokers over TLS, strangers refused", image="bookworm-aws",
+    scenario(name, "unauthorized clients are rejected; an authorized user can write and read", profile=profile)(secured)
+    scenario(f"{name}-replaced", "after a replacement on the same volume, existing client credentials still work", after=name)(replaced_instance)
+scenario("secured-prod", "three nodes wait for their CA, form a quorum over TLS and reject unauthorized clients", image="bookworm-aws",
          profile="kraft-prod secured")(secured_cluster)

@@ -1,4 +1,4 @@
-"""Clients of a secured cluster: the one that may write, and those that must be refused."""
+"""Clients of a secured cluster: one that is authorized, and several that must be rejected."""
 import base64
 import pathlib
 import re
@@ -7,15 +7,15 @@ from .kafka import Client
 from .machine import Failed
 from .places import sh
 
-# What a boot is asked for: a user who may do what clients do, and one who may do nothing.
+# The profile's users: one with typical client ACLs, and one with none.
 USERS = "{client: [{topic: '*', operations: [Create, Read, Write, DescribeConfigs]}, {group: '*'}], stranger: []}"
 PASSWORD = "changeit"
 
 
 class Clients:
-    """Kafka's tools with the keys and passwords of a node, in a folder of their own.
+    """Creates clients from a node's keys and passwords, and keeps their files in `folder`.
 
-    `read` gives the bytes of a file of the node, by its path or from its data volume, `authority` is that of several nodes.
+    `read` returns a file from the node, by absolute path or relative to the data volume. `authority` is a multi-node cluster's CA.
     """
 
     def __init__(self, folder, release, node, read, authority=None):
@@ -26,9 +26,9 @@ class Clients:
         self.passwords = dict(line.split() for line in read("/etc/kafka-node/keys/passwords").decode().splitlines())
 
     def client(self, name, listener, **properties):
-        """A client whose settings are these, with Kafka's names but `_` for dots."""
+        """Creates a client with these Kafka properties, written with `_` in place of dots."""
         file = self.folder / f"{name}.properties"
-        # An emulated broker may take longer for a handshake than the five seconds of some tools.
+        # A handshake with an emulated broker can take longer than the five-second timeout of some tools.
         properties["request_timeout_ms"] = 60000
         file.write_text("".join(f"{key.replace('_', '.')}={value}\n" for key, value in properties.items()))
         return Client(self.release, self.listeners[listener], file)
@@ -40,7 +40,7 @@ class Clients:
                            sasl_jaas_config=login, ssl_truststore_location=self.folder / "ca.jks")
 
     def certificate(self, name, authority, days=1):
-        """A client with a certificate for the brokers' own user, which an authority has signed."""
+        """Creates a client with a certificate for the brokers' principal, signed by the given CA."""
         path = self.folder / name
         sh("openssl", "req", "-new", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=kafka", "-keyout", f"{path}.key", "-out", f"{path}.csr")
         sh("openssl", "x509", "-req", "-in", f"{path}.csr", "-CA", authority, "-CAkey", authority, "-set_serial", "1",
@@ -57,20 +57,20 @@ class Clients:
         return file
 
     def strangers(self, has_peers=True):
-        """Whoever must be refused, with what the refusal says; a node without peers keeps their listener to itself."""
+        """Yields each client that must be rejected, with the expected error. A single node does not expose its internal listener."""
         yield "a wrong password", self.user("client", "wrong"), "SaslAuthenticationException"
-        yield "a user without rights", self.user("stranger"), "TopicAuthorizationException"
+        yield "a user without ACLs", self.user("stranger"), "TopicAuthorizationException"
         yield "plain text", self.client("plain", "CLIENT", security_protocol="PLAINTEXT"), "TimeoutException|DisconnectException"
         if has_peers:
             trust = {"ssl_truststore_location": self.folder / "ca.jks"}
             broken = "SslAuthenticationException|SSLHandshakeException|SSLException"
             yield "no certificate", self.client("bare", "INTERNAL", security_protocol="SSL", **trust), broken
             yield "an expired certificate", self.certificate("expired", self.folder / "authority.pem", days=-1), broken
-            yield "another authority's certificate", self.certificate("foreign", self.other_authority()), broken
+            yield "a certificate from another CA", self.certificate("foreign", self.other_authority()), broken
 
 
 def give_keys(lab, machine):
-    """Gives the clients of a secured node, once, what its operator would give them."""
+    """Sets up client credentials for a secured node, unless that has already been done."""
     node = machine.node
     if "CERTIFICATES" in node.environment and not node.settings:
         machine.clients = keys_of(lab, machine)
@@ -78,7 +78,7 @@ def give_keys(lab, machine):
 
 
 def keys_of(lab, machine):
-    """What the node's clients need, and what a thief would."""
+    """Copies the node's keys and passwords, for both the authorized and the unauthorized clients."""
     node = machine.node
 
     def read(name):
@@ -88,29 +88,29 @@ def keys_of(lab, machine):
 
 
 def refuse_strangers(clients, topic, note=lambda text: None, has_peers=True):
-    """Each stranger offers a record."""
+    """Checks that each unauthorized client fails to produce a record."""
     if has_peers:
-        # A certificate of the cluster's authority shows that the others would be taken.
+        # Control case: a valid certificate from the cluster's CA is accepted.
         clients.certificate("good", clients.folder / "authority.pem").write(topic, 1)
     for stranger in clients.strangers(has_peers):
         refuse(topic, *stranger)
-        note(f"refused: {stranger[0]}")
+        note(f"rejected: {stranger[0]}")
 
 
 def refuse(topic, who, client, reason):
     said = client.offer(topic)
     if "producer_send_success" in said or not re.search(reason, said):
-        raise Failed(f"{who} is not refused by {reason}: {said[-1500:]}")
+        raise Failed(f"expected {who} to be rejected with {reason}: {said[-1500:]}")
 
 
-# What somebody without a login tries at ZooKeeper: to read a user, to write one, to take the controller away.
+# Commands that an unauthenticated ZooKeeper client must not be able to run, such as reading a user or deleting the controller.
 ATTEMPTS = ["get /config/users/client", "set /config/users/client {}", "delete /controller", "create /stranger {}",
             "setAcl / world:anyone:cdrwa"]
 
 
 def refuse_at_zookeeper(run, command):
-    """`run` gives what a script prints on the node."""
-    # The tool has no login unless it is told.
+    """`run` executes a script on the node and returns its output."""
+    # With KAFKA_OPTS empty, the tool does not authenticate.
     said = run(f"printf '{command}\\nquit\\n' | docker exec -i broker env KAFKA_OPTS= zookeeper-shell zookeeper:2181 2>&1 || :")
     if not re.search("not valid|Insufficient permission|NoAuth", said):
-        raise Failed(f"{command} at ZooKeeper without a login is not refused: {said[-1500:]}")
+        raise Failed(f"ZooKeeper did not reject `{command}` from an unauthenticated client: {said[-1500:]}")

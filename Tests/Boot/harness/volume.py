@@ -1,4 +1,4 @@
-"""Data volumes: files that a machine sees as NVMe disks, in the states in which a node may find one."""
+"""Data volumes, backed by files and attached as NVMe disks, with the kinds of content that a node may find on them."""
 import hashlib
 import pathlib
 import random
@@ -11,7 +11,7 @@ SIZE = 1 << 30
 PRECIOUS = "a file that must not be lost\n"
 
 
-# How the id of a volume begins, by the name that its controller tells (guest/nvme). EBS has both forms of one name.
+# The volume id prefix for each device name that the controller reports (see guest/nvme). EBS reports names with or without /dev/.
 PREFIXES = {"sdf": "vol0f", "/dev/sdf": "vol0e", "/dev/sdg": "vol0d"}
 
 
@@ -41,7 +41,7 @@ class Volume:
             return hashlib.file_digest(file, "sha256").hexdigest()
 
     def signature(self):
-        """What blkid sees from outside the machine."""
+        """The output of blkid for the volume, run on the host."""
         try:
             return sh("blkid", "-p", "-o", "export", self.path)
         except RuntimeError:
@@ -52,7 +52,7 @@ class Volume:
 
 
 def ext4(volume):
-    """Someone's ext4."""
+    """An unrelated ext4 file system."""
     with precious_files() as folder:
         sh("mke2fs", "-q", "-t", "ext4", "-E", "nodiscard", "-L", "precious", "-d", folder, volume.path)
 
@@ -73,19 +73,19 @@ def other_broker(volume):
 
 
 def no_signature(volume):
-    """Bytes that no tool knows."""
+    """Data without a known file system signature."""
     with open(volume.path, "r+b") as file:
         file.write(b"no signature, but data all the same\n" * 1000)
 
 
 def cluster_uuid(*names):
-    """The UUID of a broker's volume, as docs/boot.md states it: it is what tells a node its own volume."""
+    """The UUID by which a node recognizes its own volume, computed as described in docs/boot.md."""
     digits = hashlib.sha256(f"{' '.join(map(str, names))}\n".encode()).hexdigest()
     return "-".join(digits[start:end] for start, end in ((0, 8), (8, 12), (12, 16), (16, 20), (20, 32)))
 
 
 class precious_files:
-    """A folder with a file that must not be lost, to fill a file system from."""
+    """A temporary directory with a file that must not be lost, used to populate a file system."""
 
     def __enter__(self):
         self.folder = pathlib.Path(tempfile.mkdtemp())

@@ -1,6 +1,6 @@
 #!/bin/bash
 # shellcheck disable=SC2016  # eval expands them
-# Runs in a machine under test: prints what became of it: evidence.sh passed|failed|skipped
+# Prints diagnostic information from inside a test machine. Usage: evidence.sh passed|failed|skipped
 show() { echo; echo "### $*"; eval "$*" 2>&1; }
 show uname -a
 show cat /proc/uptime
