@@ -169,7 +169,7 @@ extension ClusterReadme {
     let size = "minimum, desired and maximum capacity \(launch.nodes.count)"
     let groups =
       cluster.launches.count == 1
-      ? "Create the group `\(launch.name)` with \(size), and a subnet in \(listed(launch.nodes.zones))"
+      ? "Create the group `\(launch.name)` with \(size), and one subnet per zone (\(launch.nodes.zones.joined(separator: ", ")))"
       : "Create one group per broker (`\(launch.name)` and so on) with \(size), and a subnet in that broker's zone"
     let sentences = [
       "**Auto Scaling.** \(groups).",

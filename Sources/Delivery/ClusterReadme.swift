@@ -37,8 +37,7 @@ package enum ClusterReadme {
       # Cluster \(cluster.name)
 
       \(isSingle(cluster) ? "One broker" : "\(cluster.nodes.count) brokers") of Kafka \(cluster.release.kafkaVersion) (Confluent Platform \
-      \(cluster.release.version))\(upstream.map { ", based on \($0.markdownCode)" } ?? "")\(regionAndCost(of: cluster)). Run these commands in the \
-      directory where you ran `render`, with the AWS CLI signed in.
+      \(cluster.release.version))\(upstream.map { ", based on \($0.markdownCode)" } ?? "")\(regionAndCost(of: cluster)).
 
       \(launch(cluster, encodings))
       \(connect(cluster))
@@ -87,10 +86,10 @@ package enum ClusterReadme {
   private static func launch(_ cluster: Cluster, _ encodings: [Encoding]) -> String {
     let effect =
       switch ClusterScript.form(of: cluster) {
-      case .cloudformation: "This creates the whole cluster as one CloudFormation stack"
-      case .terraform: "This shows the plan of the Terraform module, applies it"
-      case .autoscaling: "This creates the Auto Scaling groups and the resources that they need"
-      case .launchTemplate: "This creates the launch templates, the instances and the resources that they need"
+      case .cloudformation: "`launch` creates the whole cluster as one CloudFormation stack"
+      case .terraform: "`launch` shows the plan of the Terraform module, applies it"
+      case .autoscaling: "`launch` creates the Auto Scaling groups and the resources that they need"
+      case .launchTemplate: "`launch` creates the launch templates, the instances and the resources that they need"
       }
     let isInDefaultVPC = cluster.network.vpc == nil && cluster.network.subnets.isEmpty
     let pasting = """
@@ -98,7 +97,7 @@ package enum ClusterReadme {
 
       \(details(pasteTitle, pasteSteps(cluster, encodings)))
 
-      Or let the script do it all:
+      Or launch the cluster with one command:
       """
     let notForPasting = """
       This cluster's user-data depends on the resources created with it. For user-data to paste into your own launch template, \
@@ -111,6 +110,8 @@ package enum ClusterReadme {
       \(cluster.isMadeByHand ? pasting : "")
 
           ./cluster.sh launch
+
+      Run all commands in the directory where you ran `render`, with the AWS CLI signed in.
 
       \(effect)\(isInDefaultVPC ? " in your default VPC" : ""), and waits until every broker is up, which takes about ten minutes. To \
       follow the progress, run `./cluster.sh status` in a second terminal. If the launch fails, fix the error shown and run it again.

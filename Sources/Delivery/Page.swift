@@ -147,11 +147,12 @@ package struct Page {
     .command pre { flex: 1; min-width: 0 }
     button { font: inherit; font-size: 14px; padding: .1rem .6rem; cursor: pointer }
     table { border-collapse: collapse; display: block; overflow: auto }
-    p code, li code { overflow-wrap: break-word }
+    :is(p, li, td) > code { display: inline-block; max-width: 100%; overflow-wrap: break-word }
     td code { white-space: nowrap }
     th, td { border: 1px solid #8886; padding: .2rem .6rem; text-align: left }
     #status { position: fixed; bottom: 0; right: 1rem; background: Canvas; padding: 0 .6rem }
     @media (max-width: 40rem) {
+      body { margin-top: 0 }
       .command { display: block }
       section > table :is(tr, td) { display: block; border: 0 }
       section > table tr:first-child { display: none }
