@@ -6,6 +6,7 @@ package import YAML
 package struct NewProfile: Sendable {
   package var cluster: String
   package var clusterID: String
+  package var account: String?
   package var release: String
   package var brokers: Int
   /// The pattern of the host names, with `{id}` for the broker id.
@@ -77,6 +78,12 @@ package struct NewProfile: Sendable {
           + (brokers > 1 && addresses.isEmpty ? "; {id} is the broker id." : "."), .init(key: "nodes", value: nodes)
       ),
     ]
+    if let account {
+      parts.insert(
+        ("`cluster.sh` refuses to run in any other AWS account.", .init(key: "account", value: .string(account))),
+        at: 2
+      )
+    }
     if isForOneGroup {
       parts.append(
         (

@@ -140,6 +140,13 @@ import Testing
     #expect(try scratch.read("output/orders/cloudformation.yaml").contains("AWS::Route53::HostedZone"))
   }
 
+  @Test func `the account is written only if it is known`() throws {
+    #expect(try scratch.run(["init", "orders", "--account", "123456789012"]).status == 0)
+    #expect(try scratch.read("profiles/orders.yaml").contains("\naccount: '123456789012'\n"))
+    #expect(try scratch.run(["init", "other"]).status == 0)
+    #expect(try !scratch.read("profiles/other.yaml").contains("account"))
+  }
+
   @Test func `cluster ids are unique and never start with a dash`() throws {
     let ids = try (0..<70).map { number in
       #expect(try scratch.run(["init", "c\(number)"]).status == 0)
@@ -277,13 +284,20 @@ import Testing
   }
 
   @Test(.enabled(if: works("script --version"), "needs script of util-linux"))
-  func `the default zones come from the AWS CLI, with instance metadata disabled`() throws {
-    let outcome = try answering(["", "", "", ""], aws: "printf 'us-east-1d\\nus-east-1b\\nus-east-1a\\nus-east-1c\\n'")
+  func `the default zones and the account come from the AWS CLI, with instance metadata disabled`() throws {
+    let outcome = try answering(
+      ["", "", "", ""],
+      aws: "[ $1 = sts ] && echo 012345678901 || printf 'us-east-1d\\nus-east-1b\\nus-east-1a\\nus-east-1c\\n'"
+    )
     #expect(outcome.status == 0, "\(outcome.output)")
     #expect(outcome.output.contains("Availability Zones [us-east-1a,us-east-1b,us-east-1c]: "))
     #expect(try scratch.read("profiles/orders.yaml").contains("zones: [us-east-1a, us-east-1b, us-east-1c]\n"))
-    let calls = try scratch.read("calls").split(separator: "\n")
-    #expect(calls.count == 1 && calls[0].hasPrefix("true ec2 describe-availability-zones "), "\(calls)")
+    let calls = try scratch.read("calls").split(separator: "\n").sorted()
+    try #require(calls.count == 2, "\(calls)")
+    #expect(
+      calls[0].hasPrefix("true ec2 describe-availability-zones ") && calls[1].hasPrefix("true sts get-caller-identity ")
+    )
+    #expect(try scratch.read("profiles/orders.yaml").contains("\naccount: '012345678901'\n"))
   }
 
   @Test(.enabled(if: works("script --version"), "needs script of util-linux"))

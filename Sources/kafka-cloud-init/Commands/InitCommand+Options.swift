@@ -51,6 +51,7 @@ extension Option {
     "Application names. Each gets a user and the topics prefixed with its name; implies `--secure`"
   )
   static let hostedZone = Option("hosted-zone", value: Value("ID"), "Route 53 hosted zone for the host names")
+  static let account = Option("account", value: Value("ID"), "AWS account id; `cluster.sh` refuses to run in any other")
   static let keyName = Option("key-name", value: Value("NAME"), "Key pair for SSH")
   static let clusterID = Option("cluster-id", value: Value("ID"), "Cluster id; random by default")
 }

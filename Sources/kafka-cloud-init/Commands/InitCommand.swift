@@ -19,12 +19,12 @@ enum InitCommand {
     "Create a profile",
     details: """
       On a terminal without `--zones`, `init` prompts for the main settings; press Enter to accept the default in brackets. \
-      If the AWS CLI is signed in, the default zones are those of your region. `init` never overwrites a file.
+      If the AWS CLI is signed in, the default zones are those of your region, and the profile records your account. `init` never overwrites a file.
       """,
     options: [
       .brokers, .release, .host, .zones, .address, .instanceType, .volumeSize, .delivery, .asg, .vpc, .subnets,
       .securityGroups, .clients, .administrators, .secure, .users, .email, .hostedZone, .keyName,
-      .clusterID,
+      .clusterID, .account,
     ],
     rules: [.excludes(.address, .hostedZone), .excludes(.address, .asg)],
     examples: [

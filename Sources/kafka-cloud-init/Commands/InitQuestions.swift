@@ -41,7 +41,7 @@ struct InitQuestions {
 
   /// Nil if an option is invalid or missing.
   mutating func profile(of cluster: String) -> NewProfile? {
-    var known = isAsking && !isComplete ? AccountZones() : nil
+    var lookup = isAsking && !isComplete ? AccountLookup() : nil
     let brokers = number()
     let addresses = items(.address)
     let isForOneGroup = invocation.has(.asg)
@@ -61,7 +61,7 @@ struct InitQuestions {
     profile.delivery = forms == [.launchTemplate] && !invocation.has(.delivery) && !isForOneGroup ? [] : forms
     profile.isForOneGroup = isForOneGroup
     let hasGroups = isForOneGroup || forms.contains(where: \.hasGroups)
-    let own = (isAsking ? known?.answer() : nil)?.prefix(min(profile.brokers, 3)).joined(separator: ",") ?? ""
+    let own = (isAsking ? lookup?.zones() : nil)?.prefix(min(profile.brokers, 3)).joined(separator: ",") ?? ""
     profile.zones = items(
       .zones,
       "Availability Zones\(own.isEmpty ? ", such as eu-west-1a,eu-west-1b,eu-west-1c" : "")",
@@ -99,6 +99,7 @@ struct InitQuestions {
       ) { ($0.zones, $0.delivery, $0.email) = (["us-east-1a"], [.cloudformation], $1[0]) }.first
     profile.instanceType = invocation.value(of: .instanceType)
     profile.volumeSize = invocation.value(of: .volumeSize)
+    profile.account = invocation.value(of: .account) ?? lookup?.accountID()
     profile.keyName = invocation.value(of: .keyName)
     check(profile, hasGroups: hasGroups)
     return findings.isEmpty ? profile : nil

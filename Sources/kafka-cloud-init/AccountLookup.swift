@@ -1,0 +1,40 @@
+import Catalog
+import Text
+import Verification
+
+#if canImport(Darwin)
+  import Darwin
+#else
+  import Glibc
+#endif
+
+/// Asks the AWS CLI for its account and Availability Zones in the background, while `init` prompts for other values.
+struct AccountLookup {
+  private var zonesQuery: Programs?
+  private var identityQuery: Programs?
+
+  init() {
+    // Otherwise the CLI waits for the instance metadata service, which does not exist on a laptop.
+    unsafe setenv("AWS_EC2_METADATA_DISABLED", "true", 1)
+    zonesQuery = Programs(
+      starting: .aws,
+      [
+        "ec2", "describe-availability-zones", "--filters", "Name=zone-type,Values=availability-zone",
+        "Name=state,Values=available", "--query", "AvailabilityZones[].[ZoneName]", "--output", "text",
+      ]
+    )
+    identityQuery = Programs(starting: .aws, ["sts", "get-caller-identity", "--query", "Account", "--output", "text"])
+  }
+
+  mutating func zones() -> [String] { Self.lines(of: &zonesQuery).filter { Region.ofZone($0) != nil }.sorted() }
+
+  mutating func accountID() -> String? {
+    Self.lines(of: &identityQuery).first { $0.utf8.count == 12 && $0.utf8.allSatisfy(\.isDigit) }
+  }
+
+  /// Empty if the CLI is missing, is not signed in, or needs more than two further seconds.
+  private static func lines(of query: inout Programs?) -> [String] {
+    guard let reply = query?.reply(timeout: 2), reply.status == 0 else { return [] }
+    return String(decoding: reply.output, as: UTF8.self).split(at: "\n").map(String.init)
+  }
+}
