@@ -8,7 +8,7 @@ import Text
 /// The steps to launch a cluster in the AWS console, without `cluster.sh launch`.
 extension ClusterReadme {
   /// The title of the section to which the HTML page adds its copy buttons.
-  static let pasteTitle = "Steps for your own launch template or Auto Scaling group"
+  static let pasteTitle = "Show the steps"
 
   /// The file that EC2 gets, for each node.
   static func userDataPaths(_ cluster: Cluster, _ encodings: [Encoding]) -> [String] {

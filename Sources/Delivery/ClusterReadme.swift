@@ -97,7 +97,7 @@ package enum ClusterReadme {
 
       \(details(pasteTitle, pasteSteps(cluster, encodings)))
 
-      Or launch the cluster with one command:
+      Or launch with one command:
       """
     let notForPasting = """
       This cluster's user-data depends on the resources created with it. For user-data to paste into your own launch template, \
