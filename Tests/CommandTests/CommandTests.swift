@@ -7,7 +7,7 @@ import Testing
     let scratch = try Scratch()
     let outcome = try scratch.run(["plan", "prod"])
     #expect(outcome.status == 0)
-    #expect(outcome.output.hasPrefix("prod: 3 brokers of Kafka 2.3.1 (Confluent Platform 5.3.1, "))
+    #expect(outcome.output.hasPrefix("prod: 3 brokers on Kafka 2.3.1 (Confluent Platform 5.3.1, "))
     #expect(outcome.output.contains("  kafka-1.example.internal:9092,kafka-2.example.internal:9092,"))
     for id in 1...3 {
       #expect(outcome.output.contains("\nbroker \(id)  kafka-\(id).example.internal  ap-northeast-2"))
@@ -98,7 +98,7 @@ import Testing
     )
     let rendered = try scratch.run(["render", "c.yaml", "--upstream", "up.yml"])
     #expect(rendered.status == 0, "\(rendered.errors)")
-    #expect(try scratch.run(["check", "c.yaml"]).errors.contains("Connect would begin without connectors"))
+    #expect(try scratch.run(["check", "c.yaml"]).errors.contains("Connect would start with no connectors"))
     #expect(try scratch.run(["check", "c.yaml", "--upstream", "up.yml"]).status == 0)
     #expect(try scratch.run(["plan", "c.yaml", "--upstream", "up.yml"]).status == 0)
   }
@@ -107,7 +107,7 @@ import Testing
     let scratch = try Scratch()
     for arguments in [["check", "dev"], ["diff", "dev"], ["plan", "dev"], ["compose", "dev", "--node", "1"]] {
       let outcome = try scratch.run(arguments + ["--set", "foo"])
-      #expect(outcome.status == 64 && outcome.errors.contains("`--set foo` is not PATH=VALUE"))
+      #expect(outcome.status == 64 && outcome.errors.contains("`--set foo` is not in the form PATH=VALUE"))
     }
     // A well-formed override with an unknown key is an error in the profile.
     #expect(try scratch.run(["check", "dev", "--set", "foo=1"]).status == 1)
@@ -143,7 +143,7 @@ import Testing
     )
     #expect(outcome.output.contains("\n  commit           61c0275eb401df0e1aeadb193411bb24b1a850ff\n"))
     #expect(outcome.output.contains("confluentinc/cp-kafka:5.3.8, Apache-2.0\n"))
-    #expect(outcome.output.contains("\n  fault            7.9.0: a controller listener on 0.0.0.0 is refused; "))
+    #expect(outcome.output.contains("\n  fault            7.9.0: Kafka rejects a controller listener on 0.0.0.0; "))
   }
 
   @Test(.enabled(if: isInstalled("jq"), "needs jq"))
@@ -203,14 +203,14 @@ import Testing
     let scratch = try Scratch()
     #expect(
       try scratch.run([]).errors == """
-        kafka-cloud-init: error: a command is missing [usage]
+        kafka-cloud-init: error: no command given [usage]
           help: try `kafka-cloud-init plan asg`, or another name from profiles/; `kafka-cloud-init --help` lists all commands
 
         """
     )
     #expect(
       try scratch.run(["render"]).errors == """
-        kafka-cloud-init: error: operand PROFILE is missing [usage]
+        kafka-cloud-init: error: missing argument PROFILE [usage]
           help: try `kafka-cloud-init render asg`, or another name from profiles/
 
         """
@@ -232,20 +232,20 @@ import Testing
   }
 
   @Test(arguments: [
-    ([], "a command is missing"), (["rendr"], "unknown command `rendr`"), (["render"], "operand PROFILE is missing"),
-    (["plan", "dev", "prod"], "unexpected operand `prod`"),
+    ([], "no command given"), (["rendr"], "unknown command `rendr`"), (["render"], "missing argument PROFILE"),
+    (["plan", "dev", "prod"], "unexpected argument `prod`"),
     (["render", "dev", "--nod", "1"], "unknown option `--nod`"),
-    (["compose", "dev"], "option `--node` is missing"),
-    (["render", "dev", "--node", "1"], "option `--node` needs `--stdout`"),
-    (["render", "dev", "--stdout", "--check"], "options `--stdout` and `--check` exclude each other"),
-    (["render", "dev", "--output", ""], "option `--output` needs a value"),
+    (["compose", "dev"], "missing required option `--node`"),
+    (["render", "dev", "--node", "1"], "option `--node` requires `--stdout`"),
+    (["render", "dev", "--stdout", "--check"], "options `--stdout` and `--check` can't be used together"),
+    (["render", "dev", "--output", ""], "option `--output` requires a value"),
     (
       ["render", "dev", "--encoding", "zip"],
-      "`zip` is not a value of `--encoding`, which is plain, gzip, base64 or gzip+base64"
+      "invalid value `zip` for `--encoding`: expected plain, gzip, base64 or gzip+base64"
     ),
-    (["catalog", "x"], "unexpected operand `x`"),
-    (["verify", "dev", "--wait", "15"], "`15` is not a value of `--wait`, which is a time"),
-    (["completion", "tcsh"], "`tcsh` is not a value of `SHELL`, which is bash, zsh or fish"),
+    (["catalog", "x"], "unexpected argument `x`"),
+    (["verify", "dev", "--wait", "15"], "invalid duration `15` for `--wait`"),
+    (["completion", "tcsh"], "invalid value `tcsh` for `SHELL`: expected bash, zsh or fish"),
   ])
   func `a usage error exits with status 64, and prints one line and one line of help`(
     arguments: [String],

@@ -48,8 +48,8 @@ import Testing
         and 3)
 
         output/kraft-prod
-          brokers 1, 2 and 3: a restart brings the change of `controller` and `broker`
-          next: brokers 1, 2 and 3: `./output/kraft-prod/cluster.sh roll` restarts them one after the other
+          brokers 1, 2 and 3: the change to `controller` and `broker` needs a restart
+          next: brokers 1, 2 and 3: `./output/kraft-prod/cluster.sh roll` restarts the brokers one at a time
 
         """
     )

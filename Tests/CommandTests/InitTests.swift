@@ -176,7 +176,7 @@ import Testing
     #expect(
       outcome.errors == """
         kafka-cloud-init: error: invalid cluster name `Our Orders` [bad-cluster-name]
-          help: use up to 40 lower-case letters, digits and hyphens, beginning with a letter
+          help: use up to 40 lowercase letters, digits and hyphens, starting with a letter
 
         """
     )
@@ -270,9 +270,9 @@ import Testing
     )
     #expect(outcome.status == 0, "\(outcome.output)")
     for question in [
-      "Name of the cluster [orders]: ", "  use up to 40 lower-case letters", "One broker can't grow to three [3]: ",
+      "Name of the cluster [orders]: ", "  use up to 40 lowercase letters", "One broker can't grow to three [3]: ",
       "  enter a number from 1 to 1000", "  two brokers are no safer than one", "Availability Zones, such as",
-      "  a value is required", "a zone has a letter too: `us-east-1a`", "  enter yes or no", "  write one address",
+      "  a value is required", "add a zone letter, as in `us-east-1a`", "  enter yes or no", "  use a single address",
     ] {
       #expect(outcome.output.contains(question), "\(question)")
     }

@@ -221,12 +221,12 @@ import Testing
     #expect(outcome.status == 1)
     #expect(
       outcome.errors.contains(
-        "profiles/dev.yaml:3:10: error: `cluster` is `-dev`, which is no cluster name [bad-cluster-name]\n"
+        "profiles/dev.yaml:3:10: error: invalid cluster name `-dev` for `cluster` [bad-cluster-name]\n"
       )
     )
     #expect(
       outcome.errors.contains(
-        "profiles/prod.yaml:3:10: error: `cluster` is `-prod`, which is no cluster name [bad-cluster-name]\n"
+        "profiles/prod.yaml:3:10: error: invalid cluster name `-prod` for `cluster` [bad-cluster-name]\n"
       )
     )
     #expect(!scratch.exists("output"))
@@ -238,7 +238,7 @@ import Testing
     let outcome = try scratch.run(["render", "gone", "bad", "away"])
     #expect(outcome.status == 74)
     #expect(outcome.errors.contains("error: profile `profiles/gone.yaml` not found [no-such-profile]\n"))
-    #expect(outcome.errors.contains("profiles/bad.yaml:1:1: error: `nodes` is missing [missing-key]\n"))
+    #expect(outcome.errors.contains("profiles/bad.yaml:1:1: error: missing required key `nodes` [missing-key]\n"))
     #expect(outcome.errors.contains("error: profile `profiles/away.yaml` not found [no-such-profile]\n"))
     #expect(!scratch.exists("output"))
   }
@@ -256,7 +256,7 @@ import Testing
     #expect(outcome.status == 1)
     #expect(
       outcome.errors.contains(
-        "profiles/again.yaml:3:10: error: two of the profiles are called `dev` [duplicate-cluster]\n"
+        "profiles/again.yaml:3:10: error: two profiles have the cluster name `dev` [duplicate-cluster]\n"
       )
     )
     #expect(!scratch.exists("output"))
@@ -270,7 +270,7 @@ import Testing
     let wrong = forms.split(separator: ",").last ?? ""
     #expect(
       outcome.errors == """
-        kafka-cloud-init: error: `\(wrong)` is not a value of `--delivery`, which is launch-template, autoscaling, terraform \
+        kafka-cloud-init: error: invalid value `\(wrong)` for `--delivery`: expected launch-template, autoscaling, terraform \
         or cloudformation [usage]
           help: did you mean `terraform`?
 

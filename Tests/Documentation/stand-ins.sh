@@ -3,6 +3,8 @@
 # Commands that need a node or would change this machine are replaced by functions that check their arguments.
 # shellcheck disable=SC2317,SC2329  # the page's commands call these functions
 set -eu
+# A stand-in may exit without reading its input, which kills the previous command of a pipeline.
+set +o pipefail
 
 # Pipelines and command substitutions can hide an exit status, so the test reads this file too.
 problems=$PWD/problems
