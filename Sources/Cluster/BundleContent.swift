@@ -11,7 +11,7 @@ package enum BundleContent: Sendable, CaseIterable {
 extension Cluster {
   /// The Parameter Store path that the nodes may read the bundle from; nil if they need none.
   ///
-  /// Secured nodes with metrics from release 0.3 read their dashboard below this path at every boot.
+  /// Secured nodes with metrics from version 0.3 read their dashboard below this path at every boot.
   package var bundlePath: String? {
     bundle != nil || (isSecured && hasMetrics && callsAWS && makesRoles) ? "/kafka-cloud-init/\(name)/board" : nil
   }

@@ -4,11 +4,11 @@ enum Version {
   /// The next tag without its `v`.
   ///
   /// It must match the first entry of CHANGELOG.md.
-  static let number = "0.3.0"
+  static let number = "0.4.0"
   /// The release date, shown in the manual page.
-  static let date = "2026-12-22"
+  static let date = "2026-12-25"
 
-  /// The version, with the commit if the build recorded one: `0.3.0 (4f2c9d1)`.
+  /// The version, with the commit if the build recorded one: `0.4.0 (4f2c9d1)`.
   static var description: String {
     let commit = unsafe String(cString: built_from_commit())
     return commit.isEmpty ? number : "\(number) (\(commit))"

@@ -20,7 +20,7 @@ step_bundle() {
   if systemctl -q is-active docker; then docker kill -s HUP prometheus &> /dev/null || true; fi
 }
 
-# The name of this step in release 0.3.
+# The name of this step in version 0.3.
 step_board() { step_bundle; }
 
 # The bundle can also define steps.

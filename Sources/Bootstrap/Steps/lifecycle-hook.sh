@@ -19,5 +19,5 @@ call_hook() {
     "${@:2}"
 }
 
-# The name of this step in release 0.1.
+# The name of this step in version 0.1.
 step_in-service() { step_lifecycle-hook; }

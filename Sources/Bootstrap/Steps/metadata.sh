@@ -8,5 +8,5 @@ step_metadata() {
   done
 }
 
-# The name of this step in release 0.1.
+# The name of this step in version 0.1.
 step_identity() { step_metadata; }
