@@ -119,14 +119,16 @@ package struct UserDataBuilder: Sendable {
   private func header(of launch: Launch, mark: String) -> [String] {
     let broker =
       cluster.hasVolumeIdentity
-      ? "any of the \(launch.nodes.count) brokers of \(cluster.name); the data volume that the node claims says which"
+      ? "any of the \(launch.nodes.count) brokers of \(cluster.name); a tag on its data volume sets the broker id"
       : "broker \(launch.nodes[0].id) of \(cluster.name), \(launch.nodes[0].host)"
+    let id = cluster.hasVolumeIdentity ? "ID" : String(launch.nodes[0].id)
+    let tags = Tag.identity(of: cluster).map { "\($0.key)=\($0.value)" } + ["\(Tag.brokerKey)=\(id)"]
     return [
       "kafka-cloud-init: \(broker), launch \(mark)",
       "Troubleshooting: sudo kafka-node status",
       cluster.claimsVolumes
-        ? "Requires an existing data volume with the cluster's tags."
-        : "In an Auto Scaling group a replacement starts empty, unless the profile sets data.claim.",
+        ? "Requires an existing data volume with the tags \(tags.joined(separator: " "))"
+        : "In an Auto Scaling group, a replacement starts empty. Set data.claim to prevent that.",
       cluster.needsRights ? launch.instanceProfile.map { "Requires the IAM role of instance profile \($0)." } : nil,
       cluster.hostedZone.map { "Requires the Route 53 hosted zone \($0)." },
       bundle.map { _ in "Requires the bundle in Parameter Store: ./cluster.sh upload-bundle" },

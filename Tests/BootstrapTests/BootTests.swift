@@ -104,14 +104,14 @@ struct BootTests {
   }
 
   @Test(
-    "containers get two minutes to stop at a shutdown",
-    arguments: [("stopping", " --timeout 120"), ("running", "")]
+    "at a shutdown the broker stops first, within two minutes",
+    arguments: [("stopping", "docker stop -t 120 broker\n"), ("running", "")]
   )
-  func stop(system: String, option: String) throws {
+  func stop(system: String, first: String) throws {
     let machine = try Machine()
     try machine.replace("systemctl", by: "[ $1 != is-system-running ] || echo \(system)")
     let run = try machine.run("sed -n 's/^ExecStop=-//p' /etc/systemd/system/kafka-node.service | sh; cat /calls")
-    #expect(run.output == "docker compose -f /etc/kafka-node/docker-compose.yml stop\(option)\n")
+    #expect(run.output == "\(first)docker compose -f /etc/kafka-node/docker-compose.yml stop\n")
   }
 
   @Test func `nothing starts without the volume`() throws {

@@ -186,7 +186,7 @@ struct DiskTests {
     let disks = try [machine.attach(Machine.makeOurs), machine.attach(Machine.makeOurs, as: "sdg")]
     let run = try machine.run("kafka-node disk")
     #expect(run.status == 1)
-    #expect(run.output.hasPrefix("kafka-node: several disks have this broker's UUID. Detach the copy: /dev/loop"))
+    #expect(run.output.hasPrefix("kafka-node: several disks have this broker's UUID. Detach the copy and reboot: /dev/loop"))
     for disk in disks { #expect(run.output.contains(disk.device)) }
   }
 

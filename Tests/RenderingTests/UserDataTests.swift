@@ -49,11 +49,11 @@ import YAML
   @Test func `the header warns of an empty replacement, or lists the volume, role and zone that must exist`() throws {
     let plain = try document("delivery: [launch-template]").before("write_files:")
     #expect(
-      plain.includes("a replacement starts empty, unless the profile sets data.claim") && !plain.includes("Requires")
+      plain.includes("a replacement starts empty. Set data.claim") && !plain.includes("Requires")
     )
     let claiming = try document("data: {claim: true}\nroute53: {zone_id: Z0123456789}").before("write_files:")
     #expect(!claiming.includes("starts empty"))
-    for need in ["existing data volume", "instance profile kafka-a-broker-1", "hosted zone Z0123456789"] {
+    for need in ["data volume with the tags kafka-cluster=a kafka-broker-id=1", "instance profile kafka-a-broker-1", "hosted zone Z0123456789"] {
       #expect(claiming.includes(need))
     }
   }

@@ -23,7 +23,8 @@ step_claim() {
   # The next step would format an unused volume, although the broker's data may be on another one.
   others=$(awk -v broker="$broker" -v volume="$volume" '$1 == broker && $2 != volume {print $2}' <<< "$all" | xargs)
   if [ "$others" ] && is_unused "$disk"; then
-    fail "volume $volume is blank, and broker $broker also has $others. To swap them, run: ./cluster.sh launch"
+    fail "volume $volume is blank, and broker $broker also has $others." \
+      "To use that one, run on your workstation: ./cluster.sh launch"
   fi
 }
 

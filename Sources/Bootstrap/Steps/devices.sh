@@ -8,7 +8,7 @@ find_by_uuid() {
   # blkid exits with status 2 if nothing matches.
   disks=$(blkid -c /dev/null -t UUID="${VOLUME_UUID-none}" -o device) || [ $? = 2 ] || exit
   [[ $disks != *$'\n'* ]] ||
-    fail "several disks have this broker's UUID. Detach the copy: $(lsblk -dno NAME,SERIAL $disks | xargs)"
+    fail "several disks have this broker's UUID. Detach the copy and reboot: $(lsblk -dno NAME,SERIAL $disks | xargs)"
   echo "$disks"
 }
 
@@ -24,8 +24,8 @@ find_by_name() {
 # The serial of an NVMe disk is its volume id without the hyphen (same guide). A Xen disk has none, so this fails.
 volume_serial() { lsblk -dno SERIAL "$1" | grep -o 'vol[0-9a-f]*'; }
 
-# blkid also finds nothing on a disk with read errors, so this reads the UUID in each superblock directly. No output counts as a
-# match. Only NVMe and Xen disks (major numbers 259 and 202) can be EBS volumes.
+# blkid also finds nothing on a disk with read errors, so this reads the UUID in each superblock directly. A disk that returns
+# nothing may be ours. Only NVMe and Xen disks (major numbers 259 and 202) can be EBS volumes.
 check_disks_readable() {
   local disk
   lsblk -dnpo NAME -I 259,202 | while read -r disk; do

@@ -15,7 +15,7 @@ step_disk() {
   sync
 }
 
-# An unwritten EBS sector reads as all zeros, or as random bytes if the volume is encrypted.
+# An unwritten EBS sector reads as zeros, or as random bytes if encrypted.
 # A written one has 8 zero bytes beside other data, or 64 bytes of text. Each row is a sector.
 is_unused() {
   local written

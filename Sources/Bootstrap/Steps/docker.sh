@@ -16,11 +16,13 @@ start_docker() {
 compose() { docker_runs && docker compose -f "$COMPOSE_FILE" "$@"; }
 
 # Runs when kafka-node.service stops. EC2 gives an instance about three minutes to shut down (awslabs/amazon-eks-ami#2390). So at a
-# shutdown the broker gets two, which leaves time to stop the quorum and to flush the volume.
+# shutdown the broker stops first, within 120 seconds, which leaves time to stop the other containers and to flush the volume.
 stop_containers() {
-  if [ "$(systemctl is-system-running)" = stopping ]; then compose stop --timeout 120; else compose stop; fi
+  docker_runs
+  [ "$(systemctl is-system-running)" != stopping ] || docker stop -t 120 broker || true
+  compose stop
 }
 
 # Runs before Docker starts, and only reads. After a power loss Docker restarts the broker, and if a copy of the volume is attached
-# too, either may be mounted. If containers have outlived Docker (each has a containerd-shim process), the mounted one is theirs.
+# too, either may be mounted. The check is skipped while containers are running (each has a containerd-shim process).
 check_volume() { pgrep containerd-shim || find_by_uuid; }

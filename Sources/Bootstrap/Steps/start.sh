@@ -1,5 +1,5 @@
 #!/bin/bash
-# Starts the broker. Companion services follow in a later step.
+# Starts the broker, before any companion service.
 step_start() {
   start_docker
   compose up -d --pull missing --quiet-pull $BROKER_SERVICES

@@ -2,7 +2,7 @@
 # Succeeds if no problem is found.
 show_status() {
   local brokers up=true problems text steps
-  if [ -t 2 ]; then echo "Querying Kafka..." >&2; fi
+  [ ! -t 2 ] || echo "Querying Kafka..." >&2
   brokers=$(list_brokers) || up=false
   problems=$(find_problems 2>&1) || true
   text=$(describe_node 2>&1) || true
