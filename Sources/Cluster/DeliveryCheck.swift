@@ -152,7 +152,7 @@ struct DeliveryCheck: Examination {
         .unevenZones,
         "the brokers are spread unevenly over the zones, but an Auto Scaling group spreads its instances evenly",
         at: identity.mark,
-        help: "give each of the \(counts.count) zones the same number of brokers, or use `identity: fixed`"
+        help: "give each of the \(counts.count) zones the same number of brokers; for three brokers, list three zones"
       )
     }
   }
