@@ -63,7 +63,7 @@ extension ClusterScript {
       + settingsByHand(of: cluster) + AccountSettings.all(of: cluster)
   }
 
-  /// One row for each user: its name, and the test topic if it may read that, otherwise a hyphen. Empty without authentication.
+  /// One row for each user: its name, and the test topic if it may read that, otherwise a hyphen; empty without authentication.
   static func clientUsers(of cluster: Cluster) -> String {
     guard let security = cluster.security, cluster.listenerOfClients.securityProtocol.value.hasKeys else { return "" }
     return security.users.map { user in
@@ -90,7 +90,7 @@ extension ClusterScript {
     return rows.isEmpty ? [] : [("UI", rows.joined(separator: "\n")), ("MOUNT", cluster.data.mount.value)]
   }
 
-  /// The stack parameters that the script looks up. A subnet is followed by `:ZONE`, and a volume by `:BROKER`.
+  /// The stack parameters that the script looks up, with `:ZONE` after a subnet and `:BROKER` after a volume.
   private static func parameters(of cluster: Cluster) -> String {
     let zones = cluster.nodes.zones.filter { cluster.network.subnet(in: $0) == nil }
     let ofGroup = cluster.makesSecurityGroup ? (cluster.network.vpc == nil ? ["Vpc"] : []) : []
@@ -140,7 +140,7 @@ extension ClusterScript {
       } ?? [])
   }
 
-  /// The security group's rules, one row for each source with its ports. Empty if the profile names a group.
+  /// The security group's rules, one row for each source with its ports; empty if the profile names a group.
   private static func rules(of cluster: Cluster) -> [String] {
     if !cluster.makesSecurityGroup { return [] }
     let openings = cluster.network.clients.isEmpty ? cluster.openings.filter(\.forClients) : []

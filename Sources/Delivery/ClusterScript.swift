@@ -136,7 +136,7 @@ package enum ClusterScript {
     return lines.joined(separator: "\n")
   }
 
-  /// A file without its `#!` line. `kafka` is shared with the boot steps.
+  /// A file of `Commands`, or one shared with the boot steps, without its `#!` line.
   private static func text(ofPart name: String) -> Substring {
     guard let file = unsafe cluster_command(name) ?? boot_step(name) else {
       preconditionFailure("CSteps has no \(name).sh")

@@ -7,7 +7,7 @@ import Testing
   static let commands = URL(filePath: #filePath).deletingLastPathComponent()
     .appending(path: "ClusterCommands").path
 
-  /// Runs a script next to the output directory of a secured cluster. `cluster` runs its cluster.sh.
+  /// Runs a script next to the output directory of a secured cluster, where `cluster` runs its cluster.sh.
   ///
   /// `encryption` prints the alias of the key that encrypts the CA.
   private func run(_ script: String, _ name: String, _ delivery: String, withTerraform: Bool = false) throws -> Outcome

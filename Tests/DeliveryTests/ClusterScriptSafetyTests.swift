@@ -179,6 +179,26 @@ extension ClusterScriptTests {
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
+  func `roll stops after one broker if its new instance comes from a stale template`() throws {
+    let outcome = try run(
+      """
+      touch lab/no-claim
+      cluster launch --no-wait
+      instances > first
+      draw --set instance.type=m5.xlarge
+      fault 'ec2 create-launch-template-version*' ''
+      failed cluster roll | sed 's/ Update .*//'
+      instances | comm -12 - first | wc -l
+      """,
+      "stale"
+    )
+    #expect(
+      outcome.output == "cluster.sh: the new instance of broker 1 does not have the rendered user-data or AMI.\n2\n",
+      "\(outcome.errors)"
+    )
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
   func `status takes twelve AWS calls and reports the age of the newest backup`() throws {
     let outcome = try run(
       """

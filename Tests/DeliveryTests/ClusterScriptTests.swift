@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Runs `cluster.sh` against a local AWS API. The stand-ins for the nodes are in ClusterCommands.
+/// Runs `cluster.sh` against a local AWS API, with the stand-ins for nodes in ClusterCommands.
 @Suite(.waiting) struct ClusterScriptTests {
   private static let commands = URL(filePath: #filePath).deletingLastPathComponent()
     .appending(path: "ClusterCommands").path

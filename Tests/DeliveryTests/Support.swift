@@ -5,7 +5,7 @@ import Testing
 let hasAWS = LocalAWS.shared != nil
 let missingAWS: Comment = "needs the AWS CLI, moto and cfn-lint: Scripts/install-python-tools"
 
-/// A profile of three brokers, delivered as launch templates by default. Tests share the API, so each needs its own name.
+/// A profile of three brokers, delivered as launch templates by default; tests share the API, so each needs its own name.
 func profile(_ cluster: String, release: String = "5.3.1", _ more: String) -> String {
   let more = more.contains("delivery:") ? more : "delivery: [launch-template]\n\(more)"
   return """

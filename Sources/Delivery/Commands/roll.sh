@@ -35,6 +35,9 @@ run_roll() {
   while (($#)); do
     load_resources
     advice=$(rollback_advice "$1" "$2") "$2" "$1"
+    [ "$2" != replace ] || is_instance_current "$1" "$(instance "$1")" ||
+      fail "the new instance of broker $1 does not have the rendered user-data or AMI. Update your launch template, and point your" \
+        "Auto Scaling group at the new version."
     shift 2
   done
   CALM=0 wait_healthy
