@@ -8,7 +8,7 @@ import Text
 
 /// The shell code of a cluster's nodes, assembled from the files in `Steps` that the cluster needs.
 struct BootScript {
-  /// Where a file of `Steps` goes on the node.
+  /// The file on the node that contains a file of `Steps`.
   private enum Destination {
     /// /usr/sbin/kafka-node, in plain text with its comments.
     case main

@@ -67,6 +67,8 @@ enum SystemFiles {
   }
 
   /// Runs and retries the steps. Restarting it leaves the containers running.
+  ///
+  /// systemd ignores SIGPIPE by default, and `is_unused` needs it to stop reading at the first written sector.
   private static let bootService = """
     [Unit]
     After=kafka-node.service
@@ -74,6 +76,7 @@ enum SystemFiles {
     [Service]
     ExecStart=/usr/sbin/kafka-node service
     RemainAfterExit=yes
+    IgnoreSIGPIPE=no
     StandardOutput=journal+console
 
     """

@@ -117,7 +117,7 @@ struct BootTests {
   @Test func `nothing starts without the volume`() throws {
     let run = try Machine().run("kafka-node boot; echo status $?; grep docker /calls")
     #expect(
-      run.output.hasSuffix("step disk failed: no volume is attached as /dev/sdf. Attach one.\nstatus 1\n"),
+      run.output.hasSuffix("step disk failed: no volume is attached as /dev/sdf.\nstatus 1\n"),
       "\(run.output)"
     )
   }

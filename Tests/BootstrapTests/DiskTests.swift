@@ -176,7 +176,7 @@ struct DiskTests {
     let other = try machine.attach(as: "sdg")
     try expectRefusal(
       machine,
-      "kafka-node: no volume is attached as /dev/sdf. Attach one.",
+      "kafka-node: no volume is attached as /dev/sdf.",
       of: other
     )
   }
@@ -215,11 +215,11 @@ struct DiskTests {
     #expect(blank.lastWrite == before)
   }
 
-  @Test("a disk whose samples can't be read or examined is not formatted", arguments: ["dd", "wc", "blockdev"])
+  @Test("a disk whose samples can't be read or examined is not formatted", arguments: ["dd", "sed", "blockdev"])
   func unreadable(command: String) throws {
     let machine = try Machine()
     let disk = try machine.attach()
-    try machine.replace(command, by: "exit 1")
+    try machine.replace(command, by: "[[ $0 = *sed && $1 != -En ]] && exec /usr/bin/sed \"$@\"; exit 1")
     try expectRefusal(machine, "/mapping/nvme0n1 is unreadable.", of: disk)
   }
 

@@ -95,20 +95,20 @@ struct StatusTests {
     arguments: [
       (
         "java.net.UnknownHostException: kafka-2.example.internal: Name or service not known",
-        "the name kafka-2.example.internal has no address"
+        "kafka-2.example.internal does not resolve"
       ),
       (
         "[Log partition=a-0] Recovering unflushed segment 0 (kafka.log.Log)",
-        "Kafka reads its logs after a hard stop, which takes minutes"
+        "Kafka is recovering its logs"
       ),
-      ("java.io.IOException: No space left on device", "a disk is full"),
+      ("java.io.IOException: No space left on device", "No space left on a volume"),
       (
         "# Native memory allocation (mmap) failed to map 17179869184 bytes for committing",
-        "Java wants 16384 MB for a heap, and the instance has "
+        "Java cannot allocate a heap of 16384 MB"
       ),
       (
         "toomanyrequests: You have reached your pull rate limit.",
-        "the registry allows no more downloads for some hours: sudo docker login"
+        "The registry's pull rate limit"
       ),
     ]
   )

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Checks out cp-all-in-one and installs our compose file. To compare: git -C /opt/kafka-node diff
+# Checks out cp-all-in-one and installs our compose file. Compare: git -C /opt/kafka-node diff
 step_checkout() {
   local repo=/opt/kafka-node
   if [ ! -e $repo ]; then

@@ -5,7 +5,7 @@ step_disk() {
   disk=$(find_by_uuid)
   if [ -z "$disk" ]; then
     check_disks_readable
-    disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Attach one."
+    disk=$(find_by_name) || fail "no volume is attached as $DEVICE."
     is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
     format_disk "$disk"
   elif was_mkfs_interrupted "$disk"; then
@@ -20,8 +20,8 @@ step_disk() {
 is_unused() {
   local written
   written=$(read_samples "$1" | od -An -v -tx8 -w512 |
-    sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/p' | wc -l) || fail "$1 is unreadable."
-  [ "$written" = 0 ]
+    sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$written" ] || fail "$1 is unreadable."
+  [ -z "$written" ]
 }
 
 # True if this node began mkfs on this volume, and sb_inprogress (byte 126) is still set.
