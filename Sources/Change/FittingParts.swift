@@ -2,18 +2,18 @@ import Cluster
 import Text
 package import YAML
 
-/// The parts that a node may have and still be as it was rendered last, in the words by which `cluster.sh roll` knows them.
+/// The hashes of the launch templates and files that a node may have and still count as up to date.
 ///
-/// `render` judges by `NodeChange` what a change needs, and `roll` only looks whether a node has one of these. So nothing is replaced or
-/// restarted for a newer program alone, or for what no node reads.
+/// `render` uses `NodeChange` to decide what a change needs, and `roll` only checks whether a node has one of these hashes. So a newer
+/// program alone, or a change that no node reads, restarts or replaces nothing.
 package struct FittingParts: Sendable {
-  /// What is judged by itself, as the end of its key in a node's record, which the script reads too.
+  /// The parts that are compared separately. The raw value ends the part's key in the render manifest.
   package enum Kind: String, CaseIterable, Sendable {
-    /// The launch, by the mark in the user-data.
+    /// The launch template, identified by the hash in the user-data's header.
     case launch
-    /// The compose file, by the beginning of its SHA-256.
+    /// The compose file, identified by the start of its SHA-256.
     case composeFile = "docker-compose.yml"
-    /// The list of users and ACLs, in the same way.
+    /// The list of users and ACLs, identified in the same way.
     case acls
   }
 
@@ -58,19 +58,19 @@ package struct FittingParts: Sendable {
     return manifest
   }
 
-  /// What the keys in a record begin with.
+  /// The prefix of the keys in the render manifest.
   private static let prefix = "fits."
-  /// What an instance of an earlier version has in the place of a mark.
+  /// Stands for an instance of an earlier version, whose user-data has no hash.
   private static let unmarked = "none"
 
   private var parts: [Kind: [String]]
 
-  /// What a node fits that is launched from today's files.
+  /// The hashes of a node that is launched from the current files.
   package init(launch mark: String, composeFile: [UInt8], acls: String) {
     parts = [.launch: [mark], .composeFile: [Self.mark(of: composeFile)], .acls: [Self.mark(of: Array(acls.utf8))]]
   }
 
-  /// What the nodes of a record fit; where it says nothing, they have the files beside it, and no mark.
+  /// The hashes in a manifest. If it has none, the nodes have the files in its directory and no launch hash.
   package init(given: Mapping, composeFile: [UInt8], acls: [UInt8]) {
     parts = [
       .launch: [Self.unmarked], .composeFile: [Self.mark(of: composeFile)], .acls: [Self.mark(of: acls)],
@@ -81,7 +81,7 @@ package struct FittingParts: Sendable {
     }
   }
 
-  /// Lets a node keep what it had before, as far as a change doesn't ask for another.
+  /// Keeps accepting the earlier hashes of each part that the change does not require to be replaced.
   package mutating func add(_ earlier: FittingParts, through change: NodeChange) {
     for (kind, marks) in earlier.parts where !change.needsNew(kind) {
       let own = parts[kind] ?? []
@@ -89,14 +89,14 @@ package struct FittingParts: Sendable {
     }
   }
 
-  /// The entries of a node's record.
+  /// The node's entries in the render manifest.
   package var entries: [(key: String, value: Node)] {
     Kind.allCases.map { (Self.prefix + $0.rawValue, .string((parts[$0] ?? []).joined(separator: " "))) }
   }
 
-  /// The mark of a launch: the same as long as its nodes get the same of what only a new instance learns.
-  /// - Parameter nodes: what each is given, and its compose file.
-  /// - Returns: the mark.
+  /// The hash of a launch template. It changes only with settings that need a new instance.
+  /// - Parameter nodes: each node's manifest entries and compose file.
+  /// - Returns: the hash.
   package static func mark(ofLaunch nodes: [(given: Mapping, composeFile: Node?)]) -> String {
     let facts = nodes.map { node in
       let project = (node.composeFile?.mapping?.entries ?? []).filter { NodeChange.projectKeys.contains($0.key) }

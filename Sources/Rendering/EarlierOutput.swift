@@ -7,31 +7,30 @@ import Services
 import Text
 import YAML
 
-/// What an earlier run left in a cluster's folder, as far as a rendering depends on it.
+/// The files of the previous render that the next one depends on.
 package struct EarlierOutput: Sendable {
-  /// Where the CloudFormation template is.
   static let cloudFormationPath = "cloudformation.yaml"
 
-  /// The folder, as the operator knows it.
+  /// The directory's path, for messages.
   let folder: String
-  /// What is known of the nodes; nil when the folder has no cluster.
+  /// The running nodes; nil if the directory has no cluster.
   package let deployment: Deployment?
-  /// What its record says, or would say.
+  /// The render manifest, reconstructed if an old version wrote none.
   let record: ClusterRecord?
-  /// The list of users and ACLs; nothing where there is none.
+  /// The list of users and ACLs; empty if there is none.
   let acls: [UInt8]
-  /// What tools with a state of their own have there.
+  /// The Terraform and CloudFormation files.
   package let files: DeployedFiles
-  /// Which files of the folder are the program's.
+  /// The files that the program generated.
   let written: WrittenFiles
-  /// What is wrong with the files, each an error: without them nobody knows what runs.
+  /// Errors for damaged files, without which changes can't be checked.
   package let findings: Diagnostics
 
-  /// Reads what is there.
+  /// Reads an output directory.
   /// - Parameters:
-  ///   - folder: the folder, as the operator knows it.
-  ///   - names: the names in it.
-  ///   - read: the bytes of the file at a path in the folder, or why they can't be read; nil when there is none.
+  ///   - folder: the directory's path, for messages.
+  ///   - names: the directory's entries.
+  ///   - read: returns a file's bytes or a read error; nil if the file does not exist.
   package init(folder: String, names: [String], read: (String) -> Result<[UInt8], Diagnostic>?) {
     self.folder = folder
     var findings = Diagnostics()
@@ -54,7 +53,7 @@ package struct EarlierOutput: Sendable {
       if document?.mapping == nil {
         findings.error(
           .unreadableEarlierOutput,
-          "this isn't what the program wrote, so it isn't known what runs",
+          "this file is not in the generated format, so changes to the running cluster can't be checked",
           at: found.all.first?.mark ?? SourceMark(source: source, line: 1, column: 1),
           help: Damage.restoring(source.name),
           notes: found.all.map { Diagnostic.Note($0.message, at: $0.mark) }
@@ -85,10 +84,10 @@ package struct EarlierOutput: Sendable {
       if record == nil || format?.scalar.flatMap({ Int($0.text) }) ?? .max > ClusterRecord.format {
         findings.error(
           .unreadableEarlierOutput,
-          "this record has a form that this version of the program doesn't know",
+          "this version of the program doesn't support the format of this render manifest",
           at: format?.mark ?? tree.mark,
           help:
-            "use the version that wrote it, or a later one; if the file was changed by hand, \(Damage.restoring("\(folder)/\(ClusterRecord.path)"))"
+            "use the version that wrote it, or a later one; if the file was edited by hand, \(Damage.restoring("\(folder)/\(ClusterRecord.path)"))"
         )
       }
     } else if !findings.hasErrors, ReleasedFolder.hasCluster(names) {
@@ -105,7 +104,7 @@ package struct EarlierOutput: Sendable {
       if node == nil && file.mapping != nil {
         findings.error(
           .unreadableEarlierOutput,
-          "this is no compose file of a broker, so it isn't known what runs on node \(id)",
+          "this is not a broker's compose file, so changes to node \(id) can't be checked",
           at: file.mark?.firstCharacter,
           help: Damage.restoring("\(folder)/\(path)")
         )
@@ -129,32 +128,31 @@ package struct EarlierOutput: Sendable {
     self.deployment = deployment
   }
 
-  /// What the cluster had, for what its profile leaves open; nil when the files don't tell.
+  /// The previous values of settings that the profile leaves out; nil if the files are damaged.
   package var precedent: Precedent? {
     guard let deployment else { return findings.hasErrors ? nil : Precedent.none }
     let told = (record?.texts("delivery") ?? []).compactMap(DeliveryForm.init)
     let forms = DeliveryForm.allCases.filter { (told + deployment.makers).contains($0) }
     let services = deployment.nodes.flatMap(\.running)
     return Precedent(
-      // What makes groups may have made the instances.
+      // Forms with Auto Scaling groups come first, because they probably launched the instances.
       forms: forms.isEmpty ? [.launchTemplate] : forms.filter(\.hasGroups) + forms.filter { !$0.hasGroups },
       services: Service.all.filter(services.contains)
     )
   }
 }
 
-/// What can have happened to a file since the program wrote it, so that it no longer says what runs.
+/// Damage to a generated file that makes it unusable for checking changes.
 private struct Damage {
   let message: String
   let mark: SourceMark
   let help: String
 
-  /// How to get a file back.
   static func restoring(_ path: String) -> String {
-    "put back the last version, by `git checkout HEAD -- \(path)` or from a backup"
+    "restore it with `git checkout HEAD -- \(path)` or from a backup"
   }
 
-  /// Finds the damage of a file; nil for a whole one.
+  /// Detects damage; nil if the file is intact.
   init?(of source: Source) {
     let bytes = source.bytes
     func mark(_ line: Int) -> SourceMark { SourceMark(source: source, line: line, column: 1) }
@@ -162,22 +160,22 @@ private struct Damage {
       self.init(message: "the file is empty", mark: mark(1), help: Self.restoring(source.name))
     } else if bytes.contains(0) {
       let help = "save it as UTF-8, or \(Self.restoring(source.name))"
-      self.init(message: "the file isn't text in UTF-8", mark: mark(1), help: help)
+      self.init(message: "the file is not UTF-8 text", mark: mark(1), help: help)
     } else if bytes.starts(with: "version https://git-lfs.github.com/".utf8) {
       self.init(
-        message: "Git LFS has the file, and this is a pointer to it",
+        message: "the file is a Git LFS pointer",
         mark: mark(1),
-        help: "get the file: `git lfs pull`"
+        help: "run `git lfs pull`"
       )
     } else {
       let lines = bytes.lines
       let marks = ["<<<<<<<", "|||||||", ">>>>>>>"].map { Array($0.utf8) }
       guard let line = lines.firstIndex(where: { line in marks.contains { line.starts(with: $0) } }) else { return nil }
       self.init(
-        message: "the file has the marks of a merge conflict, so it isn't known what runs",
+        message: "the file has merge conflict markers, so changes to the running cluster can't be checked",
         mark: mark(line + 1),
         help:
-          "take the side that the nodes have: `git checkout --ours \(source.name)` or `git checkout --theirs \(source.name)`"
+          "keep the version that the nodes run: `git checkout --ours \(source.name)` or `git checkout --theirs \(source.name)`"
       )
     }
   }

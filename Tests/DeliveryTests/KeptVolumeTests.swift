@@ -299,8 +299,8 @@ import Testing
     #expect(
       outcome.errors.contains(
         """
-        output/a/terraform/kafka/main.tf.json:2:1: error: this isn't what the program wrote, so it isn't known what runs [unreadable-earlier-output]
-          help: put back the last version, by `git checkout HEAD -- output/a/terraform/kafka/main.tf.json` or from a backup
+        output/a/terraform/kafka/main.tf.json:2:1: error: this file is not in the generated format, so changes to the running cluster can't be checked [unreadable-earlier-output]
+          help: restore it with `git checkout HEAD -- output/a/terraform/kafka/main.tf.json` or from a backup
 
         """
       ),
