@@ -1,7 +1,7 @@
-"""`cluster.sh` at work on machines that run, while a client writes.
+"""Runs `cluster.sh` against running machines while a client produces records.
 
-The instances of an AWS API on this machine (moto) are the lab's machines: what `cluster.sh` ends there loses its power, and what it
-launches boots. Commands reach the machines by SSH.
+Each instance in a local AWS API (moto) maps to a lab machine: terminating the instance cuts the machine's power, and launching
+one boots it. Commands reach the machines over SSH.
 """
 import os
 import shutil
@@ -9,7 +9,7 @@ import subprocess
 import threading
 import time
 
-from . import checks, scenarios  # noqa: F401  # those that these go on from come first
+from . import checks, scenarios  # noqa: F401  # registers the scenarios that these depend on
 from .kafka import Client, longest_pause
 from .machine import Failed
 from .places import checkout, sh
@@ -17,20 +17,20 @@ from .runner import Skipped, scenario
 
 TOOLS = checkout / ".build" / "python" / "bin"
 COMMANDS = checkout / "Tests" / "DeliveryTests" / "ClusterCommands"
-# The user of Debian's images, and an image that the API has.
+# Selects Debian's SSH user, and an AMI that exists in the local API.
 OPTIONS = ["--set", "instance.operating_system=debian-12", "--set", "instance.image=ami-0123456789abcdef0",
            "--set", "network.administrators=[10.42.0.0/24]"]
 REGION = "ap-northeast-2"
 
 
 class Amazon:
-    """An AWS API with an instance for each machine, and the cluster's script that talks to it."""
+    """A local AWS API with one instance per machine, and the cluster.sh that calls it."""
 
     def __init__(self, lab, machines):
         path = f"{os.environ['PATH']}:{TOOLS}"
         server = shutil.which("moto_server", path=path)
         if not server or not shutil.which("aws", path=path):
-            raise Skipped("no AWS CLI or no moto on this machine: Scripts/install-python-tools installs them")
+            raise Skipped("the AWS CLI or moto is missing; run Scripts/install-python-tools")
         self.lab, self.machines, self.folder = lab, {machine.node.id: machine for machine in machines}, lab.folder / "amazon"
         self.instances = {}
         self.folder.mkdir()
@@ -54,19 +54,19 @@ class Amazon:
         self.follower.start()
 
     def close(self):
-        """Ends the API once nobody asks it any more."""
+        """Stops the polling thread, then the API server."""
         self.ended.set()
         self.follower.join()
         self.server.stdin.close()
 
     def admit(self, machine):
-        """Lets the key in, as an instance does by the name of its key pair."""
+        """Authorizes the SSH key, as an EC2 key pair would."""
         key = (self.folder / "key.pub").read_text().strip()
         machine.out(f"id admin || useradd -m -s /bin/bash admin; echo 'admin ALL=(ALL) NOPASSWD:ALL' > /etc/sudoers.d/admin; "
                     f"mkdir -p ~admin/.ssh; echo '{key}' > ~admin/.ssh/authorized_keys; systemctl unmask ssh; systemctl start ssh")
 
     def follow(self):
-        """Does to the machines what was done to their instances."""
+        """Polls the API and applies instance launches and terminations to the machines."""
         while not self.ended.wait(2):
             rows = sh(self.folder / "api/aws", "ec2", "describe-instances", "--filters", "Name=instance-state-name,Values=running", "--output", "text",
                       "--query", "Reservations[].Instances[].[Tags[?Key=='kafka-broker-id']|[0].Value, InstanceId, PrivateIpAddress]",
@@ -75,7 +75,7 @@ class Amazon:
             for broker, machine in self.machines.items():
                 before, now = self.instances.get(broker), found.get(broker)
                 if before and before != now:
-                    self.lab.note(f"the instance of broker {broker} is ended")
+                    self.lab.note(f"the instance of broker {broker} was terminated")
                     machine.kill()
                 if now and before != now:
                     self.instances[broker] = now
@@ -88,7 +88,7 @@ class Amazon:
                         self.admit(machine)
 
     def cluster(self, *words, until=None):
-        """Runs the cluster's script to its end, or to the one that it says. What it waits for can be followed in the report."""
+        """Runs cluster.sh, which must succeed, or print `until` if that is given. Its progress is written to the report."""
         started, name = time.monotonic(), self.lab.profile.name
         progress = self.lab.report / f"{name}-cluster.txt"
         with open(progress, "a") as errors:
@@ -101,7 +101,7 @@ class Amazon:
 
 
 def rolled(lab, machines):
-    """A new compose file and then a new instance reach a cluster whose clients notice nothing."""
+    """Rolls out a new compose file, then replaces an instance, without interrupting clients."""
     profile = lab.profile
     options = profile.arguments[1:] + OPTIONS
     profile.render(profile.folder, *options)
@@ -115,7 +115,7 @@ def rolled(lab, machines):
         reader.start()
         for machine, node in zip(machines, profile.render(profile.folder, *options, "--set", "broker.log.retention.hours=72"), strict=True):
             machine.node, machine.user_data = node, node.user_data
-        checks.expect(amazon.cluster("roll"), "All brokers are up to date.\n", "the end of a roll")
+        checks.expect(amazon.cluster("roll"), "All brokers are up to date.\n", "the output of roll")
         amazon.cluster("replace", "2")
         producer.terminate()
         reader.join()
@@ -124,7 +124,7 @@ def rolled(lab, machines):
     values, said = answered[0]
     if len(values) < 1000:
         raise Failed(f"only {len(values)} records acknowledged: {said[-500:]}")
-    lab.note(f"{len(values)} records acknowledged meanwhile, with a pause of {longest_pause(said):.1f} s at most")
+    lab.note(f"{len(values)} records acknowledged during the rollout; the longest pause was {longest_pause(said):.1f} s")
     for machine in machines:
         checks.is_up(lab, machine, [node.id for node in profile.nodes])
     checks.records_are_there(lab, machines[0], machines[0].records + values)
@@ -132,4 +132,4 @@ def rolled(lab, machines):
 
 
 for name in ("prod", "kraft-prod"):
-    scenario(f"{name}-rolled", "cluster.sh rolls a new setting out and replaces a broker while records are produced: none lost", after=name)(rolled)
+    scenario(f"{name}-rolled", "cluster.sh rolls out a setting and replaces a broker during writes; no records are lost", after=name)(rolled)
