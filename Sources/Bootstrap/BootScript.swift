@@ -104,13 +104,13 @@ struct BootScript {
     .step("schemas") { node, _ in node.firstTopic != nil },
     .step("passwords", .bundle) { $1.isSecured && $1.security?.mechanism != .certificates },
     .step("user-certificates", .bundle) { $1.hasUserCertificates },
-    .step("zookeeper", .bundle) { $1.makesUsers(on: $0.node) && $1.mode == .zookeeper },
-    .step("new-users", .bundle) { $1.makesUsers(on: $0.node) },
-    .functions("acls", .bundle) { $1.canMakeUsers(on: $0.node) },
+    .step("zookeeper", .bundle) { $1.createsUsers(on: $0.node) && $1.mode == .zookeeper },
+    .step("new-users", .bundle) { $1.createsUsers(on: $0.node) },
+    .functions("acls", .bundle) { $1.canCreateUsers(on: $0.node) },
     .functions("scram-users", .bundle) {
-      $1.canMakeUsers(on: $0.node) && $1.security?.mechanism == .scramSHA512 && !$1.keepsUsersInZooKeeper
+      $1.canCreateUsers(on: $0.node) && $1.security?.mechanism == .scramSHA512 && !$1.keepsUsersInZooKeeper
     },
-    .functions("zookeeper-users", .bundle) { $1.canMakeUsers(on: $0.node) && $1.keepsUsersInZooKeeper },
+    .functions("zookeeper-users", .bundle) { $1.canCreateUsers(on: $0.node) && $1.keepsUsersInZooKeeper },
     .step("pem", .bundle) { $1.isSecured && $1.hasMetrics },
     .step("services") { node, _ in node.hasOtherServices },
     .step("lifecycle-hook") { $1.hasLifecycleHook },

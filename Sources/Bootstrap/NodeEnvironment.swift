@@ -110,7 +110,7 @@ package enum NodeEnvironment {
           : "-keypbe PBE-SHA1-3DES -certpbe PBE-SHA1-3DES -macalg sha1"
       ),
       ("CERTIFICATE_NAMES", words(cluster.certificateNames(of: node))),
-      ("JAAS", words(cluster.withLogins(on: node).map(\.name))),
+      ("JAAS", words(cluster.jaasServices(on: node).map(\.name))),
       ("LOGINS", words(logins)),
       ("CLIENT_MECHANISM", security.mechanism.rawValue),
       // Kafka Manager finds the brokers in ZooKeeper, and needs to know which listener to use.

@@ -129,7 +129,8 @@ package struct UserDataBuilder: Sendable {
       cluster.claimsVolumes
         ? "Requires an existing data volume with the tags \(tags.joined(separator: " "))"
         : "In an Auto Scaling group, a replacement starts empty. Set data.claim to prevent that.",
-      cluster.needsRights ? launch.instanceProfile.map { "Requires the IAM role of instance profile \($0)." } : nil,
+      cluster.needsPermissions
+        ? launch.instanceProfile.map { "Requires the IAM role of instance profile \($0)." } : nil,
       cluster.hostedZone.map { "Requires the Route 53 hosted zone \($0)." },
       bundle.map { _ in "Requires the bundle in Parameter Store: ./cluster.sh upload-bundle" },
     ].compactMap(\.self)

@@ -22,7 +22,7 @@ package struct ACL: Sendable, Equatable {
     }
 
     /// The default operations, which let a client produce and consume; there are none for the cluster resource.
-    package var usualOperations: [Operation] {
+    package var defaultOperations: [Operation] {
       switch self {
       case .topic: [.read, .write]
       case .group: [.read]

@@ -127,7 +127,7 @@ extension BrokerProperty {
     """
 
   /// Whether the property has a prefix, such as `config.providers.`, that Kafka passes to a plugin or other component.
-  package static func isHandedOn(_ name: String, byKafka version: KafkaVersion) -> Bool {
+  package static func hasPluginPrefix(_ name: String, byKafka version: KafkaVersion) -> Bool {
     prefixes.contains { $0.isKnown(to: version) && name.begins(with: $0.name) && name != $0.name }
   }
 

@@ -151,7 +151,7 @@ extension Release {
   ///
   /// Confluent's pages contradict each other, and the packaged configuration asks for a license
   /// (github.com/confluentinc/ksql pull request 10806).
-  package var doubtfulKsqlLicence: Bool { Version(8, 0, 0) <= number }
+  package var hasUnclearKsqlLicense: Bool { Version(8, 0, 0) <= number }
 
   /// The feature levels that a new KRaft cluster starts with, other than the metadata version.
   ///
@@ -208,7 +208,9 @@ extension Release {
   /// The incorrect image tag that this release's upstream compose files use, if any.
   ///
   /// Source: docker-compose.yml on branches 5.5.2-post to 5.5.9-post.
-  package var strayTag: String? { Version(5, 5, 2) <= number && number < Version(5, 5, 10) ? "5.5.10" : nil }
+  package var incorrectUpstreamTag: String? {
+    Version(5, 5, 2) <= number && number < Version(5, 5, 10) ? "5.5.10" : nil
+  }
 
   /// Broker image variables that configure its scripts or the JVM rather than a Kafka property.
   package var brokerVariables: Set<String> { Self.brokerVariables }

@@ -25,7 +25,7 @@ extension Release {
   package var readsAES: Bool { Version(7, 0, 0) <= number }
 
   /// Whether brokers accept TLS 1.0 and 1.1 by default (compare SslConfigs.java between Kafka 2.4 and 2.5).
-  package var takesOldTLS: Bool { number < Version(5, 5, 0) }
+  package var acceptsOldTLS: Bool { number < Version(5, 5, 0) }
 
   /// Whether both the ZooKeeper image (zookeeper.properties.template in github.com/confluentinc/kafka-images) and the
   /// brokers (KIP-515, Kafka 2.5) support TLS for ZooKeeper.

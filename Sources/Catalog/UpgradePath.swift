@@ -9,7 +9,7 @@ package enum UpgradeStep: Sendable {
 }
 
 /// The intermediate releases that a ZooKeeper-mode upgrade must pass through.
-package enum UpgradeStop {
+package enum UpgradeStage {
   /// The reason for an intermediate release between ZooKeeper 3.4 and 3.8.
   ///
   /// Source: the Confluent for Kubernetes 2.7 upgrade notes on ZooKeeper 3.8. In a test, a rolling upgrade of three
@@ -61,6 +61,6 @@ extension Release {
 extension Version {
   /// Whether this release supports migration from ZooKeeper to KRaft.
   fileprivate var isMigration: Bool {
-    UpgradeStop.firstMigration <= self && Release.named(text)?.modes.contains(.zookeeper) == true
+    UpgradeStage.firstMigration <= self && Release.named(text)?.modes.contains(.zookeeper) == true
   }
 }

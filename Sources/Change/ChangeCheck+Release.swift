@@ -32,7 +32,7 @@ extension ChangeCheck {
       if case .release(let stop)? = steps.first, stop.number != target.number {
         diagnostics.error(
           .releaseJump,
-          "cannot upgrade from release \(release.version) to \(target.version) in one step: \(UpgradeStop.reason)",
+          "cannot upgrade from release \(release.version) to \(target.version) in one step: \(UpgradeStage.reason)",
           at: releaseMark,
           help: "upgrade to `release: \(stop.version)` first",
           notes: [note] + notes(of: texts(of: steps, from: release, first))

@@ -49,8 +49,8 @@ extension ChangeCheck {
     }
     checkMechanism(from: first, to: next, at: mark)
     checkClientPorts(from: first, to: next)
-    let isClosed = cluster.isSecured && cluster.security?.plaintext == nil
-    guard isClosed, first.protocols.contains(where: { $0.value != next.protocols[$0.key] }) else { return }
+    let isFullySecured = cluster.isSecured && cluster.security?.plaintext == nil
+    guard isFullySecured, first.protocols.contains(where: { $0.value != next.protocols[$0.key] }) else { return }
     let hasCertificates = cluster.security?.mechanism == .certificates
     diagnostics.warning(
       .clientsNeedPasswords,
@@ -155,7 +155,7 @@ extension ChangeCheck {
   /// Warns if the CA moves, because nodes and clients that trust the old CA reject a different one.
   mutating func checkAuthority() {
     guard let old = before.authority, let security = cluster.security else { return }
-    let new = AuthorityPlace(security)
+    let new = CALocation(security)
     if old == new { return checkKey(security) }
     let region = cluster.region.map { " --region \($0)" } ?? ""
     let shell = "ssh \(cluster.operatingSystem.user)@\(cluster.nodes[0].host)"

@@ -9,7 +9,8 @@ extension ChangeCheck {
   /// A service disappears if its upstream file is no longer given, or if it ran by default and `services` now omits it.
   mutating func checkServices() {
     let names = Set(pairs.flatMap { before, after in before.serviceNames.filter { !after.serviceNames.contains($0) } })
-    let gone = names.filter { cluster.placement(ofName: $0) == nil && Service.named($0)?.makesBroker != true }.sorted()
+    let gone = names.filter { cluster.placement(ofName: $0) == nil && Service.named($0)?.isCoreService != true }
+      .sorted()
     let known = gone.filter { Service.named($0) != nil }
     let missing = known.filter { Service.named($0).flatMap(cluster.release.facts) == nil }
     let watching = gone.filter { name in Service.monitoring.contains { $0.name.isSame(as: name) } }

@@ -5,7 +5,7 @@ package import Cluster
 import Services
 
 /// Compares a profile with the deployed cluster, and reports destructive changes and the steps that others need.
-package struct ChangeCheck: Examination {
+package struct ChangeCheck: DiagnosticReporter {
   let before: Deployment
   let cluster: Cluster
   /// The errors and warnings so far.

@@ -18,7 +18,7 @@ package struct Deployment: Sendable {
   /// The cluster id in the volumes' tags; nil if they are identified by the cluster's name only.
   package var givenID: String?
   /// Where the CA is stored; nil if the cluster isn't secured.
-  package var authority: AuthorityPlace?
+  package var authority: CALocation?
   /// The KMS key that encrypts the CA's parameter; empty for the AWS managed key, nil if unknown.
   package var kmsKey: String?
   /// The Route 53 hosted zone in which the nodes register their addresses, if any.
@@ -48,14 +48,14 @@ package struct Deployment: Sendable {
   }
 
   /// Creates a deployment from the compose files and the render manifest.
-  package init(folder: String, nodes: [NodeFacts], record: ClusterRecord) {
+  package init(folder: String, nodes: [NodeFacts], record: RenderManifest) {
     self.init(folder: folder, nodes: nodes)
     let given = nodes.first.flatMap { record.nodes[$0.id] } ?? Mapping()
     gone = Set(record.nodes.keys).subtracting(nodes.map(\.id)).sorted()
     hasVolumeIdentity = record.text("identity") == "volume"
     claimsVolumes = record.text("claims_volumes").map { $0 == "true" }
     givenID = given["node.env.CLUSTER_ID"]?.scalar?.text
-    authority = nodes.first?.isSecured == true ? AuthorityPlace(given: given) : nil
+    authority = nodes.first?.isSecured == true ? CALocation(given: given) : nil
     kmsKey = record.text("kms_key")
     hostedZone = given["node.env.HOSTED_ZONE"]?.scalar?.text
     instanceProfile = given["instance_profile"]?.scalar?.text

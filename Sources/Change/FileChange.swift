@@ -26,9 +26,9 @@ package struct FileChange: Sendable {
       content = old == nil ? .new : .gone
       return
     }
-    if path.isSame(as: ClusterRecord.path) || path.isSame(as: "cluster.sh") {
+    if path.isSame(as: RenderManifest.path) || path.isSame(as: "cluster.sh") {
       // The hashes that `roll` compares are derived from other changes, so they aren't a change themselves.
-      (old, new) = (FittingParts.removed(from: old), FittingParts.removed(from: new))
+      (old, new) = (AcceptedHashes.removed(from: old), AcceptedHashes.removed(from: new))
     }
     if old == new || Self.text(old) == Self.text(new) { return nil }
     content = .other(old: old, new: new)

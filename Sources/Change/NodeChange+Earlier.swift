@@ -56,7 +56,7 @@ extension NodeChange {
       // Version 0.2 did not restrict container privileges in secured clusters.
       if service["security_opt"]?.isSame(as: ["no-new-privileges:true"]) == true { service["security_opt"] = nil }
       if service["cap_drop"]?.isSame(as: ["ALL"]) == true { service["cap_drop"] = nil }
-      if let ports = service["ports"]?.sequence, services.entries[index].key == Service.oncePublishedHere.name {
+      if let ports = service["ports"]?.sequence, services.entries[index].key == Service.localOnlyInVersion02.name {
         service["ports"] = Node(.sequence(ports.map { .string($0.scalar?.text.putting("", for: "127.0.0.1:") ?? "") }))
       }
       // A health check only reports a container's state.
@@ -78,7 +78,9 @@ extension NodeChange {
         environment.entries.removeAll { $0.value.scalar?.type == .null }
         // Version 0.2 set Kafka's default replication settings explicitly.
         environment.entries.removeAll { entry in
-          BrokerProperty.copiesByDefault.contains { $0.key == entry.key && "\($0.value)" == entry.value.scalar?.text }
+          BrokerProperty.defaultReplication.contains {
+            $0.key == entry.key && "\($0.value)" == entry.value.scalar?.text
+          }
         }
         // Version 0.2 did not limit session lifetime; the new default does not justify a restart.
         let session = BrokerProperty.session
@@ -90,7 +92,7 @@ extension NodeChange {
         }
         // Nodes from version 0.2 run correctly without the JVM's out-of-memory option.
         if let heap = environment["KAFKA_HEAP_OPTS"]?.scalar?.text {
-          environment["KAFKA_HEAP_OPTS"] = .string(heap.putting("", for: " \(KRaft.endWithoutMemory)"))
+          environment["KAFKA_HEAP_OPTS"] = .string(heap.putting("", for: " \(KRaft.exitOnOutOfMemory)"))
         }
         service["environment"] = Node(.mapping(environment))
       }

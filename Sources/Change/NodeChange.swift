@@ -34,7 +34,7 @@ package struct NodeChange: Hashable, Sendable {
   }
 
   /// Whether the node's deployed part of this kind is out of date.
-  func needsNew(_ kind: FittingParts.Kind) -> Bool {
+  func needsNew(_ kind: AcceptedHashes.Kind) -> Bool {
     switch kind {
     case .launch: action == .replacement
     case .composeFile:

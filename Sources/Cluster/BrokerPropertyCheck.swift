@@ -5,7 +5,7 @@ import Profile
 import Services
 
 /// Checks the profile's broker properties against the release's Kafka version and the program's own settings.
-struct BrokerPropertyCheck: Examination {
+struct BrokerPropertyCheck: DiagnosticReporter {
   let release: Release
   let mode: Release.Mode
   let brokers: Int
@@ -66,7 +66,7 @@ struct BrokerPropertyCheck: Examination {
     } else if let definition {
       checkProtocol(name, property)
       check(property.value, of: name, by: definition)
-    } else if !BrokerProperty.isHandedOn(name, byKafka: release.kafka) {
+    } else if !BrokerProperty.hasPluginPrefix(name, byKafka: release.kafka) {
       reportUnknown(property.name)
     }
   }
@@ -201,7 +201,7 @@ struct BrokerPropertyCheck: Examination {
   func copies(_ factor: String) -> Int { setting(factor)?.value ?? min(3, brokers) }
 
   /// The effective value of a min ISR property, which defaults to 2 with three or more replicas and otherwise to 1.
-  func leastInSync(_ name: String) -> Int {
+  func minInSync(_ name: String) -> Int {
     let copies = Self.factors.filter { $0.least == name }.map { self.copies($0.factor) }.min() ?? 1
     return setting(name)?.value ?? (copies > 2 ? 2 : 1)
   }

@@ -39,7 +39,7 @@ extension Cluster {
   }
 
   /// Whether the nodes need IAM permissions, to call AWS or to pull their images.
-  package var needsRights: Bool { callsAWS || !privateImages.isEmpty }
+  package var needsPermissions: Bool { callsAWS || !privateImages.isEmpty }
 
   /// The name of the stack, and of other resources that the cluster has only one of.
   package var stackName: String { "kafka-\(name)" }
@@ -48,7 +48,7 @@ extension Cluster {
   package var signalsStack: Bool { delivers(.cloudformation) && claimsVolumes && makesRoles }
 
   /// Whether IAM roles are created, because the nodes need permissions and the profile has no instance profile.
-  package var makesRoles: Bool { needsRights && instanceProfile == nil }
+  package var makesRoles: Bool { needsPermissions && instanceProfile == nil }
 
   /// Whether a security group is created, because the profile has none.
   package var makesSecurityGroup: Bool { securityGroups.isEmpty }

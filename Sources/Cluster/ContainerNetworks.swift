@@ -21,13 +21,13 @@ package struct ContainerNetworks: Sendable, Equatable {
   ///
   /// Up to four networks fit at least 29 containers each; more networks fit at least 13 each.
   package func length(of count: Int) -> Int {
-    (2...).lazy.map { all.length + 1 + $0 }.first { mostOthers(of: $0) >= count } ?? 32
+    (2...).lazy.map { all.length + 1 + $0 }.first { maxNetworks(of: $0) >= count } ?? 32
   }
 
-  private func mostOthers(of length: Int) -> Int { 1 << (length - all.length - 1) }
+  private func maxNetworks(of length: Int) -> Int { 1 << (length - all.length - 1) }
 
   /// The maximum number of networks in the pool.
-  package var mostOthers: Int { mostOthers(of: 28) }
+  package var maxNetworks: Int { maxNetworks(of: 28) }
 
   /// The allowed prefix lengths of `all`: large enough for every service, but not a large share of a company's
   /// addresses.

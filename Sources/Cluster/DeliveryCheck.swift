@@ -6,7 +6,7 @@ import Profile
 import YAML
 
 /// Checks the delivery settings against the nodes.
-struct DeliveryCheck: Examination {
+struct DeliveryCheck: DiagnosticReporter {
   let cluster: Cluster
   let profile: Profile
   var diagnostics = Diagnostics()

@@ -5,7 +5,7 @@ import Profile
 import Services
 
 /// Checks the sources of the code that the nodes run: container images and the git checkout.
-struct OriginCheck: Examination {
+struct OriginCheck: DiagnosticReporter {
   let cluster: Cluster
   let profile: Profile
   var diagnostics = Diagnostics()

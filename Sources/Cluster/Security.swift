@@ -39,12 +39,12 @@ extension Cluster {
   package var isSecured: Bool { security != nil }
 
   /// Whether this node creates the users and ACLs for the cluster: the eligible node with the lowest id does.
-  package func makesUsers(on node: ClusterNode) -> Bool {
-    canMakeUsers(on: node) && nodes.allSatisfy { $0.id >= node.id || !canMakeUsers(on: $0) }
+  package func createsUsers(on node: ClusterNode) -> Bool {
+    canCreateUsers(on: node) && nodes.allSatisfy { $0.id >= node.id || !canCreateUsers(on: $0) }
   }
 
   /// Whether this node can create and delete users and ACLs, which requires every broker to enforce them.
-  package func canMakeUsers(on node: ClusterNode) -> Bool {
+  package func canCreateUsers(on node: ClusterNode) -> Bool {
     // This step connects to ZooKeeper. zookeeper-shell would need its own configuration file for TLS, so use a node
     // with a local server.
     let isAble = security?.hasZooKeeperTLS.value != true || metadata.nodes.contains { $0.id == node.id }
@@ -54,7 +54,7 @@ extension Cluster {
   /// `SERVICE:UID` for each service on the node that has a certificate; only that uid can read the private key.
   package func certificates(on node: ClusterNode) -> [String] {
     certified(on: node).map { service in
-      "\(service.name):\(service.uid ?? (service.makesBroker || service.isOwnedByData ? data.owner.uid : release.owner.uid))"
+      "\(service.name):\(service.uid ?? (service.isCoreService || service.alwaysRunsAsOwner ? data.owner.uid : release.owner.uid))"
     }
   }
 
@@ -79,8 +79,8 @@ extension Cluster {
   }
 
   /// The services on a node that read SASL credentials from a JAAS file.
-  package func withLogins(on node: ClusterNode) -> [Service] {
-    isSecured ? services(on: node).map(\.facts.service).filter(\.hasLogins) : []
+  package func jaasServices(on node: ClusterNode) -> [Service] {
+    isSecured ? services(on: node).map(\.facts.service).filter(\.readsJAASFile) : []
   }
 
   /// Whether the CA comes from Parameter Store or a file, instead of being generated on the node.
@@ -205,7 +205,7 @@ extension ACL {
 /// Warnings about containers that could obtain a secured cluster's keys, whether from the profile or a compose file.
 extension Diagnostics {
   /// Warns about a service on the host network, where the metadata hop limit does not apply.
-  package mutating func warnOfInstanceRole(in service: String, at mark: SourceMark?) {
+  package mutating func warnAboutInstanceRole(in service: String, at mark: SourceMark?) {
     warning(
       .authorityInReach,
       "service `\(service)` uses the host network, so it can use the instance role and read the CA's private key",
@@ -215,7 +215,7 @@ extension Diagnostics {
   }
 
   /// Warns about a mount that exposes keys or passwords; the CA certificate is not secret.
-  package mutating func warnOfKeys(in source: String, of service: String, mount: String, at mark: SourceMark?) {
+  package mutating func warnAboutKeys(in source: String, of service: String, mount: String, at mark: SourceMark?) {
     let folder = source.ends(with: "/") ? source : "\(source)/"
     // The Docker socket grants root on the node. The checkout's `.env` file and Docker's container data hold the
     // passwords.

@@ -55,7 +55,7 @@ extension ComposeFile {
       let isAbove = "\(mount)/".begins(with: source.ends(with: "/") ? source : "\(source)/")
       let folder = source.rest(after: "\(mount)/")?.before("/") ?? ""
       if item.isMountedReadOnly {
-        if cluster.isSecured { diagnostics.warnOfKeys(in: source, of: service.key, mount: mount, at: item.mark) }
+        if cluster.isSecured { diagnostics.warnAboutKeys(in: source, of: service.key, mount: mount, at: item.mark) }
       } else if isAbove || folder.begins(with: ".") || folders.contains(String(folder)) {
         diagnostics.error(
           .dataMountedForWriting,
@@ -74,7 +74,7 @@ extension ComposeFile {
     if let network = settings["network_mode"], network.scalar?.text == "host", security.parameter != nil,
       cluster.placement(ofName: service.key) == nil
     {
-      diagnostics.warnOfInstanceRole(in: service.key, at: network.mark)
+      diagnostics.warnAboutInstanceRole(in: service.key, at: network.mark)
     }
     if security.plaintext != nil { return }
     let client = cluster.clientListeners.first { $0.securityProtocol.value.hasKeys } ?? cluster.interBrokerListener

@@ -25,7 +25,7 @@ extension ComposeFile {
     let kept = SourceLocations(in: edited)
     var replaced = gone
     let chosen = Set(
-      edit.placed.environment.map(\.name.value) + (own.makesBroker ? cluster.brokerVariables.map(\.name) : [])
+      edit.placed.environment.map(\.name.value) + (own.isCoreService ? cluster.brokerVariables.map(\.name) : [])
     )
     let settings = IndexedMapping(edited["environment"]?.mapping ?? Mapping())
     let addresses = edit.addresses

@@ -6,7 +6,7 @@ import Text
 import YAML
 
 /// Finds files, devices, drivers and tools that a compose file expects but the nodes or their images don't have.
-struct HostCheck: Examination {
+struct HostCheck: DiagnosticReporter {
   let cluster: Cluster
   let file: Mapping
   var diagnostics = Diagnostics()
@@ -64,7 +64,7 @@ struct HostCheck: Examination {
   }
 
   private mutating func checkVolumes(of service: String, _ settings: Mapping) {
-    let makesBroker = Service.named(service)?.makesBroker == true
+    let isCoreService = Service.named(service)?.isCoreService == true
     for item in settings["volumes"]?.sequence ?? [] where item.mark != nil {
       guard let path = item.containerPath else { continue }
       let volume = item.namedVolume.flatMap { file["volumes"]?.mapping?[$0] }
@@ -77,12 +77,12 @@ struct HostCheck: Examination {
           item.isMountedReadOnly || name.includes(".") && !name.begins(with: ".")
           || ["/docker-entrypoint", "/etc/"].contains { path.begins(with: $0) }
         if isOnNode(source) { continue }
-        if makesBroker || isGiven {
+        if isCoreService || isGiven {
           report("`\(source)`", of: service, "Docker will mount an empty directory instead", at: item.mark)
         } else {
           warnAboutRootVolume("`\(source)`", path, of: service, name: String(name), at: item.mark)
         }
-      } else if !makesBroker, !item.isMountedReadOnly {
+      } else if !isCoreService, !item.isMountedReadOnly {
         let name = item.namedVolume
         if let volume, !volume.isKeptByDocker { continue }
         if name == nil && item.hostPath != nil { continue }

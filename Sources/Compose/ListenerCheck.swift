@@ -8,7 +8,7 @@ import YAML
 /// Checks that the broker's container has the files and settings that its TLS and SASL listeners need.
 ///
 /// Without `security`, this program creates no key stores or users and mounts no files.
-struct ListenerCheck: Examination {
+struct ListenerCheck: DiagnosticReporter {
   let cluster: Cluster
   /// The broker service after editing.
   let broker: Mapping

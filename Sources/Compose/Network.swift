@@ -27,7 +27,7 @@ extension ComposeFile {
     let isOwn = cluster.cloudConfig["write_files"]?.sequence?.contains {
       $0.mapping?["path"]?.scalar?.text == "/etc/docker/daemon.json"
     }
-    let most = cluster.network.containers.mostOthers
+    let most = cluster.network.containers.maxNetworks
     if made.count <= most || isOwn == true { return }
     diagnostics.error(
       .tooManyNetworks,

@@ -34,7 +34,7 @@ package final class RenderedNode: Sendable {
     self.composeFile = composeFile.yamlBytes
     otherPorts = OtherPort.all(in: composeFile, of: node, in: cluster)
     let services = composeFile.mapping?["services"]?.mapping?.entries.map(\.key) ?? []
-    brokerServices = services.filter { Service.named($0)?.makesBroker == true }
+    brokerServices = services.filter { Service.named($0)?.isCoreService == true }
     hasOtherServices = services.count > brokerServices.count
     needsCheckout = composeFile.namesRelativeFile
     networkCount = ComposeFile.createdNetworks(in: composeFile.mapping ?? Mapping()).count

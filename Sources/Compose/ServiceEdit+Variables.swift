@@ -21,10 +21,10 @@ extension ServiceEdit {
       case .set where overridableByFile.contains(variable.name) && variables[variable.name]?.mark != nil: break
       case .set(let value): variables[variable.name] = value
       case .address(let value) where !isExternalAddress(variables[variable.name]): variables[variable.name] = value
-      case .unlessSaid(let value) where variables[variable.name] == nil: variables[variable.name] = value
-      case .unlessWritten(let value) where variables[variable.name]?.mark == nil: variables[variable.name] = value
-      case .whereSaid(let value) where variables[variable.name] != nil: variables[variable.name] = value
-      case .address, .unlessSaid, .unlessWritten, .whereSaid, .appended, .option: break
+      case .unlessSet(let value) where variables[variable.name] == nil: variables[variable.name] = value
+      case .unlessUserSet(let value) where variables[variable.name]?.mark == nil: variables[variable.name] = value
+      case .replacingIfSet(let value) where variables[variable.name] != nil: variables[variable.name] = value
+      case .address, .unlessSet, .unlessUserSet, .replacingIfSet, .appended, .option: break
       }
     }
     if let name = facts.heapVariable, let heap { variables[name] = .string(facts.service.heapOptions(heap)) }
@@ -38,7 +38,7 @@ extension ServiceEdit {
         if placed.environment.contains(where: { $0.name.value == variable.name }) { continue }
         variables[variable.name] = .string("\(said ?? standard),\(text)")
       case .option(let text): variables[variable.name] = .string(said.map { "\($0) \(text)" } ?? text)
-      case .set, .address, .unlessSaid, .unlessWritten, .whereSaid: break
+      case .set, .address, .unlessSet, .unlessUserSet, .replacingIfSet: break
       }
     }
     return variables.mapping

@@ -34,7 +34,7 @@ struct ServiceEdit {
     peers = cluster.namedPeers(of: node)
     let owner = cluster.data.owner
     user =
-      placed.facts.service.isOwnedByData
+      placed.facts.service.alwaysRunsAsOwner
       ? "\(owner.uid):\(owner.gid)" : placed.facts.service.runsAsOwner ? cluster.userOfContainers : nil
   }
 
@@ -44,8 +44,8 @@ struct ServiceEdit {
   var decided: Set<String> {
     let own = facts.service.variables(context).filter { variable in
       switch variable.value {
-      case .set, .whereSaid: true
-      case .address, .unlessSaid, .unlessWritten, .appended, .option: false
+      case .set, .replacingIfSet: true
+      case .address, .unlessSet, .unlessUserSet, .appended, .option: false
       }
     }.map(\.name)
     let settings = placed.environment.map(\.name.value)
@@ -66,7 +66,7 @@ struct ServiceEdit {
     }
     joinDefaultNetwork(&service)
     if let names = facts.service.hostNames?(context) { setNames(names, in: &service) }
-    if facts.service.makesBroker || facts.service.isOwnedByData {
+    if facts.service.isCoreService || facts.service.alwaysRunsAsOwner {
       // The service's directories belong to the image's user unless the profile sets another owner.
       service["user"] = user.map(Node.string)
     }
@@ -177,7 +177,7 @@ struct ServiceEdit {
   }
 
   private func addHosts(to service: inout Mapping) {
-    let own = context.knowsNodeAsInstance ? [Node.string("\(context.node.host):host-gateway")] : []
+    let own = context.resolvesNodeToInstance ? [Node.string("\(context.node.host):host-gateway")] : []
     let hosts = peers.map { Node.string("\($0.host):\($0.address)") } + own
     if hosts.isEmpty { return }
     let others = service["extra_hosts"]?.mapping?.entries.map {
@@ -191,7 +191,7 @@ struct ServiceEdit {
   private func keepRunning(_ service: inout Mapping) {
     service["restart"] = "unless-stopped"
     for (key, value) in facts.service.runtime where service[key] == nil { service[key] = value }
-    if context.isBesideController, service["depends_on"] == nil {
+    if context.hasLocalController, service["depends_on"] == nil {
       // Compose then stops the broker first, while the controller can still move its partition leadership.
       service["depends_on"] = ([.string(Service.controller.name)] as Node).inFlow
     }
@@ -211,7 +211,7 @@ struct ServiceEdit {
 
   /// Drops a secured container's privileges, and runs it as the user that owns its keys.
   private func confine(_ service: inout Mapping) {
-    if !facts.service.makesBroker && !facts.service.isOwnedByData {
+    if !facts.service.isCoreService && !facts.service.alwaysRunsAsOwner {
       service["user"] = facts.service.uid.map { .string("\($0):\($0)") }
     }
     if service["security_opt"] == nil { service["security_opt"] = (["no-new-privileges:true"] as Node).inFlow }
@@ -247,7 +247,7 @@ struct ServiceEdit {
 
   private var volumes: [Node] {
     let service = facts.service
-    let hasCertificate = context.cluster.isSecured && (service.hasCertificate(context.cluster) || service.hasLogins)
+    let hasCertificate = context.cluster.isSecured && (service.hasCertificate(context.cluster) || service.readsJAASFile)
     return facts.volumes.map { .string("\(mount)/\($0.directory):\($0.path)") }
       + (hasCertificate
         ? [.string("\(mount)/\(Certificate.directory)/\(service.name):\(Certificate.path):ro")] : [])

@@ -9,7 +9,7 @@ extension ClusterReadme {
   /// Empty if the instances need no role.
   static func permissions(_ cluster: Cluster) -> String {
     if !cluster.makesRoles {
-      guard cluster.needsRights, let profile = cluster.instanceProfile?.value else { return "" }
+      guard cluster.needsPermissions, let profile = cluster.instanceProfile?.value else { return "" }
       let paths = cluster.launches.map {
         "[`\(AccessPolicy.path(of: $0, in: cluster))`](\(AccessPolicy.path(of: $0, in: cluster)))"
       }

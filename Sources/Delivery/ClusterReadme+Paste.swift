@@ -67,7 +67,7 @@ extension ClusterReadme {
   }
 
   private static func roleStep(_ cluster: Cluster) -> String {
-    guard cluster.needsRights else {
+    guard cluster.needsPermissions else {
       return
         "**IAM.** The nodes need no role. `cluster.sh` reaches them over SSH, or through Systems Manager if their role allows that."
     }
@@ -125,7 +125,7 @@ extension ClusterReadme {
     let settings = [
       "an AMI of \(cluster.operatingSystem.rawValue) for \(architectures(of: cluster))", type,
       "a root volume of \(cluster.rootVolume.size.value) GiB", "the security group",
-      cluster.needsRights ? "the instance profile" : nil, "a metadata hop limit of \(hops)",
+      cluster.needsPermissions ? "the instance profile" : nil, "a metadata hop limit of \(hops)",
     ]
     return "**Launch template.** Create \(count), with \(listed(settings.compactMap(\.self)))."
       + (cluster.claimsVolumes ? " Don't add a data volume: the node attaches its own." : "")

@@ -42,7 +42,7 @@ extension ClusterReadme {
   }
 
   static func maintenance(_ security: Security, _ cluster: Cluster) -> String {
-    let node = cluster.nodes.first(where: cluster.makesUsers) ?? cluster.nodes[0]
+    let node = cluster.nodes.first(where: cluster.createsUsers) ?? cluster.nodes[0]
     return """
       To add a user or an ACL, add it to `security.users` in the profile, render, and run `./cluster.sh roll`. \
       \(security.mechanism == .plain ? "Brokers restart, because they read the passwords at startup" : "No broker restarts").

@@ -50,7 +50,7 @@ extension ClusterReadme {
   /// An example request for each service with an HTTP API.
   static func examples(_ cluster: Cluster) -> String {
     let requests = cluster.services.compactMap { placed -> String? in
-      guard let request = placed.facts.service.firstRequest,
+      guard let request = placed.facts.service.exampleRequest,
         let url = cluster.url(of: placed, on: cluster.nodes[placed.firstIndex].host)
       else { return nil }
       return """

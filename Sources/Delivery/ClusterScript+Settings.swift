@@ -82,7 +82,7 @@ extension ClusterScript {
       guard service.isUserInterface, let port = placed.facts.port, let url = cluster.url(of: placed, on: "localhost")
       else { return nil }
       // The profile configures authentication itself.
-      let isOpen = placed.environment.contains { service.openValues[$0.name.value] != nil }
+      let isOpen = placed.environment.contains { service.unauthenticatedValues[$0.name.value] != nil }
       let login = isOpen ? nil : service.login
       let place = [service.name, "\(cluster.nodes[placed.firstIndex].id)", "\(port)", url]
       return (place + (login.map { [$0.user, $0.password] } ?? [])).joined(separator: " ")

@@ -52,7 +52,7 @@ package struct Diagnostic: Error, Sendable {
 }
 
 /// A stateful checker that reports diagnostics.
-package protocol Examination {
+package protocol DiagnosticReporter {
   /// The shared diagnostics, available during a call to `Diagnostics.lend`.
   var diagnostics: Diagnostics { get set }
 }
@@ -174,7 +174,7 @@ package struct Diagnostics: Sendable {
   }
 
   /// Moves the diagnostics into `examination` while `work` runs, so that no separate copy has to be merged back.
-  package mutating func lend<Subject: Examination, Value>(
+  package mutating func lend<Subject: DiagnosticReporter, Value>(
     to examination: inout Subject,
     _ work: (inout Subject) -> Value
   ) -> Value {

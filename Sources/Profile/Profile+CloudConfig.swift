@@ -89,7 +89,9 @@ extension Reader {
   /// files.
   private mutating func checkParentDirectories(of config: Mapping) {
     let paths = (config["write_files"]?.sequence ?? []).compactMap { $0.mapping?["path"] }
-    for (path, file) in filesInFiles(paths.compactMap { path in path.scalar.map { Sourced($0.text, at: path.mark) } }) {
+    for (path, file) in nestedFilePaths(
+      paths.compactMap { path in path.scalar.map { Sourced($0.text, at: path.mark) } }
+    ) {
       diagnostics.error(
         .badPath,
         "`\(path.value)` is inside `\(file.value)`, which is a file, not a directory",
@@ -183,7 +185,7 @@ extension Reader {
 }
 
 /// Finds each path that is inside another path in the list, and returns the pairs.
-package func filesInFiles(_ paths: [Sourced<String>]) -> [(path: Sourced<String>, file: Sourced<String>)] {
+package func nestedFilePaths(_ paths: [Sourced<String>]) -> [(path: Sourced<String>, file: Sourced<String>)] {
   let files = Dictionary(paths.map { (Array($0.value.utf8), $0) }) { first, _ in first }
   return paths.compactMap { path in
     let bytes = Array(path.value.utf8)

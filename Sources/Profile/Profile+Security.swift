@@ -164,7 +164,7 @@ extension Reader {
     return Sourced(
       ACL(
         resource,
-        operations.isEmpty ? resource.usualOperations : operations.map(\.value),
+        operations.isEmpty ? resource.defaultOperations : operations.map(\.value),
         on: name.value,
         isPrefix: isPrefix.value
       ),

@@ -37,7 +37,7 @@ package struct DirectoryDifference {
       return file.path == "support.sh"
     }
     // Derived files. The first two are never shown; the others only if nothing else changed.
-    let derived = ["index.html", "topology.svg", "README.md", ClusterRecord.path]
+    let derived = ["index.html", "topology.svg", "README.md", RenderManifest.path]
     let composeFiles = files.filter { $0.path.ends(with: ".yml") }
     let others = files.filter { !$0.path.ends(with: ".yml") }
     for file in composeFiles + others.filter({ !derived.contains($0.path) })

@@ -16,7 +16,7 @@ package struct EarlierOutput: Sendable {
   /// The running nodes; nil if the directory has no cluster.
   package let deployment: Deployment?
   /// The render manifest, reconstructed if an old version wrote none.
-  let record: ClusterRecord?
+  let record: RenderManifest?
   /// The list of users and ACLs; empty if there is none.
   let acls: [UInt8]
   /// The Terraform and CloudFormation files.
@@ -72,22 +72,22 @@ package struct EarlierOutput: Sendable {
         && (try? read(ClusterScript.path)?.get()).map(ClusterScript.followsOlder) ?? true
     )
     let isReleased = ReleasedFolder.isLast(names) { try? read($0)?.get() }
-    let tree = document(ClusterRecord.path)
-    let last = tree.flatMap(ClusterRecord.init)
+    let tree = document(RenderManifest.path)
+    let last = tree.flatMap(RenderManifest.init)
     if let tree, !isReleased {
       // Only the release that introduced cluster.sh wrote a manifest without accepted hashes.
       let hasScript = names.contains { $0.isSame(as: ClusterScript.path) }
       record = last.map { last in
-        hasScript ? FittingParts.addingLaunchHashes(to: last) { try? read($0)?.get() } : last
+        hasScript ? AcceptedHashes.addingLaunchHashes(to: last) { try? read($0)?.get() } : last
       }
       let format = tree.mapping?["format"]
-      if record == nil || format?.scalar.flatMap({ Int($0.text) }) ?? .max > ClusterRecord.format {
+      if record == nil || format?.scalar.flatMap({ Int($0.text) }) ?? .max > RenderManifest.format {
         findings.error(
           .unreadableEarlierOutput,
           "this version of the program doesn't support the format of this render manifest",
           at: format?.mark ?? tree.mark,
           help:
-            "use the version that wrote it, or a later one; if the file was edited by hand, \(Damage.restoring("\(folder)/\(ClusterRecord.path)"))"
+            "use the version that wrote it, or a later one; if the file was edited by hand, \(Damage.restoring("\(folder)/\(RenderManifest.path)"))"
         )
       }
     } else if !findings.hasErrors, ReleasedFolder.hasCluster(names) {
@@ -129,12 +129,12 @@ package struct EarlierOutput: Sendable {
   }
 
   /// The previous values of settings that the profile leaves out; nil if the files are damaged.
-  package var precedent: Precedent? {
-    guard let deployment else { return findings.hasErrors ? nil : Precedent.none }
+  package var precedent: PreviousRender? {
+    guard let deployment else { return findings.hasErrors ? nil : PreviousRender.none }
     let told = (record?.texts("delivery") ?? []).compactMap(DeliveryForm.init)
     let forms = DeliveryForm.allCases.filter { (told + deployment.makers).contains($0) }
     let services = deployment.nodes.flatMap(\.running)
-    return Precedent(
+    return PreviousRender(
       // Forms with Auto Scaling groups come first, because they probably launched the instances.
       forms: forms.isEmpty ? [.launchTemplate] : forms.filter(\.hasGroups) + forms.filter { !$0.hasGroups },
       services: Service.all.filter(services.contains)

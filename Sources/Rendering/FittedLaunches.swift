@@ -52,7 +52,7 @@ struct FittedLaunches {
       let template = LaunchTemplate(of: launch, in: cluster)
       let facts = nodes.map { Rendering.given(to: $0, of: nodes, by: template, in: cluster) }
       for (node, facts) in zip(nodes, facts) { given[node.node.id] = facts }
-      let mark = FittingParts.mark(ofLaunch: zip(nodes, facts).map { ($1, composeFiles[$0.node.id]) })
+      let mark = AcceptedHashes.mark(ofLaunch: zip(nodes, facts).map { ($1, composeFiles[$0.node.id]) })
       marks.append(mark)
       // A template stores the documents' common end once, which works only if they have the same form.
       let needsGzip = cluster.delivers(.cloudformation) && launches.first?.userData.gzip != nil

@@ -45,7 +45,7 @@ extension Rendering {
   func makeFiles() -> [OutputFile] {
     let files = launches.flatMap(files) + scripts + filesOfAWS + filesOfMetrics + filesForPeople
     let paths = files.map(\.path)
-    return [.json(path: ClusterRecord.path) { record(of: paths).document }] + files
+    return [.json(path: RenderManifest.path) { record(of: paths).document }] + files
   }
 
   private func files(of launch: RenderedLaunch) -> [OutputFile] {
@@ -69,7 +69,7 @@ extension Rendering {
     if cluster.isSecured { files.append(OutputFile("acls") { Array(cluster.aclsFile.utf8) }) }
     if cluster.delivers(.autoscaling) { files += AutoScaling.files(of: stack).map(OutputFile.json) }
     // Terraform and CloudFormation embed the policies of the roles they create, so they need no policy files.
-    if cluster.needsRights, !cluster.makesRoles || cluster.isMadeByHand {
+    if cluster.needsPermissions, !cluster.makesRoles || cluster.isMadeByHand {
       files += launches.map(\.launch).map { launch in
         .json(path: AccessPolicy.path(of: launch, in: cluster)) { AccessPolicy.document(of: launch, in: cluster) }
       }
@@ -100,7 +100,7 @@ extension Rendering {
     return [
       OutputFile(Metrics.File.targets) { metrics.prometheus.yamlBytes },
       OutputFile(Metrics.File.alerts) { metrics.alerts.yamlBytes },
-      OutputFile(Metrics.File.board) { metrics.boardBytes },
+      OutputFile(Metrics.File.board) { metrics.dashboardBytes },
     ]
   }
 

@@ -41,7 +41,7 @@ package struct Pipeline: Sendable {
   package init(
     profiles: [Document],
     upstream: Document? = nil,
-    precedent: (String) -> Precedent? = { _ in nil },
+    precedent: (String) -> PreviousRender? = { _ in nil },
     into diagnostics: inout Diagnostics
   ) {
     var clusters: [Cluster] = []

@@ -40,7 +40,7 @@ enum ReleasedFolder {
     names: [String],
     text: (String) -> [UInt8]?,
     document: (String) -> Node?
-  ) -> ClusterRecord {
+  ) -> RenderManifest {
     let readme = (text("README.md") ?? []).split(separator: UInt8(ascii: "\n")).map {
       String(decoding: $0, as: UTF8.self)
     }
@@ -78,7 +78,7 @@ enum ReleasedFolder {
       return parts.count == 2 ? parts[1].before("; change the profile") : nil
     }.first
     facts["upstream"] = upstream.map { ["name": .string($0.putting("", for: "`"))] }
-    return ClusterRecord(facts: facts, nodes: nodes)
+    return RenderManifest(facts: facts, nodes: nodes)
   }
 
   // MARK: User-data
@@ -93,7 +93,7 @@ enum ReleasedFolder {
     }
     let all = settings("/etc/kafka-node/node.env") + settings("/etc/kafka-node/broker-\(broker).env")
     let steps = all.last { $0.name == "STEPS" }?.value ?? ""
-    facts.add(settings: all, makesUsers: " \(steps) ".includes(" users "))
+    facts.add(settings: all, createsUsers: " \(steps) ".includes(" users "))
     facts.add(files: files.filter { !isOwn($0.mapping?["path"]?.scalar?.text ?? "") })
     var others = userData
     // The first command is generated: it starts the node.
@@ -178,8 +178,8 @@ package struct WrittenFiles: Sendable {
   private let patterns: [PathPattern]
 
   /// Uses the manifest, plus the known file names if there is no manifest or version 0.1 or 0.2 rendered last.
-  init(_ record: ClusterRecord?, names: [String], isReleased: Bool) {
-    listed = record?.texts("files").map { Set($0 + [ClusterRecord.path]) }
+  init(_ record: RenderManifest?, names: [String], isReleased: Bool) {
+    listed = record?.texts("files").map { Set($0 + [RenderManifest.path]) }
     self.isReleased = isReleased || listed == nil
     patterns = Self.first + (names.contains { $0.isSame(as: "kafka-node.sh") } ? Self.second : [])
   }
@@ -187,9 +187,9 @@ package struct WrittenFiles: Sendable {
   /// Parses the manifest in `record`; `names` lists the output directory and `read` reads a file in it.
   package init(record: [UInt8]?, names: [String], read: (String) -> [UInt8]? = { _ in nil }) {
     var ignored = Diagnostics()
-    let document = record.flatMap { Node.parse(Source(name: ClusterRecord.path, bytes: $0), into: &ignored) }
+    let document = record.flatMap { Node.parse(Source(name: RenderManifest.path, bytes: $0), into: &ignored) }
     let isReleased = ReleasedFolder.isLast(names, read: read)
-    self.init(document.flatMap(ClusterRecord.init), names: names, isReleased: isReleased)
+    self.init(document.flatMap(RenderManifest.init), names: names, isReleased: isReleased)
   }
 
   /// Whether this program generated the file.

@@ -105,10 +105,10 @@ package struct Rendering: Sendable {
     folder = earlier?.folder ?? "output/\(cluster.name)"
     self.earlier = earlier?.files ?? DeployedFiles(terraform: [], cloudFormation: nil)
     written = earlier?.written ?? WrittenFiles(nil, names: [], isReleased: false)
-    var parts: [Int: FittingParts] = [:]
+    var parts: [Int: AcceptedHashes] = [:]
     for (launch, mark) in zip(launches, fitted.marks) {
       for node in launch.nodes {
-        parts[node.node.id] = FittingParts(launch: mark, composeFile: node.composeFile, acls: cluster.aclsFile)
+        parts[node.node.id] = AcceptedHashes(launch: mark, composeFile: node.composeFile, acls: cluster.aclsFile)
       }
     }
     if let deployment = earlier?.deployment, let record = earlier?.record {
@@ -133,9 +133,9 @@ package struct Rendering: Sendable {
   private mutating func compare(
     _ after: [NodeFacts],
     with before: Deployment,
-    _ record: ClusterRecord,
+    _ record: RenderManifest,
     acls: [UInt8],
-    keeping parts: inout [Int: FittingParts]
+    keeping parts: inout [Int: AcceptedHashes]
   ) {
     let files = Dictionary(after.map { ($0.id, $0.composeFile) }) { first, _ in first }
     let old = Dictionary(before.nodes.map { ($0.id, $0.composeFile) }) { first, _ in first }
@@ -145,7 +145,7 @@ package struct Rendering: Sendable {
       changes[id] = change
       if change.action != .replacement { given[id]?[NodeChange.stepsKey] = facts[NodeChange.stepsKey] }
       let composeFile = old[id]?.mark?.source.bytes ?? []
-      parts[id]?.add(FittingParts(given: facts, composeFile: composeFile, acls: acls), through: change)
+      parts[id]?.add(AcceptedHashes(given: facts, composeFile: composeFile, acls: acls), through: change)
     }
   }
 

@@ -21,7 +21,7 @@ extension Service {
     isDefault: { _ in true },
     // Kafka recommends a heap of at most 6 GiB, allocated at startup, and as much page cache as possible (Kafka
     // documentation, "Java Version" and "OS").
-    heap: Heap(divisor: 8, bounds: 256...6144, isPreallocated: true, option: KRaft.endWithoutMemory),
+    heap: Heap(divisor: 8, bounds: 256...6144, isPreallocated: true, option: KRaft.exitOnOutOfMemory),
     isClient: false,
     isNeededInFile: true,
     images: KRaft.images(
@@ -51,7 +51,7 @@ extension Service {
     replacesVariable: KRaft.replacesVariable,
     variables: brokerVariables,
     certificateName: Certificate.kafka,
-    hasLogins: true,
+    readsJAASFile: true,
     hostNames: brokerNames,
     comments: brokerComments,
     ports: { context in
@@ -114,7 +114,7 @@ private func brokerComments(_ context: ServiceContext) -> [String: String] {
   return [
     "KAFKA_LISTENERS": others.isEmpty ? nil : "Clients use \(listed(others)).",
     "networks": "Aliases for containers.",
-    "extra_hosts": context.knowsNodeAsInstance ? "Lets the broker reach its controller." : nil,
+    "extra_hosts": context.resolvesNodeToInstance ? "Lets the broker reach its controller." : nil,
   ].compactMapValues(\.self)
 }
 
@@ -169,15 +169,15 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
       "KAFKA_INTER_BROKER_LISTENER_NAME",
       text: between.name.value == "PLAINTEXT" && between.securityProtocol.value == .plaintext ? nil : between.name.value
     ),
-    Variable(name: "KAFKA_AUTO_CREATE_TOPICS_ENABLE", value: .unlessSaid("false")),
+    Variable(name: "KAFKA_AUTO_CREATE_TOPICS_ENABLE", value: .unlessSet("false")),
     .set("KAFKA_DEFAULT_REPLICATION_FACTOR", factor),
     .set("KAFKA_MIN_INSYNC_REPLICAS", .integer(cluster.minInSyncReplicas)),
   ]
-  for (name, standard) in BrokerProperty.copiesByDefault {
+  for (name, standard) in BrokerProperty.defaultReplication {
     let copies = name.ends(with: "_MIN_ISR") ? cluster.transactionMinInSyncReplicas : cluster.replicationFactor
     let isNeeded =
       name.includes("_SHARE_") ? cluster.release.hasShareGroups && cluster.nodeCount < 3 : copies != standard
-    variables.append(Variable(name: name, value: isNeeded ? .set(.integer(copies)) : .whereSaid(.integer(copies))))
+    variables.append(Variable(name: name, value: isNeeded ? .set(.integer(copies)) : .replacingIfSet(.integer(copies))))
   }
   variables += [
     // No delay suits a single-node test. In a larger cluster, consumers that start together benefit from Kafka's
@@ -192,10 +192,10 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
       ]
       + (mechanism.loginModule == nil
         ? []
-        : [Variable(name: BrokerProperty.session.name, value: .unlessSaid(.string(BrokerProperty.session.standard)))])
+        : [Variable(name: BrokerProperty.session.name, value: .unlessSet(.string(BrokerProperty.session.standard)))])
       + [
         // Set ZooKeeper ACLs only once all brokers authenticate, or the remaining brokers could not update the znodes.
-        .set("KAFKA_ZOOKEEPER_SET_ACL", isKRaft || !cluster.isClosed ? nil : "true"),
+        .set("KAFKA_ZOOKEEPER_SET_ACL", isKRaft || !cluster.isFullySecured ? nil : "true"),
         Variable(name: "KAFKA_OPTS", value: .option(Certificate.loginOption)),
       ] + cluster.zooKeeperClientVariables
     if !isKRaft, cluster.plaintext == .everybody {
@@ -230,7 +230,7 @@ extension BrokerProperty {
   /// Kafka's default replication factor and min ISR for its internal topics, keyed by environment variable.
   ///
   /// The defaults assume three brokers (KafkaConfig.scala and ShareCoordinatorConfig.java of github.com/apache/kafka).
-  package static let copiesByDefault: KeyValuePairs = [
+  package static let defaultReplication: KeyValuePairs = [
     "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR": 3, "KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR": 3,
     "KAFKA_TRANSACTION_STATE_LOG_MIN_ISR": 2, "KAFKA_SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR": 3,
     "KAFKA_SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR": 2,

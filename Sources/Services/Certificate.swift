@@ -80,7 +80,7 @@ extension ClusterContext {
     return Certificate.variables(prefix: "KAFKA_") + [
       // This does not apply to SASL listeners. From Kafka 2.8, they have a per-listener property (KIP-684).
       .set("KAFKA_SSL_CLIENT_AUTH", "required"),
-      .set("KAFKA_SSL_ENABLED_PROTOCOLS", release.takesOldTLS ? "TLSv1.2" : nil),
+      .set("KAFKA_SSL_ENABLED_PROTOCOLS", release.acceptsOldTLS ? "TLSv1.2" : nil),
       .set("KAFKA_AUTHORIZER_CLASS_NAME", text: release.authorizer(in: mode)),
       // Plaintext connections have the principal User:ANONYMOUS.
       .set(

@@ -58,7 +58,7 @@ extension Service {
     statusPath: "",
     // Kafka's example connector. Topic auto-creation is off, so without the two `topic.creation` settings (KIP-158,
     // release 6.0) a source connector reports RUNNING but never writes. -1 selects the broker default.
-    firstRequest: Request(
+    exampleRequest: Request(
       path: "connectors",
       type: "application/json",
       body:
@@ -142,15 +142,15 @@ private func connectVariables(_ context: ServiceContext) -> [Variable] {
     Variable(
       name: "CONNECT_VALUE_CONVERTER",
       value: registry == nil
-        ? .unlessWritten("org.apache.kafka.connect.json.JsonConverter")
-        : .unlessSaid("io.confluent.connect.avro.AvroConverter")
+        ? .unlessUserSet("org.apache.kafka.connect.json.JsonConverter")
+        : .unlessSet("io.confluent.connect.avro.AvroConverter")
     ),
     Variable(
       name: "CONNECT_KEY_CONVERTER",
-      value: .unlessSaid("org.apache.kafka.connect.storage.StringConverter")
+      value: .unlessSet("org.apache.kafka.connect.storage.StringConverter")
     ),
     .set("CONNECT_ZOOKEEPER_CONNECT", nil),
-  ] + names.map { Variable(name: $0, value: .unlessSaid(.string($1))) } + [
+  ] + names.map { Variable(name: $0, value: .unlessSet(.string($1))) } + [
     // Append the data volume's plugin directory to the image's own (the default is `plugin.path` from cp-all-in-one).
     Variable(
       name: "CONNECT_PLUGIN_PATH",

@@ -39,7 +39,7 @@ extension Service {
         // Turn off all requests to the internet.
         .set("GF_ANALYTICS_REPORTING_ENABLED", "false"), .set("GF_ANALYTICS_CHECK_FOR_UPDATES", "false"),
         .set("GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES", "false"), .set("GF_PLUGINS_PREINSTALL_DISABLED", "true"),
-      ] + (context.cluster.isClosed ? https : [])
+      ] + (context.cluster.isFullySecured ? https : [])
     },
     certificateName: "grafana",
     hasHTTPS: true,
@@ -48,12 +48,12 @@ extension Service {
       return [
         ServiceFile(path: "\(folder)/datasources/prometheus.yaml", source(in: cluster).yamlBytes),
         ServiceFile(path: "\(folder)/dashboards/kafka.yaml", dashboardProvider.yamlBytes),
-        ServiceFile(path: dashboardPath, Metrics(of: cluster).boardBytes, copy: Metrics.File.board),
+        ServiceFile(path: dashboardPath, Metrics(of: cluster).dashboardBytes, copy: Metrics.File.board),
       ]
     },
     // The image defaults to uid 472, but runs as any user that can write to the data directory (packaging/docker/run.sh
     // of github.com/grafana/grafana).
-    isOwnedByData: true,
+    alwaysRunsAsOwner: true,
     statusPath: "api/health",
     secrets: [password],
     login: Login(user: "admin", password: password)
@@ -78,7 +78,7 @@ private func source(in cluster: any ClusterContext) -> Node {
     "name": "Prometheus", "type": "prometheus", "uid": "prometheus", "isDefault": true,
     "url": .string("\(service.scheme(in: cluster))://\(service.name):\(cluster.place(of: service)?.port ?? 9090)"),
   ]
-  if cluster.isClosed {
+  if cluster.isFullySecured {
     let certificate: Node = .string("$__file{\(Certificate.path)/node.pem}")
     source["jsonData"] = ["tlsAuth": true, "tlsAuthWithCACert": true]
     source["secureJsonData"] = [

@@ -124,7 +124,7 @@ extension Release {
   /// An image is replaced if it needs an enterprise licence, or if the upstream branch is known to use a wrong tag or a
   /// variable in its name.
   package func replacement(of image: String, for facts: ServiceFacts) -> String? {
-    let isStray = strayTag.map { image == "\(ImageReference(facts.image).repository):\($0)" } ?? false
+    let isStray = incorrectUpstreamTag.map { image == "\(ImageReference(facts.image).repository):\($0)" } ?? false
     let isUnnamed = namesImagesByVariables && image.utf8.contains(UInt8(ascii: "$"))
     guard isLicensed(image) || isUnnamed || isStray else { return nil }
     let sample = facts.service.images.sample

@@ -76,7 +76,7 @@ package enum KRaft {
   /// Makes the JVM exit when it runs out of memory, so that Docker restarts it.
   ///
   /// Otherwise a broken broker may keep running with its port open.
-  package static let endWithoutMemory = "-XX:+ExitOnOutOfMemoryError"
+  package static let exitOnOutOfMemory = "-XX:+ExitOnOutOfMemoryError"
 
   static let portVariables = ["KAFKA_LISTENERS", "KAFKA_ADVERTISED_LISTENERS"]
 
@@ -128,7 +128,7 @@ extension ServiceContext {
   }
 
   /// Whether the service is a broker whose node also runs a separate controller container.
-  package var isBesideController: Bool {
+  package var hasLocalController: Bool {
     facts.service == .broker && cluster.hasIsolatedControllers && node.controllerID != nil
   }
 
@@ -141,7 +141,7 @@ extension ServiceContext {
   /// If the controller's container has that host name, Docker 25 and later resolve the name to the container
   /// (`buildEndpointDNSNames` of github.com/moby/moby). The other services then need the mapping, and the controller
   /// does not.
-  package var knowsNodeAsInstance: Bool {
+  package var resolvesNodeToInstance: Bool {
     if facts.service.usesPublishedPorts { return true }
     if !cluster.hasIsolatedControllers || !cluster.hasPeers || node.controllerID == nil { return false }
     switch facts.service {

@@ -26,7 +26,7 @@ extension Service {
     title: "ksqlDB",
     facts: { $0.number < firstKsqlDB ? nil : ksqlFacts(.ksqldbServer, in: $0, image: "cp-ksqldb-server") },
     // A service with an unclear licence is never a default.
-    isDefault: { !$0.release.doubtfulKsqlLicence && !$0.isSecured }
+    isDefault: { !$0.release.hasUnclearKsqlLicense && !$0.isSecured }
   )
 
   private static func ksql(
@@ -41,7 +41,7 @@ extension Service {
       title: title,
       facts: facts,
       isDefault: isDefault,
-      hasDoubtfulLicence: { $0.doubtfulKsqlLicence },
+      hasDoubtfulLicence: { $0.hasUnclearKsqlLicense },
       heap: Heap(divisor: 8, bounds: 512...4096),
       // The ksqlDB project published standalone images with 0.x versions (CHANGELOG.md of
       // github.com/confluentinc/ksql).
@@ -78,7 +78,7 @@ extension Service {
       service,
       in: release,
       image: image,
-      licence: release.doubtfulKsqlLicence
+      licence: release.hasUnclearKsqlLicense
         ? "Confluent Community License or commercial: Confluent's documentation is inconsistent"
         : ServiceFacts.Licence.community,
       port: 8088,
@@ -109,5 +109,5 @@ private func ksqlVariables(_ context: ServiceContext) -> [Variable] {
   }
   // The processing log and embedded Connect are used only if the compose file configures them.
   let topics = ["KSQL_LOGGING_PROCESSING_TOPIC"] + ["CONFIG", "OFFSET", "STATUS"].map { "CONNECT_\($0)_STORAGE" }
-  return variables + topics.map { Variable(name: "KSQL_\($0)_REPLICATION_FACTOR", value: .whereSaid(factor)) }
+  return variables + topics.map { Variable(name: "KSQL_\($0)_REPLICATION_FACTOR", value: .replacingIfSet(factor)) }
 }

@@ -42,7 +42,7 @@ extension Service {
     // A pid file left by a killed container would block the next start. The image's entrypoint takes its options from
     // `command` (Dockerfile of github.com/hleb-albau/kafka-manager-docker).
     settings: { _ in [("command", "-Dpidfile.path=/dev/null")] },
-    openValues: ["KAFKA_MANAGER_AUTH_ENABLED": ["FALSE"]],
+    unauthenticatedValues: ["KAFKA_MANAGER_AUTH_ENABLED": ["FALSE"]],
     variables: { context in
       [
         .address("ZK_HOSTS", context.plainZooKeeperConnect),

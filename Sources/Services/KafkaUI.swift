@@ -31,7 +31,7 @@ extension Service {
     portVariables: ["SERVER_PORT"],
     settings: { _ in [afterBroker] },
     // Kafka UI documentation, "Authentication".
-    openValues: ["AUTH_TYPE": ["DISABLED"]],
+    unauthenticatedValues: ["AUTH_TYPE": ["DISABLED"]],
     variables: kafkaUIVariables,
     hasHTTPS: true,
     acls: { _ in
@@ -81,8 +81,8 @@ private func kafkaUIVariables(_ context: ServiceContext) -> [Variable] {
     .set("SPRING_SECURITY_USER_NAME", text: user),
     // Generated on the node at first boot. Compose reads it from the `.env` file.
     .set("SPRING_SECURITY_USER_PASSWORD", text: "${\(password)}"),
-  ] + (context.cluster.isClosed ? httpsVariables : [])
-    + (context.cluster.isSecured ? [Variable(name: Service.readOnly, value: .unlessSaid("true"))] : [])
+  ] + (context.cluster.isFullySecured ? httpsVariables : [])
+    + (context.cluster.isSecured ? [Variable(name: Service.readOnly, value: .unlessSet("true"))] : [])
 }
 
 extension Service {

@@ -21,7 +21,7 @@ extension Metrics {
   }
 
   /// The contents of `board.json`.
-  package var boardBytes: [UInt8] {
+  package var dashboardBytes: [UInt8] {
     var bytes: [UInt8] = []
     dashboard.appendJSON(to: &bytes, keepsFlow: true)
     return bytes

@@ -46,7 +46,7 @@ package struct Metrics: Sendable {
         ]
       }
       var job: Mapping = ["job_name": .string(service.name)]
-      if service == .nodeExporter && cluster.isClosed {
+      if service == .nodeExporter && cluster.isFullySecured {
         job["scheme"] = "https"
         job["tls_config"] = [
           "ca_file": caCertificate, "cert_file": certificate, "key_file": certificate,
@@ -67,7 +67,7 @@ package struct Metrics: Sendable {
   ///
   /// A fully secured cluster requires a client certificate from its CA.
   var web: Node {
-    if !cluster.isClosed { return [:] }
+    if !cluster.isFullySecured { return [:] }
     return [
       "tls_server_config": [
         "cert_file": certificate, "key_file": certificate, "client_auth_type": "RequireAndVerifyClientCert",

@@ -41,7 +41,7 @@ package struct Opening: Sendable {
           port: published.port,
           what: facts.service.name,
           forNodes: cluster.hasPeers && (service.isForClients || service.audience == .scrapers),
-          forClients: service.isForClients && !cluster.isClosed,
+          forClients: service.isForClients && !cluster.isFullySecured,
           forAdministrators: !service.isForClients,
           isForMetrics: service.audience == .scrapers
         )

@@ -49,7 +49,7 @@ extension Service {
     },
     // The image runs as `nobody`, which cannot write to the mounted directory (Dockerfile of
     // github.com/prometheus/prometheus).
-    isOwnedByData: true,
+    alwaysRunsAsOwner: true,
     usesPublishedPorts: true
   )
 }

@@ -40,7 +40,7 @@ extension Service {
     brokersPath: { release, cluster in
       release.number >= Version(6, 0, 0) ? "v3/clusters/\(cluster)/brokers" : nil
     },
-    firstRequest: Request(
+    exampleRequest: Request(
       path: "topics/first",
       type: "application/vnd.kafka.json.v2+json",
       body: #"{"records": [{"value": {"said": "hello"}}]}"#

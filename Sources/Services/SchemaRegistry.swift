@@ -28,7 +28,7 @@ extension Service {
     portVariables: ["SCHEMA_REGISTRY_LISTENERS"],
     settings: { _ in [afterBroker, ("environment", ["SCHEMA_REGISTRY_HOST_NAME": "schema-registry"])] },
     // `ssl.client.authentication` and its predecessor `ssl.client.auth` (Schema Registry configuration reference).
-    openValues: [
+    unauthenticatedValues: [
       "SCHEMA_REGISTRY_SSL_CLIENT_AUTHENTICATION": ["NONE", "REQUESTED"], "SCHEMA_REGISTRY_SSL_CLIENT_AUTH": ["FALSE"],
     ],
     variables: schemaRegistryVariables,
@@ -38,7 +38,7 @@ extension Service {
     probe: { $0.portProbe($0.port) },
     // Confluent documentation, Schema Registry API reference.
     statusPath: "subjects",
-    firstRequest: Request(
+    exampleRequest: Request(
       path: "subjects/first-value/versions",
       type: "application/vnd.schemaregistry.v1+json",
       body: #"{"schema": "{\"type\": \"string\"}"}"#
@@ -81,5 +81,5 @@ private func schemaRegistryVariables(_ context: ServiceContext) -> [Variable] {
 
 extension Service {
   /// The service whose port version 0.2 bound to 127.0.0.1.
-  package static var oncePublishedHere: Service { schemaRegistry }
+  package static var localOnlyInVersion02: Service { schemaRegistry }
 }

@@ -55,7 +55,7 @@ extension Service {
   /// This applies to settings that the program controls, including access control in a secured cluster.
   package func replaces(_ variable: String, in cluster: any ClusterContext) -> Bool {
     replacesVariable(variable, cluster.release)
-      || cluster.isSecured && makesBroker && BrokerProperty.isOwnedBySecurity(variable: variable, in: cluster.release)
+      || cluster.isSecured && isCoreService && BrokerProperty.isOwnedBySecurity(variable: variable, in: cluster.release)
   }
 
   /// Removes the parts of a variable that need an enterprise licence, and returns nil if nothing remains.

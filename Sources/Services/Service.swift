@@ -99,7 +99,7 @@ package struct Service: Sendable {
   /// Whether a compose file's variable is always removed, unless `variables` sets it.
   var replacesVariable: @Sendable (String, Release) -> Bool = { _, _ in false }
   /// Variable values that turn authentication off.
-  package var openValues: [String: Set<String>] = [:]
+  package var unauthenticatedValues: [String: Set<String>] = [:]
   /// The container's environment variables.
   package let variables: @Sendable (ServiceContext) -> [Variable]
   /// The certificate's common name, if it differs from the default in `commonName`.
@@ -107,7 +107,7 @@ package struct Service: Sendable {
   /// Whether the service needs a certificate in a secured cluster; nil means whenever it has a common name.
   var needsCertificate: (@Sendable (any ClusterContext) -> Bool)?
   /// Whether the service reads SASL credentials from a JAAS file in a secured cluster.
-  package var hasLogins = false
+  package var readsJAASFile = false
   /// The HTTPS port for users with a client certificate in a fully secured cluster.
   ///
   /// It is nil if the service would give every user too much access.
@@ -145,7 +145,7 @@ package struct Service: Sendable {
   /// Whether to run as the owner of the data directories in releases whose image would run as root.
   package var runsAsOwner = false
   /// Whether to run as the owner of the data directories regardless of the image's user.
-  package var isOwnedByData = false
+  package var alwaysRunsAsOwner = false
   /// Whether the service reaches its own node like any other, by host name and published port.
   var usesPublishedPorts = false
   /// The uid that the container runs as, and that owns its private keys, in a secured cluster.
@@ -161,7 +161,7 @@ package struct Service: Sendable {
   /// The path that lists brokers and their racks, given a release and a cluster id; nil if there is none.
   package var brokersPath: @Sendable (Release, String) -> String? = { _, _ in nil }
   /// An example request, for services with an HTTP API.
-  package var firstRequest: Request?
+  package var exampleRequest: Request?
   /// State in Kafka that would be lost if its names changed.
   package var state: State?
   /// The names of the secrets that the service reads from the `.env` file; each node generates its own.
@@ -207,7 +207,7 @@ extension Service {
   package var allowsMutableTag: Bool { images.hasVersionsOfItsOwn || state?.plugins != nil }
 
   /// Whether this is a broker, controller or ZooKeeper server, which start before all other services.
-  package var makesBroker: Bool { name == Service.broker.name || placement == .quorum }
+  package var isCoreService: Bool { name == Service.broker.name || placement == .quorum }
 
   /// Whether the image tag is the release number, unlike independently versioned images and custom builds with plugins.
   package var hasReleaseInTag: Bool { !images.hasVersionsOfItsOwn && state?.plugins == nil }
@@ -221,7 +221,7 @@ extension Service {
   ///
   /// In a fully secured cluster this applies to every service without authentication, unless other nodes need it.
   package func isLocal(in cluster: any ClusterContext) -> Bool {
-    if !cluster.isClosed || !isForClients { return false }
+    if !cluster.isFullySecured || !isForClients { return false }
     // If every node runs the service, traffic between nodes uses only the HTTPS port.
     let isEverywhere = (cluster.place(of: self)?.on?.count ?? cluster.nodeCount) == cluster.nodeCount
     return !isForNodes || !cluster.hasPeers || certificatePort(in: cluster) != nil && isEverywhere
@@ -229,11 +229,13 @@ extension Service {
 
   /// The HTTPS port for clients with a certificate, or nil if this cluster does not offer it.
   package func certificatePort(in cluster: any ClusterContext) -> Int? {
-    cluster.isClosed && cluster.release.hasCertificatePorts ? certificatePort : nil
+    cluster.isFullySecured && cluster.release.hasCertificatePorts ? certificatePort : nil
   }
 
   /// The URL scheme of the service's regular port.
-  package func scheme(in cluster: any ClusterContext) -> String { hasHTTPS && cluster.isClosed ? "https" : "http" }
+  package func scheme(in cluster: any ClusterContext) -> String {
+    hasHTTPS && cluster.isFullySecured ? "https" : "http"
+  }
 
   /// The JVM options for a heap of `size` MiB.
   package func heapOptions(_ size: Int) -> String {

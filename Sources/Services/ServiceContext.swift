@@ -45,7 +45,7 @@ extension ClusterContext {
   /// Whether the cluster has TLS and authentication.
   package var isSecured: Bool { mechanism != nil }
   /// Whether the cluster is fully secured, with no plaintext access left.
-  package var isClosed: Bool { isSecured && plaintext == nil }
+  package var isFullySecured: Bool { isSecured && plaintext == nil }
   var mode: Release.Mode { metadata.mode }
   /// The KRaft voters or the ZooKeeper ensemble, in order.
   var quorum: [ClusterNode] { metadata.nodes }

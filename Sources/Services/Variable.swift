@@ -11,11 +11,11 @@ package struct Variable: Sendable {
     /// A file's value is kept if it points to an external host.
     case address(Node?)
     /// A default, used only if the file does not set the variable.
-    case unlessSaid(Node)
+    case unlessSet(Node)
     /// A default that also replaces the value in the built-in compose file, but not one in the user's file.
-    case unlessWritten(Node)
+    case unlessUserSet(Node)
     /// Replaces the file's value, but is not added if the file has none.
-    case whereSaid(Node)
+    case replacingIfSet(Node)
     /// Appended with a comma to the file's value or to the default; a value in the profile takes precedence.
     case appended(String, default: String)
     /// A command-line option, appended with a space to the values from the file and the profile.

@@ -47,7 +47,7 @@ extension Service {
     replacesVariable: { variable, _ in identityVariables.contains(variable) },
     variables: zooKeeperVariables,
     needsCertificate: { $0.hasZooKeeperTLS },
-    hasLogins: true,
+    readsJAASFile: true,
     ports: { context in
       let facts = context.facts
       if !context.cluster.hasPeers { return [PublishedPort(port: context.port, isLocal: true)] }
@@ -98,7 +98,7 @@ private func zooKeeperVariables(_ context: ServiceContext) -> [Variable] {
     .set("ZOOKEEPER_CLIENT_PORT", .integer(context.cluster.plainZooKeeperPort)),
     // By default ZooKeeper never deletes snapshots or transaction logs. With purging on, it keeps the latest three
     // (ZooKeeper administrator's guide, "Maintenance").
-    Variable(name: purgeInterval, value: .unlessSaid(24)),
+    Variable(name: purgeInterval, value: .unlessSet(24)),
   ]
   let ensemble = context.cluster.quorum
   if ensemble.count > 1, let id = context.node.zooKeeperServerID {

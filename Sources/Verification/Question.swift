@@ -61,7 +61,7 @@ extension Question {
   package static let patience = 5
 
   /// The seconds between the two samples of a nearly full disk.
-  package static let timeBetweenDisks = 10
+  package static let diskSampleInterval = 10
 
   /// The external command that performs the probe, or nil if we use a socket directly.
   ///

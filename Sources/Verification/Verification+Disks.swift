@@ -34,7 +34,7 @@ extension Verification {
       else { return nil }
       var seen = "\(last.usedPercent)% used"
       if disks.count > 1 {
-        let growth = (first.left - last.left) / Question.timeBetweenDisks
+        let growth = (first.left - last.left) / Question.diskSampleInterval
         seen +=
           growth > 0 ? ", full in \(duration(seconds: last.left / growth)) at the current rate" : ", not growing"
       }

@@ -24,11 +24,11 @@ extension Node {
   /// Each alias becomes a copy of its anchor's value, with the location of the alias. Merge keys (`<<`) follow YAML 1.1
   /// (https://yaml.org/type/merge.html); merged entries come after the mapping's own.
   ///
-  /// With `goesOn`, a duplicate key is reported but parsing continues with its first value, so that the rest of the
+  /// With `allowsDuplicateKeys`, a duplicate key is reported but parsing continues with its first value, so that the rest of the
   /// document can be checked.
   package static func parse(
     _ source: Source,
-    goesOn: Bool = false,
+    allowsDuplicateKeys: Bool = false,
     limit: ParserLimit = .file,
     into diagnostics: inout Diagnostics
   ) -> Node? {
@@ -36,7 +36,7 @@ extension Node {
       let lineLengths = try lengthsOfLines(in: source, limit: limit)
       return unsafe source.bytes.withUnsafeBufferPointer { bytes in
         var parser = unsafe Parser(source, bytes, lineLengths: lineLengths, limit: limit)
-        let document = parser.document(goesOn: goesOn)
+        let document = parser.document(allowsDuplicateKeys: allowsDuplicateKeys)
         diagnostics.append(contentsOf: parser.diagnostics)
         return document
       }
@@ -100,10 +100,11 @@ struct Parser: ~Copyable {
 
   // MARK: - Nodes
 
-  mutating func document(goesOn: Bool) -> Node? {
+  mutating func document(allowsDuplicateKeys: Bool) -> Node? {
     do throws(Diagnostic) {
       let root = try root()
-      let isWhole = goesOn ? diagnostics.all.allSatisfy { $0.id == .yamlDuplicateKey } : !diagnostics.hasErrors
+      let isWhole =
+        allowsDuplicateKeys ? diagnostics.all.allSatisfy { $0.id == .yamlDuplicateKey } : !diagnostics.hasErrors
       return isWhole ? root : nil
     } catch {
       diagnostics.append(error)

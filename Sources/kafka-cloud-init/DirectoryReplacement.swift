@@ -64,7 +64,7 @@ final class DirectoryReplacement {
   ///
   /// The manifest goes last, because it tells generated files from the user's.
   private func clear() {
-    for name in (try? names(in: staging)) ?? [] where !name.isSame(as: ClusterRecord.path) {
+    for name in (try? names(in: staging)) ?? [] where !name.isSame(as: RenderManifest.path) {
       remove("\(staging)/\(name)")
     }
     remove(staging)

@@ -105,7 +105,7 @@ struct Input {
       return nil
     }
     var found = Diagnostics()
-    let document = Node.parse(source, goesOn: kind.id == FileContent.profile.id, into: &found)
+    let document = Node.parse(source, allowsDuplicateKeys: kind.id == FileContent.profile.id, into: &found)
     let isNamedAsOne = mark == nil && kind.isNamed(path)
     let fault =
       isNamedAsOne

@@ -186,7 +186,7 @@ struct Run {
 extension WrittenFiles {
   /// Throws if the directory can't be read, because generated files could not be told from the user's.
   init(in directory: String) throws(FileError) {
-    let record = "\(directory)/\(ClusterRecord.path)"
+    let record = "\(directory)/\(RenderManifest.path)"
     let names = kind(at: directory) == nil ? [] : try kafka_cloud_init.names(in: directory)
     self.init(record: kind(at: record) == nil ? nil : try readFile(record, .regular), names: names) { path in
       try? readFile("\(directory)/\(path)", .regular)

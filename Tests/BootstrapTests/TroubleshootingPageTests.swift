@@ -41,7 +41,7 @@ struct TroubleshootingPageTests {
   }
 
   @Test func `every message on the page still exists`() throws {
-    // `count_late` prints its message after the awk variable `all`.
+    // `count_under_replicated` prints its message after the awk variable `all`.
     let said = try texts(after: "fail|echo|all")
     #expect(phrases.count > 15)
     #expect(phrases.filter { phrase in !phrase[0].hasPrefix("mount:") && !said.contains { has($0, phrase) } } == [])

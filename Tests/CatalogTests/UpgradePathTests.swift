@@ -84,8 +84,8 @@ import Testing
       contentsOf: URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../docs/upgrade.md"),
       encoding: .utf8
     )
-    #expect(page.contains("| 5.3 | 7.5.3 and later | 7.5.2 | \(UpgradeStop.reason) |"))
+    #expect(page.contains("| 5.3 | 7.5.3 and later | 7.5.2 | \(UpgradeStage.reason) |"))
     let newest = try #require(Release.all.first { $0.modes.count == 2 })
-    #expect(page.contains("| \(newest.version) (at least \(UpgradeStop.firstMigration.text)) |"))
+    #expect(page.contains("| \(newest.version) (at least \(UpgradeStage.firstMigration.text)) |"))
   }
 }

@@ -98,7 +98,7 @@ import YAML
 
 /// The render manifest, `cluster.json`.
 @Suite struct ClusterRecordTests {
-  private static let record = ClusterRecord(
+  private static let record = RenderManifest(
     facts: ["release": "8.3.0", "cluster": "shop"],
     nodes: [
       1: ["zone": "a", "node.env.MOUNT": "/data"], 2: ["zone": "b", "node.env.MOUNT": "/data"],
@@ -132,9 +132,9 @@ import YAML
   }
 
   @Test func `the manifest round-trips`() throws {
-    let record = try #require(ClusterRecord(Self.record.document))
+    let record = try #require(RenderManifest(Self.record.document))
     #expect(record.document.jsonBytes == Self.record.document.jsonBytes)
     #expect(record.nodes[10]?["node.env.MOUNT"]?.scalar?.text == "/data")
-    #expect(ClusterRecord(["format": 1, "nodes": []]) == nil)
+    #expect(RenderManifest(["format": 1, "nodes": []]) == nil)
   }
 }

@@ -12,7 +12,7 @@ import Testing
 
   private func expect(
     _ old: String,
-    with authority: AuthorityPlace? = nil,
+    with authority: CALocation? = nil,
     becomes new: String,
     gives expected: Finding...,
     sourceLocation: SourceLocation = #_sourceLocation

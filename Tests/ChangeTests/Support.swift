@@ -29,7 +29,7 @@ extension Deployment {
     hasVolumeIdentity: Bool,
     claimsVolumes: Bool?,
     givenID: String?,
-    authority: AuthorityPlace? = nil,
+    authority: CALocation? = nil,
     instanceProfile: String? = nil,
     makers: [DeliveryForm] = [],
     volumes: [DeployedVolume] = [],

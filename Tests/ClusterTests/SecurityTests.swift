@@ -127,10 +127,10 @@ import Testing
   @Test func `with ZooKeeper TLS, a node with a server creates the users`() throws {
     let text = zooKeeper("6.0.0", "{zookeeper: tls}").replacing("on: [1]", with: "on: [3]")
     let safe = try cluster(text)
-    #expect(safe.nodes.filter(safe.makesUsers).map(\.id) == [3])
+    #expect(safe.nodes.filter(safe.createsUsers).map(\.id) == [3])
     #expect(safe.plainZooKeeper(on: safe.nodes[2]) == "zookeeper:12181")
     let later = try cluster(text.replacing("6.0.0", with: "7.9.0"))
-    #expect(later.nodes.filter(later.makesUsers).map(\.id) == [3])
+    #expect(later.nodes.filter(later.createsUsers).map(\.id) == [3])
   }
 
   // MARK: Resulting configuration
@@ -143,8 +143,8 @@ import Testing
     let first = try #require(resolve(Source(name: "t.yaml", text: text)).cluster)
     let next = text.replacing("everybody", with: "clients")
     let second = try #require(resolve(Source(name: "t.yaml", text: next)).cluster)
-    #expect(first.nodes.filter(first.makesUsers).isEmpty)
-    #expect(second.nodes.filter(second.makesUsers).map(\.id) == [1])
+    #expect(first.nodes.filter(first.createsUsers).isEmpty)
+    #expect(second.nodes.filter(second.createsUsers).map(\.id) == [1])
     #expect(first.openings.contains { $0.port == 8082 && $0.forClients } && first.portsWithoutLogin.isEmpty)
   }
 

@@ -111,7 +111,10 @@ import Testing
   }
 
   @Test(arguments: [
-    ("echo 'a: [' > ", "\(file):2:1: error: this file is not in the generated format, so changes to the running cluster can't be checked"),
+    (
+      "echo 'a: [' > ",
+      "\(file):2:1: error: this file is not in the generated format, so changes to the running cluster can't be checked"
+    ),
     (": > ", "\(file):1:1: error: the file is empty"), ("mkdir ", "can't read \(file): Is a directory"),
     ("ln -s /nowhere ", "can't read \(file): it is a symbolic link, and only regular files are read"),
   ])

@@ -45,7 +45,9 @@ import Text
         // The page only repeats the README, the diagram and the user-data.
         .filter { $0.key != "index.html" }
         .mapValues { data in parts.reduce(String(decoding: data, as: UTF8.self)) { $1.cut(out: $0) } }
-        .mapValues { hasScript ? $0 : Self.withoutScript($0) }
+        .mapValues { Self.withoutSupport(hasScript ? $0 : Self.withoutScript($0)) }
+        .filter { hasScript || !["support.sh", "bundle.sh"].contains($0.key) }
+        .mapValues { $0.replacing(#/(BUNDLE='.*/)[0-9a-f]{64}/#) { "\($0.1)(its hash)" } }
         // After its settings, the script is the same for every cluster, and `output` has a full copy.
         .mapValues { $0.hasPrefix("#!") ? $0.replacing(#/\nset -e(.|\n)*/#, with: "\n") : $0 }
     }
@@ -64,10 +66,10 @@ import Text
       var template = template
       for (word, text) in texts {
         for (path, document) in documents where ends.contains(where: { document == text + $0.1 }) {
-          template = template.putting("(\(path) up to what all have, as gzip)", for: word)
+          template = template.putting("(\(path) up to the common end, as gzip)", for: word)
         }
       }
-      for (word, _) in ends { template = template.putting("(what all user-data.yaml end with, as gzip)", for: word) }
+      for (word, _) in ends { template = template.putting("(the common end of all user-data.yaml, as gzip)", for: word) }
       template = template.replacing(#/\n {4}Steps:\n(?: {6}.*\n)+/#) { steps in
         steps.0.replacing(#/\n( {6}[a-z-]+:) .*/#) { "\n\($0.1) (its comment)" }
       }
@@ -79,9 +81,14 @@ import Text
 
     /// Replaces the boot script with a placeholder.
     private static func withoutScript(_ text: String) -> String {
-      text.replacing(#/( path: /usr/sbin/kafka-node\n *permissions: '0755'\n *content: \|\n)(?: {2}.*\n|\n)+/#) {
-        "\($0.1)  (the script)\n"
+      text.replacing(#/( path: /usr/sbin/kafka-node\n *permissions: '0755'\n *content: \|\n)(?: {4}.*\n|\n)+/#) {
+        "\($0.1)    (the script)\n"
       }
+    }
+
+    /// Replaces the support functions with a placeholder, whether they are packed or not.
+    private static func withoutSupport(_ text: String) -> String {
+      text.replacing(#/( path: /etc/kafka-node/support.sh\n)(?: {2}.*\n)+/#) { "\($0.1)  (support.sh)\n" }
     }
   }
 
@@ -170,7 +177,7 @@ import Text
   @Test(.enabled(if: !isWritten, "the golden files are being regenerated"))
   func `editing a boot step affects only one golden`() throws {
     // Search for a step's function, its comment, and any base64-encoded gzip data.
-    let signs = "step_mount|Mounts the volume, now|H4sI"
+    let signs = "step_mount|Adds the volume to fstab|H4sI"
     let found = try Scratch().shell("grep -rlE '\(signs)' \"$GOLDENS\"", environment: ["GOLDENS": Golden.folder.path])
     let names = Set(
       found.output.split(separator: "\n").map { $0.dropFirst(Golden.folder.path.count + 1).prefix { $0 != "/" } }

@@ -78,7 +78,10 @@ import Testing
   private static let damages = [
     ("", "the file is empty"), ("\u{0}c\u{0}l", "the file is not UTF-8 text"),
     ("version https://git-lfs.github.com/spec/v1\noid sha256:1\n", "the file is a Git LFS pointer"),
-    ("a: 1\n<<<<<<< HEAD\nb: 1\n", "the file has merge conflict markers, so changes to the running cluster can't be checked"),
+    (
+      "a: 1\n<<<<<<< HEAD\nb: 1\n",
+      "the file has merge conflict markers, so changes to the running cluster can't be checked"
+    ),
     ("a: [", "this file is not in the generated format, so changes to the running cluster can't be checked"),
   ]
 

@@ -16,11 +16,11 @@ step_report() {
 
 # Each query starts a JVM, so the three detailed ones run only if the first finds a problem.
 count_partitions() {
-  local late found metric
-  late=$(topics --describe | count_late) || return
+  local lagging found metric
+  lagging=$(topics --describe | count_under_replicated) || return
   for metric in unavailable:Offline under-min-isr:UnderMinIsr under-replicated:UnderReplicated; do
     found=0
-    if [ "$late" ]; then found=$(topics --describe "--${metric%:*}-partitions" | count_late) || return; fi
+    if [ "$lagging" ]; then found=$(topics --describe "--${metric%:*}-partitions" | count_under_replicated) || return; fi
     echo "MetricName=${metric#*:}Partitions,Value=$((${found%% *}))"
   done
 }

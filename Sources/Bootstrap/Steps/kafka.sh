@@ -6,10 +6,10 @@ list_brokers() {
 }
 
 # Reads `kafka-topics --describe`, and reports how many partitions have no leader or a replica that is not in sync.
-count_late() {
+count_under_replicated() {
   awk -F'\t' '
-    /Partition: / { all++; late += !/Leader: [0-9]/ || split(substr($6, 6), ids, ",") < split($5, ids, ",") }
-    END { if (late) print late " of " all " partitions are under-replicated" }'
+    /Partition: / { all++; lagging += !/Leader: [0-9]/ || split(substr($6, 6), ids, ",") < split($5, ids, ",") }
+    END { if (lagging) print lagging " of " all " partitions are under-replicated" }'
 }
 
 topics() { tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"; }

@@ -9,7 +9,7 @@ step_lifecycle-hook() {
     [[ $response = *'No active Lifecycle Action'* ]] || fail "$response"
     return 0
   fi
-  lagging=$(topics --describe | count_late)
+  lagging=$(topics --describe | count_under_replicated)
   [ -z "$lagging" ] || fail "the Auto Scaling group is waiting because $lagging."
   call_hook complete-lifecycle-action --lifecycle-action-result CONTINUE
 }

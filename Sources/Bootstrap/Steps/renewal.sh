@@ -10,7 +10,7 @@ step_renewal() {
   newest=$((($(awk 'END {print $2}' "$KEYS/ends") - $(date +%s)) / 86400))
   # The alarm fires at 30 days. In the CA's last weeks, new certificates expire with the old ones, so a restart would not help.
   if ((${days:-365} > 35 + BROKER_ID % 30 || newest <= days)); then return $status; fi
-  lagging=$(topics --describe | count_late)
+  lagging=$(topics --describe | count_under_replicated)
   [ -z "$lagging" ] || fail "the restart for new certificates is postponed by a day because $lagging."
   systemctl --no-block restart kafka-node
   return $status

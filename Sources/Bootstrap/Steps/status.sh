@@ -39,7 +39,8 @@ find_problems() {
   ! df / "$MOUNT" | grep -qE ' (9.|100)% ' || echo "/ or $MOUNT is full. Enlarge the volume."
   sed -n 's/.*container_name: //p' "$COMPOSE_FILE" | while read -r name; do check_container "$name"; done
   $up || { echo "this broker is not registered with the cluster." && return; }
-  { topics --describe | count_late || echo "partitions are unknown"; } | sed 's/$/. Do not restart or replace a running broker./'
+  { topics --describe | count_under_replicated || echo "partitions are unknown"; } |
+    sed 's/$/. Do not restart or replace a running broker./'
 }
 
 # A container is fine if it is running, unless Docker restarted it less than a minute ago. A job without a restart policy is fine

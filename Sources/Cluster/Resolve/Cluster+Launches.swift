@@ -25,7 +25,7 @@ extension Cluster {
   /// A launch's instance profile: the user's own, or a generated one if the nodes need IAM permissions.
   private func roleName(of folder: String) -> String? {
     // IAM allows 64 characters (IAM API, CreateRole). A cluster name has at most 40, and a broker id at most 10.
-    instanceProfile?.value ?? (needsRights ? hasVolumeIdentity ? stackName : "\(stackName)-\(folder)" : nil)
+    instanceProfile?.value ?? (needsPermissions ? hasVolumeIdentity ? stackName : "\(stackName)-\(folder)" : nil)
   }
 
   /// Registers the images of all compose files, because pulling from ECR needs IAM permissions.

@@ -78,7 +78,7 @@ extension Diagnostic {
   /// Whether the diagnostic remains valid however the invalid keys in `doubts` are fixed.
   ///
   /// A diagnostic that is not listed in `sources` is assumed to depend on every key.
-  func holds(inSpiteOf doubts: Set<String>) -> Bool {
+  func holds(despite doubts: Set<String>) -> Bool {
     guard mark != nil, let sources = Self.sources[id] else { return false }
     return sources.isDisjoint(with: doubts)
   }

@@ -139,7 +139,7 @@ extension Resolver {
     for listener in controllerListeners { owners[listener.port] = Service.controller.name }
     for port in portsOfMetrics { owners[port] = "metrics" }
     for placed in services where placed.facts.service != .broker {
-      for port in placed.facts.ports(hasCertificatePorts: isClosed && release.hasCertificatePorts) {
+      for port in placed.facts.ports(hasCertificatePorts: isFullySecured && release.hasCertificatePorts) {
         owners[port] = placed.facts.service.name
       }
     }

@@ -91,7 +91,7 @@ extension Resolver {
       }
       taken[target.value] = target.mark
     }
-    for (path, file) in filesInFiles(own.files.map(\.path)) {
+    for (path, file) in nestedFilePaths(own.files.map(\.path)) {
       diagnostics.error(
         .duplicatePath,
         "service `\(name)` cannot have a file at `\(path.value)`, because `\(file.value)` is a file, not a directory",
@@ -108,7 +108,7 @@ extension Resolver {
     let holdsData = "\(mount)/".begins(with: "\(source)/") || source.begins(with: "\(mount)/")
     if volume.isReadOnly || !holdsData {
       if profile.security != nil {
-        diagnostics.warnOfKeys(in: volume.source, of: name, mount: mount, at: volume.target.mark)
+        diagnostics.warnAboutKeys(in: volume.source, of: name, mount: mount, at: volume.target.mark)
       }
       return
     }
@@ -223,7 +223,7 @@ extension Resolver {
     for other in services where mine.contains(where: other.runs(on:)) {
       let name = other.facts.service.name
       if name == settings.name.value { break }
-      let ports = other.facts.ports(hasCertificatePorts: isClosed && release.hasCertificatePorts)
+      let ports = other.facts.ports(hasCertificatePorts: isFullySecured && release.hasCertificatePorts)
       for port in (other.facts.service == .broker ? [] : ports) + (portsOfOwn[name] ?? []) {
         owners[port] = "service `\(name)`"
       }

@@ -210,7 +210,7 @@ extension Resolver {
     if !hasParameter { return }
     for settings in profile.services ?? [] where settings.own.usesHostNetwork {
       let mark = settings.own.keys.first { $0.value == "network_mode" }?.mark ?? settings.name.mark
-      diagnostics.warnOfInstanceRole(in: settings.name.value, at: mark)
+      diagnostics.warnAboutInstanceRole(in: settings.name.value, at: mark)
     }
   }
 }

@@ -233,7 +233,7 @@ extension Resolver {
       let name = variable.name
       checkPortAndAuthentication(variable, of: facts)
       let isForSecurity =
-        profile.security != nil && facts.service.makesBroker
+        profile.security != nil && facts.service.isCoreService
         && BrokerProperty.isOwnedBySecurity(variable: name.value, in: release)
       guard let owner = facts.service.owner(of: name.value, in: release) ?? (isForSecurity ? .key("security") : nil)
       else {
@@ -270,8 +270,8 @@ extension Resolver {
   private mutating func checkPortAndAuthentication(_ variable: Setting, of facts: ServiceFacts) {
     let (service, value) = (facts.service, variable.value.value)
     let ports = value.split(at: ",").map { $0.split(at: ":").last.flatMap { Int($0.before("/")) } }
-    let certificatePort = isClosed && release.hasCertificatePorts ? service.certificatePort : nil
-    if service.portVariables.contains(variable.name.value), !service.makesBroker,
+    let certificatePort = isFullySecured && release.hasCertificatePorts ? service.certificatePort : nil
+    if service.portVariables.contains(variable.name.value), !service.isCoreService,
       let port = [facts.port, certificatePort].compactMap(\.self).first(where: { !ports.contains($0) })
     {
       diagnostics.error(
@@ -281,7 +281,7 @@ extension Resolver {
         help: "remove `\(variable.name.value)`, or include port \(port) in it"
       )
     }
-    if service.openValues[variable.name.value]?.contains(value.uppercased()) == true {
+    if service.unauthenticatedValues[variable.name.value]?.contains(value.uppercased()) == true {
       diagnostics.warning(
         .serviceOpened,
         "`\(service.name)` would accept anyone who can reach its port, without authentication",

@@ -11,7 +11,7 @@ extension Cluster {
   /// `precedent` returns the previous render of a cluster by name, or nil to ignore it.
   package static func resolve(
     _ document: Node,
-    precedent: (String) -> Precedent? = { _ in nil },
+    precedent: (String) -> PreviousRender? = { _ in nil },
     into diagnostics: inout Diagnostics
   ) -> Cluster? {
     guard let profile = Profile.read(document, into: &diagnostics) else { return nil }
@@ -25,7 +25,7 @@ extension Cluster {
 
   private static func resolve(
     _ profile: Profile,
-    _ precedent: Precedent?,
+    _ precedent: PreviousRender?,
     into diagnostics: inout Diagnostics
   ) -> Cluster? {
     var doubts = profile.doubts
@@ -39,13 +39,13 @@ extension Cluster {
     }
     // Even after errors, report the diagnostics that don't depend on the invalid values.
     resolver.check(cluster)
-    diagnostics.append(contentsOf: resolver.diagnostics.keeping { doubts.isEmpty || $0.holds(inSpiteOf: doubts) })
+    diagnostics.append(contentsOf: resolver.diagnostics.keeping { doubts.isEmpty || $0.holds(despite: doubts) })
     return nil
   }
 }
 
 /// Resolves a profile into a cluster, then checks the result.
-struct Resolver: Examination {
+struct Resolver: DiagnosticReporter {
   private(set) var profile: Profile
   let release: Release
   /// The services of the previous render, if it counts.
@@ -144,8 +144,8 @@ struct Resolver: Examination {
       },
       replicationFactor: min(3, nodes.count),
       defaultReplicationFactor: properties.copies("default.replication.factor"),
-      minInSyncReplicas: properties.leastInSync("min.insync.replicas"),
-      transactionMinInSyncReplicas: properties.leastInSync("transaction.state.log.min.isr"),
+      minInSyncReplicas: properties.minInSync("min.insync.replicas"),
+      transactionMinInSyncReplicas: properties.minInSync("transaction.state.log.min.isr"),
       checkout: Release.Checkout(
         repository: profile.checkout.repository?.value ?? release.checkout.repository,
         ref: profile.checkout.ref?.value ?? release.checkout.ref,
@@ -241,7 +241,7 @@ struct Resolver: Examination {
     return release.defaultServices(
       nodes: profile.nodes.count,
       architecture: InstanceType.architecture(of: firstInstanceType.value),
-      isSecured: isClosed
+      isSecured: isFullySecured
     )
   }
 
@@ -271,7 +271,7 @@ struct Resolver: Examination {
   var portsOfMetrics: [Int] { profile.metrics == nil ? [] : [MetricsAgent.brokerPort, MetricsAgent.quorumPort] }
 
   /// Whether every listener requires authentication.
-  var isClosed: Bool { profile.security != nil && profile.security?.plaintext == nil }
+  var isFullySecured: Bool { profile.security != nil && profile.security?.plaintext == nil }
 
   var isIsolated: Bool { settings(of: .controller) != nil }
 

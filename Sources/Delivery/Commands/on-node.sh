@@ -9,7 +9,7 @@ check_cluster() {
   topics --describe | awk -F'\t' -v OFS='\t' -v id="$excluded" '
     /Partition: / && $5 ~ "[ ,]" id "(,|$)" && $6 !~ "[ ,]" id "(,|$)" { $6 = $6 ($6 ~ /[0-9]/ ? "," : "") id }
     /Partition: / && $6 == "Isr: " id { $4 = "Leader: " id }
-    { print }' | count_late || echo "the brokers are not responding"
+    { print }' | count_under_replicated || echo "the brokers are not responding"
   check_quorum "$excluded" "${2-}"
 }
 

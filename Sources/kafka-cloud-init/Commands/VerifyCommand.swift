@@ -60,7 +60,7 @@ extension Answers {
   fileprivate mutating func ask(_ questions: [Question], clientProperties: String?) throws(FileError) {
     var hasWaited = false
     for case .disks(let endpoint, let isRepeated) in questions {
-      if isRepeated && !hasWaited { pause(1000 * Question.timeBetweenDisks) }
+      if isRepeated && !hasWaited { pause(1000 * Question.diskSampleInterval) }
       hasWaited = hasWaited || isRepeated
       let answer = address(of: endpoint.host).flatMap {
         response(

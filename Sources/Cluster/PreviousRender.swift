@@ -2,9 +2,9 @@ package import Catalog
 package import Services
 
 /// Values from the previous render, used as defaults for keys that the profile omits.
-package struct Precedent: Sendable {
+package struct PreviousRender: Sendable {
   /// A cluster that has never been rendered, which defaults to a CloudFormation stack where possible.
-  package static let none = Precedent(forms: nil, services: nil)
+  package static let none = PreviousRender(forms: nil, services: nil)
 
   let forms: [DeliveryForm]?
   /// The services that ran on at least one node.

@@ -4,7 +4,7 @@ package import YAML
 /// The render manifest, `cluster.json`: the facts that a later render needs and can't read from any other file.
 ///
 /// Facts are sorted and written one per line, so that git can merge the file and diffs are readable.
-package struct ClusterRecord: Sendable {
+package struct RenderManifest: Sendable {
   /// The path within the cluster's output directory.
   package static let path = "cluster.json"
   /// The format version that this program writes.

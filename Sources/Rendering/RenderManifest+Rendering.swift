@@ -11,7 +11,7 @@ import YAML
 
 extension Rendering {
   /// Builds the render manifest that later runs compare against, including the paths of all generated files.
-  func record(of paths: [String]) -> ClusterRecord {
+  func record(of paths: [String]) -> RenderManifest {
     func list(_ texts: [String]) -> Node { Node(.sequence(Set(texts).sorted().map(Node.string))) }
     let names = launches.map(\.launch.name)
     let ranges = cluster.makesSecurityGroup ? SecurityGroupRule.all(of: cluster) : []
@@ -31,7 +31,7 @@ extension Rendering {
       let text = String(decoding: upstream.bytes, as: UTF8.self)
       facts["upstream"] = ["name": .string(Self.fileName(of: upstream)), "sha256": .string(text.sha256)]
     }
-    return ClusterRecord(facts: facts, nodes: given)
+    return RenderManifest(facts: facts, nodes: given)
   }
 
   /// Builds the manifest entry for one node; `nodes` are all the nodes that share its launch template.
@@ -51,7 +51,7 @@ extension Rendering {
     facts["volume"] = LaunchTemplate.volume(cluster.data.volume, deleteOnTermination: nil)
     facts.add(template: template.data(userData: []), isProfileGiven: cluster.instanceProfile != nil)
     let variables = NodeEnvironment.variables(for: rendered, in: cluster)
-    facts.add(settings: variables.map { ($0.name, $0.value) }, makesUsers: cluster.makesUsers(on: node))
+    facts.add(settings: variables.map { ($0.name, $0.value) }, createsUsers: cluster.createsUsers(on: node))
     let own =
       cluster.files(on: nodes.map(\.node)).map { ($0.path, $0.choice) }
       + (cluster.isSecured ? [(Security.aclsPath, cluster.aclsFile)] : [])
@@ -87,7 +87,7 @@ extension Mapping {
   }
 
   /// Adds the boot step settings that come from the profile.
-  mutating func add(settings: [(name: String, value: String)], makesUsers: Bool) {
+  mutating func add(settings: [(name: String, value: String)], createsUsers: Bool) {
     // A node that writes no DNS record uses its host name only in its compose file.
     let unread = settings.contains { $0.name == "HOSTED_ZONE" && !$0.value.isEmpty } ? ["STEPS"] : ["STEPS", "HOST"]
     for (name, value) in settings
@@ -97,7 +97,7 @@ extension Mapping {
       // Ignore the marker that version 0.3 appends to its lines in the hosts file.
       self["node.env.\(name)"] = .string(value.putting("", for: " # kafka-node"))
     }
-    if makesUsers { self["node.env.STEPS"] = "users" }
+    if createsUsers { self["node.env.STEPS"] = "users" }
   }
 
   /// Adds the profile's files, given as `write_files` entries.

@@ -6,7 +6,7 @@ package import YAML
 ///
 /// `render` uses `NodeChange` to decide what a change needs, and `roll` only checks whether a node has one of these hashes. So a newer
 /// program alone, or a change that no node reads, restarts or replaces nothing.
-package struct FittingParts: Sendable {
+package struct AcceptedHashes: Sendable {
   /// The parts that are compared separately. The raw value ends the part's key in the render manifest.
   package enum Kind: String, CaseIterable, Sendable {
     /// The launch template, identified by the hash in the user-data's header.
@@ -33,7 +33,7 @@ package struct FittingParts: Sendable {
   ///   - manifest: the earlier render's manifest.
   ///   - read: reads a file of the earlier output directory.
   /// - Returns: the manifest with a launch hash for each node whose user-data could be read.
-  package static func addingLaunchHashes(to manifest: ClusterRecord, read: (String) -> [UInt8]?) -> ClusterRecord {
+  package static func addingLaunchHashes(to manifest: RenderManifest, read: (String) -> [UInt8]?) -> RenderManifest {
     let key = prefix + Kind.launch.rawValue
     var manifest = manifest
     for (id, facts) in manifest.nodes where facts[key] == nil {
@@ -82,7 +82,7 @@ package struct FittingParts: Sendable {
   }
 
   /// Keeps accepting the earlier hashes of each part that the change does not require to be replaced.
-  package mutating func add(_ earlier: FittingParts, through change: NodeChange) {
+  package mutating func add(_ earlier: AcceptedHashes, through change: NodeChange) {
     for (kind, marks) in earlier.parts where !change.needsNew(kind) {
       let own = parts[kind] ?? []
       parts[kind] = marks.filter { !own.contains($0) } + own

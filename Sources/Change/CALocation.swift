@@ -4,7 +4,7 @@ import YAML
 /// Where a secured cluster's certificate authority (CA) is stored.
 ///
 /// All nodes trust this CA, and the users' passwords are derived from it.
-package enum AuthorityPlace: Equatable, Sendable {
+package enum CALocation: Equatable, Sendable {
   /// A Systems Manager parameter.
   case parameter(String)
   /// A file on every instance.
