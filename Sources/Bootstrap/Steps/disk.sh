@@ -1,5 +1,5 @@
 #!/bin/bash
-# Formats the data volume if it is unused. Afterwards it is found by its UUID.
+# Formats the data volume if it is unused. Later it is found by UUID.
 step_disk() {
   local disk
   disk=$(find_by_uuid)

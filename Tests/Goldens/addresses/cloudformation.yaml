@@ -6,53 +6,41 @@ Metadata:
       ignore_checks:
       - W3010
   Nodes:
-    About: 'For reading alone: what a node does when it boots. EC2 takes 16,384 bytes, so the launch templates have it as gzip. The whole text is in broker-1/user-data.yaml, and what EC2 has: aws ec2 describe-launch-template-versions --launch-template-name addresses-broker-1 --versions "\$Latest" --query "LaunchTemplateVersions[].LaunchTemplateData.UserData" --output text | base64 --decode | gunzip'
-    Steps:
-      packages: (its comment)
-      hosts: (its comment)
-      claim: (its comment)
-      disk: (its comment)
-      mount: (its comment)
-      directories: (its comment)
-      start: (its comment)
-      verify: (its comment)
-      signal: (its comment)
-      lifecycle-hook: (its comment)
-      checkout: (its comment)
-    ComposeFileOfBroker1: |
-      (broker-1/docker-compose.yml)
+    About: 'For reference only. The launch templates hold the user-data as gzip, because EC2 limits it to 16,384 bytes. The full text is in broker-1/user-data.yaml. To read the deployed copy: aws ec2 describe-launch-template-versions --region ap-northeast-2 --launch-template-name addresses-broker-1 --versions "\$Latest" --query "LaunchTemplateVersions[].LaunchTemplateData.UserData" --output text | base64 --decode | gunzip'
+    UserData: |
+      (broker-1/user-data.yaml)
 Parameters:
   SubnetApNortheast2a:
     Type: AWS::EC2::Subnet::Id
-    Description: The subnet in ap-northeast-2a
+    Description: Subnet in ap-northeast-2a
     Default: subnet-0aaaaaaaaaaaaaaaa
   SubnetApNortheast2b:
     Type: AWS::EC2::Subnet::Id
-    Description: The subnet in ap-northeast-2b
+    Description: Subnet in ap-northeast-2b
     Default: subnet-0bbbbbbbbbbbbbbbb
   Vpc:
     Type: AWS::EC2::VPC::Id
-    Description: The VPC of the subnets
+    Description: VPC of the subnets
     Default: vpc-0123456789abcdef0
   Broker1VolumeId:
     Type: String
     Default: ''
     AllowedPattern: (vol-[0-9a-f]+)?
-    Description: 'If an earlier stack left the data volume of broker 1: its id, at this and every later update. Nodes go by its tags, which one made from a snapshot lacks'
+    Description: ID of an existing data volume with the tags of broker 1. Keep this value in later updates
   Broker2VolumeId:
     Type: String
     Default: ''
     AllowedPattern: (vol-[0-9a-f]+)?
-    Description: 'If an earlier stack left the data volume of broker 2: its id, at this and every later update. Nodes go by its tags, which one made from a snapshot lacks'
+    Description: ID of an existing data volume with the tags of broker 2. Keep this value in later updates
   Image:
     Type: AWS::SSM::Parameter::Value<AWS::EC2::Image::Id>
     Default: /aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64
-    Description: Each update looks up the newest machine image, which only later instances have, unless ImageId is given
+    Description: SSM parameter with the newest AMI; looked up at each update unless ImageId is set
   ImageId:
     Type: String
     Default: ''
     AllowedPattern: (ami-[0-9a-f]+)?
-    Description: The machine image of the next instances, such as the one in the output ImageId
+    Description: Pins the AMI of new instances, for example to the output ImageId
 Conditions:
   MakesBroker1Volume: {'Fn::Equals': [{Ref: Broker1VolumeId}, '']}
   MakesBroker2Volume: {'Fn::Equals': [{Ref: Broker2VolumeId}, '']}
@@ -60,7 +48,7 @@ Conditions:
 Mappings:
   UserData:
     OfAllNodes:
-      Gzip: (what all user-data.yaml end with, as gzip)
+      Gzip: (the common end of all user-data.yaml, as gzip)
 Resources:
   Nodes:
     Type: AWS::EC2::SecurityGroup
@@ -110,11 +98,11 @@ Resources:
           Version: '2012-10-17'
           Statement:
           - Effect: Allow
-            Action: ec2:AttachVolume
+            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
             Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:volume/*'}
             Condition: {StringEquals: {'aws:ResourceTag/kafka-cluster': addresses, 'aws:ResourceTag/kafka-broker-id': '1'}}
           - Effect: Allow
-            Action: ec2:AttachVolume
+            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
             Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/*'}
             Condition:
               StringEquals: {'aws:ResourceTag/kafka-cluster': addresses, 'aws:ResourceTag/kafka-broker-id': '1'}
@@ -138,11 +126,11 @@ Resources:
           Version: '2012-10-17'
           Statement:
           - Effect: Allow
-            Action: ec2:AttachVolume
+            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
             Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:volume/*'}
             Condition: {StringEquals: {'aws:ResourceTag/kafka-cluster': addresses, 'aws:ResourceTag/kafka-broker-id': '2'}}
           - Effect: Allow
-            Action: ec2:AttachVolume
+            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
             Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/*'}
             Condition:
               StringEquals: {'aws:ResourceTag/kafka-cluster': addresses, 'aws:ResourceTag/kafka-broker-id': '2'}
@@ -218,7 +206,7 @@ Resources:
         UserData:
           Fn::Join:
           - ''
-          - - (broker-1/user-data.yaml up to what all have, as gzip)
+          - - (broker-1/user-data.yaml up to the common end, as gzip)
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
   Broker1Group:
     Type: AWS::AutoScaling::AutoScalingGroup
@@ -285,7 +273,7 @@ Resources:
         UserData:
           Fn::Join:
           - ''
-          - - (broker-2/user-data.yaml up to what all have, as gzip)
+          - - (broker-2/user-data.yaml up to the common end, as gzip)
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
   Broker2Group:
     Type: AWS::AutoScaling::AutoScalingGroup
@@ -314,7 +302,7 @@ Resources:
   Role:
     Type: AWS::IAM::Role
     Properties:
-      Description: For instances that version 0.1 launched, until they are replaced
+      Description: Used by instances from version 0.1 until they are replaced
       AssumeRolePolicyDocument: {Version: '2012-10-17', Statement: [{Effect: Allow, Principal: {Service: ec2.amazonaws.com}, Action: 'sts:AssumeRole'}]}
       Policies:
       - PolicyName: boot
@@ -326,11 +314,11 @@ Resources:
             Resource: '*'
             Condition: {StringEquals: {'aws:RequestedRegion': {'Fn::Sub': '${AWS::Region}'}}}
           - Effect: Allow
-            Action: ec2:AttachVolume
+            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
             Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:volume/*'}
             Condition: {StringEquals: {'aws:ResourceTag/kafka-cluster': addresses, 'aws:ResourceTag/kafka-broker-id': ['1', '2']}}
           - Effect: Allow
-            Action: ec2:AttachVolume
+            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
             Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/*'}
             Condition:
               StringEquals: {'aws:ResourceTag/kafka-cluster': addresses}
@@ -355,34 +343,34 @@ Resources:
       Roles: [{Ref: Role}]
 Outputs:
   BootstrapServers29092:
-    Description: Where the brokers and their services connect to each other, by listener PLAINTEXT
+    Description: Bootstrap servers for brokers and companion services, listener PLAINTEXT
     Value: k1.example:29092,k2.example:29092
   BootstrapServers9092:
-    Description: Where clients connect, by listener PLAINTEXT_HOST
+    Description: Bootstrap servers for clients, listener PLAINTEXT_HOST
     Value: k1.example:9092,k2.example:9092
   NextCommand:
-    Description: What to run next, where the cluster was rendered
+    Description: Next command to run, in the directory where you ran render
     Value: ./output/addresses/cluster.sh connect
   VolumeIds:
-    Description: The data volumes, in the order of the brokers
+    Description: Data volumes, in broker order
     Value:
       Fn::Join:
       - ','
       - - {'Fn::If': [MakesBroker1Volume, {Ref: Broker1Volume}, {Ref: Broker1VolumeId}]}
         - {'Fn::If': [MakesBroker2Volume, {Ref: Broker2Volume}, {Ref: Broker2VolumeId}]}
   AutoScalingGroupNames:
-    Description: The Auto Scaling groups of the brokers
+    Description: Auto Scaling groups of the brokers
     Value:
       Fn::Join:
       - ','
       - - {Ref: Broker1Group}
         - {Ref: Broker2Group}
   LaunchTemplateNames:
-    Description: Their launch templates
+    Description: Launch templates of the brokers
     Value: addresses-broker-1,addresses-broker-2
   ImageId:
-    Description: The machine image that instances to come have
+    Description: AMI of new instances
     Value: {'Fn::If': [HasImageId, {Ref: ImageId}, {Ref: Image}]}
   SecurityGroupId:
-    Description: The security group of the nodes
+    Description: Security group of the nodes
     Value: {'Fn::GetAtt': [Nodes, GroupId]}

@@ -6,28 +6,28 @@ Metadata:
       ignore_checks:
       - W3010
   Nodes:
-    About: 'For reading alone: what a node does when it boots. EC2 takes 16,384 bytes, so the launch templates have it as gzip. The whole text is in broker-1/user-data.yaml, and what EC2 has: aws ec2 describe-launch-template-versions --launch-template-name debian-broker-1 --versions "\$Latest" --query "LaunchTemplateVersions[].LaunchTemplateData.UserData" --output text | base64 --decode | gunzip'
+    About: 'For reference only. The launch templates hold the user-data as gzip, because EC2 limits it to 16,384 bytes. The full text is in broker-1/user-data.yaml. To read the deployed copy: aws ec2 describe-launch-template-versions --region ap-northeast-2 --launch-template-name debian-broker-1 --versions "\$Latest" --query "LaunchTemplateVersions[].LaunchTemplateData.UserData" --output text | base64 --decode | gunzip'
     UserData: |
       (broker-1/user-data.yaml)
 Parameters:
   SubnetApNortheast2a:
     Type: AWS::EC2::Subnet::Id
-    Description: The subnet in ap-northeast-2a
+    Description: Subnet in ap-northeast-2a
     Default: subnet-0aaaaaaaaaaaaaaaa
   Broker1VolumeId:
     Type: String
     Default: ''
     AllowedPattern: (vol-[0-9a-f]+)?
-    Description: 'If an earlier stack left the data volume of broker 1: its id, at this and every later update. Nodes go by its tags, which one made from a snapshot lacks'
+    Description: ID of an existing data volume with the tags of broker 1. Keep this value in later updates
   Image:
     Type: AWS::SSM::Parameter::Value<AWS::EC2::Image::Id>
     Default: /aws/service/debian/release/13/latest/amd64
-    Description: Each update looks up the newest machine image, which only later instances have, unless ImageId is given
+    Description: SSM parameter with the newest AMI; looked up at each update unless ImageId is set
   ImageId:
     Type: String
     Default: ''
     AllowedPattern: (ami-[0-9a-f]+)?
-    Description: The machine image of the next instances, such as the one in the output ImageId
+    Description: Pins the AMI of new instances, for example to the output ImageId
 Conditions:
   MakesBroker1Volume: {'Fn::Equals': [{Ref: Broker1VolumeId}, '']}
   HasImageId: {'Fn::Not': [{'Fn::Equals': [{Ref: ImageId}, '']}]}
@@ -46,11 +46,11 @@ Resources:
             Resource: '*'
             Condition: {StringEquals: {'aws:RequestedRegion': {'Fn::Sub': '${AWS::Region}'}}}
           - Effect: Allow
-            Action: ec2:AttachVolume
+            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
             Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:volume/*'}
             Condition: {StringEquals: {'aws:ResourceTag/kafka-cluster': debian, 'aws:ResourceTag/kafka-broker-id': '1'}}
           - Effect: Allow
-            Action: ec2:AttachVolume
+            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
             Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/*'}
             Condition:
               StringEquals: {'aws:ResourceTag/kafka-cluster': debian, 'aws:ResourceTag/kafka-broker-id': '1'}
@@ -118,7 +118,7 @@ Resources:
   Role:
     Type: AWS::IAM::Role
     Properties:
-      Description: For instances that version 0.1 launched, until they are replaced
+      Description: Used by instances from version 0.1 until they are replaced
       AssumeRolePolicyDocument: {Version: '2012-10-17', Statement: [{Effect: Allow, Principal: {Service: ec2.amazonaws.com}, Action: 'sts:AssumeRole'}]}
       Policies:
       - PolicyName: boot
@@ -130,11 +130,11 @@ Resources:
             Resource: '*'
             Condition: {StringEquals: {'aws:RequestedRegion': {'Fn::Sub': '${AWS::Region}'}}}
           - Effect: Allow
-            Action: ec2:AttachVolume
+            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
             Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:volume/*'}
             Condition: {StringEquals: {'aws:ResourceTag/kafka-cluster': debian, 'aws:ResourceTag/kafka-broker-id': '1'}}
           - Effect: Allow
-            Action: ec2:AttachVolume
+            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
             Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/*'}
             Condition:
               StringEquals: {'aws:ResourceTag/kafka-cluster': debian, 'aws:ResourceTag/kafka-broker-id': '1'}
@@ -151,23 +151,23 @@ Resources:
       Roles: [{Ref: Role}]
 Outputs:
   BootstrapServers29092:
-    Description: Where clients connect, by listener PLAINTEXT
+    Description: Bootstrap servers for clients, listener PLAINTEXT
     Value: kafka-1.example:29092
   UiUrl:
-    Description: 'The web UI, for administrators alone: cluster.sh ui opens it'
+    Description: URL of the web UI, for administrators only; open it with cluster.sh ui
     Value: http://kafka-1.example:9000
   NextCommand:
-    Description: What to run next, where the cluster was rendered
+    Description: Next command to run, in the directory where you ran render
     Value: ./output/debian/cluster.sh connect
   VolumeIds:
-    Description: The data volumes, in the order of the brokers
+    Description: Data volumes, in broker order
     Value: {'Fn::If': [MakesBroker1Volume, {Ref: Broker1Volume}, {Ref: Broker1VolumeId}]}
   AutoScalingGroupNames:
-    Description: The Auto Scaling groups of the brokers
+    Description: Auto Scaling groups of the brokers
     Value: {Ref: Broker1Group}
   LaunchTemplateNames:
-    Description: Their launch templates
+    Description: Launch templates of the brokers
     Value: debian-broker-1
   ImageId:
-    Description: The machine image that instances to come have
+    Description: AMI of new instances
     Value: {'Fn::If': [HasImageId, {Ref: ImageId}, {Ref: Image}]}

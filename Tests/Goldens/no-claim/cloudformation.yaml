@@ -6,31 +6,39 @@ Metadata:
       ignore_checks:
       - W3010
   Nodes:
-    About: 'For reading alone: what a node does when it boots. EC2 takes 16,384 bytes, so the launch templates have it as gzip. The whole text is in broker-1/user-data.yaml, and what EC2 has: aws ec2 describe-launch-template-versions --launch-template-name no-claim-broker-1 --versions "\$Latest" --query "LaunchTemplateVersions[].LaunchTemplateData.UserData" --output text | base64 --decode | gunzip'
+    About: 'For reference only. The launch templates hold the user-data as gzip, because EC2 limits it to 16,384 bytes. The full text is in broker-1/user-data.yaml. To read the deployed copy: aws ec2 describe-launch-template-versions --region ap-northeast-2 --launch-template-name no-claim-broker-1 --versions "\$Latest" --query "LaunchTemplateVersions[].LaunchTemplateData.UserData" --output text | base64 --decode | gunzip'
     UserData: |
       (broker-1/user-data.yaml)
 Parameters:
   SubnetApNortheast2a:
     Type: AWS::EC2::Subnet::Id
-    Description: The subnet in ap-northeast-2a
+    Description: Subnet in ap-northeast-2a
   Vpc:
     Type: AWS::EC2::VPC::Id
-    Description: The VPC of the subnets
+    Description: VPC of the subnets
   Clients:
     Type: String
-    Description: The addresses that clients connect from; the default is the range of every default VPC
+    Description: CIDR block that clients connect from; the default is that of a default VPC
     Default: 172.31.0.0/16
     AllowedPattern: '[0-9.]+/[0-9]+'
+  Clients2: {Type: String, Default: '', Description: Second client CIDR block}
+  Clients3: {Type: String, Default: '', Description: Further block; needs Clients2}
+  Clients4: {Type: String, Default: '', Description: Further block; needs Clients2}
+  Clients5: {Type: String, Default: '', Description: Further block; needs Clients2}
   Image:
     Type: AWS::SSM::Parameter::Value<AWS::EC2::Image::Id>
     Default: /aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64
-    Description: Each update looks up the newest machine image, which only later instances have, unless ImageId is given
+    Description: SSM parameter with the newest AMI; looked up at each update unless ImageId is set
   ImageId:
     Type: String
     Default: ''
     AllowedPattern: (ami-[0-9a-f]+)?
-    Description: The machine image of the next instances, such as the one in the output ImageId
+    Description: Pins the AMI of new instances, for example to the output ImageId
 Conditions:
+  HasClients2: {'Fn::Not': [{'Fn::Equals': [{Ref: Clients2}, '']}]}
+  HasClients3: {'Fn::Not': [{'Fn::Equals': [{Ref: Clients3}, '']}]}
+  HasClients4: {'Fn::Not': [{'Fn::Equals': [{Ref: Clients4}, '']}]}
+  HasClients5: {'Fn::Not': [{'Fn::Equals': [{Ref: Clients5}, '']}]}
   HasImageId: {'Fn::Not': [{'Fn::Equals': [{Ref: ImageId}, '']}]}
 Resources:
   Nodes:
@@ -44,6 +52,45 @@ Resources:
       - {IpProtocol: tcp, FromPort: 8082, ToPort: 8082, CidrIp: {Ref: Clients}, Description: rest-proxy}
       SecurityGroupEgress: [{IpProtocol: '-1', CidrIp: 0.0.0.0/0, Description: 'Packages, images, git and other networks'}]
       Tags: [{Key: Name, Value: kafka-no-claim}, {Key: kafka-cluster, Value: no-claim}]
+  MoreClients:
+    Type: AWS::EC2::PrefixList
+    Condition: HasClients2
+    Properties:
+      PrefixListName: kafka-no-claim-clients
+      AddressFamily: IPv4
+      MaxEntries: 4
+      Entries:
+      - {Cidr: {Ref: Clients2}}
+      - {'Fn::If': [HasClients3, {Cidr: {Ref: Clients3}}, {Ref: 'AWS::NoValue'}]}
+      - {'Fn::If': [HasClients4, {Cidr: {Ref: Clients4}}, {Ref: 'AWS::NoValue'}]}
+      - {'Fn::If': [HasClients5, {Cidr: {Ref: Clients5}}, {Ref: 'AWS::NoValue'}]}
+  MoreClients29092:
+    Type: AWS::EC2::SecurityGroupIngress
+    Condition: HasClients2
+    Properties:
+      GroupId: {Ref: Nodes}
+      IpProtocol: tcp
+      FromPort: 29092
+      ToPort: 29092
+      SourcePrefixListId: {Ref: MoreClients}
+  MoreClients8081:
+    Type: AWS::EC2::SecurityGroupIngress
+    Condition: HasClients2
+    Properties:
+      GroupId: {Ref: Nodes}
+      IpProtocol: tcp
+      FromPort: 8081
+      ToPort: 8081
+      SourcePrefixListId: {Ref: MoreClients}
+  MoreClients8082:
+    Type: AWS::EC2::SecurityGroupIngress
+    Condition: HasClients2
+    Properties:
+      GroupId: {Ref: Nodes}
+      IpProtocol: tcp
+      FromPort: 8082
+      ToPort: 8082
+      SourcePrefixListId: {Ref: MoreClients}
   Broker1Template:
     Type: AWS::EC2::LaunchTemplate
     Properties:
@@ -77,23 +124,23 @@ Resources:
       Tags: [{Key: kafka-cluster, Value: no-claim, PropagateAtLaunch: false}]
 Outputs:
   BootstrapServers29092:
-    Description: Where clients connect, by listener PLAINTEXT
+    Description: Bootstrap servers for clients, listener PLAINTEXT
     Value: kafka.example.com:29092
   UiUrl:
-    Description: 'The web UI, for administrators alone: cluster.sh ui opens it'
+    Description: URL of the web UI, for administrators only; open it with cluster.sh ui
     Value: http://kafka.example.com:8080
   NextCommand:
-    Description: What to run next, where the cluster was rendered
+    Description: Next command to run, in the directory where you ran render
     Value: ./output/no-claim/cluster.sh connect
   AutoScalingGroupNames:
-    Description: The Auto Scaling groups of the brokers
+    Description: Auto Scaling groups of the brokers
     Value: {Ref: Broker1Group}
   LaunchTemplateNames:
-    Description: Their launch templates
+    Description: Launch templates of the brokers
     Value: no-claim-broker-1
   ImageId:
-    Description: The machine image that instances to come have
+    Description: AMI of new instances
     Value: {'Fn::If': [HasImageId, {Ref: ImageId}, {Ref: Image}]}
   SecurityGroupId:
-    Description: The security group of the nodes
+    Description: Security group of the nodes
     Value: {'Fn::GetAtt': [Nodes, GroupId]}

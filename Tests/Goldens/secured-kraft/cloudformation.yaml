@@ -8,60 +8,68 @@ Metadata:
 Parameters:
   SubnetEuWest1a:
     Type: AWS::EC2::Subnet::Id
-    Description: The subnet in eu-west-1a
+    Description: Subnet in eu-west-1a
   SubnetEuWest1b:
     Type: AWS::EC2::Subnet::Id
-    Description: The subnet in eu-west-1b
+    Description: Subnet in eu-west-1b
   SubnetEuWest1c:
     Type: AWS::EC2::Subnet::Id
-    Description: The subnet in eu-west-1c
+    Description: Subnet in eu-west-1c
   Vpc:
     Type: AWS::EC2::VPC::Id
-    Description: The VPC of the subnets
+    Description: VPC of the subnets
   Clients:
     Type: String
-    Description: The addresses that clients connect from; the default is the range of every default VPC
+    Description: CIDR block that clients connect from; the default is that of a default VPC
     Default: 172.31.0.0/16
     AllowedPattern: '[0-9.]+/[0-9]+'
+  Clients2: {Type: String, Default: '', Description: Second client CIDR block}
+  Clients3: {Type: String, Default: '', Description: Further block; needs Clients2}
+  Clients4: {Type: String, Default: '', Description: Further block; needs Clients2}
+  Clients5: {Type: String, Default: '', Description: Further block; needs Clients2}
   Broker1VolumeId:
     Type: String
     Default: ''
     AllowedPattern: (vol-[0-9a-f]+)?
-    Description: 'If an earlier stack left the data volume of broker 1: its id, at this and every later update. Nodes go by its tags, which one made from a snapshot lacks'
+    Description: ID of an existing data volume with the tags of broker 1. Keep this value in later updates
   Broker2VolumeId:
     Type: String
     Default: ''
     AllowedPattern: (vol-[0-9a-f]+)?
-    Description: 'If an earlier stack left the data volume of broker 2: its id, at this and every later update. Nodes go by its tags, which one made from a snapshot lacks'
+    Description: ID of an existing data volume with the tags of broker 2. Keep this value in later updates
   Broker3VolumeId:
     Type: String
     Default: ''
     AllowedPattern: (vol-[0-9a-f]+)?
-    Description: 'If an earlier stack left the data volume of broker 3: its id, at this and every later update. Nodes go by its tags, which one made from a snapshot lacks'
+    Description: ID of an existing data volume with the tags of broker 3. Keep this value in later updates
   AuthorityKeyId:
     Type: String
     Default: ''
     AllowedPattern: '[0-9a-f-]*'
-    Description: 'If an earlier stack left the KMS key of the cluster''s authority: its id, at this and every later update'
+    Description: ID of the existing KMS key of the cluster's CA, if an earlier stack left one. Keep this value in later updates
   Image:
     Type: AWS::SSM::Parameter::Value<AWS::EC2::Image::Id>
     Default: /aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64
-    Description: Each update looks up the newest machine image, which only later instances have, unless ImageId is given
+    Description: SSM parameter with the newest AMI; looked up at each update unless ImageId is set
   ImageId:
     Type: String
     Default: ''
     AllowedPattern: (ami-[0-9a-f]+)?
-    Description: The machine image of the next instances, such as the one in the output ImageId
+    Description: Pins the AMI of new instances, for example to the output ImageId
 Conditions:
   MakesBroker1Volume: {'Fn::Equals': [{Ref: Broker1VolumeId}, '']}
   MakesBroker2Volume: {'Fn::Equals': [{Ref: Broker2VolumeId}, '']}
   MakesBroker3Volume: {'Fn::Equals': [{Ref: Broker3VolumeId}, '']}
   MakesAuthorityKey: {'Fn::Equals': [{Ref: AuthorityKeyId}, '']}
+  HasClients2: {'Fn::Not': [{'Fn::Equals': [{Ref: Clients2}, '']}]}
+  HasClients3: {'Fn::Not': [{'Fn::Equals': [{Ref: Clients3}, '']}]}
+  HasClients4: {'Fn::Not': [{'Fn::Equals': [{Ref: Clients4}, '']}]}
+  HasClients5: {'Fn::Not': [{'Fn::Equals': [{Ref: Clients5}, '']}]}
   HasImageId: {'Fn::Not': [{'Fn::Equals': [{Ref: ImageId}, '']}]}
 Mappings:
   UserData:
     OfAllNodes:
-      Gzip: (what all user-data.yaml end with, as gzip)
+      Gzip: (the common end of all user-data.yaml, as gzip)
 Resources:
   Nodes:
     Type: AWS::EC2::SecurityGroup
@@ -77,6 +85,36 @@ Resources:
         Description: schema-registry, by TLS with a certificate
       SecurityGroupEgress: [{IpProtocol: '-1', CidrIp: 0.0.0.0/0, Description: 'Packages, images, git and other networks'}]
       Tags: [{Key: Name, Value: kafka-secured-kraft}, {Key: kafka-cluster, Value: secured-kraft}]
+  MoreClients:
+    Type: AWS::EC2::PrefixList
+    Condition: HasClients2
+    Properties:
+      PrefixListName: kafka-secured-kraft-clients
+      AddressFamily: IPv4
+      MaxEntries: 4
+      Entries:
+      - {Cidr: {Ref: Clients2}}
+      - {'Fn::If': [HasClients3, {Cidr: {Ref: Clients3}}, {Ref: 'AWS::NoValue'}]}
+      - {'Fn::If': [HasClients4, {Cidr: {Ref: Clients4}}, {Ref: 'AWS::NoValue'}]}
+      - {'Fn::If': [HasClients5, {Cidr: {Ref: Clients5}}, {Ref: 'AWS::NoValue'}]}
+  MoreClients9094:
+    Type: AWS::EC2::SecurityGroupIngress
+    Condition: HasClients2
+    Properties:
+      GroupId: {Ref: Nodes}
+      IpProtocol: tcp
+      FromPort: 9094
+      ToPort: 9094
+      SourcePrefixListId: {Ref: MoreClients}
+  MoreClients8085:
+    Type: AWS::EC2::SecurityGroupIngress
+    Condition: HasClients2
+    Properties:
+      GroupId: {Ref: Nodes}
+      IpProtocol: tcp
+      FromPort: 8085
+      ToPort: 8085
+      SourcePrefixListId: {Ref: MoreClients}
   NodesPort29094:
     Type: AWS::EC2::SecurityGroupIngress
     Properties:
@@ -114,11 +152,11 @@ Resources:
           Version: '2012-10-17'
           Statement:
           - Effect: Allow
-            Action: ec2:AttachVolume
+            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
             Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:volume/*'}
             Condition: {StringEquals: {'aws:ResourceTag/kafka-cluster': secured-kraft, 'aws:ResourceTag/kafka-broker-id': '1'}}
           - Effect: Allow
-            Action: ec2:AttachVolume
+            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
             Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/*'}
             Condition:
               StringEquals: {'aws:ResourceTag/kafka-cluster': secured-kraft, 'aws:ResourceTag/kafka-broker-id': '1'}
@@ -138,11 +176,11 @@ Resources:
           Version: '2012-10-17'
           Statement:
           - Effect: Allow
-            Action: ec2:AttachVolume
+            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
             Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:volume/*'}
             Condition: {StringEquals: {'aws:ResourceTag/kafka-cluster': secured-kraft, 'aws:ResourceTag/kafka-broker-id': '2'}}
           - Effect: Allow
-            Action: ec2:AttachVolume
+            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
             Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/*'}
             Condition:
               StringEquals: {'aws:ResourceTag/kafka-cluster': secured-kraft, 'aws:ResourceTag/kafka-broker-id': '2'}
@@ -162,11 +200,11 @@ Resources:
           Version: '2012-10-17'
           Statement:
           - Effect: Allow
-            Action: ec2:AttachVolume
+            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
             Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:volume/*'}
             Condition: {StringEquals: {'aws:ResourceTag/kafka-cluster': secured-kraft, 'aws:ResourceTag/kafka-broker-id': '3'}}
           - Effect: Allow
-            Action: ec2:AttachVolume
+            Action: ['ec2:AttachVolume', 'ec2:DetachVolume']
             Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/*'}
             Condition:
               StringEquals: {'aws:ResourceTag/kafka-cluster': secured-kraft, 'aws:ResourceTag/kafka-broker-id': '3'}
@@ -244,7 +282,7 @@ Resources:
         UserData:
           Fn::Join:
           - ''
-          - - (broker-1/user-data.yaml up to what all have, as gzip)
+          - - (broker-1/user-data.yaml up to the common end, as gzip)
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
         SecurityGroupIds: [{'Fn::GetAtt': [Nodes, GroupId]}]
   Broker1Group:
@@ -302,7 +340,7 @@ Resources:
         UserData:
           Fn::Join:
           - ''
-          - - (broker-2/user-data.yaml up to what all have, as gzip)
+          - - (broker-2/user-data.yaml up to the common end, as gzip)
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
         SecurityGroupIds: [{'Fn::GetAtt': [Nodes, GroupId]}]
   Broker2Group:
@@ -360,7 +398,7 @@ Resources:
         UserData:
           Fn::Join:
           - ''
-          - - (broker-3/user-data.yaml up to what all have, as gzip)
+          - - (broker-3/user-data.yaml up to the common end, as gzip)
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
         SecurityGroupIds: [{'Fn::GetAtt': [Nodes, GroupId]}]
   Broker3Group:
@@ -410,16 +448,16 @@ Resources:
       TargetKeyId: {'Fn::If': [MakesAuthorityKey, {Ref: AuthorityKey}, {Ref: AuthorityKeyId}]}
 Outputs:
   BootstrapServers9094:
-    Description: Where clients connect, by listener CLIENT
+    Description: Bootstrap servers for clients, listener CLIENT
     Value: kafka-1.example.internal:9094,kafka-2.example.internal:9094,kafka-3.example.internal:9094
   UiUrl:
-    Description: 'The web UI, for administrators alone: cluster.sh ui opens it'
+    Description: URL of the web UI, for administrators only; open it with cluster.sh ui
     Value: https://kafka-1.example.internal:8080
   NextCommand:
-    Description: What to run next, where the cluster was rendered
+    Description: Next command to run, in the directory where you ran render
     Value: ./output/secured-kraft/cluster.sh connect
   VolumeIds:
-    Description: The data volumes, in the order of the brokers
+    Description: Data volumes, in broker order
     Value:
       Fn::Join:
       - ','
@@ -427,7 +465,7 @@ Outputs:
         - {'Fn::If': [MakesBroker2Volume, {Ref: Broker2Volume}, {Ref: Broker2VolumeId}]}
         - {'Fn::If': [MakesBroker3Volume, {Ref: Broker3Volume}, {Ref: Broker3VolumeId}]}
   AutoScalingGroupNames:
-    Description: The Auto Scaling groups of the brokers
+    Description: Auto Scaling groups of the brokers
     Value:
       Fn::Join:
       - ','
@@ -435,11 +473,11 @@ Outputs:
         - {Ref: Broker2Group}
         - {Ref: Broker3Group}
   LaunchTemplateNames:
-    Description: Their launch templates
+    Description: Launch templates of the brokers
     Value: secured-kraft-broker-1,secured-kraft-broker-2,secured-kraft-broker-3
   ImageId:
-    Description: The machine image that instances to come have
+    Description: AMI of new instances
     Value: {'Fn::If': [HasImageId, {Ref: ImageId}, {Ref: Image}]}
   SecurityGroupId:
-    Description: The security group of the nodes
+    Description: Security group of the nodes
     Value: {'Fn::GetAtt': [Nodes, GroupId]}

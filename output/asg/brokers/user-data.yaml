@@ -1,744 +1,796 @@
 #cloud-config
-# kafka-cloud-init: any of the 3 brokers of asg; the data volume that the node claims says which, launch 8bee3156
-# No broker? On the instance: sudo kafka-node status. Mend what it names, then: sudo kafka-node boot
+# kafka-cloud-init: any of the 3 brokers of asg; a tag on its data volume sets the broker id, launch 8bee3156
+# Troubleshooting: sudo kafka-node status
+# Requires an existing data volume with the tags kafka-cluster=asg kafka-broker-id=ID
+# Requires the IAM role of instance profile kafka-asg.
+# Requires the Route 53 hosted zone Z0123456789ABCDEFGHIJ.
+# Too large for EC2 as text: paste user-data.gz.base64 instead.
 write_files:
--
- path: /etc/kafka-node/node.env
- content: |
-  CLUSTER='asg'
-  BOOTSTRAP='localhost:29092'
-  DEVICE='/dev/sdf'
-  MOUNT='/data'
-  FSTAB_OPTIONS='defaults,noatime,nofail'
-  OWNER='1000:1000'
-  DATA_DIRECTORIES='controller-data kafka-data'
-  COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
-  COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
-  BROKER_SERVICES='controller broker'
-  SCHEMAS_TOPIC='_schemas'
-  SCHEMAS_COPIES='3'
-  REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
-  COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
-  DIRECTORY='cp-all-in-one-community'
-  HOSTED_ZONE='Z0123456789ABCDEFGHIJ'
-  BROKER_ID=''
-  STEPS='packages claim disk mount directories secrets route53 start verify schemas services checkout'
-  . /etc/kafka-node/broker.env
--
- path: /etc/kafka-node/broker.env
- content: |
-  # Of the broker whose volume is claimed.
--
- path: /etc/kafka-node/broker-1.env
- content: |
-  BROKER_ID='1'
-  STEPS='packages claim disk mount directories secrets route53 start verify schemas services checkout'
-  VOLUME_UUID='b4586f88-42db-2b1e-5717-d3d989ec9846'
-  SECRETS='KAFKA_UI_PASSWORD'
-  NAME='kafka-1.example.internal'
-  HOST='kafka-1.example.internal'
--
- path: /etc/kafka-node/broker-1.yml
- content: |
-  services:
-    controller:
-      image: confluentinc/cp-kafka:8.3.0
-      container_name: controller
-      # The image has this variable, empty, with which Kafka doesn't start.
-      command: [env, -u, KAFKA_ADVERTISED_LISTENERS, /etc/confluent/docker/run]
-      environment:
-        KAFKA_NODE_ID: 10001
-        KAFKA_PROCESS_ROLES: controller
-        CLUSTER_ID: H7YVEJ1OyosJKNAu6jKxIg
-        KAFKA_CONTROLLER_QUORUM_VOTERS: 10001@kafka-1.example.internal:9093,10002@kafka-2.example.internal:9093,10003@kafka-3.example.internal:9093
-        KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
-        KAFKA_LISTENERS: CONTROLLER://:9093
-        KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: CONTROLLER:PLAINTEXT
-        KAFKA_DEFAULT_REPLICATION_FACTOR: 3
-        KAFKA_MIN_INSYNC_REPLICAS: 2
-        KAFKA_NUM_PARTITIONS: 3
-        KAFKA_OFFSETS_RETENTION_MINUTES: 43200
-        KAFKA_HEAP_OPTS: -Xmx512m -XX:+ExitOnOutOfMemoryError
-      ports: ['9093:9093']
-      volumes:
-      - /data/controller-data:/var/lib/kafka/data
-      extra_hosts:
-      - kafka-1.example.internal:host-gateway
-      restart: unless-stopped
-    broker:
-      image: confluentinc/cp-kafka:8.3.0
-      container_name: broker
-      # For other containers.
-      networks: {default: {aliases: [kafka-1.example.internal]}}
-      environment:
-        KAFKA_NODE_ID: 1
-        KAFKA_PROCESS_ROLES: broker
-        CLUSTER_ID: H7YVEJ1OyosJKNAu6jKxIg
-        KAFKA_CONTROLLER_QUORUM_VOTERS: 10001@kafka-1.example.internal:9093,10002@kafka-2.example.internal:9093,10003@kafka-3.example.internal:9093
-        KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
-        KAFKA_BROKER_RACK: ap-northeast-2a
-        # Clients use PLAINTEXT_HOST.
-        KAFKA_LISTENERS: PLAINTEXT://0.0.0.0:29092,PLAINTEXT_HOST://0.0.0.0:9092
-        KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-1.example.internal:29092,PLAINTEXT_HOST://kafka-1.example.internal:9092
-        KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,PLAINTEXT_HOST:PLAINTEXT,CONTROLLER:PLAINTEXT
-        KAFKA_AUTO_CREATE_TOPICS_ENABLE: 'false'
-        KAFKA_DEFAULT_REPLICATION_FACTOR: 3
-        KAFKA_MIN_INSYNC_REPLICAS: 2
-        KAFKA_NUM_PARTITIONS: 3
-        KAFKA_OFFSETS_RETENTION_MINUTES: 43200
-        KAFKA_HEAP_OPTS: -Xms1024m -Xmx1024m -XX:+ExitOnOutOfMemoryError
-      ports: ['29092:29092', '9092:9092']
-      volumes:
-      - /data/kafka-data:/var/lib/kafka/data
-      # By this name the broker finds its controller.
-      extra_hosts:
-      - kafka-1.example.internal:host-gateway
-      restart: unless-stopped
-      stop_grace_period: 6m
-      ulimits: {nofile: 100000}
-      depends_on: [controller]
-    schema-registry:
-      image: confluentinc/cp-schema-registry:8.3.0
-      container_name: schema-registry
-      depends_on: [broker]
-      environment:
-        SCHEMA_REGISTRY_HOST_NAME: kafka-1.example.internal
-        SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS: PLAINTEXT://broker:29092
-        SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR: 3
-        SCHEMA_REGISTRY_HEAP_OPTS: -Xmx512m
-      ports: ['8081:8081']
-      restart: unless-stopped
-    rest-proxy:
-      image: confluentinc/cp-kafka-rest:8.3.0
-      container_name: rest-proxy
-      depends_on: [broker]
-      environment:
-        KAFKA_REST_HOST_NAME: kafka-1.example.internal
-        KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
-        KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
-        KAFKA_REST_ID: rest-proxy-1
-        # Not KAFKA_REST_.
-        KAFKAREST_HEAP_OPTS: -Xmx256m
-      ports: ['8082:8082']
-      restart: unless-stopped
-    kafka-ui:
-      image: ghcr.io/kafbat/kafka-ui:v1.5.0
-      container_name: kafka-ui
-      depends_on: [broker]
-      environment:
-        KAFKA_CLUSTERS_0_NAME: asg
-        KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: broker:29092
-        KAFKA_CLUSTERS_0_SCHEMAREGISTRY: http://schema-registry:8081
-        AUTH_TYPE: LOGIN_FORM
-        SPRING_SECURITY_USER_NAME: admin
-        SPRING_SECURITY_USER_PASSWORD: ${KAFKA_UI_PASSWORD}
-        JAVA_OPTS: -Xmx256m
-      ports: ['8080:8080']
-      restart: unless-stopped
--
- path: /etc/kafka-node/broker-2.env
- content: |
-  BROKER_ID='2'
-  STEPS='packages claim disk mount directories route53 start verify schemas services checkout'
-  VOLUME_UUID='47e67f31-403c-cfd2-1661-488d243df09d'
-  NAME='kafka-2.example.internal'
-  HOST='kafka-2.example.internal'
--
- path: /etc/kafka-node/broker-2.yml
- content: |
-  services:
-    controller:
-      image: confluentinc/cp-kafka:8.3.0
-      container_name: controller
-      # The image has this variable, empty, with which Kafka doesn't start.
-      command: [env, -u, KAFKA_ADVERTISED_LISTENERS, /etc/confluent/docker/run]
-      environment:
-        KAFKA_NODE_ID: 10002
-        KAFKA_PROCESS_ROLES: controller
-        CLUSTER_ID: H7YVEJ1OyosJKNAu6jKxIg
-        KAFKA_CONTROLLER_QUORUM_VOTERS: 10001@kafka-1.example.internal:9093,10002@kafka-2.example.internal:9093,10003@kafka-3.example.internal:9093
-        KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
-        KAFKA_LISTENERS: CONTROLLER://:9093
-        KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: CONTROLLER:PLAINTEXT
-        KAFKA_DEFAULT_REPLICATION_FACTOR: 3
-        KAFKA_MIN_INSYNC_REPLICAS: 2
-        KAFKA_NUM_PARTITIONS: 3
-        KAFKA_OFFSETS_RETENTION_MINUTES: 43200
-        KAFKA_HEAP_OPTS: -Xmx512m -XX:+ExitOnOutOfMemoryError
-      ports: ['9093:9093']
-      volumes:
-      - /data/controller-data:/var/lib/kafka/data
-      extra_hosts:
-      - kafka-2.example.internal:host-gateway
-      restart: unless-stopped
-    broker:
-      image: confluentinc/cp-kafka:8.3.0
-      container_name: broker
-      # For other containers.
-      networks: {default: {aliases: [kafka-2.example.internal]}}
-      environment:
-        KAFKA_NODE_ID: 2
-        KAFKA_PROCESS_ROLES: broker
-        CLUSTER_ID: H7YVEJ1OyosJKNAu6jKxIg
-        KAFKA_CONTROLLER_QUORUM_VOTERS: 10001@kafka-1.example.internal:9093,10002@kafka-2.example.internal:9093,10003@kafka-3.example.internal:9093
-        KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
-        KAFKA_BROKER_RACK: ap-northeast-2b
-        # Clients use PLAINTEXT_HOST.
-        KAFKA_LISTENERS: PLAINTEXT://0.0.0.0:29092,PLAINTEXT_HOST://0.0.0.0:9092
-        KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-2.example.internal:29092,PLAINTEXT_HOST://kafka-2.example.internal:9092
-        KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,PLAINTEXT_HOST:PLAINTEXT,CONTROLLER:PLAINTEXT
-        KAFKA_AUTO_CREATE_TOPICS_ENABLE: 'false'
-        KAFKA_DEFAULT_REPLICATION_FACTOR: 3
-        KAFKA_MIN_INSYNC_REPLICAS: 2
-        KAFKA_NUM_PARTITIONS: 3
-        KAFKA_OFFSETS_RETENTION_MINUTES: 43200
-        KAFKA_HEAP_OPTS: -Xms1024m -Xmx1024m -XX:+ExitOnOutOfMemoryError
-      ports: ['29092:29092', '9092:9092']
-      volumes:
-      - /data/kafka-data:/var/lib/kafka/data
-      # By this name the broker finds its controller.
-      extra_hosts:
-      - kafka-2.example.internal:host-gateway
-      restart: unless-stopped
-      stop_grace_period: 6m
-      ulimits: {nofile: 100000}
-      depends_on: [controller]
-    schema-registry:
-      image: confluentinc/cp-schema-registry:8.3.0
-      container_name: schema-registry
-      depends_on: [broker]
-      environment:
-        SCHEMA_REGISTRY_HOST_NAME: kafka-2.example.internal
-        SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS: PLAINTEXT://broker:29092
-        SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR: 3
-        SCHEMA_REGISTRY_HEAP_OPTS: -Xmx512m
-      ports: ['8081:8081']
-      restart: unless-stopped
-    rest-proxy:
-      image: confluentinc/cp-kafka-rest:8.3.0
-      container_name: rest-proxy
-      depends_on: [broker]
-      environment:
-        KAFKA_REST_HOST_NAME: kafka-2.example.internal
-        KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
-        KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
-        KAFKA_REST_ID: rest-proxy-2
-        # Not KAFKA_REST_.
-        KAFKAREST_HEAP_OPTS: -Xmx256m
-      ports: ['8082:8082']
-      restart: unless-stopped
--
- path: /etc/kafka-node/broker-3.env
- content: |
-  BROKER_ID='3'
-  STEPS='packages claim disk mount directories route53 start verify schemas services checkout'
-  VOLUME_UUID='25c2f739-343a-92c9-580b-4662b6997a66'
-  NAME='kafka-3.example.internal'
-  HOST='kafka-3.example.internal'
--
- path: /etc/kafka-node/broker-3.yml
- content: |
-  services:
-    controller:
-      image: confluentinc/cp-kafka:8.3.0
-      container_name: controller
-      # The image has this variable, empty, with which Kafka doesn't start.
-      command: [env, -u, KAFKA_ADVERTISED_LISTENERS, /etc/confluent/docker/run]
-      environment:
-        KAFKA_NODE_ID: 10003
-        KAFKA_PROCESS_ROLES: controller
-        CLUSTER_ID: H7YVEJ1OyosJKNAu6jKxIg
-        KAFKA_CONTROLLER_QUORUM_VOTERS: 10001@kafka-1.example.internal:9093,10002@kafka-2.example.internal:9093,10003@kafka-3.example.internal:9093
-        KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
-        KAFKA_LISTENERS: CONTROLLER://:9093
-        KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: CONTROLLER:PLAINTEXT
-        KAFKA_DEFAULT_REPLICATION_FACTOR: 3
-        KAFKA_MIN_INSYNC_REPLICAS: 2
-        KAFKA_NUM_PARTITIONS: 3
-        KAFKA_OFFSETS_RETENTION_MINUTES: 43200
-        KAFKA_HEAP_OPTS: -Xmx512m -XX:+ExitOnOutOfMemoryError
-      ports: ['9093:9093']
-      volumes:
-      - /data/controller-data:/var/lib/kafka/data
-      extra_hosts:
-      - kafka-3.example.internal:host-gateway
-      restart: unless-stopped
-    broker:
-      image: confluentinc/cp-kafka:8.3.0
-      container_name: broker
-      # For other containers.
-      networks: {default: {aliases: [kafka-3.example.internal]}}
-      environment:
-        KAFKA_NODE_ID: 3
-        KAFKA_PROCESS_ROLES: broker
-        CLUSTER_ID: H7YVEJ1OyosJKNAu6jKxIg
-        KAFKA_CONTROLLER_QUORUM_VOTERS: 10001@kafka-1.example.internal:9093,10002@kafka-2.example.internal:9093,10003@kafka-3.example.internal:9093
-        KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
-        KAFKA_BROKER_RACK: ap-northeast-2c
-        # Clients use PLAINTEXT_HOST.
-        KAFKA_LISTENERS: PLAINTEXT://0.0.0.0:29092,PLAINTEXT_HOST://0.0.0.0:9092
-        KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-3.example.internal:29092,PLAINTEXT_HOST://kafka-3.example.internal:9092
-        KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,PLAINTEXT_HOST:PLAINTEXT,CONTROLLER:PLAINTEXT
-        KAFKA_AUTO_CREATE_TOPICS_ENABLE: 'false'
-        KAFKA_DEFAULT_REPLICATION_FACTOR: 3
-        KAFKA_MIN_INSYNC_REPLICAS: 2
-        KAFKA_NUM_PARTITIONS: 3
-        KAFKA_OFFSETS_RETENTION_MINUTES: 43200
-        KAFKA_HEAP_OPTS: -Xms1024m -Xmx1024m -XX:+ExitOnOutOfMemoryError
-      ports: ['29092:29092', '9092:9092']
-      volumes:
-      - /data/kafka-data:/var/lib/kafka/data
-      # By this name the broker finds its controller.
-      extra_hosts:
-      - kafka-3.example.internal:host-gateway
-      restart: unless-stopped
-      stop_grace_period: 6m
-      ulimits: {nofile: 100000}
-      depends_on: [controller]
-    schema-registry:
-      image: confluentinc/cp-schema-registry:8.3.0
-      container_name: schema-registry
-      depends_on: [broker]
-      environment:
-        SCHEMA_REGISTRY_HOST_NAME: kafka-3.example.internal
-        SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS: PLAINTEXT://broker:29092
-        SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR: 3
-        SCHEMA_REGISTRY_HEAP_OPTS: -Xmx512m
-      ports: ['8081:8081']
-      restart: unless-stopped
-    rest-proxy:
-      image: confluentinc/cp-kafka-rest:8.3.0
-      container_name: rest-proxy
-      depends_on: [broker]
-      environment:
-        KAFKA_REST_HOST_NAME: kafka-3.example.internal
-        KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
-        KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
-        KAFKA_REST_ID: rest-proxy-3
-        # Not KAFKA_REST_.
-        KAFKAREST_HEAP_OPTS: -Xmx256m
-      ports: ['8082:8082']
-      restart: unless-stopped
--
- path: /usr/sbin/kafka-node
- permissions: '0755'
- content: |
-  #!/bin/bash
-  # Makes this instance a Kafka broker, in steps. Each does what is still missing.
-  # shellcheck disable=SC1091,SC2086,SC2153
-  set -euo pipefail
-  export HOME=/root DEBIAN_FRONTEND=noninteractive
-  . /etc/kafka-node/node.env
+- path: /etc/kafka-node/node.env
+  content: |
+    CLUSTER='asg'
+    BOOTSTRAP='localhost:29092'
+    OPTIONAL_STEPS='checkout'
+    DEVICE='/dev/sdf'
+    MOUNT='/data'
+    FSTAB_OPTIONS='defaults,noatime,nofail'
+    OWNER='1000:1000'
+    DATA_DIRECTORIES='controller-data kafka-data'
+    COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
+    COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
+    BROKER_SERVICES='controller broker'
+    SCHEMAS_TOPIC='_schemas'
+    SCHEMAS_REPLICAS='3'
+    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
+    COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
+    DIRECTORY='cp-all-in-one-community'
+    HOSTED_ZONE='Z0123456789ABCDEFGHIJ'
+    BROKER_ID=''
+    STEPS='packages claim disk mount directories secrets route53 start verify schemas services checkout'
+    . /etc/kafka-node/broker.env
+- path: /etc/kafka-node/broker.env
+  content: |
+    # The step `claim` copies its broker's settings here.
+- path: /etc/kafka-node/broker-1.env
+  content: |
+    BROKER_ID='1'
+    STEPS='packages claim disk mount directories secrets route53 start verify schemas services checkout'
+    VOLUME_UUID='b4586f88-42db-2b1e-5717-d3d989ec9846'
+    SECRETS='KAFKA_UI_PASSWORD'
+    NAME='kafka-1.example.internal'
+    HOST='kafka-1.example.internal'
+- path: /etc/kafka-node/broker-1.yml
+  content: |
+    services:
+      controller:
+        image: confluentinc/cp-kafka:8.3.0
+        container_name: controller
+        # The image sets this variable to an empty value, which Kafka rejects.
+        command: [env, -u, KAFKA_ADVERTISED_LISTENERS, /etc/confluent/docker/run]
+        environment:
+          KAFKA_NODE_ID: 10001
+          KAFKA_PROCESS_ROLES: controller
+          CLUSTER_ID: H7YVEJ1OyosJKNAu6jKxIg
+          KAFKA_CONTROLLER_QUORUM_VOTERS: 10001@kafka-1.example.internal:9093,10002@kafka-2.example.internal:9093,10003@kafka-3.example.internal:9093
+          KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+          KAFKA_LISTENERS: CONTROLLER://:9093
+          KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: CONTROLLER:PLAINTEXT
+          KAFKA_DEFAULT_REPLICATION_FACTOR: 3
+          KAFKA_MIN_INSYNC_REPLICAS: 2
+          KAFKA_NUM_PARTITIONS: 3
+          KAFKA_OFFSETS_RETENTION_MINUTES: 43200
+          KAFKA_HEAP_OPTS: -Xmx512m -XX:+ExitOnOutOfMemoryError
+        ports: ['9093:9093']
+        volumes:
+        - /data/controller-data:/var/lib/kafka/data
+        extra_hosts:
+        - kafka-1.example.internal:host-gateway
+        restart: unless-stopped
+      broker:
+        image: confluentinc/cp-kafka:8.3.0
+        container_name: broker
+        # Aliases for containers.
+        networks: {default: {aliases: [kafka-1.example.internal]}}
+        environment:
+          KAFKA_NODE_ID: 1
+          KAFKA_PROCESS_ROLES: broker
+          CLUSTER_ID: H7YVEJ1OyosJKNAu6jKxIg
+          KAFKA_CONTROLLER_QUORUM_VOTERS: 10001@kafka-1.example.internal:9093,10002@kafka-2.example.internal:9093,10003@kafka-3.example.internal:9093
+          KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+          KAFKA_BROKER_RACK: ap-northeast-2a
+          # Clients use PLAINTEXT_HOST.
+          KAFKA_LISTENERS: PLAINTEXT://0.0.0.0:29092,PLAINTEXT_HOST://0.0.0.0:9092
+          KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-1.example.internal:29092,PLAINTEXT_HOST://kafka-1.example.internal:9092
+          KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,PLAINTEXT_HOST:PLAINTEXT,CONTROLLER:PLAINTEXT
+          KAFKA_AUTO_CREATE_TOPICS_ENABLE: 'false'
+          KAFKA_DEFAULT_REPLICATION_FACTOR: 3
+          KAFKA_MIN_INSYNC_REPLICAS: 2
+          KAFKA_NUM_PARTITIONS: 3
+          KAFKA_OFFSETS_RETENTION_MINUTES: 43200
+          KAFKA_HEAP_OPTS: -Xms1024m -Xmx1024m -XX:+ExitOnOutOfMemoryError
+        ports: ['29092:29092', '9092:9092']
+        volumes:
+        - /data/kafka-data:/var/lib/kafka/data
+        # Lets the broker reach its controller.
+        extra_hosts:
+        - kafka-1.example.internal:host-gateway
+        restart: unless-stopped
+        stop_grace_period: 6m
+        ulimits: {nofile: 100000}
+        depends_on: [controller]
+      schema-registry:
+        image: confluentinc/cp-schema-registry:8.3.0
+        container_name: schema-registry
+        depends_on: [broker]
+        environment:
+          SCHEMA_REGISTRY_HOST_NAME: kafka-1.example.internal
+          SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS: PLAINTEXT://broker:29092
+          SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR: 3
+          SCHEMA_REGISTRY_HEAP_OPTS: -Xmx512m
+        ports: ['8081:8081']
+        restart: unless-stopped
+      rest-proxy:
+        image: confluentinc/cp-kafka-rest:8.3.0
+        container_name: rest-proxy
+        depends_on: [broker]
+        environment:
+          KAFKA_REST_HOST_NAME: kafka-1.example.internal
+          KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
+          KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
+          KAFKA_REST_ID: rest-proxy-1
+          # No underscore here.
+          KAFKAREST_HEAP_OPTS: -Xmx256m
+        ports: ['8082:8082']
+        restart: unless-stopped
+      kafka-ui:
+        image: ghcr.io/kafbat/kafka-ui:v1.5.0
+        container_name: kafka-ui
+        depends_on: [broker]
+        environment:
+          KAFKA_CLUSTERS_0_NAME: asg
+          KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: broker:29092
+          KAFKA_CLUSTERS_0_SCHEMAREGISTRY: http://schema-registry:8081
+          AUTH_TYPE: LOGIN_FORM
+          SPRING_SECURITY_USER_NAME: admin
+          SPRING_SECURITY_USER_PASSWORD: ${KAFKA_UI_PASSWORD}
+          JAVA_OPTS: -Xmx256m
+        ports: ['8080:8080']
+        restart: unless-stopped
+- path: /etc/kafka-node/broker-2.env
+  content: |
+    BROKER_ID='2'
+    STEPS='packages claim disk mount directories route53 start verify schemas services checkout'
+    VOLUME_UUID='47e67f31-403c-cfd2-1661-488d243df09d'
+    NAME='kafka-2.example.internal'
+    HOST='kafka-2.example.internal'
+- path: /etc/kafka-node/broker-2.yml
+  content: |
+    services:
+      controller:
+        image: confluentinc/cp-kafka:8.3.0
+        container_name: controller
+        # The image sets this variable to an empty value, which Kafka rejects.
+        command: [env, -u, KAFKA_ADVERTISED_LISTENERS, /etc/confluent/docker/run]
+        environment:
+          KAFKA_NODE_ID: 10002
+          KAFKA_PROCESS_ROLES: controller
+          CLUSTER_ID: H7YVEJ1OyosJKNAu6jKxIg
+          KAFKA_CONTROLLER_QUORUM_VOTERS: 10001@kafka-1.example.internal:9093,10002@kafka-2.example.internal:9093,10003@kafka-3.example.internal:9093
+          KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+          KAFKA_LISTENERS: CONTROLLER://:9093
+          KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: CONTROLLER:PLAINTEXT
+          KAFKA_DEFAULT_REPLICATION_FACTOR: 3
+          KAFKA_MIN_INSYNC_REPLICAS: 2
+          KAFKA_NUM_PARTITIONS: 3
+          KAFKA_OFFSETS_RETENTION_MINUTES: 43200
+          KAFKA_HEAP_OPTS: -Xmx512m -XX:+ExitOnOutOfMemoryError
+        ports: ['9093:9093']
+        volumes:
+        - /data/controller-data:/var/lib/kafka/data
+        extra_hosts:
+        - kafka-2.example.internal:host-gateway
+        restart: unless-stopped
+      broker:
+        image: confluentinc/cp-kafka:8.3.0
+        container_name: broker
+        # Aliases for containers.
+        networks: {default: {aliases: [kafka-2.example.internal]}}
+        environment:
+          KAFKA_NODE_ID: 2
+          KAFKA_PROCESS_ROLES: broker
+          CLUSTER_ID: H7YVEJ1OyosJKNAu6jKxIg
+          KAFKA_CONTROLLER_QUORUM_VOTERS: 10001@kafka-1.example.internal:9093,10002@kafka-2.example.internal:9093,10003@kafka-3.example.internal:9093
+          KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+          KAFKA_BROKER_RACK: ap-northeast-2b
+          # Clients use PLAINTEXT_HOST.
+          KAFKA_LISTENERS: PLAINTEXT://0.0.0.0:29092,PLAINTEXT_HOST://0.0.0.0:9092
+          KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-2.example.internal:29092,PLAINTEXT_HOST://kafka-2.example.internal:9092
+          KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,PLAINTEXT_HOST:PLAINTEXT,CONTROLLER:PLAINTEXT
+          KAFKA_AUTO_CREATE_TOPICS_ENABLE: 'false'
+          KAFKA_DEFAULT_REPLICATION_FACTOR: 3
+          KAFKA_MIN_INSYNC_REPLICAS: 2
+          KAFKA_NUM_PARTITIONS: 3
+          KAFKA_OFFSETS_RETENTION_MINUTES: 43200
+          KAFKA_HEAP_OPTS: -Xms1024m -Xmx1024m -XX:+ExitOnOutOfMemoryError
+        ports: ['29092:29092', '9092:9092']
+        volumes:
+        - /data/kafka-data:/var/lib/kafka/data
+        # Lets the broker reach its controller.
+        extra_hosts:
+        - kafka-2.example.internal:host-gateway
+        restart: unless-stopped
+        stop_grace_period: 6m
+        ulimits: {nofile: 100000}
+        depends_on: [controller]
+      schema-registry:
+        image: confluentinc/cp-schema-registry:8.3.0
+        container_name: schema-registry
+        depends_on: [broker]
+        environment:
+          SCHEMA_REGISTRY_HOST_NAME: kafka-2.example.internal
+          SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS: PLAINTEXT://broker:29092
+          SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR: 3
+          SCHEMA_REGISTRY_HEAP_OPTS: -Xmx512m
+        ports: ['8081:8081']
+        restart: unless-stopped
+      rest-proxy:
+        image: confluentinc/cp-kafka-rest:8.3.0
+        container_name: rest-proxy
+        depends_on: [broker]
+        environment:
+          KAFKA_REST_HOST_NAME: kafka-2.example.internal
+          KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
+          KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
+          KAFKA_REST_ID: rest-proxy-2
+          # No underscore here.
+          KAFKAREST_HEAP_OPTS: -Xmx256m
+        ports: ['8082:8082']
+        restart: unless-stopped
+- path: /etc/kafka-node/broker-3.env
+  content: |
+    BROKER_ID='3'
+    STEPS='packages claim disk mount directories route53 start verify schemas services checkout'
+    VOLUME_UUID='25c2f739-343a-92c9-580b-4662b6997a66'
+    NAME='kafka-3.example.internal'
+    HOST='kafka-3.example.internal'
+- path: /etc/kafka-node/broker-3.yml
+  content: |
+    services:
+      controller:
+        image: confluentinc/cp-kafka:8.3.0
+        container_name: controller
+        # The image sets this variable to an empty value, which Kafka rejects.
+        command: [env, -u, KAFKA_ADVERTISED_LISTENERS, /etc/confluent/docker/run]
+        environment:
+          KAFKA_NODE_ID: 10003
+          KAFKA_PROCESS_ROLES: controller
+          CLUSTER_ID: H7YVEJ1OyosJKNAu6jKxIg
+          KAFKA_CONTROLLER_QUORUM_VOTERS: 10001@kafka-1.example.internal:9093,10002@kafka-2.example.internal:9093,10003@kafka-3.example.internal:9093
+          KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+          KAFKA_LISTENERS: CONTROLLER://:9093
+          KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: CONTROLLER:PLAINTEXT
+          KAFKA_DEFAULT_REPLICATION_FACTOR: 3
+          KAFKA_MIN_INSYNC_REPLICAS: 2
+          KAFKA_NUM_PARTITIONS: 3
+          KAFKA_OFFSETS_RETENTION_MINUTES: 43200
+          KAFKA_HEAP_OPTS: -Xmx512m -XX:+ExitOnOutOfMemoryError
+        ports: ['9093:9093']
+        volumes:
+        - /data/controller-data:/var/lib/kafka/data
+        extra_hosts:
+        - kafka-3.example.internal:host-gateway
+        restart: unless-stopped
+      broker:
+        image: confluentinc/cp-kafka:8.3.0
+        container_name: broker
+        # Aliases for containers.
+        networks: {default: {aliases: [kafka-3.example.internal]}}
+        environment:
+          KAFKA_NODE_ID: 3
+          KAFKA_PROCESS_ROLES: broker
+          CLUSTER_ID: H7YVEJ1OyosJKNAu6jKxIg
+          KAFKA_CONTROLLER_QUORUM_VOTERS: 10001@kafka-1.example.internal:9093,10002@kafka-2.example.internal:9093,10003@kafka-3.example.internal:9093
+          KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+          KAFKA_BROKER_RACK: ap-northeast-2c
+          # Clients use PLAINTEXT_HOST.
+          KAFKA_LISTENERS: PLAINTEXT://0.0.0.0:29092,PLAINTEXT_HOST://0.0.0.0:9092
+          KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-3.example.internal:29092,PLAINTEXT_HOST://kafka-3.example.internal:9092
+          KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,PLAINTEXT_HOST:PLAINTEXT,CONTROLLER:PLAINTEXT
+          KAFKA_AUTO_CREATE_TOPICS_ENABLE: 'false'
+          KAFKA_DEFAULT_REPLICATION_FACTOR: 3
+          KAFKA_MIN_INSYNC_REPLICAS: 2
+          KAFKA_NUM_PARTITIONS: 3
+          KAFKA_OFFSETS_RETENTION_MINUTES: 43200
+          KAFKA_HEAP_OPTS: -Xms1024m -Xmx1024m -XX:+ExitOnOutOfMemoryError
+        ports: ['29092:29092', '9092:9092']
+        volumes:
+        - /data/kafka-data:/var/lib/kafka/data
+        # Lets the broker reach its controller.
+        extra_hosts:
+        - kafka-3.example.internal:host-gateway
+        restart: unless-stopped
+        stop_grace_period: 6m
+        ulimits: {nofile: 100000}
+        depends_on: [controller]
+      schema-registry:
+        image: confluentinc/cp-schema-registry:8.3.0
+        container_name: schema-registry
+        depends_on: [broker]
+        environment:
+          SCHEMA_REGISTRY_HOST_NAME: kafka-3.example.internal
+          SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS: PLAINTEXT://broker:29092
+          SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR: 3
+          SCHEMA_REGISTRY_HEAP_OPTS: -Xmx512m
+        ports: ['8081:8081']
+        restart: unless-stopped
+      rest-proxy:
+        image: confluentinc/cp-kafka-rest:8.3.0
+        container_name: rest-proxy
+        depends_on: [broker]
+        environment:
+          KAFKA_REST_HOST_NAME: kafka-3.example.internal
+          KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
+          KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
+          KAFKA_REST_ID: rest-proxy-3
+          # No underscore here.
+          KAFKAREST_HEAP_OPTS: -Xmx256m
+        ports: ['8082:8082']
+        restart: unless-stopped
+- path: /usr/sbin/kafka-node
+  permissions: '0755'
+  content: |
+    #!/bin/bash
+    # Runs the STEPS of node.env in order, at every boot. Each is safe to repeat.
+    set -euo pipefail
+    . /etc/kafka-node/node.env
+    # Helpers and the other steps. Commented source: support.sh in the output directory.
+    . /etc/kafka-node/support.sh
 
-  fail() {
-    echo "kafka-node: $*" >&2
-    exit 1
-  }
-
-  # Asks the instance metadata service, which wants a token with each question (IMDSv2).
-  ask_instance() {
-    local url=http://169.254.169.254/latest token
-    token=$(curl -sfm 5 --noproxy '*' -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 60' $url/api/token)
-    curl -sfm 5 --noproxy '*' -H "X-aws-ec2-metadata-token: $token" "$url/meta-data/$1" ||
-      fail "the instance metadata service doesn't know $1"
-  }
-
-  # Prepares the AWS CLI, which has the rights of the instance's role.
-  use_aws() {
-    # Ubuntu has it as a snap.
-    PATH=$PATH:/snap/bin
-    if ! type aws &> /dev/null; then apt-get -qy install awscli || snap install aws-cli --classic; fi
-    AWS_DEFAULT_REGION=$(ask_instance placement/region)
-    export AWS_DEFAULT_REGION AWS_PAGER=
-  }
-
-  # Prints a tag of this instance, or nothing.
-  instance_tag() {
-    aws ec2 describe-tags --output text --query 'Tags[].Value' \
-      --filters "Name=resource-id,Values=$(ask_instance instance-id)" "Name=key,Values=$1"
-  }
-
-  # 1. Docker and the tools of these steps, if the image lacks them.
-  step_packages() {
-    if type apt-get &> /dev/null; then
-      # Finishes what a power cut left half installed.
-      dpkg --configure -a || true
-      if type dockerd git mkfs.xfs nvme &> /dev/null && [ -z "$(dpkg --audit docker.io)" ]; then return; fi
-      timeout 5m apt-get -qq update
-      apt-get -qyf install curl git nvme-cli xfsprogs
-      type dockerd &> /dev/null || apt-get -qy install docker.io
-    elif ! type cmp dockerd git mkfs.xfs nvme &> /dev/null; then
-      yum -qy install diffutils docker git nvme-cli xfsprogs
-    fi
-  }
-
-  # 2. The data volume that is tagged for this broker is attached. EC2 gives it to one instance only.
-  step_claim() {
-    local instance zone all volumes own others disk
-    # At a reboot the volume is still attached.
-    if blkid -c /dev/null -t UUID="${VOLUME_UUID-none}"; then return; fi
-    use_aws
-    instance=$(ask_instance instance-id)
-    zone=$(ask_instance placement/availability-zone)
-    all=$(list_volumes)
-    volumes=$(leave_one "$all")
-    own=$(awk -v instance="$instance" '$5 == instance' <<< "$volumes")
-    if [ -z "$own" ]; then
-      own=$(awk -v zone="$zone" '$3 == zone && $4 == "available" {print; exit}' <<< "$volumes")
-      [ -n "$own" ] || fail "no volume is free in $zone. Broker, volume, zone, state and instance: ${volumes:-none}"
-      aws ec2 attach-volume --device "$DEVICE" --instance-id "$instance" --volume-id "$(awk '{print $2}' <<< "$own")"
-      # Until Linux has the disk.
-      sleep 10
-    fi
-    if [ -z "$BROKER_ID" ]; then become_broker $own; fi
-    # The next step would format a blank one, while the broker's records may be on another.
-    others=$(awk -v own="$own" '$0 != own {print $2}' <<< "$all" | xargs)
-    if [ -z "$others" ]; then return; fi
-    own=$(awk '{print $2}' <<< "$own")
-    disk=$(find_by_name) || fail "Linux doesn't see the volume $own yet"
-    blkid -p "$disk" ||
-      fail "volume $own is blank, and broker $BROKER_ID has had $others: ./cluster.sh launch gives it that again"
-  }
-
-  # Prints broker, volume, zone, state and instance of the cluster's data volumes.
-  list_volumes() {
-    local tag="Tags[?Key=='kafka-broker-id']|[0].Value" id="Tags[?Key=='kafka-cluster-id']|[0].Value"
-    # Volumes of a cluster of the same name have another cluster id, or none.
-    aws ec2 describe-volumes --output text \
-      --filters "Name=tag:kafka-cluster,Values=$CLUSTER" "Name=tag:kafka-broker-id,Values=${BROKER_ID:-*}" \
-      --query "Volumes[].[$tag,VolumeId,AvailabilityZone,State,Attachments[0].InstanceId,$id]" |
-      awk -v id="${CLUSTER_ID:-None}" '$6 == id && $4 != "deleting"' | sort -n
-  }
-
-  # leave_one VOLUMES: prints one of each broker.
-  leave_one() {
-    local several made
-    several=$(awk '{print $1}' <<< "$1" | uniq -d | xargs)
-    if [ -z "$several" ]; then
-      echo "$1"
-      return
-    fi
-    # An earlier stack's volumes have the same tags. This instance's own are named in a tag.
-    made=$(instance_tag kafka-volumes) || made=''
-    [ -n "$made" ] ||
-      echo "kafka-node: broker $several has several volumes: remove the tag kafka-broker-id from the wrong ones" >&2
-    awk -v several=" $several " -v made="$made" '!index(several, " " $1 " ") || index(made, $2)' <<< "$1"
-  }
-
-  # Makes the instance the broker that its volume is tagged for.
-  become_broker() {
-    local files=/etc/kafka-node/broker-$1
-    [ -e "$files.env" ] || fail "$2 is tagged for broker $1, which $CLUSTER doesn't have: correct the tag kafka-broker-id"
-    cp "$files.yml" /etc/kafka-node/docker-compose.yml
-    cp "$files.env" /etc/kafka-node/broker.env
-    fail "this instance is broker $1 from here on, and begins its steps again"
-  }
-
-  # 3. A blank data volume gets a file system with this broker's UUID, by which later boots find it. No other is touched.
-  step_disk() {
-    local disks new=/etc/kafka-node/new
-    disks=$(blkid -c /dev/null -t UUID="$VOLUME_UUID" -o device) || true
-    [[ $disks != *$'\n'* ]] ||
-      fail "several disks are this broker's volume, detach the copies:" "$(lsblk -dno NAME,SERIAL $disks | xargs)"
-    if [ -z "$disks" ]; then
-      format_if_blank
-    # A file system that mkfs.xfs hasn't finished never held a file (`sb_inprogress` in fs/xfs/libxfs/xfs_format.h of Linux).
-    # mkfs.xfs leaves that mark in the copies of the superblock, so a volume has it too after somebody restored one of them.
-    elif [ -e $new ] && od -An -j126 -N1 -td1 "$disks" | grep -q 1; then
-      mkfs.xfs -fm uuid="$VOLUME_UUID" "$disks"
-    fi
-    rm -f $new
-  }
-
-  format_if_blank() {
-    local disk
-    # If lsblk fails, so does this. blkid looks for RAID at a disk's end first, and finds nothing if it can't read that, so the
-    # UUID is read here too. No answer counts as ours.
-    lsblk -dnpo NAME | while read -r disk; do
-      [[ ${VOLUME_UUID//-/} != $(od -An -j32 -N16 -tx1 "$disk" | tr -d ' ')* ]] ||
-        fail "$disk can't be read, and may be this broker's volume: mend or detach it"
-    done
-    disk=$(find_by_name) || fail "no volume is attached as $DEVICE: is it in another zone?"
-    is_blank "$disk" ||
-      fail "$disk holds other data: attach this broker's volume as $DEVICE, or if that is lost: ./cluster.sh replace"
-    touch $new
-    sync
-    mkfs.xfs -L kafka-data -m uuid="$VOLUME_UUID" "$disk"
-    # fstab finds the UUID by udev's link.
-    udevadm trigger --settle --name-match="$disk"
-  }
-
-  # No signature that wipefs knows (-n only looks), and zeros at the start, at the end and at 511 places between.
-  is_blank() {
-    local size place
-    [ -z "$(wipefs -n "$1" || echo no)" ] || return
-    size=$(blockdev --getsize64 "$1") || return
-    cmp -n 130M "$1" /dev/zero || return
-    cmp -n 1M -i $((size - 2**20)):0 "$1" /dev/zero || return
-    for place in {1..511}; do
-      cmp -n 16K -i $((place * size / 512)):0 "$1" /dev/zero || return
-    done
-  }
-
-  # Prints the disk that EC2 attached as $DEVICE. Its NVMe controller has that name, with or without /dev/, where the
-  # vendor's own data begin.
-  find_by_name() {
-    local disk
-    for disk in /dev/nvme*n1; do
-      [[ /dev/$(nvme id-ctrl -b "$disk" | tail -c 1024 | head -c 32 | tr -d '\0 ') != *"$DEVICE" ]] || echo "$disk"
-    done | grep .
-  }
-
-  # 4. Mounts the volume, now and at every boot. Without it the instance boots, but Docker doesn't start.
-  step_mount() {
-    local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.$$
-    if ! mountpoint -q "$MOUNT"; then
-      mkdir -p "$MOUNT"
-      [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT has files on the root disk: move them away"
-      # Without the volume nobody can write there.
-      chattr +i "$MOUNT"
-    fi
-    if ! grep -qxF "$line" /etc/fstab; then
-      awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > $new
-      echo "$line" >> $new
-      # A power cut leaves the old or the new file.
-      sync $new
-      ln /etc/fstab{,.orig} 2> /dev/null || true
-      mv $new /etc/fstab
-      systemctl daemon-reload
-    fi
-    mountpoint -q "$MOUNT" || mount "$MOUNT"
-    [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT: unmount it"
-  }
-
-  # 5. The containers don't run as root, so their directories belong to their user.
-  step_directories() {
-    local name
-    for name in $DATA_DIRECTORIES; do
-      mkdir -p "$MOUNT/$name"
-      [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
-    done
-  }
-
-  # 6. Passwords are made once. They stay on the volume, for root alone; compose reads them from .env.
-  step_secrets() {
-    local name file=$MOUNT/.kafka-node
-    umask 077
-    touch "$file"
-    for name in $SECRETS; do
-      grep -q "^$name=." "$file" || echo "$name=$(tr -d - < /proc/sys/kernel/random/uuid)" >> "$file"
-    done
-    sync "$file"
-    cp "$file" "${COMPOSE_FILE%/*}/.env"
-  }
-
-  # 7. The node's name points at this instance. A reboot doesn't change the address, and so needs no network.
-  step_route53() {
-    local address made=/etc/kafka-node/route53
-    address=$(ask_instance local-ipv4)
-    if grep -qsxF "$address" $made; then return; fi
-    use_aws
-    change_record UPSERT "$address" || fail "hosted zone $HOSTED_ZONE doesn't take a record of $HOST, see above"
-    echo "$address" > $made
-  }
-
-  change_record() {
-    local zone zones=$HOSTED_ZONE
-    # The zone that was made with the cluster is known by its domain. Zones of other VPCs with that domain refuse this role.
-    if [[ $HOSTED_ZONE = *.* ]]; then
-      zones=$(aws route53 list-hosted-zones-by-name --dns-name "$HOSTED_ZONE" --output text \
-        --query "HostedZones[?Name=='$HOSTED_ZONE.' && Config.PrivateZone].Id")
-    fi
-    for zone in $zones; do
-      if aws route53 change-resource-record-sets --hosted-zone-id "$zone" --change-batch '{"Changes": [{
-        "Action": "'"$1"'", "ResourceRecordSet": {"Name": "'"$HOST"'", "Type": "A", "TTL": 60,
-          "ResourceRecords": [{"Value": "'"$2"'"}]}}]}'; then return; fi
-    done
-    return 1
-  }
-
-  # 8. The broker starts before other images are pulled.
-  step_start() {
-    local plugins=/usr/local/lib/docker/cli-plugins container
-    sysctl -qw vm.max_map_count=1048576 || true
-    systemctl enable --now docker
-    # Compose's image is only copied from: its container never runs.
-    if ! docker compose version; then
-      mkdir -p $plugins
-      container=$(docker create "$COMPOSE_IMAGE" none)
-      docker cp "$container:/docker-compose" $plugins
-      docker rm "$container"
-    fi
-    compose up -d --pull missing --quiet-pull $BROKER_SERVICES
-  }
-
-  compose() { docker_runs && docker compose -f "$COMPOSE_FILE" "$@"; }
-
-  # 9. The broker is up when its cluster knows it.
-  step_verify() {
-    # The compose file may have been mended.
-    step_start
-    until list_brokers; do
-      ((SECONDS < 90)) || fail "the cluster doesn't know this broker yet: are most nodes up?"
-      sleep 5
-    done
-  }
-
-  # Prints the brokers that this one sees, and succeeds if it is one of them.
-  list_brokers() {
-    tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
-      sed -n '\|ERROR|!s/.* (id: \([0-9]*\) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
-  }
-
-  # Says how many of the partitions that kafka-topics lists lack a copy or a leader.
-  count_late() {
-    awk -F'\t' '
-      /Partition: / { all++; late += !/Leader: [0-9]/ || split(substr($6, 6), ids, ",") < split($5, ids, ",") }
-      END { if (late) print late " of " all " partitions lack copies" }'
-  }
-
-  topics() { tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"; }
-
-  # Runs one of Kafka's tools in the broker's container, without the broker's Java options.
-  tool() {
-    local terminal=''
-    docker_runs
-    # For Ctrl-C.
-    if [ -t 0 ] && [ -t 1 ]; then terminal=-t; fi
-    docker exec -i $terminal broker sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
-  }
-
-  # Without the volume, Docker's commands hang.
-  docker_runs() { systemctl -q is-active docker || fail "Docker doesn't run"; }
-
-  # 10. Schema Registry's topic, which that would make too early, with too few copies.
-  step_schemas() {
-    topics --list | grep -x "$SCHEMAS_TOPIC" || topics --create --topic "$SCHEMAS_TOPIC" --partitions 1 \
-      --replication-factor "$SCHEMAS_COPIES" --config cleanup.policy=compact
-  }
-
-  # 11. The services round the broker.
-  step_services() {
-    # One by one, since an image that can't be had would keep all others away.
-    compose config --services | xargs -n 1 "$0" compose up -d --pull missing --quiet-pull
-  }
-
-  # 12. Confluent's example, only to compare: git -C /opt/kafka-node diff
-  step_checkout() {
-    local repo=/opt/kafka-node
-    if [ ! -e $repo ]; then
-      rm -rf $repo.new
-      git init -q $repo.new
-      cd $repo.new
-      timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "no answer from git, which can wait"
-      git checkout -q FETCH_HEAD
-      sync
-      mv $repo.new $repo
-    fi
-    cp /etc/kafka-node/docker-compose.yml "$repo/$DIRECTORY/"
-  }
-
-  # Each minute: takes an enlarged volume's room. A broker that a full one stopped gets the reserve.
-  step_room() {
-    local used reserve=$MOUNT/reserve
-    xfs_growfs "$MOUNT" &> /dev/null || return 0
-    used=$(df --output=pcent "$MOUNT" | tr -dc 0-9)
-    if ((used < 85)); then
-      fallocate -l $(($(stat -fc %b*%S/20 "$MOUNT"))) $reserve
-    elif ((used > 98)) && ! list_brokers; then
-      rm -f $reserve
-    fi
-  }
-
-  # Succeeds if clients are served.
-  show_status() {
-    local brokers up=true faults text
-    brokers=$(list_brokers) || up=false
-    faults=$(find_faults 2>&1) || true
-    text=$(describe 2>&1) || true
-    if [ "$1" = --json ]; then
-      text=$(sed 's/[[:cntrl:]]//g; s/[\\"]/\\&/g; s/.*/"&"/' <<< "$text" | paste -sd ,)
-      text="{\"up\": $up, \"sees\": [${brokers// /, }], \"text\": [$text]}"
-    fi
-    echo "$text"
-    [ -z "$faults" ]
-  }
-
-  describe() {
-    echo "broker $BROKER_ID of $CLUSTER sees brokers: ${brokers:-none}"
-    echo "${faults:-all is well}"
-    df -h / "$MOUNT"
-    (docker_runs; docker ps -a; docker logs -n 99 broker |& grep -v $'^\tat ' | tail -n 9)
-    journalctl -b -u kafka-node -n 20
-  }
-
-  find_faults() {
-    local address down
-    # A step that is tried again has the last word.
-    journalctl -b -u kafka-node -n 1 -o cat | grep '^kafka-node: .* ' | grep -v 'can wait'
-    docker_runs
-    # The name may still lead to the instance before this one.
-    read -r address _ < <(getent ahostsv4 "$NAME") || true
-    [[ ! ${address:-10.} =~ ^(10|172|192)[.] || $(ip -o address) = *" $address/"* ]] ||
-      echo "$NAME leads to ${address:-nothing}, not here"
-    ! df / "$MOUNT" | grep -qE ' (9.|100)% ' || echo "/ or $MOUNT is full: enlarge the volume"
-    down=$(sed -n 's/.*container_name: //p' "$COMPOSE_FILE" |
-      grep -vxFf <(docker ps -a --format '{{.Names}} {{.Status}}' | sed -nE 's/ (Up|Exited \(0\)).*//p') | xargs)
-    [ -z "$down" ] || echo "down: $down"
-    $up || { echo "the cluster doesn't know this broker" && return; }
-    { topics --describe | count_late || echo "it doesn't list its partitions"; } | sed 's/$/: replace none that is up/'
-  }
-
-  [ $EUID = 0 ] || fail "only for root: sudo kafka-node"
-  case ${1-} in
-    boot | service)
-      # What cloud-init wrote has to outlive a power cut.
-      sync
-      # For boot: the service retries each step, and stops the containers in order at a shutdown.
-      systemctl start kafka-node
-      # In a scope of its own, since needrestart restarts services whose processes use an old libc, and so would stop the broker.
-      [ $1 = boot ] || systemd-run --scope -u kafka-room sh -c "while sleep 60; do $0 room; done" &> /dev/null &
-      for step in $STEPS; do
-        until flock /run/kafka-node "$0" $step; do [ $1 = service ] || exit; sleep 30; done
-      done
-      ;;
-    stop) systemctl stop kafka-node; compose stop; echo "to start: kafka-node boot" ;;
-    status) show_status "${2-}" ;;
-    compose | tool) "$@" ;;
-    *)
-      if ! type "step_${1-}" &> /dev/null; then
-        echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
-        exit 64
+    # Formats the data volume if it is unused. Afterwards it is found by its UUID.
+    step_disk() {
+      local disk
+      disk=$(find_by_uuid)
+      if [ -z "$disk" ]; then
+        check_disks_readable
+        disk=$(find_by_name) || fail "no volume is attached as $DEVICE."
+        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
+        format_disk "$disk"
+      elif was_mkfs_interrupted "$disk"; then
+        format_disk "$disk"
       fi
-      echo "kafka-node: $1"
-      step_$1
-      ;;
-  esac
--
- path: /etc/systemd/system/kafka-node.service
- content: |
-  [Unit]
-  After=docker.service
-  [Service]
-  ExecStart=/usr/sbin/kafka-node service
-  RemainAfterExit=yes
-  Restart=on-failure
-  ExecStopPost=-/usr/sbin/kafka-node compose stop
-  TimeoutStopSec=10min
-  StandardOutput=journal+console
-  [Install]
-  WantedBy=multi-user.target
--
- path: /etc/systemd/system/docker.service.d/kafka-node.conf
- content: |
-  [Unit]
-  RequiresMountsFor=/data
-  [Service]
-  ExecStartPre=/bin/sh -c 'pgrep containerd-shim || { mountpoint -q /data && kafka-node disk; }'
--
- path: /etc/docker/daemon.json
- content: |
-  {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+      rm -f "$MKFS_MARKER"
+      sync
+    }
+
+    # An unwritten EBS sector reads as zeros, or as random bytes if encrypted.
+    # A written one has 8 zero bytes beside other data, or 64 bytes of text. Each row is a sector.
+    is_unused() {
+      local written
+      written=$(read_samples "$1" | od -An -v -tx8 -w512 |
+        sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$written" ] || fail "$1 is unreadable."
+      [ -z "$written" ]
+    }
+
+    # True if this node began mkfs on this volume, and sb_inprogress (byte 126) is still set.
+    was_mkfs_interrupted() {
+      grep -qsx "$(volume_serial "$1" || echo none)" "$MKFS_MARKER" && [ "$(od -An -j126 -N1 -tx1 "$1")" = ' 01' ]
+    }
+
+    format_disk() {
+      if is_defined check_format_policy; then check_format_policy "$1"; fi
+      volume_serial "$1" > "$MKFS_MARKER" || true
+      sync
+      # Random bytes can look like a signature.
+      wipefs -a "$1"
+      mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
+      udevadm trigger --settle --name-match="$1"
+    }
+
+    # Adds the volume to fstab and mounts it. Without it, Docker does not start.
+    step_mount() {
+      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
+      mountpoint -q "$MOUNT" || lock_mount_point
+      if ! grep -qxF "$line" /etc/fstab; then
+        awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > $new
+        echo "$line" >> $new
+        sync
+        [ -e /etc/fstab.orig ] || ln /etc/fstab /etc/fstab.orig
+        mv $new /etc/fstab
+        systemctl daemon-reload
+      fi
+      mountpoint -q "$MOUNT" || mount "$MOUNT"
+      [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
+    }
+
+    # Creates the data directories, owned by the containers' user.
+    step_directories() {
+      local name
+      for name in $DATA_DIRECTORIES; do
+        mkdir -p "$MOUNT/$name"
+        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
+      done
+    }
+
+    # Starts the broker, before any companion service.
+    step_start() {
+      start_docker
+      compose up -d --pull missing --quiet-pull $BROKER_SERVICES
+    }
+
+    # Checks out cp-all-in-one and installs our compose file. Compare: git -C /opt/kafka-node diff
+    step_checkout() {
+      local repo=/opt/kafka-node
+      if [ ! -e $repo ]; then
+        rm -rf $repo.new
+        git init -q $repo.new
+        cd $repo.new
+        timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed. Check outbound access."
+        git checkout -q FETCH_HEAD
+        sync
+        mv $repo.new $repo
+      fi
+      cp /etc/kafka-node/docker-compose.yml "$repo/$DIRECTORY/"
+    }
+
+    main "$@"
+- path: /etc/systemd/system/kafka-node.service
+  content: |
+    [Unit]
+    After=docker.service
+    Wants=kafka-node-boot.service
+    [Service]
+    RemainAfterExit=yes
+    ExecStop=-/usr/sbin/kafka-node stop_containers
+    TimeoutStopSec=10min
+    [Install]
+    WantedBy=multi-user.target
+- path: /etc/systemd/system/kafka-node-boot.service
+  content: |
+    [Unit]
+    After=kafka-node.service
+    PartOf=kafka-node.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node service
+    RemainAfterExit=yes
+    IgnoreSIGPIPE=no
+    StandardOutput=journal+console
+- path: /etc/systemd/system/docker.service.d/kafka-node.conf
+  content: |
+    [Unit]
+    RequiresMountsFor=/data
+    [Service]
+    ExecStartPre=/usr/sbin/kafka-node check_volume
+- path: /etc/docker/daemon.json
+  content: |
+    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/kafka-node/support.sh
+  content: |
+    export HOME=/root DEBIAN_FRONTEND=noninteractive LC_ALL=C
+    fail() {
+      echo "kafka-node: $*" >&2
+      exit 1
+    }
+    has_word() { [[ " $1 " = *" $2 "* ]]; }
+    is_defined() { declare -F "$1" > /dev/null; }
+    main() {
+      [ $EUID = 0 ] || fail "run this with sudo."
+      install -dm 700 /run/kafka-node
+      case ${1-} in
+        boot)
+          systemctl start kafka-node
+          rm -rf "$STATES"
+          run_steps
+          ;;
+        service)
+          sync
+          systemd-run --scope -u kafka-room sh -c "while sleep 60; do $0 room; done" &> /dev/null &
+          rm -rf "$STATES"
+          until run_steps; do sleep 30; done
+          ;;
+        stop)
+          systemctl stop kafka-node
+          compose stop
+          echo "Stopped until the next reboot. To start: sudo kafka-node boot"
+          ;;
+        status) show_status "${2-}" ;;
+        tool) run_tool "${@:2}" ;;
+        compose | check_volume | stop_containers) "$@" ;;
+        *)
+          if ! is_defined "step_${1-}"; then
+            echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
+            exit 64
+          fi
+          if has_word "$STEPS" "$1" && [ -z "${LOCKED-}" ]; then LOCKED=yes exec flock /run/kafka-node "$0" "$@"; fi
+          echo "kafka-node: $1"
+          "step_$1" "${@:2}"
+          ;;
+      esac
+    }
+    STATES=/run/kafka-node/steps
+    run_steps() {
+      local step result=0
+      mkdir -p $STATES
+      for step in $STEPS; do
+        . /etc/kafka-node/node.env
+        if ! has_word "$STEPS" "$step" || { is_done verify && is_done "$step"; }; then continue; fi
+        run_step "$step" || { result=1 && has_word "${OPTIONAL_STEPS-}" "$step"; } || break
+      done
+      return $result
+    }
+    is_done() { grep -qsx 'done' "$STATES/$1"; }
+    run_step() {
+      local state=failed error file=$STATES/$1
+      grep -qs : "$file" || echo running > "$file"
+      if "$0" "$1" 2>&1 | tee "$file.log"; then
+        echo 'done' > "$file"
+        return
+      fi
+      error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
+      if has_word "${OPTIONAL_STEPS-}" "$1"; then state=optional; fi
+      echo "$state: $error" > "$file"
+      echo "kafka-node: step $1 failed: $error" >&2
+      return 1
+    }
+    list_steps() { (cd $STATES && grep -sH . $STEPS) 2> /dev/null || true; }
+    export MKFS_MARKER=/etc/kafka-node/formatting
+    find_by_uuid() {
+      local disks
+      disks=$(blkid -c /dev/null -t UUID="${VOLUME_UUID-none}" -o device) || [ $? = 2 ] || exit
+      [[ $disks != *$'\n'* ]] ||
+        fail "several disks have this broker's UUID. Detach the copy and reboot: $(lsblk -dno NAME,SERIAL $disks | xargs)"
+      echo "$disks"
+    }
+    find_by_name() {
+      local disk
+      readlink -e "${DEVICE/sd/xvd}" || for disk in /dev/nvme*n1; do
+        [[ /dev/$(nvme id-ctrl -b "$disk" | tail -c 1024 | head -c 32 | tr -d '\0 ') != *"$DEVICE" ]] || echo "$disk"
+      done | grep .
+    }
+    volume_serial() { lsblk -dno SERIAL "$1" | grep -o 'vol[0-9a-f]*'; }
+    check_disks_readable() {
+      local disk
+      lsblk -dnpo NAME -I 259,202 | while read -r disk; do
+        [[ ${VOLUME_UUID//-/} != $(od -An -j32 -N16 -tx1 "$disk" | tr -d ' ')* ]] ||
+          fail "$disk is unreadable and may be this broker's volume. Repair or detach it."
+      done
+    }
+    read_samples() {
+      local blocks block
+      blocks=$(blockdev --getsize64 "$1") && blocks=$((blocks / 16384)) &&
+        dd if="$1" bs=16K count=512 status=none && dd if="$1" bs=16K skip=$((blocks - 64)) status=none || return
+      for block in 4096 8192 $(seq 0 $((blocks / 512)) $((blocks - 1))); do
+        dd if="$1" bs=16K skip="$block" count=1 status=none || return
+      done
+    }
+    lock_mount_point() {
+      mkdir -p "$MOUNT"
+      [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them."
+      chattr +i "$MOUNT" || true
+    }
+    start_docker() {
+      local plugins=/usr/local/lib/docker/cli-plugins container
+      sysctl -qw vm.max_map_count=1048576 || true
+      systemctl enable --now docker
+      if ! docker compose version; then
+        mkdir -p $plugins
+        container=$(docker create "$COMPOSE_IMAGE" none)
+        docker cp "$container:/docker-compose" $plugins
+        docker rm "$container"
+      fi
+    }
+    compose() { docker_runs && docker compose -f "$COMPOSE_FILE" "$@"; }
+    stop_containers() {
+      docker_runs
+      [ "$(systemctl is-system-running)" != stopping ] || docker stop -t 120 broker || true
+      compose stop
+    }
+    check_volume() { pgrep containerd-shim || find_by_uuid; }
+    instance_metadata() {
+      local url=http://169.254.169.254/latest token
+      token=$(curl -sfm 5 --noproxy '*' -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 60' $url/api/token)
+      curl -sfm 5 --noproxy '*' -H "X-aws-ec2-metadata-token: $token" "$url/meta-data/$1" ||
+        fail "the instance metadata service did not return $1."
+    }
+    use_aws() {
+      PATH=$PATH:/snap/bin
+      if ! type aws &> /dev/null; then apt-get -qy install awscli || snap install aws-cli --classic; fi
+      AWS_DEFAULT_REGION=$(instance_metadata placement/region)
+      export AWS_DEFAULT_REGION AWS_PAGER=
+    }
+    instance_tag() {
+      aws ec2 describe-tags --output text --query 'Tags[].Value' \
+        --filters "Name=resource-id,Values=$(instance_metadata instance-id)" "Name=key,Values=$1"
+    }
+    step_packages() {
+      if type apt-get &> /dev/null; then
+        dpkg --configure -a || true
+        if type dockerd git mkfs.xfs nvme &> /dev/null && [ -z "$(dpkg --audit docker.io)" ]; then return; fi
+        timeout 5m apt-get -qq update
+        apt-get -qyf install curl git nvme-cli xfsprogs
+        type dockerd &> /dev/null || apt-get -qy install docker.io
+      elif ! type cmp dockerd git mkfs.xfs nvme &> /dev/null; then
+        yum -qy install diffutils docker git nvme-cli xfsprogs
+      fi
+    }
+    step_claim() {
+      local instance zone all volumes own broker volume others disk
+      disk=$(find_by_uuid)
+      if [ "$disk" ]; then return; fi
+      use_aws
+      instance=$(instance_metadata instance-id)
+      zone=$(instance_metadata placement/availability-zone)
+      all=$(list_volumes)
+      volumes=$(one_per_broker "$all")
+      own=$(awk -v instance="$instance" '$5 == instance {print; exit}' <<< "$volumes")
+      if [ -z "$own" ]; then
+        own=$(awk -v zone="$zone" '$3 == zone && $4 == "available" {print; exit}' <<< "$volumes")
+        [ "$own" ] || fail "no data volume is available in $zone. Found (broker, volume, zone, state, instance):" \
+          "$(cut -f 1-5 <<< "${volumes:-none}" | paste -sd ,)"
+        aws ec2 attach-volume --device "$DEVICE" --instance-id "$instance" --volume-id "$(cut -f 2 <<< "$own")"
+      fi
+      read -r broker volume _ <<< "$own"
+      wait_for_disk "$volume"
+      if [ -z "$BROKER_ID" ]; then become_broker "$broker" "$volume"; fi
+      others=$(awk -v broker="$broker" -v volume="$volume" '$1 == broker && $2 != volume {print $2}' <<< "$all" | xargs)
+      if [ "$others" ] && is_unused "$disk"; then
+        fail "volume $volume is blank, and broker $broker also has $others." \
+          "To use that one, run on your workstation: ./cluster.sh launch"
+      fi
+    }
+    wait_for_disk() {
+      local attempt
+      for attempt in {1..45}; do
+        disk=$(lsblk -dnpo NAME,SERIAL | awk -v serial="${1/-/}" '$2 == serial {print $1}')
+        disk=${disk:-$(find_by_name 2> /dev/null || true)}
+        if [ "$disk" ] && [ "$(volume_serial "$disk" || echo "${1/-/}")" = "${1/-/}" ]; then return; fi
+        if ((attempt % 15 == 0)); then tee /sys/bus/pci/rescan <<< 1 > /dev/null || true; fi
+        sleep 2
+      done
+      aws ec2 detach-volume --instance-id "$instance" --volume-id "$1"
+      fail "volume $1 did not appear within 90 seconds. It was detached, and will be attached again."
+    }
+    list_volumes() {
+      local tag="Tags[?Key=='kafka-broker-id']|[0].Value" id="Tags[?Key=='kafka-cluster-id']|[0].Value"
+      aws ec2 describe-volumes --output text \
+        --filters "Name=tag:kafka-cluster,Values=$CLUSTER" "Name=tag:kafka-broker-id,Values=${BROKER_ID:-*}" \
+        --query "Volumes[].[$tag,VolumeId,AvailabilityZone,State,Attachments[0].InstanceId,$id,Attachments[0].Device]" |
+        awk -v id="${CLUSTER_ID:-None}" '$6 == id && $4 != "deleting" && $7 !~ /(xvda|sda1?)$/' | sort -n
+    }
+    one_per_broker() {
+      local several own
+      several=$(cut -f 1 <<< "$1" | uniq -d | xargs)
+      if [ -z "$several" ]; then
+        echo "$1"
+        return
+      fi
+      own=$(instance_tag kafka-volumes) || exit
+      [ "$own" ] || echo "kafka-node: broker $several has several volumes. Remove the tag kafka-broker-id from the wrong ones." >&2
+      awk -v several=" $several " -v own="$own" '!index(several, " " $1 " ") || index(own, $2)' <<< "$1"
+    }
+    become_broker() {
+      local files=/etc/kafka-node/broker-$1
+      [ -e "$files.env" ] || fail "$2 is tagged for broker $1, which is not in the profile. Correct its tag kafka-broker-id."
+      cp "$files.yml" /etc/kafka-node/docker-compose.yml
+      sync
+      cp "$files.env" /etc/kafka-node/broker.env
+      echo "kafka-node: this instance is now broker $1."
+    }
+    step_secrets() {
+      local name file=$MOUNT/.kafka-node copy=${COMPOSE_FILE%/*}/.env
+      umask 077
+      touch "$file"
+      for name in $SECRETS; do
+        grep -q "^$name=." "$file" || echo "$name=$(tr -d - < /proc/sys/kernel/random/uuid)" >> "$file"
+      done
+      sync "$file"
+      cmp -s "$file" "$copy" || cp "$file" "$copy"
+    }
+    step_route53() {
+      local address marker=/etc/kafka-node/route53
+      address=$(instance_metadata local-ipv4)
+      if ! grep -qsxF "$address" $marker; then
+        change_dns_record UPSERT "$address" || fail "could not write the DNS record of $HOST in hosted zone $HOSTED_ZONE."
+        echo "$address" > $marker
+      elif ! getent ahostsv4 "$HOST" | grep "^$address " > /dev/null; then
+        (change_dns_record UPSERT "$address") || true
+      fi
+    }
+    change_dns_record() {
+      local zone zones=$HOSTED_ZONE
+      use_aws
+      if [[ $HOSTED_ZONE = *.* ]]; then
+        zones=$(aws route53 list-hosted-zones-by-name --dns-name "$HOSTED_ZONE" --output text \
+          --query "HostedZones[?Name=='$HOSTED_ZONE.' && Config.PrivateZone].Id")
+      fi
+      for zone in $zones; do
+        if aws route53 change-resource-record-sets --hosted-zone-id "$zone" --change-batch '{"Changes": [{
+          "Action": "'"$1"'", "ResourceRecordSet": {"Name": "'"$HOST"'", "Type": "A", "TTL": 60,
+            "ResourceRecords": [{"Value": "'"$2"'"}]}}]}'; then return; fi
+      done
+      return 1
+    }
+    step_verify() {
+      until list_brokers; do
+        ((SECONDS < 90)) || fail "this broker is not registered with the cluster. Are most nodes up?"
+        sleep 5
+      done
+    }
+    list_brokers() {
+      tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
+        sed -n '\|ERROR|!s/.* (id: \([0-9]*\) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
+    }
+    count_under_replicated() {
+      awk -F'\t' '
+        /Partition: / { all++; lagging += !/Leader: [0-9]/ || split(substr($6, 6), ids, ",") < split($5, ids, ",") }
+        END { if (lagging) print lagging " of " all " partitions are under-replicated" }'
+    }
+    topics() { tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"; }
+    tool() {
+      local terminal=''
+      docker_runs
+      if [ -t 0 ] && [ -t 1 ]; then terminal=-t; fi
+      docker exec -i $terminal broker sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
+    }
+    docker_runs() { systemctl -q is-active docker || fail "Docker is not running."; }
+    step_schemas() {
+      topics --list | grep -x "$SCHEMAS_TOPIC" || topics --create --topic "$SCHEMAS_TOPIC" --partitions 1 \
+        --replication-factor "$SCHEMAS_REPLICAS" --config cleanup.policy=compact
+    }
+    step_services() {
+      compose config --services | xargs -n 1 "$0" compose up -d --pull missing --quiet-pull
+    }
+    step_room() {
+      local used reserve=$MOUNT/reserve
+      xfs_growfs "$MOUNT" &> /dev/null || return 0
+      used=$(df --output=pcent "$MOUNT" | tr -dc 0-9)
+      if ((used < 85)); then
+        fallocate -l $(($(stat -fc %b*%S/20 "$MOUNT"))) "$reserve"
+      elif ((used > 98)) && ! list_brokers && rm "$reserve"; then
+        logger -t kafka-node "deleted $reserve: $MOUNT is full. Enlarge the volume."
+      fi
+    }
+    show_status() {
+      local brokers up=true problems text steps
+      [ ! -t 2 ] || echo "Querying Kafka..." >&2
+      brokers=$(list_brokers) || up=false
+      problems=$(find_problems 2>&1) || true
+      text=$(describe_node 2>&1) || true
+      if [ "$1" = --json ]; then
+        text=$(to_json 's/.*/"&"/' <<< "$text")
+        steps=$(list_steps | to_json 's/([^:]*):([a-z]*)(: )?(.*)/"\1": {"state": "\2", "error": "\4"}/')
+        text="{\"up\": $up, \"sees\": [${brokers// /, }], \"steps\": {$steps}, \"text\": [$text]}"
+      fi
+      echo "$text"
+      [ -z "$problems" ]
+    }
+    to_json() { sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g' | sed -E "$1" | paste -sd ,; }
+    describe_node() {
+      echo "broker $BROKER_ID of $CLUSTER sees brokers: ${brokers:-none}"
+      echo "${problems:-healthy}"
+      if is_defined describe_certificates; then describe_certificates; fi
+      df -h / "$MOUNT"
+      list_steps
+      (docker_runs; docker ps -a; docker logs -n 99 broker |& grep -v $'^\tat ' | tail -n 9)
+      journalctl -b -t kafka-node -n 20
+    }
+    find_problems() {
+      local address name
+      list_steps | sed -n 's/^\([^:]*\):failed/step \1 failed/p'
+      docker_runs
+      read -r address _ < <(getent ahostsv4 "$NAME") || true
+      [[ ! ${address:-10.} =~ ^(10|172|192)[.] || $(ip -o address) = *" $address/"* ]] ||
+        echo "$NAME resolves to ${address:-nothing}, not this instance."
+      ! df / "$MOUNT" | grep -qE ' (9.|100)% ' || echo "/ or $MOUNT is full. Enlarge the volume."
+      sed -n 's/.*container_name: //p' "$COMPOSE_FILE" | while read -r name; do check_container "$name"; done
+      $up || { echo "this broker is not registered with the cluster." && return; }
+      { topics --describe | count_under_replicated || echo "partitions are unknown"; } |
+        sed 's/$/. Do not restart or replace a running broker./'
+    }
+    check_container() {
+      local status
+      status=$(docker ps -a -f "name=^$1$" --format '{{.Status}}')
+      case "$status $(docker inspect -f '{{.RestartCount}} {{.HostConfig.RestartPolicy.Name}}' "$1" 2> /dev/null)" in
+        *Paused* | Up*second*' '[1-9]*) ;;
+        Up* | 'Exited (0)'*no | 'Exited (0)'*on-failure) return ;;
+      esac
+      echo "container $1 is not up: ${status:-missing}"
+    }
+    run_tool() {
+      local servers=--bootstrap-server config=--command-config words=1
+      case ${1-} in
+        kafka-acls | kafka-broker-* | kafka-configs | kafka-*-groups | kafka-*-records | kafka-features | kafka-log-dirs | \
+          kafka-*-quorum | kafka-*-partitions | kafka-topics) ;;
+        kafka-cluster) config=--config words=2 ;;
+        kafka-console-consumer) config=--consumer.config ;;
+        kafka-console-producer) config=--producer.config servers=${PRODUCER_OPTION-$servers} ;;
+        kafka-leader-election) config=--admin.config ;;
+        *) servers='' ;;
+      esac
+      if [ "$servers" ] && [[ ! $* =~ --(bootstrap-|zookeeper)|producer.*--broker-list ]]; then
+        set -- "${@:1:words}" $servers ${BOOTSTRAP/--command-config/$config} "${@:words + 1}"
+      fi
+      tool "$@"
+    }
 runcmd:
 - systemctl enable kafka-node
 - systemctl try-restart docker

@@ -37,7 +37,7 @@ services:
       KAFKA_REPLICA_LAG_TIME_MAX_MS: 30000
       KAFKA_ZOOKEEPER_SESSION_TIMEOUT_MS: 18000
       KAFKA_HEAP_OPTS: -Xms1024m -Xmx1024m -XX:+ExitOnOutOfMemoryError
-    # For other containers.
+    # Aliases for containers.
     networks: {default: {aliases: [kafka.example.com]}}
     user: '12345:0'
     ports: ['29092:29092', '127.0.0.1:9092:9092']
@@ -64,7 +64,7 @@ services:
       KAFKA_REST_HOST_NAME: kafka.example.com
       KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
       KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
-      # Not KAFKA_REST_.
+      # No underscore here.
       KAFKAREST_HEAP_OPTS: -Xmx256m
     ports: ['8082:8082']
     restart: unless-stopped

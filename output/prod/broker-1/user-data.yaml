@@ -1,424 +1,261 @@
 #cloud-config
 # kafka-cloud-init: broker 1 of prod, kafka-1.example.internal, launch e8a0f03b
-# No broker? On the instance: sudo kafka-node status. Mend what it names, then: sudo kafka-node boot
+# Troubleshooting: sudo kafka-node status
+# In an Auto Scaling group, a replacement starts empty. Set data.claim to prevent that.
 write_files:
--
- path: /etc/kafka-node/docker-compose.yml
- content: |
-  services:
-    zookeeper:
-      image: confluentinc/cp-zookeeper:5.3.1
-      container_name: zookeeper
-      environment:
-        ZOOKEEPER_CLIENT_PORT: 2181
-        ZOOKEEPER_TICK_TIME: 2000
-        ZOOKEEPER_AUTOPURGE_PURGE_INTERVAL: 24
-        ZOOKEEPER_SERVER_ID: 1
-        ZOOKEEPER_SERVERS: kafka-1.example.internal:2888:3888;kafka-2.example.internal:2888:3888;kafka-3.example.internal:2888:3888
-        ZOOKEEPER_QUORUM_LISTEN_ON_ALL_IPS: 'true'
-        KAFKA_HEAP_OPTS: -Xmx512m
-      user: '12345:0'
-      ports: ['2181:2181', '2888:2888', '3888:3888']
-      volumes:
-      - /data/zk-data:/var/lib/zookeeper/data
-      - /data/zk-txn-logs:/var/lib/zookeeper/log
-      restart: unless-stopped
-    broker:
-      image: confluentinc/cp-kafka:5.3.1
-      container_name: broker
-      depends_on: [zookeeper]
-      environment:
-        KAFKA_BROKER_ID: 1
-        KAFKA_ZOOKEEPER_CONNECT: zookeeper:2181,kafka-2.example.internal:2181,kafka-3.example.internal:2181
-        KAFKA_BROKER_RACK: ap-northeast-2a
-        # Clients use PLAINTEXT_HOST.
-        KAFKA_LISTENERS: PLAINTEXT://0.0.0.0:29092,PLAINTEXT_HOST://0.0.0.0:9092
-        KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-1.example.internal:29092,PLAINTEXT_HOST://kafka-1.example.internal:9092
-        KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,PLAINTEXT_HOST:PLAINTEXT
-        KAFKA_AUTO_CREATE_TOPICS_ENABLE: 'false'
-        KAFKA_DEFAULT_REPLICATION_FACTOR: 3
-        KAFKA_MIN_INSYNC_REPLICAS: 2
-        KAFKA_CONFLUENT_SUPPORT_METRICS_ENABLE: 'false'
-        KAFKA_NUM_PARTITIONS: 3
-        KAFKA_OFFSETS_RETENTION_MINUTES: 43200
-        KAFKA_REPLICA_LAG_TIME_MAX_MS: 30000
-        KAFKA_ZOOKEEPER_SESSION_TIMEOUT_MS: 18000
-        KAFKA_HEAP_OPTS: -Xms1024m -Xmx1024m -XX:+ExitOnOutOfMemoryError
-      # For other containers.
-      networks: {default: {aliases: [kafka-1.example.internal]}}
-      user: '12345:0'
-      ports: ['29092:29092', '9092:9092']
-      volumes:
-      - /data/kafka-data:/var/lib/kafka/data
-      restart: unless-stopped
-      stop_grace_period: 6m
-      ulimits: {nofile: 100000}
-    schema-registry:
-      image: confluentinc/cp-schema-registry:5.3.1
-      container_name: schema-registry
-      depends_on: [broker]
-      environment:
-        SCHEMA_REGISTRY_HOST_NAME: kafka-1.example.internal
-        SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS: PLAINTEXT://broker:29092
-        SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR: 3
-        SCHEMA_REGISTRY_HEAP_OPTS: -Xmx512m
-      ports: ['8081:8081']
-      restart: unless-stopped
-    rest-proxy:
-      image: confluentinc/cp-kafka-rest:5.3.1
-      container_name: rest-proxy
-      depends_on: [broker]
-      environment:
-        KAFKA_REST_HOST_NAME: kafka-1.example.internal
-        KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
-        KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
-        KAFKA_REST_ID: rest-proxy-1
-        # Not KAFKA_REST_.
-        KAFKAREST_HEAP_OPTS: -Xmx256m
-      ports: ['8082:8082']
-      restart: unless-stopped
-    ksql-server:
-      image: confluentinc/cp-ksql-server:5.3.1
-      container_name: ksql-server
-      depends_on: [broker]
-      environment:
-        KSQL_LISTENERS: http://0.0.0.0:8088
-        KSQL_BOOTSTRAP_SERVERS: broker:29092
-        KSQL_KSQL_SCHEMA_REGISTRY_URL: http://schema-registry:8081
-        KSQL_KSQL_INTERNAL_TOPIC_REPLICAS: 3
-        KSQL_KSQL_STREAMS_REPLICATION_FACTOR: 3
-        KSQL_HEAP_OPTS: -Xmx1024m
-      ports: ['8088:8088']
-      restart: unless-stopped
-    kafka-manager:
-      image: hlebalbau/kafka-manager:2.0.0.2
-      container_name: kafka-manager
-      command: -Dpidfile.path=/dev/null
-      environment:
-        ZK_HOSTS: zookeeper:2181,kafka-2.example.internal:2181,kafka-3.example.internal:2181
-        APPLICATION_SECRET: ${APPLICATION_SECRET}
-        KAFKA_MANAGER_AUTH_ENABLED: 'true'
-        KAFKA_MANAGER_PASSWORD: ${KAFKA_MANAGER_PASSWORD}
-        JAVA_OPTS: -Xmx256m
-      ports: ['9000:9000']
-      restart: unless-stopped
--
- path: /etc/kafka-node/node.env
- content: |
-  CLUSTER='prod'
-  BROKER_ID='1'
-  BOOTSTRAP='localhost:29092'
-  STEPS='packages disk mount directories secrets start verify schemas services kafka-manager checkout'
-  DEVICE='/dev/sdf'
-  VOLUME_UUID='865880d3-9e71-019c-c6ff-4e224d989eaa'
-  MOUNT='/data'
-  FSTAB_OPTIONS='defaults,noatime,nofail'
-  OWNER='12345:12345'
-  DATA_DIRECTORIES='zk-data zk-txn-logs kafka-data'
-  SECRETS='APPLICATION_SECRET KAFKA_MANAGER_PASSWORD'
-  COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
-  COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
-  BROKER_SERVICES='zookeeper broker'
-  SCHEMAS_TOPIC='_schemas'
-  SCHEMAS_COPIES='3'
-  REPOSITORY='https://github.com/confluentinc/examples'
-  COMMIT='22c78d174b0974e79910890866965fffd55caa52'
-  DIRECTORY='cp-all-in-one'
-  NAME='kafka-1.example.internal'
--
- path: /usr/sbin/kafka-node
- permissions: '0755'
- content: |
-  #!/bin/bash
-  # Most comments are left out, since EC2 takes 16 KB.
-  # shellcheck disable=SC1091,SC2086,SC2153
-  set -euo pipefail
-  export HOME=/root DEBIAN_FRONTEND=noninteractive
-  . /etc/kafka-node/node.env
+- path: /etc/kafka-node/docker-compose.yml
+  content: |
+    services:
+      zookeeper:
+        image: confluentinc/cp-zookeeper:5.3.1
+        container_name: zookeeper
+        environment:
+          ZOOKEEPER_CLIENT_PORT: 2181
+          ZOOKEEPER_TICK_TIME: 2000
+          ZOOKEEPER_AUTOPURGE_PURGE_INTERVAL: 24
+          ZOOKEEPER_SERVER_ID: 1
+          ZOOKEEPER_SERVERS: kafka-1.example.internal:2888:3888;kafka-2.example.internal:2888:3888;kafka-3.example.internal:2888:3888
+          ZOOKEEPER_QUORUM_LISTEN_ON_ALL_IPS: 'true'
+          KAFKA_HEAP_OPTS: -Xmx512m
+        user: '12345:0'
+        ports: ['2181:2181', '2888:2888', '3888:3888']
+        volumes:
+        - /data/zk-data:/var/lib/zookeeper/data
+        - /data/zk-txn-logs:/var/lib/zookeeper/log
+        restart: unless-stopped
+      broker:
+        image: confluentinc/cp-kafka:5.3.1
+        container_name: broker
+        depends_on: [zookeeper]
+        environment:
+          KAFKA_BROKER_ID: 1
+          KAFKA_ZOOKEEPER_CONNECT: zookeeper:2181,kafka-2.example.internal:2181,kafka-3.example.internal:2181
+          KAFKA_BROKER_RACK: ap-northeast-2a
+          # Clients use PLAINTEXT_HOST.
+          KAFKA_LISTENERS: PLAINTEXT://0.0.0.0:29092,PLAINTEXT_HOST://0.0.0.0:9092
+          KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-1.example.internal:29092,PLAINTEXT_HOST://kafka-1.example.internal:9092
+          KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,PLAINTEXT_HOST:PLAINTEXT
+          KAFKA_AUTO_CREATE_TOPICS_ENABLE: 'false'
+          KAFKA_DEFAULT_REPLICATION_FACTOR: 3
+          KAFKA_MIN_INSYNC_REPLICAS: 2
+          KAFKA_CONFLUENT_SUPPORT_METRICS_ENABLE: 'false'
+          KAFKA_NUM_PARTITIONS: 3
+          KAFKA_OFFSETS_RETENTION_MINUTES: 43200
+          KAFKA_REPLICA_LAG_TIME_MAX_MS: 30000
+          KAFKA_ZOOKEEPER_SESSION_TIMEOUT_MS: 18000
+          KAFKA_HEAP_OPTS: -Xms1024m -Xmx1024m -XX:+ExitOnOutOfMemoryError
+        # Aliases for containers.
+        networks: {default: {aliases: [kafka-1.example.internal]}}
+        user: '12345:0'
+        ports: ['29092:29092', '9092:9092']
+        volumes:
+        - /data/kafka-data:/var/lib/kafka/data
+        restart: unless-stopped
+        stop_grace_period: 6m
+        ulimits: {nofile: 100000}
+      schema-registry:
+        image: confluentinc/cp-schema-registry:5.3.1
+        container_name: schema-registry
+        depends_on: [broker]
+        environment:
+          SCHEMA_REGISTRY_HOST_NAME: kafka-1.example.internal
+          SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS: PLAINTEXT://broker:29092
+          SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR: 3
+          SCHEMA_REGISTRY_HEAP_OPTS: -Xmx512m
+        ports: ['8081:8081']
+        restart: unless-stopped
+      rest-proxy:
+        image: confluentinc/cp-kafka-rest:5.3.1
+        container_name: rest-proxy
+        depends_on: [broker]
+        environment:
+          KAFKA_REST_HOST_NAME: kafka-1.example.internal
+          KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
+          KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
+          KAFKA_REST_ID: rest-proxy-1
+          # No underscore here.
+          KAFKAREST_HEAP_OPTS: -Xmx256m
+        ports: ['8082:8082']
+        restart: unless-stopped
+      ksql-server:
+        image: confluentinc/cp-ksql-server:5.3.1
+        container_name: ksql-server
+        depends_on: [broker]
+        environment:
+          KSQL_LISTENERS: http://0.0.0.0:8088
+          KSQL_BOOTSTRAP_SERVERS: broker:29092
+          KSQL_KSQL_SCHEMA_REGISTRY_URL: http://schema-registry:8081
+          KSQL_KSQL_INTERNAL_TOPIC_REPLICAS: 3
+          KSQL_KSQL_STREAMS_REPLICATION_FACTOR: 3
+          KSQL_HEAP_OPTS: -Xmx1024m
+        ports: ['8088:8088']
+        restart: unless-stopped
+      kafka-manager:
+        image: hlebalbau/kafka-manager:2.0.0.2
+        container_name: kafka-manager
+        command: -Dpidfile.path=/dev/null
+        environment:
+          ZK_HOSTS: zookeeper:2181,kafka-2.example.internal:2181,kafka-3.example.internal:2181
+          APPLICATION_SECRET: ${APPLICATION_SECRET}
+          KAFKA_MANAGER_AUTH_ENABLED: 'true'
+          KAFKA_MANAGER_PASSWORD: ${KAFKA_MANAGER_PASSWORD}
+          JAVA_OPTS: -Xmx256m
+        ports: ['9000:9000']
+        restart: unless-stopped
+- path: /etc/kafka-node/node.env
+  content: |
+    CLUSTER='prod'
+    BROKER_ID='1'
+    BOOTSTRAP='localhost:29092'
+    PRODUCER_OPTION='--broker-list'
+    STEPS='packages disk mount directories secrets start verify schemas services kafka-manager checkout'
+    OPTIONAL_STEPS='checkout'
+    DEVICE='/dev/sdf'
+    VOLUME_UUID='865880d3-9e71-019c-c6ff-4e224d989eaa'
+    MOUNT='/data'
+    FSTAB_OPTIONS='defaults,noatime,nofail'
+    OWNER='12345:12345'
+    DATA_DIRECTORIES='zk-data zk-txn-logs kafka-data'
+    SECRETS='APPLICATION_SECRET KAFKA_MANAGER_PASSWORD'
+    COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
+    COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
+    BROKER_SERVICES='zookeeper broker'
+    SCHEMAS_TOPIC='_schemas'
+    SCHEMAS_REPLICAS='3'
+    REPOSITORY='https://github.com/confluentinc/examples'
+    COMMIT='22c78d174b0974e79910890866965fffd55caa52'
+    DIRECTORY='cp-all-in-one'
+    NAME='kafka-1.example.internal'
+- path: /usr/sbin/kafka-node
+  permissions: '0755'
+  content: |
+    #!/bin/bash
+    # Runs the STEPS of node.env in order, at every boot. Each is safe to repeat.
+    set -euo pipefail
+    . /etc/kafka-node/node.env
+    # Helpers and the other steps. Commented source: support.sh in the output directory.
+    . /etc/kafka-node/support.sh
 
-  fail() {
-    echo "kafka-node: $*" >&2
-    exit 1
-  }
-
-  # 1. Docker and the tools of these steps, if the image lacks them.
-  step_packages() {
-    if type apt-get &> /dev/null; then
-      dpkg --configure -a || true
-      if type dockerd git mkfs.xfs nvme &> /dev/null && [ -z "$(dpkg --audit docker.io)" ]; then return; fi
-      timeout 5m apt-get -qq update
-      apt-get -qyf install curl git nvme-cli xfsprogs
-      type dockerd &> /dev/null || apt-get -qy install docker.io
-    elif ! type cmp dockerd git mkfs.xfs nvme &> /dev/null; then
-      yum -qy install diffutils docker git nvme-cli xfsprogs
-    fi
-  }
-
-  # 2. A blank data volume gets a file system with this broker's UUID, by which later boots find it. No other is touched.
-  step_disk() {
-    local disks new=/etc/kafka-node/new
-    disks=$(blkid -c /dev/null -t UUID="$VOLUME_UUID" -o device) || true
-    [[ $disks != *$'\n'* ]] ||
-      fail "several disks are this broker's volume, detach the copies:" "$(lsblk -dno NAME,SERIAL $disks | xargs)"
-    if [ -z "$disks" ]; then
-      format_if_blank
-    elif [ -e $new ] && od -An -j126 -N1 -td1 "$disks" | grep -q 1; then
-      mkfs.xfs -fm uuid="$VOLUME_UUID" "$disks"
-    fi
-    rm -f $new
-  }
-
-  format_if_blank() {
-    local disk
-    lsblk -dnpo NAME | while read -r disk; do
-      [[ ${VOLUME_UUID//-/} != $(od -An -j32 -N16 -tx1 "$disk" | tr -d ' ')* ]] ||
-        fail "$disk can't be read, and may be this broker's volume: mend or detach it"
-    done
-    disk=$(find_by_name) || fail "no volume is attached as $DEVICE: is it in another zone?"
-    is_blank "$disk" ||
-      fail "$disk holds other data: attach this broker's volume as $DEVICE, or if that is lost: ./cluster.sh replace"
-    touch $new
-    sync
-    mkfs.xfs -L kafka-data -m uuid="$VOLUME_UUID" "$disk"
-    udevadm trigger --settle --name-match="$disk"
-  }
-
-  is_blank() {
-    local size place
-    [ -z "$(wipefs -n "$1" || echo no)" ] || return
-    size=$(blockdev --getsize64 "$1") || return
-    cmp -n 130M "$1" /dev/zero || return
-    cmp -n 1M -i $((size - 2**20)):0 "$1" /dev/zero || return
-    for place in {1..511}; do
-      cmp -n 16K -i $((place * size / 512)):0 "$1" /dev/zero || return
-    done
-  }
-
-  find_by_name() {
-    local disk
-    for disk in /dev/nvme*n1; do
-      [[ /dev/$(nvme id-ctrl -b "$disk" | tail -c 1024 | head -c 32 | tr -d '\0 ') != *"$DEVICE" ]] || echo "$disk"
-    done | grep .
-  }
-
-  # 3. Mounts the volume, now and at every boot. Without it the instance boots, but Docker doesn't start.
-  step_mount() {
-    local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.$$
-    if ! mountpoint -q "$MOUNT"; then
-      mkdir -p "$MOUNT"
-      [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT has files on the root disk: move them away"
-      chattr +i "$MOUNT"
-    fi
-    if ! grep -qxF "$line" /etc/fstab; then
-      awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > $new
-      echo "$line" >> $new
-      sync $new
-      ln /etc/fstab{,.orig} 2> /dev/null || true
-      mv $new /etc/fstab
-      systemctl daemon-reload
-    fi
-    mountpoint -q "$MOUNT" || mount "$MOUNT"
-    [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT: unmount it"
-  }
-
-  # 4. The containers don't run as root, so their directories belong to their user.
-  step_directories() {
-    local name
-    for name in $DATA_DIRECTORIES; do
-      mkdir -p "$MOUNT/$name"
-      [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
-    done
-  }
-
-  # 5. Passwords are made once. They stay on the volume, for root alone; compose reads them from .env.
-  step_secrets() {
-    local name file=$MOUNT/.kafka-node
-    umask 077
-    touch "$file"
-    for name in $SECRETS; do
-      grep -q "^$name=." "$file" || echo "$name=$(tr -d - < /proc/sys/kernel/random/uuid)" >> "$file"
-    done
-    sync "$file"
-    cp "$file" "${COMPOSE_FILE%/*}/.env"
-  }
-
-  # 6. The broker starts before other images are pulled.
-  step_start() {
-    local plugins=/usr/local/lib/docker/cli-plugins container
-    sysctl -qw vm.max_map_count=1048576 || true
-    systemctl enable --now docker
-    if ! docker compose version; then
-      mkdir -p $plugins
-      container=$(docker create "$COMPOSE_IMAGE" none)
-      docker cp "$container:/docker-compose" $plugins
-      docker rm "$container"
-    fi
-    compose up -d --pull missing --quiet-pull $BROKER_SERVICES
-  }
-
-  compose() { docker_runs && docker compose -f "$COMPOSE_FILE" "$@"; }
-
-  # 7. The broker is up when its cluster knows it.
-  step_verify() {
-    step_start
-    until list_brokers; do
-      ((SECONDS < 90)) || fail "the cluster doesn't know this broker yet: are most nodes up?"
-      sleep 5
-    done
-  }
-
-  list_brokers() {
-    tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
-      sed -n '\|ERROR|!s/.* (id: \([0-9]*\) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
-  }
-
-  count_late() {
-    awk -F'\t' '
-      /Partition: / { all++; late += !/Leader: [0-9]/ || split(substr($6, 6), ids, ",") < split($5, ids, ",") }
-      END { if (late) print late " of " all " partitions lack copies" }'
-  }
-
-  topics() { tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"; }
-
-  tool() {
-    local terminal=''
-    docker_runs
-    if [ -t 0 ] && [ -t 1 ]; then terminal=-t; fi
-    docker exec -i $terminal broker sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
-  }
-
-  docker_runs() { systemctl -q is-active docker || fail "Docker doesn't run"; }
-
-  # 8. Schema Registry's topic, which that would make too early, with too few copies.
-  step_schemas() {
-    topics --list | grep -x "$SCHEMAS_TOPIC" || topics --create --topic "$SCHEMAS_TOPIC" --partitions 1 \
-      --replication-factor "$SCHEMAS_COPIES" --config cleanup.policy=compact
-  }
-
-  # 9. The services round the broker.
-  step_services() {
-    compose config --services | xargs -n 1 "$0" compose up -d --pull missing --quiet-pull
-  }
-
-  # 10. Kafka Manager is told of the cluster.
-  step_kafka-manager() {
-    sed -n 's/^KAFKA_MANAGER_PASSWORD=/user=admin:/p' "$MOUNT/.kafka-node" |
-      curl -sSfm 20 -K - localhost:9000/clusters \
-        --data-urlencode "zkHosts=$(docker exec kafka-manager printenv ZK_HOSTS)" \
-        -d "name=$CLUSTER&kafkaVersion=2.2.0&securityProtocol=${SECURITY_PROTOCOL-PLAINTEXT}&pollConsumers=true" |
-      grep -oE 'Done!|already exists'
-  }
-
-  # 11. Confluent's example, only to compare: git -C /opt/kafka-node diff
-  step_checkout() {
-    local repo=/opt/kafka-node
-    if [ ! -e $repo ]; then
-      rm -rf $repo.new
-      git init -q $repo.new
-      cd $repo.new
-      timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "no answer from git, which can wait"
-      git checkout -q FETCH_HEAD
-      sync
-      mv $repo.new $repo
-    fi
-    cp /etc/kafka-node/docker-compose.yml "$repo/$DIRECTORY/"
-  }
-
-  # Each minute: takes an enlarged volume's room. A broker that a full one stopped gets the reserve.
-  step_room() {
-    local used reserve=$MOUNT/reserve
-    xfs_growfs "$MOUNT" &> /dev/null || return 0
-    used=$(df --output=pcent "$MOUNT" | tr -dc 0-9)
-    if ((used < 85)); then
-      fallocate -l $(($(stat -fc %b*%S/20 "$MOUNT"))) $reserve
-    elif ((used > 98)) && ! list_brokers; then
-      rm -f $reserve
-    fi
-  }
-
-  show_status() {
-    local brokers up=true faults text
-    brokers=$(list_brokers) || up=false
-    faults=$(find_faults 2>&1) || true
-    text=$(describe 2>&1) || true
-    if [ "$1" = --json ]; then
-      text=$(sed 's/[[:cntrl:]]//g; s/[\\"]/\\&/g; s/.*/"&"/' <<< "$text" | paste -sd ,)
-      text="{\"up\": $up, \"sees\": [${brokers// /, }], \"text\": [$text]}"
-    fi
-    echo "$text"
-    [ -z "$faults" ]
-  }
-
-  describe() {
-    echo "broker $BROKER_ID of $CLUSTER sees brokers: ${brokers:-none}"
-    echo "${faults:-all is well}"
-    df -h / "$MOUNT"
-    (docker_runs; docker ps -a; docker logs -n 99 broker |& grep -v $'^\tat ' | tail -n 9)
-    journalctl -b -u kafka-node -n 20
-  }
-
-  find_faults() {
-    local address down
-    journalctl -b -u kafka-node -n 1 -o cat | grep '^kafka-node: .* ' | grep -v 'can wait'
-    docker_runs
-    read -r address _ < <(getent ahostsv4 "$NAME") || true
-    [[ ! ${address:-10.} =~ ^(10|172|192)[.] || $(ip -o address) = *" $address/"* ]] ||
-      echo "$NAME leads to ${address:-nothing}, not here"
-    ! df / "$MOUNT" | grep -qE ' (9.|100)% ' || echo "/ or $MOUNT is full: enlarge the volume"
-    down=$(sed -n 's/.*container_name: //p' "$COMPOSE_FILE" |
-      grep -vxFf <(docker ps -a --format '{{.Names}} {{.Status}}' | sed -nE 's/ (Up|Exited \(0\)).*//p') | xargs)
-    [ -z "$down" ] || echo "down: $down"
-    $up || { echo "the cluster doesn't know this broker" && return; }
-    { topics --describe | count_late || echo "it doesn't list its partitions"; } | sed 's/$/: replace none that is up/'
-  }
-
-  [ $EUID = 0 ] || fail "only for root: sudo kafka-node"
-  case ${1-} in
-    boot | service)
-      sync
-      systemctl start kafka-node
-      [ $1 = boot ] || systemd-run --scope -u kafka-room sh -c "while sleep 60; do $0 room; done" &> /dev/null &
-      for step in $STEPS; do
-        until flock /run/kafka-node "$0" $step; do [ $1 = service ] || exit; sleep 30; done
-      done
-      ;;
-    stop) systemctl stop kafka-node; compose stop; echo "to start: kafka-node boot" ;;
-    status) show_status "${2-}" ;;
-    compose | tool) "$@" ;;
-    *)
-      if ! type "step_${1-}" &> /dev/null; then
-        echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
-        exit 64
+    # Formats the data volume if it is unused. Afterwards it is found by its UUID.
+    step_disk() {
+      local disk
+      disk=$(find_by_uuid)
+      if [ -z "$disk" ]; then
+        check_disks_readable
+        disk=$(find_by_name) || fail "no volume is attached as $DEVICE."
+        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
+        format_disk "$disk"
+      elif was_mkfs_interrupted "$disk"; then
+        format_disk "$disk"
       fi
-      echo "kafka-node: $1"
-      step_$1
-      ;;
-  esac
--
- path: /etc/systemd/system/kafka-node.service
- content: |
-  [Unit]
-  After=docker.service
-  [Service]
-  ExecStart=/usr/sbin/kafka-node service
-  RemainAfterExit=yes
-  Restart=on-failure
-  ExecStopPost=-/usr/sbin/kafka-node compose stop
-  TimeoutStopSec=10min
-  StandardOutput=journal+console
-  [Install]
-  WantedBy=multi-user.target
--
- path: /etc/systemd/system/docker.service.d/kafka-node.conf
- content: |
-  [Unit]
-  RequiresMountsFor=/data
-  [Service]
-  ExecStartPre=/bin/sh -c 'pgrep containerd-shim || kafka-node disk'
--
- path: /etc/docker/daemon.json
- content: |
-  {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+      rm -f "$MKFS_MARKER"
+      sync
+    }
+
+    # An unwritten EBS sector reads as zeros, or as random bytes if encrypted.
+    # A written one has 8 zero bytes beside other data, or 64 bytes of text. Each row is a sector.
+    is_unused() {
+      local written
+      written=$(read_samples "$1" | od -An -v -tx8 -w512 |
+        sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$written" ] || fail "$1 is unreadable."
+      [ -z "$written" ]
+    }
+
+    # True if this node began mkfs on this volume, and sb_inprogress (byte 126) is still set.
+    was_mkfs_interrupted() {
+      grep -qsx "$(volume_serial "$1" || echo none)" "$MKFS_MARKER" && [ "$(od -An -j126 -N1 -tx1 "$1")" = ' 01' ]
+    }
+
+    format_disk() {
+      if is_defined check_format_policy; then check_format_policy "$1"; fi
+      volume_serial "$1" > "$MKFS_MARKER" || true
+      sync
+      # Random bytes can look like a signature.
+      wipefs -a "$1"
+      mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
+      udevadm trigger --settle --name-match="$1"
+    }
+
+    # Adds the volume to fstab and mounts it. Without it, Docker does not start.
+    step_mount() {
+      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
+      mountpoint -q "$MOUNT" || lock_mount_point
+      if ! grep -qxF "$line" /etc/fstab; then
+        awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > $new
+        echo "$line" >> $new
+        sync
+        [ -e /etc/fstab.orig ] || ln /etc/fstab /etc/fstab.orig
+        mv $new /etc/fstab
+        systemctl daemon-reload
+      fi
+      mountpoint -q "$MOUNT" || mount "$MOUNT"
+      [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
+    }
+
+    # Creates the data directories, owned by the containers' user.
+    step_directories() {
+      local name
+      for name in $DATA_DIRECTORIES; do
+        mkdir -p "$MOUNT/$name"
+        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
+      done
+    }
+
+    # Starts the broker, before any companion service.
+    step_start() {
+      start_docker
+      compose up -d --pull missing --quiet-pull $BROKER_SERVICES
+    }
+
+    # Checks out cp-all-in-one and installs our compose file. Compare: git -C /opt/kafka-node diff
+    step_checkout() {
+      local repo=/opt/kafka-node
+      if [ ! -e $repo ]; then
+        rm -rf $repo.new
+        git init -q $repo.new
+        cd $repo.new
+        timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed. Check outbound access."
+        git checkout -q FETCH_HEAD
+        sync
+        mv $repo.new $repo
+      fi
+      cp /etc/kafka-node/docker-compose.yml "$repo/$DIRECTORY/"
+    }
+
+    main "$@"
+- path: /etc/systemd/system/kafka-node.service
+  content: |
+    [Unit]
+    After=docker.service
+    Wants=kafka-node-boot.service
+    [Service]
+    RemainAfterExit=yes
+    ExecStop=-/usr/sbin/kafka-node stop_containers
+    TimeoutStopSec=10min
+    [Install]
+    WantedBy=multi-user.target
+- path: /etc/systemd/system/kafka-node-boot.service
+  content: |
+    [Unit]
+    After=kafka-node.service
+    PartOf=kafka-node.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node service
+    RemainAfterExit=yes
+    IgnoreSIGPIPE=no
+    StandardOutput=journal+console
+- path: /etc/systemd/system/docker.service.d/kafka-node.conf
+  content: |
+    [Unit]
+    RequiresMountsFor=/data
+    [Service]
+    ExecStartPre=/usr/sbin/kafka-node check_volume
+- path: /etc/docker/daemon.json
+  content: |
+    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/kafka-node/support.sh
+  encoding: gz+b64
+  content: H4sIAAAAAAACA5Vaa1vbyJL+zq/o6PHgSyLJ9iQkOPHM8YCzYcNtMZm9YOJHyDJokCVFLXEJeH/7vlXdLcnA7J6dDxOr1V1d93qrRHCXJlkuvhwdjIduliS52B3/sTc6nH0+OTo8HR/uDuMkDuM8yDw/D28Csb8zG+3vD3c2Fl4YtdriYUOIwL9KhHXtLa49O07mwUA0Opb4bbNP7+7CXPQ2VhtXnpzdJtmczoizM2GJRg//GwpsbfSF1RHn5x/FaiOUs3mwCONA7ZwHfuRlgbA/C6vRA1XhzoMbNy6iiHYvvTDWXJyJxvjb3i4odsW5eHwUxKGwsiIW+VUoxW2YXwlZzBPHwu4wlrkXRcKeL8X7ble42OdWImCH78lANB569gqb8SzEBfTT5l9CyHuZB0s/jwToQINrR+m/bCnsbAGmJ6ej0/HEMstFPMPJVOrnjx/5hwyym9APKuqxv3bR3CY5bFv6SQplFPo+WGwp5JWwfWHdXoVRIGQUBKnY6n4U80Q0uoJ20O84sMRmTXli83/ns4hzaK/klskp2r92Fb0nAuRJ+pJukvS5avxkmSZQLr3VS8qFJlhIg7m+PL8KRBzc5SILSPOOOE2Usgdsxhpdtoz1lCEvL2Qb2kluZ+oBQj707ZVltuRJErVZRvpFb/8x6FevDZuPwr8K/OvZTRIVS3okvmd+EudwviDDHVbjH+WpjtFCuBCvROXNwiJFztihrI8kXKw3GukL6V0idp6I9Ui3PWoBzmz7L5nE54+at0dm/HB0MBaO4zw2Hian4+OJ6wr3cWUiUF9Bcbj1Vj8vwopJE5jsAjhtqUDb3ERE2T9JK/tHO1/Hu6S4c8W4UCvD+0CCcOCLRZT4109jCEe7FuvmY3XhC7miZyynNdSzSlPUTRpIz0ceUW46fHKXq2Kq9FedE8CWR14It80CWUT5sIvV5fU8zISdCu3zWFokmdoWxkKpgZycr3eEG+R+/S76nxPENxulmV/SIZGzKA89sBcgYsRNkIWLe1KtWdHbkMq0ZsmtwrgISpUZkdYpaml6RKt2+cPR8ene0eFof8ZskMmqG+jkRRZ416CrAzgL8iKDxIrchsq+eMWp9zLDrfYPeSeatNYsc4QLE1HyNaw9UbaXB0PKvfD5IMug2AV+D6uz2GpIiwGI0msWi30DRFFwLpHo9ZsN1rH2JfhG/7fNHoIwDwK9w4mSy3pEMRnNcp2KEXdD+z8zN2y0cqoTdix6dXoU5hCgKd3vdWd13WZ742nYvKj1nmZJKyRJ8zCJvUjbVYVBg98hBJgVa43b54HCXoCiqXRbO8Vhrk1JpTYKZV6FgWj5c+Pp5C5K9/ILHFs5axsqrRUGGCLPyAFXG4FCBwdfP09mB6OTr+OT4dNYQOAsvRwue7mBNDefXdzPiiKcr7nEPJTXVO/4Xyj8IroO51SzqkvtXHxD8R5CmX8e7X87GM/oEVfEAbRpJ8ABXB+JOxT631Hl+6rKU2Kj6o9Vpi9eAVI0mtO4SYgCO9jyCgvIABFoGIIFgWcYGlxkyXWQNSXz4IjdIPf8K64/KLf3wovnugZB6a1Ign/ghjjhxPtmMj7ZG+2b2x/FnZddynZlQvXCgl2MgmJvGTxTEJvQm0dhDOLk2g+74z/3dsaunLt3N/MVRwilKdpMaUop72YZdOJemaygBl5vtOiNCOe2n2dQ74Xmg/xa+bsvet3+Wzxe4VZ6/LVP75AX4fXTrmi2WZNWQ7FhKWXWZbJ0HsEx9ikHIqoaOQOcCT2Gh6KmLq0pjmJ9BpZt4sxZ19727MV5p0lup8otq21GOvEuohf1VZJOlSmEvSf677bf9LskisJDGUuntFbX0pqfua7trkjcRivB7hGQ1l9Qh33Y24Jn3vXqylMKgnrq7mUcrKGMI4FgDOPsPUvvXlw8dTalK0ecBKmHekSmVY4X5o7RLVRKhGbSW6ZRsF7WLqjoSvUPFtUjhxd+wAkAFy+DXIY/g623rPQ2hX+5raXPu6K39euHt216y8LM58hvQ7bShRz2tr4iCoDIhu96fY2qqCkIiNjzrfI6TGvEbWAOUK4fgxNVeRhC805y6Lfd7S3xobfdhxlk8AMwvs4kbgehOuVeu90uTfo3nFgN3m5pEXp/y4lWNm2eLWnvLE3Q92iFl4jBahwcfTs8tbjfYHSEfACPKV+0rXrzoRaFxoqSK6EUScy5hdstchhHHCScioIlG96/QkbNxOuwpGqSMjhkBIwi7cOJ1twhjYpL3DF0C5m5vORG4YWrdrp+FNp6hyih6wZjdQLq9o9bcbN0lt7dbOkRuGVtdd9+ePd+q7y8juyDmJ3bRoq+FeqODQ2G1FMJn5FyJUpfrUBX+EtzpOG25gruY0jA93PKhTtHB8dHk/Fs72D0L0hFZD0Fs81GskxJYKCFtjUL1vpF+gwan9oZS6ECJB91RjWfvHMGSCLZ29cFsxc1zj7v7Y8N2CUjrXUI2k41cuw/cJ5KoaG01YOtERA8CRmJKKWEh9irNAfcVqFk9vpdnU5qNlrrrkwyVbmGhUo58ZbMzW15FS7ZZWv1WwkBNJ56/jXaEiMCDJzfowP10pySy1pLWbPwPL2+hG/gkkV4WVD77tU4rMgoeebiEs3J8nohnbuFFFy51nvVshdpacpeMccRddwJk3bVmqiILuFzHi6DpMjFu2XJs/3jhyjSOTyLd1TL94tyLOAXqJrEFTFjI3gEOEuz5FK50Brzm0/QU41gSa/klGBBxGHCNPxl+k8qoabd+2K5TjxcLAp0zNL4x98xzg7OZpUBYitfrycESzRW56zjOrVejoDQsPFQd/df3M7K1X1QsfRQ+Lrv329QW12giFVIlpI80+bearxzMj6tuivdCQjre4P2DB3rWUdgqTcA6lx7bfFJuJDIdxEvLsSNg8jNUGWTpUuuC1/4rQ6kdatDI5XaKineluVdlAnSe76Tc8naqlGaat+0ztSMgqG2CkFZytRqQcqjw90JON3utttVPagBAEIJcULDjUvQCDI0GzyhYtQZFbTkiBFCZ5lIWBM2AKpIf1eNjJrEvKvVrRofmkEeDZTu39VzBbXH9tLQ1okZ5csmbCvzzEttGkSBucYfR0enk9OT0fGT5kBPq+bUMDWnj+OTk6OTx1fSdTqiFaIpmbYIy513pm3hdNxpz02b1EpRG4ETGh3r5spypxeNP06O0FfM9nanF+6rHz2LUzDV3yKeU7IM0ij0EaumpfBuAfk+N6c5MBgz4x6jIIbUXaE9Q35DRLx+/VFE3uUl5c3XQ/HK3QeGQl0QzJtL9pAgm7dkcQGxW42tN2Kr/QZwWb4R1hsApU96Q+NdfXXFF44Pd6mnX4iWvqMt0gxYobzSEglKAzGC/6eGOylojslS2ZVUllg1ITJydeirdu1lu6kN/4epTPkhEmuhDWdahug+h83mszoEQc6omNDUVCVaFJYynZYn7VznVJ1jeO5jh6Jhdhi/VuPIJr9HcqA9x6PTL4Bi9I8l/nX052jGA2erUf5WpbNJh+kHNFJjktVSVUpkCxRLPY/W3JQRtqueTXCpUupYZT2TqIfIVWWMaK1S/JQ9yR1NOna+jA9Gk9np0fHejsJfZq9GJbayyfO9tl2zeU9M2Wns0uZYthfgHlmxOnoyPt7f2xlNrLJqIgkEXlykTprg2P2QyjpOVQmcB8ZGEFP09VnbNu/LkNMDjq5V7i1STqd2SoG9DKUk37XtH0UY5Lxo7lIeuPRiAAGDOU0KkO73r6PPX0ezg9EhsNnJ7Hg0mfz70cku4VBgOW8O5xhQFrCeVxVL5xOutracLJYCiMb+ihzPfnuF1DfY7na7rs6IUmuT9IkC7tk4GMQ+Dxt/Xn/BdlmhR/bANd5VnJJT/tdXuN3kdIJiUVJEQlKFZmf/2+R0fLLJZ/9UWXLYd/pOdxN1s8jC/P44S/LETyKUROT6byd7p/85Oz45Oj3aOdq3j/dHe4en4/84XW3CeNEO/ADgK5NDwj9GZt3+jkVzFyn81aMXUaN3T/MMSNE0uqf5/VooF6T5LODgN4VaP2IPiv3sMktuF7LqHZ7iEz0pokkoESOFLaBPpJu0yIepHyCVVY2H6nh9gcypJ1+tFvPwSXx4Rw1YCUsWSHiJz6ERUaMGdItmCzDZF79cdH6ZuLBt2Sa1aWqu+bYMKNKUfxPbH7gdBUqqFzZaYdRuztUuj5JLMrBd/xIjrHkQBUiywpwYCN2RIT8soA5HjOMI4cHNl2nIy1ag9ulgvfHW7BQpWxRelaAXWkoky7tcmK87Z+Ae7JgxFSOZfyuC7J7C7Csx6TiOmd5pkrBFXWBGDrgFmpVkXXMRtjFYLy+mmWi7hrCJEbJrIP0svAhmrI2nmzjxc8c8FOq7gsn6CuMqGnky41dNqvGutWm5TfHp0yccpA1WW39sgcyGeX4gx6lOts6+D8477UHrzLN/4kdrINq/t5xO27WmPWsgHiyehOKXNe1bqLZqtEmPb62VmrlqjqyHqVWkU7xrFOkbMbVkEEh6PGs8aLXR9483YnXOb4kZev3Ac3C5okUipI7Qr/OVVY6EFd5kyaoW36gZTQaXahZLFSXKgmOS8Oxs4Md5Fg3Oz1338qPAynRqnbvT6aZ72dSAB1v18Cv1JMWJnIs3VJrWDLX2VVUX1QomEbYwGUqQ7MZ3oBCjgIEenFYSPRgZBvZV4EX51f1KD9ZrX6hKLvwA9WvBAEVqHPA37xQiQPq4AvaqDUcqR8BDq1bLP5qKDRexvfIJ4cslanu7bGjNpPpGNJrfp5RJmuXwEhvJJf5KkMi8iEHBxZPYx55+1wxdjfRrYezN50gLknuTNZaNtVR5myrnnbYHavDOn5rE1MzhUdqeQSozdDQ3zJAsP7XQE1Jq9aiqyRsaydHQ0qqH5BkljcaDPjewe11nJYb/Lb63et3H3vv+Y2+73z5zOKM0WiHPT/Xmtv6Urh9dqz6f1F7AQ1K8TaIb+E2e1K8CXLpCZkJ8EHDiRoX7y9hXGfEVmdmtFwbdusH9RWvbeex1u+1fyEYm2bk00vwn822lb6dTjiZ4UE7fXBg9rE9ans53aSt/pFbzjpKG7h6t8ps1sob6hKaY/H92ZPxd1IwYqB14qHChCRH6YPxiB1Op5llTcB0nt7H6SFd2WFBGw3XEbqK5Un9oAJ0SRc8PhFd+LFMCOG6zHPiUCnj2ca4gD9Vj0BIrcTTyRIsh0PdGr0FQVH3dEc2HB2fCJ1YrzsX8txHq81UhRUkFDpMGPpV8PnKiWN4hZaxWAiuE0HYYopqXx4xunUPcCtrmC18FWADQ9F9fdI49QgcdqPdb2gEQS+J5B03gWY/6zbb5/o532NEc34Wk8Va33ezEydMVhuBhVGRB28Ch6huzCZfKhxo94xtFSmlWyT2wNWheUb9i/oxgXd/cosnhC22bQupDgvtLwNO5gf30TVEOey/+AYpKb54fUYpa6+c75YIiU23o2MCDRVpfyKA7XFKuLNDPQBXVArKxPQ8zWjDo2Jz9USRZsawRq7ny41qvWlpE86UiqF0XvCZw/8lu0EuigP8l7Lx+jJccff7Fc0j488JfO2eWzDljm8YDgPvutx1UV/Ud127oV6t12hEPEWxASp/krZHmJucJP/BIc0OzueZdGnfpt5ZuuznzdyjZ23ar8pbHnwkMHKQQ5bGUoGMbu3Pfel6HbZImj7b6C4regJW7QlnQt8GfynGB+9T33Ib6d6VO81nxWvQqfKT/ToYb9P8BVIfHvzsmAAA=
 runcmd:
 - systemctl enable kafka-node
 - systemctl try-restart docker

@@ -37,7 +37,7 @@ services:
       KAFKA_REPLICA_LAG_TIME_MAX_MS: 30000
       KAFKA_ZOOKEEPER_SESSION_TIMEOUT_MS: 18000
       KAFKA_HEAP_OPTS: -Xms1024m -Xmx1024m -XX:+ExitOnOutOfMemoryError
-    # For other containers.
+    # Aliases for containers.
     networks: {default: {aliases: [kafka-2.example.internal]}}
     user: '12345:0'
     ports: ['29092:29092', '9092:9092']
@@ -66,7 +66,7 @@ services:
       KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
       KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
       KAFKA_REST_ID: rest-proxy-2
-      # Not KAFKA_REST_.
+      # No underscore here.
       KAFKAREST_HEAP_OPTS: -Xmx256m
     ports: ['8082:8082']
     restart: unless-stopped

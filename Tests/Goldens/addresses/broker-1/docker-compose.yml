@@ -34,7 +34,7 @@ services:
       KAFKA_TRANSACTION_STATE_LOG_MIN_ISR: 1
       KAFKA_CONFLUENT_SUPPORT_METRICS_ENABLE: 'false'
       KAFKA_HEAP_OPTS: -Xms1024m -Xmx1024m -XX:+ExitOnOutOfMemoryError
-    # For other containers.
+    # Aliases for containers.
     networks: {default: {aliases: [k1.example]}}
     ports: ['29092:29092', '9092:9092']
     volumes:

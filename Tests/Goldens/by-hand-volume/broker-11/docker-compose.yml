@@ -21,7 +21,7 @@ services:
       KAFKA_TRANSACTION_STATE_LOG_MIN_ISR: 1
       KAFKA_HEAP_OPTS: -Xms1024m -Xmx1024m -XX:+ExitOnOutOfMemoryError
     hostname: kafka-11.example
-    # For other containers.
+    # Aliases for containers.
     networks: {default: {aliases: [kafka-11.example]}}
     ports: ['29092:29092', '9092:9092', '9093:9093']
     volumes:
@@ -49,7 +49,7 @@ services:
       KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
       KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
       KAFKA_REST_ID: rest-proxy-11
-      # Not KAFKA_REST_.
+      # No underscore here.
       KAFKAREST_HEAP_OPTS: -Xmx256m
     ports: ['8082:8082']
     restart: unless-stopped

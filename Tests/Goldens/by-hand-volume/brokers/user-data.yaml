@@ -1,85 +1,89 @@
 #cloud-config
-# kafka-cloud-init: any of the 2 brokers of by-hand-volume; the data volume that the node claims says which, launch bcc7a4fa
-# No broker? On the instance: sudo kafka-node status. Mend what it names, then: sudo kafka-node boot
+# kafka-cloud-init: any of the 2 brokers of by-hand-volume; a tag on its data volume sets the broker id, launch bcc7a4fa
+# Troubleshooting: sudo kafka-node status
+# Requires an existing data volume with the tags kafka-cluster=by-hand-volume kafka-broker-id=ID
+# Requires the IAM role of instance profile kafka-by-hand-volume.
+# Too large for EC2 as text: paste user-data.gz.base64 instead.
 write_files:
--
- path: /etc/kafka-node/node.env
- content: |
-  CLUSTER='by-hand-volume'
-  BOOTSTRAP='localhost:29092'
-  DEVICE='/dev/sdf'
-  MOUNT='/data'
-  FSTAB_OPTIONS='defaults,noatime,nofail'
-  OWNER='1000:1000'
-  DATA_DIRECTORIES='kafka-data'
-  COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
-  COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
-  BROKER_SERVICES='broker'
-  SCHEMAS_TOPIC='_schemas'
-  SCHEMAS_COPIES='2'
-  REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
-  COMMIT='e511f47329fd2632e7ff422a67a6f0af88fee855'
-  DIRECTORY='cp-all-in-one-community'
-  BROKER_ID=''
-  STEPS='packages claim disk mount directories secrets start verify schemas services checkout'
-  . /etc/kafka-node/broker.env
--
- path: /etc/kafka-node/broker.env
- content: |
-  # Of the broker whose volume is claimed.
--
- path: /etc/kafka-node/broker-11.env
- content: |
-  BROKER_ID='11'
-  STEPS='packages claim disk mount directories secrets start verify schemas services checkout'
-  VOLUME_UUID='910be9d0-eb31-66db-6178-29f16b8e18d3'
-  SECRETS='KAFKA_UI_PASSWORD'
-  NAME='kafka-11.example'
--
- path: /etc/kafka-node/broker-11.yml
- content: |
-  (broker-11/docker-compose.yml)
--
- path: /etc/kafka-node/broker-12.env
- content: |
-  BROKER_ID='12'
-  STEPS='packages claim disk mount directories start verify schemas services checkout'
-  VOLUME_UUID='2d646b2e-d9bb-3170-89ae-2bb97b4e12ce'
-  NAME='kafka-12.example'
--
- path: /etc/kafka-node/broker-12.yml
- content: |
-  (broker-12/docker-compose.yml)
--
- path: /usr/sbin/kafka-node
- permissions: '0755'
- content: |
-  (the script)
--
- path: /etc/systemd/system/kafka-node.service
- content: |
-  [Unit]
-  After=docker.service
-  [Service]
-  ExecStart=/usr/sbin/kafka-node service
-  RemainAfterExit=yes
-  Restart=on-failure
-  ExecStopPost=-/usr/sbin/kafka-node compose stop
-  TimeoutStopSec=10min
-  StandardOutput=journal+console
-  [Install]
-  WantedBy=multi-user.target
--
- path: /etc/systemd/system/docker.service.d/kafka-node.conf
- content: |
-  [Unit]
-  RequiresMountsFor=/data
-  [Service]
-  ExecStartPre=/bin/sh -c 'pgrep containerd-shim || { mountpoint -q /data && kafka-node disk; }'
--
- path: /etc/docker/daemon.json
- content: |
-  {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/kafka-node/node.env
+  content: |
+    CLUSTER='by-hand-volume'
+    BOOTSTRAP='localhost:29092'
+    OPTIONAL_STEPS='checkout'
+    DEVICE='/dev/sdf'
+    MOUNT='/data'
+    FSTAB_OPTIONS='defaults,noatime,nofail'
+    OWNER='1000:1000'
+    DATA_DIRECTORIES='kafka-data'
+    COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
+    COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
+    BROKER_SERVICES='broker'
+    SCHEMAS_TOPIC='_schemas'
+    SCHEMAS_REPLICAS='2'
+    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
+    COMMIT='e511f47329fd2632e7ff422a67a6f0af88fee855'
+    DIRECTORY='cp-all-in-one-community'
+    BROKER_ID=''
+    STEPS='packages claim disk mount directories secrets start verify schemas services checkout'
+    . /etc/kafka-node/broker.env
+- path: /etc/kafka-node/broker.env
+  content: |
+    # The step `claim` copies its broker's settings here.
+- path: /etc/kafka-node/broker-11.env
+  content: |
+    BROKER_ID='11'
+    STEPS='packages claim disk mount directories secrets start verify schemas services checkout'
+    VOLUME_UUID='910be9d0-eb31-66db-6178-29f16b8e18d3'
+    SECRETS='KAFKA_UI_PASSWORD'
+    NAME='kafka-11.example'
+- path: /etc/kafka-node/broker-11.yml
+  content: |
+    (broker-11/docker-compose.yml)
+- path: /etc/kafka-node/broker-12.env
+  content: |
+    BROKER_ID='12'
+    STEPS='packages claim disk mount directories start verify schemas services checkout'
+    VOLUME_UUID='2d646b2e-d9bb-3170-89ae-2bb97b4e12ce'
+    NAME='kafka-12.example'
+- path: /etc/kafka-node/broker-12.yml
+  content: |
+    (broker-12/docker-compose.yml)
+- path: /usr/sbin/kafka-node
+  permissions: '0755'
+  content: |
+    (the script)
+- path: /etc/systemd/system/kafka-node.service
+  content: |
+    [Unit]
+    After=docker.service
+    Wants=kafka-node-boot.service
+    [Service]
+    RemainAfterExit=yes
+    ExecStop=-/usr/sbin/kafka-node stop_containers
+    TimeoutStopSec=10min
+    [Install]
+    WantedBy=multi-user.target
+- path: /etc/systemd/system/kafka-node-boot.service
+  content: |
+    [Unit]
+    After=kafka-node.service
+    PartOf=kafka-node.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node service
+    RemainAfterExit=yes
+    IgnoreSIGPIPE=no
+    StandardOutput=journal+console
+- path: /etc/systemd/system/docker.service.d/kafka-node.conf
+  content: |
+    [Unit]
+    RequiresMountsFor=/data
+    [Service]
+    ExecStartPre=/usr/sbin/kafka-node check_volume
+- path: /etc/docker/daemon.json
+  content: |
+    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/kafka-node/support.sh
+  (support.sh)
 runcmd:
 - systemctl enable kafka-node
 - systemctl try-restart docker

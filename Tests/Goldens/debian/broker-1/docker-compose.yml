@@ -33,7 +33,7 @@ services:
       KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS: 0
       KAFKA_CONFLUENT_SUPPORT_METRICS_ENABLE: 'false'
       KAFKA_HEAP_OPTS: -Xms1024m -Xmx1024m -XX:+ExitOnOutOfMemoryError
-    # For other containers.
+    # Aliases for containers.
     networks: {default: {aliases: [kafka-1.example]}}
     ports: ['29092:29092', '127.0.0.1:9092:9092']
     volumes:
@@ -59,7 +59,7 @@ services:
       KAFKA_REST_HOST_NAME: kafka-1.example
       KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
       KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
-      # Not KAFKA_REST_.
+      # No underscore here.
       KAFKAREST_HEAP_OPTS: -Xmx256m
     ports: ['8082:8082']
     restart: unless-stopped

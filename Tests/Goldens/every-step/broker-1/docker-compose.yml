@@ -42,7 +42,7 @@ services:
       KAFKA_MIN_INSYNC_REPLICAS: 2
       KAFKA_CONFLUENT_SUPPORT_METRICS_ENABLE: 'false'
       KAFKA_HEAP_OPTS: -Xms1024m -Xmx1024m -XX:+ExitOnOutOfMemoryError
-    # For other containers.
+    # Aliases for containers.
     networks: {default: {aliases: [kafka-1.example]}}
     volumes:
     - /var/data/kafka-data:/var/lib/kafka/data

@@ -2,7 +2,7 @@ services:
   broker:
     image: confluentinc/cp-kafka:8.3.0
     container_name: broker
-    # For other containers.
+    # Aliases for containers.
     networks: {default: {aliases: [kafka-1.example]}}
     environment:
       KAFKA_NODE_ID: 1
@@ -69,7 +69,7 @@ services:
     - bash
     - '-c'
     - |
-      # A cluster that version 0.1 made has its connectors in topics of other names, and goes on with them.
+      # Keep the old group and topic names in a cluster that version 0.1 created.
       kafka() { env -i PATH="$$PATH" "$$@" --bootstrap-server "$$CONNECT_BOOTSTRAP_SERVERS"; }
       if [ "$$CONNECT_CONFIG_STORAGE_TOPIC" = "$$CONNECT_GROUP_ID-configs" ] && [ -z "$$CONNECT_SECURITY_PROTOCOL" ]; then
         until kafka kafka-broker-api-versions | grep -q id: && topics=$$(kafka kafka-topics --list); do sleep 5; done
@@ -92,7 +92,7 @@ services:
       KAFKA_REST_HOST_NAME: kafka-1.example
       KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
       KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
-      # Not KAFKA_REST_.
+      # No underscore here.
       KAFKAREST_HEAP_OPTS: -Xmx256m
     ports: ['8082:8082']
     restart: unless-stopped

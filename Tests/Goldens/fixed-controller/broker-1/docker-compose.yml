@@ -2,7 +2,7 @@ services:
   controller:
     image: confluentinc/cp-kafka:8.3.0
     container_name: controller
-    # The image has this variable, empty, with which Kafka doesn't start.
+    # The image sets this variable to an empty value, which Kafka rejects.
     command: [env, -u, KAFKA_ADVERTISED_LISTENERS, /etc/confluent/docker/run]
     environment:
       KAFKA_NODE_ID: 10001
@@ -24,7 +24,7 @@ services:
   broker:
     image: confluentinc/cp-kafka:8.3.0
     container_name: broker
-    # For other containers.
+    # Aliases for containers.
     networks: {default: {aliases: [kafka-1.example]}}
     environment:
       KAFKA_NODE_ID: 1
@@ -44,7 +44,7 @@ services:
     ports: ['29092:29092', '9092:9092']
     volumes:
     - /data/kafka-data:/var/lib/kafka/data
-    # By this name the broker finds its controller.
+    # Lets the broker reach its controller.
     extra_hosts:
     - kafka-1.example:host-gateway
     restart: unless-stopped
@@ -71,7 +71,7 @@ services:
       KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
       KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
       KAFKA_REST_ID: rest-proxy-1
-      # Not KAFKA_REST_.
+      # No underscore here.
       KAFKAREST_HEAP_OPTS: -Xmx256m
     ports: ['8082:8082']
     restart: unless-stopped

@@ -1,70 +1,75 @@
 #cloud-config
-# kafka-cloud-init: any of the 1 brokers of lifecycle-hook; the data volume that the node claims says which, launch abe14ed7
-# No broker? On the instance: sudo kafka-node status. Mend what it names, then: sudo kafka-node boot
+# kafka-cloud-init: any of the 1 brokers of lifecycle-hook; a tag on its data volume sets the broker id, launch abe14ed7
+# Troubleshooting: sudo kafka-node status
+# Requires an existing data volume with the tags kafka-cluster=lifecycle-hook kafka-broker-id=ID
+# Requires the IAM role of instance profile kafka-lifecycle-hook.
 write_files:
--
- path: /etc/kafka-node/node.env
- content: |
-  CLUSTER='lifecycle-hook'
-  BROKER_ID='1'
-  BOOTSTRAP='localhost:29092'
-  STEPS='packages claim disk mount directories start verify signal lifecycle-hook checkout'
-  DEVICE='/dev/sdf'
-  VOLUME_UUID='639bdccc-e7ef-3892-f6ca-a0e1757ee631'
-  MOUNT='/data'
-  FSTAB_OPTIONS='defaults,noatime,nofail'
-  OWNER='1000:1000'
-  DATA_DIRECTORIES='zk-data zk-txn-logs kafka-data'
-  COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
-  COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
-  BROKER_SERVICES='zookeeper broker'
-  REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
-  COMMIT='1d2497ef468c76372c70f8ad3bd305036872a603'
-  DIRECTORY='cp-all-in-one-community'
-  NAME='kafka-1.example'
-  GROUP='lifecycle-hook-brokers'
-  . /etc/kafka-node/broker.env
--
- path: /etc/kafka-node/broker.env
- content: |
-  # Of the broker whose volume is claimed.
--
- path: /etc/kafka-node/broker-1.env
- content: ""
--
- path: /etc/kafka-node/broker-1.yml
- content: |
-  (broker-1/docker-compose.yml)
--
- path: /usr/sbin/kafka-node
- permissions: '0755'
- content: |
-  (the script)
--
- path: /etc/systemd/system/kafka-node.service
- content: |
-  [Unit]
-  After=docker.service
-  [Service]
-  ExecStart=/usr/sbin/kafka-node service
-  RemainAfterExit=yes
-  Restart=on-failure
-  ExecStopPost=-/usr/sbin/kafka-node compose stop
-  TimeoutStopSec=10min
-  StandardOutput=journal+console
-  [Install]
-  WantedBy=multi-user.target
--
- path: /etc/systemd/system/docker.service.d/kafka-node.conf
- content: |
-  [Unit]
-  RequiresMountsFor=/data
-  [Service]
-  ExecStartPre=/bin/sh -c 'pgrep containerd-shim || { mountpoint -q /data && kafka-node disk; }'
--
- path: /etc/docker/daemon.json
- content: |
-  {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/kafka-node/node.env
+  content: |
+    CLUSTER='lifecycle-hook'
+    BROKER_ID='1'
+    BOOTSTRAP='localhost:29092'
+    STEPS='packages claim disk mount directories start verify signal lifecycle-hook checkout'
+    OPTIONAL_STEPS='signal checkout'
+    DEVICE='/dev/sdf'
+    VOLUME_UUID='639bdccc-e7ef-3892-f6ca-a0e1757ee631'
+    MOUNT='/data'
+    FSTAB_OPTIONS='defaults,noatime,nofail'
+    OWNER='1000:1000'
+    DATA_DIRECTORIES='zk-data zk-txn-logs kafka-data'
+    COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
+    COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
+    BROKER_SERVICES='zookeeper broker'
+    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
+    COMMIT='1d2497ef468c76372c70f8ad3bd305036872a603'
+    DIRECTORY='cp-all-in-one-community'
+    NAME='kafka-1.example'
+    GROUP='lifecycle-hook-brokers'
+    . /etc/kafka-node/broker.env
+- path: /etc/kafka-node/broker.env
+  content: |
+    # The step `claim` copies its broker's settings here.
+- path: /etc/kafka-node/broker-1.env
+  content: ""
+- path: /etc/kafka-node/broker-1.yml
+  content: |
+    (broker-1/docker-compose.yml)
+- path: /usr/sbin/kafka-node
+  permissions: '0755'
+  content: |
+    (the script)
+- path: /etc/systemd/system/kafka-node.service
+  content: |
+    [Unit]
+    After=docker.service
+    Wants=kafka-node-boot.service
+    [Service]
+    RemainAfterExit=yes
+    ExecStop=-/usr/sbin/kafka-node stop_containers
+    TimeoutStopSec=10min
+    [Install]
+    WantedBy=multi-user.target
+- path: /etc/systemd/system/kafka-node-boot.service
+  content: |
+    [Unit]
+    After=kafka-node.service
+    PartOf=kafka-node.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node service
+    RemainAfterExit=yes
+    IgnoreSIGPIPE=no
+    StandardOutput=journal+console
+- path: /etc/systemd/system/docker.service.d/kafka-node.conf
+  content: |
+    [Unit]
+    RequiresMountsFor=/data
+    [Service]
+    ExecStartPre=/usr/sbin/kafka-node check_volume
+- path: /etc/docker/daemon.json
+  content: |
+    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/kafka-node/support.sh
+  (support.sh)
 runcmd:
 - systemctl enable kafka-node
 - systemctl try-restart docker

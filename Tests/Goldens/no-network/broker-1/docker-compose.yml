@@ -2,7 +2,7 @@ services:
   broker:
     image: confluentinc/cp-kafka:8.3.0
     container_name: broker
-    # For other containers.
+    # Aliases for containers.
     networks: {default: {aliases: [kafka.example.com]}}
     environment:
       KAFKA_NODE_ID: 1
@@ -49,7 +49,7 @@ services:
       KAFKA_REST_HOST_NAME: kafka.example.com
       KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
       KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
-      # Not KAFKA_REST_.
+      # No underscore here.
       KAFKAREST_HEAP_OPTS: -Xmx256m
     ports: ['8082:8082']
     restart: unless-stopped

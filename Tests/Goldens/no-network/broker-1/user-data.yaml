@@ -1,63 +1,71 @@
 #cloud-config
 # kafka-cloud-init: broker 1 of no-network, kafka.example.com, launch 23c9eb38
-# No broker? On the instance: sudo kafka-node status. Mend what it names, then: sudo kafka-node boot
+# Troubleshooting: sudo kafka-node status
+# Requires an existing data volume with the tags kafka-cluster=no-network kafka-broker-id=1
+# Requires the IAM role of instance profile kafka-no-network-broker-1.
+# Too large for EC2 as text: paste user-data.gz.base64 instead.
 write_files:
--
- path: /etc/kafka-node/docker-compose.yml
- content: |
-  (broker-1/docker-compose.yml)
--
- path: /etc/kafka-node/node.env
- content: |
-  CLUSTER='no-network'
-  BROKER_ID='1'
-  BOOTSTRAP='localhost:29092'
-  STEPS='packages claim disk mount directories secrets start verify signal services lifecycle-hook checkout'
-  DEVICE='/dev/sdf'
-  VOLUME_UUID='b0b15ea5-77c5-5802-80e1-1c20c952bdc0'
-  MOUNT='/data'
-  FSTAB_OPTIONS='defaults,noatime,nofail'
-  OWNER='1000:1000'
-  DATA_DIRECTORIES='kafka-data'
-  SECRETS='KAFKA_UI_PASSWORD'
-  COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
-  COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
-  BROKER_SERVICES='broker'
-  REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
-  COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
-  DIRECTORY='cp-all-in-one-community'
-  NAME='kafka.example.com'
-  GROUP='no-network-broker-1'
--
- path: /usr/sbin/kafka-node
- permissions: '0755'
- content: |
-  (the script)
--
- path: /etc/systemd/system/kafka-node.service
- content: |
-  [Unit]
-  After=docker.service
-  [Service]
-  ExecStart=/usr/sbin/kafka-node service
-  RemainAfterExit=yes
-  Restart=on-failure
-  ExecStopPost=-/usr/sbin/kafka-node compose stop
-  TimeoutStopSec=10min
-  StandardOutput=journal+console
-  [Install]
-  WantedBy=multi-user.target
--
- path: /etc/systemd/system/docker.service.d/kafka-node.conf
- content: |
-  [Unit]
-  RequiresMountsFor=/data
-  [Service]
-  ExecStartPre=/bin/sh -c 'pgrep containerd-shim || { mountpoint -q /data && kafka-node disk; }'
--
- path: /etc/docker/daemon.json
- content: |
-  {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/kafka-node/docker-compose.yml
+  content: |
+    (broker-1/docker-compose.yml)
+- path: /etc/kafka-node/node.env
+  content: |
+    CLUSTER='no-network'
+    BROKER_ID='1'
+    BOOTSTRAP='localhost:29092'
+    STEPS='packages claim disk mount directories secrets start verify signal services lifecycle-hook checkout'
+    OPTIONAL_STEPS='signal checkout'
+    DEVICE='/dev/sdf'
+    VOLUME_UUID='b0b15ea5-77c5-5802-80e1-1c20c952bdc0'
+    MOUNT='/data'
+    FSTAB_OPTIONS='defaults,noatime,nofail'
+    OWNER='1000:1000'
+    DATA_DIRECTORIES='kafka-data'
+    SECRETS='KAFKA_UI_PASSWORD'
+    COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
+    COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
+    BROKER_SERVICES='broker'
+    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
+    COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
+    DIRECTORY='cp-all-in-one-community'
+    NAME='kafka.example.com'
+    GROUP='no-network-broker-1'
+- path: /usr/sbin/kafka-node
+  permissions: '0755'
+  content: |
+    (the script)
+- path: /etc/systemd/system/kafka-node.service
+  content: |
+    [Unit]
+    After=docker.service
+    Wants=kafka-node-boot.service
+    [Service]
+    RemainAfterExit=yes
+    ExecStop=-/usr/sbin/kafka-node stop_containers
+    TimeoutStopSec=10min
+    [Install]
+    WantedBy=multi-user.target
+- path: /etc/systemd/system/kafka-node-boot.service
+  content: |
+    [Unit]
+    After=kafka-node.service
+    PartOf=kafka-node.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node service
+    RemainAfterExit=yes
+    IgnoreSIGPIPE=no
+    StandardOutput=journal+console
+- path: /etc/systemd/system/docker.service.d/kafka-node.conf
+  content: |
+    [Unit]
+    RequiresMountsFor=/data
+    [Service]
+    ExecStartPre=/usr/sbin/kafka-node check_volume
+- path: /etc/docker/daemon.json
+  content: |
+    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/kafka-node/support.sh
+  (support.sh)
 runcmd:
 - systemctl enable kafka-node
 - systemctl try-restart docker

@@ -2,7 +2,7 @@ services:
   controller:
     image: confluentinc/cp-kafka:8.3.0
     container_name: controller
-    # The image has this variable, empty, with which Kafka doesn't start.
+    # The image sets this variable to an empty value, which Kafka rejects.
     command: [env, -u, KAFKA_ADVERTISED_LISTENERS, /etc/confluent/docker/run]
     environment:
       KAFKA_NODE_ID: 10001
@@ -34,7 +34,7 @@ services:
   broker:
     image: confluentinc/cp-kafka:8.3.0
     container_name: broker
-    # For other containers.
+    # Aliases for containers.
     networks: {default: {aliases: [kafka-1.example.internal]}}
     environment:
       KAFKA_NODE_ID: 1
@@ -66,7 +66,7 @@ services:
     volumes:
     - /data/kafka-data:/var/lib/kafka/data
     - /data/.certificates/broker:/etc/kafka/secrets:ro
-    # By this name the broker finds its controller.
+    # Lets the broker reach its controller.
     extra_hosts:
     - kafka-1.example.internal:host-gateway
     restart: unless-stopped

@@ -1,99 +1,105 @@
 #cloud-config
 # kafka-cloud-init: broker 3 of secured-kraft, kafka-3.example.internal, launch d8a42f16
-# No broker? On the instance: sudo kafka-node status. Mend what it names, then: sudo kafka-node boot
+# Troubleshooting: sudo kafka-node status
+# Requires an existing data volume with the tags kafka-cluster=secured-kraft kafka-broker-id=3
+# Requires the IAM role of instance profile kafka-secured-kraft-broker-3.
+# Too large for EC2 as text: paste user-data.gz.base64 instead.
 write_files:
--
- path: /etc/kafka-node/docker-compose.yml
- content: |
-  (broker-3/docker-compose.yml)
--
- path: /etc/kafka-node/node.env
- content: |
-  CLUSTER='secured-kraft'
-  BROKER_ID='3'
-  BOOTSTRAP='broker:29094 --command-config /etc/kafka/secrets/client.properties'
-  STEPS='packages claim disk mount directories secrets keys start verify signal schemas passwords user-certificates services checkout'
-  DEVICE='/dev/sdf'
-  VOLUME_UUID='1cc466ed-c89a-8438-b6b1-865752185bc2'
-  MOUNT='/data'
-  FSTAB_OPTIONS='defaults,noatime,nofail'
-  OWNER='1000:1000'
-  DATA_DIRECTORIES='controller-data kafka-data'
-  SECRETS='KEY_STORE_PASSWORD'
-  COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
-  COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
-  BROKER_SERVICES='controller broker'
-  SCHEMAS_TOPIC='_schemas'
-  SCHEMAS_COPIES='3'
-  REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
-  COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
-  DIRECTORY='cp-all-in-one-community'
-  NAME='kafka-3.example.internal'
-  AUTHORITY_PARAMETER='/kafka-cloud-init/secured-kraft'
-  CERTIFICATES='controller:1000 broker:1000 schema-registry:1000'
-  KEY_STORE_OPTIONS='-keypbe AES-256-CBC -certpbe AES-256-CBC -macalg sha256'
-  CERTIFICATE_NAMES='localhost kafka-3.example.internal'
-  JAAS='broker'
-  LOGINS='scram'
-  CLIENT_MECHANISM='SCRAM-SHA-512'
--
- path: /etc/kafka-node/acls
- content: |
-  user client
-  --allow-principal User:CN=schema-registry --operation All --topic _schemas --group schema-registry
-  --allow-principal User:CN=kafka-ui --operation DescribeConfigs --operation Read --topic *
-  --allow-principal User:CN=kafka-ui --operation Describe --group *
-  --allow-principal User:CN=kafka-ui --operation Describe --operation DescribeConfigs --cluster
-  --allow-principal User:client --operation Create --operation DescribeConfigs --operation Read --operation Write --topic *
-  --allow-principal User:client --operation Read --group *
-  --allow-principal User:client --operation Write --transactional-id *
-  --deny-principal User:client --operation AlterConfigs --operation Delete --operation Write --topic _schemas
--
- path: /usr/sbin/kafka-node
- permissions: '0755'
- content: |
-  (the script)
--
- path: /etc/systemd/system/kafka-node.service
- content: |
-  [Unit]
-  After=docker.service
-  [Service]
-  ExecStart=/usr/sbin/kafka-node service
-  RemainAfterExit=yes
-  Restart=on-failure
-  ExecStopPost=-/usr/sbin/kafka-node compose stop
-  TimeoutStopSec=10min
-  StandardOutput=journal+console
-  [Install]
-  WantedBy=multi-user.target
--
- path: /etc/systemd/system/docker.service.d/kafka-node.conf
- content: |
-  [Unit]
-  RequiresMountsFor=/data
-  [Service]
-  ExecStartPre=/bin/sh -c 'pgrep containerd-shim || { mountpoint -q /data && kafka-node disk; }'
-  ExecStartPre=-/usr/sbin/kafka-node guard
--
- path: /etc/docker/daemon.json
- content: |
-  {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
--
- path: /etc/systemd/system/kafka-node-renewal.service
- content: |
-  [Service]
-  Type=oneshot
-  ExecStart=-/usr/sbin/kafka-node user-certificates
-  ExecStart=/usr/sbin/kafka-node renewal
--
- path: /etc/systemd/system/kafka-node-renewal.timer
- content: |
-  [Timer]
-  OnCalendar=daily
-  RandomizedDelaySec=12h
-  [Install]
-  WantedBy=timers.target
+- path: /etc/kafka-node/docker-compose.yml
+  content: |
+    (broker-3/docker-compose.yml)
+- path: /etc/kafka-node/node.env
+  content: |
+    CLUSTER='secured-kraft'
+    BROKER_ID='3'
+    BOOTSTRAP='broker:29094 --command-config /etc/kafka/secrets/client.properties'
+    STEPS='packages claim disk mount directories secrets keys start verify signal schemas passwords user-certificates services checkout'
+    OPTIONAL_STEPS='signal checkout'
+    DEVICE='/dev/sdf'
+    VOLUME_UUID='1cc466ed-c89a-8438-b6b1-865752185bc2'
+    MOUNT='/data'
+    FSTAB_OPTIONS='defaults,noatime,nofail'
+    OWNER='1000:1000'
+    DATA_DIRECTORIES='controller-data kafka-data'
+    SECRETS='KEY_STORE_PASSWORD'
+    COMPOSE_FILE='/etc/kafka-node/docker-compose.yml'
+    COMPOSE_IMAGE='docker/compose-bin:v2.40.3@sha256:e39da8206cc48c6e2c99ce371935eef9d7eff7db600a993fd357de8b75621edf'
+    BROKER_SERVICES='controller broker'
+    SCHEMAS_TOPIC='_schemas'
+    SCHEMAS_REPLICAS='3'
+    REPOSITORY='https://github.com/confluentinc/cp-all-in-one'
+    COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
+    DIRECTORY='cp-all-in-one-community'
+    NAME='kafka-3.example.internal'
+    AUTHORITY_PARAMETER='/kafka-cloud-init/secured-kraft'
+    CERTIFICATES='controller:1000 broker:1000 schema-registry:1000'
+    KEY_STORE_OPTIONS='-keypbe AES-256-CBC -certpbe AES-256-CBC -macalg sha256'
+    CERTIFICATE_NAMES='localhost kafka-3.example.internal'
+    JAAS='broker'
+    LOGINS='scram'
+    CLIENT_MECHANISM='SCRAM-SHA-512'
+- path: /etc/kafka-node/acls
+  content: |
+    user client
+    --allow-principal User:CN=schema-registry --operation All --topic _schemas --group schema-registry
+    --allow-principal User:CN=kafka-ui --operation DescribeConfigs --operation Read --topic *
+    --allow-principal User:CN=kafka-ui --operation Describe --group *
+    --allow-principal User:CN=kafka-ui --operation Describe --operation DescribeConfigs --cluster
+    --allow-principal User:client --operation Create --operation DescribeConfigs --operation Read --operation Write --topic *
+    --allow-principal User:client --operation Read --group *
+    --allow-principal User:client --operation Write --transactional-id *
+    --deny-principal User:client --operation AlterConfigs --operation Delete --operation Write --topic _schemas
+    --deny-principal User:client --operation Read --group schema-registry
+- path: /usr/sbin/kafka-node
+  permissions: '0755'
+  content: |
+    (the script)
+- path: /etc/systemd/system/kafka-node.service
+  content: |
+    [Unit]
+    After=docker.service
+    Wants=kafka-node-boot.service
+    [Service]
+    RemainAfterExit=yes
+    ExecStop=-/usr/sbin/kafka-node stop_containers
+    TimeoutStopSec=10min
+    [Install]
+    WantedBy=multi-user.target
+- path: /etc/systemd/system/kafka-node-boot.service
+  content: |
+    [Unit]
+    After=kafka-node.service
+    PartOf=kafka-node.service
+    [Service]
+    ExecStart=/usr/sbin/kafka-node service
+    RemainAfterExit=yes
+    IgnoreSIGPIPE=no
+    StandardOutput=journal+console
+- path: /etc/systemd/system/docker.service.d/kafka-node.conf
+  content: |
+    [Unit]
+    RequiresMountsFor=/data
+    [Service]
+    ExecStartPre=/usr/sbin/kafka-node check_volume
+    ExecStartPre=-/usr/sbin/kafka-node guard
+- path: /etc/docker/daemon.json
+  content: |
+    {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /etc/systemd/system/kafka-node-renewal.service
+  content: |
+    [Service]
+    Type=oneshot
+    ExecStart=-/usr/sbin/kafka-node user-certificates
+    ExecStart=/usr/sbin/kafka-node renewal
+- path: /etc/systemd/system/kafka-node-renewal.timer
+  content: |
+    [Timer]
+    OnCalendar=daily
+    RandomizedDelaySec=12h
+    [Install]
+    WantedBy=timers.target
+- path: /etc/kafka-node/support.sh
+  (support.sh)
 runcmd:
 - systemctl enable kafka-node
 - systemctl try-restart docker

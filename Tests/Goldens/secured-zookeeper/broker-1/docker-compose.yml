@@ -50,7 +50,7 @@ services:
       KAFKA_ZOOKEEPER_SET_ACL: 'true'
       KAFKA_HEAP_OPTS: -Xms2048m -Xmx2048m -XX:+ExitOnOutOfMemoryError
       KAFKA_OPTS: -Djava.security.auth.login.config=/etc/kafka/secrets/jaas.conf
-    # For other containers.
+    # Aliases for containers.
     networks: {default: {aliases: [kafka.example.com]}}
     user: '12345:0'
     ports:
@@ -129,7 +129,7 @@ services:
     - bash
     - '-c'
     - |
-      # A cluster that version 0.1 made has its connectors in topics of other names, and goes on with them.
+      # Keep the old group and topic names in a cluster that version 0.1 created.
       kafka() { env -i PATH="$$PATH" "$$@" --bootstrap-server "$$CONNECT_BOOTSTRAP_SERVERS"; }
       if [ "$$CONNECT_CONFIG_STORAGE_TOPIC" = "$$CONNECT_GROUP_ID-configs" ] && [ -z "$$CONNECT_SECURITY_PROTOCOL" ]; then
         until kafka kafka-broker-api-versions | grep -q id: && topics=$$(kafka kafka-topics --list); do sleep 5; done
@@ -160,7 +160,7 @@ services:
       KAFKA_REST_CLIENT_SSL_KEYSTORE_PASSWORD: ${KEY_STORE_PASSWORD}
       KAFKA_REST_CLIENT_SSL_TRUSTSTORE_LOCATION: /etc/kafka/secrets/ca.jks
       KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
-      # Not KAFKA_REST_.
+      # No underscore here.
       KAFKAREST_HEAP_OPTS: -Xmx512m
     ports: ['127.0.0.1:8082:8082']
     volumes:

@@ -1,0 +1,556 @@
+#!/bin/bash
+export HOME=/root DEBIAN_FRONTEND=noninteractive LC_ALL=C
+
+fail() {
+  echo "kafka-node: $*" >&2
+  exit 1
+}
+
+# has_word LIST WORD
+has_word() { [[ " $1 " = *" $2 "* ]]; }
+
+# True if a function exists. A node has only the functions that its cluster needs.
+is_defined() { declare -F "$1" > /dev/null; }
+
+main() {
+  [ $EUID = 0 ] || fail "run this with sudo."
+  install -dm 700 /run/kafka-node
+  case ${1-} in
+    boot)
+      systemctl start kafka-node
+      rm -rf "$STATES"
+      run_steps
+      ;;
+    service)
+      # The files that cloud-init wrote must survive a power loss.
+      sync
+      # In a scope of its own, which outlives this unit. A second start fails, because the name is taken.
+      systemd-run --scope -u kafka-room sh -c "while sleep 60; do $0 room; done" &> /dev/null &
+      rm -rf "$STATES"
+      until run_steps; do sleep 30; done
+      ;;
+    stop)
+      systemctl stop kafka-node
+      compose stop
+      echo "Stopped until the next reboot. To start: sudo kafka-node boot"
+      ;;
+    status) show_status "${2-}" ;;
+    tool) run_tool "${@:2}" ;;
+    compose | check_volume | stop_containers) "$@" ;;
+    *)
+      if ! is_defined "step_${1-}"; then
+        echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
+        exit 64
+      fi
+      # Boot steps run one at a time, whether the service or an operator starts them. A step may call another.
+      if has_word "$STEPS" "$1" && [ -z "${LOCKED-}" ]; then LOCKED=yes exec flock /run/kafka-node "$0" "$@"; fi
+      echo "kafka-node: $1"
+      "step_$1" "${@:2}"
+      ;;
+  esac
+}
+
+# Has a file for each step that has started, with its state: `running`, `done`, `failed: ERROR`, or `optional: ERROR` if one of the
+# OPTIONAL_STEPS failed, which does not affect Kafka.
+STATES=/run/kafka-node/steps
+
+# Runs the steps in order, up to the first required one that fails. Until the broker is up, each attempt starts with the first step,
+# because a volume may have been attached or detached since the last one.
+run_steps() {
+  local step result=0
+  mkdir -p $STATES
+  for step in $STEPS; do
+    # `claim` can change the settings, including the list of steps.
+    . /etc/kafka-node/node.env
+    if ! has_word "$STEPS" "$step" || { is_done verify && is_done "$step"; }; then continue; fi
+    run_step "$step" || { result=1 && has_word "${OPTIONAL_STEPS-}" "$step"; } || break
+  done
+  return $result
+}
+
+is_done() { grep -qsx 'done' "$STATES/$1"; }
+
+# Runs a step in a process of its own, where `set -e` applies. The last line of its output is its error.
+run_step() {
+  local state=failed error file=$STATES/$1
+  # A step keeps its error while it is retried.
+  grep -qs : "$file" || echo running > "$file"
+  if "$0" "$1" 2>&1 | tee "$file.log"; then
+    echo 'done' > "$file"
+    return
+  fi
+  error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
+  if has_word "${OPTIONAL_STEPS-}" "$1"; then state=optional; fi
+  echo "$state: $error" > "$file"
+  echo "kafka-node: step $1 failed: $error" >&2
+  return 1
+}
+
+# Prints STEP:STATE for each step that has started.
+list_steps() { (cd $STATES && grep -sH . $STEPS) 2> /dev/null || true; }
+
+# Holds the serial of the volume while mkfs runs on it.
+export MKFS_MARKER=/etc/kafka-node/formatting
+
+# Prints the disk that has this broker's file system, if there is one.
+find_by_uuid() {
+  local disks
+  # blkid exits with status 2 if nothing matches.
+  disks=$(blkid -c /dev/null -t UUID="${VOLUME_UUID-none}" -o device) || [ $? = 2 ] || exit
+  [[ $disks != *$'\n'* ]] ||
+    fail "several disks have this broker's UUID. Detach the copy and reboot: $(lsblk -dno NAME,SERIAL $disks | xargs)"
+  echo "$disks"
+}
+
+# Prints the disk that is attached as $DEVICE. Xen instances call it xvdf instead of sdf. On Nitro instances, the last 1,024 bytes
+# of the NVMe controller data start with the name, with or without /dev/ (EC2 user guide, "Amazon EBS and NVMe").
+find_by_name() {
+  local disk
+  readlink -e "${DEVICE/sd/xvd}" || for disk in /dev/nvme*n1; do
+    [[ /dev/$(nvme id-ctrl -b "$disk" | tail -c 1024 | head -c 32 | tr -d '\0 ') != *"$DEVICE" ]] || echo "$disk"
+  done | grep .
+}
+
+# The serial of an NVMe disk is its volume id without the hyphen (same guide). A Xen disk has none, so this fails.
+volume_serial() { lsblk -dno SERIAL "$1" | grep -o 'vol[0-9a-f]*'; }
+
+# blkid also finds nothing on a disk with read errors, so this reads the UUID in each superblock directly. A disk that returns
+# nothing may be ours. Only NVMe and Xen disks (major numbers 259 and 202) can be EBS volumes.
+check_disks_readable() {
+  local disk
+  lsblk -dnpo NAME -I 259,202 | while read -r disk; do
+    [[ ${VOLUME_UUID//-/} != $(od -An -j32 -N16 -tx1 "$disk" | tr -d ' ')* ]] ||
+      fail "$disk is unreadable and may be this broker's volume. Repair or detach it."
+  done
+}
+
+# Prints the first 8 MiB, the last MiB, and 16 KiB at each of 512 evenly spaced offsets. Blocks 4096 and 8192 (64 and 128 MiB)
+# hold the backup superblocks of Btrfs and ext4. Fails if any read fails.
+read_samples() {
+  local blocks block
+  blocks=$(blockdev --getsize64 "$1") && blocks=$((blocks / 16384)) &&
+    dd if="$1" bs=16K count=512 status=none && dd if="$1" bs=16K skip=$((blocks - 64)) status=none || return
+  for block in 4096 8192 $(seq 0 $((blocks / 512)) $((blocks - 1))); do
+    dd if="$1" bs=16K skip="$block" count=1 status=none || return
+  done
+}
+
+# Creates the mount point and makes it immutable, so that nothing is written to the root disk while the volume is missing.
+# Stock images have no /data (Amazon Linux 2023 user guide, "Filesystem Layout"; file-hierarchy(7)).
+lock_mount_point() {
+  mkdir -p "$MOUNT"
+  [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them."
+  chattr +i "$MOUNT" || true
+}
+
+start_docker() {
+  local plugins=/usr/local/lib/docker/cli-plugins container
+  # Kafka maps two index files for each log segment.
+  sysctl -qw vm.max_map_count=1048576 || true
+  systemctl enable --now docker
+  if ! docker compose version; then
+    # The plugin is copied out of its image. The container never runs.
+    mkdir -p $plugins
+    container=$(docker create "$COMPOSE_IMAGE" none)
+    docker cp "$container:/docker-compose" $plugins
+    docker rm "$container"
+  fi
+}
+
+compose() { docker_runs && docker compose -f "$COMPOSE_FILE" "$@"; }
+
+# Runs when kafka-node.service stops. EC2 gives an instance about three minutes to shut down (awslabs/amazon-eks-ami#2390). So at a
+# shutdown the broker stops first, within 120 seconds, which leaves time to stop the other containers and to flush the volume.
+stop_containers() {
+  docker_runs
+  [ "$(systemctl is-system-running)" != stopping ] || docker stop -t 120 broker || true
+  compose stop
+}
+
+# Runs before Docker starts, and only reads. After a power loss Docker restarts the broker, and if a copy of the volume is attached
+# too, either may be mounted. The check is skipped while containers are running (each has a containerd-shim process).
+check_volume() { pgrep containerd-shim || find_by_uuid; }
+
+# Prints a value from the instance metadata service. IMDSv2 requires a token.
+instance_metadata() {
+  local url=http://169.254.169.254/latest token
+  token=$(curl -sfm 5 --noproxy '*' -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 60' $url/api/token)
+  curl -sfm 5 --noproxy '*' -H "X-aws-ec2-metadata-token: $token" "$url/meta-data/$1" ||
+    fail "the instance metadata service did not return $1."
+}
+
+# Sets up the AWS CLI, which uses the instance role.
+use_aws() {
+  # Ubuntu 24.04 has it only as a snap.
+  PATH=$PATH:/snap/bin
+  if ! type aws &> /dev/null; then apt-get -qy install awscli || snap install aws-cli --classic; fi
+  AWS_DEFAULT_REGION=$(instance_metadata placement/region)
+  export AWS_DEFAULT_REGION AWS_PAGER=
+}
+
+# Prints the value of a tag of this instance, or nothing.
+instance_tag() {
+  aws ec2 describe-tags --output text --query 'Tags[].Value' \
+    --filters "Name=resource-id,Values=$(instance_metadata instance-id)" "Name=key,Values=$1"
+}
+
+# Installs Docker and the tools that the steps need, unless the machine image has them.
+step_packages() {
+  if type apt-get &> /dev/null; then
+    # Completes an installation that a power loss interrupted.
+    dpkg --configure -a || true
+    if type dockerd git mkfs.xfs nvme &> /dev/null && [ -z "$(dpkg --audit docker.io)" ]; then return; fi
+    timeout 5m apt-get -qq update
+    apt-get -qyf install curl git nvme-cli xfsprogs
+    type dockerd &> /dev/null || apt-get -qy install docker.io
+  elif ! type cmp dockerd git mkfs.xfs nvme &> /dev/null; then
+    yum -qy install diffutils docker git nvme-cli xfsprogs
+  fi
+}
+
+# Attaches the data volume that is tagged for this broker, and waits until Linux sees it. EC2 attaches it to one instance only.
+step_claim() {
+  local instance zone all volumes own broker volume others disk
+  # After a reboot the volume is still attached.
+  disk=$(find_by_uuid)
+  if [ "$disk" ]; then return; fi
+  use_aws
+  instance=$(instance_metadata instance-id)
+  zone=$(instance_metadata placement/availability-zone)
+  all=$(list_volumes)
+  volumes=$(one_per_broker "$all")
+  own=$(awk -v instance="$instance" '$5 == instance {print; exit}' <<< "$volumes")
+  if [ -z "$own" ]; then
+    own=$(awk -v zone="$zone" '$3 == zone && $4 == "available" {print; exit}' <<< "$volumes")
+    [ "$own" ] || fail "no data volume is available in $zone. Found (broker, volume, zone, state, instance):" \
+      "$(cut -f 1-5 <<< "${volumes:-none}" | paste -sd ,)"
+    aws ec2 attach-volume --device "$DEVICE" --instance-id "$instance" --volume-id "$(cut -f 2 <<< "$own")"
+  fi
+  read -r broker volume _ <<< "$own"
+  wait_for_disk "$volume"
+  if [ -z "$BROKER_ID" ]; then become_broker "$broker" "$volume"; fi
+  # The next step would format an unused volume, although the broker's data may be on another one.
+  others=$(awk -v broker="$broker" -v volume="$volume" '$1 == broker && $2 != volume {print $2}' <<< "$all" | xargs)
+  if [ "$others" ] && is_unused "$disk"; then
+    fail "volume $volume is blank, and broker $broker also has $others." \
+      "To use that one, run on your workstation: ./cluster.sh launch"
+  fi
+}
+
+# Sets `disk` to the device of a volume. An accepted attachment can get stuck. Like AWS ParallelCluster (volume.rb), this rescans
+# the PCI bus. Like the EBS CSI driver (stuckAttachingTimeout in cloud.go), it detaches after 90 seconds, and the next attempt
+# attaches again.
+wait_for_disk() {
+  local attempt
+  for attempt in {1..45}; do
+    disk=$(lsblk -dnpo NAME,SERIAL | awk -v serial="${1/-/}" '$2 == serial {print $1}')
+    # A Xen disk has no serial.
+    disk=${disk:-$(find_by_name 2> /dev/null || true)}
+    if [ "$disk" ] && [ "$(volume_serial "$disk" || echo "${1/-/}")" = "${1/-/}" ]; then return; fi
+    if ((attempt % 15 == 0)); then tee /sys/bus/pci/rescan <<< 1 > /dev/null || true; fi
+    sleep 2
+  done
+  aws ec2 detach-volume --instance-id "$instance" --volume-id "$1"
+  fail "volume $1 did not appear within 90 seconds. It was detached, and will be attached again."
+}
+
+# Prints broker, volume, zone, state and instance of the cluster's data volumes.
+list_volumes() {
+  local tag="Tags[?Key=='kafka-broker-id']|[0].Value" id="Tags[?Key=='kafka-cluster-id']|[0].Value"
+  # Another cluster of the same name has another cluster id, or none. A launch template that tags volumes also tags root volumes,
+  # which the EC2 images that we support attach as /dev/xvda or /dev/sda1.
+  aws ec2 describe-volumes --output text \
+    --filters "Name=tag:kafka-cluster,Values=$CLUSTER" "Name=tag:kafka-broker-id,Values=${BROKER_ID:-*}" \
+    --query "Volumes[].[$tag,VolumeId,AvailabilityZone,State,Attachments[0].InstanceId,$id,Attachments[0].Device]" |
+    awk -v id="${CLUSTER_ID:-None}" '$6 == id && $4 != "deleting" && $7 !~ /(xvda|sda1?)$/' | sort -n
+}
+
+# one_per_broker VOLUMES: leaves out the volumes of brokers that have several, except those that were created for this instance.
+one_per_broker() {
+  local several own
+  several=$(cut -f 1 <<< "$1" | uniq -d | xargs)
+  if [ -z "$several" ]; then
+    echo "$1"
+    return
+  fi
+  # The volumes of a deleted stack have the same tags. An instance tag lists those of the current stack.
+  own=$(instance_tag kafka-volumes) || exit
+  [ "$own" ] || echo "kafka-node: broker $several has several volumes. Remove the tag kafka-broker-id from the wrong ones." >&2
+  awk -v several=" $several " -v own="$own" '!index(several, " " $1 " ") || index(own, $2)' <<< "$1"
+}
+
+# become_broker ID VOLUME: installs the settings and the compose file of the broker that the volume is tagged for.
+become_broker() {
+  local files=/etc/kafka-node/broker-$1
+  [ -e "$files.env" ] || fail "$2 is tagged for broker $1, which is not in the profile. Correct its tag kafka-broker-id."
+  cp "$files.yml" /etc/kafka-node/docker-compose.yml
+  # After a power loss, the settings must not exist without the compose file.
+  sync
+  cp "$files.env" /etc/kafka-node/broker.env
+  echo "kafka-node: this instance is now broker $1."
+}
+
+# Adopts a volume from before the profile had a `cluster_id`. It has another UUID, so Kafka's meta.properties must confirm the id.
+step_earlier-volume() {
+  local disk properties
+  disk=$(find_by_uuid)
+  if [ "$disk" ]; then return; fi
+  disk=$(VOLUME_UUID=$EARLIER_UUID find_by_uuid)
+  if [ -z "$disk" ]; then return; fi
+  # The mount is in a private namespace, so it disappears with the command, even if that is killed.
+  properties=$(unshare -m sh -ec "mount -o ro,norecovery $disk /mnt; cat /mnt/kafka-data/meta.properties || true")
+  # Only ZooKeeper mode writes version 0. There ZooKeeper chose the cluster id, so the UUID alone decides.
+  if grep -qxE "cluster.id=$CLUSTER_ID|version=0" <<< "$properties"; then
+    echo "VOLUME_UUID='$EARLIER_UUID'" >> /etc/kafka-node/node.env
+    sync
+  fi
+}
+
+# Generates passwords once and keeps them on the volume, readable only by root. Compose reads them from .env.
+step_secrets() {
+  local name file=$MOUNT/.kafka-node copy=${COMPOSE_FILE%/*}/.env
+  umask 077
+  touch "$file"
+  for name in $SECRETS; do
+    grep -q "^$name=." "$file" || echo "$name=$(tr -d - < /proc/sys/kernel/random/uuid)" >> "$file"
+  done
+  sync "$file"
+  # A reboot writes nothing here, so it also works when the root disk is full.
+  cmp -s "$file" "$copy" || cp "$file" "$copy"
+}
+
+# Adds values from the instance metadata, such as the public address, to Compose's variables.
+step_metadata() {
+  local pair value
+  for pair in $INSTANCE_METADATA; do
+    value=$(instance_metadata "${pair#*=}")
+    echo "${pair%%=*}=$value" >> "${COMPOSE_FILE%/*}/.env"
+  done
+}
+
+# The name of this step in version 0.1.
+step_identity() { step_metadata; }
+
+# Points the broker's host name at this instance in Route 53.
+step_route53() {
+  local address marker=/etc/kafka-node/route53
+  address=$(instance_metadata local-ipv4)
+  if ! grep -qsxF "$address" $marker; then
+    change_dns_record UPSERT "$address" || fail "could not write the DNS record of $HOST in hosted zone $HOSTED_ZONE."
+    echo "$address" > $marker
+  elif ! getent ahostsv4 "$HOST" | grep "^$address " > /dev/null; then
+    # The record was written before, so an outage of DNS or Route 53 must not keep the broker down.
+    (change_dns_record UPSERT "$address") || true
+  fi
+}
+
+change_dns_record() {
+  local zone zones=$HOSTED_ZONE
+  use_aws
+  # A zone that was created with the cluster is identified by its domain. The role can't write to other zones of that name.
+  if [[ $HOSTED_ZONE = *.* ]]; then
+    zones=$(aws route53 list-hosted-zones-by-name --dns-name "$HOSTED_ZONE" --output text \
+      --query "HostedZones[?Name=='$HOSTED_ZONE.' && Config.PrivateZone].Id")
+  fi
+  for zone in $zones; do
+    if aws route53 change-resource-record-sets --hosted-zone-id "$zone" --change-batch '{"Changes": [{
+      "Action": "'"$1"'", "ResourceRecordSet": {"Name": "'"$HOST"'", "Type": "A", "TTL": 60,
+        "ResourceRecords": [{"Value": "'"$2"'"}]}}]}'; then return; fi
+  done
+  return 1
+}
+
+# Waits until the broker is registered with the cluster.
+step_verify() {
+  until list_brokers; do
+    ((SECONDS < 90)) || fail "this broker is not registered with the cluster. Are most nodes up?"
+    sleep 5
+  done
+}
+
+# Prints the ids of the brokers that this one sees. Succeeds if it is one of them.
+list_brokers() {
+  tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
+    sed -n '\|ERROR|!s/.* (id: \([0-9]*\) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
+}
+
+# Reads `kafka-topics --describe`, and reports how many partitions have no leader or a replica that is not in sync.
+count_under_replicated() {
+  awk -F'\t' '
+    /Partition: / { all++; lagging += !/Leader: [0-9]/ || split(substr($6, 6), ids, ",") < split($5, ids, ",") }
+    END { if (lagging) print lagging " of " all " partitions are under-replicated" }'
+}
+
+topics() { tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"; }
+
+# Runs a command in the broker's container, without the broker's Java options.
+tool() {
+  local terminal=''
+  docker_runs
+  # Ctrl-C needs a terminal.
+  if [ -t 0 ] && [ -t 1 ]; then terminal=-t; fi
+  docker exec -i $terminal broker sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
+}
+
+# While the volume is missing, Docker commands would hang.
+docker_runs() { systemctl -q is-active docker || fail "Docker is not running."; }
+
+# Signals the CloudFormation stack that this broker is up. The stack waits for that when it creates the Auto Scaling group.
+step_signal() {
+  local stack response marker=/etc/kafka-node/signal
+  if [ -e $marker ]; then return; fi
+  use_aws
+  stack=$(instance_tag kafka-stack)
+  # A stack that is no longer waiting returns a ValidationError (aws-cloudformation/aws-cloudformation-templates#34).
+  [ -z "$stack" ] ||
+    response=$(aws cloudformation signal-resource --status SUCCESS --unique-id "$(instance_metadata instance-id)" \
+      --stack-name "${stack% *}" --logical-resource-id "${stack#* }" 2>&1) ||
+    [[ $response = *ValidationError* && $response != *'does not exist'* ]] || fail "$response"
+  touch $marker
+}
+
+# Creates `_schemas` first: Schema Registry would create it with too few replicas while brokers are still starting.
+step_schemas() {
+  topics --list | grep -x "$SCHEMAS_TOPIC" || topics --create --topic "$SCHEMAS_TOPIC" --partitions 1 \
+    --replication-factor "$SCHEMAS_REPLICAS" --config cleanup.policy=compact
+}
+
+# Starts the companion services.
+step_services() {
+  # One at a time, so that an image that can't be pulled does not block the others.
+  compose config --services | xargs -n 1 "$0" compose up -d --pull missing --quiet-pull
+}
+
+# Completes the lifecycle hook once all replicas are in sync, so that the Auto Scaling group continues with the next instance.
+step_lifecycle-hook() {
+  local instance response lagging
+  use_aws
+  instance=$(instance_metadata instance-id)
+  if ! response=$(call_hook record-lifecycle-action-heartbeat 2>&1); then
+    # The hook is active only during an instance's first boot.
+    [[ $response = *'No active Lifecycle Action'* ]] || fail "$response"
+    return 0
+  fi
+  lagging=$(topics --describe | count_under_replicated)
+  [ -z "$lagging" ] || fail "the Auto Scaling group is waiting because $lagging."
+  call_hook complete-lifecycle-action --lifecycle-action-result CONTINUE
+}
+
+call_hook() {
+  aws autoscaling "$1" --auto-scaling-group-name "$GROUP" --lifecycle-hook-name in-service --instance-id "$instance" \
+    "${@:2}"
+}
+
+# The name of this step in version 0.1.
+step_in-service() { step_lifecycle-hook; }
+
+# Registers the cluster with Kafka Manager.
+step_kafka-manager() {
+  # Kafka Manager also returns status 200 for errors, so the response is checked.
+  sed -n 's/^KAFKA_MANAGER_PASSWORD=/user=admin:/p' "$MOUNT/.kafka-node" |
+    curl -sSfm 20 -K - localhost:9000/clusters \
+      --data-urlencode "zkHosts=$(docker exec kafka-manager printenv ZK_HOSTS)" \
+      -d "name=$CLUSTER&kafkaVersion=2.2.0&securityProtocol=${SECURITY_PROTOCOL-PLAINTEXT}&pollConsumers=true" |
+    grep -oE 'Done!|already exists'
+}
+
+# Installs the profile's packages one at a time, so that an unavailable one does not block the others.
+step_extra-packages() {
+  local name missing=''
+  for name in $PACKAGES; do
+    if type apt-get &> /dev/null; then
+      apt-get -qy --no-upgrade install "$name" || missing+=" $name"
+    else
+      yum -qy install "$name" || missing+=" $name"
+    fi
+  done
+  [ -z "$missing" ] || fail "could not install these packages:$missing"
+}
+
+# Runs every minute. Grows XFS to fill an enlarged volume, and keeps a reserve file of 5%. If a full volume has stopped the broker,
+# the file is deleted, so that the broker can start and an operator can shorten the retention.
+step_room() {
+  local used reserve=$MOUNT/reserve
+  xfs_growfs "$MOUNT" &> /dev/null || return 0
+  used=$(df --output=pcent "$MOUNT" | tr -dc 0-9)
+  if ((used < 85)); then
+    fallocate -l $(($(stat -fc %b*%S/20 "$MOUNT"))) "$reserve"
+  elif ((used > 98)) && ! list_brokers && rm "$reserve"; then
+    logger -t kafka-node "deleted $reserve: $MOUNT is full. Enlarge the volume."
+  fi
+}
+
+# Succeeds if no problem is found.
+show_status() {
+  local brokers up=true problems text steps
+  [ ! -t 2 ] || echo "Querying Kafka..." >&2
+  brokers=$(list_brokers) || up=false
+  problems=$(find_problems 2>&1) || true
+  text=$(describe_node 2>&1) || true
+  if [ "$1" = --json ]; then
+    text=$(to_json 's/.*/"&"/' <<< "$text")
+    steps=$(list_steps | to_json 's/([^:]*):([a-z]*)(: )?(.*)/"\1": {"state": "\2", "error": "\4"}/')
+    text="{\"up\": $up, \"sees\": [${brokers// /, }], \"steps\": {$steps}, \"text\": [$text]}"
+  fi
+  echo "$text"
+  [ -z "$problems" ]
+}
+
+# to_json EXPRESSION: escapes each line, applies the sed expression to it, and joins the lines with commas.
+to_json() { sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g' | sed -E "$1" | paste -sd ,; }
+
+describe_node() {
+  echo "broker $BROKER_ID of $CLUSTER sees brokers: ${brokers:-none}"
+  echo "${problems:-healthy}"
+  if is_defined describe_certificates; then describe_certificates; fi
+  df -h / "$MOUNT"
+  list_steps
+  (docker_runs; docker ps -a; docker logs -n 99 broker |& grep -v $'^\tat ' | tail -n 9)
+  journalctl -b -t kafka-node -n 20
+}
+
+find_problems() {
+  local address name
+  list_steps | sed -n 's/^\([^:]*\):failed/step \1 failed/p'
+  docker_runs
+  # The host name may still resolve to the previous instance. A public address can't be compared.
+  read -r address _ < <(getent ahostsv4 "$NAME") || true
+  [[ ! ${address:-10.} =~ ^(10|172|192)[.] || $(ip -o address) = *" $address/"* ]] ||
+    echo "$NAME resolves to ${address:-nothing}, not this instance."
+  ! df / "$MOUNT" | grep -qE ' (9.|100)% ' || echo "/ or $MOUNT is full. Enlarge the volume."
+  sed -n 's/.*container_name: //p' "$COMPOSE_FILE" | while read -r name; do check_container "$name"; done
+  $up || { echo "this broker is not registered with the cluster." && return; }
+  { topics --describe | count_under_replicated || echo "partitions are unknown"; } |
+    sed 's/$/. Do not restart or replace a running broker./'
+}
+
+# A container is fine if it is running, unless Docker restarted it less than a minute ago. A job without a restart policy is fine
+# once it has succeeded.
+check_container() {
+  local status
+  status=$(docker ps -a -f "name=^$1$" --format '{{.Status}}')
+  case "$status $(docker inspect -f '{{.RestartCount}} {{.HostConfig.RestartPolicy.Name}}' "$1" 2> /dev/null)" in
+    *Paused* | Up*second*' '[1-9]*) ;;
+    Up* | 'Exited (0)'*no | 'Exited (0)'*on-failure) return ;;
+  esac
+  echo "container $1 is not up: ${status:-missing}"
+}
+
+# `kafka-node tool NAME ...` adds the broker's address and the client settings, unless the command line names a server.
+run_tool() {
+  local servers=--bootstrap-server config=--command-config words=1
+  case ${1-} in
+    kafka-acls | kafka-broker-* | kafka-configs | kafka-*-groups | kafka-*-records | kafka-features | kafka-log-dirs | \
+      kafka-*-quorum | kafka-*-partitions | kafka-topics) ;;
+    # This tool expects its subcommand first.
+    kafka-cluster) config=--config words=2 ;;
+    kafka-console-consumer) config=--consumer.config ;;
+    kafka-console-producer) config=--producer.config servers=${PRODUCER_OPTION-$servers} ;;
+    kafka-leader-election) config=--admin.config ;;
+    *) servers='' ;;
+  esac
+  if [ "$servers" ] && [[ ! $* =~ --(bootstrap-|zookeeper)|producer.*--broker-list ]]; then
+    set -- "${@:1:words}" $servers ${BOOTSTRAP/--command-config/$config} "${@:words + 1}"
+  fi
+  tool "$@"
+}
