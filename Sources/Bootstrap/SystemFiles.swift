@@ -40,9 +40,10 @@ enum SystemFiles {
   /// Such drop-ins set a proxy, which the steps need.
   static func withBootDropIns(_ files: [Node]) -> [Node] {
     files.flatMap { file -> [Node] in
-      guard var copy = file.mapping, let path = copy["path"]?.scalar?.text, path.includes("/kafka-node.service.d/")
+      guard var copy = file.mapping, let path = copy["path"]?.scalar?.text,
+        path.includes("system/kafka-node.service.d/")
       else { return [file] }
-      copy["path"] = .string(path.putting("/kafka-node-boot.service.d/", for: "/kafka-node.service.d/"))
+      copy["path"] = .string(path.putting("kafka-node-boot.service.d/", for: "kafka-node.service.d/"))
       return [file, Node(.mapping(copy))]
     }
   }

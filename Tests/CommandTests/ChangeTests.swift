@@ -18,11 +18,11 @@ import Testing
   }
 
   private static let refused = """
-    --set:1:12: error: the data of `zookeeper` would be in /srv/kafka/zk-data, and output/prod has them in /data/zk-data [data-moved]
+    --set:1:12: error: the data directory of `zookeeper` would change from /data/zk-data to /srv/kafka/zk-data [data-moved]
       data.mount=/srv/kafka
                  ^~~~~~~~~~
       help: keep the directory where it is
-    output/prod/broker-1/docker-compose.yml:15:7: note: it is set here
+    output/prod/broker-1/docker-compose.yml:15:7: note: the current directory is set here
           - /data/zk-data:/var/lib/zookeeper/data
             ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
 
@@ -45,9 +45,9 @@ import Testing
     let scratch = try rendered()
     #expect(try scratch.run(["render", "dev"]).status == 0)
     let outcome = try scratch.run(["render", "prod", "dev", "--set", "data.mount=/srv/kafka"])
-    #expect(outcome.status == 1)
+    #expect(outcome.status == 1 && outcome.errors.ranges(of: "[data-moved]").count == 6)
     for folder in ["output/prod", "output/dev"] {
-      let findings = outcome.errors.split(separator: "\n").filter { $0.contains("error: ") && $0.contains(folder) }
+      let findings = outcome.errors.split(separator: "\n").filter { $0.contains("note: ") && $0.hasPrefix(folder) }
       #expect(findings.count == 3, "\(outcome.errors)")
     }
   }

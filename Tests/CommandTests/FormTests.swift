@@ -26,7 +26,7 @@ import Testing
     )
     let outcome = try scratch.run(["render", "./orders.yaml"])
     #expect(outcome.status == 0, "\(outcome.errors)")
-    #expect(outcome.errors.contains("[bundle-needed]") == scratch.exists("output/orders/bundle.sh"))
+    #expect(outcome.errors.contains("`cluster.sh upload-bundle`") == scratch.exists("output/orders/bundle.sh"))
     return scratch
   }
 
@@ -49,7 +49,7 @@ import Testing
     ("plain", "5.3.1", [three, pasted, id, "instance: {type: r5.xlarge, operating_system: ubuntu-22.04}"]),
     ("plain", "8.3.0", [three, pasted, "data: {format: never}"]),
     ("gzip", "8.3.0", [three, stack, id, watched]),
-    ("gzip", "5.3.1", [three, "delivery: [autoscaling]", "identity: volume"]),
+    ("gzip", "5.3.1", [three, pasted, "identity: volume"]),
     ("gzip", "5.3.1", [one, pasted, users(1)]),
     ("gzip", "8.3.0", [three, stack, id, users(1)]),
     ("monitoring bundle", "8.3.0", [one, pasted, "services: [broker]", users(1), "metrics: {}"]),

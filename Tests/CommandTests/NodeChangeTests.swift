@@ -58,7 +58,7 @@ import Testing
 
   @Test func `a new boot script needs no action on running instances`() throws {
     let scratch = try rendered()
-    #expect(try scratch.shell("sed -i 's/ sleep 30;/ sleep 31;/' output/*/*/user-data.yaml").status == 0)
+    #expect(try scratch.shell("sed -i 's/ timeout 5m / timeout 6m /' output/*/*/user-data.yaml").status == 0)
     #expect(
       try notes(scratch.run(["check", "kraft-prod"]))
         == [all + "nothing to do now; instances launched later get the new /usr/sbin/kafka-node"]
@@ -178,7 +178,7 @@ import Testing
     #expect(try !scratch.run(["check", "kraft-prod", "--set", "cluster=orders"]).errors.contains("warning"))
     #expect(try scratch.run(["render", "kraft-prod"]).errors.hasPrefix(Self.warning))
     let errors = try scratch.run(["check", "kraft-prod"]).errors
-    #expect(errors.contains("[no-cluster-id]") && !errors.contains("warning"))
+    #expect(errors.contains("has no `cluster_id`") && !errors.contains("warning"))
   }
 
   @Test func `every shipped profile's name gets the warning`() throws {
@@ -186,7 +186,7 @@ import Testing
     #expect(Set(names) == ["asg.yaml", "dev.yaml", "prod.yaml", "kraft-dev.yaml", "kraft-prod.yaml"])
     for name in names {
       let profile = String(name.dropLast(5))
-      #expect(try Scratch().run(["check", profile]).errors.contains("a profile called `\(profile)`"))
+      #expect(try Scratch().run(["check", profile]).errors.contains("`\(profile)` is the name of an example profile"))
     }
   }
 

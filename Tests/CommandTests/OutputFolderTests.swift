@@ -98,10 +98,10 @@ import Testing
     #expect(try scratch.shell("test -L \(path)").status == 0)
     #expect(
       try scratch.names("output/prod") == [
-        "README.md", "broker-1", "broker-2", "cluster.json", "cluster.sh", "index.html", "topology.svg",
+        "README.md", "broker-1", "broker-2", "cluster.json", "cluster.sh", "index.html", "support.sh", "topology.svg",
       ]
     )
-    #expect(try scratch.names("elsewhere").count == (path == "output" ? 1 : 7))
+    #expect(try scratch.names("elsewhere").count == (path == "output" ? 1 : 8))
   }
 
   // MARK: Conflicting paths

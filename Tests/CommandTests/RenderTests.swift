@@ -18,6 +18,7 @@ import Testing
         "dev/cluster.json",
         "dev/cluster.sh",
         "dev/index.html",
+        "dev/support.sh",
         "dev/topology.svg",
         "prod",
         "prod/README.md",
@@ -36,6 +37,7 @@ import Testing
         "prod/cluster.json",
         "prod/cluster.sh",
         "prod/index.html",
+        "prod/support.sh",
         "prod/topology.svg",
       ]
     )
@@ -57,7 +59,7 @@ import Testing
     #expect(outcome.status == 0)
     #expect(
       try scratch.names("\(directory)/dev") == [
-        "README.md", "broker-1", "cluster.json", "cluster.sh", "index.html", "topology.svg",
+        "README.md", "broker-1", "cluster.json", "cluster.sh", "index.html", "support.sh", "topology.svg",
       ]
     )
     #expect(!outcome.output.contains("//"))
@@ -79,7 +81,7 @@ import Testing
     #expect(try scratch.run(["render", "dev", "-o", "\(scratch.url.path)/there"]).status == 0)
     #expect(
       try scratch.names("there/dev") == [
-        "README.md", "broker-1", "cluster.json", "cluster.sh", "index.html", "topology.svg",
+        "README.md", "broker-1", "cluster.json", "cluster.sh", "index.html", "support.sh", "topology.svg",
       ]
     )
   }
@@ -182,7 +184,7 @@ import Testing
     #expect(try scratch.run(arguments).status == 0)
     #expect(
       try scratch.names("output/other") == [
-        "README.md", "broker-1", "cluster.json", "cluster.sh", "index.html", "topology.svg",
+        "README.md", "broker-1", "cluster.json", "cluster.sh", "index.html", "support.sh", "topology.svg",
       ]
     )
     #expect(try scratch.data("profiles/prod.yaml") == before)
@@ -203,7 +205,7 @@ import Testing
       try scratch.names("output/a")
         == [
           "README.md", "broker-1", "broker-2", "broker-3", "cluster.json", "cluster.sh", "iam", "index.html",
-          "terraform",
+          "support.sh", "terraform",
           "topology.svg",
         ]
     )

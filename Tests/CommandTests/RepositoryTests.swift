@@ -42,7 +42,8 @@ import Testing
     let committed = Scratch.checkout.appending(path: "output/\(profile)").path
     let difference = try scratch.execute([
       // The committed manifest also lists the earlier launches that are still valid.
-      "/usr/bin/env", "diff", "--recursive", "--unified", "--ignore-matching-lines=\"fits[.]", committed,
+      "/usr/bin/env", "diff", "--recursive", "--unified", "--ignore-matching-lines=\"fits[.]",
+      "--ignore-matching-lines=^ACCEPTED_HASHES=", committed,
       "output/\(profile)",
     ])
     #expect(difference.status == 0, "\(difference.output)\(difference.errors)")

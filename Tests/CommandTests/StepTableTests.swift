@@ -24,7 +24,9 @@ import Testing
     let text = try String(contentsOf: page, encoding: .utf8)
     let row = #/\| `([a-z0-9-]+)` \| .* \| (.*) \|\n/#
     let renewed = try text.replacing(row) { "| `\($0.1)` | \(try Self.comment(of: $0.1)) | \($0.2) |\n" }
-    if ProcessInfo.processInfo.environment["RENEW_GOLDENS"] != nil { try Data(renewed.utf8).write(to: page) }
+    if ProcessInfo.processInfo.environment["RENEW_GOLDENS"] != nil {
+      return try Data(renewed.utf8).write(to: page)
+    }
     let known = Set(text.split(separator: "\n"))
     #expect(renewed.split(separator: "\n").filter { !known.contains($0) } == [], "run `make goldens` to update")
     #expect(text.matches(of: row).map { String($0.1) }.sorted() == (try Self.steps().sorted()), "one row per step")

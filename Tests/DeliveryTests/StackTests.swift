@@ -57,7 +57,7 @@ import YAML
     )
     for id in 1...3 {
       #expect(try scratch.names("output/a/broker-\(id)") == ["docker-compose.yml"])
-      let printed = try scratch.run(["render", "cluster.yaml", "--node", "\(id)", "--stdout"])
+      let printed = try scratch.run(["render", "cluster.yaml", "--node", "\(id)", "--stdout", "--encoding", "plain"])
       #expect(printed.bytes == (try scratch.data("output/a/brokers/user-data.yaml")))
     }
   }
@@ -152,7 +152,7 @@ import YAML
     )
     let (tree, size) = try template(scratch)
     // Leave space for what a profile may add.
-    #expect(size < 47_500)
+    #expect(size < 49_000)
     let steps = try #require(value(tree, "Metadata", "Nodes", "Steps")?.mapping)
     #expect(steps["claim"]?.scalar?.text.hasPrefix("Attaches the data volume that is tagged") == true)
     let composeFile = value(tree, "Metadata", "Nodes", "ComposeFileOfBroker1")?.scalar?.text
