@@ -31,11 +31,13 @@ import Testing
     return (scratch, try tree("old", of: scratch), try tree("new", of: scratch))
   }
 
-  /// The files in a directory, without the manifest's `fits.` entries, which depend on earlier renders.
+  /// The files in a directory, without the accepted hashes, which depend on earlier renders.
   private func tree(_ folder: String, of scratch: Scratch) throws -> [String: Data] {
     var files = try scratch.tree(folder)
-    for (path, data) in files where path.hasSuffix("cluster.json") {
-      let lines = String(decoding: data, as: UTF8.self).split(separator: "\n").filter { !$0.contains("\"fits.") }
+    for (path, data) in files where path.hasSuffix("cluster.json") || path.hasSuffix("cluster.sh") {
+      let lines = String(decoding: data, as: UTF8.self).split(separator: "\n").filter {
+        !$0.hasPrefix("ACCEPTED_HASHES=") && !$0.contains("\"fits.")
+      }
       files[path] = Data(lines.joined(separator: "\n").utf8)
     }
     return files

@@ -113,7 +113,7 @@ struct LargeInputTests {
     try scratch.write(nodes + more(), to: "p.yaml")
     let outcome = try scratch.run(["check", "p.yaml"])
     #expect(outcome.status == 1)
-    #expect(outcome.errors.contains(" of 1000 nodes ha"), "\(outcome.errors)")
+    #expect(outcome.errors.contains(" of 1000 nodes "), "\(outcome.errors)")
   }
 
   private static let files: [(name: String, make: @Sendable () -> String)] = [

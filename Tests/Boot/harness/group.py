@@ -42,7 +42,7 @@ class Account:
     """An AWS account with the recipe's resources. Its attachments and DNS records take effect in the lab."""
 
     def __init__(self, lab):
-        path = f"{program.parent}:{os.environ['PATH']}:{checkout}/.build/python/bin"
+        path = f"{os.environ['PATH']}:{checkout}/.build/python/bin"
         server = shutil.which("moto_server", path=path)
         if not server:
             raise Skipped("moto is missing: Scripts/install-python-tools installs it")
@@ -56,7 +56,7 @@ class Account:
         lab.internet.aws_port = int(self.server.stdout.readline())
         self.environment["AWS_ENDPOINT_URL"] = f"http://127.0.0.1:{lab.internet.aws_port}"
         options = shlex.join([*lab.profile.arguments[1:], "--set", "instance.image=ami-0123456789abcdef0"])
-        self.shell(f'kafka-cloud-init() {{ if [ "$1" = render ]; then set -- "$@" {options}; fi; command kafka-cloud-init "$@"; }}\n{recipe()}')
+        self.shell(f'kafka-cloud-init() {{ if [ "$1" = render ]; then set -- "$@" {options}; fi; {program} "$@"; }}\n{recipe()}')
         self.node = Node(self.directory / "output/orders/broker-1")
         self.volume = lab.volume(id=self.query("ec2 describe-volumes --filters Name=tag:kafka-broker-id,Values=1", "Volumes[].VolumeId"))
 

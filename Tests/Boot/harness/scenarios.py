@@ -51,7 +51,7 @@ def reboot(lab, machine):
     lab.internet.down = set()
     checks.is_up(lab, machine)
     expect(checks.facts(machine), before, "the volume's files after the reboot")
-    expect_match(machine.out("journalctl -b -1 -u kafka-node"), "Container broker +Stopped", "the journal of the shutdown")
+    expect_match(machine.out("journalctl -b -1 -u kafka-node"), r"kafka-node\[\d+\]: broker$", "the journal of the shutdown")
     checks.records_are_there(lab, machine, machine.records)
     return machine
 
