@@ -41,6 +41,7 @@ def serve_api():
     keep_user_data()
     keep_retained()
     keep_policies()
+    reject_removed_role()
     server = ThreadedMotoServer(ip_address="127.0.0.1", port=0, verbose=False)
     server.start()
     print(server.get_host_and_port()[1], flush=True)
@@ -97,6 +98,22 @@ def keep_retained():
         delete(self)
 
     ResourceMap.delete = deleted
+
+
+def reject_removed_role():
+    """Answer NoSuchEntity for a role that is not in the instance profile, as IAM does (RemoveRoleFromInstanceProfile); moto crashes."""
+    from moto.iam.exceptions import NotFoundException
+    from moto.iam.models import IAMBackend
+
+    remove = IAMBackend.remove_role_from_instance_profile
+
+    def removed(self, profile_name, role_name):
+        try:
+            remove(self, profile_name, role_name)
+        except ValueError:
+            raise NotFoundException(f"The role with name {role_name} cannot be found.") from None
+
+    IAMBackend.remove_role_from_instance_profile = removed
 
 
 def keep_policies():

@@ -87,6 +87,8 @@ class Account:
         while not booted.wait(3):
             holder = self.query(f"ec2 describe-volumes --volume-ids {self.volume.id}", "Volumes[].Attachments[].InstanceId")
             if holder == machine.instance_id and not machine.volumes:
+                # The guest's `nvme` derives the device name from the serial, which the local API chose at random.
+                machine.out(f"sed -i 's/vol0f[*]/{self.volume.serial}/' /usr/local/sbin/nvme")
                 machine.attach(self.volume)
             address = self.query(f"route53 list-resource-record-sets --hosted-zone-id {zone}",
                                  f"ResourceRecordSets[?Name=='{self.node.host}.'].ResourceRecords[].Value")
