@@ -114,7 +114,7 @@ private struct Parser {
       if text == nil, let next = rest.first, next == "-" || !next.begins(with: "-") {
         text = rest.removeFirst()
       }
-      // An empty value almost always comes from an unset variable in a script.
+      // Treat an empty value as missing: it almost always comes from an unset variable in a script.
       guard let text, !text.isEmpty else { throw error(.missingValue(option)) }
       try check(text, as: value.kind, of: option.dashed)
     } else if attached != nil {

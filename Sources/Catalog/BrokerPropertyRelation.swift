@@ -15,7 +15,9 @@ package struct BrokerPropertyRelation: Sendable {
   package let large: Side
   /// Whether equal values are also rejected.
   package let isStrict: Bool
-  /// Values of `large` up to this one, such as -1 for "never", disable the constraint; nil if it always applies.
+  /// The constraint is skipped if `large` is at most this value, such as -1 for "never".
+  ///
+  /// Nil if the constraint always applies.
   package let unbounded: Int?
 
   /// The constraints in a Kafka version that involve any of the named properties.

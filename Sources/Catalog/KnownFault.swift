@@ -42,8 +42,8 @@ package struct KnownFault: Sendable {
       remedy: "use 8.1.1 or later for Connect",
       stops: "connect"
     ),
-    // The Java version comes from the Dockerfiles in github.com/confluentinc/common-docker. It looks for `memory` in
-    // /proc/cgroups, which is missing on kernels without cgroup v1.
+    // The Java version comes from the Dockerfiles in github.com/confluentinc/common-docker. That JVM looks for `memory`
+    // in /proc/cgroups, which is missing on kernels without cgroup v1.
     KnownFault(
       Version(6, 0, 10)...Version(6, 0, 10),
       Version(6, 1, 8)...Version(6, 1, 8),

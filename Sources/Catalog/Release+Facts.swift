@@ -33,9 +33,10 @@ extension Release {
     (Version(7, 9, 9), "3.8.6")
   )
 
-  /// The location of the upstream compose file; an unknown patch release uses the branch of the latest known one.
+  /// The location of the upstream compose file.
   ///
-  /// Source: branches 5.3.1-post to 8.3.0-post. Up to 5.3, every directory includes licensed services.
+  /// An unknown patch release uses the branch of the latest known patch release. Source: branches 5.3.1-post to
+  /// 8.3.0-post. Up to 5.3, every directory includes licensed services.
   package var checkout: Checkout {
     let (repository, directory) =
       Self.folders.at(number) ?? ("https://github.com/confluentinc/cp-all-in-one", "cp-all-in-one-community")
@@ -91,9 +92,11 @@ extension Release {
 
   /// The address that a controller advertises when its listener binds to all interfaces.
   package enum ControllerAddress: Sendable {
-    /// Its entry in the voter list.
+    /// The controller advertises its entry in `controller.quorum.voters`.
     case voter
-    /// Its container's canonical host name; these releases all accept a listener with an empty host, which we must use.
+    /// The controller advertises its container's canonical host name.
+    ///
+    /// The listener must then have an empty host, which all affected releases accept.
     case containerName
   }
 

@@ -56,9 +56,10 @@ extension Release {
     return String(decoding: property, as: UTF8.self)
   }
 
-  /// The variable that sets a broker property, or nil if no variable can express it.
+  /// The variable that sets a broker property, or nil if no variable maps to that property.
   ///
-  /// The mixed-case special case comes from kafka.properties.template in github.com/confluentinc/kafka-images.
+  /// The special case for `zookeeper.clientCnxnSocket` comes from kafka.properties.template in
+  /// github.com/confluentinc/kafka-images.
   package func variable(ofBrokerProperty name: String) -> String? {
     if name == "zookeeper.clientCnxnSocket" { return "KAFKA_ZOOKEEPER_CLIENT_CNXN_SOCKET" }
     var variable: [UInt8] = []

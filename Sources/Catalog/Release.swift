@@ -2,7 +2,8 @@ import Text
 
 /// A Confluent Platform release.
 ///
-/// Facts shared by a release line are in `ReleaseLine`; facts that vary by version are in `Release+Facts.swift`.
+/// Properties shared by a release line are in `ReleaseLine`. Properties that vary by version are in
+/// `Release+Facts.swift`.
 package struct Release: Sendable {
   /// The location of the release's cp-all-in-one directory.
   package struct Checkout: Sendable {
@@ -52,7 +53,7 @@ package struct Release: Sendable {
   package var kafka: KafkaVersion { line.kafka }
   /// The bundled Kafka version for use in messages, with its patch number if known.
   package var kafkaVersion: String { line.kafkaPatch.map { "\(kafka).\($0)" } ?? kafka.description }
-  /// Whether the release is in our catalog; a newer patch release inherits the facts of its line.
+  /// Whether the release is in our catalog; a newer patch release inherits the properties of its release line.
   package var isKnown: Bool { line.patches.contains(number.patch) }
   /// The end of Confluent's longest support period, as YYYY-MM-DD or YYYY-MM.
   package var endOfSupport: String { line.endOfSupport }

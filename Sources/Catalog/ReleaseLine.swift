@@ -1,4 +1,4 @@
-/// A release line, such as 7.9, with the facts that its patch releases share.
+/// A release line, such as 7.9, with the properties that its patch releases share.
 package struct ReleaseLine: Sendable {
   package let major: Int
   package let minor: Int
@@ -48,9 +48,9 @@ package struct ReleaseLine: Sendable {
   /// github.com/confluentinc/kafka. Java versions come from the Dockerfiles in github.com/confluentinc/common-docker
   /// and cp-docker-images.
   ///
-  /// Support dates up to 5.5 come from Confluent's table of supported versions, and those for 7.4 and 7.5 from its
-  /// legacy ksqlDB documentation page. The others are inferred from the same pattern: three years after the first
-  /// release.
+  /// Support dates up to 5.5 come from Confluent's table of supported versions. The dates for 7.4 and 7.5 come from
+  /// Confluent's legacy ksqlDB documentation page. The other dates are inferred from the same pattern: three years
+  /// after the first release.
   package static let all: [ReleaseLine] = [
     // line, patches, Kafka, Java, end of support
     ReleaseLine(8, 3, 0...0, KafkaVersion(4, 3), "Temurin 25", "2029-06", isSupported: true),

@@ -1,6 +1,6 @@
 import CTexts
 
-/// The data files in the `Tables` directory, which hold facts from external sources, one row per line.
+/// The data files in the `Tables` directory, which contain data from external sources, one row per line.
 enum Table {
   /// The commit at the head of each release's branch.
   ///

@@ -45,7 +45,9 @@ extension Release {
     return steps
   }
 
-  /// The intermediate release needed on the way to `goal`: the newest one whose ZooKeeper is compatible with both ends.
+  /// The intermediate release required before `goal`, if any.
+  ///
+  /// It is the newest release whose ZooKeeper is compatible with both this release and `goal`.
   private func stop(before goal: Release) -> Release? {
     func has(_ zooKeeper: String, _ release: Release) -> Bool {
       release.zooKeeperVersion?.begins(with: zooKeeper) == true

@@ -18,7 +18,7 @@ package struct Version: Sendable, Hashable, Comparable {
   package var text: String { "\(major).\(minor).\(patch)" }
 }
 
-/// A fact that varies by release; each value applies from its version until the next entry.
+/// A setting that varies by release; each value applies from its version until the next entry.
 package struct History<Value: Sendable>: Sendable {
   private let entries: [(from: Version, value: Value)]
 

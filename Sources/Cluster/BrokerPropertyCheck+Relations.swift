@@ -51,7 +51,7 @@ extension BrokerPropertyCheck {
     }
   }
 
-  /// KRaft brokers reject protocol versions before 3.0 (`validateValues`).
+  /// Rejects a protocol version before 3.0 in KRaft mode, as Kafka's `validateValues` does.
   private mutating func checkProtocolVersion() {
     let name = "inter.broker.protocol.version"
     guard let setting = value(name) else { return }
@@ -66,7 +66,7 @@ extension BrokerPropertyCheck {
     )
   }
 
-  /// Values whose format Kafka checks only at startup.
+  /// Checks values whose format Kafka would otherwise reject only at startup.
   private mutating func checkFormats() {
     let overrides = "max.connections.per.ip.overrides"
     if let setting = value(overrides),

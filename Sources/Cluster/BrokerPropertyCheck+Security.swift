@@ -10,7 +10,7 @@ extension BrokerPropertyCheck {
   struct Listener {
     let name: String
     let securityProtocol: SecurityProtocol
-    /// Whether brokers or controllers use it to connect to each other.
+    /// Whether brokers or controllers use this listener to connect to each other.
     let isForNodes: Bool
   }
 
@@ -29,7 +29,7 @@ extension BrokerPropertyCheck {
     return BrokerProperty.isOwnedBySecurity(name) && !addsCertificate
   }
 
-  /// Kafka ignores TLS and SASL properties if no listener uses that protocol, so they would restrict nothing.
+  /// Reports a TLS or SASL property that Kafka would ignore because no listener uses that protocol.
   mutating func checkProtocol(_ property: String, _ setting: Setting, of listener: Listener? = nil) {
     let isTLSProperty = property.begins(with: "ssl.")
     guard isTLSProperty || property.begins(with: "sasl."), setting.value.value != "none", !setting.value.value.isEmpty
@@ -60,7 +60,7 @@ extension BrokerPropertyCheck {
     }
   }
 
-  /// The nodes of a secured cluster have elliptic-curve keys, which do not work with RSA cipher suites.
+  /// Rejects a list of only RSA cipher suites, which do not work with the elliptic-curve keys of a secured cluster.
   mutating func checkCipherSuites() {
     guard isSecured else { return }
     // TLS 1.3 suites work with any key type. Kafka supports them from 2.6 (KIP-573).
@@ -85,6 +85,8 @@ extension BrokerPropertyCheck {
   /// Available alongside AclAuthorizer up to Kafka 2.8.
   private static let simpleAuthorizer = "kafka.security.auth.SimpleAclAuthorizer"
 
+  /// Checks an authorizer that is set on a cluster without `security`.
+  ///
   /// Without a certificate a broker is `User:ANONYMOUS`, and Kafka's authorizers deny access by default.
   mutating func checkAuthorizer() {
     guard !isSecured, let authorizer = value("authorizer.class.name"), Self.authorizers.contains(authorizer.value)

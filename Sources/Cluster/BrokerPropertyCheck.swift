@@ -79,7 +79,7 @@ struct BrokerPropertyCheck: DiagnosticReporter {
     return "use the property name `\(name)` instead of the variable name"
   }
 
-  /// Reports a property that cannot be expressed as an environment variable of the image.
+  /// Reports a property that no environment variable of the image can set.
   private mutating func reportUnsettable(_ name: Sourced<String>) {
     let text = name.value
     let message = "the images of release \(release.version) cannot set `\(text)`"
@@ -200,7 +200,9 @@ struct BrokerPropertyCheck: DiagnosticReporter {
   /// The effective value of a replication factor property.
   func copies(_ factor: String) -> Int { setting(factor)?.value ?? min(3, brokers) }
 
-  /// The effective value of a min ISR property, which defaults to 2 with three or more replicas and otherwise to 1.
+  /// The effective value of a min ISR property.
+  ///
+  /// The default is 2 if there are three or more replicas, otherwise 1.
   func minInSync(_ name: String) -> Int {
     let copies = Self.factors.filter { $0.least == name }.map { self.copies($0.factor) }.min() ?? 1
     return setting(name)?.value ?? (copies > 2 ? 2 : 1)
@@ -248,7 +250,7 @@ struct BrokerPropertyCheck: DiagnosticReporter {
     }
   }
 
-  /// The replication factor cannot exceed the broker count, and min ISR cannot exceed the replication factor.
+  /// Checks that the replication factor is at most the broker count, and min ISR at most the replication factor.
   private mutating func checkReplication() {
     for (factor, _, _) in Self.factors {
       guard let setting = setting(factor), !(1...brokers).contains(setting.value) else { continue }

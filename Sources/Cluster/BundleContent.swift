@@ -4,19 +4,23 @@ package import Services
 package enum BundleContent: Sendable, CaseIterable {
   /// The dashboard, alerts and scrape targets, downloaded after the broker has started.
   case monitoring
-  /// Also users, ACLs, the steps of secured clusters and per-broker files, downloaded before the broker starts.
+  /// The monitoring files plus users, ACLs, security boot steps and per-broker files.
+  ///
+  /// They are downloaded before the broker starts.
   case full
 }
 
 extension Cluster {
   /// The Parameter Store path that the nodes may read the bundle from; nil if they need none.
   ///
-  /// Secured nodes with metrics from version 0.3 read their dashboard below this path at every boot.
+  /// Nodes launched by version 0.3 with `security` and `metrics` read their dashboard from this path at every boot.
   package var bundlePath: String? {
     bundle != nil || (isSecured && hasMetrics && callsAWS && makesRoles) ? "/kafka-cloud-init/\(name)/board" : nil
   }
 
-  /// Whether the bundle installs a file. The profile's own files, whose whole content is the user's choice, never move there.
+  /// Whether a file is delivered in the bundle instead of the user-data.
+  ///
+  /// A file whose whole content comes from the profile always stays in the user-data.
   package func isBundled(_ file: ServiceFile) -> Bool {
     bundle == .full ? file.choice != file.content : bundle == .monitoring && file.copy != nil
   }

@@ -14,8 +14,8 @@ extension Cluster {
 
   /// The brokers' time-based retention.
   ///
-  /// Of the three properties, the one with the smallest unit takes precedence. The default is one week (Kafka
-  /// documentation, "Broker Configs", `log.retention.ms`).
+  /// Of `log.retention.ms`, `.minutes` and `.hours`, the property with the smallest unit takes precedence. The default
+  /// is one week (Kafka documentation, "Broker Configs", `log.retention.ms`).
   package var retention: Retention {
     func value(_ name: String) -> Int? {
       brokerProperties.last { $0.name.value == name }.flatMap { Int($0.value.value) }

@@ -11,7 +11,7 @@ extension Cluster {
   /// The subnet of a node, if the profile gives one for its zone.
   package func subnet(of node: ClusterNode) -> String? { node.zone.flatMap { network.subnet(in: $0.value) } }
 
-  /// Whether `delivery` includes a form.
+  /// Whether the profile's `delivery` includes `form`.
   package func delivers(_ form: DeliveryForm) -> Bool { forms.contains { $0.value == form } }
 
   /// Whether Terraform or CloudFormation creates the resources and tracks them.
@@ -23,13 +23,13 @@ extension Cluster {
   /// Whether the instances are launched by Auto Scaling groups.
   package var hasGroups: Bool { forms.contains(where: \.value.hasGroups) }
 
-  /// Whether a booting instance claims its data volume by its tags.
+  /// Whether a booting instance finds its data volume by tag and attaches it.
   package var claimsVolumes: Bool { data.isClaimed.value }
 
-  /// Whether a node learns from its data volume which broker it is.
+  /// Whether a node reads its broker id from a tag on its data volume.
   package var hasVolumeIdentity: Bool { identity.value == .volume }
 
-  /// The domain of the hosted zone that is created with the cluster; nil for an existing zone, which is given by its id.
+  /// The domain of the hosted zone that is created with the cluster; nil if the cluster creates no zone.
   package var madeZone: String? { hostedZone.flatMap { $0.includes(".") ? $0 : nil } }
 
   /// Whether the nodes call AWS at boot, which needs the AWS CLI and an instance role.
@@ -44,7 +44,9 @@ extension Cluster {
   /// The name of the stack, and of other resources that the cluster has only one of.
   package var stackName: String { "kafka-\(name)" }
 
-  /// Whether the nodes signal the CloudFormation stack when they are up; the stack's roles permit that.
+  /// Whether the nodes signal the CloudFormation stack when they are up.
+  ///
+  /// The IAM roles that the stack creates grant the permission to signal.
   package var signalsStack: Bool { delivers(.cloudformation) && claimsVolumes && makesRoles }
 
   /// Whether IAM roles are created, because the nodes need permissions and the profile has no instance profile.
@@ -53,7 +55,7 @@ extension Cluster {
   /// Whether a security group is created, because the profile has none.
   package var makesSecurityGroup: Bool { securityGroups.isEmpty }
 
-  /// The files that some nodes need beside their compose files.
+  /// The configuration files that the given nodes need in addition to their compose files.
   package func files(on nodes: [ClusterNode]) -> [ServiceFile] {
     (hasMetrics ? [ServiceFile(path: MetricsAgent.rulesPlace, MetricsAgent.rules.yamlBytes)] : [])
       + services.filter { placed in nodes.contains(where: placed.runs(on:)) }.flatMap { placed in
@@ -65,15 +67,17 @@ extension Cluster {
   /// The file of users and ACLs, one per line.
   package var aclsFile: String { acls.map { "\($0)\n" }.joined() }
 
-  /// Whether `init` gave the cluster its id.
+  /// Whether `init` generated the cluster id.
   ///
   /// Ids from before `init` existed came from `kafka-storage random-uuid`.
   package var hasIDOfInit: Bool {
     givenID.map { !Self.isIDOfKafka($0.value) && $0.value != Self.id(ofName: name) } ?? false
   }
 
-  /// Whether an id is one that `kafka-storage random-uuid` may have printed: a UUID of version 4 (RFC 9562, section 5.4), whose bits
-  /// for version and variant are in the ninth and the eleventh character of its base64.
+  /// Whether `kafka-storage random-uuid` could have printed this id.
+  ///
+  /// That command prints a version 4 UUID (RFC 9562, section 5.4). In base64, the version bits are in the ninth
+  /// character and the variant bits in the eleventh.
   package static func isIDOfKafka(_ id: String) -> Bool {
     let characters = Array(id)
     return characters.count == 22 && "QRST".contains(characters[8]) && "CGKOSWaeimquy26-".contains(characters[10])

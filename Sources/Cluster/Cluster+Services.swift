@@ -36,7 +36,7 @@ extension Cluster: ClusterContext {
     clientListeners.contains { $0.port.value == opening.port && isOfBrokers($0) }
   }
 
-  /// Whether this is the inter-broker listener and clients have another one.
+  /// Whether this is the inter-broker listener and clients have a separate listener.
   package func isOfBrokers(_ listener: Listener) -> Bool {
     listener.name.value == interBrokerListener.name.value && clientListeners.count > 1
   }

@@ -5,7 +5,8 @@ extension Cluster {
   /// Suggests a `cluster_id` for a profile that has none.
   package func suggestID(into diagnostics: inout Diagnostics) {
     if givenID != nil { return }
-    // The storage of a running KRaft cluster is formatted with the id that follows from its name.
+    // Suggest the id derived from the cluster name: a running KRaft cluster's storage is already formatted with that
+    // id.
     let running = metadata.id.map { "if it is already launched, add `cluster_id: \($0)`; otherwise " } ?? ""
     diagnostics.note(
       .noClusterID,

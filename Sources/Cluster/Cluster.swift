@@ -13,11 +13,11 @@ package struct Cluster: Sendable {
   package let mark: SourceMark?
   /// The profile's `cluster_id`; nil if volumes are identified by the cluster name alone.
   package let givenID: Sourced<String>?
-  /// The id of the AWS account that it must run in; nil for any.
+  /// The id of the AWS account that the cluster must run in; nil for any account.
   package let account: String?
   package let release: Release
   package let releaseMark: SourceMark?
-  /// Its nodes, in the profile's order.
+  /// The nodes, in profile order.
   package let nodes: [ClusterNode]
   /// The position of the node count, or of the first listed node.
   package let nodesMark: SourceMark?
@@ -27,11 +27,11 @@ package struct Cluster: Sendable {
   package let security: Security?
   /// Whether the nodes serve Prometheus metrics.
   package let hasMetrics: Bool
-  /// In the release's order.
+  /// The services that the cluster runs, in start order.
   package let services: [PlacedService]
   /// The built-in compose file for the release.
   package let base: Node
-  /// The broker properties of the profile, in its order.
+  /// The profile's broker properties, in profile order.
   package let brokerProperties: [Setting]
   /// The environment variables that set `brokerProperties`.
   package let brokerVariables: [(name: String, value: Node)]
@@ -55,7 +55,7 @@ package struct Cluster: Sendable {
   package let packages: [String]
   /// The profile's `cloud_config`.
   ///
-  /// Its `write_files` and `runcmd` are appended to the program's; the rest is copied.
+  /// Its `write_files` and `runcmd` are appended to the generated entries. All other keys are copied.
   package let cloudConfig: Mapping
 
   // MARK: The instances
@@ -81,19 +81,20 @@ package struct Cluster: Sendable {
   package let tags: [Setting]
   package let forms: [Sourced<DeliveryForm>]
   package let identity: Sourced<BrokerIdentity>
-  /// The hosted zone in which each node writes its DNS record: its id, or its domain if the program creates it.
+  /// The hosted zone in which each node writes its DNS record.
+  ///
+  /// The value is the id of an existing zone, or the domain of a zone that the program creates.
   package var hostedZone: String?
   /// Whether the Auto Scaling groups wait until a new broker is in sync.
   package let hasLifecycleHook: Bool
   package let alarmReceiver: AlarmReceiver?
   /// Days to keep daily snapshots; nil for no backups.
   package let backupDays: Int?
-  /// One launch per node, or one for all nodes with `identity: volume`.
+  /// The launch templates: one per node, or a single shared template with `identity: volume`.
   package internal(set) var launches: [Launch] = []
 
   package var mode: Release.Mode { metadata.mode }
-  /// The nodes that keep the metadata: the ZooKeeper ensemble in the order of its server ids, or the voters of the KRaft
-  /// quorum.
+  /// The nodes that store the metadata: the KRaft voters, or the ZooKeeper ensemble in server id order.
   package var quorum: [ClusterNode] { metadata.nodes }
 }
 
@@ -102,12 +103,12 @@ package struct Cluster: Sendable {
 /// It is a class because the stages pass it around often, and copying a struct would retain each of its fields.
 package final class PlacedService: Sendable {
   package let facts: ServiceFacts
-  /// The position of its `on` key, or else of its name.
+  /// The position of the service's `on` key in the profile, or else of the service name.
   package let mark: SourceMark?
   package let image: Sourced<String>
-  /// The ids of its nodes; nil for all nodes.
+  /// The ids of the nodes that run the service; nil for all nodes.
   package let on: Set<Int>?
-  /// The index in `Cluster.nodes` of the first node that runs it.
+  /// The index in `Cluster.nodes` of the first node that runs the service.
   package let firstIndex: Int
   /// The heap size set in the profile, in MiB.
   package let heap: Sourced<Int>?
@@ -131,17 +132,17 @@ package final class PlacedService: Sendable {
     self.environment = environment
   }
 
-  /// The variable that tells a web UI below which path it answers (Spring Boot's `server.servlet.context-path`).
+  /// The variable that sets a web UI's base path (Spring Boot's `server.servlet.context-path`).
   package static let rootVariable = "SERVER_SERVLET_CONTEXT_PATH"
 
-  /// The path below which it answers HTTP; empty for its root.
+  /// The service's HTTP base path; empty if it is served at `/`.
   package var root: String {
     environment.last { $0.name.value.isSame(as: Self.rootVariable) }?.value.value.composeText ?? ""
   }
 
   package func runs(on node: ClusterNode) -> Bool { on?.contains(node.id) ?? true }
 
-  /// The heap of its process on a node, in MiB, if it has one.
+  /// The service's JVM heap size on a node, in MiB; nil if it has no heap.
   package func heap(on node: ClusterNode) -> Int? { heap?.value ?? facts.service.heap?.size(memory: node.memory) }
 }
 
@@ -181,9 +182,9 @@ extension Cluster {
 
   /// The user for containers that store data, if the profile sets `data.owner` and the images would run as root.
   ///
-  /// Confluent documents this setup (docs/operations/external-volumes.rst of github.com/confluentinc/cp-docker-images). The group is 0
-  /// because the images write to /etc/kafka at startup, which from 5.3.7, 5.4.6 and 5.5.7 only root's group may do
-  /// (kafka/Dockerfile.deb8 of github.com/confluentinc/kafka-images).
+  /// Confluent documents this setup (docs/operations/external-volumes.rst of github.com/confluentinc/cp-docker-images).
+  /// The group is 0 because the images write to /etc/kafka at startup. From 5.3.7, 5.4.6 and 5.5.7, only group 0 may
+  /// write to that directory (kafka/Dockerfile.deb8 of github.com/confluentinc/kafka-images).
   package var userOfContainers: String? {
     release.owner.uid == 0 && data.owner.uid != 0 ? "\(data.owner.uid):0" : nil
   }
@@ -193,7 +194,10 @@ extension Cluster {
     isSecured ? listeners.first { $0.securityProtocol.value == .ssl && !$0.isLocal } : nil
   }
 
-  /// The first non-local listener, or in a secured cluster `nodesListener`, once every broker has it.
+  /// The listener for inter-broker traffic.
+  ///
+  /// A secured cluster uses `nodesListener` once every broker has that listener. Any other cluster uses the first
+  /// non-local listener.
   package var interBrokerListener: Listener {
     if let own = nodesListener, security?.plaintext != .everybody { return own }
     let old = isSecured ? listeners.filter { $0.securityProtocol.value == .plaintext } : listeners
@@ -202,8 +206,8 @@ extension Cluster {
 
   /// The listener that companion services and boot steps use.
   ///
-  /// In a secured cluster it is the inter-broker listener. Otherwise they have no credentials, so it is the first PLAINTEXT listener,
-  /// preferably a non-local one.
+  /// In a fully secured cluster they use the inter-broker listener. Otherwise they have no credentials, so they use the
+  /// first PLAINTEXT listener, preferably a non-local one.
   package var clientListener: Listener {
     if isSecured && security?.plaintext == nil { return interBrokerListener }
     let plain = listeners.filter { $0.securityProtocol.value == .plaintext }

@@ -19,7 +19,7 @@ package struct ContainerNetworks: Sendable, Equatable {
   package var others: String { all.part(1, bits: 1).description }
   /// The prefix length of each network when the pool holds `count` networks.
   ///
-  /// Up to four networks fit at least 29 containers each; more networks fit at least 13 each.
+  /// With up to four networks, each has addresses for at least 29 containers. With more networks, each has at least 13.
   package func length(of count: Int) -> Int {
     (2...).lazy.map { all.length + 1 + $0 }.first { maxNetworks(of: $0) >= count } ?? 32
   }

@@ -51,7 +51,8 @@ extension DeliveryCheck {
         )
       }
     }
-    // The provider doesn't know the newer limit (github.com/hashicorp/terraform-provider-aws, issue 44762).
+    // Reject more than 1,000 MiB/s with Terraform, whose AWS provider still enforces that older limit
+    // (github.com/hashicorp/terraform-provider-aws, issue 44762).
     let throughputs = [cluster.data.volume, cluster.rootVolume].compactMap(\.throughput)
     for throughput in throughputs where cluster.delivers(.terraform) && throughput.value > 1000 {
       diagnostics.error(
@@ -75,6 +76,8 @@ extension DeliveryCheck {
     }
   }
 
+  /// Warns if EC2 would drop idle connections before the broker closes them.
+  ///
   /// Kafka closes an idle connection after 10 minutes by default, and is not told if EC2 drops it earlier.
   private mutating func checkIdleTimeout() {
     guard let type = cluster.nodes.map(\.instanceType).first(where: { InstanceType.isNitroV6($0.value) }) else {
@@ -93,7 +96,10 @@ extension DeliveryCheck {
     )
   }
 
-  /// A rule that references a security group matches only private addresses (Amazon VPC user guide, "Security group referencing").
+  /// Reports an inter-broker listener that advertises public addresses, which the security group would block.
+  ///
+  /// A rule that references a security group matches only private addresses (Amazon VPC user guide, "Security group
+  /// referencing").
   private mutating func checkInterBrokerListener() {
     let listener = cluster.interBrokerListener
     guard listener.advertises("public-ipv4"), cluster.makesSecurityGroup else { return }

@@ -19,11 +19,13 @@ extension DeliveryCheck {
   /// The CIDR block of every default VPC (Amazon VPC user guide, "Default VPCs").
   static let defaultVPC = "172.31.0.0/16"
 
-  /// `network.clients` replaces the VPC's own blocks, where most applications run.
+  /// Warns if `network.clients` lists no private CIDR block.
+  ///
+  /// The list replaces the VPC's own CIDR blocks, where most applications run.
   private mutating func checkOwnVPC() {
     let network = profile.delivery.network
     guard cluster.makesSecurityGroup, let first = network.clients.first else { return }
-    // The VPC's blocks are unknown here, so any private block counts.
+    // Accept any private CIDR block, because the VPC's blocks are unknown here.
     let ranges = network.clients.compactMap { AddressRange($0.value) }
     if ranges.contains(where: { range in ContainerNetworks.privateRanges.contains(where: range.touches) }) { return }
     let all = ([Self.defaultVPC] + network.clients.map(\.value)).joined(separator: ", ")

@@ -87,7 +87,7 @@ struct DeliveryCheck: DiagnosticReporter {
     }
   }
 
-  /// Volumes, AMIs and launch templates are regional.
+  /// Checks that all nodes are in one region, because volumes, AMIs and launch templates are regional.
   private mutating func checkRegion() {
     guard let region = cluster.region else { return }
     guard let other = cluster.nodes.first(where: { ($0.zone?.value).flatMap(Region.ofZone) ?? region != region })
@@ -102,9 +102,9 @@ struct DeliveryCheck: DiagnosticReporter {
     )
   }
 
-  /// A template can't contain `{{resolve` as plain text.
+  /// Rejects `{{resolve` in tags and the key pair name, where CloudFormation would read it as a dynamic reference.
   ///
-  /// User-data can, because it is encoded.
+  /// User-data may contain that text, because it is encoded.
   private mutating func checkDynamicReferences() {
     let instance = profile.instance
     var texts = instance.tags.map { (path: "instance.tags.\($0.name.value)", text: $0.value) }
@@ -119,7 +119,7 @@ struct DeliveryCheck: DiagnosticReporter {
     }
   }
 
-  /// With one launch template for all nodes, no setting can differ between them.
+  /// Checks the requirements of `identity: volume`, where all nodes share one launch template.
   private mutating func checkVolumeIdentity() {
     let identity = cluster.identity
     if profile.data.claim?.value == false {
@@ -157,7 +157,10 @@ struct DeliveryCheck: DiagnosticReporter {
     }
   }
 
-  /// Auto Scaling replaces an unhealthy instance on its own (Amazon EC2 Auto Scaling user guide, "Health checks for instances").
+  /// Warns that with `claim: false` a replacement instance starts with an empty data volume.
+  ///
+  /// Auto Scaling replaces an unhealthy instance on its own (Amazon EC2 Auto Scaling user guide, "Health checks for
+  /// instances").
   private mutating func checkVolumes() {
     if profile.data.claim?.value == false && !cluster.hasVolumeIdentity {
       diagnostics.warning(
@@ -173,8 +176,8 @@ struct DeliveryCheck: DiagnosticReporter {
   private mutating func checkLogin(_ group: Sourced<DeliveryForm>?) {
     let instance = profile.instance
     let system = instance.operatingSystem
-    // AMIs with the SSM Agent also accept keys from EC2 Instance Connect if port 22 is reachable. Without Auto Scaling groups,
-    // `cluster.sh` opens it.
+    // AMIs with the SSM Agent also accept keys from EC2 Instance Connect if port 22 is reachable. Without Auto Scaling
+    // groups, `cluster.sh` opens that port.
     let hasSessions = system.value.hasSystemsManagerAgent && cluster.makesRoles
     let acceptsKeys =
       system.value.hasSystemsManagerAgent
@@ -192,7 +195,7 @@ struct DeliveryCheck: DiagnosticReporter {
     )
   }
 
-  /// Nodes without a subnet in the profile are launched into the default VPC.
+  /// Checks the profile's subnets; a node without a subnet is launched into the default VPC.
   private mutating func checkSubnets() {
     let network = profile.delivery.network
     let zone = cluster.nodes.first { $0.zone != nil && cluster.subnet(of: $0) == nil }?.zone

@@ -17,8 +17,9 @@ package struct Launch: Sendable {
   package var imageParameter: String? { image.rest(after: "resolve:ssm:").map(String.init) }
   /// The AMI's root device name.
   package let rootDevice: String
-  /// The instance profile from the profile, or the name of a generated instance profile and role; nil if none is
-  /// needed.
+  /// The name of the IAM instance profile; nil if none is needed.
+  ///
+  /// It is either the name set in the profile, or the name of the generated instance profile and role.
   package internal(set) var instanceProfile: String?
   /// The hop limit for responses of the instance metadata service.
   package let metadataHopLimit: Int

@@ -75,7 +75,7 @@ extension BrokerPropertyCheck {
     )
   }
 
-  /// Kafka accepts any property with a listener prefix, but reads only a few of them.
+  /// Warns about a broker-wide property with a listener prefix, which Kafka accepts but ignores.
   private mutating func checkScope(_ property: String, _ name: Sourced<String>) {
     if ListenerProperty.isReadByListener(property) { return }
     diagnostics.warning(

@@ -5,9 +5,9 @@ import Profile
 package struct Network: Sendable {
   package let vpc: Sourced<String>?
   package let subnets: [(zone: String, subnet: String)]
-  /// CIDR blocks.
+  /// The CIDR blocks that clients connect from.
   package let clients: [String]
-  /// CIDR blocks.
+  /// The CIDR blocks that administrators connect from.
   package let administrators: [String]
   package let containers: ContainerNetworks
   /// The addresses of the nodes, clients and administrators.
@@ -23,7 +23,7 @@ package struct Network: Sendable {
       }
   }
 
-  /// The first known address that a CIDR block overlaps, with the block in normal form.
+  /// The first known address that a CIDR block overlaps, together with that block in canonical notation.
   package func hosts(within text: String) -> (range: String, hosts: Sourced<String>)? {
     guard let range = AddressRange(text), let known = knownAddresses.first(where: { $0.value.touches(range) }) else {
       return nil

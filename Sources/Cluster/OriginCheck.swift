@@ -20,7 +20,7 @@ struct OriginCheck: DiagnosticReporter {
 
   // MARK: Images
 
-  /// An image's version must be known and compatible with the release.
+  /// Checks that an image's version is known and compatible with the release.
   private mutating func checkImage(_ placed: PlacedService) {
     let image = placed.image.value
     let release = cluster.release
@@ -77,7 +77,7 @@ struct OriginCheck: DiagnosticReporter {
     }
   }
 
-  /// A custom service's image must be pinned and, if it is a Confluent image, match the release.
+  /// Checks that a custom service's image is pinned and, if it is a Confluent image, matches the release.
   private mutating func checkOwnImage(_ placed: PlacedService, _ reference: ImageReference) {
     let image = placed.image.value
     if case .doesNot(let reason) = cluster.release.fit(of: image, for: nil) {
@@ -97,7 +97,7 @@ struct OriginCheck: DiagnosticReporter {
     }
   }
 
-  /// A service's image may support fewer architectures than the release does.
+  /// Checks that a service's image supports its nodes' architectures, since it may support fewer than the release.
   private mutating func checkArchitecture(_ placed: PlacedService) {
     // The architectures of an image set in the profile are usually unknown.
     let images =

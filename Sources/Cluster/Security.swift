@@ -38,15 +38,17 @@ extension Cluster {
   /// Whether the profile has `security`.
   package var isSecured: Bool { security != nil }
 
-  /// Whether this node creates the users and ACLs for the cluster: the eligible node with the lowest id does.
+  /// Whether this node creates the cluster's users and ACLs.
+  ///
+  /// Of the nodes that can create them, the node with the lowest id does.
   package func createsUsers(on node: ClusterNode) -> Bool {
     canCreateUsers(on: node) && nodes.allSatisfy { $0.id >= node.id || !canCreateUsers(on: $0) }
   }
 
-  /// Whether this node can create and delete users and ACLs, which requires every broker to enforce them.
+  /// Whether this node can create and delete users and ACLs, which requires every broker to enforce ACLs.
   package func canCreateUsers(on node: ClusterNode) -> Bool {
-    // This step connects to ZooKeeper. zookeeper-shell would need its own configuration file for TLS, so use a node
-    // with a local server.
+    // If ZooKeeper uses TLS, only a node with a local ZooKeeper server qualifies. The boot step connects to ZooKeeper,
+    // and zookeeper-shell would need its own configuration file for TLS.
     let isAble = security?.hasZooKeeperTLS.value != true || metadata.nodes.contains { $0.id == node.id }
     return isSecured && security?.plaintext != .everybody && isAble
   }
@@ -88,8 +90,8 @@ extension Cluster {
 
   /// The KMS key that encrypts the CA parameter: the user's key, a generated one, or nil for the default `aws/ssm`.
   ///
-  /// The default key decrypts for anyone who can read the parameter. It is used only if the profile sets its own role,
-  /// which may lack permission for any other key.
+  /// Anyone who can read the parameter can decrypt it with the default key. That key is therefore used only if the
+  /// profile sets its own role, which may lack permission for any other key.
   package var authorityKey: String? { security?.parameter == nil ? nil : security?.kmsKey ?? authorityAlias }
 
   /// The alias of the KMS key that is created for the CA; nil if none is created.
@@ -117,7 +119,7 @@ extension Cluster {
     listeners.filter { !$0.isLocal && $0.name.value != nodesListener?.name.value }
   }
 
-  /// The protocols that users connect with; SSL if the nodes' listener is the only one with TLS.
+  /// The protocols that users connect with; SSL if only the inter-broker listener uses TLS.
   private var protocolsOfUsers: [SecurityProtocol] {
     let protocols = clientListeners.map(\.securityProtocol.value).filter(\.hasKeys)
     return protocols.isEmpty ? [.ssl] : protocols

@@ -4,7 +4,8 @@ extension Diagnostic {
   /// Formats the diagnostic for a terminal: heading, source line, help and notes.
   ///
   /// The result ends with a line feed and contains no control characters from the input. Without a source location, the
-  /// heading starts with the program name. For errors and warnings it ends with the id listed in docs/findings.md.
+  /// heading starts with the program name. The heading of an error or warning ends with the id listed in
+  /// docs/findings.md.
   package func text(colour: Bool, program: String) -> String {
     let ink: Ink =
       switch severity {

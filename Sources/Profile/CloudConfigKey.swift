@@ -82,7 +82,7 @@ enum CloudConfigKey {
   ])
 
   private static let harmless: [String: CloudConfigType] = [
-    // The generated user-data also uses these three keys, so they are validated separately.
+    // Accept any value here: these three keys are merged into the generated user-data and validated separately.
     "packages": .anything, "write_files": .anything, "runcmd": .anything,
     "allow_public_ssh_keys": .boolean, "apt": apt,
     "apt_pipelining": .either([.integer, .boolean, .choice(["none", "unchanged", "os"])]),

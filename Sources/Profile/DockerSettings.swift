@@ -96,8 +96,8 @@ extension Reader {
     }
     let count = diagnostics.count
     for entry in settings.entries { check(entry, path: path, at: content.mark) }
-    // Amazon Linux's docker.service passes `--default-ulimit`, and Docker rejects a setting given both as a flag and in
-    // the file (`findConfigurationConflicts`).
+    // Check for conflicts with Docker's flags on Amazon Linux. Its docker.service passes `--default-ulimit`, and Docker
+    // rejects a setting given both as a flag and in the file (`findConfigurationConflicts`).
     let isAmazonLinux = system?.scalar.map { $0.text.begins(with: "amazon-") } ?? true
     if isAmazonLinux, settings["default-ulimits"] != nil {
       diagnostics.error(

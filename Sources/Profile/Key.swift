@@ -122,7 +122,7 @@ struct Section: Sendable {
     self.isEmptyAllowed = isEmptyAllowed
   }
 
-  /// Looking up a key that is not in the schema is a programming error.
+  /// Returns the named key; looking up a key that is not in the schema is a programming error.
   subscript(name: String) -> Key {
     guard let key = keys.first(where: { $0.name == name }) else {
       preconditionFailure("the schema has no key `\(name)`")

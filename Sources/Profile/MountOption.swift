@@ -155,8 +155,9 @@ extension Reader {
     return options
   }
 
-  /// XFS requires `sunit` and `swidth` to be set together (`xfs_fs_validate_params` in the kernel's
-  /// fs/xfs/xfs_super.c).
+  /// Checks that the stripe options `sunit` and `swidth` are consistent.
+  ///
+  /// XFS requires both options to be set together (`xfs_fs_validate_params` in the kernel's fs/xfs/xfs_super.c).
   private mutating func checkStripes(_ options: Sourced<String>, path: String) {
     let items = options.value.split(at: ",")
     let sizes = ["sunit=", "swidth="].map { name in

@@ -20,7 +20,7 @@ package struct NameRule: Sendable {
 }
 
 extension NameRule {
-  /// The cluster name is used in a directory name, in file names and in a tag.
+  /// A cluster name, which must be valid in a directory name, in file names and in a tag.
   static let cluster = NameRule(
     id: .badClusterName,
     noun: "cluster name",
@@ -137,7 +137,7 @@ extension NameRule {
       + "are not allowed"
   ) { text in
     let names = text.split(at: "/", omittingEmptySubsequences: false).dropFirst()
-    // Mounting over these directories would hide system files or the SSH keys in a home directory.
+    // Reject these mount points: the volume would hide system files or the SSH keys in a home directory.
     let system: [Substring] = [
       "bin", "boot", "dev", "etc", "home", "lib", "lib64", "proc", "root", "run", "sbin", "sys", "tmp", "usr",
     ]

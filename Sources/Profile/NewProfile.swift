@@ -52,7 +52,7 @@ package struct NewProfile: Sendable {
     return bytes
   }
 
-  /// Whether CloudFormation or Terraform creates the hosted zone, which they do for names below `CLUSTER.internal`.
+  /// Whether CloudFormation or Terraform creates the hosted zone, which requires host names under `CLUSTER.internal`.
   private var createsHostedZone: Bool {
     !delivery.isEmpty && delivery.allSatisfy(\.keepsState) && addresses.isEmpty && securityGroups.isEmpty
       && host.ends(with: ".\(cluster).internal")
@@ -145,7 +145,7 @@ package struct NewProfile: Sendable {
       )
     }
     if let email { parts.append((nil, .init(key: "alarms", value: (["email": .string(email)] as Node).inFlow))) }
-    // Pasting user-data does not create the snapshot policy, so the key would promise backups that never happen.
+    // Omit `backup` if the user-data is pasted by hand: nothing would create the snapshot policy.
     if !isForOneGroup || delivery != [.launchTemplate] {
       parts.append(
         (
@@ -171,7 +171,7 @@ package struct NewProfile: Sendable {
     return ["users": Node(.mapping(Mapping(users)))]
   }
 
-  /// Better broker defaults.
+  /// Broker properties that improve on Kafka's defaults.
   ///
   /// They are written into the profile instead of built in, so that existing clusters keep their settings.
   private var broker: Part {
@@ -181,15 +181,16 @@ package struct NewProfile: Sendable {
     if properties.entries.count > Self.brokerProperties.entries.count {
       reasons += "\n# A broker stays in the cluster, and its replicas in sync, through a short pause."
     }
-    // Nitro v6 instances drop connections that are idle for 350 s, and Kafka's default is 600 s (EC2 API reference,
-    // ConnectionTrackingSpecificationRequest). Not in `brokerProperties`: older profiles that set it must still override a compose file.
+    // Close idle connections before EC2 does. Nitro v6 instances drop them after 350 s, and Kafka's default is 600 s
+    // (EC2 API reference, ConnectionTrackingSpecificationRequest). The property is not in `brokerProperties`, because
+    // an older profile that sets it must still override a compose file.
     properties["connections.max.idle.ms"] = 300_000
     return (reasons, .init(key: "broker", value: Node(.mapping(properties), isFlow: true)))
   }
 
   private static let brokerProperties: Mapping = ["num.partitions": 3, "offsets.retention.minutes": 43_200]
 
-  /// The properties of a new profile that an upstream compose file overrides.
+  /// The broker properties that `init` writes and that an `--upstream` compose file may override.
   package static func brokerProperties(of release: Release) -> Mapping {
     var properties = brokerProperties
     if release.number < Version(5, 5, 0) {
@@ -200,7 +201,7 @@ package struct NewProfile: Sendable {
     return properties
   }
 
-  /// Sets acks=all for REST Proxy and ksqlDB, which is the producer default only since Kafka 3.0 (KIP-679).
+  /// Sets acks=all for REST Proxy and ksqlDB, because producers default to acks=all only since Kafka 3.0 (KIP-679).
   ///
   /// A new secured cluster runs neither service.
   private var services: Part? {
@@ -209,7 +210,8 @@ package struct NewProfile: Sendable {
     let ksql = release.number < Version(5, 5, 0) ? "ksql-server" : "ksqldb-server"
     let services = Mapping([
       .init(key: "rest-proxy", value: settings("KAFKA_REST_PRODUCER_ACKS")),
-      // Without `PRODUCER_`, it also applies to INSERT (getProducerClientConfigProps of github.com/confluentinc/ksql).
+      // The variable name omits `PRODUCER_` so that it also applies to INSERT statements (getProducerClientConfigProps
+      // of github.com/confluentinc/ksql).
       .init(key: ksql, value: settings("KSQL_KSQL_STREAMS_ACKS")),
     ])
     return (

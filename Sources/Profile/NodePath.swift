@@ -10,7 +10,7 @@ struct NodePath {
     case own
     /// The path is the data volume's mount point or is inside it.
     case belowMount
-    /// The broker depends on something else at this path.
+    /// The path is forbidden because the broker depends on it; the string gives the reason.
     case refused(String)
   }
 
@@ -83,7 +83,7 @@ struct NodePath {
     let isOwnState = names.starts(with: ["run", "kafka-node"])
     if isProgram || isOwnDirectory || isOwnState || Self.ownFiles.contains(names) { return .own }
     if names.starts(with: mount) { return .belowMount }
-    // A file at the path of a parent directory would keep the generated file from being written.
+    // Reject the parent directories of generated files too: a file at such a path would block the generated file.
     if Self.ownFiles.contains(where: { $0.starts(with: names) }) { return .own }
     if mount.starts(with: names) { return .refused("this one is a parent directory of the mount point") }
     if Self.free.contains(where: { names.starts(with: $0) && names.count >= $0.count }) { return nil }

@@ -122,7 +122,7 @@ package struct Override: Sendable {
     let yaml = Source(name: "--set", text: blanks + (hasLines ? String(text) : text.putting(noComment, for: "#")))
     let node = Node.parse(yaml, into: &found)?.moved(to: source)
     for finding in found.all { diagnostics.append(finding.moved(to: source)) }
-    // YAML would fold the lines of a plain scalar into one.
+    // Keep a multi-line value as written, because YAML would fold the lines of a plain scalar into one.
     return hasLines && node?.scalar?.style == .plain ? .string(String(text)).marked(mark) : node
   }
 

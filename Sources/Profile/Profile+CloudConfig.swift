@@ -151,7 +151,7 @@ extension Reader {
     }
   }
 
-  /// cloud-init's schema requires each `runcmd` entry to be a string or a list of strings.
+  /// Checks that a `runcmd` entry is a string or a list of strings, as cloud-init's schema requires.
   private mutating func checkCommand(_ command: Node, path: String) {
     let words = command.sequence ?? [command]
     if words.isEmpty || !words.allSatisfy({ $0.scalar.map { $0.type == .string } == true }) {

@@ -33,7 +33,7 @@ extension Profile {
     package let mount: Sourced<String>
     /// The owner of the data directories; nil for the release's default.
     package let owner: Sourced<Release.Owner>?
-    /// The options of its line in /etc/fstab.
+    /// The mount options for the data volume in /etc/fstab.
     package let options: Sourced<String>
     /// Whether a booting instance finds the volume by its tags and attaches it; nil for the default.
     package let claim: Sourced<Bool>?

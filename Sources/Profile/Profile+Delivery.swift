@@ -34,7 +34,7 @@ extension Profile {
     package let identity: Sourced<BrokerIdentity>
     /// The id of the hosted zone in which each node writes its DNS record.
     package let hostedZone: Sourced<String>?
-    /// Whether the groups wait until a new broker is in sync; nil for the default.
+    /// Whether the Auto Scaling groups wait until a new broker is in sync; nil for the default.
     package let hasLifecycleHook: Sourced<Bool>?
     package let network: Network
   }
@@ -42,9 +42,9 @@ extension Profile {
   package struct Network: Sendable {
     package let vpc: Sourced<String>?
     package let subnets: [(zone: Sourced<String>, subnet: Sourced<String>)]
-    /// CIDR blocks.
+    /// The CIDR blocks that clients connect from.
     package let clients: [Sourced<String>]
-    /// CIDR blocks.
+    /// The CIDR blocks that administrators connect from.
     package let administrators: [Sourced<String>]
     /// The CIDR block for Docker's networks on each node; nil for the default.
     package let containers: Sourced<AddressRange>?

@@ -36,12 +36,12 @@ extension Schema {
 extension Profile {
   package struct Instance: Sendable {
     package let type: Sourced<String>
-    /// In MiB.
+    /// The instance's memory in MiB.
     ///
     /// Required for an instance type that the program doesn't know.
     package let memory: Sourced<Int>?
     package let operatingSystem: Sourced<OperatingSystem>
-    /// The AMI; nil for the newest one of the operating system.
+    /// The AMI id; nil for the operating system's latest AMI.
     package let image: Sourced<String>?
     package let instanceProfile: Sourced<String>?
     /// The image to copy Docker Compose from; nil for the default.

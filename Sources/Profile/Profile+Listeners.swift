@@ -54,8 +54,8 @@ extension Reader {
   /// Reads `listeners` and adds the default listeners that a secured cluster needs.
   ///
   /// In a secured cluster the listed entries are for clients, so the inter-broker listener is added first unless the
-  /// list already has a suitable SSL listener. While plaintext is still enabled during a migration, the list holds the
-  /// old listeners, so the secured client listener is added too.
+  /// list already has a suitable SSL listener. During a migration to TLS, the list may contain only the old plaintext
+  /// listeners. In that case the secured client listener is added too.
   mutating func listeners(in top: Object, _ secured: [Profile.Listener], _ keepsPlaintext: Bool) -> [Profile.Listener]?
   {
     guard let items = list("listeners", in: top) else { return nil }
@@ -85,8 +85,8 @@ extension Reader {
     let isNew = keepsPlaintext && !listeners.contains { $0.securityProtocol.value.hasKeys }
     if isNew { return secured + listeners }
     guard let forNodes = secured.first, let forClients = secured.last else { return listeners }
-    // The inter-broker listener is the one with the default port or name, or else the first that uses TLS. The rest are
-    // for clients.
+    // Find the inter-broker listener: the SSL listener with the default port or name, otherwise the first listener that
+    // uses TLS. The other listeners are for clients.
     let first = listeners.firstIndex { $0.securityProtocol.value.hasKeys }
     let candidates = listeners.indices.filter { index in
       let listener = listeners[index]

@@ -142,7 +142,7 @@ extension Reader {
         help: "use \(listed(resource.operations.map { "`\($0.rawValue)`" }, "or"))"
       )
     }
-    // An empty list would otherwise be treated as a missing key and grant the default operations.
+    // Report an empty `operations` list, which would otherwise count as a missing key and grant the default operations.
     if operations.isEmpty, resource == .cluster || object.mapping["operations"]?.sequence?.isEmpty == true {
       diagnostics.error(
         .aclOperation,

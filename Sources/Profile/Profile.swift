@@ -31,6 +31,6 @@ package struct Profile: Sendable {
   package let cloudConfig: CloudConfig
   /// Top-level keys that are missing or partly invalid.
   ///
-  /// Their properties hold the valid part, or a default.
+  /// The matching `Profile` properties contain the valid part of the value, or a default.
   package let doubts: Set<String>
 }

@@ -85,7 +85,7 @@ extension Reader {
   {
     if let path = Self.synonym(entry, at: place) {
       let name = path.rest(after: place.isEmpty ? "" : place + ".").map(String.init)
-      // A key that holds a list or mapping can't reuse the value, which would have the wrong form.
+      // Read the value as the suggested key only if that key accepts a scalar; a list or mapping key would reject it.
       if let name, absent.contains(name), !section[name].shape.isCollection { return name }
       // At the top level, `brokers` means the broker count and is not a typo for `broker`.
       if place.isEmpty { return nil }
@@ -93,7 +93,9 @@ extension Reader {
     return diagnostics.nearest(to: entry.key, in: absent, at: entry.keyMark)
   }
 
-  /// The path of the profile key for another tool's key; nil if the value is a mapping and the profile key is a scalar.
+  /// The path of the profile key that corresponds to another tool's key.
+  ///
+  /// Returns nil if the value is a mapping but the profile key accepts only a scalar.
   private static func synonym(_ entry: Mapping.Entry, at place: String) -> String? {
     guard let path = Schema.synonym(entry.key, at: place), !path.isSame(as: place) else { return nil }
     let shape = Schema.entries.first { $0.path.isSame(as: path) }?.key.shape
@@ -146,7 +148,9 @@ extension Reader {
     diagnostics.append(Diagnostic(.error, .unknownKey, message, at: entry.keyMark, help: help, example: lines))
   }
 
-  /// An example `nodes` list for a key that lists host names, which the pattern form can't express; nil for other keys.
+  /// An example `nodes` list for an entry that lists host names; nil for other entries.
+  ///
+  /// The `count` and `host` pattern cannot describe arbitrary host names.
   private static func namedNodes(_ entry: Mapping.Entry) -> [String]? {
     let hosts = entry.value.sequence?.compactMap(\.scalar?.text) ?? []
     guard Schema.synonym(entry.key, at: "nodes") == "nodes.host", !hosts.isEmpty else { return nil }

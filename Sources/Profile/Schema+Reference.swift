@@ -3,14 +3,14 @@ import Text
 
 /// Key descriptions, taken from docs/profile.md.
 extension Schema {
-  /// The Markdown table of keys on that page.
+  /// The Markdown table of keys in docs/profile.md.
   package static var reference: String {
     let heading = "| key | description | default |\n"
     let parts = unsafe String(cString: profile_page()).split(at: heading, maxSplits: 1)
     return heading + parts[parts.count - 1].before("\n\n") + "\n"
   }
 
-  /// The description of each key by path, with Markdown links removed because they only work on that page.
+  /// The description of each key by path, with Markdown links removed because they only work in docs/profile.md.
   static let descriptions: [String: String] = {
     let rows = reference.split(at: "\n").compactMap { $0.rest(after: "| `")?.split(at: " | ") }
     return Dictionary(uniqueKeysWithValues: rows.map { (String($0[0].before("`")), plain($0[1])) })

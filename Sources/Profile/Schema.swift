@@ -8,7 +8,7 @@ import YAML
 package enum Schema {
   /// The size limit of lists and free-form mappings.
   ///
-  /// More would fit neither in user-data nor in a cluster.
+  /// No cluster needs more items, and they would not fit in the user-data.
   static let mostItems = 1_000
 
   package static let brokerCounts = 1...mostItems

@@ -37,8 +37,8 @@ extension Service {
       ]
     },
     runtime: [
-      // A controlled shutdown first moves all partition leaders to other brokers. Docker's default of 10 seconds is too
-      // short for that.
+      // Allow time for a controlled shutdown, which first moves all partition leaders to other brokers. Docker's
+      // default of 10 seconds is too short.
       ("stop_grace_period", "6m"),
       // A broker needs at least 100,000 file descriptors (Kafka documentation, "OS").
       ("ulimits", (["nofile": 100_000] as Node).inFlow),
@@ -147,10 +147,11 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
   }
   var variables: [Variable] = [
     .set("KAFKA_BROKER_ID", isKRaft ? nil : .integer(node.id)),
-    // Kafka reserves ids above `reserved.broker.max.id` (1000) for the ids that it generates.
+    // Turn off id generation for large broker ids. Kafka reserves ids above `reserved.broker.max.id` (1000) for the ids
+    // that it generates.
     .set("KAFKA_BROKER_ID_GENERATION_ENABLE", !isKRaft && node.id > 1000 ? "false" : nil),
   ]
-  // A broker without the controller role needs only the listener that it connects to.
+  // A broker without the controller role needs only the controller listener that it connects to.
   let controllers = isController ? cluster.controllerListeners : Array(cluster.controllerListeners.prefix(1))
   variables += KRaft.variables(
     id: node.id,
@@ -180,8 +181,8 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
     variables.append(Variable(name: name, value: isNeeded ? .set(.integer(copies)) : .replacingIfSet(.integer(copies))))
   }
   variables += [
-    // No delay suits a single-node test. In a larger cluster, consumers that start together benefit from Kafka's
-    // default of three seconds.
+    // Rebalance without delay in a single-node cluster, which is used for tests. In a larger cluster, consumers that
+    // start together benefit from Kafka's default of three seconds.
     .set("KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS", cluster.hasPeers ? nil : 0),
     .set("KAFKA_CONFLUENT_SUPPORT_METRICS_ENABLE", cluster.release.reportsToConfluent ? "false" : nil),
   ]
@@ -199,13 +200,14 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
         Variable(name: "KAFKA_OPTS", value: .option(Certificate.loginOption)),
       ] + cluster.zooKeeperClientVariables
     if !isKRaft, cluster.plaintext == .everybody {
-      // A broker exits if it tries SASL with a ZooKeeper server that does not support it yet. Kafka also requires the
-      // login context name to be unset (JaasUtils).
+      // Turn off SASL to ZooKeeper in the first stage of the migration to TLS. A broker exits if it tries SASL with a
+      // ZooKeeper server that does not support it yet. Kafka also requires the login context name to be unset
+      // (JaasUtils).
       let noLogin = "-Dzookeeper.sasl.client=false -Dzookeeper.sasl.clientconfig=None"
       variables += [
         Variable(name: "KAFKA_OPTS", value: .option(noLogin)),
-        // The image's readiness check connects to ZooKeeper with KAFKA_OPTS, but waits for SASL authentication
-        // regardless of these options (`check_zookeeper_ready` in cub.py of
+        // Turn off SASL in the image's readiness check too. The check connects to ZooKeeper with KAFKA_OPTS, but waits
+        // for SASL authentication regardless of these options (`check_zookeeper_ready` in cub.py of
         // github.com/confluentinc/confluent-docker-utils).
         .set("ZOOKEEPER_SASL_ENABLED", "false"),
       ]

@@ -68,8 +68,9 @@ extension ClusterContext {
     nodesListener.map { listener.name.value.isSame(as: $0.name.value) } ?? false
   }
 
-  /// Whether the listener is reachable only from the instance itself, as the nodes' listener is in a single-node
-  /// cluster.
+  /// Whether the listener is reachable only from the instance itself.
+  ///
+  /// In a single-node cluster, this includes the listener that is reserved for the nodes.
   func isForInstance(_ listener: Listener) -> Bool {
     listener.isLocal || isForNodes(listener) && !hasPeers
   }
@@ -78,7 +79,8 @@ extension ClusterContext {
   var securityVariables: [Variable] {
     guard isSecured else { return [] }
     return Certificate.variables(prefix: "KAFKA_") + [
-      // This does not apply to SASL listeners. From Kafka 2.8, they have a per-listener property (KIP-684).
+      // `ssl.client.auth` does not apply to SASL listeners. From Kafka 2.8, they have a per-listener property
+      // (KIP-684).
       .set("KAFKA_SSL_CLIENT_AUTH", "required"),
       .set("KAFKA_SSL_ENABLED_PROTOCOLS", release.acceptsOldTLS ? "TLSv1.2" : nil),
       .set("KAFKA_AUTHORIZER_CLASS_NAME", text: release.authorizer(in: mode)),

@@ -77,7 +77,7 @@ private func controllerVariables(_ context: ServiceContext) -> [Variable] {
   ]
   variables += cluster.securityVariables
   KRaft.addProperties(of: cluster, to: &variables)
-  // This property lists broker listeners. A controller does not have them and would fail to start.
+  // Remove `early.start.listeners`: it lists broker listeners, which a controller lacks, so it would fail to start.
   variables.removeAll { $0.name == "KAFKA_EARLY_START_LISTENERS" }
   return variables
 }

@@ -94,7 +94,7 @@ extension Release {
     return reference.isMoving ? .moves : .untold
   }
 
-  /// Whether the name is that of a Confluent image, in any registry.
+  /// Whether `name` is a Confluent image name, in any registry.
   private static func isConfluents(_ name: String) -> Bool {
     name.utf8.starts(with: "cp-".utf8) || name == "confluent-local"
   }
@@ -119,7 +119,7 @@ extension Release {
     return reference.path.begins(with: "confluentinc/cp-") ? version.map(architectures(ofImagesOf:)) : nil
   }
 
-  /// The image to use instead of the one in a compose file, or nil to keep it.
+  /// The image that replaces a compose file's image, or nil to keep the file's image.
   ///
   /// An image is replaced if it needs an enterprise licence, or if the upstream branch is known to use a wrong tag or a
   /// variable in its name.

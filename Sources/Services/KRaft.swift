@@ -139,8 +139,8 @@ extension ServiceContext {
   /// through the instance, and so does the controller itself when it registers as the leader (KIP-919).
   ///
   /// If the controller's container has that host name, Docker 25 and later resolve the name to the container
-  /// (`buildEndpointDNSNames` of github.com/moby/moby). The other services then need the mapping, and the controller
-  /// does not.
+  /// (`buildEndpointDNSNames` of github.com/moby/moby). In that case the other services need the host name mapped to
+  /// the instance, and the controller does not.
   package var resolvesNodeToInstance: Bool {
     if facts.service.usesPublishedPorts { return true }
     if !cluster.hasIsolatedControllers || !cluster.hasPeers || node.controllerID == nil { return false }

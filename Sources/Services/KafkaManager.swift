@@ -23,9 +23,9 @@ extension Service {
     isDefault: isManagerDefault,
     heap: Heap(divisor: 32, bounds: 256...512),
     successor: Service.kafkaUI.name,
-    // Its image has an old Java 8.
+    // Kafka Manager's image has an old Java 8, which cannot read AES-encrypted key stores.
     readsAES: false,
-    // It connects to ZooKeeper instead of bootstrapping from a broker.
+    // Kafka Manager connects to ZooKeeper instead of bootstrapping from a broker.
     isClient: false,
     images: Images(
       names: ["kafka-manager", "cmak"],
@@ -39,8 +39,8 @@ extension Service {
       }
     ),
     identifyingVariables: ["ZK_HOSTS"],
-    // A pid file left by a killed container would block the next start. The image's entrypoint takes its options from
-    // `command` (Dockerfile of github.com/hleb-albau/kafka-manager-docker).
+    // Write no pid file: one left by a killed container would block the next start. The image's entrypoint takes its
+    // options from `command` (Dockerfile of github.com/hleb-albau/kafka-manager-docker).
     settings: { _ in [("command", "-Dpidfile.path=/dev/null")] },
     unauthenticatedValues: ["KAFKA_MANAGER_AUTH_ENABLED": ["FALSE"]],
     variables: { context in
@@ -57,7 +57,7 @@ extension Service {
       ]
     },
     certificateName: "kafka-manager",
-    // It only reads offsets from the brokers.
+    // Kafka Manager only reads offsets from the brokers.
     acls: { _ in
       [ACL(.topic, [.describe]), ACL(.topic, [.read], on: "__consumer_offsets"), ACL(.group, [.describe, .read])]
     },

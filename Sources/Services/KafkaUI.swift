@@ -39,13 +39,13 @@ extension Service {
         ACL(.topic, [.describeConfigs, .read]), ACL(.group, [.describe]), ACL(.cluster, [.describe, .describeConfigs]),
       ]
     },
-    // Everything except managing users and ACLs, which would allow privilege escalation.
+    // Allow everything except managing users and ACLs, which would permit privilege escalation.
     readWriteACLs: { cluster in
-      // Its producer is newer than the cluster and is idempotent by default.
+      // Grant IdempotentWrite on older releases, because Kafka UI's newer producer is idempotent by default.
       let writes: [ACL.Operation] = cluster.release.hasIdempotentWrite ? [.idempotentWrite] : []
       return [ACL(.topic, [.all]), ACL(.group, [.all]), ACL(.cluster, [.describe, .describeConfigs] + writes)]
     },
-    // The image does not fix the uid of its default user.
+    // Set the uid explicitly, because the image does not pin the uid of its default user.
     uid: 1000,
     // The image is based on Alpine and has no bash (api/Dockerfile of github.com/kafbat/kafka-ui).
     probe: { "nc -z localhost \($0.port)" },
@@ -76,7 +76,7 @@ private func kafkaUIVariables(_ context: ServiceContext) -> [Variable] {
       "KAFKA_CLUSTERS_0_KSQLDBSERVER",
       context.url(of: .ksqldbServer) ?? context.url(of: .ksqlServer)
     ),
-    // Kafka UI requires no login by default.
+    // Turn on the login form; by default Kafka UI requires no login.
     .set("AUTH_TYPE", "LOGIN_FORM"),
     .set("SPRING_SECURITY_USER_NAME", text: user),
     // Generated on the node at first boot. Compose reads it from the `.env` file.

@@ -25,13 +25,13 @@ package struct Listener: Sendable {
 
   package func advertisedHost(on node: ClusterNode) -> AdvertisedHost { advertisedHosts.value[node.index] }
 
-  /// Whether it advertises `localhost`, so that only clients on the instance can use it.
+  /// Whether the listener advertises `localhost`, so that only clients on the instance can use it.
   package var isLocal: Bool { advertisedHosts.value.first == .localhost }
 
-  /// Whether it advertises the instance's public address or host name, for clients outside the VPC.
+  /// Whether the listener advertises the instance's public address or host name, for clients outside the VPC.
   package var isPublic: Bool { advertises("public-") }
 
-  /// Whether it advertises an instance metadata value whose path starts with `path`.
+  /// Whether the listener advertises an instance metadata value whose path starts with `path`.
   package func advertises(_ path: String) -> Bool {
     advertisedHosts.value.contains {
       if case .instanceMetadata(let own) = $0 { own.begins(with: path) } else { false }

@@ -22,7 +22,7 @@ package struct MetricsAgent: Sendable {
 
   /// The directory on the node that holds the agent's rules and, for older images, the agent itself.
   private static let folder = "/etc/kafka-node/metrics"
-  /// The mount point of that directory in the containers.
+  /// The mount point of `folder` in the containers.
   private static let path = "/etc/kafka-metrics"
   /// The path of the agent's rules on the node.
   package static let rulesPlace = "\(folder)/agent.yml"

@@ -50,7 +50,7 @@ package struct OwnService: Sendable {
   /// Every JVM reads options from this variable (JVM Tool Interface specification, "JAVA_TOOL_OPTIONS").
   private static let heapVariable = "JAVA_TOOL_OPTIONS"
 
-  /// The service's facts, which are the same in every release.
+  /// The service's image, ports and volumes, which are the same in every release.
   package var facts: ServiceFacts {
     let own = self
     let service = Service(
@@ -106,7 +106,9 @@ package struct ServiceFile: Sendable {
   ///
   /// Only a change to this part requires a new instance.
   package let choice: String
-  /// The file's name in the output directory if a node can fetch it after boot; nil if the service needs it to start.
+  /// The file's name in the output directory, if a node can fetch the file after boot.
+  ///
+  /// Nil if the service needs the file in order to start.
   package let copy: String?
 
   /// Creates a file whose whole content comes from the profile.

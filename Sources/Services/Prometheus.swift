@@ -55,7 +55,7 @@ extension Service {
 }
 
 extension ServiceFacts {
-  /// The facts of a monitoring service, whose image supports all releases and architectures.
+  /// The image, port and volumes of a monitoring service, whose image supports all releases and architectures.
   static func monitoring(
     _ service: Service,
     image: String,

@@ -18,13 +18,13 @@ extension Release {
   /// The services that this release offers, in start order.
   package var services: [ServiceFacts] { Service.all.compactMap { $0.facts(self) } }
 
-  /// The facts of a service, or nil if this release does not have it.
+  /// A service's image, ports and volumes, or nil if this release does not have the service.
   package func facts(of service: Service) -> ServiceFacts? { service.facts(self) }
 
   /// The services of a cluster whose profile lists none.
   ///
-  /// They use the release's preferred mode and exclude any service with an unclear licence. `architecture` is that of
-  /// the first node, which runs the web UI.
+  /// They use the release's preferred mode and exclude any service with an unclear licence. `architecture` is the CPU
+  /// architecture of the first node, which runs the web UI.
   package func defaultServices(nodes: Int, architecture: Architecture, isSecured: Bool = false) -> [Service] {
     let cluster = DefaultCluster(
       release: self,

@@ -46,7 +46,7 @@ extension Service {
     // Schema Registry configuration reference, `kafkastore.topic`.
     state: State(
       names: [("SCHEMA_REGISTRY_KAFKASTORE_TOPIC", "_schemas")],
-      // The group that the instances use to elect a leader.
+      // The Kafka group that Schema Registry instances use to elect a leader.
       otherNames: [("SCHEMA_REGISTRY_SCHEMA_REGISTRY_GROUP_ID", "schema-registry")],
       // `createSchemaTopic` of KafkaStore.java of github.com/confluentinc/schema-registry.
       copies: copies,

@@ -10,7 +10,7 @@ extension Service {
     package let names: [(variable: String, standard: String?)]
     /// Names that affect the service's ACLs but can change without data loss.
     package var otherNames: [(variable: String, standard: String?)] = []
-    /// The variable that sets the replication factor of the first topic.
+    /// The variable that sets the replication factor of the first topic in `names`.
     ///
     /// A boot step creates that topic, because the service would create it with too few replicas while brokers are
     /// still starting.

@@ -63,7 +63,7 @@ package struct Service: Sendable {
   package let heap: Heap?
   /// For a service that requires ZooKeeper, its replacement in KRaft mode.
   package var successor: String?
-  /// The service that this one queries and must share a node with.
+  /// The name of another service that this service queries, and that must run on the same node.
   package var neighbour: String?
   /// Whether the service's JVM can read AES-encrypted key stores.
   package var readsAES = true
@@ -110,7 +110,7 @@ package struct Service: Sendable {
   package var readsJAASFile = false
   /// The HTTPS port for users with a client certificate in a fully secured cluster.
   ///
-  /// It is nil if the service would give every user too much access.
+  /// Nil if the service would give every user too much access.
   package var certificatePort: Int?
   /// Whether the service's regular port uses HTTPS in a fully secured cluster.
   var hasHTTPS = false
@@ -146,7 +146,7 @@ package struct Service: Sendable {
   package var runsAsOwner = false
   /// Whether to run as the owner of the data directories regardless of the image's user.
   package var alwaysRunsAsOwner = false
-  /// Whether the service reaches its own node like any other, by host name and published port.
+  /// Whether the service connects to its own node by host name and published port, as it does to other nodes.
   var usesPublishedPorts = false
   /// The uid that the container runs as, and that owns its private keys, in a secured cluster.
   ///

@@ -77,7 +77,7 @@ package struct ServiceContext: Sendable {
 
   var runsOnSeveralNodes: Bool { (cluster.place(of: facts.service)?.on?.count ?? cluster.nodeCount) > 1 }
 
-  /// The host name at which the service's instances on other nodes reach this one.
+  /// The host name that the service's instances on other nodes use to connect to this node's instance.
   var hostNameForPeers: String { runsOnSeveralNodes ? node.host : facts.service.name }
 
   /// The URL of another service, on this node if it runs here and otherwise on the first node that runs it.

@@ -65,11 +65,11 @@ extension ServiceFacts {
     static let apache = "Apache-2.0"
   }
 
-  /// The facts of a service whose Confluent image is tagged with the release number.
+  /// The image, ports and volumes of a service whose Confluent image is tagged with the release number.
   ///
-  /// Sources: docker-compose.yml on each branch of cp-all-in-one for names and images; the Dockerfiles of
-  /// github.com/confluentinc/cp-docker-images, kafka-images, schema-registry-images, kafka-rest-images and ksql-images
-  /// for volumes, ports and heap variables; Confluent's image reference for licences.
+  /// Names and images come from docker-compose.yml on each branch of cp-all-in-one. Volumes, ports and heap variables
+  /// come from the Dockerfiles of github.com/confluentinc/cp-docker-images, kafka-images, schema-registry-images,
+  /// kafka-rest-images and ksql-images. Licences come from Confluent's image reference.
   static func confluent(
     _ service: Service,
     in release: Release,

@@ -12,9 +12,9 @@ package struct Variable: Sendable {
     case address(Node?)
     /// A default, used only if the file does not set the variable.
     case unlessSet(Node)
-    /// A default that also replaces the value in the built-in compose file, but not one in the user's file.
+    /// A default that overrides the built-in compose file, but not the user's compose file.
     case unlessUserSet(Node)
-    /// Replaces the file's value, but is not added if the file has none.
+    /// Replaces the compose file's value; nothing is added if the file does not set the variable.
     case replacingIfSet(Node)
     /// Appended with a comma to the file's value or to the default; a value in the profile takes precedence.
     case appended(String, default: String)

@@ -63,10 +63,10 @@ extension Service {
     probe: { zooKeeperMode(port: $0.cluster.plainZooKeeperPort) },
     remark: { "server \($0.node.zooKeeperServerID ?? 1) of \($0.cluster.quorum.count)" },
     upgradeVariables: [
-      // ZooKeeper 3.5.9, 3.6.4 and 3.8.4 were seen to fail on data from 3.4.14 that has no snapshot, and 3.4 writes one
-      // only after 100,000 changes (ZOOKEEPER-3056). Before 3.6.3, followers write no snapshot with this option either
-      // (ZOOKEEPER-3781). Confluent's images have no variable for the setting, so it is a JVM option
-      // (zookeeper.properties.template of github.com/confluentinc/kafka-images).
+      // Let ZooKeeper start on data that has no snapshot. ZooKeeper 3.5.9, 3.6.4 and 3.8.4 were seen to fail on data
+      // from 3.4.14 that has no snapshot, and 3.4 writes one only after 100,000 changes (ZOOKEEPER-3056). Before 3.6.3,
+      // followers write no snapshot with this option either (ZOOKEEPER-3781). Confluent's images have no variable for
+      // the setting, so it is a JVM option (zookeeper.properties.template of github.com/confluentinc/kafka-images).
       UpgradeVariable(
         name: "KAFKA_OPTS",
         value: "-Dzookeeper.snapshot.trust.empty=true",
@@ -106,7 +106,8 @@ private func zooKeeperVariables(_ context: ServiceContext) -> [Variable] {
     variables += [
       .set("ZOOKEEPER_SERVER_ID", .integer(id)),
       .set("ZOOKEEPER_SERVERS", text: ensemble.map { "\($0.host):\(peers)" }.joined(separator: ";")),
-      // The server's own entry resolves to the instance's address, which a container cannot bind.
+      // Listen on all addresses: the server's own host name resolves to the instance, whose address a container cannot
+      // bind.
       .set("ZOOKEEPER_QUORUM_LISTEN_ON_ALL_IPS", "true"),
     ]
   }
@@ -134,7 +135,8 @@ private func tlsVariables(_ context: ServiceContext) -> [Variable] {
   if context.cluster.quorum.count == 1 { return forClients + stores }
   return forClients + stores + [
     .set("ZOOKEEPER_SSL_QUORUM", "true"),
-    // ZooKeeper would check a peer's source IP address against its certificate, which lists only host names.
+    // Turn off host name verification between servers. ZooKeeper would check a peer's source IP address against the
+    // peer's certificate, which lists only host names.
     .set("ZOOKEEPER_SSL_QUORUM_HOSTNAME_VERIFICATION", "false"),
   ] + Certificate.zooKeeperVariables(prefix: "ZOOKEEPER_", part: "QUORUM_")
 }
@@ -145,7 +147,7 @@ extension ClusterContext {
   /// With TLS this is an unpublished port, which only containers on the same node can reach.
   package var plainZooKeeperPort: Int { plainZooKeeperPort(hasTLS: hasZooKeeperTLS) }
 
-  /// ZooKeeper's plaintext port if TLS were on or off.
+  /// ZooKeeper's plaintext port for the given TLS setting.
   package func plainZooKeeperPort(hasTLS: Bool) -> Int { hasTLS ? 12181 : place(of: .zookeeper)?.port ?? 2181 }
 
   /// The variables that make a broker connect to ZooKeeper over TLS (KIP-515).

@@ -43,7 +43,7 @@ struct ClusterMetadata: Sendable {
       else { return nil }
       return (id, endpoint)
     }
-    // The first ID comes from the broker we asked. Later ones may come from other brokers that kcat contacted.
+    // Use the first cluster ID in the log, which comes from the queried broker. Later IDs may come from other brokers.
     let clusterID = log.lazy.compactMap { line in
       let parts = line.split(at: " ClusterId: ", maxSplits: 1)
       return parts.count == 2 ? String(parts[1].before(",")) : nil

@@ -84,7 +84,7 @@ extension Verification {
     )
   }
 
-  /// Internal topics start with an underscore or with the cluster's Kafka Connect prefix.
+  /// Whether a topic is internal: its name starts with an underscore or with the cluster's Kafka Connect prefix.
   private func isInternal(_ topic: ClusterMetadata.Topic) -> Bool {
     topic.name.begins(with: "_") || topic.name.begins(with: "\(cluster.name)-connect-")
   }

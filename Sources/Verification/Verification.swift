@@ -25,7 +25,9 @@ package struct Verification: Sendable {
     }
   }
 
-  /// The SASL user name, or else the client certificate's file name, which the cluster's README sets to the user name.
+  /// The SASL user name, or else the client certificate's file name.
+  ///
+  /// The cluster's README names each certificate file after its user.
   private static func user(in properties: String) -> String? {
     let lines = properties.split(at: "\n").map { $0.putting("", for: " ").putting("", for: "\r") }
     func value(_ name: String) -> String? { lines.lazy.compactMap { $0.rest(after: "\(name)=") }.last.map(String.init) }
@@ -35,7 +37,7 @@ package struct Verification: Sendable {
       }
   }
 
-  /// Whether the user can see every topic; Kafka silently omits unauthorized topics from metadata.
+  /// Whether the user may describe every topic; Kafka silently omits unauthorized topics from metadata.
   var seesAllTopics: Bool {
     guard let security = cluster.security else { return true }
     return security.users.contains { $0.name == user && $0.acls.contains(where: \.showsAllTopics) }

@@ -38,7 +38,9 @@ package struct VerificationReport: Sendable {
 
   private static let titles = ["", "check", "target", "expected", "actual"]
 
-  /// A table of failed checks with their help, then inconclusive checks, then passed checks with one row for all nodes.
+  /// The text report: failed checks with their help, then inconclusive checks, then passed checks.
+  ///
+  /// A passed check has one row for all nodes.
   package var text: String {
     var rows: [(cells: [String], help: String?)] = []
     for (state, word) in [(Check.State.fails, "WRONG"), (.untold, "?")] {

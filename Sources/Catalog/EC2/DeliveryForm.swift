@@ -9,10 +9,10 @@ package enum DeliveryForm: String, Sendable, CaseIterable {
 
   package var hasGroups: Bool { self != .launchTemplate }
 
-  /// Whether the tool creates every resource, tracks them in a state, and deletes those that leave the files.
+  /// Whether the tool creates every resource, tracks it in a state, and deletes it once it is removed from the files.
   package var keepsState: Bool { change != nil }
 
-  /// For a tool with a state: its name, its path in the cluster's directory, and the step that applies a change.
+  /// For CloudFormation and Terraform: the tool's name, its output path, and the step that applies a change.
   package var change: (tool: String, path: String, step: String)? {
     switch self {
     case .launchTemplate, .autoscaling: nil

@@ -5,9 +5,10 @@ package struct MachineImage: Sendable {
   /// The device name of the root volume in the image.
   package let rootDevice: String
 
-  /// Each publisher spells architectures differently.
+  /// Returns the public AMI for an operating system and architecture.
   ///
-  /// Sources: the Amazon Linux 2 and 2023 user guides, and Canonical's and Debian's pages on finding images by SSM parameter.
+  /// Each publisher spells architectures differently. Sources: the Amazon Linux 2 and 2023 user guides, and Canonical's
+  /// and Debian's pages on finding images by SSM parameter.
   package static func of(_ system: OperatingSystem, _ architecture: Architecture) -> MachineImage {
     let amazon = architecture == .aarch64 ? "arm64" : "x86_64"
     let debian = architecture == .aarch64 ? "arm64" : "amd64"

@@ -45,7 +45,7 @@ package struct PriceList: Sendable {
   /// Amazon MSK standard brokers, if known.
   package let managed: Prices?
 
-  /// A region's prices, or those of us-east-1 as an approximation.
+  /// A region's prices, or the us-east-1 prices if the region has no price list.
   package static func nearest(to region: String?) -> PriceList { all.first { $0.region == region } ?? all[0] }
 
   /// The known prices.

@@ -13,7 +13,7 @@ package enum Region {
 
   /// The regions as of November 2026 (botocore/data/endpoints.json of github.com/boto/botocore).
   ///
-  /// Newer ones must be accepted too.
+  /// Callers must also accept newer regions.
   package static let all = [
     "af-south-1", "ap-east-1", "ap-east-2", "ap-northeast-1", "ap-northeast-2", "ap-northeast-3", "ap-south-1",
     "ap-south-2", "ap-southeast-1", "ap-southeast-2", "ap-southeast-3", "ap-southeast-4", "ap-southeast-5",

@@ -16,7 +16,7 @@ package struct Volume: Sendable {
   /// The AWS managed key for EBS, which every principal of an account may use through EC2.
   package static let managedKey = "alias/aws/ebs"
 
-  /// The ARN of its key, if that is a customer managed key.
+  /// The ARN of the volume's KMS key, if it is a customer managed key.
   package var customerKey: String? { kmsKey.flatMap { $0.value == Self.managedKey ? nil : $0.value } }
 
   package init(

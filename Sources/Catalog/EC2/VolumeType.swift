@@ -54,6 +54,6 @@ package enum VolumeType: String, Sendable, CaseIterable {
   /// The IOPS required per MiB/s; nil if throughput can't be provisioned (Amazon EBS user guide, "General Purpose SSD volumes").
   package var operationsPerMiB: Int? { self == .gp3 ? 4 : nil }
 
-  /// Whether it can be a root volume (Amazon EBS user guide, "Amazon EBS volume types").
+  /// Whether this volume type can be a root volume (Amazon EBS user guide, "Amazon EBS volume types").
   package var canBoot: Bool { self != .st1 }
 }

@@ -4,7 +4,7 @@ import Services
 
 /// Groups the nodes into launch templates.
 extension Cluster {
-  /// Builds the launches from the resolved cluster, and from the profile's AMI and metadata hop limit if it sets them.
+  /// Builds the launch templates, using the profile's AMI and metadata hop limit if they are set.
   func launches(image: String?, metadataHopLimit hopLimit: Int?) -> [Launch] {
     func launch(_ name: String, folder: String, _ nodes: [ClusterNode]) -> Launch {
       let newest = MachineImage.of(operatingSystem, nodes[0].architecture)
@@ -22,7 +22,7 @@ extension Cluster {
     return nodes.map { launch("broker-\($0.id)", folder: "broker-\($0.id)", [$0]) }
   }
 
-  /// A launch's instance profile: the user's own, or a generated one if the nodes need IAM permissions.
+  /// The instance profile for a launch template: the user's own, or a generated one if the nodes need IAM permissions.
   private func roleName(of folder: String) -> String? {
     // IAM allows 64 characters (IAM API, CreateRole). A cluster name has at most 40, and a broker id at most 10.
     instanceProfile?.value ?? (needsPermissions ? hasVolumeIdentity ? stackName : "\(stackName)-\(folder)" : nil)
@@ -38,7 +38,7 @@ extension Cluster {
   ///
   /// A container needs two hops (Amazon EC2 user guide, "Configure the Instance Metadata Service options"), and only
   /// Connect's connectors use the instance role. In a secured cluster that role can read the CA key and so impersonate
-  /// any user. There, containers get the role only if the profile raises the limit.
+  /// any user. Containers in a secured cluster therefore get the role only if the profile raises the limit.
   private func metadataHopLimit(of nodes: [ClusterNode]) -> Int {
     let usesRole = services.contains { placed in
       placed.facts.service.usesInstanceRole && nodes.contains(where: placed.runs(on:))

@@ -22,7 +22,7 @@ extension Cluster {
     }
     let numbers = text.split(at: ".", omittingEmptySubsequences: false).map { Int($0) }
     let line = ReleaseLine.all.first { numbers.prefix(2).elementsEqual([$0.major, $0.minor]) }
-    // Only patches before the first known one get here: later patches are accepted.
+    // The patch version is older than the oldest known one; newer patch versions were already accepted.
     if numbers.count == 3, let line, let patch = numbers[2], patch < line.patches.lowerBound,
       let release = Release.named("\(line.major).\(line.minor).\(line.patches.lowerBound)")
     {

@@ -7,7 +7,7 @@ import Services
 /// Checks that the JVM heaps fit in each node's memory.
 extension Resolver {
   mutating func checkHeaps(_ cluster: Cluster) {
-    // If the profile has errors, the set of services on a node is not reliable.
+    // Skip the check if the profile has errors, because a node's list of services may then be wrong.
     if diagnostics.hasErrors { return }
     var types: Set<String> = []
     // Report only the fullest node of each instance type.

@@ -118,7 +118,7 @@ extension Resolver {
     return false
   }
 
-  /// Anyone who can reach a plaintext listener can read and write.
+  /// Warns about a plaintext listener on a public address, where anyone who can connect can read and write.
   mutating func checkPublicListener(_ listener: Profile.Listener) {
     guard case .instanceMetadata(let category) = listener.advertise.value, category.begins(with: "public-"),
       listener.securityProtocol.value == .plaintext
@@ -133,7 +133,7 @@ extension Resolver {
     )
   }
 
-  /// Each port of an instance can be published only once.
+  /// Checks that no port on an instance is published twice.
   mutating func checkPorts(_ services: [PlacedService]) {
     var owners = [22: "sshd"]
     for listener in controllerListeners { owners[listener.port] = Service.controller.name }

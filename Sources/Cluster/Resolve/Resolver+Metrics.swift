@@ -25,7 +25,10 @@ extension Resolver {
     }
   }
 
-  /// The default node: that of the service's `neighbour` if the profile places it, otherwise the second node.
+  /// The default nodes for a monitoring service.
+  ///
+  /// If the profile sets `on` for the service's `neighbour`, the service runs on the same nodes. Otherwise it runs on
+  /// the second node.
   ///
   /// The first node runs the web UI and creates the Kafka users, so its user-data is the largest. The second node also
   /// stays the same when the cluster grows.
@@ -43,7 +46,7 @@ extension Resolver {
         help: "remove it"
       )
     }
-    // The Prometheus port is open to administrators but not to other nodes.
+    // Require Grafana to run on the same node as Prometheus, whose port is not open to other nodes.
     if let neighbour = service.neighbour, let on = settings.on,
       on.map(\.value) != defaultNodes(of: service).map(\.value)
     {

@@ -7,7 +7,7 @@ import YAML
 
 /// Builds the profile's custom services and checks them against the rest of the cluster.
 extension Resolver {
-  /// The facts of a custom service; `checkOwn` reports any invalid settings.
+  /// The image, ports and volumes of a custom service; `checkOwn` reports any invalid settings.
   func ownFacts(_ settings: Profile.ServiceSettings) -> ServiceFacts {
     let own = settings.own
     var service = OwnService(name: settings.name.value, image: settings.image?.value ?? "")
@@ -77,7 +77,7 @@ extension Resolver {
     return Node.string("\(source):\(volume.target.value)\(options)").marked(volume.target.mark)
   }
 
-  /// Each path in a container can be mounted only once.
+  /// Checks that no container path is mounted twice.
   private mutating func checkTargets(_ own: Profile.OwnService, of name: String) {
     var taken: [String: SourceMark?] = [:]
     for target in own.volumes.map(\.target) + own.files.map(\.path) {
@@ -101,7 +101,7 @@ extension Resolver {
     }
   }
 
-  /// A custom service must not have write access to the broker's data.
+  /// Checks that a custom service has no write access to the broker's data.
   private mutating func checkSource(_ volume: Profile.OwnService.Volume, of name: String) {
     let mount = profile.data.mount.value
     let source = volume.source == "/" ? "" : volume.source
@@ -152,7 +152,7 @@ extension Resolver {
     checkDependencyCycles(own.compactMap { settings[$0.facts.service.name] })
   }
 
-  /// Containers resolve both service names and host names, so the two must differ.
+  /// Checks that a service name differs from every node's host name, because containers resolve both.
   private mutating func checkName(_ name: Sourced<String>, _ nodes: [ClusterNode]) {
     let isHost = nodes.contains { $0.host.lowercased() == name.value }
     let isAdvertised = profile.listeners.contains { $0.advertise.value == .name(name.value) }
@@ -183,7 +183,7 @@ extension Resolver {
     }
   }
 
-  /// Compose does not start services that have a dependency cycle.
+  /// Reports dependency cycles, because Compose does not start services that are in one.
   private mutating func checkDependencyCycles(_ own: [Profile.ServiceSettings]) {
     let needs = Dictionary(own.map { ($0.name.value, $0.own.dependsOn) }) { first, _ in first }
     // Repeatedly remove services whose dependencies can all start. Any that remain are blocked by a cycle.
@@ -206,7 +206,7 @@ extension Resolver {
     )
   }
 
-  /// Each port on an instance can be used only once.
+  /// Checks that no port on an instance is used twice.
   private mutating func checkPorts(
     _ settings: Profile.ServiceSettings,
     _ placed: PlacedService,

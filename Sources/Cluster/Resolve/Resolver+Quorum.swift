@@ -6,7 +6,9 @@ import Services
 
 /// The KRaft quorum or ZooKeeper ensemble.
 extension Resolver {
-  /// The ids of the quorum's nodes; a ZooKeeper server id is a position in this list.
+  /// The broker ids of the nodes in the quorum.
+  ///
+  /// In ZooKeeper mode, element i is the node that runs ZooKeeper server i + 1.
   var quorum: [Int] {
     let settings = settingsOfQuorum
     if settings == nil && mode == .zookeeper { return [] }
@@ -39,6 +41,8 @@ extension Resolver {
     }
   }
 
+  /// Warns that the cluster has only one controller or ZooKeeper server.
+  ///
   /// A single server has no failover, and a second would not help because a majority of two is two.
   mutating func warnAboutSingleServer(_ id: Int, _ settings: Profile.ServiceSettings?, isPair: Bool) {
     let server = mode == .zookeeper ? "ZooKeeper server" : "controller"
@@ -53,6 +57,8 @@ extension Resolver {
     )
   }
 
+  /// Warns that min ISR defaults to 1 in a two-node cluster.
+  ///
   /// With two replicas, a cluster must give up either availability or durability while a broker is down.
   mutating func checkPair(minInSyncReplicas: Int) {
     if profile.nodes.count != 2 || minInSyncReplicas != 1 { return }

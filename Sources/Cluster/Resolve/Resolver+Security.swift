@@ -45,7 +45,7 @@ extension Resolver {
         )
       ]
     if !release.hasIdempotentWrite { return users }
-    // Newer producers are idempotent by default, which needs this ACL.
+    // Grant IdempotentWrite to users who can write to a topic, because newer producers are idempotent by default.
     return users.map { user in
       let writes = user.acls.contains {
         $0.resource == .topic && ($0.operations.contains(.write) || $0.operations == [.all])
@@ -54,7 +54,9 @@ extension Resolver {
     }
   }
 
-  /// Every listener must use TLS: without it, clients are anonymous or their passwords can be intercepted.
+  /// Checks that every listener uses TLS.
+  ///
+  /// Without TLS, clients are anonymous or their passwords can be intercepted.
   private mutating func checkProtocols(_ asked: Profile.Security) {
     for listener in profile.listeners where listener.securityProtocol.value.hasUsers {
       if asked.mechanism.value != .certificates { break }
@@ -78,7 +80,7 @@ extension Resolver {
     }
   }
 
-  /// Plaintext is a temporary migration state, so every render shows the next step.
+  /// Warns that plaintext is still enabled, and shows the next step of the migration on every render.
   private mutating func warnAboutPlaintext(_ asked: Profile.Security) {
     guard let plaintext = asked.plaintext else { return }
     let own = profile.listeners.filter { $0.securityProtocol.value == .plaintext }.map(\.port.value)
@@ -151,6 +153,8 @@ extension Resolver {
     }
   }
 
+  /// Rejects ACL resource names that contain a slash in ZooKeeper mode.
+  ///
   /// ZooKeeper stores an ACL in a znode, whose name cannot contain a slash (`addAcl` of AclAuthorizer in
   /// github.com/apache/kafka).
   private mutating func checkSlashes(_ asked: Profile.Security) {

@@ -6,7 +6,7 @@ import Services
 
 /// Which services run on which nodes.
 extension Resolver {
-  /// The services to run: the release's in start order, then monitoring, then custom services.
+  /// The services to run: built-in services in start order, then monitoring services, then custom services.
   func findServices() -> [(facts: ServiceFacts, settings: Profile.ServiceSettings)] {
     let asked = Dictionary(servicesOfRelease.compactMap { asked in asked.service.map { ($0, asked.settings) } }) { $1 }
     let own = services.filter(isOwn)

@@ -11,7 +11,7 @@ extension Cluster {
     /// The mount options for /etc/fstab.
     package let options: String
     package let owner: Release.Owner
-    /// Whether a booting instance finds the volume by its tags; otherwise it is created with the instance.
+    /// Whether a booting instance finds the volume by tag; if not, the volume is created with the instance.
     package let isClaimed: Sourced<Bool>
     package let format: FormatPolicy
     package let volume: Volume
@@ -19,6 +19,8 @@ extension Cluster {
 }
 
 extension Resolver {
+  /// The data volume's settings, with defaults applied.
+  ///
   /// In an Auto Scaling group, instances claim their data volume by default, so that a replacement keeps the data.
   var dataVolume: Cluster.DataVolume {
     let asked = profile.data
@@ -35,7 +37,9 @@ extension Resolver {
     )
   }
 
-  /// The root volume, which uses the data volume's KMS key unless it has its own: an unusable default key would stop it too.
+  /// The root volume, which uses the data volume's KMS key unless the profile sets another.
+  ///
+  /// The account's default EBS key may be unusable, which would also prevent the root volume from being created.
   var rootVolume: Volume {
     var volume = profile.instance.rootVolume
     if volume.kmsKey == nil, volume.encrypted.value { volume.kmsKey = profile.data.volume.kmsKey }
@@ -157,6 +161,8 @@ extension Resolver {
     }
   }
 
+  /// Warns about a data volume smaller than 10 GiB.
+  ///
   /// Kafka deletes whole segments (`log.segment.bytes`, 1 GiB by default), and never the active one.
   mutating func warnAboutSmallVolume() {
     let size = profile.data.volume.size

@@ -48,7 +48,7 @@ extension Cluster {
 struct Resolver: DiagnosticReporter {
   private(set) var profile: Profile
   let release: Release
-  /// The services of the previous render, if it counts.
+  /// The services of the previous render; nil if there is none or it is ignored.
   let running: [Service]?
   let patterns: [NodePattern]
   /// The services to run, with their settings.
@@ -67,7 +67,7 @@ struct Resolver: DiagnosticReporter {
   /// Each broker needs eight of a stack's 500 resources (AWS CloudFormation user guide, "Quotas").
   private static let largestDefaultStack = 50
 
-  /// Keeps the previous delivery forms.
+  /// Sets `delivery` to the previous render's value.
   ///
   /// A new cluster defaults to CloudFormation if its profile allows that.
   fileprivate mutating func deliver(by forms: [DeliveryForm]?) {
@@ -166,7 +166,8 @@ struct Resolver: DiagnosticReporter {
       forms: profile.delivery.forms,
       identity: profile.delivery.identity,
       hostedZone: profile.delivery.hostedZone?.value ?? ownDomain(of: nodes),
-      // The operator's role may lack permission to complete the hook.
+      // By default, add no hook if the profile sets its own instance profile, whose role may not be allowed to complete
+      // it.
       hasLifecycleHook: profile.delivery.hasLifecycleHook?.value
         ?? (dataVolume.isClaimed.value && profile.instance.instanceProfile == nil
           && profile.delivery.forms.contains { $0.value == .terraform }),
@@ -233,7 +234,10 @@ struct Resolver: DiagnosticReporter {
     return asked + others.map { Profile.ServiceSettings(name: Sourced($0)) }
   }
 
-  /// The unlisted services: those of the previous render if `services` only changes settings, otherwise the release's defaults.
+  /// The services that run without being listed in the profile.
+  ///
+  /// If `services` only changes settings, these are the previous render's services. Otherwise they are the release's
+  /// default services.
   private var unlistedServices: [Service] {
     if profile.leavesServices, let running {
       return running.filter { release.facts(of: $0) != nil && !$0.isOwn && !isMonitoring($0.name) }
@@ -262,7 +266,7 @@ struct Resolver: DiagnosticReporter {
     }
   }
 
-  /// Their names and ports are reserved.
+  /// The KRaft controller listeners, whose names and ports are reserved.
   var controllerListeners: [KRaft.Listener] {
     mode == .kraft ? KRaft.listeners(isSecured: profile.security != nil, profile.security?.plaintext?.value) : []
   }
