@@ -5,7 +5,7 @@ pack_client_files() (
   work=$(mktemp -d /run/access.XXXXXX)
   trap 'rm -rf "$work"' EXIT
   cp "$MOUNT/.certificates/ca.pem" "$work" && cd "$work" || exit
-  # Java clients before Kafka 2.7 cannot read a PEM trust store.
+  # Include the JKS trust store: Java clients before Kafka 2.7 cannot read a PEM trust store.
   cp "$MOUNT/.certificates/broker/ca.jks" . || true
   cp "$MOUNT/.user-certificates/$1.pem" . 2> /dev/null || true
   settings="bootstrap.servers=$4"$'\n'"security.protocol=$2"

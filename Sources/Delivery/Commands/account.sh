@@ -16,7 +16,7 @@ check_account() {
     "render into another directory."
 }
 
-# remember LINE: adds a fact about the cluster's history to launched-in.
+# remember LINE: records an event in the cluster's history, in the file launched-in.
 remember() {
   local line
   for line in "$ACCOUNT $REGION" "$1"; do grep -qsx "$line" launched-in || echo "$line" >> launched-in; done
@@ -26,7 +26,7 @@ remember() {
 load_cluster() {
   load_resources
 #if cluster-id
-  # The profile has gained a cluster_id since this directory launched the cluster.
+  # Adopt resources without an ID tag if the profile has gained a cluster_id since this directory launched the cluster.
   if [[ $name = launch || $name = roll ]] && [ "$WITHOUT_ID" ] && grep -qs ^up launched-in && ! grep -q ^id launched-in; then
     add_cluster_id
   fi
@@ -36,7 +36,7 @@ load_cluster() {
   if [ -z "$DATA_VOLUMES$INSTANCES" ] || [ -e launched-in ] || has_option --dry-run; then return; fi
 #if !cluster-id
   log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
-  # Scripts that predate this question keep working, except for commands that cannot be undone.
+  # Ask only on a terminal, so that existing scripts keep working. Fail with --yes, or for an unattended delete or restore.
   if has_option --yes || { [ ! -t 0 ] && [[ $name = delete || $name = restore ]]; }; then
     fail "cannot verify that the cluster is yours. If it is, run: echo $ACCOUNT $REGION > ${self%/*}/launched-in"
   elif [ -t 0 ]; then
@@ -47,7 +47,7 @@ load_cluster() {
 }
 #if cluster-id
 
-# Treats the resources without a cluster ID as this cluster's. `apply` tags them once all checks have passed.
+# Treats resources without a cluster ID as part of this cluster. `apply` tags them once all checks have passed.
 add_cluster_id() {
   log "The data volumes of $CLUSTER have no cluster ID yet:" $WITHOUT_ID
   has_option --dry-run || confirm "Tag them, their snapshots and the instances with $CLUSTER_ID?"
@@ -59,7 +59,7 @@ tag_cluster_id() {
   local id
   if [ "$OWN_IDS" = "$CLUSTER_ID" ] || [ -z "$WITHOUT_ID" ]; then return; fi
   load_snapshots
-  # The volumes are last and in one call: until they have the tag, another run repeats this.
+  # Tag the volumes last and in one call: while they lack the tag, the next run repeats this loop.
   for id in $(snapshots id) $(instances id) "$WITHOUT_ID"; do
     aws ec2 create-tags --resources $id --tags "Key=kafka-cluster-id,Value=$CLUSTER_ID"
   done
@@ -67,7 +67,7 @@ tag_cluster_id() {
 #endif
 #if !terraform
 
-# check_owner TAGS NAME: a resource that is older than the profile's cluster_id has no ID tag.
+# check_owner TAGS NAME: exits if the resource belongs to another cluster. Resources that predate cluster_id have no ID tag.
 check_owner() {
   if [ "$CLUSTER_ID" ] && [[ $1 = *"$CLUSTER_ID"* ]]; then return; fi
   if [[ $1 != *kafka-cluster-id* && (-z $CLUSTER_ID || -n $DATA_VOLUMES$INSTANCES) ]]; then return; fi

@@ -1,5 +1,5 @@
 #!/bin/bash
-# A node renews its one-year certificates every month.
+# Succeeds unless renewal is overdue. A node renews its one-year certificates every month.
 are_certificates_fresh() {
   local expiry=/etc/kafka-node/keys/ends
   [ ! -e $expiry ] || (($(awk 'END {print $2}' $expiry) > $(date +%s) + 300 * 86400))
@@ -26,13 +26,13 @@ write_rotation_step() {
 
 hash_certificates() { sed -n '/^-----BEGIN CERT/,/^-----END /p' | openssl sha256 -r | cut -d ' ' -f 1; }
 
-# change_authority STEP: step 1 adds a new CA, step 2 makes it the signer, and step 3 removes the old one. Nodes accept the
-# new CA because the old one has signed its certificate (with line breaks removed).
+# change_authority STEP: step 1 adds a new CA, step 2 makes it the signer, and step 3 removes the old CA. Nodes accept the
+# new CA because the old CA has signed the new certificate (with line breaks removed).
 change_authority() {
   local text secret next signature
   text=$(cat)
   secret=$(sed -n 's/^PASSWORD_SECRET=//p' <<< "$text")
-  # Earlier releases derive passwords from the CA's key.
+  # Fall back to the CA's key, from which earlier versions of this program derived the passwords.
   if [ -z "$secret" ]; then secret=$(select_pem k1 <<< "$text" | base64 | tr -d '\n'); fi
   signature=$(sed -n 's/^SIGNATURE=//p' <<< "$text")
   case $1 in
@@ -46,7 +46,7 @@ change_authority() {
     2) select_pem k2 c2 k1 c1 <<< "$text" || return ;;
     3)
       select_pem k1 c1 <<< "$text" || return
-      # Brokers read SASL/PLAIN passwords only at startup, so those are kept.
+      # Change the passwords, except with SASL/PLAIN: brokers read PLAIN passwords only at startup.
       if [ "$CLIENT_MECHANISM" != PLAIN ]; then secret=$(openssl rand -base64 24); fi
       ;;
   esac

@@ -1,5 +1,5 @@
 #!/bin/bash
-# The backup policy selects volumes by the tag kafka-backup.
+# Updates the tag kafka-backup, by which the backup policy selects volumes.
 update_backup_tags() {
   local outdated
   load_volumes

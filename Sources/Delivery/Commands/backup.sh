@@ -16,7 +16,7 @@ update_backup_policy() {
     return
   fi
   role=$(aws dlm create-default-role --resource-type snapshot) || return
-  # A new role takes some seconds to propagate.
+  # Wait for the new IAM role to propagate.
   if [ "$role" ]; then sleep 15; fi
   role=$(aws iam get-role --role-name AWSDataLifecycleManagerDefaultRole --query Role.Arn) || return
   aws dlm create-lifecycle-policy --description "$BACKUP_NAME" --state ENABLED \
@@ -28,7 +28,7 @@ update_backup_policy() {
 #endif
 }
 
-# A cluster that never had backups needs no dlm permissions.
+# Looks up the cluster's backup policy. A cluster that never had backups needs no dlm permissions.
 find_backup_policy() {
   if [ -z "${BACKUP_TAG-}$(volumes id backup!=None)" ]; then return; fi
   aws dlm get-lifecycle-policies --target-tags "kafka-backup=${CLUSTER_ID:-$CLUSTER}" --query 'Policies[].[PolicyId]'

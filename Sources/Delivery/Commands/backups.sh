@@ -5,7 +5,7 @@ load_backups() {
   BACKUPS=$(
     restore_volumes time,broker,id,size,time state!=error | sed 's/$/ volumes/'
     snapshots final,broker,id,size,final state=completed final!=None | sed 's/$/ final/'
-    # Data Lifecycle Manager starts the snapshots of one backup within an hour (its API reference, CreateRule).
+    # Group snapshots into backups. Data Lifecycle Manager starts them within an hour of each other (its API reference, CreateRule).
     snapshots started,broker,id,size state=completed backup!=None | sort | awk '
       function flush(broker) { for (broker in rows) print time, rows[broker], "daily"; split("", rows) }
       { minute = substr($1, 12, 2) * 60 + substr($1, 15, 2) }

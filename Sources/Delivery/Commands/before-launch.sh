@@ -5,7 +5,7 @@ before_launch() {
   local missing types is_blocked='' pause=5
   local -x AWS_MAX_ATTEMPTS=2
   missing=$(nodes broker "broker!=$(instances broker)")
-  # An instance that is still booting may not have a broker id yet.
+  # Skip the checks if no broker is missing, or if an instance is still booting and has no broker id yet.
   if [ -z "$missing" ] || [ "$(instances id broker=None)" ]; then return; fi
   types=$(nodes type "broker=$missing" | sort -u)
   check_offerings
@@ -34,7 +34,7 @@ probe() {
   return 1
 }
 
-# RunInstances fails with Unsupported in a zone that lacks the type (Amazon EC2 API reference, "Error codes").
+# Checks that each zone offers the instance type. Otherwise RunInstances fails with Unsupported (EC2 API reference, "Error codes").
 check_offerings() {
   local offered zone type zones
   offered=$(probe 'instance type' aws ec2 describe-instance-type-offerings --location-type availability-zone \
@@ -50,7 +50,7 @@ check_offerings() {
   done < <(nodes zone,type "broker=$missing" | sort -u)
 }
 
-# On the Free plan, RunInstances fails with "The specified instance type is not eligible for Free Tier"
+# Checks for the Free plan, on which RunInstances fails with "The specified instance type is not eligible for Free Tier"
 # (github.com/aws-samples/eks-workshop-v2/issues/1644). Accounts from before July 2025 have no plan.
 check_plan() {
   local plan paid_types
@@ -65,7 +65,7 @@ check_plan() {
 
 account_plan() { (or_empty ResourceNotFoundException aws freetier get-account-plan-state --region us-east-1 --query accountPlanType); }
 
-# One quota covers the standard families, which begin with these letters (Amazon EC2 user guide, "On-Demand Instance quotas").
+# Checks the vCPU quota that the standard instance families share (Amazon EC2 user guide, "On-Demand Instance quotas").
 check_quota() {
   local code=L-1216C47A standard='^[acdhimrtz][0-9]' quota sizes used needed
   quota=$(probe 'vCPU quota' aws service-quotas get-service-quota --service-code ec2 --quota-code $code --query Quota.Value) || return 0
@@ -85,7 +85,7 @@ check_quota() {
     "--desired-value $((used + needed))"
 }
 
-# Prints the profile's VPC, or that of its subnets; nothing if it names neither.
+# Prints the profile's VPC, or the VPC of the profile's subnets. Prints nothing if the profile sets neither.
 given_vpc() {
   local subnet
   subnet=$(nodes subnet subnet!=- | first)
@@ -101,11 +101,11 @@ check_network() {
   read -r vpc cidr dhcp_options <<< "$row"
   if [ -z "$vpc" ]; then return; fi
   check_outbound_access
-  # Nodes with fixed addresses need no DNS.
+  # Check DNS only if a node has no fixed address.
   if [ "$(nodes broker address=-)" ]; then check_dns; fi
 }
 
-# Only warns: a proxy, VPC endpoints or mirrors can replace a default route.
+# Warns about subnets without outbound access. This is not an error: a proxy, VPC endpoints or mirrors can replace a default route.
 check_outbound_access() {
   local subnets tables zone subnet address is_public table routes gateways
   local default="DestinationCidrBlock == '0.0.0.0/0' && State == 'active'" reason='Nodes must download packages and images.'
@@ -115,10 +115,10 @@ check_outbound_access() {
     --query "RouteTables[].[RouteTableId, length(Routes[?$default]), length(Routes[?$default && starts_with(GatewayId || '-', 'igw-')]),
       join(' ', Associations[].to_string(SubnetId || Main))]") || return 0
   while read -r zone subnet address; do
-    # The profile's subnet, else the zone's default subnet, else any in the zone.
+    # Use the profile's subnet, otherwise the zone's default subnet, otherwise any subnet in the zone.
     read -r subnet is_public _ <<< "$(awk -v id="$subnet" -v zone="$zone" '$1 == id || id == "-" && $3 == zone' <<< "$subnets" | sort -rk 4)"
     if [ -z "$subnet" ]; then continue; fi
-    # A subnet without a route table of its own uses the main one.
+    # A subnet without its own route table uses the VPC's main route table.
     read -r table routes gateways _ <<< "$(grep -w "$subnet" <<< "$tables" || grep -w true <<< "$tables")"
     if [ "$routes" = 0 ]; then
       warn_before_launch "$subnet has no default route. $reason Add one:" \
@@ -135,8 +135,8 @@ check_outbound_access() {
   done < <(nodes zone,subnet,address "broker=$missing" | sed 's/ -$//; s/ [0-9.]*$/ fixed/' | sort -u)
 }
 
-# A private hosted zone needs both VPC attributes, and custom DNS servers must forward to the VPC's resolver (Amazon Route 53 developer
-# guide, "Considerations when working with a private hosted zone").
+# Checks the VPC's DNS settings. A private hosted zone needs both VPC attributes, and custom DNS servers must forward to the VPC's
+# resolver (Amazon Route 53 developer guide, "Considerations when working with a private hosted zone").
 check_dns() {
   local name flag value servers network=${cidr%/*} report=warn_before_launch
   if [ "${PRIVATE_ZONE-}" ] && [ "$given" ] && [ -z "$INSTANCES" ]; then report=block_launch; fi
@@ -151,7 +151,7 @@ check_dns() {
   if [[ -z ${PRIVATE_ZONE-} || $dhcp_options != dopt-* ]]; then return; fi
   servers=$(probe DNS aws ec2 describe-dhcp-options --dhcp-options-ids "$dhcp_options" \
     --query "DhcpOptions[].DhcpConfigurations[?Key == 'domain-name-servers'][].Values[].[Value]") || return 0
-  # The resolver has the VPC's base address plus two.
+  # The VPC's DNS resolver is at the VPC's base address plus two.
   value=${network%.*}.$((${network##*.} + 2))
   servers=$(grep -vxF -e AmazonProvidedDNS -e 169.254.169.253 -e fd00:ec2::253 -e "$value" <<< "$servers" | xargs) || true
   if [ -z "$servers" ]; then return; fi
@@ -181,8 +181,8 @@ check_ebs_keys() {
   done
 }
 
-# Auto Scaling needs a statement in the key policy, or a grant (Amazon EC2 Auto Scaling user guide, "Required AWS KMS key policy for use
-# with encrypted volumes"). Only warns: a statement can admit the role without naming it.
+# Warns if neither the KMS key policy nor a grant names the Auto Scaling role (Amazon EC2 Auto Scaling user guide, "Required AWS KMS
+# key policy for use with encrypted volumes"). This is not an error: a statement can allow the role without naming it.
 check_group_access() {
   local policy grantees role=AWSServiceRoleForAutoScaling
   policy=$(probe 'key policy' aws kms get-key-policy --key-id "$1" --policy-name default --query Policy) || return 0

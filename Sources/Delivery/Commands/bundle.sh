@@ -8,7 +8,7 @@ run_upload-bundle() {
   echo "Uploaded bundle.sh to $BUNDLE_PATH."
 }
 
-# A standard parameter holds 4 KB, so the file is split. Earlier bundles stay, for earlier launch template versions.
+# Uploads the bundle in parts, because a standard parameter is limited to 4 KB. Keeps old bundles for old launch template versions.
 upload_bundle() {
   local name part number=0
   if [ ! -e bundle.sh ]; then return; fi

@@ -36,14 +36,14 @@ prepare() {
   done
 }
 
-# Works in reverse order, except that backups stop last and data volumes are kept.
+# Deletes the parts in reverse order, except that backups stop last and data volumes are kept.
 destroy() {
   local part parts=backup
   for part in ${PARTS% backup}; do parts="$part $parts"; done
   for part in ${parts/volumes/}; do "remove_$part"; done
 }
 
-# A version's description holds the checksum of its file and the source of its AMI.
+# Creates or updates the launch templates. Each version's description stores the checksum of its file and the source of its AMI.
 make_templates() {
   local directory file source image deployed_image description expected pinned=''
   for directory in $(nodes directory | uniq); do
@@ -53,7 +53,7 @@ make_templates() {
     read -r deployed_image description <<< "$description"
     image=$source
 #if latest-image
-    # Pins the AMI, so that a replacement instance boots the same one as the others.
+    # Pin the AMI, so that a replacement instance boots the same AMI as the other brokers.
     image=$(select_rows 'source image' image "source=$source" <<< "$pinned" | first)
     if [[ -z $image$new_image && $description = *" $source" ]]; then image=$deployed_image; fi
     image=${image:-$(resolve_image "$source")}

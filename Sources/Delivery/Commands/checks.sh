@@ -1,13 +1,13 @@
 #!/bin/bash
 # Checks that run before anything is changed.
 
-# check_zones ROWS: ROWS is "BROKER VOLUME ZONE". A volume cannot be attached in another Availability Zone.
+# check_zones ROWS: checks that each volume is in its broker's zone, because EBS cannot attach across zones. A row is "BROKER VOLUME ZONE".
 check_zones() {
   local broker volume zone expected
   while read -r broker volume zone; do
     expected=$(node "$broker" zone)
 #if !claims
-    # The instance is launched in the volume's zone, unless the profile sets its subnet.
+    # Skip a broker without a subnet in the profile: its instance is launched in the volume's zone.
     if [ -z "$(node "$broker" subnet)" ]; then continue; fi
 #endif
     [ "${expected:-$zone}" = "$zone" ] ||
@@ -15,8 +15,8 @@ check_zones() {
   done <<< "$1"
 }
 
-# check_can_terminate INSTANCES: if one instance is protected, EC2 still terminates those in other zones (EC2 API reference,
-# TerminateInstances).
+# check_can_terminate INSTANCES: checks for termination protection first. If one instance is protected, EC2 still terminates the
+# instances in other zones (EC2 API reference, TerminateInstances).
 check_can_terminate() {
   local instance protected
   for instance in $1; do

@@ -16,13 +16,13 @@ load_deployment() {
 
 deployed_template() { or_empty 'does not exist' aws cloudformation get-template --stack-name "$STACK" --query TemplateBody; }
 
-# REVIEW_IN_PROGRESS never ends on its own.
+# Waits for the current stack operation. Does not wait for REVIEW_IN_PROGRESS, which never ends on its own.
 wait_for_stack() {
   while [[ $state = *_IN_PROGRESS* && $state != REVIEW* ]]; do
     log_once "Waiting for an earlier operation on the stack to finish"
     sleep 10
     load_deployment
-    # A rollback deletes volumes and instances.
+    # Reload the resources, because a rollback deletes volumes and instances.
     load_resources
   done
 }
@@ -54,7 +54,7 @@ deploy() {
   fi
   parameters=$(choose_parameters)
 #if claims
-  # Naming a volume that does not exist keeps a new stack from creating a blank one.
+  # Pass a nonexistent volume ID for each delayed broker, so that a new stack does not create a blank volume for it.
   for broker in $held; do
     if [ "$state" ]; then break; fi
 #if cannot-hold
@@ -63,7 +63,7 @@ deploy() {
     parameters="$parameters Broker${broker}VolumeId=vol-00000000000000000"
   done
 #endif
-  # CloudFormation reads a larger template only from S3.
+  # Upload a template of more than 51,200 bytes to S3, as CloudFormation requires.
   if (($(wc -c < cloudformation.yaml) > 51200)); then
     bucket=kafka-templates-$REGION-$ACCOUNT
     aws s3api head-bucket --bucket "$bucket" --expected-bucket-owner "$ACCOUNT" &> /dev/null || aws s3 mb "s3://$bucket" >&2
@@ -73,16 +73,16 @@ deploy() {
     --no-fail-on-empty-changeset ${bucket:+--s3-bucket $bucket} ${parameters:+--parameter-overrides $parameters} ||
     fail_with_event "${last_event%%[[:space:]]*}" failed
   set_stack_protection --enable-termination-protection
-  # The stack manages only the volumes that it created.
+  # Update the data volumes directly, because the stack manages only the volumes that it created.
   make_volumes
   update_backup_tags
 #if volume-identity
-  # Rebalancing launches an extra instance first, and no volume is free for it.
+  # Suspend AZRebalance: it launches an extra instance first, and no volume is free for that instance.
   aws autoscaling suspend-processes --auto-scaling-group-name "$CLUSTER-brokers" --scaling-processes AZRebalance
 #endif
 }
 
-# Newest first.
+# Prints the stack's events, newest first.
 stack_events() {
   or_empty 'does not exist' aws cloudformation describe-stack-events --stack-name "$STACK" \
     --query 'StackEvents[].[EventId, ResourceStatus, LogicalResourceId, ResourceStatusReason]'
@@ -101,8 +101,8 @@ owned_zone() {
     --query "StackResources[?ResourceType=='AWS::Route53::HostedZone' && ResourceStatus!='DELETE_COMPLETE'].[PhysicalResourceId]"
 }
 
-# The brokers need their DNS records while they run, and each removes its own when it terminates. Route 53 does not delete a
-# zone that still has records, so any others are removed afterwards, and the deletion is repeated.
+# Deletes the stack. Brokers need their DNS records while they run, and each deletes its record when it terminates. Route 53 cannot
+# delete a zone that has records, so after a failure this deletes the remaining records and tries again.
 destroy() {
   local zone records
   wait_for_stack

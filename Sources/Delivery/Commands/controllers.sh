@@ -1,5 +1,5 @@
 #!/bin/bash
-# check_quorum EXCLUDED_BROKER: a controller may lag by two records. Its node ID is its broker's, or that plus 10,000.
+# check_quorum EXCLUDED_BROKER: allows a controller to lag by two records. A controller's node ID is the broker ID, or broker ID + 10,000.
 check_quorum() {
   describe_quorum | awk -v excluded="$1" '
     !lag { for (i = 1; i <= NF; i++) if ($i == "Lag") lag = i; next }

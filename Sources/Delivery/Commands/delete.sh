@@ -55,7 +55,7 @@ confirm_delete() {
   [ "$answer" = "$CLUSTER" ] || fail "cancelled, because the answer was not $CLUSTER. To confirm without a prompt, pass --yes."
 }
 
-# The volumes are set aside first. Their data then cannot change, so a resumed run can trust a snapshot that it finds.
+# Deletes the data volumes. Sets them aside first, so that their data cannot change and a resumed run can reuse an existing snapshot.
 delete_data() {
   local volume in_use failed=''
   in_use=$(volumes id)

@@ -25,7 +25,7 @@ update_dns() {
   published=$addresses
 }
 
-# write_record HOST ADDRESS: never takes a name from another cluster, whose clients would then write to this one.
+# write_record HOST ADDRESS: never overwrites another cluster's DNS record, which would send that cluster's clients to this cluster.
 write_record() {
   local old other
   old=$(aws route53 list-resource-record-sets --hosted-zone-id "$zone" \

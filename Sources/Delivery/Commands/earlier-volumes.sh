@@ -1,6 +1,6 @@
 #!/bin/bash
-# A recreated stack or module has blank volumes of its own. A node refuses one if its broker has an earlier volume, and
-# claims the earlier one as soon as the blank one is gone.
+# Detaches and untags the blank volumes of a recreated stack or module. A node refuses a blank volume if its broker has an earlier
+# volume, and claims the earlier volume as soon as the blank volume is gone.
 reattach_earlier_volumes() {
   local broker blank instance earlier output
   for broker in $(volumes broker | uniq -d); do

@@ -12,7 +12,7 @@ try_record() {
   # The producer accepts --bootstrap-server since Kafka 2.5 (KIP-499).
   if [[ $RELEASE = 5.[34].* ]]; then servers=--broker-list; fi
 #endif
-  # It exits with status 0 even if it cannot write.
+  # Capture the producer's errors, because it exits with status 0 even if it cannot write.
   error=$(echo hello | tool timeout 60 kafka-console-producer $servers ${BOOTSTRAP/--command-config/--producer.config} --topic first 2>&1 > /dev/null) ||
     error="ERROR $error"
   if [[ $error = *ERROR* ]]; then echo "$error" >&2 && return 1; fi

@@ -10,7 +10,7 @@ make_groups() {
     else
       aws autoscaling create-auto-scaling-group --cli-input-json "file://autoscaling/$group.json"
     fi
-    # Rebalancing launches an extra instance first, and no volume is free for it.
+    # Suspend AZRebalance: it launches an extra instance first, and no volume is free for that instance.
     aws autoscaling suspend-processes --auto-scaling-group-name "$group" --scaling-processes AZRebalance
   done <<< "$SCALING_GROUPS"
 }

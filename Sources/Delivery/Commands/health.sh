@@ -48,7 +48,7 @@ report_boot_errors() {
   local broker instance launched text
   instances broker,id,launched state=running | while read -r broker instance launched; do
     if (($(hours_since "$launched") > 1)); then continue; fi
-    # Only --latest is live, and only Nitro instances support it (EC2 user guide, "Instance console output").
+    # Try --latest first: only it returns live output, but it needs a Nitro instance (EC2 user guide, "Instance console output").
     text=$(aws ec2 get-console-output --instance-id "$instance" --latest --query Output 2> /dev/null ||
       aws ec2 get-console-output --instance-id "$instance" --query Output 2>&1) ||
       log_once "Note: cannot read boot errors from the console $(grep -o '([A-Za-z.]*)' <<< "$text" | first)"
@@ -66,7 +66,7 @@ report_boot_errors() {
   stuck_volume_advice "$BROKERS" | while read -r text; do log_once "$text"; done
 }
 
-# On a failed host an instance can keep its volume for hours (EC2 user guide, "Delayed instance termination").
+# Advises on a stuck volume. On a failed host an instance can keep its volume for hours (EC2 user guide, "Delayed instance termination").
 stuck_volume_advice() {
   local volume instance
   volumes id,instance "broker=$1" "instance=$TERMINATING" | while read -r volume instance; do

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Gives each broker a running instance. One that has not claimed a volume yet counts for any broker of its zone.
+# Gives each broker a running instance. An instance that has not claimed a volume yet counts for any broker in its zone.
 make_instances() {
   local broker instance assigned='' volume job attaching='' failed=''
   load_resources
@@ -20,13 +20,13 @@ make_instances() {
 #endif
   done
 #if !claims
-  # In parallel, so that one stuck volume does not keep the other brokers down.
+  # The volumes are attached in parallel, so that one stuck volume does not keep the other brokers down.
   for job in $attaching; do wait "$job" || failed=yes; done
   [ -z "$failed" ] || fail "a data volume could not be attached. Check $self status, then run this command again."
 #endif
 }
 
-# Prints the new instance's ID. It is launched in the zone of the broker's volume; without one, the template creates it.
+# Launches an instance in the zone of the broker's volume, and prints its ID. If there is no volume, the launch template creates one.
 launch_instance() {
   local zone disk='' subnet address network instance
 #if security-group
@@ -46,7 +46,7 @@ launch_instance() {
   fi
   instance=$(aws ec2 run-instances --launch-template "LaunchTemplateName=$CLUSTER-$(node "$1" directory),Version=\$Latest" $disk $network \
     ${zone:+--placement "AvailabilityZone=$zone"} --query 'Instances[].[InstanceId]') || exit
-  # Until EC2 lists the instance, another run would launch a second one.
+  # Wait until EC2 lists the instance; otherwise another run would launch a second instance.
   aws ec2 wait instance-exists --instance-ids "$instance" || exit
   echo "$instance"
 }

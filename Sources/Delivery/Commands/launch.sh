@@ -16,12 +16,12 @@ run_launch() {
 #if shared-authority
   ensure_ca_key
 #endif
-  # Grows the file system of an enlarged volume. Nodes of newer releases also do this on their own.
+  # Grow the file system of each enlarged volume. Nodes from newer versions of this program also do this on their own.
   for instance in $(instances id state=running); do
     time_limit=$(at_most 120) run_on_instance "$instance" 'sudo kafka-node mount' &> /dev/null || true
   done
 #if dns
-  # No broker starts before it can resolve the others.
+  # Write the DNS records now: no broker starts before it can resolve the other brokers.
   wait_until have_instances
   update_dns
 #endif
@@ -62,8 +62,8 @@ apply() {
 }
 #if !by-hand
 
-# while_watching COMMAND...: runs a deployment that waits for the brokers. Meanwhile this does what they depend on, and
-# reports their errors, which a rollback would delete along with the instances.
+# while_watching COMMAND...: runs a deployment that waits for the brokers. Meanwhile, creates the CA and volumes that the brokers need,
+# and prints their boot errors before a rollback deletes the instances.
 while_watching() {
   local watcher status=0
 #if shared-authority
@@ -81,7 +81,7 @@ while_watching() {
 
 watch_deployment() {
   local checked=$SECONDS
-  # With a trap, bash finishes the current round before it exits.
+  # Trap TERM, so that bash finishes the current iteration before it exits.
   trap exit TERM
   while sleep 3 && kill -0 $$ 2> /dev/null; do
     if ((SECONDS < checked + $(at_most 20))); then continue; fi

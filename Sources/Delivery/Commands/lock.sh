@@ -1,12 +1,12 @@
 #!/bin/bash
-# Only one command at a time changes the cluster: the one that creates this parameter. Its value names the owner's machine,
+# The lock is a Systems Manager parameter. Only the command that created it may change the cluster. Its value lists the owner's machine,
 # process and temporary directory.
 lock=/kafka-cloud-init/$CLUSTER/lock
 lock_owner=''
 machine=$(echo "$(hostname) $(readlink /proc/self/ns/pid || true)" | xargs)
 scratch=$(mktemp -d "${TMPDIR:-/tmp}/kafka-cluster.XXXXXX")
 trap clean_up EXIT
-# ssh exits with status 255 on Ctrl-C, which would otherwise look like an unreachable node.
+# Exit on Ctrl-C. Otherwise ssh's exit status 255 would look like an unreachable node.
 trap 'exit 130' HUP INT TERM
 
 take_lock() {
@@ -15,8 +15,8 @@ take_lock() {
   load_cluster
 }
 
-# Parameter Store is eventually consistent, so a successful write is not read back, and a deleted parameter can still block
-# its name for 30 seconds (Systems Manager API reference, DeleteParameter).
+# Tries once to take the lock. Parameter Store is eventually consistent, so a successful write is not read back. A deleted parameter
+# can still block its name for 30 seconds (Systems Manager API reference, DeleteParameter).
 try_lock() {
   local me="$machine, process $$ in $scratch" owner
   lock_owner=$me
@@ -31,8 +31,8 @@ try_lock() {
   aws ssm put-parameter --name "$lock" --type String --value "$me" --overwrite > /dev/null || exit
 }
 
-# is_abandoned OWNER: whether the owner ran on this machine and has exited. Only one process can move its directory. The
-# name is checked because anyone who can write the parameter can choose it.
+# is_abandoned OWNER: whether the owner ran on this machine and has exited. Moves the owner's directory, so that only one process takes
+# over the lock. Validates the directory name first, because anyone who can write the parameter can choose that name.
 is_abandoned() {
   local directory=${1##* in } process=${1##*, process }
   [[ ${1%, process *} = "$machine" && $directory = */kafka-cluster.?????? && -O $directory ]] &&

@@ -3,7 +3,7 @@
 # replicas then truncate their logs.
 held=''
 
-# Prints the brokers that were launched before and now have no data volume. Others are new in the profile.
+# Prints the brokers that were launched before and now have no data volume. Omits brokers that are new in the profile.
 lost_brokers() {
 #if claims
   nodes broker "broker=$(grep -s ^up launched-in)" "broker!=$(volumes broker) $(instances broker disk!=None)" | xargs
@@ -60,7 +60,7 @@ elect_without_held() {
 }
 #if cannot-hold
 
-# No option answers this question.
+# Asks whether to start all brokers at once. No option, not even --yes, skips this question.
 confirm_unordered_start() {
   log "This deployment cannot delay broker ${held// /, }. If it starts first, Kafka may discard the other replicas of its partitions."
   options='' confirm "Start all brokers at once?" "the answer on standard input"

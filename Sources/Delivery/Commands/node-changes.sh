@@ -30,7 +30,7 @@ install_files() {
 restart_kafka() {
   local end
 #if secured
-  # On nodes of version 0.2, Schema Registry has a single key store.
+  # Link https.p12 to node.p12: on nodes of version 0.2, Schema Registry has a single key store.
   (cd "$MOUNT/.certificates/schema-registry" && [ ! -e https.p12 ] && ln -s node.p12 https.p12) 2> /dev/null
 #endif
   if timeout 900 systemctl restart kafka-node; then

@@ -22,8 +22,8 @@ check_registered() {
   done
 }
 
-# elect_leaders LOST_BROKERS: holds an unclean election where a lost broker was the last in-sync replica. Otherwise it would
-# return as the leader with an empty log, and the other replicas would truncate theirs.
+# elect_leaders LOST_BROKERS: runs an unclean election for partitions whose last in-sync replica was a lost broker. Otherwise that broker
+# would return as the leader with an empty log, and the other replicas would truncate their logs.
 elect_leaders() {
   check_registered "$1" || return
   if have_leaders "$1"; then return; fi
@@ -56,10 +56,10 @@ have_leaders() {
 is_registered() { [[ " $(list_brokers) " = *" $1 "* ]]; }
 volume_usage() { if mountpoint -q "$MOUNT"; then df --output=pcent "$MOUNT" | tail -n 1 | xargs; else echo missing; fi; }
 
-# report_status BROKER [SKIP_CLUSTER]: prints a summary line, then the node's problems, then the cluster's after "cluster: ".
+# report_status BROKER [SKIP_CLUSTER]: prints a summary line, the node's problems, then cluster problems prefixed with "cluster: ".
 report_status() {
   local registered='' certificates='' problems=''
-  # The oldest nodes report no problems of their own.
+  # Run `kafka-node status` only if it lists problems; on nodes from the earliest versions it does not.
   if [ -e /etc/kafka-node/support.sh ] || grep -qs ^find_faults /usr/sbin/kafka-node; then
     problems=$(kafka-node status | sed '/^Filesystem /,$d; /^healthy$/d; /^all is well$/d') || true
     registered=$(sed -n '1s/.* sees brokers: //p' <<< "$problems")

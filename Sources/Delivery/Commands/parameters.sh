@@ -1,5 +1,5 @@
 #!/bin/bash
-# Prints NAME=VALUE for each stack parameter to set. The others keep their values.
+# Prints NAME=VALUE for each stack parameter to set. Other parameters keep their values.
 choose_parameters() {
   local vpc='' resources='' name place value
   if [ "$state" ]; then
@@ -11,7 +11,7 @@ choose_parameters() {
     name=${name%:*}
     value=$(stack_parameter "$name")
     if [[ $name = Broker* ]]; then
-      # The broker's data volume is the stack's own, or one that an earlier stack left.
+      # Use the data volume that this stack created, or else a volume that an earlier stack left behind.
       value=${value:-$(awk -v name="${name%Id}" '$1 == name {print $2}' <<< "$resources")}
       if [ "$value" ] && [[ $DATA_VOLUMES = *"$value"* ]]; then continue; fi
       value=$(volume "$place") || exit
@@ -24,7 +24,7 @@ choose_parameters() {
       continue
 #if shared-authority
     elif [ "$name" = AuthorityKeyId ]; then
-      # An earlier stack may have left the KMS key of the CA.
+      # Reuse the CA's KMS key if an earlier stack left it behind and this stack has no key.
       if grep -q '^AuthorityKey[[:space:]]' <<< "$resources"; then continue; fi
       value=$(find_retained_key) || exit
 #endif
@@ -41,7 +41,7 @@ choose_parameters() {
 
 stack_parameter() { tr ' ' '\n' <<< "$state" | sed -n "s/^$1=//p"; }
 
-# choose_clients VPC: admits clients from each of its CIDR blocks, unless the operator has set Clients to something else.
+# choose_clients VPC: allows clients from each CIDR block of the VPC, unless the operator has set Clients to something else.
 choose_clients() {
   local blocks primary clients block number free=''
   blocks=$(vpc_cidr_blocks "$1") || exit
@@ -65,13 +65,13 @@ choose_clients() {
 }
 #if latest-image
 
-# Pins the AMI, so that a replacement boots the same system as the other brokers. Only `new_image` or another operating system moves it.
+# Pins the AMI, so that a replacement boots the same system as the other brokers. Only `new_image` or a new operating system changes it.
 choose_images() {
   local name path current image
   while read -r name path _; do
     if [ -z "$name" ]; then continue; fi
     current=$(stack_parameter "$name")
-    # A parameter of the operator's own stays.
+    # Keep a custom Systems Manager parameter path that the operator has set.
     if [[ $current && $current != /aws/service/* ]]; then path=$current; fi
     image=None
     if [ "$current" = "$path" ] && [ -z "${new_image-}" ]; then
@@ -86,7 +86,7 @@ choose_images() {
 }
 #endif
 
-# find_subnet VPC ZONE: prints the default subnet, or the only one.
+# find_subnet VPC ZONE: prints the zone's default subnet, or its only subnet.
 find_subnet() {
   local subnet
   subnet=$(aws ec2 describe-subnets --filters "Name=vpc-id,Values=$1" "Name=availability-zone,Values=$2" \

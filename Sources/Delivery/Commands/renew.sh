@@ -19,7 +19,7 @@ run_step() {
   run_on_instance "$instance" "sudo kafka-node $2" > "$scratch/step" 2>&1 || fail "broker $1: $(cat "$scratch/step")"
 }
 
-# The CA's own file records the progress: RENEWAL=1 during the first step, and `2 next` once all nodes have completed it.
+# Runs the next rotation step. The CA text records the progress: RENEWAL=1 during step 1, and `2 next` once all nodes have completed step 1.
 rotate_ca() {
   local step hash broker instance restarted
 #if !shared-authority
@@ -73,7 +73,7 @@ edit_ca() {
   text=$(read_ca) || exit
   text=$(printf '%s\n' "$text" | "$@") || fail "$AUTHORITY_PARAMETER has an unexpected format and was not changed."
   if [[ $text != *'PRIVATE KEY'* ]]; then echo "$text" && return; fi
-  # Without --key-id, Parameter Store would switch to the account's default key.
+  # Pass the current KMS key: without --key-id, Parameter Store would switch to the account's default key.
   key=$(current_ca_key) || exit
   write_ca --overwrite --key-id "$key" <<< "$text"
 #else

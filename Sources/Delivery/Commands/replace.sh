@@ -44,7 +44,7 @@ replace() {
     wait_terminated "$old"
   fi
 #if instances
-  # The instance may belong to an Auto Scaling group of your own.
+  # Launch an instance only if the old one had no Auto Scaling group. The group may be one that the user created.
   [ "$group" ] || make_instances
 #endif
   log "Broker $1: waiting for the new instance. This takes several minutes."

@@ -21,7 +21,7 @@ load_resources() {
       SubnetId, VpcId, BlockDeviceMappings[?DeviceName=='$DEVICE']|[0].Ebs.VolumeId]") || exit
   FOREIGN_INSTANCES=$(select_rows "$INSTANCE_COLUMNS" id "cluster_id!=$OWN_IDS" state!=shutting-down <<< "$listed")
   TERMINATING=$(select_rows "$INSTANCE_COLUMNS" id "cluster_id=$OWN_IDS" state=shutting-down <<< "$listed")
-  # An instance without a broker tag is identified by its volume. With neither, it is a node only if it has yet to claim its ID.
+  # Identify an instance without a broker tag by its volume. With neither, keep it only under `identity: volume`: it may be booting.
   INSTANCES=$(select_rows "$INSTANCE_COLUMNS" all "cluster_id=$OWN_IDS" state!=shutting-down <<< "$listed" |
     while read -r broker id rest; do
       if [ "$broker" = None ]; then broker=$(volumes broker "instance=$id" | first); fi
@@ -29,7 +29,7 @@ load_resources() {
     done | sort -n)
 }
 
-# Root volumes are left out, and a volume in the state `error` has lost its data (Amazon EBS user guide, "Volume states").
+# Loads the volumes. Omits root volumes. A volume in the state `error` counts as lost (Amazon EBS user guide, "Volume states").
 load_volumes() {
   local listed own
   listed=$(aws ec2 describe-volumes --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \

@@ -13,7 +13,7 @@ run_restore() {
     awk -v limit="$1" '$2 == "volumes" ? $1 == limit : substr($1, 1, length(limit)) <= limit {last = $1} END {print last}')
   [ "$time" ] || fail "no backup up to $1 includes all brokers. Run $self restore to list the backups."
   sources=$(choose_sources)
-  # Volumes that have been in use since are never mixed with fresh copies.
+  # When restoring from snapshots, do not reuse a volume that has been in use since an earlier restore.
   if [[ $sources = *snap-* ]]; then sources=$(choose_sources "source!=$(volumes id)"); fi
   (($(wc -l <<< "$sources") == $(wc -w <<< "$BROKERS"))) || fail "the backup of $time is no longer complete. Choose another one."
   restored=$(grep -o 'vol-[0-9a-f]*' <<< "$sources") || true
@@ -26,14 +26,14 @@ run_restore() {
   else
     confirm_restore
   fi
-  # Cancelling at a later question would leave no broker running.
+  # Skip later confirmations: cancelling at one of them would leave no broker running.
   options="$options --yes"
 #if !terraform
   prepare
 #endif
   create_restored_volumes
 #if terraform
-  # The next apply imports the volumes that have the broker tags by then.
+  # Remove the volumes from the Terraform state. The next apply imports the volumes that have the broker tags by then.
   remove_from_state aws_ebs_volume
 #endif
   set_aside "$outdated" "$(now)"
@@ -46,7 +46,7 @@ run_restore() {
   restore_volumes all "id!=$restored" | print_volumes
 }
 
-# Prints "BROKER SOURCE SIZE". Volumes come first in BACKUPS, so those of an interrupted run are reused.
+# Prints "BROKER SOURCE SIZE". BACKUPS lists volumes before snapshots, so the volumes of an interrupted run are reused.
 choose_sources() { backups broker,source,size "time=$time" "broker=$BROKERS" "$@" | awk '!seen[$1]++'; }
 
 print_backups() {
@@ -96,7 +96,7 @@ create_restored_volumes() {
       tag_restore "$source" "new/$broker/$time"
     else
       settings=$(awk -v least="$size" '$NF < least + 0 {$NF = least} {print}' <<< "$VOLUME")
-      # A volume from an encrypted snapshot is always encrypted.
+      # Drop --no-encrypted: a volume from an encrypted snapshot is always encrypted.
       source=$(create_volume "$broker" "kafka-restore new/$broker/$time" --snapshot-id "$source" \
         --availability-zone "$(restore_zone "$broker")" $settings ${ENCRYPTED/--no-encrypted/})
     fi
@@ -104,11 +104,11 @@ create_restored_volumes() {
   done <<< "$sources"
   sources=${created#?}
   restored=$(cut -d ' ' -f 2 <<< "$sources")
-  # The CLI's waiter fails if EC2 does not list a new volume yet.
+  # Poll instead of using the CLI's waiter, which fails if EC2 does not list a new volume yet.
   wait_until are_listed restore_volumes "$restored" 'state=available in-use'
 }
 
-# No broker with current data may meet a restored one, so all of them stop before any restored volume can be claimed.
+# Terminates all old instances before any restored volume can be claimed: old and restored brokers must never run together.
 terminate_stale_instances() {
   local volume
   while [ "$stale$TERMINATING" ]; do
@@ -116,11 +116,11 @@ terminate_stale_instances() {
     if [ "$stale" ]; then aws ec2 terminate-instances --instance-ids $stale > /dev/null; fi
     wait_terminated "$stale $TERMINATING"
     load_resources
-    # An Auto Scaling group may have launched an instance that claimed an old volume.
+    # Check again: an Auto Scaling group may have launched an instance that claimed an old volume.
     stale=$(instances id "id=$(restore_volumes instance "id!=$restored")")
     if [ -z "$stale" ]; then break; fi
   done
-  # Without its volume a stuck broker cannot run, so the others need not wait for it.
+  # Force-detach the volumes of stuck instances. A broker cannot run without its volume, so the restore can continue.
   for volume in $(restore_volumes id "instance=$TERMINATING"); do
     log "The instance of $volume is stuck shutting down. Detaching the volume by force."
     ignore_error IncorrectState aws ec2 detach-volume --force --volume-id "$volume"
@@ -132,7 +132,7 @@ tag_restored_volumes() {
   while read -r broker volume; do
     aws ec2 create-tags --resources "$volume" --tags "Key=kafka-broker-id,Value=$broker" ${BACKUP_TAG:+"Key=kafka-backup,Value=$BACKUP_TAG"}
   done <<< "$sources"
-  # A deployment that does not see these tags would create blank volumes.
+  # Wait until EC2 lists the restored volumes by tag; otherwise the deployment creates blank volumes.
   wait_until are_listed volumes "$restored"
   load_resources
 }

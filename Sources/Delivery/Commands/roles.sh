@@ -18,13 +18,13 @@ make_roles() {
     ignore_error EntityAlreadyExists aws iam create-instance-profile --instance-profile-name "$role"
     ignore_error LimitExceeded aws iam add-role-to-instance-profile --instance-profile-name "$role" --role-name "$role"
   done
-  # A new role takes a few seconds to become visible to EC2.
+  # Wait for new roles to become visible to EC2.
   if [ -z "$INSTANCES" ]; then sleep 15; fi
 }
 
 role_of() { basename "kafka-$CLUSTER${1#iam/policy}" .json; }
 
-# region_of ROLE: prints the region of the cluster that owns the role, if it exists. Earlier releases recorded it only in the policy.
+# region_of ROLE: prints the region of the role's cluster, if the role exists. Earlier versions recorded the region only in the policy.
 region_of() {
   local text
   text=$(or_empty NoSuchEntity aws iam get-role --role-name "$1" --query Role.Description) || exit
@@ -36,7 +36,7 @@ region_of() {
   fi
 }
 
-# Leaves roles that belong to a cluster in another region.
+# Deletes the cluster's roles, except roles that belong to a cluster in another region.
 remove_roles() {
   local policy role region
   for policy in iam/policy*.json; do

@@ -29,7 +29,7 @@ run_roll() {
   check_can_launch "$replaced"
   replaced=$(nodes broker "broker!=$(instances broker)")
   apply
-  # Brokers without an instance have just been given one.
+  # Plan again if `apply` has just launched instances for brokers that had none.
   if [ "$replaced" ]; then wait_until have_instances; plan=$(plan_roll); fi
   set -- $plan
   while (($#)); do
@@ -64,14 +64,14 @@ plan_broker() {
   if [ -z "$instance" ]; then echo "0 $1 replace" && return; fi
   is_instance_current "$1" "$instance" || action=replace
   wait_until read_node_files "$1" "$instance" "$action"
-  # The instance of a failed roll may never answer.
+  # Replace an unreachable instance first: after a failed roll it may never respond.
   if [ -z "$files" ]; then echo "0 $1 replace" && return; fi
   [ "$(sed 1,2d <<< "$files" | quorum)" = "$(quorum < "broker-$1/docker-compose.yml")" ] ||
     fail "this change alters the quorum of broker $1, which roll cannot do. Follow the steps that render printed (docs/upgrade.md)."
   is_accepted "$1" docker-compose.yml "$(first <<< "$files")" || action=${action:-restart}
 #if secured
   if [ -z "$action" ] && ! is_accepted "$1" acls "$(sed -n 2p <<< "$files")"; then
-    # Brokers read SASL/PLAIN users only at startup.
+    # Restart for SASL/PLAIN, because brokers read PLAIN users only at startup.
     if [ "$CLIENT_MECHANISM" = PLAIN ]; then action=restart; else action=grant; fi
   fi
 #endif
@@ -80,7 +80,7 @@ plan_broker() {
   echo "$rank $1 $action"
 }
 
-# is_accepted BROKER PART HASH: `render` decides which versions of a part a broker may keep.
+# is_accepted BROKER PART HASH: whether the hash is one that `render` accepts for this broker's launch template or file.
 is_accepted() { [[ " $ACCEPTED_HASHES " = *" $1:$2:$3 "* ]]; }
 
 # is_instance_current BROKER INSTANCE
@@ -95,7 +95,7 @@ is_instance_current() {
   data=$(user_data "$2") || exit
   hash=$(sed -n '2s/.*, launch \([0-9a-f]*\)$/\1/p' <<< "$data")
   if [ "$hash" ]; then is_accepted "$1" launch "$hash"; return; fi
-  # Earlier releases wrote no hash. They compared the instance type, and the user-data without the files that a restart updates.
+  # Earlier versions wrote no hash. Compute one from the instance type and the user-data, without the files that a restart updates.
   hash=$({
     instances type "id=$2"
     awk '/^- path: / {skip = $3 ~ /(docker-compose.yml|broker-[0-9]+.yml|acls)$/} /^[a-z]/ {skip = 0} !skip' <<< "$data"
@@ -116,7 +116,7 @@ read_node_files() {
   return 1
 }
 
-# Ports are ignored, because securing a cluster changes the controllers' port but not the voters.
+# Prints the quorum settings without ports, because securing a cluster changes the controllers' port but not the voters.
 quorum() { grep -E 'ZOOKEEPER_SERVERS|QUORUM_VOTERS' | sed 's/:[0-9]*//g'; }
 
 restart() {

@@ -1,6 +1,6 @@
 #!/bin/bash
 # The tag kafka-restore=ROLE/BROKER/TIME records the progress of a restore. The role is `new` for a volume that is being
-# restored, and `old` for one that was set aside. TIME is the age of its data.
+# restored, and `old` for a volume that was set aside. TIME is the timestamp of the volume's data.
 tag_restore() { aws ec2 create-tags --resources "$1" --tags "Key=kafka-restore,Value=$2"; }
 
 # set_aside VOLUMES TIME: hides data volumes from the nodes.
@@ -8,11 +8,11 @@ set_aside() {
   local volume
   if [ -z "$1" ]; then return; fi
   for volume in $1; do tag_restore "$volume" "old/$(volumes broker "id=$volume")/$2"; done
-  # One call, so that an interruption leaves either all of them or none in use.
+  # Untag all volumes in one call, so that an interruption leaves either all of them or none in use.
   aws ec2 delete-tags --resources $1 --tags Key=kafka-broker-id Key=kafka-backup
 }
 
-# Any other command would give the brokers blank volumes.
+# Exits if a restore was interrupted: any command except restore or delete would give the brokers blank volumes.
 check_no_pending_restore() {
   local time
   time=$(restore_volumes time role=new "broker!=$(volumes broker)" | first)
@@ -40,7 +40,7 @@ snapshot_volume() {
     --tag-specifications "$(tag_specification snapshot kafka-broker-id "$1" kafka-final "$3")"
 }
 
-# tag_specification TYPE KEY VALUE...: these tags and the cluster's own.
+# tag_specification TYPE KEY VALUE...: prints a tag specification with the given tags and the cluster's tags.
 tag_specification() { echo "[{\"ResourceType\": \"$1\", \"Tags\": [$(printf '{"Key": "%s", "Value": "%s"}, ' "${@:2}")$TAGS]}]"; }
 
 now() { date -u +%Y-%m-%dT%H:%M:%S; }

@@ -11,7 +11,7 @@ run_authority() {
   create_ca
 }
 
-# If the CA of running brokers is gone, nodes with a new one would not trust them.
+# Exits if the CA of running brokers was deleted: nodes with a new CA would not trust those brokers.
 check_ca_exists() {
   local key instance had_ca=''
   key=$(current_ca_key)
@@ -31,7 +31,7 @@ create_ca() {
   if [ "$key" ] && is_key_deleted "$key"; then
     [ -z "$INSTANCES" ] || fail "the KMS key $key is scheduled for deletion, and the nodes need it to read $AUTHORITY_PARAMETER. Run:" \
       "aws kms cancel-key-deletion --region $REGION --key-id $key && aws kms enable-key --region $REGION --key-id $key"
-    # The rollback of a first stack has deleted its key.
+    # Delete the unreadable CA: the rollback of the first launch has deleted its KMS key.
     aws ssm delete-parameter --name "$AUTHORITY_PARAMETER"
   elif [ "$key" ]; then
     remember authority
@@ -48,8 +48,8 @@ create_ca() {
   remember authority
 }
 
-# Earlier releases encrypted the CA with the account's default key, which any instance that can read parameters may use. After
-# a deployment all nodes may use the cluster's own key.
+# Re-encrypts the CA with the cluster's KMS key, which all nodes may use after a deployment. Earlier versions used the account's
+# default key, which any instance that can read parameters may use.
 ensure_ca_key() {
   local key current text
   if [ "${ca_job-}" ]; then wait "$ca_job" || true; fi
@@ -61,7 +61,7 @@ ensure_ca_key() {
   write_ca --overwrite --key-id "$key" <<< "$text"
 }
 
-# Prints nothing if there is no CA.
+# Prints the KMS key that encrypts the CA, or nothing if there is no CA.
 current_ca_key() {
   aws ssm describe-parameters --parameter-filters "Key=Name,Values=$AUTHORITY_PARAMETER" --query 'Parameters[].[KeyId]'
 }
@@ -72,10 +72,10 @@ write_ca() {
   aws ssm put-parameter "$@" --name "$AUTHORITY_PARAMETER" --type SecureString --tier Intelligent-Tiering --value file:///dev/stdin > /dev/null
 }
 
-# Identifies the cluster's own key after its alias is gone. Existing keys have this text, so it must not change.
+# Identifies the cluster's KMS key after its alias is deleted. Existing keys have this description, so it must not change.
 KEY_DESCRIPTION="Authority of the Kafka cluster $CLUSTER"
 
-# Prints nothing until the stack or module has created the key.
+# Prints the KMS key that should encrypt the CA, or nothing until the stack or module has created that key.
 intended_ca_key() {
   local key
   if [ "$AUTHORITY_KEY" != "alias/kafka-$CLUSTER" ]; then echo "$AUTHORITY_KEY" && return; fi
@@ -91,7 +91,7 @@ intended_ca_key() {
 }
 
 #if !by-hand
-# Prints the CA's key if an earlier stack or module left it behind, and cancels its deletion.
+# Prints the CA's KMS key if an earlier stack or module left it behind, and cancels its deletion.
 find_retained_key() {
   local key details
   key=$(current_ca_key) || exit
@@ -106,12 +106,12 @@ find_retained_key() {
 }
 
 #endif
-# Any other error counts as "not deleted", which leaves the CA alone.
+# Whether the KMS key is deleted or pending deletion. Any other error counts as "not deleted", so the CA is kept.
 is_key_deleted() {
   grep -qE 'PendingDeletion|NotFound' <<< "$(AWS_MAX_ATTEMPTS=1 aws kms describe-key --key-id "$1" --query KeyMetadata.KeyState 2>&1)"
 }
 
-# The parameter goes last, because a resumed run finds the key through it. KMS keeps a deleted key for 30 days.
+# Deletes the KMS key (KMS keeps it for 30 days), then the CA parameter. A resumed run finds the key through the parameter.
 delete_ca() {
   local key description
   key=$(current_ca_key)

@@ -14,7 +14,7 @@ run_shell() {
   fi
 }
 
-# has_agent INSTANCE...: whether Systems Manager reaches all of them.
+# has_agent INSTANCE...: whether every instance is online in Systems Manager.
 has_agent() {
   local states
   if [ "${all_online-}" ]; then return; fi
@@ -36,8 +36,8 @@ run_on_instance() {
   return 254
 }
 
-# Systems Manager returns 24,000 characters of output and stores them for 30 days. They may contain passwords, so the node
-# encrypts them. The reply is OUTPUT:STATUS:ERRORS, because the agent appends its own message to standard error.
+# Runs a command through Systems Manager, which returns 24,000 characters of output and stores them for 30 days. The node encrypts the
+# output, which may contain passwords. The reply is OUTPUT:STATUS:ERRORS, because the agent appends its own message to standard error.
 run_by_agent() {
   local limit=${time_limit:-3600} id script reply output status errors end
   end=$((SECONDS + limit))
@@ -71,7 +71,7 @@ create_reply_key() {
     fail "openssl could not create a key."
 }
 
-# send_file INSTANCE FILE PATH: Systems Manager stores commands too, so the file is encrypted with a one-time key of the node.
+# send_file INSTANCE FILE PATH: encrypts the file with a one-time key from the node, because Systems Manager also stores commands.
 send_file() {
   local key=/run/kafka-node.seal
   run_on_instance "$1" "sudo bash -c 'umask 077; openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=node -keyout $key 2> /dev/null'" \

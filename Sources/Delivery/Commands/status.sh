@@ -38,7 +38,7 @@ print_broker() {
     'no instance' | stopped) advice="Run $self launch" ;;
     'no answer')
       advice="Neither Systems Manager nor SSH can reach it: $(tail -n 1 "$scratch/$instance.error")"
-      # An error on the caller's side says nothing about the broker.
+      # Do not suggest `replace` after a credentials or throttling error, which says nothing about the broker.
       [[ $advice =~ AccessDenied|ExpiredToken|Throttling|RequestLimit ]] || advice="$advice. Unless it is still booting, run $self replace $1"
       ;;
     'not up, '*)
@@ -61,7 +61,7 @@ print_broker() {
 }
 #if has-backup
 
-# Not being allowed to list snapshots does not make the cluster unhealthy.
+# Prints the age of the newest backup. Lacking permission to list snapshots does not affect cluster health.
 print_backup_age() {
   local time untagged
   untagged=$(volumes broker "backup!=$BACKUP_TAG" | xargs)
@@ -74,7 +74,7 @@ print_backup_age() {
 #endif
 #if latest-image
 
-# The supported operating systems get a new AMI about monthly, so after 60 days a newer one has been out for 30.
+# Reports an AMI older than 60 days. The supported operating systems get a new AMI about monthly, so a newer AMI is then 30 days old.
 print_image_age() {
   local image created
   if [ -z "$INSTANCES" ]; then return; fi

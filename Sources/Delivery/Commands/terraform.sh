@@ -12,7 +12,7 @@ load_deployment() {
 deploy() {
   local broker address volume plan arguments='' apply_arguments=" ${TF_CLI_ARGS_apply-} " status=0
 #if claims
-  # Imports the volumes of a deleted or restored cluster. The first release had them outside the module.
+  # Import the volumes of a deleted or restored cluster. Version 0.1 kept the volumes outside the module.
   for broker in $BROKERS; do
     address=aws_ebs_volume.broker_$broker
     volume=$(volumes id "broker=$broker" | first)
@@ -29,12 +29,12 @@ deploy() {
     if [ "$key" ]; then terraform -chdir=terraform import -input=false "$address" "$key" >&2; fi
   fi
 #endif
-  # After a timeout Terraform would replace all groups at once.
+  # Untaint the Auto Scaling groups: after a timeout, Terraform would otherwise replace all of them at once.
   for address in $(grep aws_autoscaling_group <<< "$state"); do
     ignore_error 'not tainted' terraform -chdir=terraform untaint "$address"
   done
 #if volume-identity
-  # The single group depends on every volume.
+  # One broker cannot be delayed with -target, because the single Auto Scaling group depends on every volume.
   if [ "$held" ] && [ "$INSTANCES" ]; then return; elif [ "$held" ]; then confirm_unordered_start; fi
 #else
   if [ "$held" ]; then arguments=$(nodes broker "broker!=$held" | sed 's/^/-target=module.kafka.aws_autoscaling_group.broker_/'); fi
@@ -42,7 +42,7 @@ deploy() {
 #if latest-image
   if [ "$new_image" ]; then arguments=$(select_rows 'name path address' address <<< "$IMAGES" | sed 's/^/-replace=/'); fi
 #endif
-  # A saved plan accepts no arguments, so those meant for apply go to plan.
+  # Pass the arguments for `apply` to `plan` instead, because applying a saved plan accepts no arguments.
   TF_CLI_ARGS_plan="${TF_CLI_ARGS_plan-}${apply_arguments// -auto-approve / }" \
     terraform -chdir=terraform plan -input=false -detailed-exitcode -out="$scratch/plan" $arguments >&2 || status=$?
   [ $status = 0 ] || [ $status = 2 ] || fail "terraform plan failed. Fix the error shown above, then run this command again."
@@ -55,7 +55,7 @@ deploy() {
     fail "terraform apply failed. Fix the error shown above, then run this command again."
 }
 
-# remove_from_state PATTERN: the resources themselves are kept.
+# remove_from_state PATTERN: removes matching resources from the Terraform state, without deleting them in AWS.
 remove_from_state() {
   local addresses
   addresses=$(grep -E "$1" <<< "$state") || return 0

@@ -1,17 +1,17 @@
 #!/bin/bash
-# Applies the profile's type, speed and size to the data volumes, and creates those of new brokers.
+# Applies the profile's type, IOPS, throughput and size to the data volumes, and creates the volumes of new brokers.
 make_volumes() {
   local broker
   load_volumes
   for broker in $(nodes broker "broker=$(volumes broker)"); do modify_volume "$broker" "$(volumes id "broker=$broker" | first)"; done
 #if creates-volumes
-  # A broker that has an instance has had a volume before.
+  # Skip delayed brokers, and brokers that have an instance: they have had a volume before.
   create_volumes "$(nodes broker "broker!=$held $(instances broker)")"
 #endif
 }
 #if creates-volumes
 
-# create_volumes BROKERS: creates a blank volume for those that have none.
+# create_volumes BROKERS: creates a blank volume for each listed broker that has no volume.
 create_volumes() {
   local broker created=''
   for broker in $(nodes broker "broker=$1" "broker!=$(volumes broker)"); do
@@ -55,7 +55,7 @@ modify_volume() {
       "later. $(grep . "$scratch/volume")"
     return
   fi
-  # The new size is usable from the state `optimizing` on.
+  # Wait for the state `optimizing`, in which the new size becomes usable.
   while [ "$(aws ec2 describe-volumes-modifications --volume-ids "$2" \
     --query 'VolumesModifications[].[ModificationState]')" = modifying ]; do sleep 5; done
 }

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Prints the DNS records in the cluster's hosted zone that are not the nodes'.
+# Prints the DNS records in the cluster's hosted zone that do not belong to a node.
 find_records() {
   local zone hosts
   zone=$(owned_zone) || exit
