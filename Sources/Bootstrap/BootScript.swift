@@ -8,13 +8,13 @@ import Text
 
 /// The shell code of a cluster's nodes, assembled from the files in `Steps` that the cluster needs.
 struct BootScript {
-  /// The file on the node that contains a file of `Steps`.
+  /// The file on the node that a script from `Steps` is written to.
   private enum Destination {
     /// /usr/sbin/kafka-node, in plain text with its comments.
     case main
     /// /etc/kafka-node/support.sh, without comments.
     case support
-    /// Like `support`, unless the cluster has a full bundle.
+    /// The bundle if the cluster has a full bundle, otherwise the same as `support`.
     case bundle
   }
 
@@ -58,7 +58,9 @@ struct BootScript {
 
   private static let shebang = "#!/bin/bash\n"
 
-  /// All parts. The steps are in boot order; a failing step blocks the later ones, so the more important come first.
+  /// All parts.
+  ///
+  /// The steps are in boot order; a failing step blocks the later ones, so the more important come first.
   private static let parts: [Part] = [
     .functions("head", .main),
     .functions("common"),
@@ -93,7 +95,7 @@ struct BootScript {
     .functions("plain-logins", .bundle) { $1.security?.mechanism == .plain },
     .functions("zookeeper-logins", .bundle) { $1.isSecured && $1.mode == .zookeeper },
     .step("metrics-agent") { $1.hasMetrics && !$1.release.hasMetricsAgent },
-    // Other nodes look the broker up as soon as it starts.
+    // Register the DNS record before the broker starts, because other nodes resolve its name immediately.
     .step("route53") { $1.hostedZone != nil },
     .functions("leave") { $1.madeZone != nil },
     .step("start", .main),
@@ -143,7 +145,7 @@ struct BootScript {
     return (steps.map(\.name), steps.filter(\.isOptional).map(\.name))
   }
 
-  /// The same steps, each with the comment at the top of its file.
+  /// The steps that any of the nodes runs, each with the comment at the top of its file.
   static func descriptions(of nodes: [RenderedNode], in cluster: Cluster) -> [(step: String, text: String)] {
     parts(of: nodes, in: cluster).filter(\.isStep).map { part in
       let lines = part.text.split(at: "\n").prefix { $0.begins(with: "# ") }
@@ -169,7 +171,7 @@ struct BootScript {
     bundled = cluster.bundle == .full ? text(.bundle) : ""
   }
 
-  /// The support functions as nodes get them: what `grep -Ev '^ *(#|$)'` leaves of the source.
+  /// The support functions as installed on nodes: the source without comments or blank lines (`grep -Ev '^ *(#|$)'`).
   var strippedSupport: String {
     let lines = Array(support.utf8).lines.filter { line in
       line.first { $0 != UInt8(ascii: " ") }.map { $0 != UInt8(ascii: "#") } ?? false

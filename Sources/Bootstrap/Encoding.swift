@@ -19,7 +19,7 @@ package enum Encoding: String, Sendable, CaseIterable {
     }
   }
 
-  /// Whether the form is compressed.
+  /// Whether the encoding is compressed.
   package var isCompressed: Bool { self == .gzip || self == .gzipBase64 }
 }
 

@@ -32,9 +32,10 @@ package func gzip(_ bytes: [UInt8]) -> [UInt8] {
   }
 }
 
-/// The bytes as a gzip member whose size is a multiple of three, so that another member's base64 can be appended to its own.
+/// The bytes as a gzip member padded to a multiple of three bytes, so that base64-encoded members can be concatenated.
 ///
-/// An empty comment in the header takes one byte, and one of a space two (RFC 1952, section 2.3).
+/// The padding is a header comment: an empty comment adds one byte, and a single space adds two (RFC 1952, section
+/// 2.3).
 package func gzipInThrees(_ bytes: [UInt8]) -> [UInt8] {
   var member = gzip(bytes)
   let missing = (3 - member.count % 3) % 3

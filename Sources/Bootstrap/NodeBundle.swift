@@ -1,6 +1,7 @@
 import Text
 
-/// What does not fit into the user-data, as one shell file that the step `bundle` downloads from Parameter Store.
+/// A shell file with the content that doesn't fit in the user-data; the `bundle` step downloads it from Parameter
+/// Store.
 package struct NodeBundle: Sendable {
   /// The file's name in the output directory, from which `cluster.sh` uploads it.
   package static let path = "bundle.sh"
@@ -27,7 +28,9 @@ package struct NodeBundle: Sendable {
       """
   }
 
-  /// The line of node.env that names the parameters. The hash is part of their names, so an instance from an older
-  /// launch template version still finds its own bundle.
+  /// The line of node.env that gives the bundle's path in Parameter Store.
+  ///
+  /// The path includes the bundle's hash, so an instance from an older launch template version still finds its own
+  /// bundle.
   func setting(below path: String) -> String { "BUNDLE=\("\(path)/\(text.sha256)".shellWord)\n" }
 }

@@ -7,10 +7,10 @@ import Services
 
 /// The settings of the boot steps, as a file of shell variables.
 package enum NodeEnvironment {
-  /// The file of a node that has a launch template of its own.
+  /// The contents of node.env for a node that has its own launch template.
   static func text(for node: RenderedNode, in cluster: Cluster) -> String { text(variables(for: node, in: cluster)) }
 
-  /// The settings of nodes that share a launch template: the common ones, and those of each node.
+  /// The settings of nodes that share a launch template: one common file, and one file per node.
   ///
   /// The common file ends by reading broker.env, to which the step `claim` copies one node's settings.
   static func shared(by nodes: [RenderedNode], in cluster: Cluster) -> (all: String, own: [String]) {
@@ -34,7 +34,7 @@ package enum NodeEnvironment {
     let steps = BootScript.steps(of: [rendered], in: cluster)
     let node = rendered.node
     let metadata = cluster.instanceMetadataPaths.map { "\(AdvertisedHost.variable(ofInstanceMetadata: $0))=\($0)" }
-    // The comment identifies our lines in /etc/hosts.
+    // The `# kafka-node` suffix identifies the lines that this program adds to /etc/hosts.
     let hosts = cluster.namedPeers(of: node).map { "\($0.address) \($0.host) # kafka-node" }
     let directory = rendered.needsCheckout ? "/opt/kafka-node/\(cluster.checkout.directory)" : "/etc/kafka-node"
     let variables: [(name: String, value: String?)] = [
@@ -83,8 +83,10 @@ package enum NodeEnvironment {
     }
   }
 
-  /// The UUID of a broker's data volume. It is derived from the cluster's name, the broker's id and the profile's
-  /// `cluster_id`, so that a replacement instance finds its predecessor's volume.
+  /// The UUID of a broker's data volume.
+  ///
+  /// It is derived from the cluster's name, the broker's id and the profile's `cluster_id`, so that a replacement
+  /// instance finds its predecessor's volume.
   static func volumeUUID(_ names: [String]) -> String {
     var digits = (names.joined(separator: " ") + "\n").sha256[...]
     return [8, 4, 4, 4, 12].map { count in
@@ -96,7 +98,7 @@ package enum NodeEnvironment {
   /// The settings that the steps of a secured cluster read.
   private static func security(of node: ClusterNode, in cluster: Cluster) -> [(name: String, value: String?)] {
     guard let security = cluster.security else { return [] }
-    // Each has a shell function print_NAME_logins.
+    // Each login type has a shell function, print_NAME_logins.
     let logins = [security.mechanism == .plain ? "plain" : "scram"] + (cluster.mode == .zookeeper ? ["zookeeper"] : [])
     let protocolOfNodes = cluster.interBrokerListener.securityProtocol.value.rawValue
     return [

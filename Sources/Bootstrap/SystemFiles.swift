@@ -22,17 +22,17 @@ enum SystemFiles {
 
   /// What cloud-init runs at the end of an instance's first boot.
   ///
-  /// `enable` comes first: after a power loss before it, the node would never start.
+  /// `systemctl enable` runs first, because the node would never start if it lost power before that command.
   static func commands(of cluster: Cluster) -> [String] {
     [
       "systemctl enable kafka-node",
-      // A Docker that came with the machine image must read its new settings.
+      // Restart Docker if the AMI already runs it, so that it reads the new settings.
       "systemctl try-restart docker",
       "systemctl start kafka-node",
     ] + (cluster.isSecured ? ["systemctl enable --now kafka-node-renewal.timer"] : [])
   }
 
-  /// Runs before the profile's own commands, which may need the broker.
+  /// The command that waits for the broker before the profile's own commands run, because they may need the broker.
   static let waitForBroker = "until kafka-node status --json | grep -q '\"up\": true'; do sleep 10; done"
 
   /// The profile's `write_files`, with each drop-in of kafka-node.service repeated for the unit that runs the steps.
@@ -48,7 +48,9 @@ enum SystemFiles {
     }
   }
 
-  /// Starts and stops Kafka. It has no process, so needrestart never restarts it after a library update.
+  /// The systemd unit that starts and stops Kafka.
+  ///
+  /// The unit has no process, so needrestart never restarts it after a library update.
   ///
   /// The DNS record is deleted first, because EC2 may cut the power before a slow broker has stopped.
   private static func service(deletesRecord: Bool) -> String {
@@ -67,9 +69,12 @@ enum SystemFiles {
     """
   }
 
-  /// Runs and retries the steps. Restarting it leaves the containers running.
+  /// The systemd unit that runs and retries the boot steps.
   ///
-  /// systemd ignores SIGPIPE by default, and `is_unused` needs it to stop reading at the first written sector.
+  /// Restarting it leaves the containers running.
+  ///
+  /// The unit enables SIGPIPE, which systemd ignores by default. `is_unused` needs the signal to stop reading at the
+  /// first written sector.
   private static let bootService = """
     [Unit]
     After=kafka-node.service
@@ -82,7 +87,9 @@ enum SystemFiles {
 
     """
 
-  /// Docker needs the data volume. If the image's firewall does not support `guard`, the broker starts anyway.
+  /// The drop-in that makes Docker depend on the data volume.
+  ///
+  /// If the AMI's firewall does not support `guard`, the broker starts anyway.
   private static func dockerDropIn(of cluster: Cluster) -> String {
     """
     [Unit]
@@ -93,6 +100,8 @@ enum SystemFiles {
     """
   }
 
+  /// The contents of Docker's daemon.json.
+  ///
   /// `live-restore` keeps the broker running during a Docker update, and the `local` driver rotates logs.
   private static func dockerSettings(of cluster: Cluster) -> String {
     let networks = cluster.network.containers
@@ -101,7 +110,9 @@ enum SystemFiles {
     return #"\#(daemon), "default-address-pools": [\#(pool)]}"# + "\n"
   }
 
-  /// The service and timer that send metrics to CloudWatch. Only errors go to the journal.
+  /// The service and timer that send metrics to CloudWatch.
+  ///
+  /// Only errors go to the journal.
   private static let alarms = [
     NodeFile(
       path: "\(units)/kafka-alarms.service",

@@ -16,7 +16,7 @@ package struct UserData: Sendable {
   package let gzip: [UInt8]?
   private let tree: Mapping
 
-  /// Whether EC2 accepts it.
+  /// Whether the user-data fits EC2's size limit.
   package var fits: Bool { (gzip ?? document).count <= Self.limit }
 
   /// The files and other keys of the document, with their sizes in bytes.
@@ -30,7 +30,9 @@ package struct UserData: Sendable {
     BootScript.descriptions(of: nodes, in: cluster)
   }
 
-  /// Emits the document. libyaml writes no comments, so the header is put in front of its output.
+  /// Emits the document.
+  ///
+  /// libyaml writes no comments, so the header is put in front of its output.
   fileprivate init(header: [String], tree: Mapping, isCompressed: Bool) {
     let comments = header + (isCompressed ? ["Too large for EC2 as text: paste user-data.gz.base64 instead."] : [])
     document = Array("#cloud-config\n\(comments.map { "# \($0)\n" }.joined())".utf8) + Node(.mapping(tree)).yamlBytes
@@ -39,7 +41,7 @@ package struct UserData: Sendable {
   }
 }
 
-/// Builds the user-data of a cluster's launch templates, and holds what they have in common.
+/// Builds the user-data of a cluster's launch templates, and stores the parts that they share.
 package struct UserDataBuilder: Sendable {
   /// The name of the support functions' file, both in /etc/kafka-node and in the output directory.
   package static let supportName = "support.sh"
@@ -89,7 +91,7 @@ package struct UserDataBuilder: Sendable {
       let plain = UserData(header: header, tree: tree(files + [support.packed]), isCompressed: false)
       if plain.fits { return plain }
     }
-    // gzip compresses text better than base64.
+    // Embed the support functions as text here: gzip compresses text better than it compresses base64.
     return UserData(header: header, tree: tree(files + [support.text]), isCompressed: true)
   }
 
@@ -98,7 +100,8 @@ package struct UserDataBuilder: Sendable {
       return NodeFile(path: file.path, content: bundleSetting + file.content).item
     }
     guard file.isBundled else { return file.item }
-    // The containers start before a monitoring bundle arrives, and Docker would create a directory for a missing file.
+    // Write a placeholder file: the containers start before a monitoring bundle is downloaded, and Docker would create
+    // a directory in place of a missing file.
     return cluster.bundle == .monitoring ? NodeFile(path: file.path, content: "{}\n").item : nil
   }
 
@@ -115,7 +118,9 @@ package struct UserDataBuilder: Sendable {
     return tree
   }
 
-  /// The comments at the top. `cluster.sh` reads the first one.
+  /// The comments at the top.
+  ///
+  /// `cluster.sh` reads the first one.
   private func header(of launch: Launch, mark: String) -> [String] {
     let broker =
       cluster.hasVolumeIdentity

@@ -4,16 +4,18 @@ package import YAML
 
 /// The hashes of the launch templates and files that a node may have and still count as up to date.
 ///
-/// `render` uses `NodeChange` to decide what a change needs, and `roll` only checks whether a node has one of these hashes. So a newer
-/// program alone, or a change that no node reads, restarts or replaces nothing.
+/// `render` uses `NodeChange` to decide which action a change needs. `roll` only checks whether a node has one of these
+/// hashes. So upgrading this program, or changing a setting that no node reads, doesn't restart or replace any node.
 package struct AcceptedHashes: Sendable {
-  /// The parts that are compared separately. The raw value ends the part's key in the render manifest.
+  /// The parts that are compared separately.
+  ///
+  /// The raw value is the suffix of the part's key in the render manifest.
   package enum Kind: String, CaseIterable, Sendable {
     /// The launch template, identified by the hash in the user-data's header.
     case launch
     /// The compose file, identified by the start of its SHA-256.
     case composeFile = "docker-compose.yml"
-    /// The list of users and ACLs, identified in the same way.
+    /// The list of users and ACLs, identified by the start of its SHA-256.
     case acls
   }
 
@@ -25,10 +27,10 @@ package struct AcceptedHashes: Sendable {
     return Array(others.joined(separator: [UInt8(ascii: "\n")]))
   }
 
-  /// Adds launch hashes to a manifest that has none, so that a replacement that was pending at an upgrade stays pending.
+  /// Adds launch template hashes to a manifest that has none, so that pending replacements survive a program upgrade.
   ///
-  /// That release's `roll` compared the instance type, and the user-data without the files that a restart updates.
-  /// `is_instance_current` in roll.sh computes the same hash from an instance.
+  /// In the release that wrote such manifests, `roll` compared the instance type and the user-data, excluding the files
+  /// that a restart updates. `is_instance_current` in roll.sh computes the same hash from an instance.
   /// - Parameters:
   ///   - manifest: the earlier render's manifest.
   ///   - read: reads a file of the earlier output directory.
@@ -60,7 +62,7 @@ package struct AcceptedHashes: Sendable {
 
   /// The prefix of the keys in the render manifest.
   private static let prefix = "fits."
-  /// Stands for an instance of an earlier version, whose user-data has no hash.
+  /// The placeholder hash for an instance from an earlier version, whose user-data has no hash.
   private static let unmarked = "none"
 
   private var parts: [Kind: [String]]
@@ -70,7 +72,9 @@ package struct AcceptedHashes: Sendable {
     parts = [.launch: [mark], .composeFile: [Self.mark(of: composeFile)], .acls: [Self.mark(of: Array(acls.utf8))]]
   }
 
-  /// The hashes in a manifest. If it has none, the nodes have the files in its directory and no launch hash.
+  /// Reads the hashes from a node's manifest entry.
+  ///
+  /// If the entry has none, uses the hashes of the given files and a placeholder for the launch template.
   package init(given: Mapping, composeFile: [UInt8], acls: [UInt8]) {
     parts = [
       .launch: [Self.unmarked], .composeFile: [Self.mark(of: composeFile)], .acls: [Self.mark(of: acls)],
@@ -81,7 +85,7 @@ package struct AcceptedHashes: Sendable {
     }
   }
 
-  /// Keeps accepting the earlier hashes of each part that the change does not require to be replaced.
+  /// Keeps accepting the earlier hashes of each part that the change doesn't affect.
   package mutating func add(_ earlier: AcceptedHashes, through change: NodeChange) {
     for (kind, marks) in earlier.parts where !change.needsNew(kind) {
       let own = parts[kind] ?? []
@@ -94,7 +98,9 @@ package struct AcceptedHashes: Sendable {
     Kind.allCases.map { (Self.prefix + $0.rawValue, .string((parts[$0] ?? []).joined(separator: " "))) }
   }
 
-  /// The hash of a launch template. It changes only with settings that need a new instance.
+  /// The hash of a launch template.
+  ///
+  /// It changes only with settings that need a new instance.
   /// - Parameter nodes: each node's manifest entries and compose file.
   /// - Returns: the hash.
   package static func mark(ofLaunch nodes: [(given: Mapping, composeFile: Node?)]) -> String {

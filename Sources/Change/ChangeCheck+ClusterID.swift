@@ -4,7 +4,10 @@ import Catalog
 import Cluster
 
 extension ChangeCheck {
-  /// The id is stored on the volumes: in Kafka's meta.properties, and in the file system UUID if the profile sets `cluster_id`.
+  /// Checks a change of cluster id.
+  ///
+  /// The id is stored on the volumes, in Kafka's meta.properties. If the profile sets `cluster_id`, the file system
+  /// UUID is also derived from it.
   mutating func checkClusterID(from first: NodeFacts, to next: NodeFacts) {
     let mark = cluster.givenID?.mark ?? cluster.mark
     if let old = first.variable("CLUSTER_ID"), let new = next.variable("CLUSTER_ID"), old.text != new.text {
@@ -17,7 +20,8 @@ extension ChangeCheck {
       )
       return
     }
-    // Without the launch template, the id that the volumes have is unknown.
+    // Skip the check if the previous launch template is unknown, because the cluster id on the volumes is then unknown
+    // too.
     guard before.claimsVolumes != nil, before.givenID != cluster.givenID?.value else { return }
     if let old = before.givenID {
       diagnostics.error(
@@ -28,7 +32,8 @@ extension ChangeCheck {
         help: "write `cluster_id: \(old)`"
       )
     } else if let new = cluster.givenID?.value {
-      // Nodes recognize their volumes by Kafka's metadata, but `claim` and `cluster.sh` find them by tag.
+      // Ask the user to tag existing resources: nodes recognize their volumes by Kafka's metadata, but `claim` and
+      // `cluster.sh` find volumes by tag.
       let step = "tag the existing instances and volumes: \(tagging(with: new))"
       order.preparations.append(step)
       diagnostics.warning(

@@ -6,7 +6,7 @@ import Cluster
 
 /// Checks what a change would make EC2, Terraform or CloudFormation do to running instances and their data volumes.
 extension ChangeCheck {
-  /// For the AWS CLI commands that messages print.
+  /// The `--region` option for the AWS CLI commands in messages.
   var regionOption: String { cluster.region.map { " --region \($0)" } ?? "" }
 
   mutating func checkDelivery() {
@@ -17,14 +17,17 @@ extension ChangeCheck {
     checkVPC()
     checkSecurityGroup()
     checkGroupSize()
-    // A volume that is created with a group's instance is new each time, so it can change freely.
+    // Check only data volumes that outlive an instance. A volume that is created with each Auto Scaling instance can
+    // change freely.
     if cluster.claimsVolumes ? before.claimsVolumes != false : !cluster.hasGroups { checkDataVolumes() }
     if diagnostics.hasErrors || cluster.keepsState { return }
     checkOpenings()
     checkRanges()
   }
 
-  /// Auto Scaling chooses which instances to terminate when a group shrinks (Amazon EC2 Auto Scaling user guide, "Configure termination
+  /// Warns if the Auto Scaling group shrinks.
+  ///
+  /// Auto Scaling chooses which instances to terminate (Amazon EC2 Auto Scaling user guide, "Configure termination
   /// policies").
   private mutating func checkGroupSize() {
     guard cluster.hasGroups, cluster.hasVolumeIdentity else { return }
@@ -62,9 +65,10 @@ extension ChangeCheck {
     }
   }
 
-  /// Checks a change of delivery form, and returns whether there is one.
+  /// Checks a change of `delivery`, such as from Terraform to CloudFormation, and returns whether it changed.
   ///
-  /// Terraform destroys what leaves its configuration, and a new form would create everything a second time.
+  /// Terraform destroys resources that are removed from its configuration, and the new tool would create every resource
+  /// a second time.
   private mutating func checkMakers() -> Bool {
     let gone = before.makers.filter { !cluster.delivers($0) }
     let new = cluster.forms.filter { $0.value.hasGroups && !before.makers.contains($0.value) }
@@ -92,7 +96,8 @@ extension ChangeCheck {
     return !gone.isEmpty || !new.isEmpty
   }
 
-  /// Terraform and CloudFormation would remove the rules of a security group that running nodes still use.
+  /// Checks whether Terraform or CloudFormation would remove the rules of a security group that running nodes still
+  /// use.
   private mutating func checkSecurityGroup() {
     guard let made = before.makesSecurityGroup else { return checkSecurityGroups() }
     if made == cluster.makesSecurityGroup { return }
@@ -108,7 +113,9 @@ extension ChangeCheck {
     )
   }
 
-  /// Nodes can reach each other only because their security group admits its own members.
+  /// Checks a change of security groups.
+  ///
+  /// Nodes can connect to each other only because their security group allows traffic from its own members.
   private mutating func checkSecurityGroups() {
     guard before.nodes.count > 1, let old = before.securityGroups, old != cluster.securityGroups,
       old.isEmpty || !old.allSatisfy(cluster.securityGroups.contains)
@@ -124,9 +131,10 @@ extension ChangeCheck {
     )
   }
 
-  /// A security group can't move to another VPC.
+  /// Checks a change of VPC.
   ///
-  /// The tool would replace it, and remove the rules of the one in use.
+  /// A security group can't move to another VPC. Terraform or CloudFormation would replace the group, and remove the
+  /// rules of the group that is still in use.
   private mutating func checkVPC() {
     guard let old = before.vpc, let new = cluster.network.vpc, old.value != new.value else { return }
     diagnostics.error(
@@ -138,6 +146,8 @@ extension ChangeCheck {
     )
   }
 
+  /// Checks a change of the allowed CIDR blocks.
+  ///
   /// Without Terraform or CloudFormation, nothing updates the security group when `network` changes.
   private mutating func checkRanges() {
     guard cluster.makesSecurityGroup, let old = before.openings else { return }
@@ -170,7 +180,7 @@ extension ChangeCheck {
     }
   }
 
-  /// Only Terraform and CloudFormation open new ports on their own.
+  /// Warns about new ports that must be opened; only Terraform and CloudFormation open them automatically.
   private mutating func checkOpenings() {
     let closed = cluster.openings.filter { opening in !before.nodes.contains { $0.publishes(opening.port) } }
     if closed.isEmpty { return }
@@ -188,13 +198,16 @@ extension ChangeCheck {
     )
   }
 
-  /// A launch template's instance profile applies only to new instances (EC2 API, ReplaceIamInstanceProfileAssociation).
+  /// Checks a change of instance profile.
+  ///
+  /// A launch template's instance profile applies only to new instances (EC2 API,
+  /// ReplaceIamInstanceProfileAssociation).
   private mutating func checkInstanceProfile() {
     let launch = cluster.launches.first { launch in launch.nodes.contains { $0.id == before.nodes.first?.id } }
     guard before.claimsVolumes != nil, let new = launch?.instanceProfile, new != before.instanceProfile else { return }
     let isMadeByHand = cluster.makesRoles && !cluster.keepsState
     if isMadeByHand {
-      // This goes first: a launch fails if its instance profile doesn't exist.
+      // Create the roles first: an instance fails to launch if its instance profile doesn't exist.
       order.preparations.insert("`\(before.script) launch` creates the roles", at: 0)
     }
     guard let old = before.instanceProfile else {
@@ -219,7 +232,9 @@ extension ChangeCheck {
     )
   }
 
-  /// EBS can't change these properties, so Terraform and CloudFormation would create a new, empty volume.
+  /// Checks changes to existing data volumes.
+  ///
+  /// If EBS can't modify a property, Terraform and CloudFormation would create a new, empty volume.
   private mutating func checkDataVolumes() {
     for node in cluster.nodes {
       guard let (zone, mark) = zone(ofVolumeOf: node), let new = node.zone?.value, new != zone else { continue }

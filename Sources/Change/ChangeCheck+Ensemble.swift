@@ -5,7 +5,7 @@ import Services
 
 /// A change of ZooKeeper ensemble membership.
 ///
-/// Each list holds the broker ids of the servers' nodes, in order of server id, starting at server 1.
+/// In each list, element i is the broker id of the node that runs ZooKeeper server i + 1.
 private struct EnsembleChange {
   let old: [Int]
   let new: [Int]
@@ -20,16 +20,16 @@ private struct EnsembleChange {
 
   /// Whether every majority of the old servers overlaps every majority of the new servers.
   ///
-  /// A server uses one list at a time, so overlap rules out a split brain regardless of failures or order, and every
-  /// majority includes an up-to-date server. A server that moves must stop before its replacement starts, because they
-  /// share an id, so it doesn't count towards the old majorities.
+  /// Each server uses one server list at a time. Overlapping majorities therefore rule out a split brain, regardless of
+  /// failures or restart order, and every majority includes an up-to-date server. A server that moves doesn't count
+  /// towards the old majorities: it shares its id with its replacement, so it must stop before the replacement starts.
   var isSafe: Bool {
     let (ofOld, ofNew) = (old.count / 2 + 1, new.count / 2 + 1)
     if ofOld > old.count - moved.count { return false }
     return max(0, ofOld - removed.count) + max(0, ofNew - moved.count - added.count) > kept.count
   }
 
-  /// A sequence of ensembles that reaches the new one through safe changes, or nil if there is none.
+  /// A sequence of ensembles that leads to the new ensemble through safe changes, or nil if there is none.
   var safeStages: [[Int]]? {
     // First list the stages that change one server at a time.
     var stages = [old]
@@ -38,7 +38,8 @@ private struct EnsembleChange {
       var next = current
       next[server - 1] = new[server - 1]
       if !EnsembleChange(old: current, new: next).isSafe {
-        // Too few servers would remain, so remove it and all later servers, and add them back below.
+        // Moving this server directly would leave too few servers. Remove it and all higher-numbered servers, and add
+        // them back below.
         while current.count >= server {
           current.removeLast()
           stages.append(current)
@@ -76,7 +77,7 @@ extension ChangeCheck {
   /// majorities, or a majority without the data.
   ///
   /// Observed with three and five servers on 3.4.14, 3.5.9 and 3.8.4: if an old server gets the new list before the new
-  /// servers are followers, they elect a second leader.
+  /// servers are followers, a second leader is elected.
   mutating func checkEnsemble() {
     if reportServerIDs() { return }
     let change = ensembleChange()
@@ -209,7 +210,7 @@ extension ChangeCheck {
     ]
   }
 
-  /// The step that removes a server permanently, so that it can't restart alongside the new ones.
+  /// The step that removes a server permanently, so that it can't restart alongside the new servers.
   private func removalStep(_ server: Int, _ change: EnsembleChange) -> String {
     let node = change.old[server - 1]
     return node == Self.gone

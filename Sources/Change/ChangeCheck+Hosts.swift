@@ -6,7 +6,7 @@ import Text
 
 /// Checks changes to host names and addresses.
 ///
-/// During a rollout, updated nodes use the new ones and the rest still use the old ones.
+/// During a rollout, updated nodes use the new names and addresses while the other nodes still use the old ones.
 extension ChangeCheck {
   mutating func checkHosts() {
     checkHostedZone()
@@ -60,8 +60,8 @@ extension ChangeCheck {
 
   /// Checks renamed hosts.
   ///
-  /// Until all nodes are replaced, some know only the old names and some only the new ones, and a quorum needs nodes
-  /// from both groups.
+  /// Until all nodes are replaced, some nodes know only the old names and others only the new names. A quorum needs
+  /// nodes of both kinds.
   private mutating func checkNames() {
     let renamed = pairs.compactMap { before, after -> (id: Int, old: String, new: String)? in
       guard let old = before.host, let new = after.host, old != new else { return nil }
@@ -112,7 +112,7 @@ extension ChangeCheck {
         help: "check that these are the instances' current addresses"
       )
     }
-    // A node lists every node but itself, so two lists cover them all.
+    // Read two nodes to get all addresses: each node lists every node except itself.
     let known = before.nodes.prefix(2).flatMap(\.addresses)
     let old = Dictionary(known.map { ($0.host, $0.address) }) { first, _ in first }
     let next = Dictionary(cluster.nodes.map { ($0.id, $0.address) }) { first, _ in first }

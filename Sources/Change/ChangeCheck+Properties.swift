@@ -79,11 +79,12 @@ extension ChangeCheck {
     }
   }
 
-  /// Warns that the controllers may hold `min.insync.replicas` as a dynamic setting, which overrides the brokers'
-  /// files.
+  /// Warns that the controllers may store `min.insync.replicas` as a dynamic config, which overrides the static broker
+  /// config.
   ///
-  /// That happens with eligible leader replicas, which are on for clusters created with Kafka 4.1 or later but not for
-  /// upgraded ones. Sources: the Kafka documentation, "Eligible Leader Replicas"; ActivationRecordsGenerator.
+  /// The controllers store it when Eligible Leader Replicas is enabled. The feature is on for clusters created with
+  /// Kafka 4.1 or later, but not for upgraded clusters. Sources: the Kafka documentation, "Eligible Leader Replicas";
+  /// ActivationRecordsGenerator.
   private mutating func reportStoredMinimum(_ needed: (old: Int, new: Int)) {
     let tool = "sudo kafka-node tool"
     let server = "--bootstrap-server \(cluster.bootstrapOfTools)"
@@ -101,7 +102,7 @@ extension ChangeCheck {
     )
   }
 
-  /// Warns about properties with `_` in their name, which earlier versions of this program passed to Kafka as a dot.
+  /// Warns about property names that contain `_`, which earlier versions of this program converted to a dot.
   private mutating func checkPropertyNames(from first: NodeFacts) {
     for property in cluster.brokerProperties {
       let name = property.name.value

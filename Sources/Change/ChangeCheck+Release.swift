@@ -135,9 +135,9 @@ extension ChangeCheck {
 
   /// The start of a step that sets a release.
   ///
-  /// Earlier steps are preparations.
+  /// Steps before the first step with this prefix are preparations.
   private static let setRelease = "set `release:"
-  /// The text in such a step that separates editing the profile from deploying the result.
+  /// The text in a `setRelease` step that separates editing the profile from deploying the result.
   private static let rendering = ", render, and "
 
   /// The instructions for each step of an upgrade.

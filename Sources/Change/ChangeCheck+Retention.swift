@@ -5,10 +5,12 @@ import Text
 
 /// Warns about retention changes that delete existing records, which happens within minutes of a broker's restart.
 extension ChangeCheck {
+  /// Compares the old and new retention limits.
+  ///
   /// The defaults and the order of precedence come from the Kafka documentation, "Broker Configs".
   mutating func checkRetention(from first: NodeFacts, to next: NodeFacts) {
     let (old, new) = (Retention(of: first, in: cluster.release), Retention(of: next, in: cluster.release))
-    // Neither limit applies to topics that are only compacted.
+    // Time and size limits don't apply to topics that are only compacted.
     let isBounded = old.policies.contains(Retention.byAge) && new.policies.contains(Retention.byAge)
     if isBounded, new.milliseconds < old.milliseconds {
       report(

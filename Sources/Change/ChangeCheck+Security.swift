@@ -8,8 +8,8 @@ import Services
 extension ChangeCheck {
   /// Checks that updated and not yet updated brokers can still connect to each other.
   ///
-  /// Each broker connects through the inter-broker listener in its own file, so a rollout could split the cluster.
-  /// Tested with three nodes on 5.3.1, 7.9.0 and 8.3.0, with a producer running throughout.
+  /// Each broker connects through the inter-broker listener in its own compose file, so a rollout could split the
+  /// cluster. Tested with three nodes on 5.3.1, 7.9.0 and 8.3.0, with a producer running throughout.
   mutating func checkSecurity(from first: NodeFacts, to next: NodeFacts) {
     guard let old = first.interBrokerListener, let new = next.interBrokerListener else { return }
     let mark = cluster.security?.mark ?? cluster.listeners.first?.securityProtocol.mark ?? cluster.mark
@@ -79,8 +79,8 @@ extension ChangeCheck {
 
   /// Whether two versions of a listener are compatible.
   ///
-  /// The port must match only with a generated security group, which allows either the old or the new ports but not
-  /// both.
+  /// If the security group is generated, the ports must also match: the group allows the old ports or the new ports,
+  /// but not both.
   private func isCompatible(_ other: NodeFacts.Listener?, _ listener: NodeFacts.Listener) -> Bool {
     other?.text == listener.text && (other?.port == listener.port || !cluster.makesSecurityGroup)
   }
@@ -126,10 +126,10 @@ extension ChangeCheck {
     )
   }
 
-  /// Checks brokers that would stop authenticating to ZooKeeper, and returns whether they can still use it.
+  /// Checks brokers that would stop authenticating to ZooKeeper, and returns whether they can still use ZooKeeper.
   ///
-  /// Only authenticated brokers can change znodes that are protected by ACLs; the others exit with `NoAuth`. Tested
-  /// with Kafka 2.3.1 and 3.9.2, as were the steps in `removeZooKeeperACLs` that remove the ACLs.
+  /// Only authenticated brokers can change znodes that are protected by ACLs. Unauthenticated brokers exit with
+  /// `NoAuth`. This behaviour and the steps in `removeZooKeeperACLs` were tested with Kafka 2.3.1 and 3.9.2.
   mutating func checkZooKeeperAuthentication(from first: NodeFacts) -> Bool {
     let logsIn = cluster.isSecured && cluster.security?.plaintext != .everybody
     let options = first.variable("KAFKA_OPTS")?.text ?? ""
@@ -254,7 +254,7 @@ extension ChangeCheck {
     "on a ZooKeeper node, add ACLs to the existing znodes: \(migration("secure", cluster.plainZooKeeperPort))"
   }
 
-  /// The steps that remove those ACLs, including the one that a boot step sets on the root znode.
+  /// The steps that remove the znode ACLs, including the ACL that a boot step sets on the root znode.
   private var removeZooKeeperACLs: [String] {
     let hadTLS = before.nodes.contains { $0.variable("KAFKA_ZOOKEEPER_SSL_CLIENT_ENABLE") != nil }
     let port = cluster.plainZooKeeperPort(hasTLS: hadTLS)

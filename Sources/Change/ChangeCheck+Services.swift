@@ -6,7 +6,10 @@ import Services
 
 /// Warns about services that would be removed from the nodes, perhaps unintentionally.
 extension ChangeCheck {
-  /// A service disappears if its upstream file is no longer given, or if it ran by default and `services` now omits it.
+  /// Warns about services that the nodes would no longer run.
+  ///
+  /// A service disappears if its upstream file is no longer given. A default service also disappears if `services` now
+  /// omits it.
   mutating func checkServices() {
     let names = Set(pairs.flatMap { before, after in before.serviceNames.filter { !after.serviceNames.contains($0) } })
     let gone = names.filter { cluster.placement(ofName: $0) == nil && Service.named($0)?.isCoreService != true }

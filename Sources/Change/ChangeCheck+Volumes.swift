@@ -4,7 +4,7 @@ import Services
 
 /// Checks that containers keep their data directories.
 extension ChangeCheck {
-  /// A container whose directory moves would start with no data.
+  /// Checks for data directories that move, because the container would start with no data.
   mutating func checkVolumes() {
     for (before, after) in pairs {
       for service in before.serviceNames {
@@ -47,7 +47,7 @@ extension ChangeCheck {
     )
   }
 
-  /// A custom service that moves to another node leaves its data behind.
+  /// Reports a custom service that moves to another node and leaves its data behind.
   private mutating func reportLeft(_ service: String, on node: NodeFacts, _ placed: PlacedService) {
     diagnostics.warning(
       .dataMoved,

@@ -4,7 +4,7 @@ import Catalog
 package import Cluster
 import Services
 
-/// Compares a profile with the deployed cluster, and reports destructive changes and the steps that others need.
+/// Compares a profile with the deployed cluster, reports destructive changes, and lists the steps for safe changes.
 package struct ChangeCheck: DiagnosticReporter {
   let before: Deployment
   let cluster: Cluster

@@ -2,7 +2,7 @@
 package struct ChangeOrder: Sendable {
   /// Steps to take before anything is deployed to AWS or a node.
   package internal(set) var preparations: [String] = []
-  /// Steps that replace the ordinary rolling update; empty if that is enough.
+  /// Steps that replace the ordinary rolling update; empty if a rolling update is enough.
   package internal(set) var steps: [String] = []
   /// The brokers that `steps` update, or nil for all of them.
   package internal(set) var brokers: Set<Int>?

@@ -172,7 +172,7 @@ package struct ChangePlan: Sendable {
     return all
   }
 
-  /// The step that deploys the files to AWS when no `roll` does so.
+  /// The step that deploys the files to AWS if the plan has no `roll` step.
   private static func deliverySteps(
     _ changes: [String: FileChange.Content],
     _ folder: String,
@@ -218,7 +218,7 @@ extension ChangePlan.Group {
     }
   }
 
-  /// The instruction for this group.
+  /// The instruction for this group of nodes.
   ///
   /// `roll` can't be used for a change that needs its own sequence of steps.
   fileprivate func help(_ folder: String, isOrdered: Bool = false) -> String? {

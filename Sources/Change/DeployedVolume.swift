@@ -10,7 +10,7 @@ package struct DeployedVolume: Sendable {
   /// The size in GiB.
   let size: (value: Int, mark: SourceMark?)?
   let isEncrypted: (value: Bool, mark: SourceMark?)?
-  /// The type, IOPS and throughput, if no deployment tool applies changes to them on an existing volume.
+  /// The volume type, IOPS and throughput; nil if a deployment tool applies changes to them.
   let performance: [String?]?
   /// The KMS key that the profile named; nil for the account's default key.
   package var kmsKey: String?

@@ -25,7 +25,7 @@ package struct Deployment: Sendable {
   package var hostedZone: String?
   /// The instances' IAM instance profile, if any.
   package var instanceProfile: String?
-  /// The delivery forms that may have created the Auto Scaling groups.
+  /// The `delivery` methods that may have created the Auto Scaling groups.
   package var makers: [DeliveryForm] = []
   /// The data volumes that the rendered files describe.
   package var volumes: [DeployedVolume] = []
@@ -64,7 +64,7 @@ package struct Deployment: Sendable {
     let groups =
       given["launch_template.SecurityGroupIds"]
       ?? given["launch_template.NetworkInterfaces"]?.sequence?.first?.mapping?["Groups"]
-    // Every launch template has an image, so this shows whether the manifest describes one.
+    // Use `ImageId` to detect whether the manifest describes a launch template: every launch template has an AMI.
     if given["launch_template.ImageId"] != nil {
       securityGroups = groups?.sequence?.compactMap { $0.scalar?.text } ?? []
     }

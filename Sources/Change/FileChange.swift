@@ -27,7 +27,7 @@ package struct FileChange: Sendable {
       return
     }
     if path.isSame(as: RenderManifest.path) || path.isSame(as: "cluster.sh") {
-      // The hashes that `roll` compares are derived from other changes, so they aren't a change themselves.
+      // Ignore the hashes that `roll` compares, because they are derived from other changes.
       (old, new) = (AcceptedHashes.removed(from: old), AcceptedHashes.removed(from: new))
     }
     if old == new || Self.text(old) == Self.text(new) { return nil }

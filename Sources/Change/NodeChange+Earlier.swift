@@ -50,39 +50,39 @@ extension NodeChange {
       if let known = Service.named(services.entries[index].key), !known.isOwn { service["command"] = nil }
       if service["logging"]?.mapping?["driver"]?.scalar?.text == "local" { service["logging"] = nil }
       service["hostname"] = nil
-      // Ignore the group, which depends on the image. Also ignore the user if the old file left it to the image.
+      // Ignore the gid, which depends on the image. Also ignore the uid if the old file didn't set `user`.
       if let user = service["user"]?.scalar?.text { service["user"] = .string(String(user.before(":"))) }
       if let before = before?[services.entries[index].key]?.mapping, before["user"] == nil { service["user"] = nil }
-      // Version 0.2 did not restrict container privileges in secured clusters.
+      // Ignore container privilege restrictions, which version 0.2 did not set in secured clusters.
       if service["security_opt"]?.isSame(as: ["no-new-privileges:true"]) == true { service["security_opt"] = nil }
       if service["cap_drop"]?.isSame(as: ["ALL"]) == true { service["cap_drop"] = nil }
       if let ports = service["ports"]?.sequence, services.entries[index].key == Service.localOnlyInVersion02.name {
         service["ports"] = Node(.sequence(ports.map { .string($0.scalar?.text.putting("", for: "127.0.0.1:") ?? "") }))
       }
-      // A health check only reports a container's state.
+      // Ignore health checks, which only report a container's state.
       service["healthcheck"] = nil
-      // Earlier versions gave a broker a minute less to stop.
+      // Treat the 5-minute stop grace period of earlier versions as the current 6 minutes.
       if service["stop_grace_period"]?.scalar?.text == "5m" { service["stop_grace_period"] = "6m" }
-      // `depends_on` only affects the start and stop order.
+      // Ignore `depends_on`, which only affects the start and stop order.
       service["depends_on"] = nil
       if let hosts = service["extra_hosts"]?.sequence?.filter({ $0.scalar?.text.ends(with: ":host-gateway") != true }) {
         service["extra_hosts"] = hosts.isEmpty ? nil : Node(.sequence(hosts))
       }
       if var environment = service["environment"]?.mapping {
-        // These only matter at startup: how many brokers to wait for, and which to contact first.
+        // Ignore variables that only matter at startup: the number of brokers to wait for, and the bootstrap servers.
         environment.entries.removeAll {
           $0.key.ends(with: "_CUB_KAFKA_MIN_BROKERS") || $0.key.ends(with: "BOOTSTRAP_SERVERS")
             || $0.key.ends(with: "BOOTSTRAPSERVERS")
         }
-        // Null values only unset variables inherited from the image.
+        // Ignore null values, which only unset variables inherited from the image.
         environment.entries.removeAll { $0.value.scalar?.type == .null }
-        // Version 0.2 set Kafka's default replication settings explicitly.
+        // Ignore replication settings that equal Kafka's defaults, which version 0.2 set explicitly.
         environment.entries.removeAll { entry in
           BrokerProperty.defaultReplication.contains {
             $0.key == entry.key && "\($0.value)" == entry.value.scalar?.text
           }
         }
-        // Version 0.2 did not limit session lifetime; the new default does not justify a restart.
+        // Ignore the default session lifetime, which version 0.2 did not set. It does not justify a restart.
         let session = BrokerProperty.session
         if environment[session.name]?.scalar?.text == session.standard { environment[session.name] = nil }
         // Version 0.2 also gave Kafka UI write access, and used one Schema Registry key for all connections.
@@ -90,7 +90,7 @@ extension NodeChange {
         if let place = environment[keyStoreOfRegistry]?.scalar?.text {
           environment[keyStoreOfRegistry] = .string(place.putting("/node.p12", for: "/https.p12"))
         }
-        // Nodes from version 0.2 run correctly without the JVM's out-of-memory option.
+        // Ignore the JVM's out-of-memory option: nodes from version 0.2 run correctly without it.
         if let heap = environment["KAFKA_HEAP_OPTS"]?.scalar?.text {
           environment["KAFKA_HEAP_OPTS"] = .string(heap.putting("", for: " \(KRaft.exitOnOutOfMemory)"))
         }

@@ -11,7 +11,9 @@ package import YAML
 /// of an older release, so only changes made by the user require an action.
 package struct NodeChange: Hashable, Sendable {
   package private(set) var action = ChangePlan.Action.nothing
-  /// The parts the user changed or, if there are none, the parts that change with the next new instance.
+  /// The parts that the user changed.
+  ///
+  /// If the user changed nothing, these are the parts that will change when the instance is next replaced.
   package var parts: [ChangePlan.Part] { chosen.isEmpty ? waiting : chosen }
   private var chosen: [ChangePlan.Part] = []
   private var waiting: [ChangePlan.Part] = []
@@ -25,7 +27,7 @@ package struct NodeChange: Hashable, Sendable {
     if let facts { addFacts(from: facts.old, to: facts.new) }
   }
 
-  /// In increasing order: each action also applies the changes of those before it.
+  /// The actions from least to most disruptive; each action also applies the changes of the actions before it.
   private static let actions: [ChangePlan.Action] = [.nothing, .users, .restart, .replacement]
 
   private mutating func add(_ action: ChangePlan.Action, _ part: ChangePlan.Part) {
@@ -60,7 +62,8 @@ package struct NodeChange: Hashable, Sendable {
     if old.isSame(as: new) { return }
     let (before, after) = (Self.withoutOwn(old), Self.withoutOwn(new, since: old))
     let services = Self.changedKeys(before["services"]?.mapping, after["services"]?.mapping)
-    // Adding or removing `networks` comes from a new release; only a changed range counts as a user change.
+    // Count a change to `networks` only if the address range changed. Adding or removing the key comes from a new
+    // release, not from the user.
     let others = Self.changedKeys(before, after).filter {
       $0 != "services" && ($0 != "networks" || (before[$0] != nil && after[$0] != nil))
     }

@@ -5,7 +5,7 @@ import Compose
 package import Services
 package import YAML
 
-/// The facts in a node's compose file, from either the previous render or the new one.
+/// The settings in a node's compose file, from either the previous render or the new render.
 package struct NodeFacts: Sendable {
   /// A variable's value, with its location in the compose file or the profile.
   struct Variable {
@@ -63,7 +63,9 @@ package struct NodeFacts: Sendable {
   /// The built-in services that the node runs, in file order.
   package var running: [Service] { services.entries.compactMap { Service.named($0.key) } }
 
-  /// The release in the broker's image tag, or in another service's if the broker uses a mirror with its own tags.
+  /// The release in the broker's image tag.
+  ///
+  /// If the broker's image comes from a mirror with its own tags, the image tag of another service is used.
   var release: (release: Release, mark: SourceMark?)? {
     for service in [.broker] + Service.all.filter(\.hasReleaseInTag) {
       guard let image = mapping(of: service)?["image"], let text = image.scalar?.text,
@@ -79,7 +81,7 @@ package struct NodeFacts: Sendable {
 
   /// Whether the service's start command falls back on the names that version 0.1 created.
   ///
-  /// A custom image has its own start command and doesn't.
+  /// Always false for a custom image, which has its own start command.
   func looksForEarlierNames(of service: Service) -> Bool {
     let command = mapping(of: service)?["command"]?.sequence ?? []
     return service.state?.earlierNames.allSatisfy { name in

@@ -1,18 +1,18 @@
 import Text
 package import YAML
 
-/// The render manifest, `cluster.json`: the facts that a later render needs and can't read from any other file.
+/// The render manifest, `cluster.json`: the settings that a later render needs and can't read from any other file.
 ///
-/// Facts are sorted and written one per line, so that git can merge the file and diffs are readable.
+/// Entries are sorted and written one per line, so that git can merge the file and diffs are readable.
 package struct RenderManifest: Sendable {
   /// The path within the cluster's output directory.
   package static let path = "cluster.json"
   /// The format version that this program writes.
   ///
-  /// A later version may contain facts that this program doesn't understand.
+  /// A later format version may contain entries that this program doesn't understand.
   package static let format = 1
 
-  /// The facts about the whole cluster.
+  /// The cluster-wide settings.
   package var facts: Mapping
   /// The settings of each node, by broker id.
   ///
@@ -59,10 +59,10 @@ package struct RenderManifest: Sendable {
     return Node(.mapping(document)).sorted
   }
 
-  /// A cluster fact that is a scalar, or nil if it is absent.
+  /// The value of a cluster-wide scalar setting, or nil if it is absent.
   package func text(_ key: String) -> String? { facts[key]?.scalar?.text }
 
-  /// A cluster fact that is a list, or nil if it is absent.
+  /// The value of a cluster-wide list setting, or nil if it is absent.
   package func texts(_ key: String) -> [String]? { facts[key]?.sequence?.compactMap { $0.scalar?.text } }
 }
 

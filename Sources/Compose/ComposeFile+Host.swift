@@ -9,7 +9,8 @@ import YAML
 extension ComposeFile {
   /// Reports duplicate container names.
   ///
-  /// Names must be unique on a host, and the boot steps and the README rely on those of the cluster's services.
+  /// Container names must be unique on a host. The boot steps and the README rely on the container names of the
+  /// cluster's services.
   static func checkContainerNames(_ services: Mapping, _ diagnostics: inout Diagnostics) {
     var owners: [String: Mapping.Entry] = [:]
     for entry in services.entries {
@@ -67,8 +68,8 @@ extension ComposeFile {
     }
   }
 
-  /// Warns if a third-party service in a secured cluster can reach the instance role, or connects to Kafka without
-  /// credentials.
+  /// Warns if a third-party service in a secured cluster can get the instance role's credentials, or connects to Kafka
+  /// without credentials.
   static func checkThirdPartyAccess(_ service: Mapping.Entry, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
     guard let settings = service.value.mapping, let security = cluster.security else { return }
     if let network = settings["network_mode"], network.scalar?.text == "host", security.parameter != nil,
@@ -121,7 +122,7 @@ extension ComposeFile {
 
   /// Reports commands and multi-line variables that refer to a removed service.
   ///
-  /// They are kept unchanged.
+  /// The commands and variables are left unchanged.
   static func reportCommands(
     of entry: Mapping.Entry,
     naming gone: Set<String>,
@@ -142,7 +143,7 @@ extension ComposeFile {
 
   /// Warns about commands that create a topic with one replica.
   ///
-  /// That overrides the brokers' default, and the topic would be lost with its broker.
+  /// An explicit replication factor of 1 overrides the broker default, so losing one broker would lose the topic.
   static func reportSingleReplicaTopics(_ entry: Mapping.Entry, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
     if cluster.nodes.count == 1 { return }
     let service = entry.value.mapping ?? Mapping()

@@ -13,7 +13,7 @@ extension ComposeFile {
     in release: Release,
     _ diagnostics: inout Diagnostics
   ) {
-    // Other vendors' images ship their own Java version.
+    // Check only Confluent images: other vendors' images ship their own Java version.
     guard placed.facts.image.begins(with: "confluentinc/") else { return }
     let settings = placed.environment.map { (name: $0.name.value, text: $0.value.value, mark: $0.value.mark) }
     let others = variables(of: written.value.mapping ?? Mapping()).entries.filter { variable in

@@ -60,9 +60,10 @@ extension ComposeFile {
       )
     }
     file["services"] = Node(.mapping(edited), mark: file["services"]?.mark)
-    // A config can have inline `content` that mentions hosts.
+    // Rewrite host names in `configs` too, because inline `content` can mention hosts.
     file["configs"] = file["configs"].map(references.texts(in:))
-    // Extension fields only hold anchors. Their aliases are already expanded, and the fields still use the old names.
+    // Remove the `x-` extension fields, which still use the old service names. They only define YAML anchors, and the
+    // aliases are already expanded.
     if groups.contains(where: \.isRenamed) { file.entries.removeAll { $0.key.begins(with: "x-") } }
     return base.holding(.mapping(file))
   }
@@ -237,8 +238,8 @@ extension ComposeFile {
     return entry
   }
 
-  /// All host names that refer to the file's own services or their host, including advertised listeners and the nodes'
-  /// names.
+  /// All host names that refer to the file's own services or to the Docker host, including advertised listeners and
+  /// node host names.
   static func hosts(of file: Node, in cluster: Cluster) -> Set<String> {
     let services = resolvingDefaults(in: file).mapping?["services"]?.mapping?.entries ?? []
     let advertised = services.flatMap { entry in
@@ -254,7 +255,7 @@ extension ComposeFile {
 
   private static let localHostNames = ["", "localhost", "127.0.0.1", "0.0.0.0", "host.docker.internal"]
 
-  /// The host names at which other services can reach this one.
+  /// The host names that other services can use to connect to this service.
   private static func names(of entry: Mapping.Entry) -> [String] {
     let service = entry.value.mapping
     let networks = service?["networks"]?.mapping?.entries.compactMap(\.value.mapping) ?? []

@@ -5,10 +5,11 @@ import Services
 import Text
 import YAML
 
-/// Enforces that every line of a user's compose file either reaches the node's file or is mentioned in a diagnostic.
+/// Ensures that every line of a user's compose file is either kept in the node's compose file or reported in a
+/// diagnostic.
 ///
-/// `ServiceEdit` overrides settings without listing them a second time here. Instead, a lost line is detected by its
-/// source location, which every kept value retains even if a host or port in it is rewritten.
+/// This code has no list of the settings that `ServiceEdit` overrides. It detects a lost line by its source location:
+/// every kept value retains its location, even if a host or port in the value is rewritten.
 extension ComposeFile {
   /// Reports the settings of a cluster service that the nodes override or remove.
   ///
@@ -64,7 +65,8 @@ extension ComposeFile {
     }
     // Report this for the first node only.
     guard let first = replaced.first, cluster.nodes[edit.placed.firstIndex].id == edit.context.node.id else { return }
-    // Kafka's default for both is 1, so the nodes also differ from a file that omits them.
+    // Report these two properties even if the file omits them: Kafka defaults both to 1, and the nodes use other
+    // values.
     let replicationDefaults = ["KAFKA_DEFAULT_REPLICATION_FACTOR", "KAFKA_MIN_INSYNC_REPLICAS"].filter { name in
       own == .broker && service["environment"]?.mapping?[name] == nil && settings[name]?.scalar?.text != "1"
     }
@@ -83,7 +85,7 @@ extension ComposeFile {
   static func reportTopicAutoCreation(of broker: Mapping.Entry, by edited: Mapping, _ diagnostics: inout Diagnostics) {
     let name = "KAFKA_AUTO_CREATE_TOPICS_ENABLE"
     let written = broker.value.mapping ?? Mapping()
-    // An unreadable environment might set the variable.
+    // Don't warn if the environment can't be parsed, because it might set the variable.
     if written["environment"] != nil && readableEnvironment(of: written) == nil { return }
     guard variables(of: written)[name] == nil,
       let value = edited["environment"]?.mapping?[name], value.mark == nil, value.scalar?.text == "false"
@@ -192,7 +194,7 @@ private struct SourceLocations {
 }
 
 extension Scalar {
-  /// Whether this equals `other`, or is a space- or comma-separated list that starts with it.
+  /// Whether this string equals `other`, or is a space- or comma-separated list that starts with `other`.
   fileprivate func startsWithItem(_ other: String) -> Bool {
     text.isSame(as: other) || [" ", ","].contains { !other.isEmpty && text.begins(with: other + $0) }
   }

@@ -7,7 +7,7 @@ import YAML
 
 /// Selects the services of a compose file that a node runs.
 extension ComposeFile {
-  /// The base file's services that the node runs, followed by those that the base file lacks.
+  /// The services that the node runs: first the ones in the base file, then the ones that the base file lacks.
   ///
   /// Services that belong to the cluster come with their placement.
   static func keptServices(
@@ -108,10 +108,10 @@ extension ComposeFile {
         continue
       }
       let name = release.property(ofVariable: String(variable))
-      // Custom classes and key files exist only in the broker's container.
+      // Don't copy properties that refer to custom classes or key files, which exist only in the broker's container.
       let isOthers = known[name]?.type == "class" && entry.value.scalar?.text.begins(with: "org.apache.kafka.") != true
       let isForFiles = name == "metric.reporters" || name.begins(with: "ssl.") || name.begins(with: "sasl.")
-      // Only brokers coordinate consumer groups and transactions.
+      // Don't copy consumer group and transaction properties: only brokers run those coordinators.
       let isForBrokers = ["offsets.", "transaction.", "group."].contains { name.begins(with: $0) }
       if isOthers && controllerClassProperties.contains(name) {
         diagnostics.warning(
@@ -124,7 +124,8 @@ extension ComposeFile {
         )
       }
       if isOthers || isForFiles || isForBrokers { continue }
-      // Kafka's authorizer reads these two, but they aren't in Kafka's table of broker properties.
+      // Also copy `super.users` and `allow.everyone.if.no.acl.found`. The authorizer reads them, but Kafka's table of
+      // broker properties omits them.
       if known[name] != nil || ["super.users", "allow.everyone.if.no.acl.found"].contains(name) {
         environment[entry.key] = entry.value
       }

@@ -32,7 +32,7 @@ extension ComposeFile {
     var names: [String] = []
     var result: [UInt8] = []
     var rest = Array(text.utf8)[...]
-    // Search once, or every `${` would scan the rest of the text.
+    // Find the last `}` only once; otherwise every `${` would scan the rest of the text.
     let lastBrace = rest.lastIndex(of: UInt8(ascii: "}")) ?? rest.startIndex
     while let dollar = rest.firstIndex(of: UInt8(ascii: "$")) {
       result += rest[..<dollar]
@@ -72,7 +72,7 @@ extension ComposeFile {
   /// Source: `getFirstBraceClosingIndex` in github.com/compose-spec/compose-go.
   private static func closingBrace(in rest: ArraySlice<UInt8>) -> Int? {
     var depth = 1
-    // No real value is longer, and the limit bounds the scan.
+    // Scan at most 4,096 bytes; no real value is longer.
     for (index, byte) in zip(rest.indices, rest).prefix(4_096) {
       if byte == UInt8(ascii: "{") { depth += 1 }
       if byte == UInt8(ascii: "}") { depth -= 1 }

@@ -90,9 +90,10 @@ package enum ComposeFile {
       }
       edited.entries.append(entry)
     }
-    // Compose has ignored `version` since 1.27, and newer releases warn about it.
+    // Remove `version`: Compose has ignored it since 1.27, and newer releases warn about it.
     file["version"] = nil
-    // Containers left from a project with another name would conflict with this one's container names and subnet.
+    // Don't keep the file's project name: leftover containers from a differently named project would conflict with this
+    // project's container names and subnet.
     if let name = file.entry("name"), name.keyMark != nil {
       diagnostics.note(
         .nodesOwnSetting,

@@ -64,7 +64,7 @@ struct ConsistencyCheck: DiagnosticReporter {
   private static let mergeFilesHelp =
     "use the output of `docker compose config --no-path-resolution`, with a `-f` for each of your files"
 
-  /// Networks, volumes, configs, secrets and models have to be defined.
+  /// Checks that the networks, volumes, configs, secrets and models that a service uses are defined.
   private mutating func checkResources(of service: Mapping.Entry, _ settings: Mapping) {
     let networks = names(in: settings["networks"]).filter { $0.name != "default" }
     let volumes = (settings["volumes"]?.sequence ?? []).compactMap { item in
@@ -92,7 +92,7 @@ struct ConsistencyCheck: DiagnosticReporter {
     }
   }
 
-  /// The services that must start before this one.
+  /// The services that must start before `service`.
   private func dependencies(of service: Mapping) -> [(name: String, mark: SourceMark?, key: String)] {
     let order = names(in: service["depends_on"]).map { ($0.name, $0.mark, "depends_on") }
     let lists = ["links", "volumes_from"].flatMap { key in

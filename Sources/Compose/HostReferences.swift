@@ -118,8 +118,8 @@ struct HostReferences {
   /// Rewrites the hosts and ports in a string, and returns nil if it mentions none.
   ///
   /// A name counts as a host if a port follows it (`kafka1:9092`) or one of `hostPrefixes` precedes it. Paths, plain
-  /// words, user names (`://kafka:secret@`) and bucket names don't count. If several brokers in a list are merged into
-  /// one, the list mentions it once.
+  /// words, user names (`://kafka:secret@`) and bucket names don't count. If several brokers in a list are merged, the
+  /// rewritten list contains the merged broker only once.
   func rewriting(in text: String) -> String? {
     var seen = Set<String>()
     var hasChanged = false
@@ -179,7 +179,7 @@ struct HostReferences {
   /// The name of the Docker host, provided by Docker Desktop or by `extra_hosts` with `host-gateway`.
   private static let dockerHost = "host.docker.internal"
 
-  /// A variable whose name contains one of these may hold a host without a port.
+  /// A variable whose name contains one of these words may contain a host without a port.
   private static let hostVariableWords = ["HOST", "SERVER", "BROKER", "ADDRESS"]
 
   static func isHostNameByte(_ byte: UInt8) -> Bool {

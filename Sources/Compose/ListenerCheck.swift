@@ -109,7 +109,7 @@ struct ListenerCheck: DiagnosticReporter {
 
   /// Warns about TLS and SASL settings that no listener uses.
   ///
-  /// Kafka ignores them, so the cluster only looks secured.
+  /// Kafka ignores these settings, so the cluster looks secured but isn't.
   private mutating func checkProtocols() {
     let listeners = cluster.listeners.map(\.securityProtocol.value)
     let unread = propertiesOfFile.first { property, entry, _ in

@@ -53,7 +53,7 @@ struct OpenedPort {
   }
 
   private static func words(of text: String) -> [Substring.UTF8View] {
-    // Every option that opens a port contains `=`.
+    // Skip text without `=`: every option that opens a port contains one.
     if !text.includes("=") { return [] }
     return text[...].utf8.split { byte in
       switch byte {

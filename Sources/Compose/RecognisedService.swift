@@ -9,7 +9,7 @@ struct RecognisedService {
   let service: Service
   var entries: [Mapping.Entry]
 
-  /// The entry that represents all of them: the one with the service's standard name, or else the first.
+  /// The entry that represents the service: the entry with the standard service name, or else the first entry.
   var first: Mapping.Entry { entries.first { $0.key.isSame(as: service.name) } ?? entries[0] }
 
   var others: [Mapping.Entry] {
@@ -32,7 +32,7 @@ struct RecognisedService {
 
   // MARK: Ports
 
-  /// Maps each port that the file uses and the nodes don't to the port that replaces it.
+  /// Maps the file's ports to the ports that replace them on the nodes, omitting ports that stay the same.
   func ports(in cluster: Cluster) -> [Int: Int] {
     guard let placed = cluster.placement(of: service) else { return [:] }
     let own = cluster.context(of: placed, on: cluster.nodes[placed.firstIndex]).containerPorts
@@ -109,8 +109,8 @@ struct RecognisedService {
       let items = text.split(at: ",", omittingEmptySubsequences: false).map { item in
         let text = item.split(at: ":").last.map(String.init) ?? ""
         guard let number = Int(text) else { return String(item) }
-        // Bind to all interfaces: bound to a host name, the service would be unreachable for its health check and
-        // through the published port.
+        // Bind to all interfaces. A service bound to a host name would be unreachable from its health check and through
+        // the published port.
         let start = item.includes("://") ? "\(item.before("://"))://0.0.0.0:" : String(item.before(text))
         guard let port = ports[number] else { return start + text }
         diagnostics.note(
@@ -121,7 +121,7 @@ struct RecognisedService {
         )
         return "\(start)\(port)"
       }
-      // Two addresses may now be identical, and a port can't be bound twice.
+      // Remove duplicate addresses: rewriting can make two identical, and a port can't be bound twice.
       var seen = Set<String>()
       let left = items.filter { seen.insert($0).inserted }
       variables[name] = Node.string(left.joined(separator: ",")).marked(value.mark)

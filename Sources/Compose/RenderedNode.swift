@@ -13,7 +13,7 @@ package final class RenderedNode: Sendable {
   package let composeFile: [UInt8]
   /// The ports that the node publishes in addition to the cluster's standard ports.
   package let otherPorts: [OtherPort]
-  /// The compose names of the services that a working broker consists of.
+  /// The Compose service names that must be running for the broker to work.
   package let brokerServices: [String]
   /// Whether the node runs any services other than `brokerServices`.
   package let hasOtherServices: Bool

@@ -7,7 +7,9 @@ import YAML
 
 /// Merges a service's variables from the compose file, this program and the profile.
 extension ServiceEdit {
-  /// The merged environment: this program's values override the file's, and the profile's override both.
+  /// The merged environment.
+  ///
+  /// Values from the profile override values from this program, which override values from the compose file.
   func environment(over file: Mapping) -> Mapping {
     var file = file
     file.entries = file.entries.compactMap(facts.service.withoutLicensedParts)
@@ -61,7 +63,8 @@ extension ServiceEdit {
     var context = context
     if isOfOtherKafka { context.client = ClientSettings(securityProtocol: .plaintext, port: context.client.port) }
     return facts.service.variables(context).filter { variable in
-      // Keep the variables that would only be removed: like a Connect cluster's name, they belong with an address.
+      // If the service uses an external address, don't unset any of the file's variables. Settings such as a Connect
+      // cluster's name belong with that address.
       if case .set(nil) = variable.value { return false }
       return !isOfOtherKafka || !variable.name.includes("_REPLICA")
     }
@@ -82,7 +85,7 @@ extension ServiceEdit {
     return Set(addresses.map(\.name))
   }
 
-  /// Whether every host in the text is one of the file's services, so that the node's address is equivalent.
+  /// Whether every host in the text is a service in the compose file, so that the node's address can replace it.
   func refersOnlyToFile(_ text: String) -> Bool {
     let named = ComposeFile.hosts(in: text)
     return !named.isEmpty && named.allSatisfy(hosts.contains)

@@ -56,7 +56,7 @@ struct ServiceEdit {
   func apply(to service: inout Mapping) {
     setImage(in: &service)
     runOnce(&service)
-    // The boot steps and the README's commands address the container by this name.
+    // Set the standard container name, which the boot steps and the README's commands use.
     if service["container_name"]?.scalar?.text != facts.service.name {
       service["container_name"] = .string(facts.service.name)
     }
@@ -71,7 +71,7 @@ struct ServiceEdit {
       service["user"] = user.map(Node.string)
     }
     if !facts.service.isOwn {
-      // The images' start scripts write the configuration on every start.
+      // Remove `read_only`: the images' start scripts write configuration files on every start.
       service["read_only"] = nil
     }
     dropConflictingTmpfs(from: &service)
@@ -104,14 +104,15 @@ struct ServiceEdit {
   private func setImage(in service: inout Mapping) {
     if placed.image.mark != nil || service["image"] == nil {
       service["image"] = Node.string(placed.image.value).marked(placed.image.mark)
-      // Otherwise Compose would build the image instead of pulling it.
+      // Remove `build`; otherwise Compose would build the image instead of pulling it.
       service["build"] = nil
     }
   }
 
-  /// Sets the command that runs before the image's start script, unless the file or a custom image has its own.
+  /// Sets the command that runs before the image's start script.
   ///
-  /// In that case, returns the variables that must be unset some other way.
+  /// If the compose file sets a command or entrypoint, or the image is custom, sets nothing and returns the variables
+  /// that the caller must unset instead.
   private func setStart(of service: inout Mapping) -> [String] {
     let release = context.cluster.release
     let image = service["image"]?.scalar?.text ?? placed.image.value
@@ -128,7 +129,7 @@ struct ServiceEdit {
     guard let deploy = service["deploy"], var settings = deploy.mapping else { return }
     settings["mode"] = nil
     settings["replicas"] = nil
-    // It would override `restart` (getRestartPolicy in github.com/docker/compose).
+    // Remove `restart_policy`, which would override `restart` (getRestartPolicy in github.com/docker/compose).
     settings["restart_policy"] = nil
     service["deploy"] =
       settings.entries.isEmpty ? nil : deploy.holding(.mapping(settings))
@@ -192,7 +193,8 @@ struct ServiceEdit {
     service["restart"] = "unless-stopped"
     for (key, value) in facts.service.runtime where service[key] == nil { service[key] = value }
     if context.hasLocalController, service["depends_on"] == nil {
-      // Compose then stops the broker first, while the controller can still move its partition leadership.
+      // Depend on the controller, so that Compose stops the broker first, while the controller can still move partition
+      // leadership.
       service["depends_on"] = ([.string(Service.controller.name)] as Node).inFlow
     }
     setHealthCheck(of: &service)
@@ -222,7 +224,7 @@ struct ServiceEdit {
 
   /// Publishes the ports that the environment opens, on localhost only.
   private func addOpenedPorts(of variables: Mapping, to service: inout Mapping) {
-    // The profile lists the ports of a custom service.
+    // Skip custom services: the profile lists their ports.
     if facts.service.isOwn { return }
     let all = OpenedPort.all(
       in: variables,

@@ -19,8 +19,8 @@ struct ServiceRecognition {
 
   /// Start commands that Confluent's images don't have.
   ///
-  /// They come from the Dockerfiles of apache, bitnami, wurstmeister and Docker Hub's official zookeeper image, as a
-  /// bare name or a full path.
+  /// The commands come from the Dockerfiles of apache, bitnami, wurstmeister and Docker Hub's official zookeeper image.
+  /// Each is a bare name or a full path.
   private static let foreignStarts =
     [
       "/etc/kafka/docker/run", "/opt/bitnami/scripts/kafka/run.sh", "/opt/bitnami/scripts/zookeeper/run.sh",
@@ -29,7 +29,7 @@ struct ServiceRecognition {
 
   /// The start scripts of the Apache Kafka distribution, as used by images such as Strimzi's.
   ///
-  /// Confluent's images have them without `.sh`.
+  /// Confluent's images have the same scripts without the `.sh` suffix.
   private static let apacheStarts = ["", "bin/", "./bin/", "/opt/kafka/bin/"].flatMap { folder in
     ["\(folder)kafka-server-start.sh", "\(folder)zookeeper-server-start.sh"]
   }
@@ -53,13 +53,13 @@ struct ServiceRecognition {
   func service(_ entry: Node) -> Service? {
     guard let service = entry.mapping else { return nil }
     let variables = ComposeFile.variables(of: service)
-    // A custom script may end by starting the server. Only a server advertises an address.
+    // Recognize a server by its advertised address, because a custom script may end by starting the server.
     let isServer = Self.serverVariables.contains { variables[$0] != nil } && !Self.runsTool(service)
     if isJob(service) && !isServer { return nil }
     // An image name that comes from a variable gives no clue.
     let name = (service["image"]?.scalar).map { ImageReference($0.text).name }
     guard let found = release.service(ofImage: name, hasVariable: { variables[$0] != nil }) else { return nil }
-    // The broker image also contains Connect, but there it is configured by a file instead of variables.
+    // Don't treat `connect-distributed` on a broker image as Connect: it is configured by a file instead of variables.
     if found == .broker && Self.command(of: service).includes("connect-distributed") { return nil }
     // Every image that supports KRaft reads the roles from one of these variables.
     let roles = (variables["KAFKA_PROCESS_ROLES"] ?? variables["KAFKA_CFG_PROCESS_ROLES"])?.scalar?.text ?? ""

@@ -5,11 +5,11 @@ import Catalog
 package import Cluster
 package import YAML
 
-/// The IAM policy of a launch's role: only what the boot steps call, and only on the node's own resources.
+/// The IAM policy of a node role: only the actions that the boot steps call, and only on the node's own resources.
 ///
 /// Resources and condition keys follow the Service Authorization Reference for Amazon EC2, Amazon Route 53 and Amazon EC2 Auto Scaling.
 package struct AccessPolicy {
-  /// The parts of ARNs, in the syntax of one delivery form.
+  /// The parts of ARNs, in the syntax of one `delivery` method.
   package struct Place {
     let partition: String
     let region: String?
@@ -36,7 +36,9 @@ package struct AccessPolicy {
     cluster.hasVolumeIdentity ? "iam/policy.json" : "iam/policy-\(launch.folder).json"
   }
 
-  /// Without `place`, the policy has the cluster's region and placeholders for the rest.
+  /// The policy document.
+  ///
+  /// If `place` is nil, ARNs use the cluster's region and placeholders for the other parts.
   package static func document(of launch: Launch, in cluster: Cluster, at place: Place? = nil) -> Node {
     let place =
       place
@@ -159,7 +161,9 @@ package struct AccessPolicy {
     ]
   }
 
-  /// Attaching an encrypted volume needs its customer managed key (Amazon EBS user guide, "Requirements for Amazon EBS encryption").
+  /// Allows using the customer managed KMS key, which is required to attach an encrypted volume.
+  ///
+  /// Source: Amazon EBS user guide, "Requirements for Amazon EBS encryption".
   private var volumeKey: [Node] {
     guard let key = cluster.data.volume.customerKey else { return [] }
     return [
@@ -173,7 +177,7 @@ package struct AccessPolicy {
     ]
   }
 
-  /// PutMetricData doesn't support resource-level permissions, so the namespace limits it.
+  /// Allows PutMetricData, restricted by namespace because the action doesn't support resource-level permissions.
   private var metrics: Node {
     [
       "Effect": "Allow", "Action": "cloudwatch:PutMetricData", "Resource": "*",
@@ -185,14 +189,16 @@ package struct AccessPolicy {
     ["Effect": "Allow", "Action": "cloudformation:SignalResource", "Resource": .string(stack)]
   }
 
-  /// For lookups the hosted zone by name, and for telling termination from a stop.
+  /// Allows looking up the hosted zone by name, and checking whether the instance is terminating or only stopping.
   ///
-  /// Neither supports resource-level permissions.
+  /// Neither action supports resource-level permissions.
   private static let lookups: Node = [
     "Effect": "Allow", "Action": ["ec2:DescribeInstances", "route53:ListHostedZonesByName"], "Resource": "*",
   ]
 
-  /// Allows changes only to the A records of the launch's own host names, and deletion only in the cluster's own zone.
+  /// Allows changing only the A records of this launch template's nodes.
+  ///
+  /// Deleting records is allowed only in the cluster's own hosted zone.
   private func record(in zone: String) -> Node {
     let names = Node(.sequence(launch.nodes.map { .string($0.host.lowercased()) }))
     let values: Node = [
@@ -205,7 +211,8 @@ package struct AccessPolicy {
       "Resource": .string("arn:\(place.partition):route53:::hostedzone/\(zone)"),
       "Condition": [
         "ForAllValues:StringEquals": values,
-        // ForAllValues also matches a missing key (IAM user guide, "Multivalued context keys").
+        // Require the condition keys to be present, because ForAllValues also matches a missing key (IAM user guide,
+        // "Multivalued context keys").
         "Null": .mapping((values.mapping?.entries ?? []).map { ($0.key, "false") }),
       ],
     ]
@@ -249,7 +256,7 @@ package struct AccessPolicy {
     } ?? []
   }
 
-  /// `key` is a key id, an alias, or the ARN of either.
+  /// Allows decrypting a parameter with `key`, which is a KMS key id, an alias, or the ARN of either.
   private func decryption(with key: String, _ parameter: String) -> Node {
     let name = key.begins(with: "arn:") ? key.split(at: ":").last ?? key[...] : key[...]
     let alias = name.begins(with: "alias/") ? name : nil

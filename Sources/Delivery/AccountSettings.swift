@@ -2,7 +2,7 @@ import Catalog
 import Cluster
 import Findings
 
-/// The variables of `cluster.sh` that its checks before a launch and its choice of AMIs read.
+/// The `cluster.sh` variables that are used for pre-launch checks and AMI selection.
 enum AccountSettings {
   static func all(of cluster: Cluster) -> [(name: String, value: String)] {
     let keys = [cluster.data.volume, cluster.rootVolume].filter(\.encrypted.value).map { $0.kmsKey?.value ?? "default" }

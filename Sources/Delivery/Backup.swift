@@ -14,7 +14,7 @@ struct Backup: Sendable {
     self.days = days
   }
 
-  /// Data Lifecycle Manager accepts only letters, digits, spaces, `_` and `-` here.
+  /// The policy's description, in which Data Lifecycle Manager accepts only letters, digits, spaces, `_` and `-`.
   var description: String { "Daily snapshots of the Kafka cluster \(cluster.name)" }
 
   var roleName: String { "\(cluster.stackName)-backup" }

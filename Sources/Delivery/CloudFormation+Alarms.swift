@@ -45,7 +45,8 @@ extension CloudFormation {
 extension Alarm {
   /// The PutMetricAlarm arguments that decide when the alarm fires.
   ///
-  /// Missing data counts as a failure for one broker. For cluster metrics it doesn't, because other nodes also report them.
+  /// A per-broker alarm treats missing data as breaching. A cluster-wide alarm doesn't, because other nodes also report
+  /// its metric.
   var condition: [(name: String, value: Node)] {
     [
       ("Statistic", isLow ? "Minimum" : "Maximum"), ("Period", 60), ("EvaluationPeriods", .integer(minutes)),

@@ -79,7 +79,7 @@ extension CloudFormation {
 
   private static let moreClientsKey = "MoreClients"
 
-  /// A prefix list of those blocks, so that each port needs one more rule and not four.
+  /// A prefix list of the additional client CIDR blocks, so that each port needs one extra rule instead of four.
   private static func moreClientsList(of cluster: Cluster) -> Node {
     [
       "Type": "AWS::EC2::PrefixList", "Condition": .string("Has\(moreClients[0])"),

@@ -25,7 +25,9 @@ extension CloudFormation {
 
   static func volumeKey(_ brokerID: Int) -> String { "Broker\(brokerID)Volume" }
 
-  /// For each data volume of a group, the id passed as a parameter, or else the stack's own volume.
+  /// The id of each data volume of an Auto Scaling group.
+  ///
+  /// An id that is passed as a parameter takes precedence over the volume that the stack creates.
   static func volumes(of group: AutoScalingGroup) -> [Node] {
     group.volumes.map { volume in
       let key = volumeKey(volume.brokerID)
@@ -93,7 +95,8 @@ extension CloudFormation {
     } else {
       data["SecurityGroupIds"] = Node(.sequence(groups))
       network["VPCZoneIdentifier"] = Node(.sequence(launch.nodes.zones.map { ref(parameter(ofSubnetIn: $0)) }))
-      // With this, Auto Scaling rejects a subnet in another zone than the data volume's (Auto Scaling API, CreateAutoScalingGroup).
+      // Set the zones so that Auto Scaling rejects a subnet outside the data volume's zone (Auto Scaling API,
+      // CreateAutoScalingGroup).
       network["AvailabilityZones"] = Node(.sequence(launch.nodes.zones.map(Node.string)))
     }
     resources["\(key)Template"] = [
@@ -121,7 +124,7 @@ extension CloudFormation {
     resources["\(key)Group"] = Node(.mapping(resource))
   }
 
-  /// Tags that tell an instance its volumes and its stack.
+  /// The instance tags that identify an instance's data volumes and stack.
   private static func tags(of group: AutoScalingGroup, in cluster: Cluster) -> [Node] {
     var tags: [Node] = []
     func add(_ key: String, _ value: Node) { tags.append(["Key": .string(key), "Value": value]) }
@@ -133,7 +136,7 @@ extension CloudFormation {
     return tags
   }
 
-  /// Appends tags to the first tag specification, which is the instance's.
+  /// Appends tags to the first tag specification, which applies to the instance.
   private static func adding(_ tags: [Node], to specifications: Node) -> Node {
     var items = specifications.sequence ?? []
     guard var instance = items.first?.mapping else { return specifications }

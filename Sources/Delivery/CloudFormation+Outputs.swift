@@ -5,7 +5,7 @@ import YAML
 
 /// The same outputs as the Terraform module, but as strings, the only type that CloudFormation allows.
 extension CloudFormation {
-  /// Clients discover the other brokers, so a short list is enough.
+  /// The maximum number of bootstrap servers to list; clients discover the other brokers.
   private static let bootstrapServerLimit = 10
 
   static let userInterface = "URL of the web UI, for administrators only; open it with cluster.sh ui"

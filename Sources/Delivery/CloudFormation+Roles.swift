@@ -9,17 +9,17 @@ extension CloudFormation {
   /// The logical id of the policy with the statements that all node roles share.
   static let commonPolicyKey = "NodesPolicy"
 
-  /// The prefix of the logical ids of a launch's `Role` and `Profile`.
+  /// The prefix of the logical ids of the `Role` and `Profile` for a launch template.
   static func roleKey(_ launch: Launch, _ cluster: Cluster) -> String {
     cluster.hasVolumeIdentity ? "" : key(launch)
   }
 
-  /// Adds a role and an instance profile for each launch, and returns whether they share a policy.
+  /// Adds a role and an instance profile for each launch template, and returns whether the roles share a policy.
   static func addRoles(of stack: Stack, to resources: inout Mapping) -> Bool {
     let cluster = stack.cluster
     let launches = stack.groups.map(\.launch)
     let policies = launches.map { statements(of: $0, in: cluster) }
-    // Comparing the statements of many roles would be slow.
+    // Share a policy among at most 16 roles, because comparing the statements of more roles would be slow.
     let isShared = (2...16).contains(launches.count)
     let common = isShared ? policies[0].filter { one in policies.allSatisfy { $0.contains(one) } } : []
     for (launch, policy) in zip(launches, policies) {

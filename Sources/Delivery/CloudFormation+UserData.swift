@@ -20,7 +20,7 @@ extension CloudFormation {
   struct Documents {
     /// The `UserData` value of each launch template, in the order of the documents.
     let ofLaunches: [Node]
-    /// The mapping that holds the shared suffix; nil if each launch template holds its whole document.
+    /// The mapping that contains the shared suffix; nil if each launch template contains its whole document.
     let mapping: Node?
   }
 

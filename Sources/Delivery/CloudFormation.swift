@@ -44,9 +44,9 @@ package enum CloudFormation {
       self.asGzip = asGzip
     }
 
-    /// The file, with an optional readable copy of compressed user-data.
+    /// The template file, with an optional readable copy of compressed user-data.
     ///
-    /// As a last resort it has a dense layout, if that saves the operator an S3 bucket.
+    /// Uses a dense layout as a last resort, if that makes the template small enough to deploy without an S3 bucket.
     package func bytes(with reading: Reading? = nil) -> [UInt8] {
       let start = head + (["Metadata": metadata(of: stack, reading)] as Node).yamlBytes
       let size = start.count + rest.count
@@ -90,7 +90,7 @@ package enum CloudFormation {
 
   /// A readable copy of compressed user-data, for the template's metadata.
   package enum Reading {
-    /// The complete user-data of the first launch.
+    /// The complete user-data of the first launch template.
     case document([UInt8])
     /// The purpose of each boot step, and the first node's compose file.
     case summary(steps: [(step: String, text: String)], composeFile: [UInt8])
@@ -104,7 +104,7 @@ package enum CloudFormation {
   }
 
   private static func metadata(of stack: Stack, _ reading: Reading?) -> Node {
-    // W3010 warns about hard-coded zones, but a volume must stay in its zone.
+    // Suppress cfn-lint's W3010 (hard-coded zones), because a volume must stay in its zone.
     var metadata: Mapping = ["cfn-lint": ["config": ["ignore_checks": ["W3010"]]]]
     guard let reading, !reading.hasDynamicReference, let launch = stack.groups.first?.launch else {
       return Node(.mapping(metadata))
@@ -126,7 +126,7 @@ package enum CloudFormation {
     return Node(.mapping(metadata))
   }
 
-  /// The prefix of the logical ids of a launch's resources.
+  /// The prefix of the logical ids of the resources that belong to a launch template.
   static func key(_ launch: Launch) -> String {
     launch.nodes.count == 1 && launch.folder != "brokers" ? "Broker\(launch.nodes[0].id)" : "Brokers"
   }

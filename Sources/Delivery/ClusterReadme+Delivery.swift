@@ -6,7 +6,7 @@ import Text
 
 /// The sections on IAM permissions and on Terraform.
 extension ClusterReadme {
-  /// Empty if the instances need no role.
+  /// The section on IAM permissions; empty if the instances need no role.
   static func permissions(_ cluster: Cluster) -> String {
     if !cluster.makesRoles {
       guard cluster.needsPermissions, let profile = cluster.instanceProfile?.value else { return "" }

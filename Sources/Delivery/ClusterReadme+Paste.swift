@@ -10,7 +10,7 @@ extension ClusterReadme {
   /// The title of the section to which the HTML page adds its copy buttons.
   static let pasteTitle = "Show the steps"
 
-  /// The file that EC2 gets, for each node.
+  /// The path of each node's user-data file.
   static func userDataPaths(_ cluster: Cluster, _ encodings: [Encoding]) -> [String] {
     zip(cluster.nodes, encodings).map { node, encoding in
       "\(cluster.hasVolumeIdentity ? cluster.launches[0].folder : "broker-\(node.id)")/user-data.\(encoding.fileExtension)"
@@ -136,7 +136,10 @@ extension ClusterReadme {
       + "`\(cluster.data.device)` and **Delete on termination: No**."
   }
 
-  /// The template's volume tags also apply to the root volume, which must not look like a data volume to claim.
+  /// The step that sets the tags.
+  ///
+  /// A launch template's volume tags also apply to the root volume, which a node must not mistake for a data volume to
+  /// claim.
   private static func tagsStep(_ cluster: Cluster) -> String {
     "**Tags.** In the template, tag \(cluster.claimsVolumes ? "instances only (not volumes)" : "instances and volumes") "
       + "with \(tags(cluster, withBrokerID: !cluster.hasVolumeIdentity))."
@@ -191,7 +194,7 @@ extension ClusterReadme {
       "\(record) Update it whenever the instance is replaced, or set `route53` in the profile so that the node does."
   }
 
-  /// The CPU architectures, each with its brokers if they differ.
+  /// The CPU architectures; if there are several, each is listed with its brokers.
   private static func architectures(of cluster: Cluster) -> String {
     let all = Architecture.allCases.compactMap { architecture -> String? in
       let ids = cluster.nodes.filter { $0.architecture == architecture }.map { String($0.id) }

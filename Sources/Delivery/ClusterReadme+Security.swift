@@ -9,8 +9,8 @@ extension ClusterReadme {
   /// How to create the certificate authority (CA), if the user supplies it as a file.
   static func authority(of cluster: Cluster) -> String {
     guard let file = cluster.security?.file else { return "" }
-    // The boot reads the key, the certificate, the secret from which user passwords are derived, and the nodes'
-    // ZooKeeper password.
+    // The boot steps read the CA's private key and certificate, the secret from which user passwords are derived, and
+    // the nodes' ZooKeeper password.
     let ofZooKeeper = cluster.mode == .zookeeper ? "\n        echo ZOOKEEPER_PASSWORD=$(openssl rand -hex 16)" : ""
     return """
       A certificate authority (CA) signs each node's certificates. Create it once:
@@ -84,7 +84,7 @@ extension ClusterReadme {
   /// The PKCS12 algorithms that every Java version can read.
   static let algorithms = "-keypbe PBE-SHA1-3DES -certpbe PBE-SHA1-3DES -macalg sha1"
 
-  /// How a client reaches the HTTPS services with its user's certificate.
+  /// How a client connects to the HTTPS services with a user certificate.
   ///
   /// The property names are from `SchemaRegistryClientConfig` of github.com/confluentinc/schema-registry.
   static func byCertificate(of user: String, _ cluster: Cluster) -> String {

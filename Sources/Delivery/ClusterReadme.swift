@@ -193,7 +193,8 @@ package enum ClusterReadme {
 
   /// Where packages, the checkout and images come from.
   ///
-  /// An image's registry is the part before the first slash if that has a dot or a port, and otherwise Docker Hub.
+  /// An image's registry is the part before the first slash, if that part contains a dot or a port. Otherwise the
+  /// registry is Docker Hub.
   static func outboundHosts(of cluster: Cluster) -> String {
     let registries = cluster.services.map { placed in
       let first = placed.image.value.split(at: "/").first ?? ""

@@ -11,7 +11,7 @@ extension ClusterScript {
 
   static let acceptedHashesName = "ACCEPTED_HASHES"
 
-  /// The versions of each part that `roll` lets a broker keep, as words of the form `BROKER:PART:HASH`.
+  /// The accepted hashes that `roll` treats as up to date, each written as `BROKER:PART:HASH`.
   static func acceptedHashes(of nodes: [Int: Mapping]) -> String {
     var words: [String] = []
     for (id, facts) in nodes.sorted(by: { $0.key < $1.key }) {
@@ -33,7 +33,7 @@ extension ClusterScript {
         ].joined(separator: " ")
       }
     }
-    // If the security group admits only private ranges, SSH to a public address would be blocked.
+    // If the security group allows only private CIDR blocks, SSH to a public address would be blocked.
     let usesPublicAddress = network.administrators.isEmpty || network.hasRemoteAdministrators
     return [
       ("NODES", nodes.joined(separator: "\n")),
@@ -63,7 +63,9 @@ extension ClusterScript {
       + settingsByHand(of: cluster) + AccountSettings.all(of: cluster)
   }
 
-  /// One row for each user: its name, and the test topic if it may read that, otherwise a hyphen; empty without authentication.
+  /// One row for each user: the user name and the test topic.
+  ///
+  /// A hyphen replaces the topic if the user may not read it. The result is empty if clients don't authenticate.
   static func clientUsers(of cluster: Cluster) -> String {
     guard let security = cluster.security, cluster.listenerOfClients.securityProtocol.value.hasKeys else { return "" }
     return security.users.map { user in
@@ -75,13 +77,15 @@ extension ClusterScript {
     }.joined(separator: "\n")
   }
 
-  /// One row for each web UI: service, broker, port and URL, then the user and the password's variable if it has a login.
+  /// One row for each web UI: service, broker, port and URL.
+  ///
+  /// If the UI has a login, the row also has the user name and the name of the password variable.
   private static func userInterfaces(of cluster: Cluster) -> [Setting] {
     let rows = cluster.services.compactMap { placed -> String? in
       let service = placed.facts.service
       guard service.isUserInterface, let port = placed.facts.port, let url = cluster.url(of: placed, on: "localhost")
       else { return nil }
-      // The profile configures authentication itself.
+      // Omit the generated login if the profile configures authentication itself.
       let isOpen = placed.environment.contains { service.unauthenticatedValues[$0.name.value] != nil }
       let login = isOpen ? nil : service.login
       let place = [service.name, "\(cluster.nodes[placed.firstIndex].id)", "\(port)", url]
@@ -140,7 +144,9 @@ extension ClusterScript {
       } ?? [])
   }
 
-  /// The security group's rules, one row for each source with its ports; empty if the profile names a group.
+  /// The security group's rules, one row for each source with its ports.
+  ///
+  /// Empty if the profile specifies an existing security group.
   private static func rules(of cluster: Cluster) -> [String] {
     if !cluster.makesSecurityGroup { return [] }
     let openings = cluster.network.clients.isEmpty ? cluster.openings.filter(\.forClients) : []

@@ -43,14 +43,14 @@ package enum ClusterScript {
       """ + commands
   }
 
-  /// The settings in a script's header, without those that only follow from other files.
+  /// The settings in a script's header, except the settings that are derived from other files.
   package static func settings(in script: [UInt8]) -> [UInt8] {
     let derived = ["PARAMETERS=", "\(acceptedHashesName)="]
     return script.lines.prefix { !$0.starts(with: "set -e".utf8) }
       .filter { line in !derived.contains { line.starts(with: $0.utf8) } }.flatMap { $0 + [UInt8(ascii: "\n")] }
   }
 
-  /// The form of delivery that the script deploys: the first one in the profile.
+  /// The `delivery` method that the script deploys, which is the first one in the profile.
   static func form(of cluster: Cluster) -> DeliveryForm { cluster.forms.first?.value ?? .launchTemplate }
 
   /// The upper-case variables that shell text reads.
@@ -95,7 +95,7 @@ package enum ClusterScript {
 
   /// What an `#if` line can test, besides the names of the included files.
   private static func features(of cluster: Cluster) -> [String] {
-    // Whether the deployment itself would give a broker with a lost volume a blank one, before the others are up.
+    // Whether deploying would create a blank volume for a broker that lost its volume, before the other brokers are up.
     let cannotHold =
       form(of: cluster) == .terraform
       ? cluster.hasVolumeIdentity

@@ -8,7 +8,7 @@ package import YAML
 ///
 /// These tools delete whatever the next render leaves out.
 package struct DeployedFiles: Sendable {
-  /// Those of `Terraform.kept` that exist.
+  /// The files in `Terraform.kept` that exist.
   package let terraform: [Node]
   private let terraformVariables: Node?
   package let cloudFormation: Node?
@@ -28,13 +28,13 @@ package struct DeployedFiles: Sendable {
     self.cloudFormation = cloudFormation
   }
 
-  /// The delivery forms that may have created resources from these files.
+  /// The `delivery` methods that may have created resources from these files.
   package var makers: [DeliveryForm] {
     (terraform.contains { $0.mapping?["resource"] != nil } ? [.terraform] : [])
       + (cloudFormation == nil ? [] : [.cloudformation])
   }
 
-  /// Nil if the files create nothing.
+  /// Whether the files create the security group; nil if they create no resources.
   package var makesSecurityGroup: Bool? {
     if makers.isEmpty { return nil }
     return terraform.contains { $0.mapping?["resource"]?.mapping?["aws_security_group"] != nil }

@@ -5,7 +5,7 @@ package import Catalog
 package import Cluster
 package import YAML
 
-/// A launch template, which each delivery form translates.
+/// A launch template, which each `delivery` method converts to its own syntax.
 package struct LaunchTemplate: Sendable {
   package let launch: Launch
   /// The launch template data without the user-data.
@@ -78,7 +78,10 @@ package struct LaunchTemplate: Sendable {
     return Node(.mapping(fields))
   }
 
-  /// Where nodes claim their data volumes, the root volume gets no broker id tag, so that it is never mistaken for one.
+  /// The tags of an instance or volume.
+  ///
+  /// If nodes claim their data volumes, the root volume gets no broker id tag, so that it is never mistaken for a data
+  /// volume.
   private static func tags(of resource: String, _ launch: Launch, _ cluster: Cluster) -> [Tag] {
     let isClaimed = cluster.claimsVolumes && resource == "volume"
     let node = launch.nodes.count == 1 ? launch.nodes[0] : nil

@@ -1,4 +1,4 @@
-/// The wildcard DNS record that answers for a node without a record.
+/// The wildcard DNS record that answers queries for a node that has no DNS record of its own.
 ///
 /// Without it, resolvers cache the negative answer for 15 minutes, and a replaced broker can't be found for that long (Route 53
 /// developer guide, "SOA and NS records that Amazon Route 53 creates for a public hosted zone").

@@ -11,7 +11,7 @@ package struct Page {
   package struct Pasted: Sendable {
     /// Relative to the cluster's directory.
     package let path: String
-    /// Nil if it can't be copied from the page: it is binary, or the cluster has too many launch templates.
+    /// The text to copy; nil if the user-data is binary or the cluster has too many launch templates.
     package let text: String?
     /// The bytes that count towards EC2's limit.
     package let size: Int

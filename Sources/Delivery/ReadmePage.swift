@@ -174,7 +174,7 @@ private struct Line {
 
   private func has(_ byte: UInt8, at place: Int) -> Bool { place < bytes.count && bytes[place] == byte }
 
-  /// The offset of the next run of `count` such bytes, or the end of the line.
+  /// The offset of the next run of `count` occurrences of `byte`, or the end of the line.
   private func place(of byte: UInt8, times count: Int, from start: Int) -> Int {
     var row = 0
     for place in start..<bytes.count {

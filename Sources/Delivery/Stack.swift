@@ -5,10 +5,10 @@ package import Cluster
 
 /// The AWS resources of a cluster.
 ///
-/// Each delivery form only translates them.
+/// Each `delivery` method only converts these resources to its own syntax.
 package struct Stack: Sendable {
   let cluster: Cluster
-  /// In the order of the cluster's launches.
+  /// The Auto Scaling groups, in the order of the cluster's launch templates.
   let groups: [AutoScalingGroup]
   private let earlier: DeployedFiles
 
@@ -21,12 +21,12 @@ package struct Stack: Sendable {
 
   var name: String { cluster.stackName }
 
-  /// Nil if the profile names existing security groups.
+  /// The generated security group; nil if the profile specifies existing security groups.
   var securityGroup: SecurityGroup? {
     cluster.makesSecurityGroup ? SecurityGroup(of: cluster, earlierPorts: earlier.portsAmongNodes) : nil
   }
 
-  /// The groups that must be up before an alarm is created; otherwise it would fire at once.
+  /// The Auto Scaling groups that must be up before an alarm is created; otherwise the alarm would fire immediately.
   func groups(before alarm: Alarm) -> [AutoScalingGroup] {
     groups.filter { group in alarm.brokerID.map { id in group.launch.nodes.contains { $0.id == id } } ?? true }
   }
@@ -44,7 +44,7 @@ package struct Stack: Sendable {
 /// An Auto Scaling group with its launch template, data volumes and network interface.
 struct AutoScalingGroup: Sendable {
   let template: LaunchTemplate
-  /// Holds a new instance until its boot has finished.
+  /// Keeps a new instance in `Pending:Wait` until it has finished booting.
   let hook: LifecycleHook?
   let volumes: [DataVolume]
   /// Keeps a fixed address across replacements.
@@ -55,7 +55,7 @@ struct AutoScalingGroup: Sendable {
   /// How long CloudFormation and Terraform wait for the brokers of a new group.
   static let bootMinutes = 30
   static let healthCheck = "EC2"
-  /// Rebalancing launches a second instance first, which would find no free volume.
+  /// The process to suspend: rebalancing launches a second instance first, which would find no free volume.
   static let suspendedProcess = "AZRebalance"
 
   var launch: Launch { template.launch }
@@ -83,7 +83,7 @@ struct AutoScalingGroup: Sendable {
 }
 
 extension Launch {
-  /// Whether its volume ids, of 21 characters each, fit in a tag value (Amazon EC2 user guide, "Tag restrictions").
+  /// Whether the nodes' volume ids, 21 characters each, fit in a tag value (Amazon EC2 user guide, "Tag restrictions").
   var canNameVolumes: Bool { nodes.count * 22 <= 256 }
 }
 
@@ -94,7 +94,7 @@ enum AuthorityKey {
   /// The longest waiting period that KMS allows.
   static let daysToDelete = 30
 
-  /// `cluster.sh` recognizes the key by this text, so it must not change.
+  /// The KMS key's description, which must not change because `cluster.sh` identifies the key by it.
   static func description(_ cluster: Cluster) -> String { "Authority of the Kafka cluster \(cluster.name)" }
 }
 
@@ -109,7 +109,7 @@ struct Interface: Sendable {
 struct LifecycleHook: Sendable {
   static let name = "in-service"
   let transition = "autoscaling:EC2_INSTANCE_LAUNCHING"
-  /// In seconds.
+  /// The heartbeat timeout in seconds.
   ///
   /// The boot step sends heartbeats while it waits.
   let timeout = 7_200

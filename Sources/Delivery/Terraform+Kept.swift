@@ -6,7 +6,7 @@ import Change
 package import Cluster
 package import YAML
 
-/// Protects resources that leave the module.
+/// Protects resources that are removed from the module.
 ///
 /// Terraform destroys whatever is in its state but not in its configuration. `prevent_destroy` doesn't help, because it is part of the
 /// configuration (Terraform, "The lifecycle Meta-Argument").
@@ -20,13 +20,15 @@ extension Terraform {
 
   static func volumeAddress(_ brokerID: Int) -> String { "\(volumeType).\(volumeKey(brokerID))" }
 
-  /// Addresses that must not be destroyed when they leave the module: data volumes, the CA's key, and roles that instances still use.
+  /// The resource addresses that Terraform must not destroy when they are removed from the module.
+  ///
+  /// These are the data volumes, the KMS key that encrypts the CA, and the roles that instances still use.
   static func forgotten(by cluster: Cluster, before: [Node]) -> [String] {
     let roleKeys = [sharedRoleKey] + (cluster.hasVolumeIdentity ? [] : cluster.launches.map(key))
     let roles = ["aws_iam_role", "aws_iam_role_policy", "aws_iam_instance_profile"].flatMap { type in
       roleKeys.map { "\(type).\($0)" }
     }
-    // An earlier module may have had these, even if there is none to compare with, as in CI.
+    // Assume that an earlier module had these resources, even if no previous render is available, as in CI.
     let had =
       (cluster.claimsVolumes ? [] : cluster.nodes.map { volumeAddress($0.id) })
       + (cluster.security?.kmsKey == nil ? [] : [authorityKey])
@@ -43,9 +45,10 @@ extension Terraform {
 
   /// The root module to leave behind when `terraform` is removed from `delivery`.
   ///
-  /// Applying it destroys neither the data volumes nor the CA's key. It is nil if the previous render had neither.
+  /// Applying this module doesn't destroy the data volumes or the KMS key that encrypts the CA. Returns nil if the
+  /// previous render had neither.
   package static func remainder(of before: [Node], _ cluster: Cluster) -> Node? {
-    // The state may still have them at their old addresses in the root module.
+    // List both addresses of each resource: the state may still have the old address in the root module.
     let kept = addresses(in: before).filter(isKept).flatMap { [inModule($0), $0] }
     guard let removed = removed(kept) else { return nil }
     var root = Mapping()
@@ -56,7 +59,7 @@ extension Terraform {
   }
 
   static func provider(of cluster: Cluster) -> Node? {
-    // The region may be newer than the provider.
+    // Skip region validation, because the region may be newer than the provider.
     cluster.region.map { ["aws": ["region": .string($0), "skip_region_validation": true]] }
   }
 

@@ -35,7 +35,7 @@ extension Terraform {
         "nodes",
         [
           "name": .string(zone), "vpc": [["vpc_id": vpc]], "tags": Self.tags(Tag.identity(of: stack.cluster)),
-          // The nodes write records that Terraform doesn't manage.
+          // Allow destroying the hosted zone while it contains DNS records that the nodes wrote outside Terraform.
           "force_destroy": true,
           // Keep VPCs that the operator associates later.
           "lifecycle": ["ignore_changes": ["vpc"]],
@@ -48,7 +48,7 @@ extension Terraform {
         [
           "zone_id": "${aws_route53_zone.nodes.zone_id}", "name": .string("*.\(zone)"), "type": "A",
           "ttl": .integer(MissingName.seconds), "records": [.string(MissingName.address)],
-          // An interrupted apply may have created it already.
+          // Allow overwriting the DNS record, which an interrupted apply may have created already.
           "allow_overwrite": true,
         ]
       )
@@ -56,7 +56,8 @@ extension Terraform {
     for image in newestImages.entries {
       // Pin the AMI, so that a replacement runs the same system as the other brokers.
       var pin: Mapping = ["input": .string(Self.newestImage(image.key)), "lifecycle": ["ignore_changes": ["input"]]]
-      // Another operating system needs another AMI. Adding a trigger replaces the pin, so the default system has none.
+      // Pin a new AMI when the operating system changes. The default operating system has no trigger, because adding a
+      // trigger would replace an existing pin.
       let system = stack.cluster.operatingSystem
       if system != .amazonLinux2023 { pin["triggers_replace"] = .string(system.rawValue) }
       resources.add(Self.imageType, image.key, Node(.mapping(pin)))
@@ -211,12 +212,14 @@ extension Terraform {
     arguments["health_check_type"] = .string(AutoScalingGroup.healthCheck)
     arguments["health_check_grace_period"] = .integer(AutoScalingGroup.gracePeriod)
     arguments["suspended_processes"] = [.string(AutoScalingGroup.suspendedProcess)]
-    // An instance counts as in service once the boot step `lifecycle-hook` reports its broker in sync. Don't wait if that can't happen:
-    // Terraform creates only ten resources at a time, and some clusters get their DNS records only after the instances exist.
+    // Wait until the instance is in service, which happens when the boot step `lifecycle-hook` reports its broker in
+    // sync. Don't wait with nine or more groups, because Terraform creates only ten resources at a time. Don't wait if
+    // the DNS records are written only after the instances exist.
     let isAwaited = group.hook != nil && stack.groups.count < 9 && ClusterReadme.namesFollow(stack.cluster)
     arguments["wait_for_capacity_timeout"] = .string(isAwaited ? "\(AutoScalingGroup.bootMinutes)m" : "0")
-    // The first group of an account creates its service-linked role, and fails to launch for about a minute until IAM has propagated
-    // that. Without this the provider stops waiting at the first failure (github.com/hashicorp/terraform-provider-aws, issue 29753).
+    // Keep waiting after a failed launch; by default the provider stops at the first failure
+    // (github.com/hashicorp/terraform-provider-aws, issue 29753). An account's first Auto Scaling group creates the
+    // service-linked role, and launches fail for about a minute until IAM has propagated the role.
     if isAwaited { arguments["ignore_failed_scaling_activities"] = true }
     arguments["initial_lifecycle_hook"] = group.hook.map { hook in
       [
@@ -226,8 +229,8 @@ extension Terraform {
         ]
       ]
     }
-    // Changing it would replace the group and terminate its instances (internal/service/autoscaling/group.go of
-    // github.com/hashicorp/terraform-provider-aws).
+    // Ignore changes to `initial_lifecycle_hook`, which would replace the group and terminate its instances
+    // (internal/service/autoscaling/group.go of github.com/hashicorp/terraform-provider-aws).
     arguments["lifecycle"] = ["ignore_changes": ["initial_lifecycle_hook"]]
     let tag = Tag.cluster(stack.cluster)
     arguments["tag"] = [["key": .string(tag.key), "value": .string(tag.value), "propagate_at_launch": false]]
@@ -265,14 +268,15 @@ extension Terraform {
         + "`terraform state rm` on each, and `terraform import` them before the next apply. To delete them, remove `prevent_destroy`."
     )
     arguments["final_snapshot"] = true
-    // For `final_snapshot` the provider would send an empty modification, which EBS rejects (issue 31044 of
-    // github.com/hashicorp/terraform-provider-aws). `cluster.sh restore` tracks its progress in a tag. A volume can't change its key,
-    // and an imported or restored one may have another.
+    // Ignore changes to `final_snapshot`: the provider would send an empty modification, which EBS rejects (issue 31044
+    // of github.com/hashicorp/terraform-provider-aws). Ignore the tag in which `cluster.sh restore` tracks its
+    // progress. Ignore the KMS key: it can't be changed, and an imported or restored volume may use a different key.
     let ignored: [Node] =
       ["final_snapshot", #"tags["kafka-restore"]"#, #"tags_all["kafka-restore"]"#]
       + (volume.volume.kmsKey == nil ? [] : ["kms_key_id"])
     arguments["lifecycle"] = ["prevent_destroy": true, "ignore_changes": .sequence(ignored)]
-    // If the state is lost, creating this named resource fails first, so no broker gets a second volume.
+    // Make the volume depend on a resource with a fixed name. If the Terraform state is lost, creating that resource
+    // fails first, so no broker gets a second volume.
     let named =
       stack.cluster.makesRoles
       ? "aws_iam_role.\(Self.roleKey(launch, stack.cluster))"

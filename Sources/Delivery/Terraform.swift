@@ -25,14 +25,14 @@ package struct Terraform: Sendable {
 
   /// The files of the previous render that may list resources to keep.
   ///
-  /// Version 0.1 had them all in the root module.
+  /// Version 0.1 had all resources in the root module.
   package static let kept: [File] = [.root, .main, .moved]
 
   package static let folder = "terraform/\(moduleName)"
 
   /// A file with the exact user-data that EC2 gets.
   package struct UserDataFile: Sendable {
-    /// Relative to the module's directory, and also to the cluster's.
+    /// The path, which is the same relative to the module directory and to the cluster's output directory.
     package let path: String
     let isBase64: Bool
 
@@ -101,7 +101,7 @@ package struct Terraform: Sendable {
   /// Whether the module must look up a subnet.
   var asksForSubnets: Bool { stack.cluster.nodes.contains { stack.cluster.subnet(of: $0) == nil } }
 
-  /// Subnets by zone: the variable's, or else the VPC's default subnets.
+  /// The subnets by zone, from the input variable if it is set, otherwise the default subnets of the VPC.
   private static let subnets: Node =
     "${merge({ for zone, subnet in data.aws_subnet.default : zone => subnet.id }, var.subnets)}"
 
@@ -157,7 +157,7 @@ package struct Terraform: Sendable {
 
   var vpc: Node { stack.cluster.network.vpc == nil ? "${data.aws_vpc.nodes.id}" : "${var.vpc}" }
 
-  /// Addresses that have left the module and must not be destroyed.
+  /// The addresses of resources that were removed from the module and must not be destroyed.
   private var forgotten: [String] {
     let addresses = Set(resources.addresses)
     return Self.forgotten(by: stack.cluster, before: before).filter { !addresses.contains($0) }
@@ -208,7 +208,9 @@ package struct Terraform: Sendable {
     return Node(.mapping(variables))
   }
 
-  /// The module doesn't look up the secondary CIDR blocks for its rules itself: `for_each` needs them at plan time, and a caller may
+  /// The module's input variables.
+  ///
+  /// The secondary CIDR blocks are an input instead of a lookup: `for_each` needs them at plan time, and a caller may
   /// create the VPC in the same apply.
   private var moduleVariables: Node {
     var all = variables.mapping ?? Mapping()
@@ -252,7 +254,7 @@ package struct Terraform: Sendable {
 
   /// `moved` blocks for resources that version 0.1 had in the root module.
   ///
-  /// Without them, Terraform would destroy and recreate those.
+  /// Without these blocks, Terraform would destroy and recreate the resources.
   private var moved: Node {
     var moved = Mapping()
     let wasInRoot = before.contains { file in

@@ -46,7 +46,7 @@ extension Release {
     return "\(parts.compactMap(\.self).joined(separator: ", ")); \(modes) mode; \(support)"
   }
 
-  /// The release's facts as JSON.
+  /// The release's details as JSON.
   package var json: Node {
     let services = services.map { facts -> Node in
       [

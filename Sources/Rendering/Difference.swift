@@ -18,7 +18,8 @@ struct Hunk {
 
   /// Fingerprints that identify the same change in other files.
   ///
-  /// The first is the keys and changed lines without indentation. For a broker's file, a second has `{id}` for its id.
+  /// The first fingerprint is the keys and changed lines without indentation. A broker's file has a second fingerprint,
+  /// with `{id}` in place of the broker id.
   func changes(of broker: Int?) -> [[[UInt8]]] {
     let changed = lines.filter { $0.mark != .kept }.map { mark, text in
       Array(mark.rawValue.utf8) + text.drop { $0 == UInt8(ascii: " ") }

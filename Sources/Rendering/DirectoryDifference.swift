@@ -36,7 +36,8 @@ package struct DirectoryDifference {
       guard case .other = file.content else { return false }
       return file.path == "support.sh"
     }
-    // Derived files. The first two are never shown; the others only if nothing else changed.
+    // Derived files. index.html and topology.svg are never shown. The README and the manifest are shown only if nothing
+    // else changed.
     let derived = ["index.html", "topology.svg", "README.md", RenderManifest.path]
     let composeFiles = files.filter { $0.path.ends(with: ".yml") }
     let others = files.filter { !$0.path.ends(with: ".yml") }

@@ -48,7 +48,7 @@ package struct EarlierOutput: Sendable {
     func document(_ path: String) -> Node? {
       guard let source = text(path) else { return nil }
       var found = Diagnostics()
-      // JSON is YAML.
+      // Parse JSON with the YAML parser, since JSON is valid YAML.
       let document = Node.parse(source, limit: .answer, into: &found)
       if document?.mapping == nil {
         findings.error(
@@ -135,7 +135,7 @@ package struct EarlierOutput: Sendable {
     let forms = DeliveryForm.allCases.filter { (told + deployment.makers).contains($0) }
     let services = deployment.nodes.flatMap(\.running)
     return PreviousRender(
-      // Forms with Auto Scaling groups come first, because they probably launched the instances.
+      // List `delivery` methods with Auto Scaling groups first, because they probably launched the instances.
       forms: forms.isEmpty ? [.launchTemplate] : forms.filter(\.hasGroups) + forms.filter { !$0.hasGroups },
       services: Service.all.filter(services.contains)
     )

@@ -9,7 +9,7 @@ import Services
 import Text
 import YAML
 
-/// A cluster's launch templates, each with user-data in the first form that fits EC2's limit.
+/// A cluster's launch templates, each with user-data in the first layout that fits EC2's size limit.
 struct FittedLaunches {
   /// The limit for the user-data of all launch templates together; 1,000 nodes of a secured cluster need 43 MiB.
   private static let mostDocumentBytes = 64 << 20
@@ -17,15 +17,19 @@ struct FittedLaunches {
   /// The cluster, with the bundle and the role that the user-data needs.
   let cluster: Cluster
   let builder: UserDataBuilder
-  /// The render manifest's facts about each node, by broker id.
+  /// Each node's entry in the render manifest, by broker id.
   private(set) var given: [Int: Mapping] = [:]
-  /// The hash of each launch template's facts.
+  /// The hash of each launch template's settings.
   private(set) var marks: [String] = []
   private(set) var launches: [RenderedLaunch] = []
-  /// Why the user-data can't be used, if so. Then `launches` is incomplete.
+  /// The errors that make the user-data unusable.
+  ///
+  /// If there are any, `launches` is incomplete.
   private(set) var errors = Diagnostics()
 
-  /// Tries no bundle, then each larger one. If nothing fits, the result has the error of the last attempt.
+  /// Tries without a bundle, then with increasingly large bundles.
+  ///
+  /// If nothing fits, the result has the last error.
   static func first(
     of cluster: Cluster,
     nodes: [[RenderedNode]],
@@ -54,7 +58,8 @@ struct FittedLaunches {
       for (node, facts) in zip(nodes, facts) { given[node.node.id] = facts }
       let mark = AcceptedHashes.mark(ofLaunch: zip(nodes, facts).map { ($1, composeFiles[$0.node.id]) })
       marks.append(mark)
-      // A template stores the documents' common end once, which works only if they have the same form.
+      // A CloudFormation template stores the common suffix of the user-data documents once, which works only if all of
+      // them are gzip or all are plain text.
       let needsGzip = cluster.delivers(.cloudformation) && launches.first?.userData.gzip != nil
       let userData = builder.userData(of: launch, nodes, mark: mark, mayBePlain: !needsGzip)
       total += userData.document.count

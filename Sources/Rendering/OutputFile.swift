@@ -41,7 +41,7 @@ extension RenderedLaunch {
 }
 
 extension Rendering {
-  /// Lists the output files: the render manifest, then the files of each launch, then the cluster-wide files.
+  /// Lists the output files: the render manifest, the files of each launch template, then the cluster-wide files.
   func makeFiles() -> [OutputFile] {
     let files = launches.flatMap(files) + scripts + filesOfAWS + filesOfMetrics + filesForPeople
     let paths = files.map(\.path)
@@ -141,7 +141,7 @@ extension Rendering {
   ///
   /// Otherwise the user-data is compressed, and the template includes the most detailed readable description that fits.
   var cloudFormation: [UInt8] {
-    // With this many launches, the template exceeds the inline limit in any form.
+    // With more than 16 launch templates, the template exceeds the inline limit however the user-data is encoded.
     if launches.count > 16 { return template(asGzip: true).bytes() }
     if !launches.contains(where: \.form.isCompressed) {
       let text = template(asGzip: false).bytes()
@@ -168,12 +168,13 @@ extension Rendering {
 
   /// Whether an Auto Scaling group spans several zones.
   ///
-  /// The setting for this requires an AWS CLI from November 2024 or later (Amazon EC2 Auto Scaling release notes).
+  /// The zone distribution setting requires an AWS CLI from November 2024 or later (Amazon EC2 Auto Scaling release
+  /// notes).
   package var spreadsGroups: Bool {
     cluster.delivers(.autoscaling) && cluster.launches.contains { $0.nodes.zones.count > 1 }
   }
 
-  /// The maximum number of launches whose user-data is embedded in the HTML page, at about 16 KiB each.
+  /// The maximum number of launch templates whose user-data is embedded in the HTML page, at about 16 KiB each.
   private static let mostOfPage = 120
 
   /// The topology diagram as an SVG document.

@@ -29,7 +29,7 @@ struct ReadableFile {
     } else if isTemplate, let tree = tree(text) {
       var parts: [ReadablePart] = []
       template = tree.withoutSharedUserData.withoutUserData(in: tree, &parts)
-      // The user-data's own keys are shown by its own file.
+      // Keep only the embedded files. The other cloud-config keys are shown in the diff of the user-data file.
       others = parts.filter { $0.path != nil }
     } else if path == ClusterScript.path {
       others = [ReadablePart(path: nil, text: ClusterScript.settings(in: text))]
@@ -42,7 +42,7 @@ struct ReadableFile {
     (template.map { [ReadablePart(path: nil, text: isJSON ? $0.jsonBytes : $0.yamlBytes)] } ?? []) + others
   }
 
-  /// Removes template entries that the other version lacks but has for another broker, and returns their keys.
+  /// Removes per-broker template entries that `other` has only for a different broker, and returns their keys.
   mutating func removeRepeatedEntries(of other: ReadableFile) -> [String] {
     guard let old = other.template, let new = template else { return [] }
     var names: [String] = []
@@ -107,7 +107,7 @@ private func tree(_ text: [UInt8]) -> Node? {
 /// Decodes a text that is entirely base64, gzip or both; returns any other unchanged.
 private func unpacked(_ bytes: [UInt8]) -> [UInt8] {
   if let text = gunzipped(bytes) { return text }
-  // Short words are valid base64 too.
+  // Don't decode short text, because ordinary words can be valid base64.
   guard bytes.count > 100, let inner = decodedBase64(bytes) else { return bytes }
   return gunzipped(inner) ?? inner
 }

@@ -7,7 +7,8 @@ import YAML
 
 /// Reads an output directory written by version 0.1 or 0.2, which had no render manifest.
 ///
-/// The manifest's facts are recovered from the README, launch templates and user-data. No other code parses those files.
+/// The manifest's entries are recovered from the README, launch templates and user-data. No other code parses those
+/// files.
 enum ReleasedFolder {
   /// Whether version 0.1 or 0.2 was the last to render into the directory.
   ///
@@ -16,7 +17,7 @@ enum ReleasedFolder {
   static func isLast(_ names: [String], read: (String) -> [UInt8]?) -> Bool {
     names.contains { name in
       guard hasCluster([name]), let userData = read("\(name)/user-data.yaml") else { return false }
-      // Those versions are recognized by the comment on the third line.
+      // Recognize versions 0.1 and 0.2 by the comment on the third line of the user-data.
       let lines = userData.split(separator: UInt8(ascii: "\n"), maxSplits: 3).map {
         String(decoding: $0, as: UTF8.self)
       }
@@ -96,7 +97,7 @@ enum ReleasedFolder {
     facts.add(settings: all, createsUsers: " \(steps) ".includes(" users "))
     facts.add(files: files.filter { !isOwn($0.mapping?["path"]?.scalar?.text ?? "") })
     var others = userData
-    // The first command is generated: it starts the node.
+    // Skip the first command, which is generated and starts the node.
     others["runcmd"] = Node(.sequence(Array((userData["runcmd"]?.sequence ?? []).dropFirst())))
     facts.add(userData: others)
     return facts
@@ -177,7 +178,10 @@ package struct WrittenFiles: Sendable {
   private let isReleased: Bool
   private let patterns: [PathPattern]
 
-  /// Uses the manifest, plus the known file names if there is no manifest or version 0.1 or 0.2 rendered last.
+  /// Lists the files in the manifest.
+  ///
+  /// Adds the known file names of versions 0.1 and 0.2 if there is no manifest, or if one of those versions rendered
+  /// last.
   init(_ record: RenderManifest?, names: [String], isReleased: Bool) {
     listed = record?.texts("files").map { Set($0 + [RenderManifest.path]) }
     self.isReleased = isReleased || listed == nil

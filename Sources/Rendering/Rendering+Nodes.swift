@@ -30,7 +30,7 @@ extension Rendering {
     }
   }
 
-  /// Returns the rendered nodes grouped by launch, or nil after errors.
+  /// Returns the rendered nodes grouped by launch template, or nil after errors.
   static func nodes(
     of cluster: Cluster,
     upstream: Node?,

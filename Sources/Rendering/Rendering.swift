@@ -12,7 +12,7 @@ package import YAML
 /// The checked result of rendering a cluster; the contents of `files` are generated on demand.
 package struct Rendering: Sendable {
   package let cluster: Cluster
-  /// In the same order as the cluster's launches.
+  /// The rendered launch templates, in the same order as `cluster.launches`.
   package let launches: [RenderedLaunch]
   /// The cluster-wide steps of the change, in addition to the action on each node.
   package let order: ChangeOrder
@@ -81,7 +81,7 @@ package struct Rendering: Sendable {
     if let deployment = earlier?.deployment {
       var found = Diagnostics()
       order = ChangeCheck.check(from: deployment, to: after, of: cluster, into: &found)
-      // The error about missing files has its own advice.
+      // Don't add this note for `missingEarlierOutput`, which has its own advice.
       if found.all.contains(where: { $0.severity == .error && $0.id != .missingEarlierOutput }) {
         found.note(
           .neverLaunched,
@@ -129,7 +129,8 @@ package struct Rendering: Sendable {
 
   /// Computes the change to each existing node.
   ///
-  /// A node keeps its boot steps until it is replaced, and its deployed parts stay accepted unless the change affects them.
+  /// A node keeps its boot steps until it is replaced. The hashes of its deployed parts stay accepted unless the change
+  /// affects those parts.
   private mutating func compare(
     _ after: [NodeFacts],
     with before: Deployment,
@@ -175,7 +176,7 @@ package struct Rendering: Sendable {
   private static let mostEntries = [("Resources", 500), ("Parameters", 200), ("Outputs", 200)]
 
   private func checkTemplate(into diagnostics: inout Diagnostics) {
-    // A template with 16 launches or fewer cannot reach these limits.
+    // Skip the check for 16 or fewer launch templates, which cannot exceed these limits.
     guard cluster.delivers(.cloudformation), launches.count > 16 else { return }
     let template = template(asGzip: true)
     let excess = Self.mostEntries.compactMap { section, most -> (what: String, most: Int)? in
@@ -195,7 +196,9 @@ package struct Rendering: Sendable {
     )
   }
 
-  /// Warns about a shipped profile's name, on the first render only, because a running cluster cannot be renamed.
+  /// Warns if the cluster uses the name of a built-in profile.
+  ///
+  /// Only the first render warns, because a running cluster cannot be renamed.
   private static func checkName(of cluster: Cluster, into diagnostics: inout Diagnostics) {
     if cluster.givenID != nil || !Cluster.shippedNames.contains(cluster.name) { return }
     diagnostics.warning(
@@ -209,12 +212,12 @@ package struct Rendering: Sendable {
 
   // MARK: Sizes
 
-  /// The launch with the largest user-data, or the first of them in a tie; nil if there are no launches.
+  /// The launch template with the largest user-data, or the first in a tie; nil if there are none.
   package var largest: RenderedLaunch? {
     launches.max { $0.document.count < $1.document.count }
   }
 
-  /// The gzip size in bytes of each launch's user-data, as counted against EC2's limit.
+  /// The gzip size in bytes of each launch template's user-data, as counted against EC2's limit.
   package var compressedSizes: [Int] {
     launches.map(\.compressed.count)
   }

@@ -22,7 +22,7 @@ extension Node {
   /// Parses a single YAML document, and returns nil if it is invalid or empty.
   ///
   /// Each alias becomes a copy of its anchor's value, with the location of the alias. Merge keys (`<<`) follow YAML 1.1
-  /// (https://yaml.org/type/merge.html); merged entries come after the mapping's own.
+  /// (https://yaml.org/type/merge.html). Merged entries come after the mapping's own entries.
   ///
   /// With `allowsDuplicateKeys`, a duplicate key is reported but parsing continues with its first value, so that the rest of the
   /// document can be checked.

@@ -14,7 +14,7 @@ struct AccountLookup {
   private var identityQuery: Programs?
 
   init() {
-    // Otherwise the CLI waits for the instance metadata service, which does not exist on a laptop.
+    // Disable instance metadata lookups; otherwise the AWS CLI waits for a service that does not exist on a laptop.
     unsafe setenv("AWS_EC2_METADATA_DISABLED", "true", 1)
     zonesQuery = Programs(
       starting: .aws,
@@ -32,7 +32,9 @@ struct AccountLookup {
     Self.lines(of: &identityQuery).first { $0.utf8.count == 12 && $0.utf8.allSatisfy(\.isDigit) }
   }
 
-  /// Empty if the CLI is missing, is not signed in, or needs more than two further seconds.
+  /// The output lines of a query.
+  ///
+  /// Empty if the AWS CLI is missing, is not signed in, or doesn't finish within two more seconds.
   private static func lines(of query: inout Programs?) -> [String] {
     guard let reply = query?.reply(timeout: 2), reply.status == 0 else { return [] }
     return String(decoding: reply.output, as: UTF8.self).split(at: "\n").map(String.init)

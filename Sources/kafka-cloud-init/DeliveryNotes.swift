@@ -18,7 +18,7 @@ extension Diagnostics {
             + "use `delivery: [launch-template]` instead"
       )
     }
-    // With groups in `delivery`, the warning `blank-replacement` covers this.
+    // Skip this note if `delivery` creates Auto Scaling groups: the `blank-replacement` warning covers that case.
     if !cluster.claimsVolumes && !cluster.hasGroups {
       note(
         .emptyReplacement,

@@ -38,8 +38,8 @@ struct OutputDirectory: ~Copyable {
 
 /// Replaces a directory atomically with a new version.
 ///
-/// The new version is staged beside the old one. A failed run removes it; after a crash, the next run does. The user's
-/// own files in the directory are present at every moment.
+/// The new version is staged beside the old version. A failed run removes the staging directory. After a crash, the
+/// next run removes it. The user's own files stay in the directory throughout.
 final class DirectoryReplacement {
   private let directory: String
   private let staging: String
@@ -62,7 +62,7 @@ final class DirectoryReplacement {
 
   /// Removes the staging directory.
   ///
-  /// The manifest goes last, because it tells generated files from the user's.
+  /// The manifest is removed last, because it distinguishes generated files from the user's files.
   private func clear() {
     for name in (try? names(in: staging)) ?? [] where !name.isSame(as: RenderManifest.path) {
       remove("\(staging)/\(name)")
@@ -78,7 +78,7 @@ final class DirectoryReplacement {
     isBegun = true
   }
 
-  /// The path is relative to the directory.
+  /// Adds a file to the new version; `path` is relative to the directory.
   func add(_ path: String, _ bytes: [UInt8], isExecutable: Bool = false) throws(FileError) {
     if let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")) {
       let parent = path[..<slash]
@@ -102,7 +102,7 @@ final class DirectoryReplacement {
 
   /// Swaps in the new version.
   ///
-  /// Touches nothing if it equals the old one.
+  /// Changes nothing if the new version equals the old version.
   func commit() throws(FileError) {
     let old = try files(below: directory)
     guard isChanged || old.contains(where: { written.contains($0) && !paths.contains($0) }) else { return }
@@ -115,7 +115,7 @@ final class DirectoryReplacement {
     }
   }
 
-  /// Gives the staging directory the old one's owner and mode, and hard links to the user's files.
+  /// Copies the old directory's owner and mode to the staging directory, and hard-links the user's files into it.
   private func link(_ old: [String]) -> Bool {
     var status = stat()
     guard unsafe stat(directory, &status) == 0 else { return false }
@@ -130,9 +130,10 @@ final class DirectoryReplacement {
     return true
   }
 
-  /// Moves the user's files from the staging directory back to the real one.
+  /// Moves the user's files from the staging directory back to the output directory.
   ///
-  /// With `replacing` they replace their hard links, so that directories keep their owner, mode and recent changes.
+  /// If `replacing` is true, the files replace their hard links, so that directories keep their owner, mode and recent
+  /// changes.
   private func restoreUserFiles(except written: WrittenFiles, in parent: String = "", replacing: Bool) throws(FileError)
   {
     for name in try names(in: "\(staging)/\(parent)") where !written.contains(parent + name) {

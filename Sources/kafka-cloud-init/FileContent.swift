@@ -32,7 +32,7 @@ struct FileContent {
     extensionPrefix: nil
   )
 
-  /// The keys are those of the Compose specification.
+  /// A compose file, recognised by the top-level keys of the Compose specification.
   static let composeFile = FileContent(
     id: .notAComposeFile,
     noun: "compose file",

@@ -23,7 +23,7 @@ struct FileError: Error {
   }
 }
 
-/// In bytes; far above the size of any profile or compose file.
+/// The file size limit in bytes, far above the size of any profile or compose file.
 private let largestFile = 16 << 20
 
 /// Which kinds of file `readFile` accepts.
@@ -108,7 +108,7 @@ func writeOutput(_ bytes: [UInt8]) throws(FileError) {
   try writeAll(bytes, to: STDOUT_FILENO, path: "standard output")
 }
 
-/// Ignores failures, because there is nowhere left to report them.
+/// Writes to standard error, ignoring failures because there is nowhere left to report them.
 func writeErrors(_ text: String) {
   try? writeAll(Array(text.utf8), to: STDERR_FILENO, path: "standard error")
 }

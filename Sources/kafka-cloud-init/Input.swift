@@ -24,7 +24,7 @@ struct Input {
   /// The profiles that the current one extends, each with the location of its `extends` key.
   private var bases: [(tree: Node, mark: SourceMark?)] = []
 
-  /// Limited because each override copies the profile's tree.
+  /// The maximum number of `--set` overrides, limited because each override copies the profile's tree.
   private static let maxOverrides = 1_000
 
   init(overrides: [String] = [], delivery: [DeliveryForm]? = nil) {

@@ -108,7 +108,7 @@ private struct RunningProgram {
   /// Output beyond this many bytes per stream is read and discarded.
   private static let maxBytes = 64 << 20
 
-  /// The index of its command.
+  /// The index of the command that started this process.
   let place: Int
   let process: pid_t
   /// In the milliseconds of `uptime`.

@@ -17,7 +17,9 @@ enum ExitStatus: Int32 {
 extension ColorChoice {
   var isOnOutput: Bool { isOn(STDOUT_FILENO) }
 
-  /// `auto` needs a terminal that is not dumb, and NO_COLOR unset (no-color.org).
+  /// Whether to use colour.
+  ///
+  /// `auto` uses colour only on a terminal that is not dumb, and only if NO_COLOR is unset (no-color.org).
   fileprivate func isOn(_ descriptor: Int32) -> Bool {
     switch self {
     case .always: true

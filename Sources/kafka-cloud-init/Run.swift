@@ -31,7 +31,8 @@ struct Run {
       upstream: invocation.value(of: .upstream).map { input.composeFile($0) },
       precedent: { name in
         let output = earlier[name]
-        // Printed user-data is meant for the user's own launch template, unless the cluster was already rendered otherwise.
+        // With `--stdout` and no rendered cluster, use no previous settings: the user-data is meant for the user's own
+        // launch template.
         return invocation.has(.stdout) && output.deployment == nil ? nil : output.precedent
       },
       into: &diagnostics
@@ -54,7 +55,8 @@ struct Run {
   /// The node that `--node` selects, or the only node, as `render` would write it.
   mutating func renderedNode() -> (launch: RenderedLaunch, node: RenderedNode)? {
     guard let id = chosenNode()?.id, let fresh = rendering() else { return nil }
-    // Earlier output can affect the files. Whether the change is safe is for `render` and `diff` to report.
+    // Read the previous output, which can affect the files, but ignore its diagnostics. `render` and `diff` report
+    // whether the change is safe.
     var ignored = Diagnostics()
     let rendering = hasEarlierOutput(fresh.cluster) ? renderings(into: &ignored).first ?? fresh : fresh
     for launch in rendering.launches {
@@ -184,7 +186,10 @@ struct Run {
 }
 
 extension WrittenFiles {
-  /// Throws if the directory can't be read, because generated files could not be told from the user's.
+  /// Reads the previous output in a directory.
+  ///
+  /// Throws if the directory can't be read, because generated files could then not be distinguished from the user's
+  /// files.
   init(in directory: String) throws(FileError) {
     let record = "\(directory)/\(RenderManifest.path)"
     let names = kind(at: directory) == nil ? [] : try kafka_cloud_init.names(in: directory)
@@ -196,7 +201,7 @@ extension WrittenFiles {
 
 /// Reads each cluster's earlier output on first use, and caches it.
 private final class EarlierOutputs {
-  /// May end with a slash.
+  /// The output path, which may end with a slash.
   let path: String
   private var known: [String: EarlierOutput] = [:]
 

@@ -1,7 +1,7 @@
 import CVersion
 
 enum Version {
-  /// The next tag without its `v`.
+  /// The next git tag without its `v` prefix.
   ///
   /// It must match the first entry of CHANGELOG.md.
   static let number = "0.4.0"

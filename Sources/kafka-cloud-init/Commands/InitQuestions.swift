@@ -39,7 +39,7 @@ struct InitQuestions {
     return nil
   }
 
-  /// Nil if an option is invalid or missing.
+  /// The new profile; nil if an option is invalid or missing.
   mutating func profile(of cluster: String) -> NewProfile? {
     var lookup = isAsking && !isComplete ? AccountLookup() : nil
     let brokers = number()
@@ -256,7 +256,8 @@ struct InitQuestions {
 
   /// 16 random bytes in URL-safe base64, not starting with a dash (Uuid.randomUuid of github.com/apache/kafka).
   ///
-  /// The id is never one that `kafka-storage random-uuid` could print. The Terraform module recognises new clusters by that.
+  /// The id is never one that `kafka-storage random-uuid` could print. The Terraform module uses this difference to
+  /// recognise clusters created by `init`.
   private static func randomID() -> String {
     var generator = SystemRandomNumberGenerator()
     while true {

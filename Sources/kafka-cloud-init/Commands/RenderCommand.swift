@@ -40,7 +40,7 @@ enum RenderCommand {
     let output = try OutputDirectory(run.outputPath)
     let renderings = run.renderings()
     if run.hasErrors { return run.finish() }
-    // Stage every directory before committing any, so that an error in the last leaves the first unchanged.
+    // Stage every directory before committing any, so that a staging error leaves all directories unchanged.
     var replacements: [DirectoryReplacement] = []
     var summary = ""
     var plans: [ChangePlan] = []
@@ -82,7 +82,7 @@ enum RenderCommand {
     return status
   }
 
-  /// The summary shows the size once fewer bytes than this are left below EC2's limit.
+  /// The summary shows the user-data size if it is within this many bytes of EC2's limit.
   private static let sizeMargin = 500
 
   private static func line(_ rendering: Rendering, directory: String) -> String {
