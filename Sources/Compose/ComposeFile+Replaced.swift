@@ -65,8 +65,7 @@ extension ComposeFile {
     }
     // Report this for the first node only.
     guard let first = replaced.first, cluster.nodes[edit.placed.firstIndex].id == edit.context.node.id else { return }
-    // Report these two properties even if the file omits them: Kafka defaults both to 1, and the nodes use other
-    // values.
+    // Report any value other than 1, the Kafka default for both properties, even if the file omits the property.
     let replicationDefaults = ["KAFKA_DEFAULT_REPLICATION_FACTOR", "KAFKA_MIN_INSYNC_REPLICAS"].filter { name in
       own == .broker && service["environment"]?.mapping?[name] == nil && settings[name]?.scalar?.text != "1"
     }
