@@ -22,7 +22,7 @@ struct DeliveryCheck: DiagnosticReporter {
         .noGroup,
         "`lifecycle_hook` needs an Auto Scaling group, but `delivery` creates none",
         at: hook.mark,
-        help: "remove it, or use a form with groups, such as `delivery: [autoscaling]`"
+        help: "remove it, or set `delivery` to `autoscaling`, `cloudformation` or `terraform`"
       )
     }
     checkAlarms()

@@ -226,7 +226,7 @@ struct HostCheck: DiagnosticReporter {
         diagnostics.warning(
           .notInImage,
           "`\(variable.key)` of service `\(service)` loads the agent \(quoted(String(path))), "
-            + "which no volume provides, so Java will not start",
+            + "but that path is not mounted, so Java will not start",
           at: variable.value.mark ?? variable.keyMark,
           help: places.isEmpty
             ? "mount the file from the node, or remove the option"

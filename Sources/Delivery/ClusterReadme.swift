@@ -89,7 +89,8 @@ package enum ClusterReadme {
       case .cloudformation: "`launch` creates the whole cluster as one CloudFormation stack"
       case .terraform: "`launch` shows the plan of the Terraform module, applies it"
       case .autoscaling: "`launch` creates the Auto Scaling groups and the resources that they need"
-      case .launchTemplate: "`launch` creates no Auto Scaling group, only launch templates, instances and their resources"
+      case .launchTemplate:
+        "`launch` creates no Auto Scaling group, only launch templates, instances and their resources"
       }
     let isInDefaultVPC = cluster.network.vpc == nil && cluster.network.subnets.isEmpty
     let pasting = """

@@ -176,7 +176,7 @@ extension Reader {
         at: node.mark,
         help:
           "create the file in `runcmd` instead: cloud-init writes files before the data volume is mounted, so "
-          + "the mount would hide this one"
+          + "the mount would hide it"
       )
     case .refused(let reason):
       diagnostics.error(

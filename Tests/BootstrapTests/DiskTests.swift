@@ -61,7 +61,9 @@ struct DiskTests {
 
   private static let size = 320 << 20
 
-  /// Sets `sb_inprogress`, which mkfs.xfs clears last. It stays set in the backup superblocks.
+  /// Sets `sb_inprogress`, which mkfs.xfs clears last.
+  ///
+  /// It stays set in the backup superblocks.
   private static let markUnfinished = "printf '\\1' | dd of=$disk bs=1 seek=126 conv=notrunc,fsync"
 
   /// A machine whose mkfs.xfs was interrupted just before it finished.
@@ -186,7 +188,9 @@ struct DiskTests {
     let disks = try [machine.attach(Machine.makeOurs), machine.attach(Machine.makeOurs, as: "sdg")]
     let run = try machine.run("kafka-node disk")
     #expect(run.status == 1)
-    #expect(run.output.hasPrefix("kafka-node: several disks have this broker's UUID. Detach the copy and reboot: /dev/loop"))
+    #expect(
+      run.output.hasPrefix("kafka-node: several disks have this broker's UUID. Detach the copy and reboot: /dev/loop")
+    )
     for disk in disks { #expect(run.output.contains(disk.device)) }
   }
 

@@ -186,7 +186,9 @@ final class Machine {
   }
 
   /// Creates a disk, lets `content` write to it (`$disk`; `$uuid` is that of our volume), and attaches it under an EC2
-  /// device name. The n-th disk is the volume vol-n.
+  /// device name.
+  ///
+  /// The n-th disk is the volume vol-n.
   ///
   /// Like an encrypted EBS volume, it reads as decrypted zeros where nothing was written (kubernetes/kubernetes#86064).
   @discardableResult
@@ -249,7 +251,9 @@ final class Machine {
     ).output.trimmingCharacters(in: .newlines)
   }
 
-  /// Runs a bash script on the machine. The line with which each step prints its name is removed, unless requested.
+  /// Runs a bash script on the machine.
+  ///
+  /// The line with which each step prints its name is removed, unless requested.
   func run(_ script: String, withStepNames: Bool = false) throws -> Run {
     let run = execute(["/bin/bash", "\(tests)/machine.sh", directory], input: script)
     if withStepNames { return run }

@@ -1,7 +1,9 @@
 import TestSupport
 import Testing
 
-/// Which form the user-data of a spread of profiles takes. A change that pushes one into a larger form breaks its users.
+/// Which form the user-data of a spread of profiles takes.
+///
+/// A change that pushes one into a larger form breaks its users.
 @Suite(.waiting) struct FormTests {
   private static let zones = "zones: [us-east-1a, us-east-1b, us-east-1c]"
   private static let one = "nodes: {count: 1, host: kafka.example.internal}"

@@ -69,7 +69,9 @@ import Text
           template = template.putting("(\(path) up to the common end, as gzip)", for: word)
         }
       }
-      for (word, _) in ends { template = template.putting("(the common end of all user-data.yaml, as gzip)", for: word) }
+      for (word, _) in ends {
+        template = template.putting("(the common end of all user-data.yaml, as gzip)", for: word)
+      }
       template = template.replacing(#/\n {4}Steps:\n(?: {6}.*\n)+/#) { steps in
         steps.0.replacing(#/\n( {6}[a-z-]+:) .*/#) { "\n\($0.1) (its comment)" }
       }

@@ -79,7 +79,9 @@ import Testing
     let paths = try rendering(Self.heads[0], encoding: .gzip).files.map(\.path)
     let node = ["user-data.yaml", "user-data.gz", "docker-compose.yml", "launch-template.json"]
     let nodes = (1...3).flatMap { id in node.map { "broker-\(id)/\($0)" } }
-    #expect(paths == ["cluster.json"] + nodes + ["support.sh", "cluster.sh", "topology.svg", "index.html", "README.md"])
+    #expect(
+      paths == ["cluster.json"] + nodes + ["support.sh", "cluster.sh", "topology.svg", "index.html", "README.md"]
+    )
   }
 
   @Test func `file contents do not depend on the order of generation`() throws {

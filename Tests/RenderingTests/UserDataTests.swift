@@ -53,7 +53,10 @@ import YAML
     )
     let claiming = try document("data: {claim: true}\nroute53: {zone_id: Z0123456789}").before("write_files:")
     #expect(!claiming.includes("starts empty"))
-    for need in ["data volume with the tags kafka-cluster=a kafka-broker-id=1", "instance profile kafka-a-broker-1", "hosted zone Z0123456789"] {
+    for need in [
+      "data volume with the tags kafka-cluster=a kafka-broker-id=1", "instance profile kafka-a-broker-1",
+      "hosted zone Z0123456789",
+    ] {
       #expect(claiming.includes(need))
     }
   }

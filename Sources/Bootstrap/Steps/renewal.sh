@@ -65,7 +65,7 @@ describe_certificates() {
   fi
   if is_overdue; then echo "certificate renewal is overdue. To see why, run: sudo kafka-node authority"; fi
   if ! openssl x509 -noout -checkend 31536000 -in "$KEYS/ca.pem" > /dev/null; then
-    echo "the CA expires within a year, and all connections fail then. Run: ./cluster.sh renew --authority"
+    echo "the CA expires within a year, after which TLS fails. Run: ./cluster.sh renew --authority"
   fi
   if is_defined describe_stale_acls; then describe_stale_acls; fi
 }

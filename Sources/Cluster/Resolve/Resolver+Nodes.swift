@@ -55,7 +55,7 @@ extension Resolver {
       let example = memory < 1024 ? "\(memory)m" : "\(memory / 1024)g"
       diagnostics.error(
         .unknownInstanceType,
-        "unknown instance type `\(pattern.instanceType.value)`: its memory size is needed",
+        "cannot determine the memory of unknown instance type `\(pattern.instanceType.value)`",
         at: pattern.instanceType.mark,
         help: diagnostics.nearest(
           to: pattern.instanceType.value,

@@ -91,8 +91,8 @@ extension Resolver {
       "anyone who can reach port \(listed(ports.map(String.init), "or")) has full, unencrypted access to the cluster",
       at: plaintext.mark,
       help: plaintext.value == .everybody
-        ? "once this change is on every node, set `plaintext: clients`"
-        : "once this change is on every node and all clients authenticate, remove `plaintext`"
+        ? "after the roll has reached every node, set `plaintext: clients`"
+        : "after the roll, once all clients authenticate, remove `plaintext`"
     )
   }
 

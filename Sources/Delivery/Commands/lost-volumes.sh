@@ -38,7 +38,7 @@ confirm_blank_volumes() {
 }
 
 start_held_brokers() {
-  log "Broker ${held// /, } starts after the other brokers have taken over its partitions."
+  log "Broker ${held// /, } will not start until the other brokers have taken over its partitions."
   wait_until elect_without_held
 #if creates-volumes
   create_volumes "$held"

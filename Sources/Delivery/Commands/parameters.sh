@@ -59,7 +59,7 @@ choose_clients() {
       echo "Clients$1=$block"
       shift
     else
-      log "warning: Clients in $block cannot connect: the stack admits five CIDR blocks. List them all in network.clients."
+      log "warning: Clients in $block cannot connect: the stack allows at most five of the VPC's CIDR blocks. Set network.clients."
     fi
   done
 }
