@@ -58,9 +58,8 @@ struct FittedLaunches {
       for (node, facts) in zip(nodes, facts) { given[node.node.id] = facts }
       let mark = AcceptedHashes.mark(ofLaunch: zip(nodes, facts).map { ($1, composeFiles[$0.node.id]) })
       marks.append(mark)
-      // A CloudFormation template stores the common suffix of the user-data documents once, which works only if all of
-      // them are gzip or all are plain text.
-      let needsGzip = cluster.delivers(.cloudformation) && launches.first?.userData.gzip != nil
+      // Nobody pastes for a stack or module, and a template stores the documents' common end once only if all are gzip.
+      let needsGzip = cluster.keepsState && launches.first?.userData.gzip != nil
       let userData = builder.userData(of: launch, nodes, mark: mark, mayBePlain: !needsGzip)
       total += userData.document.count
       if total * cluster.launches.count > Self.mostDocumentBytes * marks.count {

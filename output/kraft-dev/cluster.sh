@@ -120,14 +120,14 @@ nodes() { select_rows 'broker host zone subnet address type directory image' "$@
 node() { nodes "$2" "broker=$1" "$2!=-"; }
 BROKERS=$(nodes broker | xargs)
 
-# Only one command at a time changes the cluster: the one that creates this parameter. Its value names the owner's machine,
+# The lock is a Systems Manager parameter. Only the command that created it may change the cluster. Its value lists the owner's machine,
 # process and temporary directory.
 lock=/kafka-cloud-init/$CLUSTER/lock
 lock_owner=''
 machine=$(echo "$(hostname) $(readlink /proc/self/ns/pid || true)" | xargs)
 scratch=$(mktemp -d "${TMPDIR:-/tmp}/kafka-cluster.XXXXXX")
 trap clean_up EXIT
-# ssh exits with status 255 on Ctrl-C, which would otherwise look like an unreachable node.
+# Exit on Ctrl-C. Otherwise ssh's exit status 255 would look like an unreachable node.
 trap 'exit 130' HUP INT TERM
 
 take_lock() {
@@ -136,8 +136,8 @@ take_lock() {
   load_cluster
 }
 
-# Parameter Store is eventually consistent, so a successful write is not read back, and a deleted parameter can still block
-# its name for 30 seconds (Systems Manager API reference, DeleteParameter).
+# Tries once to take the lock. Parameter Store is eventually consistent, so a successful write is not read back. A deleted parameter
+# can still block its name for 30 seconds (Systems Manager API reference, DeleteParameter).
 try_lock() {
   local me="$machine, process $$ in $scratch" owner
   lock_owner=$me
@@ -152,8 +152,8 @@ try_lock() {
   aws ssm put-parameter --name "$lock" --type String --value "$me" --overwrite > /dev/null || exit
 }
 
-# is_abandoned OWNER: whether the owner ran on this machine and has exited. Only one process can move its directory. The
-# name is checked because anyone who can write the parameter can choose it.
+# is_abandoned OWNER: whether the owner ran on this machine and has exited. Moves the owner's directory, so that only one process takes
+# over the lock. Validates the directory name first, because anyone who can write the parameter can choose that name.
 is_abandoned() {
   local directory=${1##* in } process=${1##*, process }
   [[ ${1%, process *} = "$machine" && $directory = */kafka-cluster.?????? && -O $directory ]] &&
@@ -194,7 +194,7 @@ check_account() {
     "render into another directory."
 }
 
-# remember LINE: adds a fact about the cluster's history to launched-in.
+# remember LINE: records an event in the cluster's history, in the file launched-in.
 remember() {
   local line
   for line in "$ACCOUNT $REGION" "$1"; do grep -qsx "$line" launched-in || echo "$line" >> launched-in; done
@@ -207,7 +207,7 @@ load_cluster() {
   if [[ $name != restore && $name != delete ]]; then check_no_pending_restore; fi
   if [ -z "$DATA_VOLUMES$INSTANCES" ] || [ -e launched-in ] || has_option --dry-run; then return; fi
   log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
-  # Scripts that predate this question keep working, except for commands that cannot be undone.
+  # Ask only on a terminal, so that existing scripts keep working. Fail with --yes, or for an unattended delete or restore.
   if has_option --yes || { [ ! -t 0 ] && [[ $name = delete || $name = restore ]]; }; then
     fail "cannot verify that the cluster is yours. If it is, run: echo $ACCOUNT $REGION > ${self%/*}/launched-in"
   elif [ -t 0 ]; then
@@ -216,7 +216,7 @@ load_cluster() {
   remember "up $BROKERS"
 }
 
-# check_owner TAGS NAME: a resource that is older than the profile's cluster_id has no ID tag.
+# check_owner TAGS NAME: exits if the resource belongs to another cluster. Resources that predate cluster_id have no ID tag.
 check_owner() {
   if [ "$CLUSTER_ID" ] && [[ $1 = *"$CLUSTER_ID"* ]]; then return; fi
   if [[ $1 != *kafka-cluster-id* && (-z $CLUSTER_ID || -n $DATA_VOLUMES$INSTANCES) ]]; then return; fi
@@ -245,7 +245,7 @@ load_resources() {
       SubnetId, VpcId, BlockDeviceMappings[?DeviceName=='$DEVICE']|[0].Ebs.VolumeId]") || exit
   FOREIGN_INSTANCES=$(select_rows "$INSTANCE_COLUMNS" id "cluster_id!=$OWN_IDS" state!=shutting-down <<< "$listed")
   TERMINATING=$(select_rows "$INSTANCE_COLUMNS" id "cluster_id=$OWN_IDS" state=shutting-down <<< "$listed")
-  # An instance without a broker tag is identified by its volume. With neither, it is a node only if it has yet to claim its ID.
+  # Identify an instance without a broker tag by its volume. With neither, keep it only under `identity: volume`: it may be booting.
   INSTANCES=$(select_rows "$INSTANCE_COLUMNS" all "cluster_id=$OWN_IDS" state!=shutting-down <<< "$listed" |
     while read -r broker id rest; do
       if [ "$broker" = None ]; then broker=$(volumes broker "instance=$id" | first); fi
@@ -253,7 +253,7 @@ load_resources() {
     done | sort -n)
 }
 
-# Root volumes are left out, and a volume in the state `error` has lost its data (Amazon EBS user guide, "Volume states").
+# Loads the volumes. Omits root volumes. A volume in the state `error` counts as lost (Amazon EBS user guide, "Volume states").
 load_volumes() {
   local listed own
   listed=$(aws ec2 describe-volumes --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
@@ -320,20 +320,20 @@ warn_of_unknown_volumes() {
 
 # Checks that run before anything is changed.
 
-# check_zones ROWS: ROWS is "BROKER VOLUME ZONE". A volume cannot be attached in another Availability Zone.
+# check_zones ROWS: checks that each volume is in its broker's zone, because EBS cannot attach across zones. A row is "BROKER VOLUME ZONE".
 check_zones() {
   local broker volume zone expected
   while read -r broker volume zone; do
     expected=$(node "$broker" zone)
-    # The instance is launched in the volume's zone, unless the profile sets its subnet.
+    # Skip a broker without a subnet in the profile: its instance is launched in the volume's zone.
     if [ -z "$(node "$broker" subnet)" ]; then continue; fi
     [ "${expected:-$zone}" = "$zone" ] ||
       fail "broker $broker is in $expected, but its data volume $volume is in $zone. See docs/backup.md to move a broker."
   done <<< "$1"
 }
 
-# check_can_terminate INSTANCES: if one instance is protected, EC2 still terminates those in other zones (EC2 API reference,
-# TerminateInstances).
+# check_can_terminate INSTANCES: checks for termination protection first. If one instance is protected, EC2 still terminates the
+# instances in other zones (EC2 API reference, TerminateInstances).
 check_can_terminate() {
   local instance protected
   for instance in $1; do
@@ -372,7 +372,7 @@ resolve_image() {
 }
 
 # The tag kafka-restore=ROLE/BROKER/TIME records the progress of a restore. The role is `new` for a volume that is being
-# restored, and `old` for one that was set aside. TIME is the age of its data.
+# restored, and `old` for a volume that was set aside. TIME is the timestamp of the volume's data.
 tag_restore() { aws ec2 create-tags --resources "$1" --tags "Key=kafka-restore,Value=$2"; }
 
 # set_aside VOLUMES TIME: hides data volumes from the nodes.
@@ -380,11 +380,11 @@ set_aside() {
   local volume
   if [ -z "$1" ]; then return; fi
   for volume in $1; do tag_restore "$volume" "old/$(volumes broker "id=$volume")/$2"; done
-  # One call, so that an interruption leaves either all of them or none in use.
+  # Untag all volumes in one call, so that an interruption leaves either all of them or none in use.
   aws ec2 delete-tags --resources $1 --tags Key=kafka-broker-id Key=kafka-backup
 }
 
-# Any other command would give the brokers blank volumes.
+# Exits if a restore was interrupted: any command except restore or delete would give the brokers blank volumes.
 check_no_pending_restore() {
   local time
   time=$(restore_volumes time role=new "broker!=$(volumes broker)" | first)
@@ -412,7 +412,7 @@ snapshot_volume() {
     --tag-specifications "$(tag_specification snapshot kafka-broker-id "$1" kafka-final "$3")"
 }
 
-# tag_specification TYPE KEY VALUE...: these tags and the cluster's own.
+# tag_specification TYPE KEY VALUE...: prints a tag specification with the given tags and the cluster's tags.
 tag_specification() { echo "[{\"ResourceType\": \"$1\", \"Tags\": [$(printf '{"Key": "%s", "Value": "%s"}, ' "${@:2}")$TAGS]}]"; }
 
 now() { date -u +%Y-%m-%dT%H:%M:%S; }
@@ -428,11 +428,11 @@ run_launch() {
   before_launch
   apply
   if [ "$held" ]; then start_held_brokers; fi
-  # Grows the file system of an enlarged volume. Nodes of newer releases also do this on their own.
+  # Grow the file system of each enlarged volume. Nodes from newer versions of this program also do this on their own.
   for instance in $(instances id state=running); do
     time_limit=$(at_most 120) run_on_instance "$instance" 'sudo kafka-node mount' &> /dev/null || true
   done
-  # No broker starts before it can resolve the others.
+  # Write the DNS records now: no broker starts before it can resolve the other brokers.
   wait_until have_instances
   update_dns
   if has_option --no-wait; then return; fi
@@ -455,7 +455,7 @@ apply() {
 # replicas then truncate their logs.
 held=''
 
-# Prints the brokers that were launched before and now have no data volume. Others are new in the profile.
+# Prints the brokers that were launched before and now have no data volume. Omits brokers that are new in the profile.
 lost_brokers() {
   nodes broker "broker=$(grep -s ^up launched-in)" "broker!=$(volumes broker) $(instances broker)" | xargs
 }
@@ -486,7 +486,7 @@ confirm_blank_volumes() {
 }
 
 start_held_brokers() {
-  log "Broker ${held// /, } starts after the other brokers have taken over its partitions."
+  log "Broker ${held// /, } will not start until the other brokers have taken over its partitions."
   wait_until elect_without_held
   held=''
   apply
@@ -508,7 +508,7 @@ before_launch() {
   local missing types is_blocked='' pause=5
   local -x AWS_MAX_ATTEMPTS=2
   missing=$(nodes broker "broker!=$(instances broker)")
-  # An instance that is still booting may not have a broker id yet.
+  # Skip the checks if no broker is missing, or if an instance is still booting and has no broker id yet.
   if [ -z "$missing" ] || [ "$(instances id broker=None)" ]; then return; fi
   types=$(nodes type "broker=$missing" | sort -u)
   check_offerings
@@ -537,7 +537,7 @@ probe() {
   return 1
 }
 
-# RunInstances fails with Unsupported in a zone that lacks the type (Amazon EC2 API reference, "Error codes").
+# Checks that each zone offers the instance type. Otherwise RunInstances fails with Unsupported (EC2 API reference, "Error codes").
 check_offerings() {
   local offered zone type zones
   offered=$(probe 'instance type' aws ec2 describe-instance-type-offerings --location-type availability-zone \
@@ -553,7 +553,7 @@ check_offerings() {
   done < <(nodes zone,type "broker=$missing" | sort -u)
 }
 
-# On the Free plan, RunInstances fails with "The specified instance type is not eligible for Free Tier"
+# Checks for the Free plan, on which RunInstances fails with "The specified instance type is not eligible for Free Tier"
 # (github.com/aws-samples/eks-workshop-v2/issues/1644). Accounts from before July 2025 have no plan.
 check_plan() {
   local plan paid_types
@@ -568,7 +568,7 @@ check_plan() {
 
 account_plan() { (or_empty ResourceNotFoundException aws freetier get-account-plan-state --region us-east-1 --query accountPlanType); }
 
-# One quota covers the standard families, which begin with these letters (Amazon EC2 user guide, "On-Demand Instance quotas").
+# Checks the vCPU quota that the standard instance families share (Amazon EC2 user guide, "On-Demand Instance quotas").
 check_quota() {
   local code=L-1216C47A standard='^[acdhimrtz][0-9]' quota sizes used needed
   quota=$(probe 'vCPU quota' aws service-quotas get-service-quota --service-code ec2 --quota-code $code --query Quota.Value) || return 0
@@ -588,7 +588,7 @@ check_quota() {
     "--desired-value $((used + needed))"
 }
 
-# Prints the profile's VPC, or that of its subnets; nothing if it names neither.
+# Prints the profile's VPC, or the VPC of the profile's subnets. Prints nothing if the profile sets neither.
 given_vpc() {
   local subnet
   subnet=$(nodes subnet subnet!=- | first)
@@ -604,11 +604,11 @@ check_network() {
   read -r vpc cidr dhcp_options <<< "$row"
   if [ -z "$vpc" ]; then return; fi
   check_outbound_access
-  # Nodes with fixed addresses need no DNS.
+  # Check DNS only if a node has no fixed address.
   if [ "$(nodes broker address=-)" ]; then check_dns; fi
 }
 
-# Only warns: a proxy, VPC endpoints or mirrors can replace a default route.
+# Warns about subnets without outbound access. This is not an error: a proxy, VPC endpoints or mirrors can replace a default route.
 check_outbound_access() {
   local subnets tables zone subnet address is_public table routes gateways
   local default="DestinationCidrBlock == '0.0.0.0/0' && State == 'active'" reason='Nodes must download packages and images.'
@@ -618,10 +618,10 @@ check_outbound_access() {
     --query "RouteTables[].[RouteTableId, length(Routes[?$default]), length(Routes[?$default && starts_with(GatewayId || '-', 'igw-')]),
       join(' ', Associations[].to_string(SubnetId || Main))]") || return 0
   while read -r zone subnet address; do
-    # The profile's subnet, else the zone's default subnet, else any in the zone.
+    # Use the profile's subnet, otherwise the zone's default subnet, otherwise any subnet in the zone.
     read -r subnet is_public _ <<< "$(awk -v id="$subnet" -v zone="$zone" '$1 == id || id == "-" && $3 == zone' <<< "$subnets" | sort -rk 4)"
     if [ -z "$subnet" ]; then continue; fi
-    # A subnet without a route table of its own uses the main one.
+    # A subnet without its own route table uses the VPC's main route table.
     read -r table routes gateways _ <<< "$(grep -w "$subnet" <<< "$tables" || grep -w true <<< "$tables")"
     if [ "$routes" = 0 ]; then
       warn_before_launch "$subnet has no default route. $reason Add one:" \
@@ -638,8 +638,8 @@ check_outbound_access() {
   done < <(nodes zone,subnet,address "broker=$missing" | sed 's/ -$//; s/ [0-9.]*$/ fixed/' | sort -u)
 }
 
-# A private hosted zone needs both VPC attributes, and custom DNS servers must forward to the VPC's resolver (Amazon Route 53 developer
-# guide, "Considerations when working with a private hosted zone").
+# Checks the VPC's DNS settings. A private hosted zone needs both VPC attributes, and custom DNS servers must forward to the VPC's
+# resolver (Amazon Route 53 developer guide, "Considerations when working with a private hosted zone").
 check_dns() {
   local name flag value servers network=${cidr%/*} report=warn_before_launch
   if [ "${PRIVATE_ZONE-}" ] && [ "$given" ] && [ -z "$INSTANCES" ]; then report=block_launch; fi
@@ -654,7 +654,7 @@ check_dns() {
   if [[ -z ${PRIVATE_ZONE-} || $dhcp_options != dopt-* ]]; then return; fi
   servers=$(probe DNS aws ec2 describe-dhcp-options --dhcp-options-ids "$dhcp_options" \
     --query "DhcpOptions[].DhcpConfigurations[?Key == 'domain-name-servers'][].Values[].[Value]") || return 0
-  # The resolver has the VPC's base address plus two.
+  # The VPC's DNS resolver is at the VPC's base address plus two.
   value=${network%.*}.$((${network##*.} + 2))
   servers=$(grep -vxF -e AmazonProvidedDNS -e 169.254.169.253 -e fd00:ec2::253 -e "$value" <<< "$servers" | xargs) || true
   if [ -z "$servers" ]; then return; fi
@@ -684,8 +684,8 @@ check_ebs_keys() {
   done
 }
 
-# Auto Scaling needs a statement in the key policy, or a grant (Amazon EC2 Auto Scaling user guide, "Required AWS KMS key policy for use
-# with encrypted volumes"). Only warns: a statement can admit the role without naming it.
+# Warns if neither the KMS key policy nor a grant names the Auto Scaling role (Amazon EC2 Auto Scaling user guide, "Required AWS KMS
+# key policy for use with encrypted volumes"). This is not an error: a statement can allow the role without naming it.
 check_group_access() {
   local policy grantees role=AWSServiceRoleForAutoScaling
   policy=$(probe 'key policy' aws kms get-key-policy --key-id "$1" --policy-name default --query Policy) || return 0
@@ -769,14 +769,14 @@ prepare() {
   done
 }
 
-# Works in reverse order, except that backups stop last and data volumes are kept.
+# Deletes the parts in reverse order, except that backups stop last and data volumes are kept.
 destroy() {
   local part parts=backup
   for part in ${PARTS% backup}; do parts="$part $parts"; done
   for part in ${parts/volumes/}; do "remove_$part"; done
 }
 
-# A version's description holds the checksum of its file and the source of its AMI.
+# Creates or updates the launch templates. Each version's description stores the checksum of its file and the source of its AMI.
 make_templates() {
   local directory file source image deployed_image description expected pinned=''
   for directory in $(nodes directory | uniq); do
@@ -785,7 +785,7 @@ make_templates() {
     description=$(latest_template "$directory" '[LaunchTemplateData.ImageId, VersionDescription]')
     read -r deployed_image description <<< "$description"
     image=$source
-    # Pins the AMI, so that a replacement instance boots the same one as the others.
+    # Pin the AMI, so that a replacement instance boots the same AMI as the other brokers.
     image=$(select_rows 'source image' image "source=$source" <<< "$pinned" | first)
     if [[ -z $image$new_image && $description = *" $source" ]]; then image=$deployed_image; fi
     image=${image:-$(resolve_image "$source")}
@@ -847,7 +847,7 @@ remove_security_group() {
     fail "Security group $security_group was not deleted; see the error above. Detach it from whatever still uses it, and run this command again."
 }
 
-# Applies the profile's type, speed and size to the data volumes, and creates those of new brokers.
+# Applies the profile's type, IOPS, throughput and size to the data volumes, and creates the volumes of new brokers.
 make_volumes() {
   local broker
   load_volumes
@@ -887,12 +887,12 @@ modify_volume() {
       "later. $(grep . "$scratch/volume")"
     return
   fi
-  # The new size is usable from the state `optimizing` on.
+  # Wait for the state `optimizing`, in which the new size becomes usable.
   while [ "$(aws ec2 describe-volumes-modifications --volume-ids "$2" \
     --query 'VolumesModifications[].[ModificationState]')" = modifying ]; do sleep 5; done
 }
 
-# Gives each broker a running instance. One that has not claimed a volume yet counts for any broker of its zone.
+# Gives each broker a running instance. An instance that has not claimed a volume yet counts for any broker in its zone.
 make_instances() {
   local broker instance assigned='' volume job attaching='' failed=''
   load_resources
@@ -910,12 +910,12 @@ make_instances() {
     volume=$(volume "$broker")
     if [ "$(volumes id "id=$volume" "instance!=$instance")" ]; then attach_volume "$volume" "$instance" & attaching="$attaching $!"; fi
   done
-  # In parallel, so that one stuck volume does not keep the other brokers down.
+  # The volumes are attached in parallel, so that one stuck volume does not keep the other brokers down.
   for job in $attaching; do wait "$job" || failed=yes; done
   [ -z "$failed" ] || fail "a data volume could not be attached. Check $self status, then run this command again."
 }
 
-# Prints the new instance's ID. It is launched in the zone of the broker's volume; without one, the template creates it.
+# Launches an instance in the zone of the broker's volume, and prints its ID. If there is no volume, the launch template creates one.
 launch_instance() {
   local zone disk='' subnet address network instance
   SECURITY_GROUPS=$(find_security_group) || exit
@@ -931,7 +931,7 @@ launch_instance() {
   fi
   instance=$(aws ec2 run-instances --launch-template "LaunchTemplateName=$CLUSTER-$(node "$1" directory),Version=\$Latest" $disk $network \
     ${zone:+--placement "AvailabilityZone=$zone"} --query 'Instances[].[InstanceId]') || exit
-  # Until EC2 lists the instance, another run would launch a second one.
+  # Wait until EC2 lists the instance; otherwise another run would launch a second instance.
   aws ec2 wait instance-exists --instance-ids "$instance" || exit
   echo "$instance"
 }
@@ -964,7 +964,7 @@ update_backup_policy() {
   aws dlm delete-lifecycle-policy --policy-id "$policy"
 }
 
-# A cluster that never had backups needs no dlm permissions.
+# Looks up the cluster's backup policy. A cluster that never had backups needs no dlm permissions.
 find_backup_policy() {
   if [ -z "${BACKUP_TAG-}$(volumes id backup!=None)" ]; then return; fi
   aws dlm get-lifecycle-policies --target-tags "kafka-backup=${CLUSTER_ID:-$CLUSTER}" --query 'Policies[].[PolicyId]'
@@ -977,7 +977,7 @@ remove_backup() {
   if [ "$policy" ]; then aws dlm delete-lifecycle-policy --policy-id "$policy"; fi
 }
 
-# The backup policy selects volumes by the tag kafka-backup.
+# Updates the tag kafka-backup, by which the backup policy selects volumes.
 update_backup_tags() {
   local outdated
   load_volumes
@@ -1027,7 +1027,7 @@ update_dns() {
   published=$addresses
 }
 
-# write_record HOST ADDRESS: never takes a name from another cluster, whose clients would then write to this one.
+# write_record HOST ADDRESS: never overwrites another cluster's DNS record, which would send that cluster's clients to this cluster.
 write_record() {
   local old other
   old=$(aws route53 list-resource-record-sets --hosted-zone-id "$zone" \
@@ -1090,7 +1090,7 @@ print_broker() {
     'no instance' | stopped) advice="Run $self launch" ;;
     'no answer')
       advice="Neither Systems Manager nor SSH can reach it: $(tail -n 1 "$scratch/$instance.error")"
-      # An error on the caller's side says nothing about the broker.
+      # Do not suggest `replace` after a credentials or throttling error, which says nothing about the broker.
       [[ $advice =~ AccessDenied|ExpiredToken|Throttling|RequestLimit ]] || advice="$advice. Unless it is still booting, run $self replace $1"
       ;;
     'not up, '*)
@@ -1112,7 +1112,7 @@ print_broker() {
   [ -z "$report$advice" ]
 }
 
-# The supported operating systems get a new AMI about monthly, so after 60 days a newer one has been out for 30.
+# Reports an AMI older than 60 days. The supported operating systems get a new AMI about monthly, so a newer AMI is then 30 days old.
 print_image_age() {
   local image created
   if [ -z "$INSTANCES" ]; then return; fi
@@ -1138,7 +1138,7 @@ run_shell() {
   fi
 }
 
-# has_agent INSTANCE...: whether Systems Manager reaches all of them.
+# has_agent INSTANCE...: whether every instance is online in Systems Manager.
 has_agent() {
   local states
   if [ "${all_online-}" ]; then return; fi
@@ -1160,8 +1160,8 @@ run_on_instance() {
   return 254
 }
 
-# Systems Manager returns 24,000 characters of output and stores them for 30 days. They may contain passwords, so the node
-# encrypts them. The reply is OUTPUT:STATUS:ERRORS, because the agent appends its own message to standard error.
+# Runs a command through Systems Manager, which returns 24,000 characters of output and stores them for 30 days. The node encrypts the
+# output, which may contain passwords. The reply is OUTPUT:STATUS:ERRORS, because the agent appends its own message to standard error.
 run_by_agent() {
   local limit=${time_limit:-3600} id script reply output status errors end
   end=$((SECONDS + limit))
@@ -1195,7 +1195,7 @@ create_reply_key() {
     fail "openssl could not create a key."
 }
 
-# send_file INSTANCE FILE PATH: Systems Manager stores commands too, so the file is encrypted with a one-time key of the node.
+# send_file INSTANCE FILE PATH: encrypts the file with a one-time key from the node, because Systems Manager also stores commands.
 send_file() {
   local key=/run/kafka-node.seal
   run_on_instance "$1" "sudo bash -c 'umask 077; openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=node -keyout $key 2> /dev/null'" \
@@ -1283,7 +1283,7 @@ replace() {
     aws ec2 terminate-instances --instance-ids "$old" > /dev/null
     wait_terminated "$old"
   fi
-  # The instance may belong to an Auto Scaling group of your own.
+  # Launch an instance only if the old one had no Auto Scaling group. The group may be one that the user created.
   [ "$group" ] || make_instances
   log "Broker $1: waiting for the new instance. This takes several minutes."
   advice=${advice:-"Check $self status. Running replace again would terminate the new instance."} wait_healthy
@@ -1299,7 +1299,7 @@ load_backups() {
   BACKUPS=$(
     restore_volumes time,broker,id,size,time state!=error | sed 's/$/ volumes/'
     snapshots final,broker,id,size,final state=completed final!=None | sed 's/$/ final/'
-    # Data Lifecycle Manager starts the snapshots of one backup within an hour (its API reference, CreateRule).
+    # Group snapshots into backups. Data Lifecycle Manager starts them within an hour of each other (its API reference, CreateRule).
     snapshots started,broker,id,size state=completed backup!=None | sort | awk '
       function flush(broker) { for (broker in rows) print time, rows[broker], "daily"; split("", rows) }
       { minute = substr($1, 12, 2) * 60 + substr($1, 15, 2) }
@@ -1338,7 +1338,7 @@ run_restore() {
     awk -v limit="$1" '$2 == "volumes" ? $1 == limit : substr($1, 1, length(limit)) <= limit {last = $1} END {print last}')
   [ "$time" ] || fail "no backup up to $1 includes all brokers. Run $self restore to list the backups."
   sources=$(choose_sources)
-  # Volumes that have been in use since are never mixed with fresh copies.
+  # When restoring from snapshots, do not reuse a volume that has been in use since an earlier restore.
   if [[ $sources = *snap-* ]]; then sources=$(choose_sources "source!=$(volumes id)"); fi
   (($(wc -l <<< "$sources") == $(wc -w <<< "$BROKERS"))) || fail "the backup of $time is no longer complete. Choose another one."
   restored=$(grep -o 'vol-[0-9a-f]*' <<< "$sources") || true
@@ -1351,7 +1351,7 @@ run_restore() {
   else
     confirm_restore
   fi
-  # Cancelling at a later question would leave no broker running.
+  # Skip later confirmations: cancelling at one of them would leave no broker running.
   options="$options --yes"
   prepare
   create_restored_volumes
@@ -1365,7 +1365,7 @@ run_restore() {
   restore_volumes all "id!=$restored" | print_volumes
 }
 
-# Prints "BROKER SOURCE SIZE". Volumes come first in BACKUPS, so those of an interrupted run are reused.
+# Prints "BROKER SOURCE SIZE". BACKUPS lists volumes before snapshots, so the volumes of an interrupted run are reused.
 choose_sources() { backups broker,source,size "time=$time" "broker=$BROKERS" "$@" | awk '!seen[$1]++'; }
 
 print_backups() {
@@ -1410,7 +1410,7 @@ create_restored_volumes() {
       tag_restore "$source" "new/$broker/$time"
     else
       settings=$(awk -v least="$size" '$NF < least + 0 {$NF = least} {print}' <<< "$VOLUME")
-      # A volume from an encrypted snapshot is always encrypted.
+      # Drop --no-encrypted: a volume from an encrypted snapshot is always encrypted.
       source=$(create_volume "$broker" "kafka-restore new/$broker/$time" --snapshot-id "$source" \
         --availability-zone "$(restore_zone "$broker")" $settings ${ENCRYPTED/--no-encrypted/})
     fi
@@ -1418,11 +1418,11 @@ create_restored_volumes() {
   done <<< "$sources"
   sources=${created#?}
   restored=$(cut -d ' ' -f 2 <<< "$sources")
-  # The CLI's waiter fails if EC2 does not list a new volume yet.
+  # Poll instead of using the CLI's waiter, which fails if EC2 does not list a new volume yet.
   wait_until are_listed restore_volumes "$restored" 'state=available in-use'
 }
 
-# No broker with current data may meet a restored one, so all of them stop before any restored volume can be claimed.
+# Terminates all old instances before any restored volume can be claimed: old and restored brokers must never run together.
 terminate_stale_instances() {
   local volume
   while [ "$stale$TERMINATING" ]; do
@@ -1430,11 +1430,11 @@ terminate_stale_instances() {
     if [ "$stale" ]; then aws ec2 terminate-instances --instance-ids $stale > /dev/null; fi
     wait_terminated "$stale $TERMINATING"
     load_resources
-    # An Auto Scaling group may have launched an instance that claimed an old volume.
+    # Check again: an Auto Scaling group may have launched an instance that claimed an old volume.
     stale=$(instances id "id=$(restore_volumes instance "id!=$restored")")
     if [ -z "$stale" ]; then break; fi
   done
-  # Without its volume a stuck broker cannot run, so the others need not wait for it.
+  # Force-detach the volumes of stuck instances. A broker cannot run without its volume, so the restore can continue.
   for volume in $(restore_volumes id "instance=$TERMINATING"); do
     log "The instance of $volume is stuck shutting down. Detaching the volume by force."
     ignore_error IncorrectState aws ec2 detach-volume --force --volume-id "$volume"
@@ -1446,7 +1446,7 @@ tag_restored_volumes() {
   while read -r broker volume; do
     aws ec2 create-tags --resources "$volume" --tags "Key=kafka-broker-id,Value=$broker" ${BACKUP_TAG:+"Key=kafka-backup,Value=$BACKUP_TAG"}
   done <<< "$sources"
-  # A deployment that does not see these tags would create blank volumes.
+  # Wait until EC2 lists the restored volumes by tag; otherwise the deployment creates blank volumes.
   wait_until are_listed volumes "$restored"
   load_resources
 }
@@ -1477,7 +1477,7 @@ run_roll() {
   check_can_launch "$replaced"
   replaced=$(nodes broker "broker!=$(instances broker)")
   apply
-  # Brokers without an instance have just been given one.
+  # Plan again if `apply` has just launched instances for brokers that had none.
   if [ "$replaced" ]; then wait_until have_instances; plan=$(plan_roll); fi
   set -- $plan
   while (($#)); do
@@ -1512,7 +1512,7 @@ plan_broker() {
   if [ -z "$instance" ]; then echo "0 $1 replace" && return; fi
   is_instance_current "$1" "$instance" || action=replace
   wait_until read_node_files "$1" "$instance" "$action"
-  # The instance of a failed roll may never answer.
+  # Replace an unreachable instance first: after a failed roll it may never respond.
   if [ -z "$files" ]; then echo "0 $1 replace" && return; fi
   [ "$(sed 1,2d <<< "$files" | quorum)" = "$(quorum < "broker-$1/docker-compose.yml")" ] ||
     fail "this change alters the quorum of broker $1, which roll cannot do. Follow the steps that render printed (docs/upgrade.md)."
@@ -1522,7 +1522,7 @@ plan_broker() {
   echo "$rank $1 $action"
 }
 
-# is_accepted BROKER PART HASH: `render` decides which versions of a part a broker may keep.
+# is_accepted BROKER PART HASH: whether the hash is one that `render` accepts for this broker's launch template or file.
 is_accepted() { [[ " $ACCEPTED_HASHES " = *" $1:$2:$3 "* ]]; }
 
 # is_instance_current BROKER INSTANCE
@@ -1535,7 +1535,7 @@ is_instance_current() {
   data=$(user_data "$2") || exit
   hash=$(sed -n '2s/.*, launch \([0-9a-f]*\)$/\1/p' <<< "$data")
   if [ "$hash" ]; then is_accepted "$1" launch "$hash"; return; fi
-  # Earlier releases wrote no hash. They compared the instance type, and the user-data without the files that a restart updates.
+  # Earlier versions wrote no hash. Compute one from the instance type and the user-data, without the files that a restart updates.
   hash=$({
     instances type "id=$2"
     awk '/^- path: / {skip = $3 ~ /(docker-compose.yml|broker-[0-9]+.yml|acls)$/} /^[a-z]/ {skip = 0} !skip' <<< "$data"
@@ -1556,7 +1556,7 @@ read_node_files() {
   return 1
 }
 
-# Ports are ignored, because securing a cluster changes the controllers' port but not the voters.
+# Prints the quorum settings without ports, because securing a cluster changes the controllers' port but not the voters.
 quorum() { grep -E 'ZOOKEEPER_SERVERS|QUORUM_VOTERS' | sed 's/:[0-9]*//g'; }
 
 restart() {
@@ -1648,7 +1648,7 @@ confirm_delete() {
   [ "$answer" = "$CLUSTER" ] || fail "cancelled, because the answer was not $CLUSTER. To confirm without a prompt, pass --yes."
 }
 
-# The volumes are set aside first. Their data then cannot change, so a resumed run can trust a snapshot that it finds.
+# Deletes the data volumes. Sets them aside first, so that their data cannot change and a resumed run can reuse an existing snapshot.
 delete_data() {
   local volume in_use failed=''
   in_use=$(volumes id)
@@ -1702,8 +1702,8 @@ check_registered() {
   done
 }
 
-# elect_leaders LOST_BROKERS: holds an unclean election where a lost broker was the last in-sync replica. Otherwise it would
-# return as the leader with an empty log, and the other replicas would truncate theirs.
+# elect_leaders LOST_BROKERS: runs an unclean election for partitions whose last in-sync replica was a lost broker. Otherwise that broker
+# would return as the leader with an empty log, and the other replicas would truncate their logs.
 elect_leaders() {
   check_registered "$1" || return
   if have_leaders "$1"; then return; fi
@@ -1726,10 +1726,10 @@ have_leaders() {
 is_registered() { [[ " $(list_brokers) " = *" $1 "* ]]; }
 volume_usage() { if mountpoint -q "$MOUNT"; then df --output=pcent "$MOUNT" | tail -n 1 | xargs; else echo missing; fi; }
 
-# report_status BROKER [SKIP_CLUSTER]: prints a summary line, then the node's problems, then the cluster's after "cluster: ".
+# report_status BROKER [SKIP_CLUSTER]: prints a summary line, the node's problems, then cluster problems prefixed with "cluster: ".
 report_status() {
   local registered='' certificates='' problems=''
-  # The oldest nodes report no problems of their own.
+  # Run `kafka-node status` only if it lists problems; on nodes from the earliest versions it does not.
   if [ -e /etc/kafka-node/support.sh ] || grep -qs ^find_faults /usr/sbin/kafka-node; then
     problems=$(kafka-node status | sed '/^Filesystem /,$d; /^healthy$/d; /^all is well$/d') || true
     registered=$(sed -n '1s/.* sees brokers: //p' <<< "$problems")
@@ -1866,7 +1866,7 @@ tool() {
 # While the volume is missing, Docker commands would hang.
 docker_runs() { systemctl -q is-active docker || fail "Docker is not running."; }
 
-# check_quorum EXCLUDED_BROKER: a controller may lag by two records. Its node ID is its broker's, or that plus 10,000.
+# check_quorum EXCLUDED_BROKER: allows a controller to lag by two records. A controller's node ID is the broker ID, or broker ID + 10,000.
 check_quorum() {
   describe_quorum | awk -v excluded="$1" '
     !lag { for (i = 1; i <= NF; i++) if ($i == "Lag") lag = i; next }
@@ -1887,7 +1887,7 @@ try_record() {
     error=$(topics --create --topic first --partitions 3 \
       --replication-factor $((count < 3 ? count : 3))) || { echo "$error" >&2 && return 1; }
   fi
-  # It exits with status 0 even if it cannot write.
+  # Capture the producer's errors, because it exits with status 0 even if it cannot write.
   error=$(echo hello | tool timeout 60 kafka-console-producer $servers ${BOOTSTRAP/--command-config/--producer.config} --topic first 2>&1 > /dev/null) ||
     error="ERROR $error"
   if [[ $error = *ERROR* ]]; then echo "$error" >&2 && return 1; fi
@@ -1942,7 +1942,7 @@ report_boot_errors() {
   local broker instance launched text
   instances broker,id,launched state=running | while read -r broker instance launched; do
     if (($(hours_since "$launched") > 1)); then continue; fi
-    # Only --latest is live, and only Nitro instances support it (EC2 user guide, "Instance console output").
+    # Try --latest first: only it returns live output, but it needs a Nitro instance (EC2 user guide, "Instance console output").
     text=$(aws ec2 get-console-output --instance-id "$instance" --latest --query Output 2> /dev/null ||
       aws ec2 get-console-output --instance-id "$instance" --query Output 2>&1) ||
       log_once "Note: cannot read boot errors from the console $(grep -o '([A-Za-z.]*)' <<< "$text" | first)"
@@ -1952,7 +1952,7 @@ report_boot_errors() {
   stuck_volume_advice "$BROKERS" | while read -r text; do log_once "$text"; done
 }
 
-# On a failed host an instance can keep its volume for hours (EC2 user guide, "Delayed instance termination").
+# Advises on a stuck volume. On a failed host an instance can keep its volume for hours (EC2 user guide, "Delayed instance termination").
 stuck_volume_advice() {
   local volume instance
   volumes id,instance "broker=$1" "instance=$TERMINATING" | while read -r volume instance; do
@@ -1964,7 +1964,7 @@ stuck_volume_advice() {
 # show_help [COMMAND]: prints the ## comments.
 show_help() {
   echo "usage: $self [--verbose] [--yes] COMMAND"
-  echo "  --verbose prints each AWS call. --yes confirms prompts, except those about blank volumes or who owns the cluster."
+  echo "  --verbose prints each AWS call. --yes answers all prompts but two: using blank volumes, and taking over a cluster."
   sed -n 's/^## /  /p' "${0##*/}" | awk -v name="${1-}" '/^  [a-z]/ {shown = name == "" || $1 == name} shown'
 }
 

@@ -84,7 +84,7 @@ write_files:
     # Helpers and the other steps. Commented source: support.sh in the output directory.
     . /etc/kafka-node/support.sh
 
-    # Formats the data volume if it is unused. Afterwards it is found by its UUID.
+    # Formats the data volume if it is unused. Later it is found by UUID.
     step_disk() {
       local disk
       disk=$(find_by_uuid)
@@ -124,7 +124,7 @@ write_files:
       udevadm trigger --settle --name-match="$1"
     }
 
-    # Adds the volume to fstab and mounts it. Without it, Docker does not start.
+    # Adds the volume to fstab and mounts it. Docker requires it.
     step_mount() {
       local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
       mountpoint -q "$MOUNT" || lock_mount_point
