@@ -15,7 +15,10 @@ package enum NodeEnvironment {
   /// The common file ends by reading broker.env, to which the step `claim` copies one node's settings.
   static func shared(by nodes: [RenderedNode], in cluster: Cluster) -> (all: String, own: [String]) {
     let variables = nodes.map { self.variables(for: $0, in: cluster) }
-    let common = variables[0].filter { variable in variables.allSatisfy { $0.contains { $0 == variable } } }
+    // `claim` installs a broker's files only while these are unset, also in a cluster of one broker.
+    let common = variables[0].filter { variable in
+      !["BROKER_ID", "VOLUME_UUID"].contains(variable.name) && variables.allSatisfy { $0.contains { $0 == variable } }
+    }
     // Until it has claimed a volume, the node has no id and may need any step.
     let unknown = [("BROKER_ID", ""), ("STEPS", words(BootScript.steps(of: nodes, in: cluster).all) ?? "")]
     let own = variables.map { variables in

@@ -25,9 +25,9 @@ extension ChangeCheck {
           diagnostics.error(
             .dataMoved,
             place.map {
-              "the data directory of `\(service)` would change from \(volume.place) to \($0)"
+              "the data directory of `\(service)` in \(self.before.folder) would change from \(volume.place) to \($0)"
             }
-              ?? "`\(service)` would no longer mount its data directory \(volume.place)",
+              ?? "`\(service)` in \(self.before.folder) would no longer mount its data directory \(volume.place)",
             at: cluster.data.mount.mark ?? cluster.mark,
             help: "keep the directory where it is",
             notes: [Diagnostic.Note("the current directory is set here", at: volume.mark)]

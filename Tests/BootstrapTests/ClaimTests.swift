@@ -182,6 +182,16 @@ struct ClaimTests {
     #expect(run.output.hasSuffix("KAFKA_BROKER_ID: 2\n"))
   }
 
+  @Test func `the only broker of a cluster also takes its files from the volume's tag`() throws {
+    let profile = "cluster: a\n\(Machine.delivered.replacing("count: 3", with: "count: 1"))\nidentity: volume"
+    let files = try userDataFiles(profile: profile)
+    let (common, own) = try (
+      #require(files["/etc/kafka-node/node.env"]), #require(files["/etc/kafka-node/broker-1.env"])
+    )
+    #expect(common.contains("BROKER_ID=''") && !common.contains("VOLUME_UUID="))
+    #expect(own.contains("BROKER_ID='1'") && own.contains("VOLUME_UUID="))
+  }
+
   @Test func `a volume that is tagged for no broker of the profile stops the boot`() throws {
     let run = try machine("vol-9 eu-west-1a available None None 9", identity: "volume").run("kafka-node claim")
     #expect(run.status == 1)

@@ -18,7 +18,7 @@ import Testing
   }
 
   private static let refused = """
-    --set:1:12: error: the data directory of `zookeeper` would change from /data/zk-data to /srv/kafka/zk-data [data-moved]
+    --set:1:12: error: the data directory of `zookeeper` in output/prod would change from /data/zk-data to /srv/kafka/zk-data [data-moved]
       data.mount=/srv/kafka
                  ^~~~~~~~~~
       help: keep the directory where it is
@@ -45,9 +45,9 @@ import Testing
     let scratch = try rendered()
     #expect(try scratch.run(["render", "dev"]).status == 0)
     let outcome = try scratch.run(["render", "prod", "dev", "--set", "data.mount=/srv/kafka"])
-    #expect(outcome.status == 1 && outcome.errors.ranges(of: "[data-moved]").count == 6)
+    #expect(outcome.status == 1)
     for folder in ["output/prod", "output/dev"] {
-      let findings = outcome.errors.split(separator: "\n").filter { $0.contains("note: ") && $0.hasPrefix(folder) }
+      let findings = outcome.errors.split(separator: "\n").filter { $0.contains("error: ") && $0.contains(folder) }
       #expect(findings.count == 3, "\(outcome.errors)")
     }
   }

@@ -7,12 +7,10 @@ write_files:
 - path: /etc/kafka-node/node.env
   content: |
     CLUSTER='lifecycle-hook'
-    BROKER_ID='1'
     BOOTSTRAP='localhost:29092'
     STEPS='packages claim disk mount directories start verify signal lifecycle-hook checkout'
     OPTIONAL_STEPS='signal checkout'
     DEVICE='/dev/sdf'
-    VOLUME_UUID='639bdccc-e7ef-3892-f6ca-a0e1757ee631'
     MOUNT='/data'
     FSTAB_OPTIONS='defaults,noatime,nofail'
     OWNER='1000:1000'
@@ -25,12 +23,15 @@ write_files:
     DIRECTORY='cp-all-in-one-community'
     NAME='kafka-1.example'
     GROUP='lifecycle-hook-brokers'
+    BROKER_ID=''
     . /etc/kafka-node/broker.env
 - path: /etc/kafka-node/broker.env
   content: |
     # The step `claim` copies its broker's settings here.
 - path: /etc/kafka-node/broker-1.env
-  content: ""
+  content: |
+    BROKER_ID='1'
+    VOLUME_UUID='639bdccc-e7ef-3892-f6ca-a0e1757ee631'
 - path: /etc/kafka-node/broker-1.yml
   content: |
     (broker-1/docker-compose.yml)
