@@ -24,7 +24,9 @@ package struct Outcome: Equatable {
 }
 
 extension Outcome {
-  /// Runs the program at a path and waits for it. With `merging`, standard error goes to standard output.
+  /// Runs the program at a path and waits for it.
+  ///
+  /// With `merging`, standard error goes to standard output.
   ///
   /// Foundation's `Process` polls for the child's exit, which takes longer than most of these programs run. It also passes on
   /// the signal mask of Swift's threads, so `timeout` would not work in the child.

@@ -18,7 +18,9 @@ package final class SchemaValidator: Sendable {
   private static let checkout = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
     .deletingLastPathComponent()
 
-  /// Reads a length and that many bytes of JSON. Prints the first error, or an empty line.
+  /// Reads a length and that many bytes of JSON.
+  ///
+  /// Prints the first error, or an empty line.
   private static let program = """
     import json, jsonschema, sys
     validator = jsonschema.Draft202012Validator(json.load(open("docs/profile.schema.json")))

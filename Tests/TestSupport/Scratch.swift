@@ -1,6 +1,8 @@
 package import Foundation
 
-/// A temporary directory with a copy of `profiles`, for running the real program. It is removed when the test ends.
+/// A temporary directory with a copy of `profiles`, for running the real program.
+///
+/// It is removed when the test ends.
 package final class Scratch {
   package let url: URL
 
