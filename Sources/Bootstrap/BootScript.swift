@@ -97,7 +97,7 @@ struct BootScript {
     .functions("ca-own", .bundle) { $1.isSecured && !$1.sharesAuthority },
     .functions("scram-logins", .bundle) { $1.isSecured && $1.security?.mechanism != .plain },
     .functions("plain-logins", .bundle) { $1.security?.mechanism == .plain },
-    .functions("zookeeper-logins", .bundle) { $1.isSecured && $1.mode == .zookeeper },
+    .functions("zookeeper-logins", .bundle) { $1.isSecured && $1.hasZooKeeper },
     .step("metrics-agent") { $1.hasMetrics && !$1.release.hasMetricsAgent },
     // Register the DNS record before the broker starts, because other nodes resolve its name immediately.
     .step("route53") { $1.hostedZone != nil },

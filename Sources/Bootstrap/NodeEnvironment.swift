@@ -103,7 +103,7 @@ package enum NodeEnvironment {
   private static func security(of node: ClusterNode, in cluster: Cluster) -> [(name: String, value: String?)] {
     guard let security = cluster.security else { return [] }
     // Each name selects a shell function that prints JAAS configuration: `scram` selects `print_scram_logins`.
-    let logins = [security.mechanism == .plain ? "plain" : "scram"] + (cluster.mode == .zookeeper ? ["zookeeper"] : [])
+    let logins = [security.mechanism == .plain ? "plain" : "scram"] + (cluster.hasZooKeeper ? ["zookeeper"] : [])
     let protocolOfNodes = cluster.interBrokerListener.securityProtocol.value.rawValue
     return [
       ("AUTHORITY_PARAMETER", security.parameter),

@@ -34,7 +34,7 @@ enum SystemFiles {
 
   /// A shell command that waits until the broker is up.
   ///
-  /// It runs before the profile's own `runcmd` commands, which may need the broker.
+  /// This command runs before the profile's own `runcmd` commands, which may need the broker.
   static let waitForBroker = "until kafka-node status --json | grep -q '\"up\": true'; do sleep 10; done"
 
   /// Returns the profile's `write_files`, with each systemd drop-in for kafka-node.service copied to kafka-node-boot.service.

@@ -131,6 +131,21 @@ static const struct part commands[] = {
     {"shell", (const char[]){
 #embed "../Operations/Commands/shell.sh" suffix(, 0)
     }},
+    {"stage", (const char[]){
+#embed "../Operations/Commands/stage.sh" suffix(, 0)
+    }},
+    {"stage-growth", (const char[]){
+#embed "../Operations/Commands/stage-growth.sh" suffix(, 0)
+    }},
+    {"stage-migration", (const char[]){
+#embed "../Operations/Commands/stage-migration.sh" suffix(, 0)
+    }},
+    {"stage-security", (const char[]){
+#embed "../Operations/Commands/stage-security.sh" suffix(, 0)
+    }},
+    {"stage-settings", (const char[]){
+#embed "../Operations/Commands/stage-settings.sh" suffix(, 0)
+    }},
     {"status", (const char[]){
 #embed "../Operations/Commands/status.sh" suffix(, 0)
     }},
@@ -166,6 +181,9 @@ static const struct part commands[] = {
     }},
     {"zookeeper", (const char[]){
 #embed "../Operations/Commands/zookeeper.sh" suffix(, 0)
+    }},
+    {"zookeeper-tools", (const char[]){
+#embed "../Operations/Commands/zookeeper-tools.sh" suffix(, 0)
     }},
 };
 

@@ -21,6 +21,11 @@ package enum UpgradeStage {
   /// The upgrade path prefers the newest release that supports both modes. Sources: Confluent Platform 8.3, "Upgrade Confluent Platform";
   /// 7.9, "Migrate from ZooKeeper to KRaft".
   package static let firstMigration = Version(7, 7, 1)
+
+  /// The first release in which new controllers join a running quorum automatically.
+  ///
+  /// Kafka 4.2 added `controller.quorum.auto.join.enable` (KIP-853).
+  package static let firstGrowth = Version(8, 2, 0)
 }
 
 extension Release {
@@ -36,7 +41,8 @@ extension Release {
       current = release
     }
     if mode == .zookeeper {
-      let last = target.number.isMigration ? target : current.number.isMigration ? current : Self.lastWithZooKeeper
+      let between = Self.all.first { $0.canMigrate && number <= $0.number && $0.number <= target.number }
+      let last = [target, current].first(where: \.canMigrate) ?? between ?? Self.lastWithZooKeeper
       let goal = targetMode == .zookeeper ? target : last
       if let stop = stop(before: goal) { go(to: stop) }
       go(to: goal)
@@ -58,12 +64,13 @@ extension Release {
   }
 
   /// The newest release that supports both ZooKeeper and KRaft.
-  private static var lastWithZooKeeper: Release { all.first { $0.modes.contains(.zookeeper) } ?? all[0] }
-}
+  package static var lastWithZooKeeper: Release { all.first { $0.modes.contains(.zookeeper) } ?? all[0] }
 
-extension Version {
-  /// Whether this release supports migration from ZooKeeper to KRaft.
-  fileprivate var isMigration: Bool {
-    UpgradeStage.firstMigration <= self && Release.named(text)?.modes.contains(.zookeeper) == true
+  /// Whether a cluster can migrate from ZooKeeper to KRaft in this release.
+  ///
+  /// During a migration, the active controller connects to every broker. A controller whose container has the node's
+  /// host name would resolve that name to itself, and never reach the broker on its own node.
+  package var canMigrate: Bool {
+    UpgradeStage.firstMigration <= number && modes.contains(.zookeeper) && controllerAddress == .voter
   }
 }

@@ -11,6 +11,8 @@ extension ChangeCheck {
     guard let old = before.authority, let security = cluster.security else { return }
     let new = CALocation(security)
     if old == new { return checkKey(security) }
+    // The stage that adds nodes copies the CA itself.
+    if beginning == .addNodes, old == .volume, security.parameter != nil { return }
     let region = cluster.region.map { " --region \($0)" } ?? ""
     let shell = "ssh \(cluster.operatingSystem.user)@\(cluster.nodes[0].host)"
     let own = "\(cluster.data.mount.value)/.authority"

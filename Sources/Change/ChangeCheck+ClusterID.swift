@@ -2,20 +2,26 @@ import Findings
 import Text
 import Catalog
 import Cluster
+import Services
 
 extension ChangeCheck {
   /// Checks a change of cluster id.
   ///
   /// The id is stored on the volumes, in Kafka's meta.properties. If the profile sets `cluster_id`, the file system
   /// UUID is also derived from it.
-  mutating func checkClusterID(from first: NodeFacts, to next: NodeFacts) {
+  mutating func checkClusterID() {
     let mark = cluster.givenID?.mark ?? cluster.mark
-    if let old = first.variable("CLUSTER_ID"), let new = next.variable("CLUSTER_ID"), old.text != new.text {
+    // A wrong id can be corrected until the first controller is deployed.
+    let isUnused = before.stage.pending == .addControllers && !before.stage.isStarted
+    if !isUnused, let old = before.nodes.lazy.compactMap(\.clusterID).first,
+      let new = after.lazy.compactMap(\.clusterID).first, old.text != new.text
+    {
       diagnostics.error(
         .clusterIDChanged,
         "the cluster id would change to \(quoted(new.text)), but Kafka formatted the data volumes with cluster id \(quoted(old.text))",
-        at: mark,
-        help: "write `cluster_id: \(old.text)`",
+        at: cluster.kafkaClusterID?.mark ?? mark,
+        help:
+          "write `\(before.hasKafkaClusterID || cluster.kafkaClusterID != nil ? "kafka_" : "")cluster_id: \(old.text)`",
         notes: [Diagnostic.Note("the previous render set the cluster id here", at: old.mark)]
       )
       return

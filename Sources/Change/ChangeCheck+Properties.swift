@@ -19,7 +19,7 @@ extension ChangeCheck {
     if let needed = replicas("min.insync.replicas"), needed.old != needed.new {
       checkRaised(needed, ofTopicsWith: factor?.old ?? 1)
       checkLowered("min.insync.replicas", needed, "a write with acks=all would wait for")
-      if first.mode == .kraft && hasKafka(from: "4.1") { reportStoredMinimum(needed) }
+      if first.mode == .kraft && hasKafka(from: "4.1") && beginning != .addNodes { reportStoredMinimum(needed) }
     }
     checkRetention(from: first, to: next)
     checkDefaults(from: first, to: next)
@@ -84,15 +84,18 @@ extension ChangeCheck {
   /// Warns that a change of `min.insync.replicas` in the broker's files may have no effect.
   ///
   /// With Eligible Leader Replicas, the controllers store the value as a dynamic config, which overrides the files.
-  /// That feature is on in clusters created with Kafka 4.1 or later, but not in upgraded clusters.
+  /// Eligible Leader Replicas is on in clusters created with Kafka 4.1 or later, but not in upgraded clusters.
   ///
   /// Sources: "Eligible Leader Replicas" in the Kafka documentation, and Kafka's ActivationRecordsGenerator.
   private mutating func reportStoredMinimum(_ needed: (old: Int, new: Int)) {
     let tool = "sudo kafka-node tool"
     let server = "--bootstrap-server \(cluster.bootstrapOfTools)"
+    // Growing a cluster always stores the value.
+    let condition =
+      cluster.hasDynamicQuorum
+      ? "" : "if `\(tool) kafka-features \(server) describe` shows `eligible.leader.replicas.version` at level 1, "
     let step =
-      "if `\(tool) kafka-features \(server) describe` shows `eligible.leader.replicas.version` at level 1, run: "
-      + "\(tool) kafka-configs \(server) --alter --entity-type brokers --entity-default --add-config "
+      "\(condition)run: \(tool) kafka-configs \(server) --alter --entity-type brokers --entity-default --add-config "
       + "min.insync.replicas=\(needed.new)"
     order.ends.append(step)
     diagnostics.warning(

@@ -43,7 +43,8 @@ extension ChangeCheck {
       let first = texts.firstIndex { $0.begins(with: Self.setRelease) } ?? 0
       // The profile already has the new release, so the plan starts with replacing the instances.
       let replacing = texts[first].split(at: Self.rendering, maxSplits: 1).last.map(String.init) ?? texts[first]
-      take([replacing] + texts[(first + 1)...], after: Array(texts[..<first]), for: "the release")
+      take([replacing] + texts[(first + 1)...], after: Array(texts[..<first]), for: Stage.Change.upgrade.name)
+      if release.kafka < target.kafka { beginning = beginning ?? .upgradeRelease }
       diagnostics.warning(
         .releaseChange,
         "this upgrades \(before.folder) from release \(release.version) to \(target.version)",
@@ -104,6 +105,7 @@ extension ChangeCheck {
         help: "set the protocol version to \(currentProtocol), or a later version up to \(known)"
       )
     } else if currentProtocol < new {
+      beginning = beginning ?? .upgradeProtocol
       diagnostics.warning(
         .protocolRaised,
         "this change raises the inter-broker protocol from \(currentProtocol) to \(new). Afterwards, you can't downgrade the brokers",
@@ -151,7 +153,7 @@ extension ChangeCheck {
     let currentProtocol = first.protocolVersion(at: release)
     for (index, step) in steps.enumerated() {
       guard case .release(let next) = step else {
-        texts.append(migration(at: current))
+        texts.append(Migration.instruction)
         mode = .kraft
         continue
       }
@@ -189,18 +191,11 @@ extension ChangeCheck {
   /// The step that finalizes an upgrade in KRaft mode.
   ///
   /// The step uses `--metadata` because `--release-version` would also change how the voters are configured.
-  private func finish(_ release: Release) -> String {
+  func finish(_ release: Release) -> String {
     let features = release.features.map { " --feature \($0)" }.joined()
     return
       "once every node is upgraded, finalize the upgrade, which can't be undone: sudo kafka-node tool kafka-features "
       + "--bootstrap-server \(cluster.bootstrapOfTools) upgrade --metadata \(release.kafka)\(features)"
-  }
-
-  private func migration(at release: Release) -> String {
-    let line = "\(release.line.major).\(release.line.minor)"
-    return
-      "migrate to KRaft by hand (see https://docs.confluent.io/platform/\(line)/installation/migrate-zk-kraft.html), "
-      + "or create a new cluster and copy the topics to it"
   }
 
   // MARK: Mode
@@ -236,7 +231,7 @@ extension ChangeCheck {
       help: stop.flatMap { stop in
         stop.number == cluster.release.number
           ? nil : "upgrade to `release: \(stop.version)` first, and keep `zookeeper` in `services`"
-      } ?? "keep `zookeeper` in `services` until the migration is complete",
+      } ?? "keep `zookeeper` in `services`, and set `migration: controllers`",
       notes: [note] + notes(of: texts(of: steps, from: release, first))
     )
   }

@@ -39,6 +39,7 @@ extension ChangeCheck {
       )
       return
     }
+    beginning = beginning ?? securingStage(from: first, to: next)
     if !first.isSecured, cluster.sharesAuthority {
       order.preparations.append(
         "create the cluster's certificate authority (CA), as described in \(before.folder)/README.md"
@@ -50,7 +51,9 @@ extension ChangeCheck {
     checkMechanism(from: first, to: next, at: mark)
     checkClientPorts(from: first, to: next)
     let isFullySecured = cluster.isSecured && cluster.security?.plaintext == nil
-    guard isFullySecured, first.protocols.contains(where: { $0.value != next.protocols[$0.key] }) else { return }
+    // Skip the controllers' listener, which has no advertised port.
+    let changes = first.listeners.values.contains { !$0.port.isEmpty && $0.text != next.protocols[$0.name] }
+    guard isFullySecured, changes else { return }
     let hasCertificates = cluster.security?.mechanism == .certificates
     diagnostics.warning(
       .clientsNeedPasswords,
@@ -60,8 +63,16 @@ extension ChangeCheck {
       help: "give every client its credentials (see the cluster's README) "
         + (before.nodes.count > 1 ? "before you update any node" : "once the node is updated")
     )
-    if cluster.mode == .zookeeper, first.protocols.values.contains(SecurityProtocol.plaintext.rawValue) {
-      take([replacing, addZooKeeperACLs], for: Self.security)
+    // A single node is secured without stages, so `roll` does not add the znode ACLs.
+    if cluster.mode == .zookeeper, !first.isSecured { take([replacing, addZooKeeperACLs], for: Self.security) }
+  }
+
+  private func securingStage(from first: NodeFacts, to next: NodeFacts) -> StageKind? {
+    switch (first.securingProgress, next.securingProgress) {
+    case (0, 1): .addTLS
+    case (1, 2): .useTLS
+    case (1...2, 3): .closePlaintext
+    case (let old, let new): new < old ? .openPlaintext : nil
     }
   }
 
@@ -177,7 +188,7 @@ extension ChangeCheck {
   }
 
   private static let newFiles = "deploy that to every broker"
-  private static let security = "the security settings"
+  private static let security = Stage.Change.security.name
   private var replacing: String { "replace the instances one at a time with `\(before.script) roll`" }
 
   /// The stages that secure a cluster while brokers and clients always share a listener.
@@ -189,7 +200,7 @@ extension ChangeCheck {
         + "and update the brokers one at a time. After this step, the brokers use TLS with each other and the Kafka users have been created",
       "configure every client with its user name, its password and the new port",
       "set `security: {}`, render, and update the brokers one at a time, which removes the plaintext listeners",
-    ] + (cluster.mode == .zookeeper ? [addZooKeeperACLs] : [])
+    ]
   }
 
   /// The step that adds ACLs to existing znodes, which would otherwise stay open (the Kafka documentation, "Migrating
@@ -246,6 +257,13 @@ extension NodeFacts {
         )
       }
     )
+  }
+
+  /// How many of the three stages of securing the node has completed.
+  fileprivate var securingProgress: Int {
+    if !isSecured { return 0 }
+    if variable("KAFKA_SUPER_USERS")?.text.includes("ANONYMOUS") != true { return 3 }
+    return interBrokerListener?.text == SecurityProtocol.plaintext.rawValue ? 1 : 2
   }
 
   fileprivate var interBrokerListener: Listener? {

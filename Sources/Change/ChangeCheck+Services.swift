@@ -13,6 +13,9 @@ extension ChangeCheck {
     let names = Set(pairs.flatMap { before, after in before.serviceNames.filter { !after.serviceNames.contains($0) } })
     let gone = names.filter { cluster.placement(ofName: $0) == nil && Service.named($0)?.isCoreService != true }
       .sorted()
+      .filter { name in
+        !isMigrating || !Service.all.contains { $0.successor != nil && [$0.name, $0.successor].contains(name) }
+      }
     let known = gone.filter { Service.named($0) != nil }
     let missing = known.filter { Service.named($0).flatMap(cluster.release.facts) == nil }
     let watching = gone.filter { name in Service.monitoring.contains { $0.name.isSame(as: name) } }

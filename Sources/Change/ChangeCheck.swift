@@ -15,6 +15,8 @@ package struct ChangeCheck: DiagnosticReporter {
   var order = ChangeOrder()
   /// The changes that need their own sequence of steps, by name.
   private var ordered: [String] = []
+  /// The stage that this render begins.
+  var beginning: StageKind?
 
   /// Reports the effects of a change on a running cluster.
   /// - Parameters:
@@ -56,10 +58,14 @@ package struct ChangeCheck: DiagnosticReporter {
     for what: String,
     of brokers: Set<Int>? = nil
   ) {
-    if !ordered.contains(what) { ordered.append(what) }
+    addOrderedChange(what)
     order.brokers = brokers
     order.preparations += preparations
     order.steps += steps
+  }
+
+  mutating func addOrderedChange(_ what: String) {
+    if !ordered.contains(what) { ordered.append(what) }
   }
 
   /// Rejects combining changes that each need their own steps, because one render deploys all of them together.
@@ -96,18 +102,20 @@ package struct ChangeCheck: DiagnosticReporter {
       )
       return
     }
+    guard checkMigration(from: first, to: next), checkGrowth(from: first) else { return }
+    checkStartCommands()
     checkNodes()
     checkHosts()
-    if first.mode == next.mode {
+    if first.mode == next.mode || isMigrating {
       checkRelease(from: first, to: next)
-      checkEnsemble()
-      checkClusterID(from: first, to: next)
+      if cluster.hasZooKeeper { checkEnsemble() }
+      checkClusterID()
       checkQuorum(from: first, to: next)
       checkVolumes()
       checkAuthority()
       if next.mode == .kraft || checkZooKeeperAuthentication(from: first) {
         checkSecurity(from: first, to: next)
-        if next.mode == .zookeeper { checkZooKeeperTLS(from: first) }
+        if first.mode == .zookeeper && next.mode == .zookeeper { checkZooKeeperTLS(from: first) }
       }
       checkProperties(from: first, to: next)
     } else {
@@ -119,7 +127,9 @@ package struct ChangeCheck: DiagnosticReporter {
     checkServices()
     checkIdentity()
     checkDelivery()
+    checkStage(from: first)
     checkCombinedChanges()
+    if beginning == .addNodes { return }
     // The steps of an ensemble change already launch its new servers.
     let servers = ordered.contains(Self.ensemble) ? cluster.metadata.nodes.map(\.id) : []
     let new = newNodes.filter { !servers.contains($0) }
@@ -142,7 +152,7 @@ package struct ChangeCheck: DiagnosticReporter {
   /// A node that the other nodes list as a controller or ZooKeeper server, but that has no files in the previous render.
   private var missing: Int? {
     let keepers = before.nodes.flatMap { node in
-      ["KAFKA_CONTROLLER_QUORUM_VOTERS", "KAFKA_ZOOKEEPER_CONNECT"].compactMap { node.variable($0)?.text }
+      [KRaft.voters, KRaft.bootstrapServers, "KAFKA_ZOOKEEPER_CONNECT"].compactMap { node.variable($0)?.text }
     }.flatMap { $0.split(at: ",") }.compactMap { $0.split(at: "@").last?.before(":") }
     let hosts = Set(keepers.map(String.init)).subtracting(before.nodes.compactMap(\.host))
     let keeping = Set(newNodes).intersection(cluster.metadata.nodes.map(\.id))
@@ -199,7 +209,7 @@ package struct ChangeCheck: DiagnosticReporter {
       )
     }
     let new = newNodes
-    if !new.isEmpty && gone.isEmpty {
+    if !new.isEmpty && gone.isEmpty && beginning != .addNodes {
       diagnostics.warning(
         .addedNode,
         "existing partitions will not move to the new \(brokers(new)) automatically",
@@ -207,62 +217,6 @@ package struct ChangeCheck: DiagnosticReporter {
         help: "once \(new.count == 1 ? "it is" : "they are") running, rebalance the partitions with `cluster.sh move`"
       )
     }
-  }
-
-  /// Rejects changes to KRaft node ids, roles and voters, which are fixed when the storage is formatted.
-  private mutating func checkQuorum(from first: NodeFacts, to next: NodeFacts) {
-    for (before, after) in pairs {
-      for service in [Service.broker, .controller] {
-        for (name, noun) in [("KAFKA_NODE_ID", "node id"), ("KAFKA_PROCESS_ROLES", "role")] {
-          guard let old = before.variable(name, of: service), let new = after.variable(name, of: service),
-            old.text != new.text
-          else { continue }
-          reportQuorum(
-            "the \(noun) of `\(service.name)` on node \(after.id) would change from \(old.text) to \(new.text), "
-              + "but the old value is stored on the node's data volume",
-            old
-          )
-        }
-      }
-    }
-    let voters = "KAFKA_CONTROLLER_QUORUM_VOTERS"
-    if let old = first.variable(voters), let new = next.variable(voters), ids(of: old) != ids(of: new) {
-      func list(_ voters: NodeFacts.Variable) -> String { "[\(ids(of: voters).joined(separator: ", "))]" }
-      reportQuorum(
-        "the controller quorum can't be changed: its node ids are \(list(old)), and this profile would make them \(list(new))",
-        old
-      )
-    }
-  }
-
-  private mutating func reportQuorum(_ message: String, _ old: NodeFacts.Variable) {
-    let hasGrown = after.count > before.nodes.count && !before.nodes.contains { $0.running.contains(.controller) }
-    let controllers = before.nodes.filter { $0.running.contains(.controller) }.map { String($0.id) }
-    let voters = before.nodes.first?.variable("KAFKA_CONTROLLER_QUORUM_VOTERS").map(ids) ?? []
-    diagnostics.error(
-      .quorumChanged,
-      message,
-      at: serviceMark(.controller),
-      help: controllers.isEmpty || controllers.count < voters.count
-        ? "\(hasGrown ? "use few enough nodes that the controllers stay the same" : "keep the current controller nodes"), or create a new cluster"
-        : "set \(setting(.controller, on: controllers)) to keep the current controllers",
-      notes: [Diagnostic.Note("the previous render set the value here", at: old.mark)]
-    )
-  }
-
-  /// The profile text that places a service on the given nodes.
-  ///
-  /// If the profile has no `services` yet, the text also lists the default services so that they keep running.
-  func setting(_ service: Service, on ids: [String]) -> String {
-    let own = "\(service.name): {on: [\(ids.joined(separator: ", "))]}"
-    if cluster.services.contains(where: { $0.mark != nil }) { return "`\(own)` under `services`" }
-    let others = cluster.services.map(\.facts.service.name).filter { $0 != service.name }.map { ", \($0): " }
-    return "`services: {\(own)\(others.joined())}`"
-  }
-
-  /// The ids in a list of voters, whose items are ID@HOST:PORT.
-  private func ids(of voters: NodeFacts.Variable) -> [String] {
-    voters.text.split(at: ",").map { String($0.before("@")) }.sorted()
   }
 
   private mutating func checkIdentity() {

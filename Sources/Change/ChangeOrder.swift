@@ -1,3 +1,5 @@
+package import Cluster
+
 /// The ordered steps that a change needs in addition to updating each node.
 package struct ChangeOrder: Sendable {
   /// Steps to take before anything is deployed to AWS or a node.
@@ -8,6 +10,10 @@ package struct ChangeOrder: Sendable {
   package internal(set) var brokers: Set<Int>?
   /// Steps to take after every node is updated.
   package internal(set) var ends: [String] = []
+  /// The stage that `cluster.sh roll` applies, if the change has several.
+  package internal(set) var stage: Stage?
+  /// Whether the plan must mention `stage`.
+  var isStagePending = false
   /// The topics that are new or changed, which need no action on any node.
   var topics: [(name: String, changes: [String])] = []
 

@@ -139,9 +139,13 @@ package struct ChangePlan: Sendable {
       return steps.map { $0.group.action == .launch ? $0.help : "\($0.group.who): \($0.help)" }
     }
     let ofNodes: [String]
+    let stage = order.isStagePending && order.steps.isEmpty && !files.isEmpty ? order.stage : nil
     if order.steps.isEmpty {
       isOrdered = false
-      ofNodes = help(for: groups)
+      let roll = stage.flatMap {
+        $0.change.altersQuorum ? ["`\(Self.script(in: folder)) roll` applies this stage: \($0.purpose)"] : nil
+      }
+      ofNodes = (roll ?? help(for: groups)) + [stage?.next ?? ""].filter { !$0.isEmpty }
     } else {
       isOrdered = true
       // After the special steps, update the existing brokers that those steps don't cover.
@@ -156,7 +160,8 @@ package struct ChangePlan: Sendable {
     // If the plan runs `roll`, it needs no separate deployment step, because `roll` first deploys the files to AWS.
     let rolls =
       order.steps.isEmpty
-      && (!order.topics.isEmpty || groups.contains { [.users, .restart, .replacement].contains($0.action) })
+      && (stage?.change.altersQuorum == true || !order.topics.isEmpty
+        || groups.contains { [.users, .restart, .replacement].contains($0.action) })
     steps =
       isRefused
       ? []

@@ -40,6 +40,23 @@ package struct Deployment: Sendable {
   package var securityGroups: [String]?
   /// The topics that the profile declared.
   package var topics: [Topic] = []
+  /// The profile's `migration`.
+  package private(set) var migration: MigrationStage?
+  /// Whether the profile had `kafka_cluster_id`.
+  private(set) var hasKafkaClusterID = false
+  package var stage = StageRecord()
+
+  /// The KRaft quorum; nil if the cluster has ZooKeeper.
+  package var quorum: PreviousRender.Quorum? {
+    guard let first = nodes.first, first.mode == .kraft, migration == nil else { return nil }
+    let isBecomingDynamic = stage.pending == .dynamicQuorum
+    return PreviousRender.Quorum(
+      hosts: Dictionary(nodes.map { ($0.id, $0.host ?? "") }) { first, _ in first },
+      voters: nodes.filter(\.isController).map(\.id),
+      isDynamic: first.hasDynamicQuorum && (!isBecomingDynamic || stage.isStarted),
+      acceptsVoters: first.hasDynamicQuorum && !isBecomingDynamic
+    )
+  }
 
   /// The shell command for the cluster's `cluster.sh`.
   var script: String { "\(folder)/cluster.sh".command }
@@ -60,6 +77,8 @@ package struct Deployment: Sendable {
     givenID = given["node.env.CLUSTER_ID"]?.scalar?.text
     authority = nodes.first?.isSecured == true ? CALocation(given: given) : nil
     kmsKey = record.text("kms_key")
+    migration = record.text("migration").flatMap(MigrationStage.init)
+    hasKafkaClusterID = record.text("kafka_cluster_id") != nil
     hostedZone = given["node.env.HOSTED_ZONE"]?.scalar?.text
     instanceProfile = given["instance_profile"]?.scalar?.text
     volumes = record.nodes.sorted { $0.key < $1.key }.compactMap { DeployedVolume(ofBroker: $0.key, given: $0.value) }

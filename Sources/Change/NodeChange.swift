@@ -66,7 +66,11 @@ package struct NodeChange: Hashable, Sendable {
     let others = Self.changedKeys(before, after).filter {
       $0 != "services" && ($0 != "networks" || (before[$0] != nil && after[$0] != nil))
     }
-    let isReplacement = others.contains { Self.projectKeys.contains($0) }
+    // The boot steps start ZooKeeper and the controller by name, so a migration cannot remove one with a restart.
+    let haveBoth = [before, after].map { file in
+      [Service.zookeeper, .controller].allSatisfy { file["services"]?.mapping?[$0.name] != nil }
+    }
+    let isReplacement = haveBoth == [true, false] || others.contains { Self.projectKeys.contains($0) }
     let parts = services.map(ChangePlan.Part.service) + (others.isEmpty ? [] : [.file("docker-compose.yml")])
     for part in parts { add(isReplacement ? .replacement : .restart, part) }
     if parts.isEmpty { add(.nothing, .file("docker-compose.yml")) }

@@ -83,10 +83,11 @@ package struct NodeFacts: Sendable {
   ///
   /// Always false for a custom image, which has its own start command.
   func looksForEarlierNames(of service: Service) -> Bool {
-    let command = mapping(of: service)?["command"]?.sequence ?? []
-    return service.state?.earlierNames.allSatisfy { name in
-      command.contains { $0.scalar?.text.includes(name) == true }
-    } ?? false
+    service.state?.earlierNames.allSatisfy { command(of: service, has: $0) } ?? false
+  }
+
+  func command(of service: Service, has text: String) -> Bool {
+    mapping(of: service)?["command"]?.sequence?.contains { $0.scalar?.text.includes(text) == true } ?? false
   }
 
   func variable(_ name: String, of service: Service = .broker) -> Variable? {
@@ -109,6 +110,11 @@ package struct NodeFacts: Sendable {
   }
 
   var mode: Release.Mode { variable("KAFKA_PROCESS_ROLES") == nil ? .zookeeper : .kraft }
+
+  /// The cluster id with which the node formats its storage.
+  var clusterID: Variable? { variable("CLUSTER_ID") ?? variable("CLUSTER_ID", of: .controller) }
+
+  var hasDynamicQuorum: Bool { variable(KRaft.bootstrapServers) != nil }
 
   /// Whether the node runs a controller, in its own container or in the broker's process.
   var isController: Bool {

@@ -22,6 +22,14 @@ package struct Cluster: Sendable {
   /// The position in the profile of the node count, or of the first listed node.
   package let nodesMark: SourceMark?
   package let metadata: Metadata
+  /// The profile's `kafka_cluster_id`.
+  package let kafkaClusterID: Sourced<String>?
+  package let migration: Migration?
+  package let hasDynamicQuorum: Bool
+  /// The number of nodes in the profile, which exceeds `nodes.count` in the first stage of growing.
+  package internal(set) var plannedNodeCount: Int
+  /// The stage of a change that `cluster.sh roll` applies next.
+  package var stage: Stage?
   package let listeners: [Listener]
   /// The security settings; nil for a cluster without authentication.
   package let security: Security?

@@ -13,6 +13,31 @@ package struct PreviousRender: Sendable {
   let forms: [DeliveryForm]?
   /// The services that ran on at least one node.
   let services: [Service]?
+  /// The KRaft quorum; nil in ZooKeeper mode.
+  package var quorum: Quorum?
+  package var release: Release?
+  package var migration: MigrationStage?
+  /// The declared topics.
+  package var topics: [Topic] = []
+
+  /// The state of a KRaft cluster that decides whether and how it grows.
+  package struct Quorum: Sendable {
+    /// The host name of each node, by broker id.
+    let hosts: [Int: String]
+    /// The broker ids of the nodes that run a controller.
+    let voters: [Int]
+    /// Whether the quorum is dynamic, or `cluster.sh roll` has started to make it dynamic.
+    let isDynamic: Bool
+    /// Whether more controllers can join now.
+    let acceptsVoters: Bool
+
+    package init(hosts: [Int: String], voters: [Int], isDynamic: Bool, acceptsVoters: Bool) {
+      self.hosts = hosts
+      self.voters = voters
+      self.isDynamic = isDynamic
+      self.acceptsVoters = acceptsVoters
+    }
+  }
 
   package init(forms: [DeliveryForm]?, services: [Service]?) {
     self.forms = forms

@@ -86,7 +86,8 @@ extension Cluster {
 
   /// The services on a node that read SASL credentials from a JAAS file.
   package func jaasServices(on node: ClusterNode) -> [Service] {
-    isSecured ? services(on: node).map(\.facts.service).filter(\.readsJAASFile) : []
+    if !isSecured { return [] }
+    return services(on: node).map(\.facts.service).filter { $0.readsJAASFile || $0 == .controller && migration != nil }
   }
 
   /// Whether the CA comes from Parameter Store or a file, instead of being generated on the node.
@@ -106,9 +107,9 @@ extension Cluster {
   /// Whether SCRAM users are created through ZooKeeper instead of through the brokers.
   package var keepsUsersInZooKeeper: Bool { release.hasUsersInZooKeeper && security?.mechanism == .scramSHA512 }
 
-  /// The plaintext ZooKeeper connection string for setting znode ACLs from the broker's container; nil in KRaft mode.
+  /// The plaintext ZooKeeper connection string for setting znode ACLs from the broker's container; nil without ZooKeeper.
   package func plainZooKeeper(on node: ClusterNode) -> String? {
-    guard mode == .zookeeper, let broker = placement(of: .broker) else { return nil }
+    guard hasZooKeeper, let broker = placement(of: .broker) else { return nil }
     return context(of: broker, on: node).plainZooKeeperConnect
   }
 

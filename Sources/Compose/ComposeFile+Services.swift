@@ -51,7 +51,7 @@ extension ComposeFile {
         )
       }
     }
-    if cluster.mode == .kraft, let keeper = services.entry(Service.zookeeper.name), keeper.keyMark != nil {
+    if !cluster.hasZooKeeper, let keeper = services.entry(Service.zookeeper.name), keeper.keyMark != nil {
       diagnostics.warning(
         .serviceLeftOut,
         "service `zookeeper` in the compose file will not run on the nodes, because the cluster uses KRaft",

@@ -117,9 +117,13 @@ struct ServiceEdit {
   private func setStart(of service: inout Mapping) -> [String] {
     let release = context.cluster.release
     let image = service["image"]?.scalar?.text ?? placed.image.value
-    let hasOwn = service["command"] != nil || service["entrypoint"] != nil || !ImageReference(image).isPublished
-    if hasOwn { return facts.service.unwantedVariables(release) }
-    service["command"] = facts.service.command(release)
+    // A controller of a dynamic quorum cannot start without its command, so it gets the command with any image.
+    let required = context.commandOfDynamicController
+    let hasOwnImage = required == nil && !ImageReference(image).isPublished
+    if service["command"] != nil || service["entrypoint"] != nil || hasOwnImage {
+      return facts.service.unwantedVariables(release)
+    }
+    service["command"] = required ?? facts.service.command(release)
     return []
   }
 

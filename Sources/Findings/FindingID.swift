@@ -152,6 +152,7 @@ extension Diagnostic {
     case localhostName = "localhost-name"
     case manyRules = "many-rules"
     case memoryLimit = "memory-limit"
+    case migrationSetting = "migration-setting"
     case minInsyncReplicas = "min-insync-replicas"
     case minimumKept = "minimum-kept"
     case minimumRaised = "minimum-raised"
@@ -272,6 +273,8 @@ extension Diagnostic {
     case splitBrokers = "split-brokers"
     case splitEnsemble = "split-ensemble"
     case spreadComposeFile = "spread-compose-file"
+    case stage
+    case stageOrder = "stage-order"
     case staleName = "stale-name"
     case stateChanged = "state-changed"
     case strangerAsks = "stranger-asks"

@@ -29,7 +29,10 @@ package enum ClusterScript {
   package static func text(of cluster: Cluster, isOlder: Bool, nodes: [Int: Mapping]) -> String {
     let parts = parts(of: cluster)
     let hashes = acceptedHashes(of: nodes)
-    let all = settings(of: cluster) + [("PASTED", isOlder ? "yes" : ""), (acceptedHashesName, hashes)]
+    let all =
+      settings(of: cluster) + settingsOfStage(of: cluster) + [
+        ("PASTED", isOlder ? "yes" : ""), (acceptedHashesName, hashes),
+      ]
     let hasOldHashes = hashes.includes(":launch:none") || hashes.includes(":launch:old-")
     let features = Set(
       parts + features(of: cluster) + all.filter { !$0.1.isEmpty }.map(\.0) + (hasOldHashes ? ["old-hashes"] : [])
@@ -76,10 +79,12 @@ package enum ClusterScript {
     if cluster.security?.parameter != nil { parts.append("shared-authority") }
     if cluster.bundlePath != nil { parts.append("bundle") }
     let topics = partsOfTopics(of: cluster)
-    parts += topics.commands
+    let stage = partsOfStage(of: cluster)
+    parts += topics.commands + stage.commands
     // The node functions begin in on-node.sh and end in health.sh.
-    parts += ["on-node", "node-changes", "kafka", cluster.mode == .zookeeper ? "zookeeper" : "controllers"]
-    parts += topics.onNode
+    let watchesZooKeeper = cluster.mode == .zookeeper || cluster.hasMigratingControllers
+    parts += ["on-node", "node-changes", "kafka", watchesZooKeeper ? "zookeeper" : "controllers"]
+    parts += (cluster.hasZooKeeper ? ["zookeeper-tools"] : []) + topics.onNode + stage.onNode
     return parts + ["first-record", "daily-on-node"] + (cluster.isSecured ? ["authority", "access"] : []) + [
       "health", "main",
     ]
@@ -112,11 +117,13 @@ package enum ClusterScript {
       "advertises-addresses": ClientExamples.listenerWithAddresses(of: cluster) != nil,
       "alarms": cluster.alarmReceiver != nil,
       "all-zones": cluster.nodes.allSatisfy { $0.zone != nil },
+      "alters-quorum": cluster.stage?.change.altersQuorum == true,
       "cannot-hold": cannotHold,
       "claims": cluster.claimsVolumes,
       "client-users": !clientUsers(of: cluster).isEmpty,
       "cluster-id": cluster.givenID != nil,
       "creates-volumes": cluster.claimsVolumes && cluster.launchForm != .terraform,
+      "dynamic-quorum": cluster.hasDynamicQuorum,
       "dynamic-addresses": cluster.nodes.contains { $0.address == nil },
       "finds-clients": createsGroup && cluster.network.clients.isEmpty,
       "fixed-addresses": cluster.nodes.contains { $0.address != nil },
@@ -125,6 +132,8 @@ package enum ClusterScript {
       "has-groups": cluster.launchForm != .launchTemplate,
       "kafka-2.3": cluster.release.version.begins(with: "5.3."),
       "latest-image": cluster.launches.contains { $0.imageParameter != nil },
+      "migrating": cluster.migration.map { $0.stage >= .brokers } ?? false,
+      "restarts-only-broker": cluster.stage?.restartsOnlyBroker == true,
       "secured": cluster.isSecured,
       "several-brokers": cluster.nodes.count > 1,
       "ssh-from-here": needsSSH(cluster),

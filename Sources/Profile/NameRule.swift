@@ -44,6 +44,14 @@ extension NameRule {
     text.isMade(22...22, with: "-_") && !text.begins(with: "-") && text != "MkU3OEVBNTcwNTJENDM2Qk"
   }
 
+  /// An id that a broker generated in ZooKeeper mode, which may start with a hyphen (`CoreUtils.generateUuidAsBase64`).
+  static let kafkaClusterID = NameRule(
+    id: .badClusterID,
+    noun: "cluster ID",
+    pattern: "^[A-Za-z0-9_-]{22}$",
+    help: "copy the 22 characters after `cluster.id=` from kafka-data/meta.properties on a broker's data volume"
+  ) { $0.isMade(22...22, with: "-_") }
+
   /// A host name as defined in RFC 1123, section 2.1: at most 253 characters, in labels of at most 63.
   package static let host = NameRule(
     id: .badHostName,

@@ -9,10 +9,10 @@ extension Node {
 
   /// The values of this base profile that `upper`, the extending profile, inherits.
   ///
-  /// If `upper` defines a different cluster, it doesn't inherit `cluster_id`.
+  /// If `upper` defines a different cluster, it doesn't inherit the cluster ids or `migration`.
   fileprivate func taken(by upper: Node) -> Node {
     guard var taken = mapping, upper.mapping?["cluster"] != nil, !upper.isOfSameCluster(as: self) else { return self }
-    taken["cluster_id"] = nil
+    for key in ["cluster_id", "kafka_cluster_id", "migration"] { taken[key] = nil }
     return holding(.mapping(taken))
   }
 

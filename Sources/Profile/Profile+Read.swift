@@ -1,3 +1,4 @@
+import Catalog
 package import Findings
 import Text
 package import YAML
@@ -35,6 +36,8 @@ extension Reader {
       cluster: cluster ?? Sourced("cluster"),
       release: release ?? Sourced(""),
       clusterID: noting("cluster_id") { $0.text("cluster_id", in: top) },
+      kafkaClusterID: noting("kafka_cluster_id") { $0.text("kafka_cluster_id", in: top) },
+      migration: noting("migration") { $0.choice("migration", in: top, as: MigrationStage.self) },
       account: noting("account") { $0.text("account", in: top) },
       nodes: nodes
         ?? .pattern(

@@ -172,7 +172,7 @@ extension Profile.ServiceSettings {
   }
 
   /// A service with default settings.
-  package init(name: Sourced<String>, on: [Sourced<Int>]? = nil) {
-    self.init(name: name, on: on, image: nil, heap: nil, environment: [], own: Profile.OwnService())
+  package init(name: Sourced<String>, on: [Sourced<Int>]? = nil, image: Sourced<String>? = nil) {
+    self.init(name: name, on: on, image: image, heap: nil, environment: [], own: Profile.OwnService())
   }
 }

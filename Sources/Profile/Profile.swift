@@ -1,3 +1,4 @@
+package import Catalog
 package import Findings
 
 /// A parsed profile.
@@ -8,6 +9,9 @@ package struct Profile: Sendable {
   package let release: Sourced<String>
   /// The profile's `cluster_id`, if any.
   package let clusterID: Sourced<String>?
+  /// Kafka's cluster id, if it differs from `clusterID` because the cluster started in ZooKeeper mode.
+  package let kafkaClusterID: Sourced<String>?
+  package let migration: Sourced<MigrationStage>?
   /// The id of the AWS account that the cluster must run in; nil for any.
   package let account: Sourced<String>?
   package let nodes: Nodes
@@ -22,7 +26,7 @@ package struct Profile: Sendable {
   /// This is true if every entry of `services` has settings. The section then only adjusts services, and doesn't select them.
   package let leavesServices: Bool
   /// Broker properties by their Kafka names.
-  package let broker: [Setting]
+  package var broker: [Setting]
   package let topics: [Topic]
   package let data: DataVolume
   package let checkout: Checkout

@@ -127,12 +127,13 @@ package struct EarlierOutput: Sendable {
       deployment.claimsVolumes = deployment.claimsVolumes ?? true
     }
     deployment.topics = topics.split(at: "\n").compactMap(Topic.init)
+    deployment.stage = StageRecord(manifest: record, history: (try? read(ClusterScript.placeOfLaunch)?.get()) ?? [])
     deployment.vpc = files.vpc
     deployment.makesSecurityGroup = files.makesSecurityGroup
     self.deployment = deployment
   }
 
-  /// The `delivery` methods and services of the previous render, which apply if the profile doesn't set them.
+  /// The values of the previous render that complete the profile.
   ///
   /// Nil if the previous files are damaged.
   package var precedent: PreviousRender? {
@@ -140,11 +141,16 @@ package struct EarlierOutput: Sendable {
     let told = (record?.texts("delivery") ?? []).compactMap(DeliveryForm.init)
     let forms = DeliveryForm.allCases.filter { (told + deployment.makers).contains($0) }
     let services = deployment.nodes.flatMap(\.running)
-    return PreviousRender(
+    var previous = PreviousRender(
       // Put the `delivery` methods that create Auto Scaling groups first, because one of them probably launched the running instances.
       forms: forms.isEmpty ? [.launchTemplate] : forms.filter(\.hasGroups) + forms.filter { !$0.hasGroups },
       services: Service.all.filter(services.contains)
     )
+    previous.quorum = deployment.quorum
+    previous.release = record?.text("release").flatMap(Release.named)
+    previous.migration = deployment.migration
+    previous.topics = deployment.topics
+    return previous
   }
 }
 

@@ -49,14 +49,16 @@ package struct Plan {
       ("backup", backup),
       (
         "scaling",
-        isAlone ? ["this cluster can't grow to three brokers, because its controller quorum is fixed at one"] : []
+        mustUpgradeToGrow
+          ? ["upgrade to release \(UpgradeStage.firstGrowth.text) or later before you grow to three brokers"] : []
       ),
     ]
     return head + "\n" + rows.map(Self.row).joined() + nodeGroups.map(text).joined()
   }
 
-  /// Whether the only broker is also the only controller.
-  private var isAlone: Bool { cluster.nodes.count == 1 && cluster.mode == .kraft }
+  private var mustUpgradeToGrow: Bool {
+    cluster.nodes.count == 1 && cluster.mode == .kraft && cluster.release.number < UpgradeStage.firstGrowth
+  }
 
   /// Formats lines with a title in front of the first.
   private static func row(_ title: String, _ lines: [String]) -> String {

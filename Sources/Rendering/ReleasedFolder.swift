@@ -12,7 +12,7 @@ import YAML
 enum ReleasedFolder {
   /// Whether version 0.1 or 0.2 of this program was the last to write the directory.
   ///
-  /// Those versions don't update the render manifest, so a manifest in the directory may be out of date.
+  /// Versions 0.1 and 0.2 don't update the render manifest, so a manifest in the directory may be out of date.
   ///
   /// `names` lists the directory. `read` returns a file's contents, or nil if the file is missing.
   static func isLast(_ names: [String], read: (String) -> [UInt8]?) -> Bool {

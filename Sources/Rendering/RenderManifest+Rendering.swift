@@ -22,6 +22,9 @@ extension Rendering {
       "openings": list(ranges.compactMap { rule in rule.range.map { "\(rule.port) \($0)" } }),
     ]
     facts["cluster_id"] = (cluster.metadata.id ?? cluster.givenID?.value).map(Node.string)
+    facts["kafka_cluster_id"] = cluster.kafkaClusterID.map { .string($0.value) }
+    facts["migration"] = cluster.migration.map { .string($0.stage.rawValue) }
+    facts[StageRecord.key] = cluster.stage.map { ["name": .string($0.name), "number": .integer($0.number)] }
     facts["region"] = cluster.region.map(Node.string)
     if cluster.hasGroups { facts["groups"] = list(names) }
     if cluster.makesRoles { facts["roles"] = list(launches.compactMap(\.launch.instanceProfile)) }

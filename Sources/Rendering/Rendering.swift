@@ -80,6 +80,7 @@ package struct Rendering: Sendable {
     if let deployment = earlier?.deployment {
       var found = Diagnostics()
       order = ChangeCheck.check(from: deployment, to: after, of: cluster, into: &found)
+      cluster.stage = order.stage
       // If a change is rejected, explain how to start over. Skip `missingEarlierOutput` errors, which have their own advice.
       if found.all.contains(where: { $0.severity == .error && $0.id != .missingEarlierOutput }) {
         found.note(
@@ -91,6 +92,14 @@ package struct Rendering: Sendable {
       diagnostics.append(contentsOf: found)
     } else if earlier != nil {
       Self.checkName(of: cluster, into: &diagnostics)
+      if let migration = cluster.migration, earlier?.findings.hasErrors != true {
+        diagnostics.error(
+          .stageOrder,
+          "`migration` is set, but \(earlier?.folder ?? "") has no files of a running cluster",
+          at: migration.mark,
+          help: "restore the directory. For a new cluster, remove `migration` and `zookeeper`"
+        )
+      }
     }
     diagnostics.append(contentsOf: fitted.errors)
     if fitted.errors.hasErrors || earlier?.findings.hasErrors == true { return nil }

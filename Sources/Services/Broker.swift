@@ -128,8 +128,6 @@ extension ServiceContext {
   }
 }
 
-private let autoJoin = "KAFKA_CONTROLLER_QUORUM_AUTO_JOIN_ENABLE"
-
 private func brokerVariables(_ context: ServiceContext) -> [Variable] {
   let (cluster, node) = (context.cluster, context.node)
   let listeners = cluster.listeners
@@ -152,13 +150,15 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
     .set("KAFKA_BROKER_ID_GENERATION_ENABLE", !isKRaft && node.id > 1000 ? "false" : nil),
   ]
   // A broker that is not also a controller needs only the first controller listener, which it uses to reach the controllers.
-  let controllers = isController ? cluster.controllerListeners : Array(cluster.controllerListeners.prefix(1))
-  variables += KRaft.variables(
-    id: node.id,
-    roles: isController ? "broker,controller" : "broker",
-    controllers,
-    in: cluster
-  )
+  var controllers = isController ? cluster.controllerListeners : Array(cluster.controllerListeners.prefix(1))
+  if isKRaft {
+    let roles = isController ? "broker,controller" : "broker"
+    variables += KRaft.variables(id: node.id, roles: roles, controllers, in: cluster)
+  } else if cluster.migration?.stage == .brokers {
+    variables += KRaft.quorumVariables(controllers, in: cluster) + [.set(Migration.variable, "true")]
+  } else {
+    controllers = []
+  }
   variables += [
     .set("KAFKA_BROKER_RACK", text: node.zone?.value),
     .set("KAFKA_ZOOKEEPER_CONNECT", text: isKRaft ? nil : context.zooKeeperConnect),
@@ -188,7 +188,7 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
   ]
   if let mechanism = cluster.mechanism {
     variables +=
-      cluster.securityVariables + [
+      cluster.securityVariables(in: cluster.mode) + [
         .set("KAFKA_SASL_ENABLED_MECHANISMS", text: mechanism.loginModule == nil ? nil : mechanism.rawValue)
       ]
       + (mechanism.loginModule == nil
@@ -199,7 +199,7 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
         // authenticate yet could no longer update them.
         .set("KAFKA_ZOOKEEPER_SET_ACL", isKRaft || !cluster.isFullySecured ? nil : "true"),
         Variable(name: "KAFKA_OPTS", value: .option(Certificate.loginOption)),
-      ] + cluster.zooKeeperClientVariables
+      ] + (isKRaft ? [] : cluster.zooKeeperClientVariables)
     if !isKRaft, cluster.plaintext == .everybody {
       // Don't use SASL with ZooKeeper in the first stage of the migration to TLS. A broker exits if it tries SASL with
       // a ZooKeeper server that doesn't support it yet. Kafka's JaasUtils accepts this only if the broker has no
@@ -217,8 +217,8 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
   KRaft.addProperties(of: cluster, to: &variables)
   if !isController {
     // Remove `controller.quorum.auto.join.enable`, which Kafka rejects unless the process is a controller (KafkaConfig.scala).
-    variables.removeAll { $0.name == autoJoin }
-    variables.append(.set(autoJoin, nil))
+    variables.removeAll { $0.name == KRaft.autoJoin }
+    variables.append(.set(KRaft.autoJoin, nil))
   }
   return variables
 }

@@ -82,7 +82,7 @@ extension ClusterContext {
   }
 
   /// The TLS and authorizer settings for the brokers and controllers of a secured cluster.
-  var securityVariables: [Variable] {
+  func securityVariables(in mode: Release.Mode) -> [Variable] {
     guard isSecured else { return [] }
     return Certificate.variables(prefix: "KAFKA_") + [
       // Require a client certificate on SSL listeners. SASL listeners ignore `ssl.client.auth`, and have their own

@@ -1,4 +1,5 @@
 import Catalog
+import Findings
 import YAML
 
 extension Service {
@@ -62,6 +63,8 @@ extension Service {
 private func controllerVariables(_ context: ServiceContext) -> [Variable] {
   let cluster = context.cluster
   let listeners = cluster.controllerListeners
+  let brokers = cluster.hasMigratingControllers ? [cluster.interBrokerListener] : []
+  let protocols = listeners.map(\.mapped) + brokers.map { "\($0.name.value):\($0.securityProtocol.value.rawValue)" }
   var variables = KRaft.variables(
     id: context.node.controllerID ?? context.node.id,
     roles: "controller",
@@ -70,14 +73,29 @@ private func controllerVariables(_ context: ServiceContext) -> [Variable] {
   )
   variables += [
     .set("KAFKA_LISTENERS", text: listeners.map(\.bound).joined(separator: ",")),
-    .set("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP", text: listeners.map(\.mapped).joined(separator: ",")),
+    .set("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP", text: protocols.joined(separator: ",")),
     // The controllers create topics, so they need the topic defaults.
     .set("KAFKA_DEFAULT_REPLICATION_FACTOR", .integer(cluster.replicationFactor)),
     .set("KAFKA_MIN_INSYNC_REPLICAS", .integer(cluster.minInSyncReplicas)),
   ]
-  variables += cluster.securityVariables
+  variables += cluster.securityVariables(in: .kraft)
+  if cluster.hasMigratingControllers { variables += migrationVariables(context) }
   KRaft.addProperties(of: cluster, to: &variables)
   // Remove `early.start.listeners`. The property lists broker listeners, and a controller fails to start with unknown listeners.
   variables.removeAll { $0.name == "KAFKA_EARLY_START_LISTENERS" }
   return variables
+}
+
+/// The settings with which a controller reaches ZooKeeper and the brokers that are still in ZooKeeper mode.
+private func migrationVariables(_ context: ServiceContext) -> [Variable] {
+  let cluster = context.cluster
+  let login: [Variable] = [
+    .set("KAFKA_ZOOKEEPER_SET_ACL", "true"), Variable(name: "KAFKA_OPTS", value: .option(Certificate.loginOption)),
+  ]
+  return [
+    .set(Migration.variable, "true"),
+    .set("KAFKA_ZOOKEEPER_CONNECT", text: context.zooKeeperConnect),
+    // The migration never starts unless the controller knows the brokers' listener (KAFKA-15670).
+    .set("KAFKA_INTER_BROKER_LISTENER_NAME", text: cluster.interBrokerListener.name.value),
+  ] + (cluster.isSecured ? login : []) + cluster.zooKeeperClientVariables
 }

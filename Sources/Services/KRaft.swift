@@ -1,5 +1,5 @@
 package import Catalog
-import YAML
+package import YAML
 
 /// Settings shared by brokers and controllers.
 package enum KRaft {
@@ -35,17 +35,31 @@ package enum KRaft {
     }
   }
 
-  /// The node id, roles and quorum settings of a KRaft process; empty in ZooKeeper mode.
+  /// The node id, roles and quorum settings of a KRaft process.
   static func variables(id: Int, roles: String, _ listeners: [Listener], in cluster: any ClusterContext) -> [Variable] {
-    guard case .kraft(let clusterID, _) = cluster.metadata else { return [] }
-    return [
+    [
       .set("KAFKA_NODE_ID", .integer(id)),
       .set("KAFKA_PROCESS_ROLES", text: roles),
-      .set("CLUSTER_ID", text: clusterID),
-      .set("KAFKA_CONTROLLER_QUORUM_VOTERS", text: cluster.controllerQuorumVoters),
+      .set("CLUSTER_ID", text: cluster.metadata.id ?? cluster.migration?.clusterID),
+    ] + quorumVariables(listeners, in: cluster)
+      + (cluster.hasDynamicQuorum && roles != "broker" ? [.set(autoJoin, "true")] : [])
+  }
+
+  /// The variables with which a process finds the controllers.
+  static func quorumVariables(_ listeners: [Listener], in cluster: any ClusterContext) -> [Variable] {
+    [
+      .set(cluster.hasDynamicQuorum ? bootstrapServers : voters, text: cluster.controllerAddresses),
       .set("KAFKA_CONTROLLER_LISTENER_NAMES", text: listeners.map(\.name).joined(separator: ",")),
     ]
   }
+
+  /// The variable that lists the controllers of a static quorum.
+  package static let voters = "KAFKA_CONTROLLER_QUORUM_VOTERS"
+  /// The variable that lists the controllers of a dynamic quorum.
+  package static let bootstrapServers = "KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS"
+  static let autoJoin = "KAFKA_CONTROLLER_QUORUM_AUTO_JOIN_ENABLE"
+  /// The option that formats a controller without voters, so that it can join a quorum but never form one.
+  package static let joinOption = "--no-initial-controllers"
 
   /// Adds the profile's broker properties, which override the program's defaults.
   static func addProperties(of cluster: any ClusterContext, to variables: inout [Variable]) {
@@ -100,18 +114,18 @@ package enum KRaft {
 }
 
 extension ClusterContext {
-  /// The controller listeners, starting with the one that nodes connect to; empty in ZooKeeper mode.
+  /// The controller listeners, starting with the one that nodes connect to; empty if there are no controllers.
   var controllerListeners: [KRaft.Listener] {
-    mode == .kraft ? KRaft.listeners(isSecured: isSecured, plaintext) : []
+    mode == .kraft || migration != nil ? KRaft.listeners(isSecured: isSecured, plaintext) : []
   }
 
-  /// The value of `controller.quorum.voters`, which is the same on every node.
-  var controllerQuorumVoters: String {
+  /// The value of `controller.quorum.voters` or `controller.quorum.bootstrap.servers`, which is the same on every node.
+  var controllerAddresses: String {
     let port = (controllerListeners.first ?? KRaft.plain).port
     return quorum.map { node in
       // In a single-node cluster, the broker reaches the controller container by its service name.
-      let host = hasIsolatedControllers && nodeCount == 1 ? Service.controller.name : node.host
-      return "\(node.controllerID ?? node.id)@\(host):\(port)"
+      let host = hasIsolatedControllers && !hasPeers ? Service.controller.name : node.host
+      return hasDynamicQuorum ? "\(host):\(port)" : "\(node.controllerID ?? node.id)@\(host):\(port)"
     }.joined(separator: ",")
   }
 }
@@ -119,9 +133,28 @@ extension ClusterContext {
 extension ServiceContext {
   /// The host name to give a controller's container, or nil if it needs none.
   ///
-  /// In some releases, a controller advertises its container's host name (KAFKA-20380). The container then needs the node's host name.
+  /// A controller advertises its container's host name in a dynamic quorum, and in some releases always (KAFKA-20380).
   var hostNameOfController: String? {
-    cluster.hasPeers && cluster.release.controllerAddress == .containerName ? node.host : nil
+    cluster.hasDynamicQuorum || cluster.hasPeers && cluster.release.controllerAddress == .containerName
+      ? node.host : nil
+  }
+
+  /// The start command of a controller in a dynamic quorum; nil for any other container.
+  ///
+  /// The image's start script runs `configure`, `ensure` and `launch`. Its `ensure` formats the storage without
+  /// `joinOption`, which fails if no voters are configured (kafka/include of github.com/confluentinc/kafka-images).
+  package var commandOfDynamicController: Node? {
+    let isController = facts.service == .controller || facts.service == .broker && node.isBrokerController
+    guard cluster.hasDynamicQuorum, isController else { return nil }
+    let unset = facts.service.unwantedVariables(cluster.release).map { "unset \($0)\n" }.joined()
+    let script = """
+      # A blank controller joins the running quorum, and never forms a new one.
+      \(unset)/etc/confluent/docker/configure
+      kafka-storage format \(KRaft.joinOption) --ignore-formatted --cluster-id="$$CLUSTER_ID" -c /etc/kafka/kafka.properties
+      exec /etc/confluent/docker/launch
+
+      """
+    return Node(.sequence(["bash", "-ec", .literal(script)]))
   }
 
   /// Whether the service is a broker whose node also runs a separate controller container.

@@ -1,4 +1,6 @@
 package import Catalog
+package import Findings
+import Text
 
 /// How a cluster stores its metadata, and on which nodes.
 package enum Metadata: Sendable {
@@ -24,4 +26,27 @@ package enum Metadata: Sendable {
     case .zookeeper(let ensemble): ensemble
     }
   }
+}
+
+/// A migration from ZooKeeper to KRaft, during which each ZooKeeper node also runs a controller.
+package struct Migration: Sendable {
+  package let stage: MigrationStage
+  /// Where the profile sets the stage.
+  package let mark: SourceMark?
+  /// The cluster id that is stored in ZooKeeper.
+  package let clusterID: String
+
+  package init(stage: Sourced<MigrationStage>, clusterID: String) {
+    self.stage = stage.value
+    mark = stage.mark
+    self.clusterID = clusterID
+  }
+
+  /// The migration as one step of an upgrade path.
+  package static let instruction =
+    "migrate to KRaft: set `kafka_cluster_id`, and set `migration` to "
+    + listed(MigrationStage.allCases.map { "`\($0.rawValue)`" }) + " in turn. After each edit, render and run `roll`"
+
+  /// The variable that puts a broker or controller into migration mode.
+  package static let variable = "KAFKA_ZOOKEEPER_METADATA_MIGRATION_ENABLE"
 }

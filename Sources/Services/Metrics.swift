@@ -24,6 +24,7 @@ package struct Metrics: Sendable {
     [Service.broker, .controller, .zookeeper, .nodeExporter, .kminion].compactMap { service in
       // Skip a custom service of the same name, because its port is unknown.
       guard let place = cluster.place(of: service), let port = service.agent?.port ?? place.port else { return nil }
+      if service.agent != nil && service.metricsAgent(in: cluster) == nil { return nil }
       return (service, port, cluster.nodes.filter { place.on?.contains($0.id) ?? true })
     }
   }

@@ -18,7 +18,7 @@ package struct MetricsAgent: Sendable {
   package static let targetPort = 9404
   /// The metrics ports on the instance.
   ///
-  /// Controllers and ZooKeeper servers share one port, because a node never runs both.
+  /// Controllers and ZooKeeper servers share one port.
   package static let (brokerPort, quorumPort) = (9404, 9405)
 
   /// The directory on the node that holds the agent's rules and, for older images, the agent itself.
@@ -113,7 +113,12 @@ extension Release {
 
 extension Service {
   /// The service's metrics agent, or nil if the cluster has no `metrics`.
-  package func metricsAgent(in cluster: any ClusterContext) -> MetricsAgent? { cluster.hasMetrics ? agent : nil }
+  ///
+  /// During a migration, the shared port passes from ZooKeeper to the controller when the controller takes over.
+  package func metricsAgent(in cluster: any ClusterContext) -> MetricsAgent? {
+    let standby: Service? = cluster.migration.map { $0.stage == .controllers ? .controller : .zookeeper }
+    return cluster.hasMetrics && self != standby ? agent : nil
+  }
 
   /// All ports that the service publishes on the instance, including its metrics port.
   package func publishedPorts(_ context: ServiceContext) -> [PublishedPort] {

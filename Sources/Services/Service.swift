@@ -30,7 +30,7 @@ package struct Service: Sendable {
     package func size(memory: Int) -> Int { min(max(memory / divisor, bounds.lowerBound), bounds.upperBound) }
   }
 
-  /// Who connects to a service from other machines.
+  /// A kind of remote host that connects to a service.
   package enum Audience: Sendable {
     /// Clients, and services on other nodes.
     case clients
@@ -119,7 +119,7 @@ package struct Service: Sendable {
   var hasHTTPS = false
   /// Whether other nodes connect to the service, in addition to clients.
   var isForNodes = true
-  /// Who connects to the service from other hosts.
+  /// The kind of remote host that connects to the service.
   ///
   /// This is ignored for a web UI, which is always for administrators.
   var audience = Audience.clients

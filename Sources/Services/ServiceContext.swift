@@ -8,6 +8,9 @@ package protocol ClusterContext: Sendable {
   var name: String { get }
   var release: Release { get }
   var metadata: Metadata { get }
+  var migration: Migration? { get }
+  /// Whether the voters are stored in the metadata log instead of in `controller.quorum.voters` (KIP-853).
+  var hasDynamicQuorum: Bool { get }
   /// The nodes, in profile order.
   var nodes: [ClusterNode] { get }
   var listeners: [Listener] { get }
@@ -49,8 +52,12 @@ extension ClusterContext {
   var mode: Release.Mode { metadata.mode }
   /// The KRaft voters or the ZooKeeper ensemble, in order.
   var quorum: [ClusterNode] { metadata.nodes }
-  /// Whether the cluster has more than one node.
-  var hasPeers: Bool { nodeCount > 1 }
+  /// Whether the cluster has more than one node, or is about to grow.
+  var hasPeers: Bool { nodeCount > 1 || hasDynamicQuorum }
+  /// Whether ZooKeeper runs, which it does in every stage of a migration.
+  package var hasZooKeeper: Bool { mode == .zookeeper || migration != nil }
+  /// Whether controllers connect to ZooKeeper.
+  package var hasMigratingControllers: Bool { migration.map { $0.stage < .finalized } ?? false }
   /// Whether the controllers run in separate containers instead of in the broker processes.
   var hasIsolatedControllers: Bool { place(of: .controller) != nil }
 }

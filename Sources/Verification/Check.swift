@@ -12,7 +12,7 @@ package struct Check: Sendable, Equatable {
     case untold
   }
 
-  /// What is checked, such as `host name`.
+  /// The subject of the check, such as `host name`.
   ///
   /// This text also identifies the check in the JSON report.
   package let what: String

@@ -311,7 +311,7 @@ import Testing
     )
     #expect(outcome.status == 0, "\(outcome.output)")
     for question in [
-      "Name of the cluster [orders]: ", "  use up to 40 lowercase letters", "One broker can't grow to three [3]: ",
+      "Name of the cluster [orders]: ", "  use up to 40 lowercase letters", "You can add brokers later [3]: ",
       "  enter a number from 1 to 1000", "  two brokers are no safer than one", "Availability Zones, such as",
       "  a value is required", "add a zone letter, as in `us-east-1a`", "  enter yes or no", "  use a single address",
     ] {

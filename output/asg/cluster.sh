@@ -1808,7 +1808,8 @@ install_files() {
 # restart_kafka BROKER SECONDS: systemctl can return before Kafka has started, so this waits for the broker to register.
 restart_kafka() {
   local end
-  if timeout 900 systemctl restart kafka-node; then
+  local restart='systemctl restart kafka-node'
+  if timeout 900 $restart; then
     end=$((SECONDS + $2))
     until is_registered "$1" || ((SECONDS >= end)); do sleep 5; done
     if is_registered "$1"; then return; fi

@@ -1809,7 +1809,8 @@ install_files() {
 # restart_kafka BROKER SECONDS: systemctl can return before Kafka has started, so this waits for the broker to register.
 restart_kafka() {
   local end
-  if timeout 900 systemctl restart kafka-node; then
+  local restart='systemctl restart kafka-node'
+  if timeout 900 $restart; then
     end=$((SECONDS + $2))
     until is_registered "$1" || ((SECONDS >= end)); do sleep 5; done
     if is_registered "$1"; then return; fi
@@ -1881,12 +1882,14 @@ docker_runs() { systemctl -q is-active docker || fail "Docker is not running."; 
 # it accepts connections.
 check_quorum() {
   local server probe='echo srvr >&3; grep -q Mode <&3'
-  if docker exec broker printenv KAFKA_ZOOKEEPER_SSL_CLIENT_ENABLE > /dev/null; then probe=true; fi
-  for server in $(docker exec broker printenv KAFKA_ZOOKEEPER_CONNECT | sed 's:/.*::' | tr , ' '); do
+  if print_variable KAFKA_ZOOKEEPER_SSL_CLIENT_ENABLE > /dev/null; then probe=true; fi
+  for server in $(print_variable KAFKA_ZOOKEEPER_CONNECT | sed 's:/.*::' | tr , ' '); do
     [ "${server%:*}" = "$2" ] || docker exec broker timeout 20 bash -c "exec 3<> /dev/tcp/${server/://}; $probe" 2> /dev/null ||
       echo "ZooKeeper at $server is not responding"
   done
 }
+
+print_variable() { docker exec broker printenv "$1"; }
 
 is_quorum_leader() {
   docker exec zookeeper bash -c 'exec 3<> /dev/tcp/localhost/$ZOOKEEPER_CLIENT_PORT; echo srvr >&3; grep leader <&3' &> /dev/null

@@ -96,7 +96,8 @@ extension Diagnostic {
     // Services.
     .unknownService: ["release"], .noZooKeeper: ["release"], .licensedService: ["release"],
     .duplicateService: [],
-    .missingService: ["release", "services"], .twoModes: ["release"], .needsZooKeeper: ["release", "services"],
+    .missingService: ["release", "services"], .twoModes: ["release", "migration"],
+    .needsZooKeeper: ["release", "services"],
     .unknownNode: ["nodes"], .noNode: [], .brokerPlacement: ["nodes"], .oneUserInterface: [],
     .ownedVariable: ["release", "services"], .licensedImage: ["release"], .otherRelease: ["release"],
     .movingImage: [],

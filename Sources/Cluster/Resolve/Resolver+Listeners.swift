@@ -61,7 +61,7 @@ extension Resolver {
     }
     for listener in listeners {
       // Since 2.0, Kafka rejects an advertised address that another broker has registered (KafkaServer.createBrokerInfo).
-      if listener.advertise.value == .localhost, profile.nodes.count > 1 {
+      if listener.advertise.value == .localhost, patterns.count > 1 {
         diagnostics.error(
           .sharedAdvertisedName,
           "every broker would advertise `localhost` on listener `\(listener.name.value)`",
@@ -72,7 +72,7 @@ extension Resolver {
       checkPublicListener(listener)
       if case .name(let name) = listener.advertise.value, isHost(name, of: listener) {
         checkName(Sourced(name.putting(String(lastID), for: "{id}"), at: listener.advertise.mark))
-        if !name.includes("{id}"), profile.nodes.count > 1 {
+        if !name.includes("{id}"), patterns.count > 1 {
           diagnostics.error(
             .sharedAdvertisedName,
             "every broker would advertise `\(name)` on listener `\(listener.name.value)`",

@@ -9,7 +9,7 @@ extension Resolver {
   /// A node as the profile describes it, before it is checked against the others.
   struct NodePattern {
     let id: Sourced<Int>
-    let host: Sourced<String>
+    var host: Sourced<String>
     let zone: Sourced<String>?
     let address: Sourced<String>?
     let instanceType: Sourced<String>
@@ -28,8 +28,8 @@ extension Resolver {
       address: pattern.address?.value,
       instanceType: pattern.instanceType,
       memory: pattern.memory ?? type?.memory ?? profile.instance.memory?.value ?? 0,
-      zooKeeperServerID: mode == .zookeeper ? place : nil,
-      controllerID: mode == .kraft && place != nil ? pattern.id.value + (isIsolated ? Self.controllerIDs : 0) : nil
+      zooKeeperServerID: hasZooKeeper ? place : nil,
+      controllerID: hasControllers && place != nil ? pattern.id.value + (isIsolated ? Self.controllerIDs : 0) : nil
     )
   }
 
@@ -86,7 +86,7 @@ extension Resolver {
       checkAddresses()
       for node in patterns { checkName(node.host) }
     case .pattern(let pattern):
-      if pattern.count.value > 1 && !pattern.host.value.includes("{id}") {
+      if patterns.count > 1 && patterns[0].host.value == patterns[1].host.value {
         diagnostics.error(
           .oneHost,
           "all \(pattern.count.value) nodes would have the same host name `\(pattern.host.value)`",

@@ -10,6 +10,7 @@ extension Resolver {
   ///
   /// In ZooKeeper mode, element i is the node that runs ZooKeeper server i + 1.
   var quorum: [Int] {
+    if let quorumOfStage { return quorumOfStage }
     let settings = settingsOfQuorum
     if settings == nil && mode == .zookeeper { return [] }
     let ids = patterns.map(\.id.value)
@@ -17,7 +18,7 @@ extension Resolver {
     return settings?.on.map { $0.map(\.value) } ?? Array(ids.prefix(ids.count >= 5 ? 5 : ids.count >= 3 ? 3 : 1))
   }
 
-  private var settingsOfQuorum: Profile.ServiceSettings? { settings(of: mode == .zookeeper ? .zookeeper : .controller) }
+  private var settingsOfQuorum: Profile.ServiceSettings? { settings(of: hasZooKeeper ? .zookeeper : .controller) }
 
   mutating func checkQuorum() {
     let (quorum, settings) = (quorum, settingsOfQuorum)
@@ -29,8 +30,8 @@ extension Resolver {
         at: settings?.name.mark,
         help: "use three or five servers, which is enough for any cluster"
       )
-    } else if quorum.count == 1 && profile.nodes.count > 1 {
-      warnAboutSingleServer(quorum[0], settings, isPair: profile.nodes.count == 2)
+    } else if quorum.count == 1 && patterns.count > 1 {
+      warnAboutSingleServer(quorum[0], settings, isPair: patterns.count == 2)
     } else if quorum.count > 1 && quorum.count % 2 == 0 {
       diagnostics.warning(
         .evenQuorum,
@@ -60,7 +61,7 @@ extension Resolver {
   ///
   /// With two replicas, a cluster must give up either availability or durability while a broker is down.
   mutating func checkPair(minInSyncReplicas: Int) {
-    if profile.nodes.count != 2 || minInSyncReplicas != 1 { return }
+    if patterns.count != 2 || minInSyncReplicas != 1 { return }
     if profile.broker.contains(where: { $0.name.value == "min.insync.replicas" }) { return }
     diagnostics.warning(
       .oneCopy,
@@ -73,7 +74,7 @@ extension Resolver {
 
   /// Checks the controllers' node ids and host names.
   mutating func checkControllers(_ nodes: [ClusterNode]) {
-    if mode != .kraft { return }
+    if !hasControllers { return }
     if isIsolated {
       let controllers = Dictionary(nodes.compactMap { node in node.controllerID.map { ($0, node.id) } }) { first, _ in
         first
@@ -99,14 +100,15 @@ extension Resolver {
     }
     // Linux limits host names to 64 bytes (gethostname(2)).
     let long = nodes.first { $0.controllerID != nil && $0.host.utf8.count > 64 }
-    if let long, nodes.count > 1, release.controllerAddress == .containerName {
+    let later = hasDynamicQuorum ? nil : release.nextWithVoterAddress
+    if let long, nodes.count > 1, hasDynamicQuorum || release.controllerAddress == .containerName {
       diagnostics.error(
         .controllerHostName,
         "host name `\(long.host)` is too long. A controller's container must use the node's host name in release "
           + "\(release.version), and a container's host name is limited to 64 characters",
         at: patterns[long.index].host.mark,
         help:
-          "use host names of at most 64 characters\(release.nextWithVoterAddress.map { ", or release \($0.version)" } ?? "")"
+          "use host names of at most 64 characters\(later.map { ", or release \($0.version)" } ?? "")"
       )
     }
   }

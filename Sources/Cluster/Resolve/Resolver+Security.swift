@@ -9,7 +9,7 @@ extension Resolver {
   /// The profile's security settings, with defaults applied.
   var security: Security? {
     guard let asked = profile.security else { return nil }
-    let standard = profile.nodes.count == 1 ? nil : "/kafka-cloud-init/\(profile.cluster.value)"
+    let standard = patterns.count == 1 ? nil : "/kafka-cloud-init/\(profile.cluster.value)"
     return Security(
       mark: asked.mark,
       parameter: asked.file == nil ? asked.parameter?.value ?? standard : nil,
@@ -108,7 +108,7 @@ extension Resolver {
 
   private mutating func checkZooKeeper(_ asked: Profile.Security, _ services: [PlacedService]) {
     guard let zookeeper = asked.zookeeper else { return }
-    if mode == .kraft {
+    if !hasZooKeeper {
       diagnostics.error(
         .noZooKeeperTLS,
         "`security.zookeeper` is set, but this cluster uses KRaft",
@@ -159,7 +159,7 @@ extension Resolver {
   /// ZooKeeper stores an ACL in a znode, whose name cannot contain a slash (`addAcl` of AclAuthorizer in
   /// github.com/apache/kafka).
   private mutating func checkSlashes(_ asked: Profile.Security) {
-    if mode == .kraft { return }
+    if !hasZooKeeper { return }
     for acl in (asked.users ?? []).flatMap(\.acls) where acl.value.name.includes("/") {
       diagnostics.error(
         .badGroup,

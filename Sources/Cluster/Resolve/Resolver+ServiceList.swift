@@ -5,10 +5,12 @@ import Services
 
 /// Combines the services that the profile lists with those that run by default.
 extension Resolver {
+  var services: [Profile.ServiceSettings] { adjustedForMigration(listedAndDefaultServices) }
+
   /// The services that the profile lists, plus any default services.
   ///
   /// Default services are added if the profile has no `services` key, or uses that key only to change settings.
-  var services: [Profile.ServiceSettings] {
+  private var listedAndDefaultServices: [Profile.ServiceSettings] {
     if let asked = profile.services, !profile.leavesServices { return asked }
     let asked = profile.services ?? []
     let names = asked.map(\.name.value) + asked.compactMap { isOwn($0) ? nil : service(meantBy: $0.name.value)?.name }
@@ -26,13 +28,20 @@ extension Resolver {
   /// If the profile uses `services` only to change settings, the cluster keeps the services from its previously
   /// generated files. Otherwise it gets the release's default services.
   private var unlistedServices: [Service] {
-    if profile.leavesServices, let running {
+    if profile.leavesServices, var running = previous?.services {
+      if let stage = previous?.migration {
+        // The previous render has both. Keep the one that remains when `migration` is removed.
+        running.removeAll { $0 == (stage == .finalized && profile.migration == nil ? .zookeeper : .controller) }
+      }
       return running.filter { release.facts(of: $0) != nil && !$0.isOwn && !isMonitoring($0.name) }
     }
-    return release.defaultServices(
-      nodes: profile.nodes.count,
+    let defaults = release.defaultServices(
+      nodes: patterns.count,
       architecture: InstanceType.architecture(of: firstInstanceType.value),
       isSecured: isFullySecured
     )
+    // A cluster that grows keeps its controllers where they are, because their storage cannot move.
+    guard quorumThatMayGrow != nil else { return defaults }
+    return defaults.filter { $0 != .controller } + (previous?.services ?? []).filter { $0 == .controller }
   }
 }

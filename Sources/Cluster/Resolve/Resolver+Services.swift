@@ -99,7 +99,7 @@ extension Resolver {
 
   /// Reports services that don't support the cluster's metadata mode, or whose license is unclear.
   mutating func checkModes(_ asked: [Service: Profile.ServiceSettings]) {
-    if mode == .zookeeper, let controller = asked[.controller] {
+    if mode == .zookeeper, profile.migration == nil, let controller = asked[.controller] {
       diagnostics.error(
         .twoModes,
         "`services` has both `zookeeper` and `controller`",
@@ -136,7 +136,8 @@ extension Resolver {
         .noZooKeeper,
         "release \(release.version) has no ZooKeeper: Kafka \(release.kafkaVersion) supports only KRaft",
         at: name.mark,
-        help: "remove `zookeeper`; migrate an existing ZooKeeper cluster to KRaft on a release before 8.0"
+        help: "remove `zookeeper`; migrate an existing ZooKeeper cluster to KRaft on a release before 8.0",
+        notes: pathToKRaft
       )
       return
     }
@@ -175,7 +176,9 @@ extension Resolver {
     quorum: [Int],
     indices: [Int: Int]
   ) -> PlacedService {
-    let asked = settings.on.map { Set($0.map(\.value)) }
+    var asked = settings.on.map { Set($0.map(\.value)) }
+    // In the first stage of growing, a service whose nodes do not exist yet runs on the first node.
+    if asked?.allSatisfy({ indices[$0] == nil }) == true { asked = Set(patterns.prefix(1).map(\.id.value)) }
     let on =
       switch facts.service.placement {
       case .oneNode: asked ?? Set(patterns.prefix(1).map(\.id.value))
@@ -227,70 +230,6 @@ extension Resolver {
         "\(name) is placed on \(on.count) nodes, but can run on only one",
         at: asked[1].mark,
         help: "list one node; a single instance serves the whole cluster"
-      )
-    }
-  }
-
-  /// Rejects environment variables that the program manages.
-  mutating func checkOwned(_ settings: Profile.ServiceSettings, _ facts: ServiceFacts) {
-    for variable in settings.environment {
-      let name = variable.name
-      checkPortAndAuthentication(variable, of: facts)
-      let isForSecurity =
-        profile.security != nil && facts.service.isCoreService
-        && BrokerProperty.isOwnedBySecurity(variable: name.value, in: release)
-      guard let owner = facts.service.owner(of: name.value, in: release) ?? (isForSecurity ? .key("security") : nil)
-      else {
-        if let help = facts.service.replacement(ofVariable: name.value) {
-          diagnostics.error(
-            .unreadVariable,
-            "the image of `\(facts.service.name)` ignores `\(name.value)`",
-            at: name.mark,
-            help: help
-          )
-        }
-        continue
-      }
-      let help =
-        switch owner {
-        case .heap: "use `services.\(facts.service.name).heap`"
-        case .key("cluster_id") where mode == .zookeeper:
-          "remove the variable: with ZooKeeper, the first broker creates the cluster id"
-        case .key(let key): "remove the variable, and use the profile key `\(key)` instead"
-        case .brokerProperty: "set the property under `broker`, using the Kafka property name"
-        }
-      diagnostics.error(
-        .ownedVariable,
-        owner == .brokerProperty
-          ? "variable `\(name.value)` would set a broker property"
-          : "variable `\(name.value)` is managed by kafka-cloud-init and cannot be set directly",
-        at: name.mark,
-        help: help
-      )
-    }
-  }
-
-  /// Reports a variable that changes a service's port or turns off its authentication.
-  private mutating func checkPortAndAuthentication(_ variable: Setting, of facts: ServiceFacts) {
-    let (service, value) = (facts.service, variable.value.value)
-    let ports = value.split(at: ",").map { $0.split(at: ":").last.flatMap { Int($0.before("/")) } }
-    let certificatePort = isFullySecured && release.hasCertificatePorts ? service.certificatePort : nil
-    if service.portVariables.contains(variable.name.value), !service.isCoreService,
-      let port = [facts.port, certificatePort].compactMap(\.self).first(where: { !ports.contains($0) })
-    {
-      diagnostics.error(
-        .servicePortMoved,
-        "`\(service.name)` would no longer listen on port \(port). Clients, other services and the health check all use that port",
-        at: variable.value.mark,
-        help: "remove `\(variable.name.value)`, or include port \(port) in its value"
-      )
-    }
-    if service.unauthenticatedValues[variable.name.value]?.contains(value.uppercased()) == true {
-      diagnostics.warning(
-        .serviceOpened,
-        "`\(service.name)` would no longer require authentication, so anyone who can reach its port could use it",
-        at: variable.value.mark,
-        help: "remove `\(variable.name.value)`, unless a proxy in front of the service authenticates users"
       )
     }
   }

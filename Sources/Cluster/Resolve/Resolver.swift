@@ -16,12 +16,8 @@ extension Cluster {
     into diagnostics: inout Diagnostics
   ) -> Cluster? {
     guard let profile = Profile.read(document, into: &diagnostics) else { return nil }
-    let isOpen = profile.delivery.isOpen || profile.leavesServices
-    return resolve(
-      profile,
-      isOpen && !diagnostics.hasErrors ? precedent(profile.cluster.value) : nil,
-      into: &diagnostics
-    )
+    let previous = profile.doubts.isDisjoint(with: ["cluster"]) ? precedent(profile.cluster.value) : nil
+    return resolve(profile, previous, into: &diagnostics)
   }
 
   private static func resolve(
@@ -31,12 +27,12 @@ extension Cluster {
   ) -> Cluster? {
     var doubts = profile.doubts
     let release = Release.named(profile.release.value) ?? unknownRelease(profile.release, &doubts, into: &diagnostics)
-    var resolver = Resolver(profile: profile, release: release, running: precedent?.services)
-    if let precedent, profile.delivery.isOpen { resolver.deliver(by: precedent.forms) }
+    var resolver = Resolver(profile: profile, release: release, previous: precedent)
+    if let precedent, profile.delivery.isOpen, !diagnostics.hasErrors { resolver.deliver(by: precedent.forms) }
     let cluster = resolver.cluster()
     if !diagnostics.hasErrors {
       diagnostics.lend(to: &resolver) { $0.check(cluster) }
-      return diagnostics.hasErrors ? nil : cluster
+      return diagnostics.hasErrors ? nil : resolver.clusterBeforeGrowth() ?? cluster
     }
     // Even after errors, report the diagnostics that don't depend on the invalid values.
     resolver.check(cluster)
@@ -47,20 +43,23 @@ extension Cluster {
 
 /// Resolves a profile into a cluster, then checks the result.
 struct Resolver: DiagnosticReporter {
-  private(set) var profile: Profile
+  var profile: Profile
   let release: Release
-  /// The services in the cluster's previously generated files; nil if there are no such files or they are ignored.
-  let running: [Service]?
-  let patterns: [NodePattern]
+  /// The cluster's previously generated files; nil if they are ignored.
+  let previous: PreviousRender?
+  var patterns: [NodePattern]
   /// The services to run, with their settings.
   lazy var wantedServices = findServices()
+  /// The voters of the first stage of growing, which replace those of the profile.
+  var quorumOfStage: [Int]?
   var diagnostics = Diagnostics()
 
-  init(profile: Profile, release: Release, running: [Service]? = nil) {
+  init(profile: Profile, release: Release, previous: PreviousRender? = nil) {
     self.profile = profile
     self.release = release
-    self.running = running
+    self.previous = previous
     patterns = profile.patterns
+    nameAddedNodes()
   }
 
   /// The largest cluster that defaults to CloudFormation.
@@ -92,6 +91,7 @@ struct Resolver: DiagnosticReporter {
     checkNodes()
     checkQuorum()
     checkServices()
+    checkMigration()
     checkInstanceTypes()
     checkControllers(cluster.nodes)
     checkListeners()
@@ -136,6 +136,10 @@ struct Resolver: DiagnosticReporter {
       nodes: nodes,
       nodesMark: profile.nodes.mark,
       metadata: metadata(on: quorum.compactMap { indices[$0] }.map { nodes[$0] }),
+      kafkaClusterID: profile.kafkaClusterID,
+      migration: migration,
+      hasDynamicQuorum: hasDynamicQuorum,
+      plannedNodeCount: nodes.count,
       listeners: listeners(of: nodes),
       security: security,
       hasMetrics: profile.metrics != nil,
@@ -200,7 +204,7 @@ struct Resolver: DiagnosticReporter {
     BrokerPropertyCheck(
       release: release,
       mode: mode,
-      brokers: profile.nodes.count,
+      brokers: patterns.count,
       properties: profile.broker,
       listeners: listenersOfProperties,
       isSecured: profile.security != nil
@@ -235,21 +239,24 @@ struct Resolver: DiagnosticReporter {
     return profile.instance.type
   }
 
-  /// ZooKeeper if the profile lists it, otherwise the release's preferred mode.
-  var mode: Release.Mode {
-    release.modes.contains(.zookeeper) && settings(of: .zookeeper) != nil ? .zookeeper : release.modes[0]
+  /// Whether the profile lists ZooKeeper, or the release needs it.
+  var hasZooKeeper: Bool {
+    release.modes[0] == .zookeeper || release.modes.contains(.zookeeper) && settings(of: .zookeeper) != nil
   }
 
+  var hasControllers: Bool { !hasZooKeeper || migration != nil }
+
+  /// The mode of the brokers.
+  var mode: Release.Mode { hasZooKeeper && migration?.stage ?? .controllers < .kraft ? .zookeeper : .kraft }
+
   private func metadata(on nodes: [ClusterNode]) -> Metadata {
-    switch mode {
-    case .kraft: .kraft(id: profile.clusterID?.value ?? Cluster.id(ofName: profile.cluster.value), voters: nodes)
-    case .zookeeper: .zookeeper(ensemble: nodes)
-    }
+    let id = (profile.kafkaClusterID ?? profile.clusterID)?.value ?? Cluster.id(ofName: profile.cluster.value)
+    return mode == .kraft ? .kraft(id: id, voters: nodes) : .zookeeper(ensemble: nodes)
   }
 
   /// The KRaft controller listeners, whose names and ports are reserved.
   var controllerListeners: [KRaft.Listener] {
-    mode == .kraft ? KRaft.listeners(isSecured: profile.security != nil, profile.security?.plaintext?.value) : []
+    hasControllers ? KRaft.listeners(isSecured: profile.security != nil, profile.security?.plaintext?.value) : []
   }
 
   /// The ports on which Kafka and ZooKeeper serve metrics.

@@ -69,7 +69,13 @@ delete_data() {
 #if shared-authority
   if ! has_option --no-snapshot; then
     log "The CA and its KMS key are kept, because a restore needs them. To delete them, run: $self delete --and-data --no-snapshot"
+#if stage
+    grep ^stage launched-in > "$scratch/stages" || true
+#endif
     echo "$ACCOUNT $REGION" > launched-in
+#if stage
+    cat "$scratch/stages" >> launched-in
+#endif
     return
   fi
   delete_ca

@@ -45,6 +45,9 @@ has_users() {
 
 # Deploys the rendered files. It replaces no instance.
 apply() {
+#if alters-quorum
+  check_stage_prepared
+#endif
   load_deployment
   check_zones "$(volumes broker,id,zone)"
 #if shared-authority

@@ -23,6 +23,10 @@ check_lost_volumes() {
     return
   fi
 #endif
+#if dynamic-quorum
+  fail "no data volume found for broker ${lost// /, }, so the quorum is lost, and these nodes never form a new one. Restore a backup" \
+    "(docs/backup.md). For an empty cluster, delete this one, remove this directory, and render again."
+#else
   log "No data volume found for broker ${lost// /, }, so the quorum is lost. With blank volumes the cluster starts without its" \
     "topics and records. If the volumes only lack their tags, or you have a backup, see docs/backup.md."
   confirm "Start an empty cluster?" --blank-volumes
@@ -31,6 +35,7 @@ check_lost_volumes() {
     volume=$(snapshot_volume "$broker" "$volume" "$time")
     log "Broker $broker: saving its data volume as snapshot $volume"
   done
+#endif
 }
 
 confirm_blank_volumes() {

@@ -33,7 +33,13 @@ restart_kafka() {
   # Link https.p12 to node.p12: on nodes of version 0.2, Schema Registry has a single key store.
   (cd "$MOUNT/.certificates/schema-registry" && [ ! -e https.p12 ] && ln -s node.p12 https.p12) 2> /dev/null
 #endif
-  if timeout 900 systemctl restart kafka-node; then
+#if restarts-only-broker
+  # The controllers must stay stopped: a broker in migration mode exits if it finds a new quorum with an empty log.
+  local restart='kafka-node compose up -d --no-deps broker'
+#else
+  local restart='systemctl restart kafka-node'
+#endif
+  if timeout 900 $restart; then
     end=$((SECONDS + $2))
     until is_registered "$1" || ((SECONDS >= end)); do sleep 5; done
     if is_registered "$1"; then return; fi

@@ -7,6 +7,9 @@ run_restore() {
   local format='^20[0-9]{2}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])(T([01][0-9]|2[0-3])(:[0-5][0-9]){0,2}[.0-9]*(Z|[+]00:00)?)?$'
   if [ -z "${1-}" ]; then print_backups; return; fi
   [[ $1 =~ $format ]] || usage_error "invalid time $1. Use 2026-12-21 or 2026-12-21T03:01."
+#if alters-quorum
+  check_stage_prepared
+#endif
   take_lock
   load_backups
   # Volumes that were set aside are selected only by their exact time.

@@ -17,6 +17,9 @@ run_roll() {
     action=$(deployed_template)
     [ "$action" = "$(cat cloudformation.yaml)" ] || log "The stack $STACK would be deployed first."
 #endif
+#if stage
+    is_stage 'done' || log "Stage: $STAGE_PURPOSE${STAGE_STEPS:+. Its steps, by phase and broker:$'\n'$STAGE_STEPS}"
+#endif
     echo "${plan:-All brokers are up to date.}"
 #if topic-changes
     show_topic_changes
@@ -32,7 +35,13 @@ run_roll() {
   done
   check_can_launch "$replaced"
   replaced=$(missing_brokers)
+#if stage
+  begin_stage
+#endif
   apply
+#if stage
+  run_phase deployed
+#endif
   # Plan again if `apply` has just launched instances for brokers that had none.
   if [ "$replaced" ]; then wait_until have_instances; plan=$(plan_roll); fi
 #if topic-changes
@@ -48,13 +57,25 @@ run_roll() {
     shift 2
   done
   CALM=0 wait_healthy
+#if stage
+  finish_stage
+#endif
   echo "All brokers are up to date."
 #if topic-changes
   apply_topics
 #endif
+#if STAGE_NEXT
+  log "The stage is complete. Next: $STAGE_NEXT"
+#endif
 }
 
 rollback_advice() {
+#if alters-quorum
+  if ! is_stage 'done'; then
+    echo "The stage stopped at broker $1. Check $self status, fix that broker, and run $self roll again."
+    return
+  fi
+#endif
   local undo='revert the profile'
   if [ "$new_image" ]; then undo="set instance.image to $(instances image "broker=$1" | first) in the profile"; fi
   echo "The roll stopped at broker $1; check $self status. To go back, $undo, render, and run $self roll." \
@@ -76,6 +97,9 @@ plan_broker() {
   wait_until read_node_files "$1" "$instance" "$action"
   # Replace an unreachable instance first: after a failed roll it may never respond.
   if [ -z "$files" ]; then echo "0 $1 replace" && return; fi
+#if alters-quorum
+  ! is_stage 'done' ||
+#endif
   [ "$(sed 1,2d <<< "$files" | quorum)" = "$(quorum < "broker-$1/docker-compose.yml")" ] ||
     fail "this change alters the quorum of broker $1, which roll cannot do. Follow the steps that render printed (docs/upgrade.md)."
   is_accepted "$1" docker-compose.yml "$(first <<< "$files")" || action=${action:-restart}

@@ -16,6 +16,10 @@ check_ca_exists() {
   local key instance had_ca=''
   key=$(current_ca_key)
   if [ "$key" ] || [ -z "$INSTANCES" ]; then return; fi
+#if stage-growth
+  key=$(read_first_ca) || exit
+  if [ "$key" ]; then return; fi
+#endif
   if grep -qsx authority launched-in; then had_ca=yes; fi
   for instance in $(instances id state=running); do
     if [ "$had_ca" ]; then break; fi
@@ -36,15 +40,26 @@ create_ca() {
     remember authority
     return
   fi
-  text=$(new_authority)
-  [[ $text = *'PRIVATE KEY'*'BEGIN CERTIFICATE'* ]] || fail "openssl could not create a CA."
+#if stage-growth
+  text=$(read_first_ca) || exit
+  if [ -z "$text" ]; then text=$(generate_ca); fi
+#else
+  text=$(generate_ca)
+#endif
   while key=$(intended_ca_key) || exit; [ -z "$key" ]; do
     sleep 5
     kill -0 $$ 2> /dev/null || exit
   done
   log "Creating the certificate authority $AUTHORITY_PARAMETER"
-  printf '%s\n' "$text" "PASSWORD_SECRET=$(openssl rand -base64 24)" "ZOOKEEPER_PASSWORD=$(openssl rand -hex 16)" | write_ca --key-id "$key"
+  echo "$text" | write_ca --key-id "$key"
   remember authority
+}
+
+generate_ca() {
+  local text
+  text=$(new_authority)
+  [[ $text = *'PRIVATE KEY'*'BEGIN CERTIFICATE'* ]] || fail "openssl could not create a CA."
+  printf '%s\n' "$text" "PASSWORD_SECRET=$(openssl rand -base64 24)" "ZOOKEEPER_PASSWORD=$(openssl rand -hex 16)"
 }
 
 # Re-encrypts the CA with the cluster's KMS key, which all nodes may use after a deployment. Earlier versions used the account's

@@ -3,17 +3,27 @@
 # it accepts connections.
 check_quorum() {
   local server probe='echo srvr >&3; grep -q Mode <&3'
-  if docker exec broker printenv KAFKA_ZOOKEEPER_SSL_CLIENT_ENABLE > /dev/null; then probe=true; fi
-  for server in $(docker exec broker printenv KAFKA_ZOOKEEPER_CONNECT | sed 's:/.*::' | tr , ' '); do
+  if print_variable KAFKA_ZOOKEEPER_SSL_CLIENT_ENABLE > /dev/null; then probe=true; fi
+  for server in $(print_variable KAFKA_ZOOKEEPER_CONNECT | sed 's:/.*::' | tr , ' '); do
     [ "${server%:*}" = "$2" ] || docker exec broker timeout 20 bash -c "exec 3<> /dev/tcp/${server/://}; $probe" 2> /dev/null ||
       echo "ZooKeeper at $server is not responding"
   done
+#if migrating
+  # A broker in ZooKeeper mode cannot describe the controller quorum, so only check that the controllers accept connections.
+  for server in $(print_variable KAFKA_CONTROLLER_QUORUM_VOTERS | sed 's/[0-9]*@//g; s/,/ /g'); do
+    [ "${server%:*}" = "$2" ] || docker exec broker timeout 20 bash -c "exec 3<> /dev/tcp/${server/://}" 2> /dev/null ||
+      echo "the controller at $server is not responding"
+  done
+#endif
 }
+
+#if migrating
+# Of the two containers, only the controller knows both ZooKeeper and the quorum throughout a stage.
+print_variable() { docker exec controller printenv "$1" 2> /dev/null || docker exec broker printenv "$1"; }
+#else
+print_variable() { docker exec broker printenv "$1"; }
+#endif
 
 is_quorum_leader() {
   docker exec zookeeper bash -c 'exec 3<> /dev/tcp/localhost/$ZOOKEEPER_CLIENT_PORT; echo srvr >&3; grep leader <&3' &> /dev/null
 }
-
-# A secured node has ZOOKEEPER, and only the broker's login may write there.
-zookeeper_tool() { tool ${ZOOKEEPER:+env KAFKA_OPTS=-Djava.security.auth.login.config=/etc/kafka/secrets/jaas.conf} "$@"; }
-zookeeper_servers() { echo "${ZOOKEEPER:-$(docker exec broker printenv KAFKA_ZOOKEEPER_CONNECT)}"; }

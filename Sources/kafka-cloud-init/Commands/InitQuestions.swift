@@ -155,7 +155,7 @@ struct InitQuestions {
     var isWarned = false
     while isAsking, !isComplete {
       let text = answer(
-        "Number of brokers: 1 to try Kafka, 3 to survive a failure. One broker can't grow to three",
+        "Number of brokers: 1 to try Kafka, 3 to survive a failure. You can add brokers later",
         "3"
       )
       if number(in: text) == 2, !isWarned {

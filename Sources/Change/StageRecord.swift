@@ -1,0 +1,82 @@
+import Cluster
+import Text
+import YAML
+
+/// The stages that change a running cluster, by their names in the render manifest.
+enum StageKind: String, Sendable {
+  case dynamicQuorum = "dynamic-quorum"
+  case addNodes = "add-nodes"
+
+  case addControllers = "add-controllers"
+  case migrateMetadata = "migrate-metadata"
+  case migrateBrokers = "migrate-brokers"
+  case finalizeMigration = "finalize-migration"
+  case removeZooKeeper = "remove-zookeeper"
+  case revertBrokers = "revert-brokers"
+  case revertMetadata = "revert-metadata"
+  case removeControllers = "remove-controllers"
+
+  case addTLS = "add-tls"
+  case useTLS = "use-tls"
+  case closePlaintext = "close-plaintext"
+  case openPlaintext = "open-plaintext"
+
+  case upgradeRelease = "upgrade-release"
+  case upgradeProtocol = "upgrade-protocol"
+
+  var change: Stage.Change {
+    switch self {
+    case .dynamicQuorum, .addNodes: .growth
+    case .addControllers, .migrateMetadata, .migrateBrokers, .finalizeMigration, .removeZooKeeper, .revertBrokers,
+      .revertMetadata, .removeControllers:
+      .migration
+    case .addTLS, .useTLS, .closePlaintext, .openPlaintext: .security
+    case .upgradeRelease, .upgradeProtocol: .upgrade
+    }
+  }
+
+  /// The stage that leads back to the state before this one.
+  ///
+  /// `checkMigration` allows that for the finalization only if it has not started.
+  var reverse: StageKind? {
+    let pairs: [(StageKind, StageKind)] = [
+      (.addControllers, .removeControllers), (.migrateMetadata, .revertMetadata), (.migrateBrokers, .revertBrokers),
+    ]
+    if self == .finalizeMigration { return .migrateBrokers }
+    return pairs.first { $0.0 == self }?.1 ?? pairs.first { $0.1 == self }?.0
+  }
+}
+
+/// The stage of the previous render, and how far `cluster.sh roll` has applied it.
+package struct StageRecord: Sendable {
+  /// The stage; nil if the previous render had none.
+  private(set) var kind: StageKind?
+  /// The number of the latest stage.
+  private(set) var number = 0
+  private(set) var isStarted = false
+  private(set) var isDone = false
+  /// Whether the nodes are as the last complete stage left them.
+  private(set) var isUntouched = false
+
+  init() {}
+
+  /// Reads the manifest, and the lines `stage NUMBER started` and `stage NUMBER done` that `roll` adds to `history`.
+  package init(manifest: RenderManifest, history: [UInt8]) {
+    let events = String(decoding: FileChange.text(history), as: UTF8.self).split(at: "\n")
+      .compactMap { $0.rest(after: "stage ") }
+    let stage = manifest.facts[Self.key]?.mapping
+    kind = stage?["name"]?.scalar.flatMap { StageKind(rawValue: $0.text) }
+    let own = stage?["number"]?.scalar.flatMap { Int32($0.text) }
+    number = Int(own ?? events.compactMap { Int32($0.before(" ")) }.max() ?? 0)
+    func has(_ event: String, _ number: Int) -> Bool { events.contains { $0.isSame(as: "\(number) \(event)") } }
+    isDone = has("done", number)
+    isStarted = isDone || has("started", number)
+    isUntouched = !isStarted && (has("done", number - 1) || !has("started", number - 1))
+  }
+
+  /// The stage, unless it is complete.
+  var pending: StageKind? { isDone ? nil : kind }
+
+  /// The key in the render manifest.
+  package static let key = "stage"
+}

@@ -1,0 +1,28 @@
+import Catalog
+import Cluster
+import Services
+
+extension ClusterScript {
+  /// The files that apply the cluster's stage, if it has one.
+  static func partsOfStage(of cluster: Cluster) -> (commands: [String], onNode: [String]) {
+    switch cluster.stage?.change {
+    case nil: ([], [])
+    case .growth: (["stage"], ["stage-growth"])
+    case .migration: (["stage"], ["stage-settings", "stage-migration"])
+    case .security: (["stage"], ["stage-settings", "stage-security"])
+    case .upgrade: (["stage"], ["stage-settings"])
+    }
+  }
+
+  static func settingsOfStage(of cluster: Cluster) -> [Setting] {
+    guard let stage = cluster.stage else { return [] }
+    let rows = stage.steps.map { step in
+      let brokers = step.brokers.isEmpty ? "local" : step.brokers.map(String.init).joined(separator: ",")
+      return "\(step.phase.rawValue) \(brokers) \(step.command)"
+    }
+    return [
+      ("STAGE", String(stage.number)), ("STAGE_PURPOSE", stage.purpose), ("STAGE_STEPS", rows.joined(separator: "\n")),
+      ("STAGE_QUESTION", stage.question ?? ""), ("STAGE_NEXT", stage.next),
+    ]
+  }
+}

@@ -1,0 +1,91 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// The AWS side of changes in stages, with the stand-ins of `ClusterScriptTests`.
+@Suite(.waiting) struct StageScriptTests {
+  private static let forms = [
+    ("stack", "delivery: [cloudformation]"), ("by-hand", ""),
+    ("terraform", "delivery: [terraform]\nroute53: {zone_id: Z0123456789}"),
+  ]
+
+  @Test(.enabled(if: hasAWS, missingAWS), arguments: hasTerraform ? forms : forms.dropLast())
+  func `one broker grows to three with two rolls, and keeps its data volume`(_ form: String, _ more: String) throws {
+    let outcome = try ClusterScriptTests().run(
+      """
+      if [ \(form) = by-hand ]; then touch lab/no-claim; fi
+      rm -r output
+      echo 1 > lab/brokers
+      draw --set nodes.count=1
+      cluster launch > /dev/null
+      volumes > data
+      draw
+      failed cluster launch | cut -d : -f 2
+      cluster roll --yes
+      grep -c 'upgrade --feature kraft.version=1' lab/calls
+      instances | wc -l
+      draw
+      seq 3 > lab/brokers
+      cluster roll
+      instances | wc -l
+      volumes | comm -12 - data | wc -l
+      grep -o 'min.insync.replicas=.' lab/calls
+      grep done$ output/$CLUSTER/launched-in
+      """,
+      "grow-\(form)",
+      more
+    )
+    #expect(
+      outcome.output == """
+         the rendered files are a stage that only SELF roll can start
+        All brokers are up to date.
+        1
+        1
+        All brokers are up to date.
+        3
+        1
+        min.insync.replicas=1
+        min.insync.replicas=2
+        stage 1 done
+        stage 2 done
+
+        """,
+      "\(outcome.errors)"
+    )
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `the new nodes of a secured cluster get the CA of the first, under the cluster's KMS key`() throws {
+    let outcome = try ClusterScriptTests().run(
+      """
+      rm -r output
+      echo 1 > lab/brokers
+      echo 'the CA' > lab/node/.authority
+      draw --set nodes.count=1
+      cluster launch > /dev/null
+      draw
+      cluster roll --yes > /dev/null
+      draw
+      seq 3 > lab/brokers
+      aws ssm put-parameter --name /kafka-cloud-init/$CLUSTER --type SecureString --value 'another CA' > /dev/null
+      failed cluster roll
+      aws ssm delete-parameter --name /kafka-cloud-init/$CLUSTER
+      cluster roll > /dev/null
+      aws ssm get-parameter --with-decryption --name /kafka-cloud-init/$CLUSTER --query '[Parameter.Value, Parameter.Version]' --output text | xargs
+      key=$(aws ssm describe-parameters --parameter-filters Key=Name,Values=/kafka-cloud-init/$CLUSTER --query 'Parameters[].[KeyId]' --output text)
+      aws kms list-aliases --output text --query "Aliases[?TargetKeyId=='$key'].[AliasName]"
+      """,
+      "grow-secured",
+      "delivery: [cloudformation]\nsecurity: {}"
+    )
+    #expect(
+      outcome.output == """
+        cluster.sh: /kafka-cloud-init/grow-secured holds a different CA than the running broker. If no cluster uses that parameter, delete it.
+        the CA 1
+        alias/kafka-grow-secured
+
+        """,
+      "\(outcome.errors)"
+    )
+  }
+}
