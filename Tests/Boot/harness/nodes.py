@@ -13,7 +13,7 @@ NETWORK = "10.88.0"
 # Sets up a container's mounts, then execs its process. Containers can share an image, so each gets a private tmpfs, with the
 # original owner and mode, for the directories that its start script writes to.
 START = """
-root=$1 user=$2; shift 2
+root=$1 user=$2; hostname "$3"; shift 3
 # Java finds the free space of a directory only if the root is a mount point.
 mount --bind "$root" "$root"
 mount -t proc proc "$root/proc"
@@ -111,8 +111,8 @@ class Machine:
         user = service.get("user") or ("1000:1000" if config["User"] else "0:0")
         log = open(self.folder / f"{name}.log", "a")
         self.processes[name] = subprocess.Popen(
-            ["ip", "netns", "exec", self.address, "unshare", "--mount", "--propagation", "private", "bash", "-ec", START, name, root, user,
-             *map(str, mounts), "--", *words, *command], stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+            ["ip", "netns", "exec", self.address, "unshare", "--uts", "--mount", "--propagation", "private", "bash", "-ec", START, name,
+             root, user, service.get("hostname", os.uname().nodename), *map(str, mounts), "--", *words, *command], stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
     def run(self, name, *command, **options):
         """Starts a host program in the node's network namespace."""
