@@ -96,6 +96,7 @@ extension ChangeCheck {
           Step(.check, on: firstVoter, "check_dual_write \(zooKeeper)"),
           Step(.prepare, on: brokers, "convert_meta_properties"),
           Step(.prepare, on: voters, "stop_controller"),
+          Step(.prepare, on: firstVoter, "raise_controller_epoch \(zooKeeper)"),
           Step(.prepare, on: firstVoter, "release_zookeeper \(zooKeeper)"),
           Step(.prepare, on: voters, "reset_controller"),
           Step(.finish, on: voters, "start_controller"),

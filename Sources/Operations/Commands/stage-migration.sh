@@ -53,6 +53,16 @@ convert_meta_properties() {
     sync "$file.new" && mv "$file.new" "$file"
 }
 
+# The partitions' znodes now have the KRaft epoch. A controller with a lower epoch would never elect leaders for them (KAFKA-20488).
+raise_controller_epoch() {
+  local reply current kraft
+  reply=$(ask_zookeeper "$1" 'get /controller_epoch' 'get /controller' 'get /migration')
+  current=$(grep -xE '[0-9]+' <<< "$reply") || { echo "ZooKeeper is not responding" && return; }
+  kraft=$(sed -nE 's/.*"(kraftControllerEpoch|kraft_controller_epoch)":([0-9]+).*/\2/p' <<< "$reply" | sort -n | tail -n 1)
+  if ((current >= ${kraft:-0})); then return; fi
+  grep -qx "$kraft" <<< "$(ask_zookeeper "$1" "set /controller_epoch $kraft" 'get /controller_epoch')" || echo "/controller_epoch was not raised"
+}
+
 # Lets a broker become the controller again (Kafka 3.9 documentation, "Reverting to ZooKeeper mode During the Migration").
 release_zookeeper() {
   local reply
