@@ -16,6 +16,7 @@ import Testing
       if [ \(form) = by-hand ]; then touch lab/no-claim; fi
       rm -r output
       echo 1 > lab/brokers
+      echo BROKER_ID=1 >> lab/node/node.env
       draw --set nodes.count=1
       cluster launch > /dev/null
       volumes > data
@@ -60,6 +61,7 @@ import Testing
       """
       rm -r output
       echo 1 > lab/brokers
+      echo BROKER_ID=1 >> lab/node/node.env
       echo 'the CA' > lab/node/.authority
       draw --set nodes.count=1
       cluster launch > /dev/null

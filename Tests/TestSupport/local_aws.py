@@ -41,6 +41,7 @@ def serve_api():
     look_up_tags_by_id()
     keep_user_data()
     follow_latest_version()
+    ignore_new_dependencies()
     keep_retained()
     keep_policies()
     reject_removed_role()
@@ -108,6 +109,22 @@ def follow_latest_version():
 
     get = LaunchTemplate.get_cfn_attribute
     LaunchTemplate.get_cfn_attribute = lambda self, name: "$Latest" if name == "LatestVersionNumber" else get(self, name)
+
+
+def ignore_new_dependencies():
+    """CloudFormation leaves a resource alone if only its DependsOn changes; moto would delete it and create it again."""
+    from moto.cloudformation.parsing import ResourceMap
+
+    compare = ResourceMap.build_resource_diff
+
+    def compared(self, template):
+        actions = compare(self, template)
+        for name in list(actions["Modify"]):
+            if self._resource_json_map[name] | {"DependsOn": None} == template["Resources"][name] | {"DependsOn": None}:
+                actions["Modify"].remove(name)
+        return actions
+
+    ResourceMap.build_resource_diff = compared
 
 
 def keep_retained():
