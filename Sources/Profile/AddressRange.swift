@@ -56,7 +56,9 @@ package struct AddressRange: Sendable, Equatable, CustomStringConvertible {
   /// Whether the two ranges overlap.
   package func touches(_ other: Self) -> Bool { contains(other) || other.contains(self) }
 
-  /// Splits the range into 2^`bits` subnets, and returns the subnet at index `number`.
+  /// Splits the range into equal subnets, and returns the subnet at index `number`.
+  ///
+  /// Each subnet's prefix is `bits` bits longer than the prefix of the range.
   package func part(_ number: Int, bits: Int) -> Self {
     Self(first: first | UInt32(number) << UInt32(32 - length - bits), length: length + bits)
   }

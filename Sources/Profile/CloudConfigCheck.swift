@@ -61,7 +61,7 @@ extension Reader {
   mutating func check(_ node: Node, _ type: CloudConfigType, path: String, mount: String) {
     switch type {
     case .anything:
-      // Forbidden nested keys are rejected even inside a value that is otherwise unchecked.
+      // Any value is valid here, but still reject forbidden nested keys such as `lxd.preseed`.
       for entry in node.mapping?.entries ?? [] { checkRefused(entry, path: path) }
       return
     case .either(let types):
@@ -107,21 +107,21 @@ extension Reader {
     let count = diagnostics.count
     for entry in entries {
       if checkRefused(entry, path: path) { continue }
-      // Older versions of cloud-init spell these keys with hyphens.
+      // Also accept hyphens in place of underscores in a key name, because older versions of cloud-init use hyphens.
       if let type = fields[entry.key] ?? fields[entry.key.putting("_", for: "-")] {
         check(entry.value, type, path: "\(path).\(entry.key)", mount: mount)
       } else {
         checkUnknown(entry, fields.keys.sorted(), path: "\(path).\(entry.key)")
       }
     }
-    // Skip the check for missing keys after an error, because a key that looks missing may only be misspelled.
+    // If this mapping already has a diagnostic, don't report missing keys. A required key may be present but misspelled.
     if diagnostics.count > count { return }
     for group in required where !entries.contains(where: { group.contains($0.key) }) {
       diagnostics.error(
         .missingKey,
         "missing required key `\(path).\(group[0])`",
         at: node.mark.map(\.firstCharacter),
-        help: "add the key; otherwise cloud-init skips this entry"
+        help: "add `\(group[0])`; otherwise cloud-init skips this entry"
       )
     }
   }
@@ -139,7 +139,9 @@ extension Reader {
 
   // MARK: Paths
 
-  /// Checks the file that output is redirected to; a command after `|` is not checked.
+  /// Checks the file path in an output redirection such as `>> /var/log/boot.log`.
+  ///
+  /// A pipe to a command (`| command`) has no file path to check.
   private mutating func checkRedirection(_ node: Node, path: String, mount: String) {
     let text = node.scalar?.text ?? ""
     var rest = text.utf8[...]
@@ -192,7 +194,9 @@ extension Reader {
 }
 
 extension Node {
-  /// Whether cloud-init would read the node as `type`, ignoring any nested values.
+  /// Whether cloud-init would read this YAML value as `type`.
+  ///
+  /// The contents of a list or mapping are not checked.
   fileprivate func hasForm(of type: CloudConfigType) -> Bool {
     switch type {
     case .text, .path, .redirection: return pyYAMLType == .text
@@ -213,9 +217,9 @@ extension Node {
 }
 
 extension CloudConfigType {
-  /// Whether the type accepts only scalars, including strings.
+  /// Whether the type accepts a string, and doesn't accept a list or mapping.
   ///
-  /// Quoting the value then fixes a type mismatch.
+  /// For such a type, the user can fix a type error by quoting the value.
   fileprivate var takesText: Bool {
     switch self {
     case .text, .path, .redirection: true

@@ -4,14 +4,15 @@ import YAML
 /// The cloud-config keys, with their types and whether they are safe to use.
 ///
 /// Names and types come from cloudinit/config/schemas/schema-cloud-config-v1.json in github.com/canonical/cloud-init,
-/// combining versions 22.4.2 and 26.1. Every supported operating system except Amazon Linux 2 ships 22.2 or later.
+/// combining versions 22.4.2 and 26.1. Every supported operating system except Amazon Linux 2 ships cloud-init 22.2 or
+/// later.
 enum CloudConfigKey {
   /// The expected type of a cloud-init key that is known to be safe, or nil for any other key.
   ///
   /// A safe key doesn't affect the data volume, Docker or the boot steps.
   static func harmless(_ name: String) -> CloudConfigType? { harmless[name] }
 
-  /// The expected type of a valid cloud-init key that may or may not be safe, or nil for any other key.
+  /// The expected type of a valid cloud-init key whose safety we haven't assessed, or nil for any other key.
   static func unassessed(_ name: String) -> CloudConfigType? { unassessed[name] }
 
   /// The reason that the key at `path` is forbidden, or nil if it is allowed.
@@ -20,16 +21,17 @@ enum CloudConfigKey {
   /// All top-level cloud-init keys.
   static let names = (Array(harmless.keys) + unassessed.keys + refused.keys.filter { !$0.includes(".") }).sorted()
 
-  private static let modules = "the key replaces cloud-init's list of modules, which the node needs in order to boot"
+  private static let modules =
+    "it would replace cloud-init's default list of modules, and the node needs those modules to boot"
 
   private static let refused = [
     "fs_setup":
-      "the module can format a disk that holds data, and the `disk` boot step already formats the data volume",
-    "disk_setup": "the module writes partition tables, and the `disk` boot step already prepares the data volume",
+      "it could erase a disk that holds data. The `disk` boot step already formats the data volume",
+    "disk_setup": "it could overwrite a partition table. The `disk` boot step already prepares the data volume",
     "mounts":
-      "the module runs before the data volume is formatted, and the `mount` boot step already mounts the volume",
+      "cloud-init would apply it before the data volume is formatted. The `mount` boot step already mounts the volume",
     "bootcmd":
-      "the commands run on every boot before the network is up; use `runcmd` or a systemd unit in `write_files`",
+      "its commands would run on every boot before the network is up; use `runcmd` or a systemd unit in `write_files`",
     "power_state": "cloud-init would shut down the instance while the broker is starting",
     "disable_ec2_metadata": "the boot steps need the instance metadata service",
     "manual_cache_clean": "cloud-init would not detect that it is running on a new instance",
@@ -37,7 +39,7 @@ enum CloudConfigKey {
     "cloud_config_modules": modules,
     "cloud_final_modules": modules,
     "lxd.init.storage_create_device": "LXD would format the device",
-    "lxd.preseed": "LXD would format any devices listed in it",
+    "lxd.preseed": "LXD would format any devices that the preseed lists",
     "system_info.paths": "cloud-init would lose its saved state and run every module again",
   ]
 
@@ -77,7 +79,9 @@ enum CloudConfigKey {
 
   private static let certificates: CloudConfigType = .fields(["remove_defaults": .boolean, "trusted": .texts])
 
-  /// An entry in `write_files`, whose `path` is validated separately.
+  /// The type of one entry in `write_files`.
+  ///
+  /// `checkFile` validates the entry's `path`.
   static let file: CloudConfigType = .fields([
     "path": .anything, "content": .text, "owner": .text, "permissions": .either([.text, .integer]),
     "encoding": .choice([
@@ -87,7 +91,7 @@ enum CloudConfigKey {
   ])
 
   private static let harmless: [String: CloudConfigType] = [
-    // Accept any value here: these three keys are merged into the generated user-data and validated separately.
+    // Accept any value for these three keys here, because `Reader.cloudConfig` validates them.
     "packages": .anything, "write_files": .anything, "runcmd": .anything,
     "allow_public_ssh_keys": .boolean, "apt": apt,
     "apt_pipelining": .either([.integer, .boolean, .choice(["none", "unchanged", "os"])]),

@@ -15,7 +15,7 @@ indirect enum CloudConfigType: Sendable {
   case list(Self)
   /// A mapping with a fixed set of keys.
   ///
-  /// Each inner list of `required` names alternative keys, at least one of which must be present.
+  /// The mapping must contain at least one key from each list in `required`.
   case fields([String: Self], required: [[String]] = [])
   /// A mapping with user-defined keys.
   case names(Self)

@@ -16,12 +16,13 @@ extension Reader {
     "iptables": "containers could not reach each other or other nodes",
     "ip-forward": "containers could not reach other nodes",
     "bridge": "containers would have no network",
-    "userns-remap": "the data directories are owned by the containers' original user IDs",
+    "userns-remap": "with remapped user IDs, containers could not write to their data directories",
     "authorization-plugins": "the boot steps need unrestricted access to the Docker API",
   ]
 
-  /// All daemon.json settings by JSON type (`Config` in daemon/config and `ServiceOptions` in registry, both in
-  /// github.com/moby/moby).
+  /// All daemon.json settings, grouped by JSON type.
+  ///
+  /// Source: the types `Config` (daemon/config) and `ServiceOptions` (registry) in github.com/moby/moby.
   private static let types: [(type: String, names: [String])] = [
     (
       "a string",
@@ -60,13 +61,15 @@ extension Reader {
     ),
   ].map { ($0.0, $0.1.split(at: " ").map(String.init)) }
 
-  /// The settings in the generated daemon.json, each with what goes wrong if the user's own file omits it.
+  /// The settings in the generated daemon.json.
+  ///
+  /// Each value describes what goes wrong if a user-supplied daemon.json omits that setting.
   private static let own: KeyValuePairs = [
     "live-restore": "a Docker upgrade stops the broker", "log-driver": "container logs fill the root volume",
     "default-address-pools": "containers can't reach hosts whose addresses overlap Docker's default networks",
   ]
 
-  /// The generated settings as JSON, for users to copy into their own file.
+  /// Our daemon.json settings as JSON text, which users can copy into their own daemon.json.
   private static let settings =
     #""live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "#
     + #""default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]"#
@@ -76,7 +79,7 @@ extension Reader {
     if let append = file["append"], append.scalar?.type == .boolean(true) {
       diagnostics.error(
         .badFile,
-        "`\(path)` appends to the generated daemon.json, and Docker won't start if that file has two JSON objects",
+        "`\(path)` would append a second JSON object to the generated daemon.json, which prevents Docker from starting",
         at: append.mark,
         help: "remove `append` and provide the whole file"
       )
@@ -99,7 +102,8 @@ extension Reader {
     let count = diagnostics.count
     for entry in settings.entries { check(entry, path: path, at: content.mark) }
     // Reject `default-ulimits` on Amazon Linux, whose docker.service passes the `--default-ulimit` flag. Docker refuses
-    // to start if a setting is both a flag and in daemon.json (`findConfigurationConflicts` in Docker's source).
+    // to start if the same option is set both on its command line and in daemon.json (`findConfigurationConflicts` in
+    // Docker's source).
     let isAmazonLinux = system?.scalar.map { $0.text.begins(with: "amazon-") } ?? true
     if isAmazonLinux, settings["default-ulimits"] != nil {
       diagnostics.error(
@@ -166,7 +170,7 @@ extension Reader {
 }
 
 extension String {
-  /// Whether a valid YAML flow mapping is also valid JSON (RFC 8259).
+  /// Whether this text, which has already been parsed as a YAML mapping, is also valid JSON (RFC 8259).
   ///
   /// Everything except numbers, `true`, `false` and `null` must be in double quotes, and trailing commas are not
   /// allowed.

@@ -3,7 +3,7 @@ import YAML
 
 /// A profile key, with its allowed values and its default.
 ///
-/// Its description is in docs/profile.md.
+/// docs/profile.md describes each key.
 struct Key: Sendable {
   /// The key's name, or `*` for any user-defined name.
   let name: String
@@ -34,7 +34,7 @@ struct Key: Sendable {
   }
 }
 
-/// The values that a key allows.
+/// The type and range of values that a profile key accepts.
 indirect enum Shape: Sendable {
   /// A string, optionally validated by a rule.
   case text(NameRule?)
@@ -53,18 +53,18 @@ indirect enum Shape: Sendable {
   ///
   /// `wanted` describes both types in error messages.
   case either(Shape, Shape, wanted: String)
-  /// The given shape or an empty value.
+  /// A value of the given type, or an empty value.
   case orNothing(Shape)
   /// A multi-line string.
   case content
   /// Any value, passed through to another program.
   case anything
 
-  /// A choice among the raw values of an enum.
+  /// Accepts any raw value of the given enum.
   static func choice<Choice: RawRepresentable & CaseIterable>(of type: Choice.Type) -> Self
   where Choice.RawValue == String { .choice(type.allCases.map(\.rawValue)) }
 
-  /// The keys, if the shape allows a mapping.
+  /// The keys that the value may contain, or nil if the value can't be a mapping.
   var section: Section? {
     switch self {
     case .mapping(let section): section
@@ -74,7 +74,7 @@ indirect enum Shape: Sendable {
     }
   }
 
-  /// The shape of the items, if the shape allows a list.
+  /// The type of each list item, or nil if the value can't be a list.
   var item: Shape? {
     switch self {
     case .list(let item, _): item
@@ -83,10 +83,10 @@ indirect enum Shape: Sendable {
     }
   }
 
-  /// Whether the shape allows a mapping or a list.
+  /// Whether the value can be a mapping or a list.
   var isCollection: Bool { section != nil || item != nil }
 
-  /// The validation rule, if the shape is a string that has one.
+  /// The validation rule for a string value, if there is one.
   var rule: NameRule? {
     switch self {
     case .text(let rule), .setting(let rule): rule
@@ -111,9 +111,9 @@ indirect enum Shape: Sendable {
 /// The keys allowed in a mapping.
 struct Section: Sendable {
   let keys: [Key]
-  /// The definition for keys whose names the user chooses, such as service names.
+  /// The definition shared by all keys with user-defined names, such as the service names under `services`.
   ///
-  /// The names must satisfy `nameRule`. If this is nil, the mapping allows only the keys in `keys`.
+  /// The names must satisfy `nameRule`. If `others` is nil, the mapping allows only the keys in `keys`.
   let others: Key?
   let nameRule: NameRule?
   let isEmptyAllowed: Bool
@@ -133,7 +133,7 @@ struct Section: Sendable {
     return key
   }
 
-  /// Whether the schema defines this key, not counting user-defined names.
+  /// Whether `name` is one of this section's predefined keys.
   func has(_ name: String) -> Bool { keys.contains { $0.name.isSame(as: name) } }
 
   /// Splits a dotted path such as `instance.type` into nested keys, or returns nil if the schema has no such path.
@@ -143,7 +143,7 @@ struct Section: Sendable {
       return has(path) ? [path] : nil
     }
     guard let key = keys.first(where: { $0.name.isSame(as: name) }) else {
-      // A user-defined name, such as a service name, can have keys of its own.
+      // Treat `name` as user-defined, like `broker` in `services.broker.heap`, and look up the rest of the path under it.
       return others?.shape.section.flatMap { $0.keys(on: rest) }.map { [name] + $0 }
     }
     guard let inner = key.shape.section else { return nil }

@@ -10,7 +10,9 @@ private enum MountOption {
   enum Value {
     case none
     case integer(ClosedRange<Int>)
-    /// A size in bytes with an optional k, m or g suffix, which must be a power of two within the range.
+    /// A size in bytes, with an optional k, m or g suffix.
+    ///
+    /// The size must be a power of two within the range.
     case powerOfTwo(ClosedRange<Int>)
     case time
     case text
@@ -27,7 +29,9 @@ private enum MountOption {
     }
   }
 
-  /// Options that affect neither the volume's contents nor when it is mounted.
+  /// Mount options that are safe to use.
+  ///
+  /// They don't affect the data on the volume or the timing of the mount.
   static let harmless: [String: Value] = {
     var options: [String: Value] = [
       "allocsize": .powerOfTwo(4 << 10...1 << 30), "logbufs": .integer(2...8),
@@ -80,7 +84,7 @@ private enum MountOption {
     "X-mount.subdir": other,
     "X-mount.idmap": "Kafka's files would appear to belong to another user",
     "user": anyUser, "users": anyUser, "owner": anyUser, "group": anyUser,
-    "norecovery": "the most recent writes would be missing, and XFS only allows it with `ro`",
+    "norecovery": "it would hide the most recent writes, and XFS allows it only on read-only mounts",
     "nouuid": "XFS would allow a second volume with the same UUID to be mounted",
     "logdev": "the volume is formatted without an external log device",
     "rtdev": "the volume is formatted without a realtime section",
@@ -220,7 +224,7 @@ extension Reader {
 }
 
 extension SourceMark {
-  /// The location of a substring of an ASCII value.
+  /// The source location of part of a YAML value, which must be ASCII.
   ///
   /// If the source text contains escapes, returns the location of the whole value.
   fileprivate func part(_ start: Int, _ count: Int, of whole: Int) -> SourceMark {

@@ -27,7 +27,7 @@ extension NameRule {
     id: .badAccount,
     noun: "AWS account ID",
     pattern: "^[0-9]{12}$",
-    help: "write the 12 digits that `aws sts get-caller-identity --query Account` prints, in quotes",
+    help: "write the 12-digit account ID in quotes; to find it, run `aws sts get-caller-identity --query Account`",
     allows: isAccount
   )
 
@@ -57,7 +57,7 @@ extension NameRule {
       && parts[2] == service && parts[3].isMade(1...30, with: "-") && isAccount(String(parts[4]))
   }
 
-  /// An Availability Zone or Local Zone: a region such as `us-east-1`, followed by a letter, or by a city and a letter.
+  /// The name of an Availability Zone, such as `us-east-1a`, or of a Local Zone, such as `us-west-2-lax-1a`.
   static let zone = NameRule(
     id: .badZone,
     noun: "Availability Zone",
@@ -72,8 +72,8 @@ extension NameRule {
       let plain = text.lowercased()
       let letter = plain.utf8.last.flatMap { $0.isLetter ? String(Unicode.Scalar($0)) : nil } ?? "a"
       let region = Region.ofZone(plain) ?? plain
-      // Suggest a similar zone only if the text is at most two characters longer than the region name. A longer suffix
-      // is not a mistyped zone letter.
+      // Suggest a similar zone only if at most two characters follow the Region name. A longer suffix is unlikely to be
+      // a mistyped zone letter.
       let isNear = plain.utf8.count <= region.utf8.count + 2
       let meant = isZone(plain) ? plain : isNear ? nearest(to: region, in: Region.all).map { $0 + letter } : nil
       return meant.map { "did you mean `\($0)`?" }
@@ -113,7 +113,7 @@ extension NameRule {
     return labels.count > 1 && labels.allSatisfy { $0.isMade(1...63, with: "-") }
   }
 
-  /// The ARN of a topic (Service Authorization Reference, "Amazon SNS").
+  /// The ARN of an SNS topic (Service Authorization Reference, "Amazon SNS").
   static let snsTopic = NameRule(
     id: .badSNSTopic,
     noun: "SNS topic ARN",
@@ -145,7 +145,7 @@ extension NameRule {
       && text.utf8.allSatisfy { (48...57).contains($0) || (65...90).contains($0) }
   }
 
-  /// A key pair's name (EC2 API, CreateKeyPair: up to 255 ASCII characters).
+  /// The name of an EC2 key pair (EC2 API, CreateKeyPair: up to 255 ASCII characters).
   static let keyName = NameRule(
     id: .badKeyName,
     noun: "key pair name",

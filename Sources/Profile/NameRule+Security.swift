@@ -4,7 +4,7 @@ import Text
 extension NameRule {
   /// A client user name, limited to characters that need no quoting in a JAAS file, a command line or a principal.
   ///
-  /// The name can't contain `=`, so it never looks like a certificate's principal (`CN=…`).
+  /// The rule also rejects `=`, so that a user name can't be mistaken for a certificate principal such as `CN=…`.
   static let user = NameRule(
     id: .badUserName,
     noun: "user name",
@@ -29,7 +29,9 @@ extension NameRule {
     advice: beginning
   )
 
-  /// Help for a name that contains `*`: Kafka ACLs match literal names and prefixes, but no other patterns.
+  /// Returns help text for an ACL resource name that contains the wildcard `*`.
+  ///
+  /// Kafka ACLs can match a full name or a prefix, but not a pattern.
   @Sendable private static func beginning(of text: String) -> String? {
     if !text.includes("*") { return nil }
     let start = text.before("*")
@@ -38,9 +40,9 @@ extension NameRule {
       : "use a full name, or a prefix with `prefix: true`; Kafka ACLs support no other patterns"
   }
 
-  /// A consumer group or transactional ID, or `*` for all.
+  /// A consumer group ID or a transactional ID, or `*` to match every ID.
   ///
-  /// This is stricter than Kafka: it excludes spaces and names that could be mistaken for an option or a pattern.
+  /// This rule is stricter than Kafka. It rejects spaces, a leading `-` and a `*` inside a name.
   static let group = NameRule(
     id: .badGroup,
     noun: "consumer group or transactional ID",
@@ -68,7 +70,9 @@ extension NameRule {
       && names.dropFirst().allSatisfy { $0.isMade(1...900, with: "._-") }
   }
 
-  /// A KMS key ID; aliases are rejected because IAM policies can't identify a key by alias (KMS developer guide, "Key
+  /// A KMS key ID.
+  ///
+  /// The rule rejects aliases, because IAM policies can't identify a KMS key by its alias (KMS developer guide, "Key
   /// identifiers").
   static let kmsKey = NameRule(
     id: .badKMSKey,

@@ -50,13 +50,13 @@ extension NameRule {
     id: .badVolume,
     noun: "volume mount",
     pattern: "^[A-Za-z0-9._/-]+:/[A-Za-z0-9._/-]+(:[a-z,]+)?$",
-    help: "use SOURCE:TARGET or SOURCE:TARGET:ro, where SOURCE is an absolute path or a name and TARGET is an "
+    help: "use SOURCE:TARGET or SOURCE:TARGET:ro. SOURCE is a volume name or an absolute path; TARGET is an "
       + "absolute path"
   ) { text in
     let parts = text.split(at: ":", omittingEmptySubsequences: false)
     guard (2...3).contains(parts.count), text.utf8.count <= 400 else { return false }
     let options = parts.count == 3 ? parts[2].split(at: ",", omittingEmptySubsequences: false) : []
-    // Names that start with a dot are reserved for our own files on the data volume.
+    // Reject a volume name that starts with a dot. Such names are reserved for kafka-cloud-init's files on the data volume.
     let isSource =
       parts[0] == "/" || isAbsolute(String(parts[0])) || isPathName(parts[0]) && !parts[0].begins(with: ".")
     return isSource && isAbsolute(String(parts[1])) && options.allSatisfy(volumeOptions.contains)

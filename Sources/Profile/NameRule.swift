@@ -15,12 +15,12 @@ package struct NameRule: Sendable {
   /// Help text that describes the valid format.
   package let help: String
   package let allows: @Sendable (String) -> Bool
-  /// Returns more specific help than `help` for an invalid value, if there is any.
+  /// Returns help text for a specific invalid value, or nil to use the general `help`.
   var advice: @Sendable (String) -> String? = { _ in nil }
 }
 
 extension NameRule {
-  /// A cluster name, which must be valid in a directory name, in file names and in a tag.
+  /// A cluster name, limited to characters that are valid in file names and AWS tags.
   static let cluster = NameRule(
     id: .badClusterName,
     noun: "cluster name",
@@ -33,23 +33,25 @@ extension NameRule {
 
   /// A KRaft cluster ID, which is 16 bytes in URL-safe base64 (org.apache.kafka.common.Uuid).
   ///
-  /// The ID must not start with `-`, because Kafka's tools would parse it as an option. The sample ID from
-  /// cp-all-in-one is also rejected, because clusters with the same ID can be mixed up.
+  /// The ID must not start with `-`, because Kafka's tools would parse it as an option. The rule also rejects the
+  /// sample ID from cp-all-in-one, because Kafka can't tell two clusters apart if they have the same ID.
   static let clusterID = NameRule(
     id: .badClusterID,
     noun: "cluster ID",
     pattern: #"^(?!MkU3OEVBNTcwNTJENDM2Qk$)[A-Za-z0-9_][A-Za-z0-9_-]{21}$"#,
-    help: "generate a unique 22-character ID with `kafka-storage random-uuid`, or remove the key"
+    help: "generate a unique 22-character ID with `kafka-storage random-uuid`, or remove `cluster_id`"
   ) { text in
     text.isMade(22...22, with: "-_") && !text.begins(with: "-") && text != "MkU3OEVBNTcwNTJENDM2Qk"
   }
 
-  /// An id that a broker generated in ZooKeeper mode, which may start with a hyphen (`CoreUtils.generateUuidAsBase64`).
+  /// A cluster ID that Kafka generated in ZooKeeper mode.
+  ///
+  /// Unlike a KRaft cluster ID, it may start with a hyphen (`CoreUtils.generateUuidAsBase64`).
   static let kafkaClusterID = NameRule(
     id: .badClusterID,
     noun: "cluster ID",
     pattern: "^[A-Za-z0-9_-]{22}$",
-    help: "copy the 22 characters after `cluster.id=` from kafka-data/meta.properties on a broker's data volume"
+    help: "open kafka-data/meta.properties on a broker's data volume and copy the 22-character value of `cluster.id`"
   ) { $0.isMade(22...22, with: "-_") }
 
   /// A host name as defined in RFC 1123, section 2.1: at most 253 characters, in labels of at most 63.
@@ -91,7 +93,9 @@ extension NameRule {
     help: host.help
   ) { host.allows($0.putting("1", for: "{id}")) }
 
-  /// A UID or UID:GID, excluding the maximum value, which chown(2) treats as "no change".
+  /// A numeric UID or UID:GID.
+  ///
+  /// The rule rejects 4294967295, because chown(2) treats that ID as "no change".
   static let owner = NameRule(
     id: .badOwner,
     noun: "user and group ID",
@@ -129,7 +133,7 @@ extension NameRule {
     id: .badDevice,
     noun: "device name",
     pattern: #"^/dev/sd[f-p]$"#,
-    help: "use /dev/sdf to /dev/sdp, as EC2 recommends. The node finds the matching NVMe device at boot"
+    help: "use a name from /dev/sdf to /dev/sdp, as EC2 recommends. The node finds the matching NVMe device at boot"
   ) { text in
     guard let letters = text.rest(after: "/dev/sd")?.utf8 else { return false }
     return letters.count == 1 && letters.allSatisfy { $0 >= UInt8(ascii: "f") && $0 <= UInt8(ascii: "p") }
@@ -145,14 +149,14 @@ extension NameRule {
       + "are not allowed"
   ) { text in
     let names = text.split(at: "/", omittingEmptySubsequences: false).dropFirst()
-    // Reject system directories as mount points. The volume would hide system files, or the SSH keys in a home directory.
+    // Reject system directories as mount points. A volume mounted there would hide system files or a user's SSH keys.
     let system: [Substring] = [
       "bin", "boot", "dev", "etc", "home", "lib", "lib64", "proc", "root", "run", "sbin", "sys", "tmp", "usr",
     ]
     let hiding = ["/opt", "/srv", "/var", "/var/cache", "/var/lib", "/var/lib/cloud", "/var/lib/docker", "/var/log"]
     return text.begins(with: "/") && text.utf8.count <= 100 && names.allSatisfy { isPathName($0) }
       && names.first.map { !system.contains($0) } == true && !hiding.contains(text)
-      // The `checkout` boot step creates and deletes directories with this prefix (Steps/checkout.sh).
+      // Reject this prefix, because the `checkout` boot step creates and deletes directories that match it (Steps/checkout.sh).
       && !text.begins(with: "/opt/kafka-node")
   }
 
@@ -189,7 +193,7 @@ extension NameRule {
     text.rest(after: "https://").map { $0.includes("/") && $0.isMade(1...292, with: "-._~/:%+") } == true
   }
 
-  /// A full SHA-1 or SHA-256 object name.
+  /// A full Git commit hash, either SHA-1 or SHA-256.
   package static let commit = NameRule(
     id: .badCommit,
     noun: "commit hash",
@@ -270,7 +274,9 @@ private let label = "[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?"
 private let octet = "(?:25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])"
 private let pathName = #"(?!\.{1,2}(?:/|$))[A-Za-z0-9._][A-Za-z0-9._-]*"#
 
-/// Matches a host name that may contain `{id}`, which counts as one character.
+/// Matches a host name that may contain the placeholder `{id}`.
+///
+/// The length limits count the placeholder as one character.
 private let hostWithID: String = {
   let end = #"(?:[A-Za-z0-9]|\{id\})"#
   let label = #"\#(end)(?:(?:[A-Za-z0-9-]|\{id\}){0,61}\#(end))?"#

@@ -55,7 +55,7 @@ package struct NewProfile: Sendable {
 
   /// A commented-out example that shows Kafka's default retention.
   ///
-  /// The property is not set, because it would override a longer retention in an `--upstream` compose file.
+  /// Keep the property commented out. An `--upstream` compose file may set a longer retention, and the profile would override it.
   private static let retentionExample = """
       # Kafka deletes records after 7 days. To change the retention, uncomment and edit this line:
       # log.retention.hours: 168
@@ -69,7 +69,9 @@ package struct NewProfile: Sendable {
 
     """
 
-  /// Whether CloudFormation or Terraform creates the hosted zone, which requires host names under `CLUSTER.internal`.
+  /// Whether CloudFormation or Terraform creates the Route 53 hosted zone.
+  ///
+  /// They can do so only if the host names end in `CLUSTER.internal`.
   private var createsHostedZone: Bool {
     !delivery.isEmpty && delivery.allSatisfy(\.keepsState) && addresses.isEmpty && securityGroups.isEmpty
       && host.ends(with: ".\(cluster).internal")
@@ -162,7 +164,8 @@ package struct NewProfile: Sendable {
       )
     }
     if let email { parts.append((nil, .init(key: "alarms", value: (["email": .string(email)] as Node).inFlow))) }
-    // Omit `backup` if the user pastes the user-data by hand, because no tool would create the snapshot policy.
+    // Omit `backup` if the user will paste the user-data into a launch template by hand. In that case, nothing would
+    // create the snapshot policy.
     if !isForOneGroup || delivery != [.launchTemplate] {
       parts.append(
         (
@@ -190,7 +193,8 @@ package struct NewProfile: Sendable {
 
   /// The `broker` section of a new profile, with properties that improve on Kafka's defaults.
   ///
-  /// These values are written into the profile instead of being program defaults, so that existing clusters keep their settings.
+  /// `init` writes these values into the profile. Making them defaults of this program would change the settings of
+  /// existing clusters.
   private var broker: Part {
     var reasons =
       "3 partitions per new topic; keep consumer offsets for 30 days; close idle connections before EC2 drops them."
@@ -198,13 +202,14 @@ package struct NewProfile: Sendable {
     if properties.entries.count > Self.brokerProperties.entries.count {
       reasons += "\n# A broker stays in the cluster, and its replicas in sync, through a short pause."
     }
-    // Close idle connections before EC2 drops them. Nitro v6 instances drop them after 350 s, but Kafka's default is
-    // 600 s (EC2 API reference, ConnectionTrackingSpecificationRequest).
+    // Make brokers close idle connections before EC2 drops them. Nitro v6 instances drop an idle connection after 350
+    // s, but by default Kafka waits 600 s (EC2 API reference, ConnectionTrackingSpecificationRequest).
     //
-    // Don't move this property to `brokerProperties`. An `--upstream` compose file could then override it in existing profiles.
+    // Don't move this property to `brokerProperties`, because an `--upstream` compose file may override the properties
+    // listed there. That would change existing clusters.
     properties["connections.max.idle.ms"] = 300_000
-    // Let consumers read from a replica in their own zone, which Kafka supports since 2.4 (KIP-392). This property also
-    // stays out of `brokerProperties`, so that an `--upstream` compose file can't override it.
+    // Let consumers fetch from a replica in their own zone (KIP-392, Kafka 2.4 and later). Don't move this property to
+    // `brokerProperties`, because an `--upstream` compose file may override the properties listed there.
     if let release = Release.named(release), release.number >= Version(5, 4, 0) {
       reasons += "\n# A consumer that sets `client.rack` to its Availability Zone reads from a replica in that zone."
       properties["replica.selector.class"] = "org.apache.kafka.common.replica.RackAwareReplicaSelector"
@@ -214,11 +219,11 @@ package struct NewProfile: Sendable {
 
   private static let brokerProperties: Mapping = ["num.partitions": 3, "offsets.retention.minutes": 43_200]
 
-  /// The broker properties that `init` writes and that an `--upstream` compose file may override.
+  /// The broker properties in a new profile that an `--upstream` compose file is allowed to override.
   package static func brokerProperties(of release: Release) -> Mapping {
     var properties = brokerProperties
     if release.number < Version(5, 5, 0) {
-      // Give older releases the longer timeouts that Kafka 2.5 made the default (KIP-537).
+      // Kafka 2.5 increased these two default timeouts (KIP-537). Use the same values on older versions of Kafka.
       properties["replica.lag.time.max.ms"] = 30_000
       properties["zookeeper.session.timeout.ms"] = 18_000
     }
@@ -227,15 +232,15 @@ package struct NewProfile: Sendable {
 
   /// The `services` section of a new profile, which sets acks=all for REST Proxy and ksqlDB.
   ///
-  /// Only releases before Kafka 3.0 need this, because later producers default to acks=all (KIP-679). A new secured
-  /// cluster runs neither service.
+  /// The section is needed only before Kafka 3.0, which made acks=all the producer default (KIP-679). A secured profile
+  /// omits the section, because it doesn't run these two services.
   private var services: Part? {
     guard let release = Release.named(release), release.number < Version(7, 0, 0) else { return nil }
     func settings(_ variable: String) -> Node { (["environment": [variable: "all"]] as Node).inFlow }
     let ksql = release.number < Version(5, 5, 0) ? "ksql-server" : "ksqldb-server"
     let services = Mapping([
       .init(key: "rest-proxy", value: settings("KAFKA_REST_PRODUCER_ACKS")),
-      // Use the variable without `PRODUCER_` in its name, so that acks=all also applies to INSERT statements
+      // Use this variable instead of `KSQL_KSQL_STREAMS_PRODUCER_ACKS`, which doesn't apply to INSERT statements
       // (getProducerClientConfigProps of github.com/confluentinc/ksql).
       .init(key: ksql, value: settings("KSQL_KSQL_STREAMS_ACKS")),
     ])

@@ -1,6 +1,6 @@
 import Text
 
-/// The canonical form of a path that cloud-init would write to on a node.
+/// A normalized path on the instance, used to check whether cloud-init may write a file there.
 ///
 /// Paths are compared byte by byte, as the file system does.
 struct NodePath {
@@ -18,6 +18,8 @@ struct NodePath {
   private let names: [String]
   private let mount: [String]
 
+  /// Normalizes `path`.
+  ///
   /// A relative path is resolved against `/`, which is cloud-init's working directory.
   init(_ path: String, mount: String) {
     names = Self.resolved(Self.names(in: path))
@@ -30,7 +32,7 @@ struct NodePath {
     path.split(at: "/").map(String.init).filter { !$0.isSame(as: ".") }
   }
 
-  /// Resolves the standard symbolic links of the supported operating systems: merged /usr, /var/run and /var/lock.
+  /// Resolves the standard symbolic links of the supported operating systems, such as /bin to /usr/bin and /var/run to /run.
   private static func resolved(_ names: [String]) -> [String] {
     if let first = names.first, ["bin", "sbin", "lib", "lib32", "lib64", "libx32"].contains(first) {
       return ["usr"] + names
@@ -85,13 +87,16 @@ struct NodePath {
     let isOwnState = names.starts(with: ["run", "kafka-node"])
     if isProgram || isOwnDirectory || isOwnState || Self.ownFiles.contains(names) { return .own }
     if names.starts(with: mount) { return .belowMount }
-    // Also reject any directory that contains a generated file. If the user wrote a file at that path, the directory could not be created.
+    // Also reject the parent directories of generated files. A user's file at such a path would prevent cloud-init from
+    // creating the directory.
     if Self.ownFiles.contains(where: { $0.starts(with: names) }) { return .own }
     if mount.starts(with: names) { return .refused("this path is a parent directory of the mount point") }
     if Self.free.contains(where: { names.starts(with: $0) && names.count >= $0.count }) { return nil }
     if let entry = Self.refused.first(where: { names.starts(with: $0.names) }) { return .refused(entry.reason) }
     if unit != nil {
-      return .refused("the file would change a systemd unit that the data volume, Docker or the boot steps depend on")
+      return .refused(
+        "the file would change a systemd unit that is needed to mount the data volume, run Docker or boot the node"
+      )
     }
     return nil
   }
@@ -109,12 +114,15 @@ struct NodePath {
 
   private static let unitTypes = ["service", "socket", "mount", "automount"]
 
-  /// The component of this path that names a systemd unit which the broker needs, if any.
+  /// The file or directory name in this path that would configure an essential systemd unit, if any.
+  ///
+  /// The essential units are kafka-node, Docker, containerd and the data volume's mount unit.
   private var unit: String? {
     guard let folder = Self.unitDirectories.first(where: names.starts(with:)) else { return nil }
     let names = names.dropFirst(folder.count)
     return names.first { name in
-      // A drop-in directory can apply to all units of a type, to one unit, or to all units with a name prefix.
+      // Match all three kinds of systemd drop-in directory: per type (`service.d`), per unit (`docker.service.d`) and
+      // per name prefix (`kafka-.service.d`).
       Self.unitTypes.contains { "\($0).d" == name }
         || (["kafka-node", "docker", "containerd", mountUnit].flatMap(Self.withPrefixes)).contains { unit in
           Self.unitTypes.contains { type in
@@ -130,9 +138,10 @@ struct NodePath {
       .map { $0.putting("\\x2d", for: "-") }.joined(separator: "-")
   }
 
-  /// A unit's name and each prefix of it that ends in a dash, such as `kafka-node` and `kafka-`.
+  /// Returns a systemd unit's name and its prefixes, such as `kafka-node` and `kafka-`.
   ///
-  /// systemd also applies the drop-in files of these prefixes to the unit.
+  /// Each prefix ends in a dash. systemd applies the files in `kafka-.service.d` to every service whose name starts
+  /// with `kafka-`.
   private static func withPrefixes(_ unit: String) -> [String] {
     let bytes = Array(unit.utf8)
     return [unit]

@@ -7,7 +7,7 @@ extension Node {
   /// Merges this base profile with `upper`, the profile that extends it.
   package func extended(by upper: Node) -> Node { taken(by: upper).overlaid(with: upper) }
 
-  /// The values of this base profile that `upper`, the extending profile, inherits.
+  /// Returns the values that the profile `upper` inherits from this base profile.
   ///
   /// If `upper` defines a different cluster, it doesn't inherit the cluster ids or `migration`.
   fileprivate func taken(by upper: Node) -> Node {
@@ -31,7 +31,7 @@ extension Node {
       && !Set(hosts(self)).isDisjoint(with: hosts(base))
   }
 
-  /// Merges `upper` into this node: mappings are merged key by key, and all other values are replaced.
+  /// Merges `upper` into this YAML value: mappings are merged key by key, and all other values are replaced.
   package func overlaid(with upper: Node) -> Node {
     guard var mapping, let changes = upper.mapping else { return upper }
     let places = mapping.places
@@ -61,8 +61,8 @@ package struct Override: Sendable {
 
   /// Parses `PATH=VALUE`, where PATH is a dotted path such as `nodes[0].host` and VALUE is YAML.
   ///
-  /// Everything after `broker.` or a topic's `config.` is a single name, including its dots. Reports an error and returns nil if the
-  /// argument is invalid.
+  /// Kafka property names contain dots, so the path is not split after `broker.` or after a topic's `config.`. Reports
+  /// an error and returns nil if the argument is invalid.
   package init?(_ argument: String, into diagnostics: inout Diagnostics) {
     let source = Source(name: "--set", text: argument)
     mark = SourceMark(source: source, line: 1, column: 1, length: argument.unicodeScalars.count)
@@ -72,7 +72,7 @@ package struct Override: Sendable {
         .badOverride,
         "\(quoted("--set \(argument)")) is not in the form PATH=VALUE",
         at: mark,
-        help: "write it as in `--set nodes.count=3` or `--set nodes[0].host=kafka.example.com`"
+        help: "write, for example, `--set nodes.count=3` or `--set nodes[0].host=kafka.example.com`"
       )
       return nil
     }
@@ -158,7 +158,8 @@ package struct Override: Sendable {
 
   /// Whether this argument sets the cluster's name.
   ///
-  /// The name is applied before all other arguments, because a new name removes an inherited `cluster_id`.
+  /// Apply this argument first. Renaming the cluster removes its `cluster_id`, and must not remove one that another
+  /// argument has set.
   package var isName: Bool {
     if case .key("cluster") = steps[0] { steps.count == 1 } else { false }
   }
@@ -220,7 +221,7 @@ package struct Override: Sendable {
 }
 
 extension Node {
-  /// Restores `#` in a parsed tree, and points the tree's locations at `source`.
+  /// Turns each `noComment` placeholder back into `#`, and makes all locations refer to `source`.
   fileprivate func moved(to source: Source) -> Node {
     let content: Content =
       switch self.content {

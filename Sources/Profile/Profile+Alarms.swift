@@ -8,8 +8,9 @@ extension Schema {
     Key("sns", .text(.snsTopic), example: "arn:aws:sns:eu-west-1:123456789012:ops"),
   ])
 
-  /// Daily snapshots of the data volumes, which can be kept for up to 100 years (Data Lifecycle Manager API reference,
-  /// "RetainRule").
+  /// The settings for daily snapshots of the data volumes.
+  ///
+  /// AWS keeps a snapshot for at most 100 years (Data Lifecycle Manager API reference, "RetainRule").
   static let backup = Section([Key("days", .integer(1...36_500), default: 7, example: "30")])
 }
 

@@ -1,7 +1,7 @@
 package import Findings
 
 extension Schema {
-  /// The source of the cp-all-in-one checkout.
+  /// The profile keys that say where nodes download Confluent's cp-all-in-one repository from.
   static let checkout = Section([
     Key("repository", .text(.repository), example: "https://git.example.com/cp-all-in-one.git"),
     Key("ref", .text(.ref), example: "8.3.0-post"),
@@ -13,7 +13,7 @@ extension Schema {
 extension Profile {
   /// The git repository, revision and directory from which nodes check out cp-all-in-one.
   ///
-  /// A nil field means the release's default.
+  /// If a field is nil, the default for the Confluent Platform release applies.
   package struct Checkout: Sendable {
     package let repository: Sourced<String>?
     /// The branch or tag.

@@ -19,7 +19,9 @@ extension Profile {
   package struct CloudConfig: Sendable {
     /// Extra packages to install at boot.
     package let packages: [Sourced<String>]
-    /// All other keys, unchanged; `write_files` and `runcmd` are added to the generated entries.
+    /// All `cloud_config` keys except `packages`.
+    ///
+    /// The user's `write_files` and `runcmd` entries are added to the generated ones.
     package let others: Mapping
   }
 }
@@ -79,7 +81,7 @@ extension Reader {
       return
     }
     let place = NodePath(text.value, mount: mount)
-    // Allow drop-ins that only set environment variables, so that users can configure a proxy.
+    // Allow a systemd drop-in file if it only sets environment variables. Users need such a file to configure a proxy.
     if place.isServiceDropIn, case .refused = place.fault, setsOnlyEnvironment(mapping) { return }
     if text.value.isSame(as: Self.dockerSettings) { return }
     checkPath(target, text.value, path: "\(path).path", mount: mount)
@@ -119,21 +121,21 @@ extension Reader {
           + "cloud-init would fail here and skip the remaining files",
         at: owner.mark,
         help:
-          "add `defer: true` (not supported on Amazon Linux 2), or remove `owner` and `chown` the file in `runcmd`"
+          "add `defer: true` (not supported on Amazon Linux 2), or remove `owner` and run `chown` in `runcmd`"
       )
     }
   }
 
-  /// Warns about private keys.
+  /// Warns if a file in the user-data contains a private key.
   ///
-  /// Every process on the instance can read the user-data, and so can anyone who may describe the instance.
+  /// Every process on the instance can read the user-data, and so can anyone with the `ec2:DescribeInstanceAttribute` permission.
   mutating func warnAboutPrivateKey(_ content: Node, path: String) {
     guard content.scalar?.text.includes("PRIVATE KEY-----") == true else { return }
     diagnostics.warning(
       .secretsInUserData,
       "`\(path)` contains a private key. Anyone with permission to read the instances' user-data can read the key",
       at: content.mark,
-      help: "put the key in the AMI, or download the key at boot with the instance role"
+      help: "put the private key in the AMI, or download it at boot using the instance's IAM role"
     )
   }
 
@@ -179,14 +181,14 @@ extension Reader {
     if names.contains(where: { $0.isSame(as: "default") }) { return }
     diagnostics.error(
       .noDefaultUser,
-      "`cloud_config.users` omits `default`, so the account for your SSH key would not be created",
+      "`cloud_config.users` omits `default`, so cloud-init would not create the default login user for your SSH key",
       at: entry.keyMark,
       help: "add `default` as the first item"
     )
   }
 }
 
-/// Finds each path that is inside another path in the list, and returns the pairs.
+/// Finds pairs of conflicting file paths, such as `/etc/app/config` and `/etc/app`.
 package func nestedFilePaths(_ paths: [Sourced<String>]) -> [(path: Sourced<String>, file: Sourced<String>)] {
   let files = Dictionary(paths.map { (Array($0.value.utf8), $0) }) { first, _ in first }
   return paths.compactMap { path in
@@ -197,9 +199,10 @@ package func nestedFilePaths(_ paths: [Sourced<String>]) -> [(path: Sourced<Stri
 }
 
 extension Node {
-  /// Adds quotes to strings that would make PyYAML, cloud-init's parser, fail.
+  /// Quotes the strings that PyYAML can't parse without quotes.
   ///
-  /// If `isText` is set, also quotes strings that PyYAML would read as another type, such as `yes`.
+  /// cloud-init parses the user-data with PyYAML. If `isText` is set, also quotes strings that PyYAML would read as
+  /// another type, such as `yes`.
   fileprivate func quotedForPyYAML(isText: Bool) -> Node {
     switch content {
     case .mapping(var mapping):
@@ -217,7 +220,7 @@ extension Node {
       return holding(.sequence(items.map { $0.quotedForPyYAML(isText: isText) }))
     case .scalar(let scalar):
       let type = PyYAMLType(plain: scalar.text)
-      // PyYAML fails on a value that looks like a date but isn't a valid one.
+      // Quote every string that looks like a date, because PyYAML fails on an invalid date such as `2024-13-01`.
       guard scalar.style == .plain, scalar.type == .string, isText || type == .date || type == .unreadable else {
         return self
       }

@@ -14,7 +14,7 @@ extension Schema {
     Key("volume", .mapping(volume(size: 100))),
   ])
 
-  /// The keys of an EBS volume; `size` is the default size in GiB.
+  /// The profile keys that configure an EBS volume; `size` is the default size in GiB.
   static func volume(size: Int) -> Section {
     Section([
       Key("type", .choice(of: VolumeType.self), default: "gp3", example: "gp3"),

@@ -19,7 +19,7 @@ extension Schema {
     Key(
       "zone_id",
       .text(.hostedZone),
-      needed: "add the ID of the hosted zone for the host names",
+      needed: "add the ID of the Route 53 hosted zone that contains the nodes' host names",
       example: "Z0123456789ABCDEFGHIJ"
     )
   ])

@@ -23,7 +23,7 @@ extension Schema {
     Key("metadata_hop_limit", .integer(1...64), example: "2"),
     Key("security_groups", .list(.text(.securityGroup)), example: "[sg-0123456789abcdef0]"),
     Key("key_name", .text(.keyName), example: "operations"),
-    // The default of 30 GiB is enough for the images of all services and the git checkout.
+    // The default of 30 GiB is enough for the Git checkout and the Docker images of all services.
     Key("root_volume", .mapping(volume(size: 30))),
     Key(
       "tags",
@@ -44,7 +44,7 @@ extension Profile {
     /// The AMI id; nil for the operating system's latest AMI.
     package let image: Sourced<String>?
     package let instanceProfile: Sourced<String>?
-    /// The image to copy Docker Compose from; nil for the default.
+    /// The container image that provides the Docker Compose binary; nil for the default.
     package let composeImage: Sourced<String>?
     package let metadataHopLimit: Sourced<Int>?
     package let securityGroups: [Sourced<String>]
@@ -89,7 +89,7 @@ extension Reader {
         .ownedTag,
         "tag `\(entry.key)` is reserved by kafka-cloud-init",
         at: entry.keyMark,
-        help: "choose another key"
+        help: "choose another tag key"
       )
     }
     return settings(in: object)

@@ -26,8 +26,8 @@ extension Profile {
       /// A user-defined host name, in which `{id}` is replaced by the broker ID.
       case name(String)
 
-      /// The instance metadata categories that contain an address of the instance (Amazon EC2 user guide, "Instance
-      /// metadata categories").
+      /// The instance metadata items that hold the instance's IP addresses and host names (Amazon EC2 user guide,
+      /// "Instance metadata categories").
       static let categories = ["local-ipv4", "local-hostname", "public-ipv4", "public-hostname"]
 
       /// The keywords that `advertise` accepts in addition to host names.
@@ -53,11 +53,11 @@ extension Profile.Listener {
 extension Reader {
   /// Reads `listeners`, and adds the default listeners that a secured cluster needs.
   ///
-  /// In a secured cluster, the profile lists the client listeners. The default inter-broker listener is added at the
-  /// front, unless the list already has a suitable SSL listener.
+  /// In a secured cluster, the profile lists the client listeners. This function inserts the default inter-broker
+  /// listener before them, unless the profile lists a suitable SSL listener.
   ///
-  /// During a migration to TLS, the profile may list only the old plaintext listeners. The default secured client
-  /// listener is then added too.
+  /// During a migration to TLS, the profile might list nothing but the old plaintext listeners. In that case, this
+  /// function also adds the default secured client listener.
   mutating func listeners(in top: Object, _ secured: [Profile.Listener], _ keepsPlaintext: Bool) -> [Profile.Listener]?
   {
     guard let items = list("listeners", in: top) else { return nil }
@@ -66,7 +66,7 @@ extension Reader {
         .noListeners,
         "`listeners` is an empty list",
         at: top.mapping["listeners"]?.mark,
-        help: "add at least one listener, or remove the key"
+        help: "add at least one listener, or remove `listeners`"
       )
     }
     let standard = keepsPlaintext ? SecurityProtocol.plaintext : secured.last?.securityProtocol.value ?? .plaintext
@@ -77,7 +77,7 @@ extension Reader {
       let written = choice("protocol", in: object, as: SecurityProtocol.self)
       let advertise = advertise(in: object)
       guard let name, let port else { return nil }
-      // If an entry has the name and port of a default secured listener, its protocol defaults to that listener's protocol.
+      // If the name and port match a built-in listener (INTERNAL or CLIENT), use the built-in listener's protocol as the default.
       let own = secured.first { $0.name.value.isSame(as: name.value) && $0.port.value == port.value }
       let securityProtocol =
         written ?? own.map { Sourced($0.securityProtocol.value, at: name.mark) } ?? Sourced(standard)
@@ -103,7 +103,7 @@ extension Reader {
     return isFirst ? listeners : [listeners[own]] + listeners[..<own] + listeners[(own + 1)...]
   }
 
-  /// The two default listeners, which match those of cp-all-in-one.
+  /// The two default listeners, which are the same as in Confluent's cp-all-in-one compose file.
   ///
   /// PLAINTEXT is for brokers and remote clients, and PLAINTEXT_HOST is for clients on the instance. PLAINTEXT_HOST
   /// advertises localhost only in a single-broker cluster, because Kafka rejects two brokers with the same address.
@@ -128,8 +128,8 @@ extension Reader {
 
   /// The inter-broker listener of a secured cluster.
   ///
-  /// A client with a node's certificate can also use this listener. Its port differs from the plaintext ports, so both
-  /// kinds of listener can be open during a migration to TLS.
+  /// A client with a node's certificate can also use this listener. It has its own port, so that it can run alongside
+  /// the plaintext listeners during a migration to TLS.
   private static let internalListener = Profile.Listener(
     name: Sourced("INTERNAL"),
     port: Sourced(29094),

@@ -76,14 +76,15 @@ extension Reader {
   mutating func nodes(in top: Object) -> Profile.Nodes? {
     guard let node = node("nodes", in: top) else { return nil }
     guard let items = node.sequence else { return nodePattern(node, in: top) }
-    // A common mistake is to write `- count: 3`, which turns the short form of `nodes` into a list. Report that as one error.
+    // Users often write `- count: 3` instead of `count: 3`, which makes `nodes` a list by mistake. Report a single
+    // error for this.
     let entries = items.prefix(Schema.mostItems).flatMap { $0.mapping?.entries ?? [] }
     guard let count = entries.first(where: { $0.key.isSame(as: "count") }) else { return nodeList(node, in: top) }
     diagnostics.error(
       .wrongType,
       "`nodes` is a list, but `count` is allowed only when `nodes` is a mapping",
       at: count.keyMark,
-      help: "remove the dashes before the keys under `nodes`"
+      help: "remove the `-` at the start of the lines under `nodes`"
     )
     return nodePattern(Node(.mapping(Mapping(entries)), mark: node.mark), in: top)
   }

@@ -25,7 +25,7 @@ extension Profile {
       package let openTo: [Sourced<Audience>]
     }
 
-    /// A directory on the instance or the data volume that is mounted into the container.
+    /// A directory that is mounted into the container, either from the instance or from the data volume.
     package struct Volume: Sendable {
       /// An absolute path on the instance, or the name of a directory on the data volume.
       package let source: String
@@ -57,14 +57,14 @@ extension Profile {
     package var volumes: [Volume] = []
     package var files: [File] = []
     package var command: Command?
-    /// The services that must start first.
+    /// The services that must start before this one.
     package var dependsOn: [Sourced<String>] = []
     package var user: Sourced<String>?
     /// Whether `network_mode` is `host`.
     package var usesHostNetwork = false
     /// Whether `pid` is `host`.
     package var usesHostProcesses = false
-    /// The custom-service keys that the profile sets, with their locations.
+    /// The names and locations of the settings that the profile gives for this custom service.
     package var keys: [Sourced<String>] = []
   }
 }

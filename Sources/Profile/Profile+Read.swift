@@ -4,7 +4,7 @@ import Text
 package import YAML
 
 extension Profile {
-  /// Reads a profile and validates each value on its own.
+  /// Reads a profile and validates each value separately.
   ///
   /// Invalid values are reported and left out, so that the rest can still be checked. Returns nil if the document isn't a mapping.
   package static func read(_ document: Node, into diagnostics: inout Diagnostics) -> Profile? {
@@ -16,7 +16,7 @@ extension Profile {
 extension Reader {
   fileprivate mutating func profile(_ document: Node) -> Profile? {
     guard let top = open(document, Schema.profile, path: "", place: "") else { return nil }
-    // Mark the `extends` key as read. The base profile has already been merged in.
+    // Ignore the value of `extends`, because the base profile has already been merged into this one.
     _ = node("extends", in: top)
     let cluster = noting("cluster") { $0.text("cluster", in: top) }
     let release = noting("release") { $0.text("release", in: top) }

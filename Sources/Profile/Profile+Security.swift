@@ -49,9 +49,9 @@ extension Profile {
     package let mark: SourceMark?
     /// The Systems Manager parameter that stores the CA.
     package let parameter: Sourced<String>?
-    /// The KMS key that encrypts the parameter.
+    /// The KMS key that encrypts the CA's Systems Manager parameter.
     package let kmsKey: Sourced<String>?
-    /// The path of a file on the instance that contains the CA.
+    /// The path of the CA file on the instance.
     package let file: Sourced<String>?
     /// How clients authenticate.
     package let mechanism: Sourced<ClientMechanism>
@@ -59,7 +59,7 @@ extension Profile {
     package let plaintext: Sourced<PlaintextUse>?
     /// How ZooKeeper is protected, in addition to authentication.
     package let zookeeper: Sourced<ZooKeeperProtection>?
-    /// The client users; nil means the single default user.
+    /// The Kafka users for clients; if nil, the cluster has one default user.
     package let users: [User]?
   }
 }
@@ -114,7 +114,7 @@ extension Reader {
       string(item.node, path: item.path).flatMap { choice($0, path: item.path, as: ACL.Operation.self) }
     }
     guard let first = resources.first else {
-      // An invalid resource name has already been reported.
+      // If the ACL has a resource with an invalid name, that error has already been reported. Don't report a second one.
       if ACL.Resource.allCases.contains(where: { $0 != .cluster && object.mapping[$0.rawValue] != nil }) { return nil }
       diagnostics.error(
         .aclResource,
@@ -150,7 +150,7 @@ extension Reader {
         at: name.mark,
         help:
           "set `operations`, such as "
-          + "`[Describe]`\(resource == .cluster ? "" : ", or remove the key to use the defaults")"
+          + "`[Describe]`\(resource == .cluster ? "" : ", or remove `operations` to use the defaults")"
       )
     }
     if isPrefix.value, resource == .cluster || name.value == "*" {

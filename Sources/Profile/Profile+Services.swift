@@ -50,7 +50,7 @@ extension Reader {
         .noServices,
         "`services` is empty",
         at: node.mark,
-        help: "remove the key to run the release's default services"
+        help: "remove `services` to run the release's default services"
       )
     }
     if let items = node.sequence {
@@ -67,7 +67,7 @@ extension Reader {
     else { return [] }
     let settings = section.others?.shape.section
     return object.mapping.entries.compactMap { entry in
-      // Detect a service setting that is not nested under a service name, as in `services: {heap: 4g}`.
+      // Detect mistakes such as `services: {heap: 4g}`, where a setting is not nested under a service name.
       let isSetting =
         settings?.has(entry.key) == true && entry.value.mapping == nil && entry.value.scalar?.type != .null
       if isSetting && isMisplaced(entry, at: "services", among: "a service") { return nil }
@@ -150,7 +150,9 @@ extension Reader {
     }
   }
 
-  /// Reads the value of a variable or property as a string, with booleans spelled as in Java.
+  /// Reads the value of an environment variable or Kafka property as a string.
+  ///
+  /// A boolean becomes lowercase `true` or `false`.
   private mutating func settingText(_ node: Node, path: String) -> Sourced<String>? {
     if let scalar = node.scalar, case .boolean(let value) = scalar.type {
       return Sourced(value ? "true" : "false", at: node.mark)

@@ -23,7 +23,9 @@ extension Schema {
 }
 
 extension NameRule {
-  /// The name of a topic to create; unlike in an ACL, `*` is invalid.
+  /// The name of a topic to create.
+  ///
+  /// The wildcard `*` is valid in an ACL, but not here.
   fileprivate static let declaredTopic = NameRule(
     id: .badTopic,
     noun: "topic name",
@@ -33,14 +35,14 @@ extension NameRule {
 }
 
 extension Profile {
-  /// A topic that the cluster must have.
+  /// A topic declared under `topics` in the profile.
   package struct Topic: Sendable {
     package let name: Sourced<String>
     /// The number of partitions; nil for the brokers' default.
     package var partitions: Sourced<Int>?
     /// The replication factor; nil for the brokers' default.
     package var replicas: Sourced<Int>?
-    /// Topic settings by their Kafka names.
+    /// Topic configuration properties, such as `retention.ms`.
     package var config: [Setting] = []
   }
 }

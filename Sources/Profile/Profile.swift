@@ -9,7 +9,9 @@ package struct Profile: Sendable {
   package let release: Sourced<String>
   /// The profile's `cluster_id`, if any.
   package let clusterID: Sourced<String>?
-  /// Kafka's cluster id, if it differs from `clusterID` because the cluster started in ZooKeeper mode.
+  /// The cluster ID that Kafka generated, for a cluster that was created in ZooKeeper mode.
+  ///
+  /// It differs from `clusterID`.
   package let kafkaClusterID: Sourced<String>?
   package let migration: Sourced<MigrationStage>?
   /// The id of the AWS account that the cluster must run in; nil for any.
@@ -23,9 +25,10 @@ package struct Profile: Sendable {
   package let services: [ServiceSettings]?
   /// Whether the cluster also runs services that `services` doesn't list.
   ///
-  /// This is true if every entry of `services` has settings. The section then only adjusts services, and doesn't select them.
+  /// This is true if every entry under `services` has settings. In that case, the section configures the listed
+  /// services but doesn't disable the others.
   package let leavesServices: Bool
-  /// Broker properties by their Kafka names.
+  /// Broker properties, such as `log.retention.hours`.
   package var broker: [Setting]
   package let topics: [Topic]
   package let data: DataVolume
@@ -36,7 +39,7 @@ package struct Profile: Sendable {
   /// Days to keep daily snapshots; nil for no backups.
   package let backupDays: Int?
   package let cloudConfig: CloudConfig
-  /// The top-level keys that are missing or have an invalid value.
+  /// The top-level profile keys that are missing or invalid.
   ///
   /// For each of these keys, the profile contains either the valid part of the value or a default.
   package let doubts: Set<String>

@@ -10,7 +10,7 @@ enum PyYAMLType {
   case float
   case date
   case text
-  /// A special YAML 1.1 token that makes PyYAML fail when it is used as a value.
+  /// `=` or `<<`, which are special in YAML 1.1; PyYAML fails on them as values.
   case unreadable
 
   /// Infers the type of an unquoted scalar.

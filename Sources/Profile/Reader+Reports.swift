@@ -7,7 +7,7 @@ import YAML
 extension Reader {
   /// Reports keys that should be nested under another key.
   ///
-  /// The keys are then moved to the right place, so that checking can continue.
+  /// Also moves those keys to the right place in `mapping`, so that validation can continue.
   mutating func indent(_ mapping: inout Mapping, in section: Section) {
     var index = 0
     while index < mapping.entries.count {
@@ -84,23 +84,24 @@ extension Reader {
     return true
   }
 
-  /// The key that the user probably meant.
+  /// Guesses which profile key the user meant by an unknown key.
   ///
   /// The guess is based on the spelling and on other tools' key names.
   mutating func meant(by entry: Mapping.Entry, in section: Section, from absent: [String], at place: String) -> String?
   {
     if let path = Self.synonym(entry, at: place) {
       let name = path.rest(after: place.isEmpty ? "" : place + ".").map(String.init)
-      // Treat the entry as the suggested key only if that key takes a single value, not a list or mapping.
+      // Use the synonym only if it accepts a single value. A list or mapping from another tool probably has a different
+      // structure.
       if let name, absent.contains(name), !section[name].shape.isCollection { return name }
-      // At the top level, don't fall back to spelling suggestions. For example, `brokers` means the broker count and is
-      // not a typo for `broker`.
+      // If a top-level key is a known synonym, don't treat it as a typo. For example, `brokers` means the broker count,
+      // not `broker`.
       if place.isEmpty { return nil }
     }
     return diagnostics.nearest(to: entry.key, in: absent, at: entry.keyMark)
   }
 
-  /// The path of the profile key that corresponds to another tool's key.
+  /// Translates a key name from another tool, such as a Helm chart, into the path of the equivalent profile key.
   ///
   /// Returns nil if the value is a mapping but the profile key accepts only a scalar.
   private static func synonym(_ entry: Mapping.Entry, at place: String) -> String? {
@@ -120,7 +121,7 @@ extension Reader {
       diagnostics.append(Diagnostic(.error, .unknownKey, message, at: entry.keyMark, help: help, example: nodes))
       return
     }
-    // First check for keys that users often try but that don't exist. Such a key can look like a misspelling of a real key.
+    // Check for well-known unsupported keys, such as `secure`, before suggesting a spelling. They have more specific help text.
     if place.isEmpty || place == "nodes", let instead = Schema.unsupportedKeys[entry.key.lowercased()] {
       help = instead
     } else if let meant {
@@ -131,7 +132,7 @@ extension Reader {
     } else if let near = diagnostics.nearest(to: entry.key, in: known, at: entry.keyMark) {
       help = "did you mean `\(near)`?"
     } else if place == "nodes", let synonym, synonym.begins(with: "instance.") {
-      // Suggest the cluster-wide key under `instance`. A listed node could have its own key, but this profile doesn't list its nodes.
+      // Suggest the cluster-wide setting, such as `instance.type`. Per-node settings are available only when `nodes` is a list.
       help = "use `\(synonym)` instead"
       suggestsSynonym = true
     } else if let elsewhere = Schema.home(of: entry.key, seenFrom: place) {
@@ -146,11 +147,11 @@ extension Reader {
     } else {
       help = "use one of the keys allowed here: \(listed(known.map { "`\($0)`" }, "or"))"
     }
-    // Show the nested YAML too, which is easier to follow than a dotted path.
+    // Also show the suggested key as nested YAML, which is easier to follow than a dotted path.
     let keys = suggestsSynonym ? synonym.flatMap(Schema.profile.keys) ?? [] : []
     let synonymHasName = keys.contains { $0.isSame(as: "*") }
     let isScalar = entry.value.scalar.map { $0.type != .null } ?? false
-    // If the suggested key is a mapping with user-defined names, show the example value under a placeholder name.
+    // Some keys, such as `network.subnets`, need a name for each value. Use the placeholder `ZONE` as that name in the example.
     let wantsName =
       keys.isEmpty
       ? false : Schema.entries.first { $0.path.isSame(as: synonym ?? "") }?.key.shape.section?.others != nil
@@ -161,7 +162,7 @@ extension Reader {
     diagnostics.append(Diagnostic(.error, .unknownKey, message, at: entry.keyMark, help: help, example: lines))
   }
 
-  /// Where a topic setting, a client setting or an environment variable belongs; nil for other keys.
+  /// Returns help text for a misplaced topic setting, client setting or environment variable; nil for any other key.
   private static func advice(onSetting key: String) -> String? {
     guard key.includes("_"), key == key.uppercased() else { return BrokerProperty.advice(onMisplaced: key) }
     let property = key.rest(after: "KAFKA_")?.lowercased().putting(".", for: "_")
@@ -205,7 +206,7 @@ extension Reader {
       for inner in section.keys {
         let value =
           switch inner.shape {
-          // Don't suggest a single digit as a size in GiB, because the user more likely meant a count.
+          // Don't interpret a one-digit number as a size in GiB. The user more likely meant a count.
           case .integer: inner.unit == "GiB" && text.utf8.count < 2 ? nil : Self.number(text, for: inner)
           case .text(let rule?): text.utf8.first?.isDigit == false && rule.allows(text) ? text : nil
           default: nil as String?
@@ -234,7 +235,9 @@ extension Reader {
     }
   }
 
-  /// Converts an amount with a unit to the key's unit, rounding up; nil if the result is out of range.
+  /// Converts a size such as `2TB` to the unit that the profile key uses, rounding up.
+  ///
+  /// Returns nil if the result is out of range.
   private static func number(_ text: String, for key: Key) -> String? {
     guard case .integer(let range) = key.shape else { return nil }
     let digits = text.utf8.prefix { $0.isDigit }
@@ -265,7 +268,9 @@ extension Reader {
 }
 
 extension Mapping.Entry {
-  /// Wraps the entry's value in one mapping per key, so that `["instance", "type"]` gives `instance: {type: VALUE}`.
+  /// Nests the entry's value under the given keys.
+  ///
+  /// For example, `["instance", "type"]` gives `instance: {type: VALUE}`.
   fileprivate func unfolded(_ keys: [String]) -> Node {
     keys.reversed().reduce(value) { inner, key in
       Node(.mapping(Mapping([Mapping.Entry(key: key, keyMark: keyMark, value: inner)])), mark: keyMark)

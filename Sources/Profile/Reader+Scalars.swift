@@ -31,7 +31,7 @@ extension Reader {
     node(name, in: object).flatMap { string($0, path: object.path(of: name)) }
   }
 
-  /// Reads any scalar as a string, except null and unquoted booleans.
+  /// Reads a scalar as a string, and reports an error for null or an unquoted boolean.
   mutating func string(_ node: Node, path: String) -> Sourced<String>? {
     guard let scalar = node.scalar else {
       wrongType(node, path, "a string")
@@ -39,7 +39,12 @@ extension Reader {
     }
     switch scalar.type {
     case .null:
-      diagnostics.error(.missingValue, "`\(path)` has no value", at: node.mark, help: "add a value, or remove the key")
+      diagnostics.error(
+        .missingValue,
+        "`\(path)` has no value",
+        at: node.mark,
+        help: "add a value, or remove `\(path)`"
+      )
       return nil
     case .boolean:
       return reportUnquotedBoolean(node, scalar, path)
@@ -136,7 +141,8 @@ extension Reader {
 
   /// Returns `text` if it satisfies `rule`, and otherwise reports an error.
   ///
-  /// If `text` contains a placeholder such as `{id}`, pass a filled-in `sample`, which is validated instead.
+  /// If `text` contains a placeholder such as `{id}`, fill in the placeholder and pass the result as `sample`. The rule
+  /// is then applied to `sample`.
   mutating func check(
     _ text: Sourced<String>,
     _ rule: NameRule,
@@ -156,7 +162,9 @@ extension Reader {
     return nil
   }
 
-  /// Warns about an unknown Region, which may be new or may be a typo that would end up in generated commands.
+  /// Warns about an unknown AWS Region.
+  ///
+  /// The name may be a typo, but it may also be a new Region, so this is not an error.
   private mutating func checkRegion(of zone: Sourced<String>, path: String) {
     guard let region = Region.ofZone(zone.value), !Region.all.contains(region) else { return }
     let area = Substring(region.utf8.dropLast(region.utf8.reversed().prefix { $0 != UInt8(ascii: "-") }.count))
@@ -197,7 +205,7 @@ extension Reader {
   ) -> Sourced<Choice>? where Choice.RawValue == String {
     if let choice = Choice(rawValue: text.value) { return Sourced(choice, at: text.mark) }
     let known = Choice.allCases.map(\.rawValue)
-    // If several valid values start with the text, list them all instead of guessing which one the user meant.
+    // If the input is a prefix of several valid values, list them all instead of guessing which one the user meant.
     let versions = known.filter { $0.begins(with: text.value) }
     let help =
       versions.count > 1 && !text.value.isEmpty

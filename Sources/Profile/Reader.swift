@@ -4,7 +4,7 @@ import YAML
 
 /// Reads typed values from a profile's YAML tree and collects diagnostics.
 ///
-/// Each function returns nil if the key is absent, or after reporting an invalid value.
+/// Each function returns nil if the key is absent or its value is invalid. An invalid value is also reported.
 struct Reader: DiagnosticReporter {
   /// A mapping in the profile, with its schema section and its path.
   struct Object {
@@ -28,7 +28,7 @@ struct Reader: DiagnosticReporter {
 
   /// Runs `read` and returns its value, or nil if it reports any diagnostic.
   ///
-  /// A partly valid value would cause misleading errors later.
+  /// Discarding a partly valid value avoids misleading errors in later checks.
   mutating func ifClean<Value>(_ read: (inout Reader) -> Value) -> Value? {
     let count = diagnostics.count
     let value = read(&self)
@@ -48,7 +48,7 @@ struct Reader: DiagnosticReporter {
     return value
   }
 
-  /// Help for a document that is not a mapping.
+  /// Returns help text for a profile whose top level is not a YAML mapping.
   private static func beginning(insteadOf node: Node) -> String {
     let name = node.scalar?.text.split(at: "=").first?.split(at: " ").last ?? ""
     return Schema.profile.has(String(name))
@@ -75,7 +75,8 @@ struct Reader: DiagnosticReporter {
 
   /// Starts reading a mapping, and reports its unknown keys.
   ///
-  /// After reporting a misspelled key, the reader uses its value for the intended key, unless the mapping has that key too.
+  /// A misspelled key is reported, and then read as if it were spelled correctly. It is ignored if the mapping also has
+  /// the correctly spelled key.
   mutating func open(_ node: Node, _ section: Section, path: String, place: String, shape: Shape? = nil) -> Object? {
     guard var mapping = node.mapping else {
       let key = Schema.entries.first { $0.path.isSame(as: place) }?.key
@@ -99,7 +100,8 @@ struct Reader: DiagnosticReporter {
         reportUnknown(entry, in: section, place: place, meant: meant)
         guard let meant else { continue }
         absent.removeAll { $0 == meant }
-        // The user gave a list of host names, which has already been reported. Substitute a valid host name so that checking can continue.
+        // If the user gave a list of host names, that error has already been reported. Substitute one valid host name
+        // so that validation can continue.
         let isList = meant == "host" && entry.value.sequence != nil
         let value = isList ? Node.string("kafka-{id}.example") : entry.value
         mapping.entries[index] = Mapping.Entry(key: meant, keyMark: entry.keyMark, value: value)
@@ -108,7 +110,7 @@ struct Reader: DiagnosticReporter {
     return Object(mapping: mapping, mark: node.mark, section: section, path: path, place: place)
   }
 
-  /// Opens the mapping at a key, if the key is present.
+  /// Starts reading the mapping under the key `name`; nil if the key is absent or its value is not a mapping.
   mutating func section(_ name: String, in object: Object) -> Object? {
     guard let node = node(name, in: object), let section = object.section[name].shape.section else { return nil }
     return open(node, section, path: object.path(of: name), place: object.place(of: name))
@@ -121,7 +123,7 @@ struct Reader: DiagnosticReporter {
     }
   }
 
-  /// The items of the list at a key, each with its path.
+  /// Returns the items of the list under the key `name`, each with its path.
   mutating func list(_ name: String, in object: Object) -> [(node: Node, path: String)]? {
     guard let node = node(name, in: object) else { return nil }
     let path = object.path(of: name)
@@ -132,7 +134,7 @@ struct Reader: DiagnosticReporter {
     return bounded(items, of: node, path: path)?.enumerated().map { ($1, "\(path)[\($0)]") }
   }
 
-  /// Opens one item in a list of mappings.
+  /// Starts reading one item in a list of mappings.
   mutating func item(_ item: (node: Node, path: String), of name: String, in object: Object) -> Object? {
     guard let section = object.section[name].shape.item?.section else { return nil }
     return open(item.node, section, path: item.path, place: object.place(of: name) + "[]")

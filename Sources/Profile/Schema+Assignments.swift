@@ -1,7 +1,7 @@
 import Catalog
 import Text
 
-/// Shell completion of values and Kafka property names for `--set`.
+/// Shell completion for `--set`, which offers known values and Kafka property names.
 extension Schema {
   /// The completions of `text`: known values after `PATH=`, or Kafka property names after `broker.`.
   package static func assignments(beginningWith text: String) -> [String] {
@@ -14,7 +14,7 @@ extension Schema {
   }
 
   private static func values(at path: String) -> [String] {
-    // Remove list indices, as in `nodes[2].host` to `nodes[].host`, because the schema has one entry for all items of a list.
+    // Convert `nodes[2].host` to `nodes[].host`, because paths in the schema have no list indices.
     let parts = path.split(at: "[", omittingEmptySubsequences: false)
     let path = parts.dropFirst().reduce(String(parts[0])) { path, part in
       let rest = part.split(at: "]", maxSplits: 1, omittingEmptySubsequences: false)

@@ -33,7 +33,8 @@ extension Schema {
 private struct SchemaWriter {
   /// The JSON Schema of a mapping.
   ///
-  /// If `isWhole` is set, the mapping can't inherit keys through `extends`, so the schema lists its required keys.
+  /// Set `isWhole` for a mapping that can't inherit keys through `extends`. Only then does the schema list the
+  /// mapping's required keys.
   func section(_ section: Section, at path: String, isWhole: Bool) -> Mapping {
     var schema: Mapping = ["type": "object"]
     var properties = Mapping(
@@ -61,7 +62,7 @@ private struct SchemaWriter {
     return schema
   }
 
-  /// A JSON Schema that lists the keys that a profile must have if it doesn't use `extends`.
+  /// A JSON Schema of the required keys, for profiles that don't use `extends`.
   func needs(of section: Section) -> Mapping {
     var schema = Mapping()
     let needed = section.keys.filter { $0.need != nil }.map { Node.string($0.name) }
@@ -78,7 +79,7 @@ private struct SchemaWriter {
     var schema = shape(key.shape, at: path, isWhole: isWhole)
     switch path {
     case "release":
-      // Editors suggest the known releases but also accept later patch versions.
+      // List the known releases so that editors can suggest them. Also accept other patch versions of those releases.
       var lines: [String] = []
       let releases = Release.all.map(\.version)
       for release in releases {
@@ -92,7 +93,7 @@ private struct SchemaWriter {
         ]
       ]
     case "instance.type", "nodes[].instance_type":
-      // Editors suggest the common instance types but accept any.
+      // List the common instance types so that editors can suggest them. Also accept any other instance type.
       schema = ["anyOf": [["$ref": "#/$defs/instanceType"], Node(.mapping(schema))]]
     default: break
     }
@@ -124,7 +125,8 @@ private struct SchemaWriter {
       return schema
     case .mapping(let section): return self.section(section, at: path, isWhole: isWhole)
     case .either(let first, let second, _):
-      // Merge the two alternatives into one schema. This is safe because a JSON Schema keyword applies only to values of its own type.
+      // Merge the two alternatives into one schema. Their keywords don't conflict: for example, `minItems` applies only
+      // to arrays and `properties` only to objects.
       var schema = self.shape(first, at: path, isWhole: isWhole)
       let other = self.shape(second, at: path, isWhole: isWhole)
       let types = [schema["type"], other["type"]].compactMap(\.self).flatMap { $0.sequence ?? [$0] }
@@ -140,13 +142,15 @@ private struct SchemaWriter {
     }
   }
 
-  /// The schema of a string, which also allows a number if the rule accepts numeric text.
+  /// The JSON Schema of a string value.
+  ///
+  /// If `rule` accepts a string of digits, the schema also allows an unquoted number.
   private func text(_ rule: NameRule?, takesBoolean: Bool) -> Mapping {
     let digits = ["1", "1.5", String(repeating: "1", count: 22), String(repeating: "1", count: 40)]
     let takesNumber = rule.map { rule in digits.contains(where: rule.allows) } ?? true
     let types: [Node] = ["string"] + (takesNumber ? ["number"] : []) + (takesBoolean ? ["boolean"] : [])
     var schema: Mapping = ["type": types.count == 1 ? types[0] : Node(.sequence(types))]
-    // Strings can't contain control characters.
+    // If there is no rule, accept any string without control characters.
     schema["pattern"] = .string(rule?.pattern ?? #"^[^\u0000-\u001f\u007f-\u009f]*$"#)
     return schema
   }

@@ -8,7 +8,7 @@ extension Schema {
     let key: Key
   }
 
-  /// Every key and its path, where `*` stands for a user-defined name and `[]` for a list index.
+  /// Every profile key and its path, where `*` stands for a user-defined name and `[]` for a list index.
   static let entries: [Entry] = {
     var entries: [Entry] = []
     func add(_ shape: Shape, at path: String) {
@@ -58,8 +58,8 @@ extension Schema {
   /// Sections nested inside `place` are preferred.
   static func home(of name: String, seenFrom place: String) -> String? {
     guard let homes = homes[name] else { return nil }
-    // Prefer sections nested in the current one, except under `instance`. There, a key such as `size` could be meant
-    // for the data volume as well as the root volume.
+    // Prefer sections that are nested in the current one. Make an exception for `instance`: a user who writes
+    // `instance.size` could mean either the root volume or the data volume.
     let near = place.isEmpty || place == "instance" ? [] : homes.filter { $0.begins(with: place + ".") }
     let chosen = near.isEmpty ? homes : near
     func words(_ home: String) -> String {

@@ -1,7 +1,7 @@
 import CTexts
 import Text
 
-/// Key descriptions, taken from docs/profile.md.
+/// The descriptions of the profile keys, taken from docs/profile.md.
 extension Schema {
   /// The Markdown table of keys in docs/profile.md.
   package static var reference: String {

@@ -2,9 +2,10 @@ import Text
 
 /// The names that Docker Compose, Helm charts, Terraform modules and kops use for our profile keys.
 extension Schema {
-  /// The path of the profile key that corresponds to another tool's key, preferring a match inside `place`.
+  /// Translates a key name from another tool into the path of the equivalent profile key.
   ///
-  /// Case and separators are ignored, so `clusterName` matches `cluster-name`.
+  /// If there are several equivalents, prefers the one in the section `place`. Case and separators are ignored, so
+  /// `clusterName` matches `cluster-name`.
   static func synonym(_ word: String, at place: String) -> String? {
     guard word.utf8.count <= 40 else { return nil }
     let plain = String(decoding: word.lowercased().utf8.filter { $0.isLetter || $0.isDigit }, as: UTF8.self)
@@ -12,23 +13,25 @@ extension Schema {
     return paths.first { parent(of: $0) == place } ?? paths[0]
   }
 
-  /// The path of the section that contains a key, which is empty for a top-level key.
+  /// The path of a key's parent section, or an empty string for a top-level key.
   static func parent(of path: String) -> String {
     path.utf8.lastIndex(of: UInt8(ascii: ".")).map { String(path[..<$0]) } ?? ""
   }
 
-  /// Keys that users often try but that don't exist, each with its help text.
+  /// Help text for unsupported profile keys that users often try.
   static let unsupportedKeys = [
     "secure": "write `security: {}`",
     "secured": "write `security: {}`",
     "zookeeper":
       "to use ZooKeeper (releases up to 7.9), list `zookeeper` under `services`; later releases only support KRaft",
-    "kraft": "remove the key: KRaft is used unless `services` lists `zookeeper`",
+    "kraft": "remove `kraft`: the cluster uses KRaft unless `services` lists `zookeeper`",
     "region":
       "set `zones` under `nodes`, such as `zones: [us-east-1a, us-east-1b]`; the Region is derived from the zones",
   ]
 
-  /// Maps a key name from another tool to the profile keys that it may mean, with the default choice first.
+  /// Maps a key name from another tool to the equivalent profile keys.
+  ///
+  /// The first key in each list is the default suggestion.
   private static let synonyms: [String: [String]] = {
     var synonyms: [String: [String]] = [:]
     for (path, words) in synonymTable {

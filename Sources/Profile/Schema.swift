@@ -6,9 +6,9 @@ import YAML
 ///
 /// Keys are in the order of a typical profile. Their descriptions are in docs/profile.md.
 package enum Schema {
-  /// The size limit of lists and free-form mappings.
+  /// The maximum number of items in a list, or in a mapping with user-defined keys.
   ///
-  /// No cluster needs more items, and they would not fit in the user-data.
+  /// No cluster needs more, and a longer list would not fit in the user-data.
   static let mostItems = 1_000
 
   package static let brokerCounts = 1...mostItems
