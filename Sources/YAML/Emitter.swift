@@ -14,8 +14,9 @@ extension Node {
   /// 4. Double-quoted. This escapes U+2028, U+2029 and everything libyaml considers unprintable: tabs and other control
   ///    characters, U+0085, U+FEFF, and code points above U+FFFF, such as most emoji.
   ///
-  /// The other styles fall back to double quotes. `.folded` is written as `.literal`, which is equivalent without line
-  /// wrapping. `.plain` is written unchanged, except that an empty value in flow style becomes `null`.
+  /// Scalars with an explicit style fall back to double quotes if that style can't represent them. `.folded` is written
+  /// as `.literal`; the two are equivalent because lines are never wrapped. `.plain` is written unchanged, except that
+  /// an empty value in flow style becomes `null`.
   package func appendYAML(to output: inout [UInt8]) {
     if hasComments { appendCommented(to: &output, depth: 0) } else { emit(to: &output, depth: 0) }
   }
@@ -98,9 +99,9 @@ private struct Emitter: ~Copyable {
     unsafe emitter.deallocate()
   }
 
-  /// Emits a document without ending the stream.
+  /// Emits a YAML document without the stream-end event.
   ///
-  /// Ending the stream would write `...` after a block with trailing empty lines.
+  /// On that event, libyaml would write the marker `...` if the last block scalar ends with empty lines.
   func emit(document root: Node) {
     unsafe emit { unsafe yaml_stream_start_event_initialize($0, YAML_UTF8_ENCODING) }
     unsafe emit { unsafe yaml_document_start_event_initialize($0, nil, nil, nil, 1) }
@@ -130,7 +131,7 @@ private struct Emitter: ~Copyable {
   }
 
   private func emit(_ scalar: Scalar, isInFlow: Bool) {
-    // Write an empty value in flow style as `null`. libyaml would write `''`, which means an empty string.
+    // In flow style, write an empty value as `null`. Otherwise libyaml would write `''`, which is an empty string.
     var text = scalar.style == .plain && scalar.text.isEmpty && isInFlow ? "null" : scalar.text
     text.withUTF8 { bytes in
       let style = unsafe scalar.style(bytes)
@@ -150,8 +151,9 @@ private struct Emitter: ~Copyable {
 extension Scalar {
   /// The quoting style to request from libyaml.
   ///
-  /// If that style can't represent the text, libyaml falls back from plain to single quotes to double quotes, or from a
-  /// literal block to double quotes. These fallbacks implement the remaining rules of `appendYAML`.
+  /// If that style can't represent the text, libyaml picks another. Plain falls back to single quotes and then to
+  /// double quotes; a literal block falls back to double quotes. The quoting rules of `appendYAML` rely on these
+  /// fallbacks.
   fileprivate func style(_ bytes: UnsafeBufferPointer<UInt8>) -> yaml_scalar_style_t {
     switch style {
     case .plain: YAML_PLAIN_SCALAR_STYLE

@@ -5,7 +5,9 @@ package struct IndexedMapping {
   /// All entries, including those marked in `removed`.
   private var all: Mapping
   private var removed: Set<Int> = []
-  /// The index of each key, or nil for a small mapping, where a linear search is faster.
+  /// The index of each key.
+  ///
+  /// This is nil for a small mapping, because a linear search is faster there.
   private var places: [[UInt8]: Int]?
   private static let few = 64
 

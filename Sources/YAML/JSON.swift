@@ -3,8 +3,8 @@ import Text
 extension Node {
   /// Appends the node as JSON (RFC 8259), with two-space indentation and a final line feed.
   ///
-  /// Plain scalars get their type from the YAML 1.2 core schema, if JSON can represent it. All other scalars become
-  /// strings. With `keepsFlow`, flow-style collections are written on one line.
+  /// An unquoted scalar is written as a number, boolean or null if YAML 1.2 reads it as one and JSON can represent it.
+  /// All other scalars become strings. With `keepsFlow`, flow-style collections are written on one line.
   package func appendJSON(to output: inout [UInt8], keepsFlow: Bool = false) {
     append(to: &output, depth: 0, keepsFlow: keepsFlow)
     output.append(UInt8(ascii: "\n"))
@@ -40,7 +40,9 @@ extension Node {
 }
 
 extension [UInt8] {
-  /// Appends a line feed and the indentation for `depth`, or only a space after the comma if `depth` is nil.
+  /// Starts a new line that is indented by `depth` levels.
+  ///
+  /// If `depth` is nil, stays on the current line, and appends only the optional comma and a space.
   fileprivate mutating func append(lineBreakAt depth: Int?, afterComma: Bool = false) {
     if afterComma { append(UInt8(ascii: ",")) }
     guard let depth else {

@@ -10,7 +10,9 @@ package struct Node: Sendable {
   }
 
   package var content: Content
-  /// The location of the node, or of the profile value it was derived from; nil for generated nodes.
+  /// The source location of this YAML node; nil for a generated node.
+  ///
+  /// A node that is derived from a profile value has the location of that value.
   package var mark: SourceMark?
   /// Whether a sequence or mapping is written in flow style, as `[a, b]` or `{a: b}`.
   package var isFlow: Bool
@@ -114,7 +116,7 @@ extension Node {
 
   package static func integer(_ value: Int) -> Node { plain(String(value)) }
 
-  /// An integer node if `text` is a canonical integer such as `42`, or a string node for other text such as `042`.
+  /// Returns a YAML integer if `text` is a canonical integer such as `42`, and a YAML string for other text such as `042`.
   package static func number(or text: String) -> Node {
     Int(text).map(String.init) == text ? .plain(text) : .string(text)
   }
@@ -146,7 +148,7 @@ extension Node {
 
   package var inFlow: Node { Node(content, mark: mark, isFlow: true) }
 
-  /// A node with new content and the same location and style.
+  /// A copy of this YAML node with new content, but the same location and style.
   package func holding(_ content: Content) -> Node { Node(content, mark: mark, isFlow: isFlow) }
 
   /// A copy of the tree with `replacement` applied to every scalar.

@@ -84,7 +84,7 @@ extension Parser {
 }
 
 extension Node {
-  /// The number of nodes in the tree, including this node and mapping keys.
+  /// The number of YAML nodes in the tree, including the root and all mapping keys.
   fileprivate var count: Int {
     switch content {
     case .scalar: 1
@@ -102,7 +102,7 @@ extension Node {
     }
   }
 
-  /// The nesting depth of the tree, including this node.
+  /// The nesting depth of the YAML tree, where a single scalar has depth 1.
   fileprivate var height: Int {
     switch content {
     case .scalar: 1

@@ -3,7 +3,7 @@ import Text
 import CLibYAML
 
 extension Parser {
-  /// Translates libyaml's error into a message that requires no knowledge of how the parser works.
+  /// Translates libyaml's error into a message for users who don't know YAML's grammar.
   var syntaxError: Diagnostic {
     let problem = unsafe parser.pointee.problem.map { unsafe String(cString: $0) } ?? "invalid YAML"
     let place = unsafe parser.pointee.problem_mark
@@ -152,7 +152,7 @@ extension Parser {
 
   /// Searches the preceding lines for `key:value` without a space.
   ///
-  /// At the start of a file, YAML reads such a line as the whole document.
+  /// If such a line comes first in the file, YAML reads it as a string that makes up the whole document.
   private func firstJoinedLine(before line: Int) -> Int? {
     for number in max(2, line - 5)...max(2, line) {
       if let joined = joinedLine(before: number) { return joined }
@@ -160,7 +160,9 @@ extension Parser {
     return nil
   }
 
-  /// The number of the previous line if it is `key:value` without a space, which YAML reads as a single word.
+  /// Returns the number of the previous line if that line is `key:value` with no space after the colon.
+  ///
+  /// YAML reads such a line as a single string.
   private func joinedLine(before line: Int) -> Int? {
     guard line > 1, let text = source.line(line - 1), !text.includes(": "), !text.includes("://") else { return nil }
     let name = text.before(":").utf8.drop { $0 == UInt8(ascii: " ") }
@@ -175,8 +177,8 @@ extension Parser {
       String.UnicodeScalarView(line.prefix(column).reversed().prefix { !ends.contains($0) && $0 != "{" }.reversed())
     )
     let rest = line.dropFirst(column)
-    // libyaml reports the error at different places: after the closing brace in `{id}.example`, but before the opening
-    // brace in `kafka-{id}`.
+    // The position of libyaml's error depends on the value. In `{id}.example` it is after the closing brace, but in
+    // `kafka-{id}` it is before the opening brace.
     let isBehind = before.ends(with: "}") && rest.first != " "
     let opening = line.prefix(column).lastIndex { $0.value == 0x7B }
     guard rest.first == "{" && !before.isEmpty || isBehind && opening != nil, !before.includes("'"),
@@ -195,7 +197,8 @@ extension Parser {
 
   /// Whether `mark` is at the end of the input.
   ///
-  /// libyaml adds a final line break if the input has none, so the position after that line break counts too.
+  /// If the input doesn't end with a line break, libyaml adds one. The position after that added line break also counts
+  /// as the end.
   func isEnd(_ mark: yaml_mark_t) -> Bool {
     mark.line >= lineLengths.count || mark.line == lineLengths.count - 1 && mark.column == lineLengths[mark.line]
   }

@@ -5,7 +5,7 @@ import CLibYAML
 /// Size limits that keep a document from exhausting memory or overflowing the stack.
 package struct ParserLimit: Sendable {
   package let bytes: Int
-  /// The maximum number of nodes, including keys and expanded aliases.
+  /// The maximum number of YAML nodes, including keys and expanded aliases.
   package let nodes: Int
   /// The maximum total size of the text that aliases expand to.
   var aliasedBytes: Int { 4 * bytes }
@@ -14,7 +14,9 @@ package struct ParserLimit: Sendable {
 
   /// The limits for hand-written files.
   package static let file = ParserLimit(bytes: 1 << 20, nodes: 100_000)
-  /// The limits for command output: the metadata of 100,000 partitions is about 15 MiB.
+  /// The limits for parsing the output of other commands.
+  ///
+  /// This output can be large: the metadata of 100,000 partitions is about 15 MiB.
   package static let answer = ParserLimit(bytes: 64 << 20, nodes: 5_000_000)
 }
 
@@ -24,8 +26,8 @@ extension Node {
   /// Each alias becomes a copy of its anchor's value, with the location of the alias. Merge keys (`<<`) follow YAML 1.1
   /// (https://yaml.org/type/merge.html). Merged entries come after the mapping's own entries.
   ///
-  /// With `allowsDuplicateKeys`, a duplicate key is reported but parsing continues with its first value, so that the rest of the
-  /// document can be checked.
+  /// A duplicate key is always reported. With `allowsDuplicateKeys`, the document is still returned, so that the rest
+  /// can be checked. The key keeps its first value.
   package static func parse(
     _ source: Source,
     allowsDuplicateKeys: Bool = false,
@@ -78,7 +80,9 @@ struct Parser: ~Copyable {
   var nodes = 0
   /// The total size of the text that aliases have expanded to so far.
   var aliasedBytes = 0
-  /// The value of each anchor, or nil while that value is still being parsed; anchor names are always ASCII.
+  /// The value of each YAML anchor, or nil while that value is still being parsed.
+  ///
+  /// Anchor names are always ASCII, so comparing them as `String` is the same as comparing their bytes.
   var anchors: [String: Node?] = [:]
   /// The anchor names in order of definition.
   var anchorNames: [String] = []
@@ -271,7 +275,9 @@ struct Parser: ~Copyable {
     }
   }
 
-  /// Converts libyaml positions to a mark, which extends to the end of the line if `end` is nil or on a later line.
+  /// Converts libyaml's start and end positions to a source location.
+  ///
+  /// If `end` is nil or on a later line, the location extends to the end of the first line.
   func mark(from start: yaml_mark_t, to end: yaml_mark_t? = nil) -> SourceMark {
     let lineEnd = start.line < lineLengths.count ? lineLengths[start.line] : 0
     let end = end.flatMap { $0.line == start.line ? $0.column : nil } ?? lineEnd

@@ -15,7 +15,7 @@ extension Scalar {
   /// The type under the YAML 1.2.2 core schema (section 10.3.2), where every quoted or block scalar is a string.
   package var type: ScalarType {
     guard style == .plain else { return .string }
-    // No keyword is longer than 5 bytes, so most scalars skip this lookup.
+    // For speed, skip the keyword lookup for long text. The longest keywords, such as `false`, have 5 bytes.
     if text.utf8.count <= 5, let typeOfWord { return typeOfWord }
     if let integer { return .integer(integer) }
     return isDecimal ? .float : .string
