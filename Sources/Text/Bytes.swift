@@ -4,12 +4,12 @@
   import Glibc
 #endif
 
-/// Byte-wise string operations, which match how other programs read our output.
+/// String operations that compare bytes, as the programs that read our output do.
 ///
-/// Swift searches and compares strings by grapheme cluster and canonical equivalence (Unicode Annexes 29 and 15). So it
-/// doesn't find a `$` next to U+0600 or before U+0301, it doesn't find `"\n"` in `"\r\n"`, and it treats the Kelvin
-/// sign as `K`. Shells, Docker Compose, Terraform and the kernel all compare bytes. Code in Sources must therefore
-/// search, split and compare strings only with these functions; a repository test enforces this.
+/// Swift searches and compares strings by grapheme cluster and canonical equivalence (Unicode Annexes 29 and 15). For
+/// example, Swift doesn't find `"\n"` in `"\r\n"`, or a `$` that is followed by a combining accent. It also treats the
+/// Kelvin sign as `K`. Shells, Docker Compose, Terraform and the kernel all compare bytes. Code in Sources must
+/// therefore search, split and compare strings only with these functions; a repository test enforces this.
 ///
 /// For speed, the generic functions are inlined and only forward to non-generic functions on `Substring`.
 extension StringProtocol where SubSequence == Substring {
@@ -177,7 +177,9 @@ extension [UInt8] {
   /// All lines, including empty ones, without their line feeds.
   package var lines: [ArraySlice<UInt8>] { pieces(between: UInt8(ascii: "\n")) }
 
-  /// Splits at each `separator` and keeps empty pieces, three times as fast as the standard `split`.
+  /// Splits the bytes at each `separator`, and keeps empty pieces.
+  ///
+  /// This is three times as fast as the standard `split`.
   package func pieces(between separator: UInt8) -> [ArraySlice<UInt8>] {
     var pieces: [ArraySlice<UInt8>] = []
     var start = 0

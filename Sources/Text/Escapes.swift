@@ -1,4 +1,6 @@
-/// Escaping for the programs that read our output; the YAML and roff writers do their own escaping.
+/// Functions that escape text for the programs that read our output.
+///
+/// The YAML and man page writers do their own escaping.
 extension String {
   /// The string quoted as one word for sh, bash or zsh.
   ///
@@ -11,18 +13,19 @@ extension String {
     return plain ? self : shellWord
   }
 
-  /// The shell command that runs the program at this path, which may be relative to the user's working directory.
+  /// This path as a shell command, with `./` in front if the path is relative.
   package var command: String { (begins(with: "/") ? self : "./\(self)").shellWordIfNeeded }
 
-  /// The string escaped for a compose file, where `$` starts a variable and `$$` is a literal dollar sign (Compose
-  /// specification, "Interpolation").
+  /// The string escaped for a compose file.
+  ///
+  /// In a compose file, `$` starts a variable and `$$` is a literal dollar sign (Compose specification, "Interpolation").
   package var composeText: String { putting("$$", for: "$") }
 
-  /// The string escaped for Terraform's JSON syntax, where every string is a template.
+  /// The string escaped for Terraform's JSON syntax, which interpolates every string.
   ///
-  /// `${` and `%{` start template sequences; doubling the first character makes them literal (Terraform documentation,
-  /// "Strings and Templates"). Terraform drops a byte order mark at the start of a template (stripUTF8BOM in
-  /// github.com/hashicorp/hcl), so we put an empty interpolation before it.
+  /// `${` and `%{` start an interpolation or a directive; doubling the first character makes them literal (Terraform
+  /// documentation, "Strings and Templates"). Terraform also drops a leading byte order mark (stripUTF8BOM in
+  /// github.com/hashicorp/hcl). To preserve the mark, put an empty interpolation before it.
   package var terraformText: String {
     (begins(with: "\u{FEFF}") ? #"${""}"# : "") + putting("$${", for: "${").putting("%%{", for: "%{")
   }
@@ -31,7 +34,7 @@ extension String {
   ///
   /// CloudFormation resolves `{{resolve:SERVICE:KEY}}` in every property, even one built by an intrinsic function, and
   /// there is no way to escape it (AWS CloudFormation user guide, "Get values stored in other services using dynamic
-  /// references"). Variants with extra spaces or different capitalization also count.
+  /// references"). This check also matches variants with extra spaces or different capitalization.
   package var hasDynamicReference: Bool {
     split(at: "{{", omittingEmptySubsequences: false).dropFirst().contains { part in
       let word = part.utf8.drop { $0 == UInt8(ascii: "{") || $0 == UInt8(ascii: " ") }.prefix(7)

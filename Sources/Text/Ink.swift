@@ -1,4 +1,6 @@
-/// A terminal text style; the raw value holds the parameters of the ECMA-48 SGR escape sequence.
+/// A color or other text style for terminal output.
+///
+/// The raw value is the code in the ANSI escape sequence (ECMA-48, SGR).
 package enum Ink: String, Sendable {
   case error = "1;31"
   case warning = "33"

@@ -49,7 +49,7 @@ private func firstEscaped(in bytes: UnsafeBufferPointer<UInt8>, from start: Int)
 /// Source: Sean Eron Anderson, "Bit Twiddling Hacks", "Determine if a word has a byte less than n".
 private func hasEscaped(_ bytes: UInt64) -> Bool {
   let each: UInt64 = 0x0101_0101_0101_0101
-  // Only the high bit of each byte in the result is meaningful.
+  // Returns a mask in which some byte has its high bit set if any input byte is less than `bound`. Ignore the other bits.
   func marks(_ bytes: UInt64, below bound: UInt64) -> UInt64 { (bytes &- each &* bound) & ~bytes }
   let found =
     marks(bytes, below: 0x20) | marks(bytes ^ each &* 0x22, below: 1) | marks(bytes ^ each &* 0x5C, below: 1)

@@ -15,7 +15,9 @@ package struct Element: Sendable {
     /// Whether the element has no end tag in HTML (HTML Living Standard, 13.1.2, "void elements").
     fileprivate var isVoid: Bool { self == .meta }
 
-    /// Whether a line break follows the element, which keeps diffs of generated files readable.
+    /// Whether to write a line break after the element.
+    ///
+    /// The line breaks keep diffs of generated files readable.
     fileprivate var endsLine: Bool {
       switch self {
       case .a, .code, .details, .em, .html, .main, .strong, .summary, .td, .th: false
@@ -25,7 +27,9 @@ package struct Element: Sendable {
   }
 
   package let name: Name
-  /// The attributes in output order, with a nil value for an HTML boolean attribute.
+  /// The attributes, in output order.
+  ///
+  /// An HTML boolean attribute, such as `open`, has a nil value.
   package var attributes: [(name: String, value: String?)]
   package var content: [Content]
 

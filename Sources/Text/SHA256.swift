@@ -25,7 +25,9 @@ extension String {
   }
 }
 
-/// Updates the hash with one block, given as the first 16 words of the message schedule (FIPS 180-4, section 6.2.2).
+/// Updates the hash with one 64-byte block (FIPS 180-4, section 6.2.2).
+///
+/// Pass the block in the first 16 words of `schedule`.
 private func absorb(_ schedule: inout [UInt32], into hash: inout [UInt32]) {
   for index in 16..<64 {
     let (early, late) = (schedule[index - 15], schedule[index - 2])
@@ -49,12 +51,12 @@ extension UInt32 {
   fileprivate func rotated(_ count: UInt32) -> UInt32 { self >> count | self << (32 - count) }
 }
 
-/// The first 32 bits of the fractional parts of the square roots of the first 8 primes (FIPS 180-4, section 5.3.3).
+/// The initial hash value of SHA-256 (FIPS 180-4, section 5.3.3).
 private let initialHash: [UInt32] = [
   0x6a09_e667, 0xbb67_ae85, 0x3c6e_f372, 0xa54f_f53a, 0x510e_527f, 0x9b05_688c, 0x1f83_d9ab, 0x5be0_cd19,
 ]
 
-/// The first 32 bits of the fractional parts of the cube roots of the first 64 primes (FIPS 180-4, section 4.2.2).
+/// The 64 round constants of SHA-256 (FIPS 180-4, section 4.2.2).
 private let roundConstants: [UInt32] = [
   0x428a_2f98, 0x7137_4491, 0xb5c0_fbcf, 0xe9b5_dba5, 0x3956_c25b, 0x59f1_11f1, 0x923f_82a4, 0xab1c_5ed5,
   0xd807_aa98, 0x1283_5b01, 0x2431_85be, 0x550c_7dc3, 0x72be_5d74, 0x80de_b1fe, 0x9bdc_06a7, 0xc19b_f174,

@@ -14,6 +14,7 @@ package func duration(seconds: Int) -> String {
 /// Joins words as in a sentence: "a, b and c".
 package func listed(_ words: [String], _ conjunction: String = "and") -> String {
   guard let last = words.last, words.count > 1 else { return words.first ?? "" }
-  // Convert to an array first: joining a slice makes Swift instantiate generic types at run time.
+  // Convert the slice to an array before joining. Joining a slice is slower, because Swift must instantiate generic
+  // types at run time.
   return "\(Array(words.dropLast()).joined(separator: ", ")) \(conjunction) \(last)"
 }
