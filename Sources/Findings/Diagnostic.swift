@@ -51,9 +51,11 @@ package struct Diagnostic: Error, Sendable {
   }
 }
 
-/// A stateful checker that reports diagnostics.
+/// A type that collects diagnostics while it validates input.
 package protocol DiagnosticReporter {
-  /// The diagnostics that the checker adds to, which `Diagnostics.lend` provides for the duration of a check.
+  /// The diagnostics collected so far.
+  ///
+  /// `Diagnostics.lend` sets this property for the duration of a check.
   var diagnostics: Diagnostics { get set }
 }
 
@@ -70,7 +72,7 @@ package struct Diagnostics: Sendable {
     let column: Int
   }
 
-  /// The diagnostics of one severity in one file, which share a limit.
+  /// A combination of file and severity; `limit` applies to each combination separately.
   private struct Group: Hashable {
     let file: String?
     let severity: Diagnostic.Severity
@@ -81,7 +83,7 @@ package struct Diagnostics: Sendable {
     }
   }
 
-  /// How many diagnostics of one severity and file were kept and omitted, and where the first omitted one is.
+  /// The numbers of kept and omitted diagnostics for one file and severity.
   private struct Count {
     var kept = 0
     var omitted = 0
@@ -95,7 +97,7 @@ package struct Diagnostics: Sendable {
   private var counts: [Group: Count] = [:]
   private var groups: [Group] = []
   private var keys: Set<Key> = []
-  /// How many more characters may be compared to find spelling suggestions in this run.
+  /// The remaining budget for spelling suggestions in this run, counted in character comparisons.
   var work = 50_000_000
 
   /// The total number of diagnostics, including omitted ones.
@@ -121,7 +123,9 @@ package struct Diagnostics: Sendable {
       }
   }
 
-  /// The diagnostics sorted by file and position, with those that have no location first.
+  /// The diagnostics sorted by file and position.
+  ///
+  /// Diagnostics without a location come first.
   package var inReadingOrder: Diagnostics {
     var files = ["": 0]
     let ranks = kept.enumerated().map { index, diagnostic in
@@ -143,7 +147,9 @@ package struct Diagnostics: Sendable {
     return rest
   }
 
-  /// Adds a diagnostic unless it is a duplicate, since the same problem may be found once per node.
+  /// Adds a diagnostic, unless it is a duplicate.
+  ///
+  /// Duplicates occur because some checks run once for each node of the cluster.
   package mutating func append(_ diagnostic: Diagnostic) {
     let mark = diagnostic.mark
     let key = Key(
@@ -173,7 +179,7 @@ package struct Diagnostics: Sendable {
     keys = keys.isEmpty ? other.keys : keys.union(other.keys)
   }
 
-  /// Runs `work` on a checker that adds directly to these diagnostics.
+  /// Runs `work`, and lets `examination` report directly into this collection.
   ///
   /// The diagnostics are moved into `examination` and back, which avoids merging a copy afterwards.
   package mutating func lend<Subject: DiagnosticReporter, Value>(

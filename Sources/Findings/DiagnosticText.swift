@@ -42,7 +42,9 @@ private struct Excerpt {
   let indentation: String
   let underline: String
 
-  /// An excerpt shows at most `limit` characters, starting `lead` characters before the marked column.
+  /// An excerpt shows at most `limit` characters.
+  ///
+  /// For a longer line, the excerpt starts `lead` characters before the column of the diagnostic.
   private static let (limit, lead) = (100, 40)
 
   init(of line: ArraySlice<UInt8>, column: Int, length: Int) {

@@ -2,7 +2,9 @@ import Text
 
 /// Hints for characters that resemble YAML punctuation, often pasted from a word processor or a chat.
 extension Diagnostic {
-  /// The diagnostic with its help replaced by a hint, if the marked text contains a lookalike character.
+  /// A copy of the diagnostic whose help text points out a lookalike character, such as a curly quote.
+  ///
+  /// If the underlined text has no such character, the diagnostic is unchanged.
   var withLookalikeHelp: Diagnostic {
     guard severity == .error, !id.rawValue.begins(with: "yaml-"), let mark, let line = mark.source.line(mark.line)
     else { return self }

@@ -54,6 +54,8 @@ package struct SourceMark: Sendable {
 }
 
 extension SourceMark {
-  /// The first character of this location, where a diagnostic about a whole mapping points.
+  /// The location of the first character only.
+  ///
+  /// Use it for a diagnostic about a whole mapping.
   package var firstCharacter: SourceMark { SourceMark(source: source, line: line, column: column) }
 }
