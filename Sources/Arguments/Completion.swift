@@ -2,15 +2,15 @@ import Text
 
 /// The candidates for completing the last word of a command line.
 package struct Completion: Sendable {
-  /// The start of the word, which completion leaves unchanged, such as `--set=` or the earlier items of a list.
+  /// The part of the word that is already complete, such as `--set=` or the earlier items of a list.
   package fileprivate(set) var prefix = ""
   /// The part of the word to complete.
   package fileprivate(set) var text: String
-  /// The kind of value to offer in addition to `names`, if any.
+  /// The kind of value to suggest, such as a file or a profile, in addition to the entries in `names`.
   package fileprivate(set) var kind: Kind?
   /// The matching commands or options, with their summaries.
   package fileprivate(set) var names: [(name: String, summary: String)] = []
-  /// The operands that precede the word.
+  /// The positional arguments before the word that is being completed.
   package fileprivate(set) var operands: [String] = []
 
   fileprivate mutating func move(toPrefix beginning: String) {
@@ -25,7 +25,7 @@ extension Program {
     var completion = Completion(text: words.last ?? "")
     var command: Command?
     var given: [Option] = []
-    /// If the previous word was an option that needs a value, this variable holds that option.
+    /// The option that is still missing its value, if the previous word was such an option.
     var open: Option?
     var optionsEnded = false
     for word in words.dropLast() {

@@ -1,8 +1,9 @@
 import Text
 
 extension Program {
-  /// The `--help` text for a command, or for the program if `command` is nil, wrapped at 80 columns and ending with a
-  /// line feed.
+  /// The `--help` text for a command, or for the program if `command` is nil.
+  ///
+  /// The text is wrapped at 80 columns and ends with a line feed.
   package func help(for command: Command?) -> String {
     var sections = ["Usage: \(usage(of: command))", wrapped(command?.summary ?? summary, width: helpWidth)]
     sections += paragraphs(command?.details ?? details).map { wrapped($0, width: helpWidth) }
@@ -84,7 +85,9 @@ extension Option {
 
 private let helpWidth = 80
 
-/// Lists the choices, or only the first three if there are more than 12; shell completion offers them all.
+/// Lists the choices for help text and error messages.
+///
+/// If there are more than 12, lists only the first three. Shell completion still offers them all.
 func shortList(_ choices: [String]) -> String {
   listed(choices.count > 12 ? choices.prefix(3) + ["one of \(choices.count - 3) others"] : choices, "or")
 }

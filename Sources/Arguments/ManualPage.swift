@@ -1,7 +1,9 @@
 import Text
 
 extension Program {
-  /// The roff source of the section 1 manual page; `date` is the release date, such as `2026-01-31`.
+  /// The man page in roff format.
+  ///
+  /// `date` is the publication date of this version of the program, such as `2026-01-31`.
   package func manualPage(date: String) -> String {
     var lines = [
       ".TH \(name.uppercased()) 1 \(date) \"\(escaped("\(name) \(version)"))\" \"User Commands\"",

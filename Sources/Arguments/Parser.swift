@@ -30,10 +30,12 @@ package struct Invocation: Sendable, Equatable {
 extension Program {
   /// Parses the arguments after the program name, following GNU and POSIX conventions.
   ///
-  /// Options may appear anywhere before `--`, except that a command's options must follow the command. Two rules are
-  /// stricter than getopt: options can't be abbreviated, and a value that starts with a dash must be written as
-  /// `--name=-value`, so that a forgotten value doesn't swallow the next option. `--help` and `--version` ignore all
-  /// later arguments.
+  /// Options may appear anywhere before `--`, except that a command's options must follow the command. All arguments
+  /// after `--help` or `--version` are ignored.
+  ///
+  /// Two rules are stricter than getopt. First, options can't be abbreviated. Second, a value that starts with a dash
+  /// must be written as `--name=-value`. Otherwise an option with a forgotten value would take the next option as its
+  /// value.
   ///
   /// - Throws: `UsageError` for the first invalid argument.
   package func parse(_ arguments: [String]) throws(UsageError) -> Request {

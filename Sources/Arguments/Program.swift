@@ -203,7 +203,7 @@ package enum Kind: Sendable, Equatable {
   case profile
   /// The ID of a node in the profile given on the command line.
   case node
-  /// `KEY=VALUE`, with one of these keys.
+  /// An assignment `KEY=VALUE`; the words are the profile keys to offer for completion.
   case assignment(Words)
 
   /// A word list that is computed on demand, because most runs never need it.

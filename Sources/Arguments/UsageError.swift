@@ -46,7 +46,7 @@ package struct UsageError: Error, Sendable, Equatable {
 extension Program {
   /// Builds the error message for an invalid command line.
   ///
-  /// Some errors have their own help text. All other errors show the text in `manual`, or by default refer to `--help`.
+  /// If an error has no help text of its own, `manual` is shown instead. If `manual` is nil, the help text refers to `--help`.
   package func diagnostic(for error: UsageError, help manual: String? = nil) -> Diagnostic {
     let manual =
       manual ?? "see `\(([name, error.command?.name].compactMap { $0 } + ["--help"]).joined(separator: " "))`"
