@@ -4,9 +4,11 @@ import Catalog
 import Cluster
 import YAML
 
-/// Checks of an upstream compose file that run after it has been edited.
+/// Checks that run on the user's compose file after this program has edited it.
 extension ComposeFile {
-  /// Reports host ports that are published twice, or on an address that the generated security groups block.
+  /// Reports host ports that are published twice.
+  ///
+  /// Also reports a port that is bound to a non-local address, because the generated security groups block that port.
   static func checkPorts(_ services: Mapping, _ diagnostics: inout Diagnostics) {
     var owners = PortOwners()
     if let ssh = PortMapping("22:22") { _ = owners.add(ssh, of: "sshd", at: nil) }
@@ -48,7 +50,8 @@ extension ComposeFile {
 
   /// Binds a published port to localhost if the compose file gives it no host address.
   ///
-  /// An example is the JMX port in Confluent's samples. Other hosts can then reach only the ports that the profile asks for.
+  /// For example, Confluent's sample files publish the JMX port without an address. After this edit, other hosts can
+  /// reach only the ports that the profile opens.
   static func bindPortsToLocalhost(of service: inout Mapping) {
     guard let ports = service["ports"], let items = ports.sequence else { return }
     service["ports"] = ports.holding(.sequence(items.map { PortMapping($0)?.boundToLocalhost ?? $0 }))
@@ -114,7 +117,7 @@ extension ComposeFile {
 
   /// Reports `environment` entries that have a name but no value.
   ///
-  /// Compose takes the value of such a variable from the calling shell, and the variable is not set in that shell on a node.
+  /// Compose copies the value of such a variable from the shell that runs Compose. On a node, that shell doesn't have the variable.
   static func checkPassedVariables(of service: Mapping.Entry, known: [String], _ diagnostics: inout Diagnostics) {
     for variable in service.value.mapping?["environment"]?.mapping?.entries ?? [] {
       guard variable.value.scalar?.type == .null, let mark = variable.keyMark ?? variable.value.mark,
@@ -131,7 +134,7 @@ extension ComposeFile {
 
   /// Reports references to unset variables.
   ///
-  /// Compose substitutes an empty string, and its warning only appears on the node.
+  /// Compose would substitute an empty string. It would print a warning too, but only on the node, where the user is unlikely to see it.
   static func checkVariables(in node: Node, known: [String], _ diagnostics: inout Diagnostics) {
     switch node.content {
     case .mapping(let mapping):

@@ -9,8 +9,8 @@ import YAML
 extension ComposeFile {
   /// Reports duplicate container names.
   ///
-  /// Container names must be unique on a host. The boot steps and the README rely on the container names of the
-  /// cluster's services.
+  /// Container names must be unique on a host. The built-in services can't be renamed, because the boot steps and the
+  /// README use their container names.
   static func checkContainerNames(_ services: Mapping, _ diagnostics: inout Diagnostics) {
     var owners: [String: Mapping.Entry] = [:]
     for entry in services.entries {
@@ -47,7 +47,9 @@ extension ComposeFile {
     }
   }
 
-  /// Rejects writable mounts of the cluster's data, and warns about mounts that expose a secured cluster's keys.
+  /// Checks the host directories that a service mounts.
+  ///
+  /// Rejects a writable mount of the cluster's data. Warns about a mount that exposes the private keys of a secured cluster.
   static func checkSources(of service: Mapping.Entry, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
     let mount = cluster.data.mount.value
     let folders = cluster.services.flatMap(\.facts.volumes).map(\.directory)
@@ -80,7 +82,7 @@ extension ComposeFile {
     }
     if security.plaintext != nil { return }
     let client = cluster.clientListeners.first { $0.securityProtocol.value.hasKeys } ?? cluster.interBrokerListener
-    // Include the default plaintext ports, which the compose file probably still uses.
+    // Also look for the default plaintext ports, because the compose file probably still uses them.
     let ports = Set(cluster.listeners.map(\.port.value) + [9092, 29092]).subtracting([client.port.value])
     let brokers = Set([Service.broker.name] + cluster.nodes.map(\.host))
     let texts = ["environment", "command", "entrypoint"].flatMap { key -> [Node] in
@@ -105,7 +107,7 @@ extension ComposeFile {
     )
   }
 
-  /// Reports variables that were removed because they refer to services that the node doesn't run.
+  /// Reports each variable that was removed because it refers to a service that doesn't run on this node.
   static func reportDropped(
     _ variables: [Mapping.Entry],
     of entry: Mapping.Entry,
@@ -163,9 +165,9 @@ extension ComposeFile {
     )
   }
 
-  /// Notes that a third-party service will run on every node.
+  /// Reports that a third-party service will run on every node.
   ///
-  /// If the service sets Compose `profiles`, the function warns instead that the service will not run at all.
+  /// If the service sets Compose's `profiles` key, warns instead that the service will not run at all.
   static func reportOnEveryNode(_ entry: Mapping.Entry, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
     if let profiles = entry.value.mapping?.entry("profiles"), profiles.value.sequence?.isEmpty == false {
       diagnostics.warning(

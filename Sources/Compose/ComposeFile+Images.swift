@@ -5,7 +5,7 @@ import Cluster
 import Services
 import YAML
 
-/// Checks that the version of each service's image is known and compatible with the release.
+/// Checks that each service's image has a known version that is compatible with the Confluent Platform release.
 extension ComposeFile {
   /// Checks a service's image when the profile doesn't set an image for that service.
   ///
@@ -49,7 +49,7 @@ extension ComposeFile {
       checkArchitecture(of: replacement, at: image.mark, name, on: node, &diagnostics)
       return
     }
-    // `checkVariables` reports unset variables.
+    // Skip an image name that contains an unset variable: `checkVariables` reports it.
     if !unsetVariables(in: text).isEmpty { return }
     check(text, at: image.mark, name, as: placed, in: cluster, &diagnostics)
     checkArchitecture(of: text, at: image.mark, name, on: node, &diagnostics)
@@ -70,10 +70,10 @@ extension ComposeFile {
       guard let entry = service.entry(key) else { continue }
       diagnostics.warning(
         .otherCommand,
-        "`\(key)` is removed from service `\(name)` because it starts the server in a way that the nodes' image doesn't support",
+        "`\(key)` is removed from service `\(name)` because it runs a start script that the image on the nodes doesn't contain",
         at: entry.keyMark,
         help:
-          "remove the key. If you need your setup commands, end them with `/etc/confluent/docker/run`, which starts the server"
+          "remove `\(key)` from the compose file. If you need your setup commands, end them with `/etc/confluent/docker/run`, which starts the server"
       )
       service[key] = nil
     }
@@ -97,7 +97,7 @@ extension ComposeFile {
     switch release.fit(of: image, for: placed?.facts) {
     case .fits: return
     case .isLater(let version):
-      // Warn only once: all images in a file are from the same release.
+      // Warn only about the first image, because the file's other images are normally from the same release.
       if diagnostics.all.contains(where: { $0.id == .unknownVersion && $0.severity == .warning }) { return }
       diagnostics.warning(
         .unknownVersion,

@@ -6,7 +6,7 @@ import Text
 import YAML
 
 extension ComposeFile {
-  /// Reports JVM options that prevent the release's Java version from starting.
+  /// Reports JVM options that would stop Java from starting, given the Java version in this Confluent Platform release.
   static func checkJava(
     of written: Mapping.Entry,
     _ placed: PlacedService,

@@ -6,15 +6,13 @@ import Text
 package import YAML
 
 extension ComposeFile {
-  /// Renames the Kafka services in a user's compose file to the cluster's names, and merges duplicates into one
-  /// service.
+  /// Gives the Kafka services in a user's compose file their standard names, and merges services of the same kind.
   ///
   /// For example, several brokers on one host become the single broker that each node runs.
   ///
-  /// Services are identified by their image or variables (`ServiceRecognition`). References to them are updated too:
-  /// keys such as `depends_on`, and hosts and ports in the environment and in commands. A file that uses the
-  /// cp-all-in-one names is returned unchanged. Anything ambiguous is reported at its line. Returns nil if the services
-  /// can't be identified.
+  /// `ServiceRecognition` identifies each service by its image or its variables. References to a renamed service are
+  /// updated in `depends_on` and similar YAML keys, in the environment and in commands. A file that already uses the
+  /// service names of cp-all-in-one is returned unchanged. Returns nil if the services can't be identified.
   package static func recognised(_ file: Node, in cluster: Cluster, into diagnostics: inout Diagnostics) -> Node? {
     let base = resolvingDefaults(in: file)
     guard var file = base.mapping, let services = file["services"]?.mapping else { return base }
@@ -68,7 +66,7 @@ extension ComposeFile {
     return base.holding(.mapping(file))
   }
 
-  /// Notes that a service's own configuration files may still use the broker's old name.
+  /// Reports that a service's own configuration files may still use the broker's old name.
   private static func reportFiles(
     of entry: Mapping.Entry,
     naming broker: String,
@@ -94,7 +92,7 @@ extension ComposeFile {
 
   /// Rejects Compose's `include` and `extends` keys.
   ///
-  /// They refer to other files, or to services that have different names on a node.
+  /// These keys refer to other files, which this program doesn't read, or to services that this program may rename.
   private static func reportIncludesAndExtends(_ file: Mapping, _ services: Mapping, _ diagnostics: inout Diagnostics)
     -> Bool
   {
@@ -173,9 +171,10 @@ extension ComposeFile {
     return groups
   }
 
-  /// Finds a broker that shares no ZooKeeper server or controller with the first broker.
+  /// Finds a broker that belongs to a different cluster than the first broker.
   ///
-  /// A broker that uses a server outside the file is skipped, because its cluster can't be determined.
+  /// Two brokers belong to different clusters if they share no ZooKeeper server or controller. Skips any broker whose
+  /// servers are not all defined in the compose file.
   private static func brokerOfOtherCluster(in brokers: RecognisedService, beside all: [RecognisedService]) -> Mapping
     .Entry?
   {
@@ -188,21 +187,20 @@ extension ComposeFile {
     }
     /// The ZooKeeper servers or controllers that a broker connects to.
     ///
-    /// Each includes its chroot path, because several clusters can share one ensemble.
+    /// Each ZooKeeper server is returned with its chroot path, because several Kafka clusters can share one ensemble.
     func metadataServers(of entry: Mapping.Entry) -> Set<String>? {
       let variables = variables(of: entry.value.mapping ?? Mapping())
       let text = names.lazy.compactMap { variables[$0]?.scalar?.text }.first ?? ""
       let path = text.rest(after: text.before("/")) ?? ""
       let hosts = text.before("/").split(at: ",").map { String(($0.split(at: "@").last ?? "").before(":")) }
-      // `localhost` means the same host for all services that use host networking. For any other service, it means that
-      // service's own container.
+      // Services that use host networking all share one `localhost`. For any other service, `localhost` is its own container.
       let isOnHost = entry.value.mapping?["network_mode"]?.scalar?.text == "host"
       let metadataServers = hosts.compactMap { host in
         host == "localhost" ? (isOnHost ? host : entry.key) : owners[host]
       }
       return metadataServers.count == hosts.count && !hosts.isEmpty ? Set(metadataServers.map { "\($0)\(path)" }) : nil
     }
-    // If the ZooKeeper servers form an ensemble, assume a single cluster. Its brokers may each connect to a different server.
+    // If the ZooKeeper servers form an ensemble, assume that all brokers are in one cluster, even if they list different servers.
     let servers = all.first { $0.service == .zookeeper }?.entries ?? []
     if servers.contains(where: { variables(of: $0.value.mapping ?? Mapping())["ZOOKEEPER_SERVERS"] != nil }) {
       return nil
@@ -211,7 +209,7 @@ extension ComposeFile {
     return brokers.others.first { metadataServers(of: $0).map(first.isDisjoint) ?? false }
   }
 
-  /// Translates a service's variables to the names that the nodes' image reads.
+  /// Renames a service's environment variables to the equivalents that the image on the nodes understands.
   private static func translatingVariables(
     _ entry: Mapping.Entry,
     of service: Service,

@@ -7,12 +7,12 @@ import YAML
 
 /// Ensures that no line of a user's compose file is dropped without a diagnostic.
 ///
-/// Every value that is kept retains its source location, even if it is rewritten. A line has therefore been dropped if
-/// its location is missing from the edited file.
+/// Editing preserves the source location of every value that it keeps or rewrites. If a location is missing from the
+/// edited file, that line was dropped.
 extension ComposeFile {
-  /// Reports the settings of a cluster service that the nodes override or remove.
+  /// Reports the settings that this program overrides or removes in a service from the user's compose file.
   ///
-  /// `gone` lists the variables that were removed because they refer to a service that the node doesn't run.
+  /// `gone` lists the variables that were already removed. Each of them referred to a service that doesn't run on this node.
   static func reportReplaced(
     in service: Mapping,
     without gone: [Mapping.Entry],
@@ -48,7 +48,8 @@ extension ComposeFile {
         help: help(owner, of: variable.key, own.name)
       )
     }
-    // Skip `environment`, which was handled above, and `ports`, which `RecognisedService` and `reportLocalhostPorts` report.
+    // Skip `environment`, which the loop above handles. Also skip `ports`: `RecognisedService` and
+    // `reportLocalhostPorts` report port changes.
     for entry in service.entries where !["environment", "ports"].contains(entry.key) && !kept.contains(entry) {
       guard let mark = entry.keyMark ?? entry.value.mark, entry.value.scalar?.text != own.name else { continue }
       if let value = edited[entry.key] {
@@ -64,8 +65,8 @@ extension ComposeFile {
     }
     // Report the overridden settings only once, for the first node that runs the service.
     guard let first = replaced.first, cluster.nodes[edit.placed.firstIndex].id == edit.context.node.id else { return }
-    // If the compose file omits one of these two properties, it relies on Kafka's default of 1. Report the property as
-    // overridden if the nodes use another value.
+    // These two properties default to 1 in Kafka. If the compose file omits one and the nodes use a different value,
+    // report it as overridden.
     let replicationDefaults = ["KAFKA_DEFAULT_REPLICATION_FACTOR", "KAFKA_MIN_INSYNC_REPLICAS"].filter { name in
       own == .broker && service["environment"]?.mapping?[name] == nil && settings[name]?.scalar?.text != "1"
     }
@@ -97,7 +98,7 @@ extension ComposeFile {
     )
   }
 
-  /// Reports ports that the file publishes on all interfaces but a node binds to localhost.
+  /// Reports ports that are open on all interfaces in the user's compose file, but are bound to localhost on the nodes.
   static func reportLocalhostPorts(
     in service: Mapping,
     by edited: Mapping,
@@ -106,7 +107,7 @@ extension ComposeFile {
   ) {
     let written = (service["ports"]?.sequence ?? []).filter { $0.mark != nil }
     if written.isEmpty { return }
-    // Don't suggest exposing ports that a variable opens, such as JMX: they have no authentication.
+    // Don't suggest exposing JMX or other ports that an environment variable opens: those ports have no authentication.
     let opened = OpenedPort.all(in: edited["environment"]?.mapping ?? Mapping(), portVariables: []).map {
       String($0.port)
     }
@@ -124,7 +125,7 @@ extension ComposeFile {
 
   /// Warns about a variable that enables a licensed Confluent Server feature.
   ///
-  /// The feature's other settings are not reported, because they have no effect on their own.
+  /// Reports only the variable that turns the feature on. The feature's other settings do nothing without that variable.
   private static func reportLicensed(
     _ variable: String,
     _ value: String,
@@ -150,7 +151,7 @@ extension ComposeFile {
   }
 }
 
-/// The source locations that are still present in an edited tree.
+/// The source locations that are still present in an edited YAML tree.
 private struct SourceLocations {
   private struct Place: Hashable {
     let source: ObjectIdentifier
@@ -177,7 +178,7 @@ private struct SourceLocations {
     }
   }
 
-  /// Whether every scalar of the node was kept.
+  /// Whether every scalar in this YAML node survived editing.
   func contains(_ node: Node) -> Bool {
     switch node.content {
     case .scalar: node.mark.map { all.contains(Place($0)) } ?? true
@@ -186,9 +187,9 @@ private struct SourceLocations {
     }
   }
 
-  /// Whether an entry was kept.
+  /// Whether a mapping entry survived editing.
   ///
-  /// An entry without a value is identified by its key.
+  /// If the entry has no value, checks the location of its YAML key instead.
   func contains(_ entry: Mapping.Entry) -> Bool {
     entry.value.scalar?.type == .null ? entry.keyMark.map { all.contains(Place($0)) } ?? true : contains(entry.value)
   }
@@ -202,7 +203,7 @@ extension Scalar {
 }
 
 extension Node {
-  /// Whether both nodes serialize to the same YAML.
+  /// Whether two YAML values serialize to the same text.
   fileprivate func isWritten(as other: Node) -> Bool {
     func bytes(of node: Node) -> [UInt8] {
       var bytes: [UInt8] = []

@@ -7,9 +7,9 @@ import YAML
 
 /// Selects the services of a compose file that a node runs.
 extension ComposeFile {
-  /// The services that the node runs, starting with those from the compose file.
+  /// The services that the node runs, with those from the compose file listed first.
   ///
-  /// `placed` holds the cluster's settings for the service, and is nil for a third-party service.
+  /// In each result, `placed` holds the profile's settings for the service. It is nil for a third-party service.
   static func keptServices(
     _ services: Mapping,
     _ own: IndexedMapping,
@@ -84,7 +84,7 @@ extension ComposeFile {
     return image.map { Release.isKnown(image: $0) } == true
   }
 
-  /// The properties that name a Java class and take effect on controllers.
+  /// The broker properties that controllers also read and whose value is a Java class name.
   ///
   /// Source: ControllerServer.scala in github.com/apache/kafka.
   private static let controllerClassProperties = [
@@ -110,7 +110,8 @@ extension ComposeFile {
         continue
       }
       let name = release.property(ofVariable: String(variable))
-      // Don't copy properties that refer to custom classes or key files, which exist only in the broker's container.
+      // Don't copy properties that refer to custom classes or to TLS and SASL files. Only the broker's container has
+      // those classes and files.
       let isOthers = known[name]?.type == "class" && entry.value.scalar?.text.begins(with: "org.apache.kafka.") != true
       let isForFiles = name == "metric.reporters" || name.begins(with: "ssl.") || name.begins(with: "sasl.")
       // Don't copy consumer group and transaction properties: only brokers run those coordinators.
@@ -126,8 +127,7 @@ extension ComposeFile {
         )
       }
       if isOthers || isForFiles || isForBrokers { continue }
-      // Also copy `super.users` and `allow.everyone.if.no.acl.found`. The authorizer reads them, but Kafka's table of
-      // broker properties omits them.
+      // Copy every known broker property, plus two authorizer settings that are missing from Kafka's table of broker properties.
       if known[name] != nil || ["super.users", "allow.everyone.if.no.acl.found"].contains(name) {
         environment[entry.key] = entry.value
       }

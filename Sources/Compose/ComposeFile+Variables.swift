@@ -3,7 +3,7 @@ import YAML
 
 /// Variable interpolation in compose files.
 ///
-/// A node only has the variables in its own `.env`, so a user's variables always resolve to their defaults.
+/// Variables from the user's shell or `.env` file don't exist on a node, so they always resolve to their defaults there.
 extension ComposeFile {
   /// Replaces each variable in a compose file with its default, so that later checks see what Compose will see.
   ///
@@ -23,10 +23,12 @@ extension ComposeFile {
   /// The names of the `$NAME` and `${NAME}` variables in the text that have no default.
   static func unsetVariables(in text: String) -> [String] { interpolated(text).unset }
 
-  /// Replaces each variable in the text with its default, and leaves those without a default unchanged.
+  /// Replaces each variable in the text with its default.
+  ///
+  /// A variable that has no default is left unchanged.
   static func resolvingDefaults(_ text: String) -> String { interpolated(text).text }
 
-  /// The maximum nesting depth of defaults.
+  /// The maximum nesting depth of variable defaults, as in `${A:-${B:-value}}`.
   private static let maximumDepth = 16
 
   private static func interpolated(_ text: String, depth: Int = 0) -> (text: String, unset: [String]) {

@@ -14,9 +14,11 @@ package enum ComposeFile {
 
   /// Converts a cp-all-in-one compose file into a node's compose file.
   ///
-  /// The input is the file given with `--upstream`, or the release's built-in file. Unused, licensed and sample-data services are removed,
-  /// with all references to them. Identity, listeners, replication, volumes, ports, restart policy and health checks are set. Everything
-  /// else is kept, in order. Returns nil after reporting an error.
+  /// The input is the file given with `--upstream`, or else the built-in file for the Confluent Platform release.
+  ///
+  /// Removes unused, licensed and sample-data services, and all references to them. Sets the broker's identity,
+  /// listeners and replication, and each service's volumes, ports, restart policy and health check. Keeps everything
+  /// else in its original order. Returns nil after reporting an error.
   package static func edited(
     _ upstream: Node?,
     for node: ClusterNode,
@@ -57,7 +59,7 @@ package enum ComposeFile {
       service["environment"] = environment(of: service, &diagnostics)
       setImage(of: &service, entry.key, as: placed, on: node, in: cluster, &diagnostics)
       dependOnAddedServices(&service, entry.key, own, services)
-      // Remove this service's references to services that the node doesn't run. They are reported separately.
+      // Remove references to services that don't run on this node. The code below reports the removed variables.
       let gone = dropReferences(to: dropped, in: &service)
       let asWritten = service
       bindPortsToLocalhost(of: &service)
@@ -90,7 +92,7 @@ package enum ComposeFile {
       }
       edited.entries.append(entry)
     }
-    // Remove `version`: Compose has ignored it since 1.27, and newer releases warn about it.
+    // Remove the `version` key: Compose has ignored it since 1.27, and newer Compose versions warn about it.
     file["version"] = nil
     // Ignore the compose file's project name. If the project name ever changed, the old project's containers would
     // still occupy the container names and the subnet.
@@ -147,9 +149,9 @@ package enum ComposeFile {
     if isAdded { service["depends_on"] = order }
   }
 
-  /// Copies a service's missing command and variables from the built-in file.
+  /// Adds the command and variables from the built-in compose file, wherever the user's service doesn't set them.
   ///
-  /// The image may not start without them.
+  /// The container may fail to start without these settings.
   private static func addSettings(of own: Node?, to service: inout Mapping) {
     if service["command"] == nil { service["command"] = own?.mapping?["command"] }
     guard let settings = own?.mapping?["environment"]?.mapping else { return }

@@ -2,9 +2,9 @@ import Findings
 import Text
 import YAML
 
-/// The keys that a compose file may have, and the types of their values.
+/// The YAML keys that a compose file may have, and the types of their values.
 extension ConsistencyCheck {
-  /// The top-level sections other than `services`, with the keys that their entries may have.
+  /// The top-level sections of a compose file other than `services`, each with the YAML keys that its entries may have.
   static let sections = [
     (
       "networks", "network",
@@ -18,7 +18,7 @@ extension ConsistencyCheck {
     "disable", "interval", "retries", "start_interval", "start_period", "test", "timeout",
   ]
 
-  /// The keys of a service, grouped by the type of their value.
+  /// The YAML keys that a Compose service may have, grouped by value type.
   static let valueTypes: [(kind: String, keys: [String])] = [
     (
       "a string",
@@ -50,7 +50,7 @@ extension ConsistencyCheck {
       reject(
         "unknown key \(quoted(entry.key)) \(place)",
         at: mark,
-        help: meant.map { "did you mean `\($0)`?" } ?? "remove the key"
+        help: meant.map { "did you mean `\($0)`?" } ?? "remove \(quoted(entry.key)) from the compose file"
       )
     }
   }

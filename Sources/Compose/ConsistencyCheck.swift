@@ -108,7 +108,9 @@ struct ConsistencyCheck: DiagnosticReporter {
     return (order + lists + shared).map { (name: $0.0, mark: $0.1, key: $0.2) }
   }
 
-  /// Whether Compose leaves the service out, because the nodes enable none of its `profiles`.
+  /// Whether Compose skips the service because it sets `profiles`.
+  ///
+  /// The nodes never activate any Compose profile.
   private func isLeftOut(_ service: Mapping?) -> Bool { service?["profiles"]?.sequence?.isEmpty == false }
 
   private mutating func checkDependencies(of service: Mapping.Entry, _ settings: Mapping) {
@@ -118,7 +120,7 @@ struct ConsistencyCheck: DiagnosticReporter {
       if required?.scalar?.type == .boolean(false) { continue }
       reject(
         "service `\(service.key)` depends on \(quoted(name)), which does not run because it sets `profiles`, "
-          + "so Compose would start no service",
+          + "so Compose would not start any service",
         at: mark,
         help: "remove `profiles` from `\(name)`, or remove `\(name)` from `\(key)`"
       )
@@ -227,7 +229,7 @@ extension Node {
   /// The named volume that an item of `volumes` mounts, or nil for a bind mount or an anonymous volume.
   var namedVolume: String? {
     if let type = mapping?["type"]?.scalar?.text, type != "volume" { return nil }
-    // A single letter before the colon is a Windows drive.
+    // Ignore a one-letter source, which is a Windows drive letter and not a volume name.
     guard let source = hostPath, let first = source.utf8.first, !"/.~\\$".utf8.contains(first), source.utf8.count > 1
     else { return nil }
     return source

@@ -5,7 +5,7 @@ import Services
 import Text
 import YAML
 
-/// Finds agents and tools that Confluent's images don't have.
+/// Finds Java agents and command-line tools that a service needs but Confluent's images don't contain.
 extension HostCheck {
   mutating func checkImage(of written: Mapping.Entry, _ service: Mapping) {
     guard service["image"]?.isConfluentImage == true else { return }
@@ -24,7 +24,7 @@ extension HostCheck {
   ///
   /// The JVM exits at startup if an agent's file is missing.
   private mutating func checkAgents(of service: String, _ variables: Mapping, _ settings: Mapping) {
-    // Only the user's own mounts can provide an agent. Skip the mounts that this program adds, which have no source location.
+    // Look for the agent only in the user's own mounts. Those have a source location; the mounts that this program adds don't.
     let places = (settings["volumes"]?.sequence ?? []).filter { $0.mark != nil }.compactMap(\.containerPath)
     for variable in variables.entries {
       for option in variable.value.scalar?.text.split(at: " ") ?? [] {
@@ -46,8 +46,8 @@ extension HostCheck {
 
   /// Programs that were removed from Confluent's images.
   ///
-  /// Each entry has the release that removed the program, and an alternative. Source: the Dockerfiles in
-  /// github.com/confluentinc/common-docker.
+  /// Each entry has the first Confluent Platform release without the program, and advice on what to use instead.
+  /// Source: the Dockerfiles in github.com/confluentinc/common-docker.
   private static let tools: [(names: [String], last: Version, help: String)] = [
     (["nc", "ncat"], Version(8, 1, 0), "test the port with `bash -c '</dev/tcp/HOST/PORT'` instead"),
     (
@@ -78,6 +78,6 @@ extension HostCheck {
 }
 
 extension Node {
-  /// Whether this `image` is an unmodified Confluent image, whose contents are therefore known.
+  /// Whether this `image` value names one of Confluent's own images, whose contents this program knows.
   var isConfluentImage: Bool { scalar.map { ImageReference($0.text).path.begins(with: "confluentinc/") } ?? false }
 }

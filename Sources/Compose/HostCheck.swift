@@ -12,7 +12,9 @@ struct HostCheck: DiagnosticReporter {
   var diagnostics = Diagnostics()
 
   private let mount: String
-  /// Every string in the profile's `cloud_config`, which may add files, commands and mounts to the nodes.
+  /// Every string in the profile's `cloud_config`.
+  ///
+  /// `cloud_config` can add files, commands and mounts to the nodes.
   private let cloudConfigTexts: [String]
   /// Whether the nodes use a custom AMI, which may contain anything.
   private let hasOwnImage: Bool
@@ -25,7 +27,7 @@ struct HostCheck: DiagnosticReporter {
     hasOwnImage = cluster.launches.contains { $0.imageParameter == nil }
   }
 
-  /// Checks a service, using its definitions before and after editing.
+  /// Checks one service; `written` is the user's definition, and `service` is the edited definition.
   mutating func check(_ written: Mapping.Entry, as service: Mapping) {
     checkVolumes(of: written.key, service)
     checkFiles(of: written.key, service)
@@ -72,7 +74,7 @@ struct HostCheck: DiagnosticReporter {
       let source = volume?.mapping?["driver_opts"]?.mapping?["device"]?.scalar?.text ?? item.hostPath
       if let source, source.begins(with: "/") || source.begins(with: "~") {
         let name = source.split(at: "/").last ?? ""
-        // Guess whether the service expects existing content at the path, as it does for a read-only mount or a configuration file.
+        // Guess whether the service expects the path to exist already. A read-only mount or a configuration file suggests that it does.
         let isGiven =
           item.isMountedReadOnly || name.includes(".") && !name.begins(with: ".")
           || ["/docker-entrypoint", "/etc/"].contains { path.begins(with: $0) }
@@ -97,9 +99,9 @@ struct HostCheck: DiagnosticReporter {
     }
   }
 
-  /// Warns about data in Docker volumes.
+  /// Warns that a service stores data on the root volume, for example in a Docker volume.
   ///
-  /// They are on the root volume, which is deleted with the instance.
+  /// The root volume is deleted when the instance is terminated.
   private mutating func warnAboutRootVolume(
     _ place: String,
     _ path: String,
@@ -163,10 +165,9 @@ struct HostCheck: DiagnosticReporter {
 
   // MARK: Drivers
 
-  /// The drivers that work on a node without extra setup, by purpose.
+  /// The Docker drivers and runtimes that work on a node without extra setup, indexed by compose file key.
   ///
-  /// Source: the Docker documentation, "Network drivers", "docker volume create", "Supported logging drivers" and
-  /// "Container runtimes".
+  /// Source: the Docker documentation, "Network drivers", "docker volume create", "Supported logging drivers" and "Container runtimes".
   private static let drivers: [String: Set<String>] = [
     "networks": ["bridge", "default", "host", "none", "null"], "volumes": ["local", "default"],
     "logging": [

@@ -2,7 +2,7 @@ import Findings
 import Text
 import YAML
 
-/// Rewrites a compose file's references to hosts that have a different name on a node.
+/// Rewrites the host names in a compose file after its services have been renamed.
 struct HostReferences {
   /// The service name and ports that replace a host name from the compose file.
   struct Target {
@@ -15,12 +15,14 @@ struct HostReferences {
   ///
   /// Old names include service names, `hostname` values, container names and network aliases.
   var hosts: [String: Target]
-  /// The service behind each published port, for containers that connect through `host.docker.internal`.
+  /// Maps each published host port to its service and container port.
+  ///
+  /// Used to rewrite addresses such as `host.docker.internal:9092`.
   var published: [Int: (service: String, port: Int)] = [:]
 
   /// Rewrites every host reference in a service.
   ///
-  /// `name` is the service's new name, which is removed from its own dependencies.
+  /// `name` is the service's new name. If merging would make the service depend on itself, that dependency is removed.
   func rewriting(in service: Mapping, of name: String) -> Mapping {
     var aliases: [String: Target] = [:]
     for link in service["links"]?.sequence ?? [] {
@@ -51,9 +53,9 @@ struct HostReferences {
     return service
   }
 
-  /// Keys in which host names are not rewritten.
+  /// The service keys that the general host name rewrite skips.
   ///
-  /// Their values can look like `host:port`, as the image `kafka:3` does. `environment` is rewritten separately.
+  /// Their values can be mistaken for `host:port`, such as the image name `kafka:3`. `environment` is rewritten separately.
   private static let keysWithoutHosts = ["build", "environment", "extra_hosts", "image", "user"]
 
   /// Rewrites the service names in a list or mapping.
@@ -82,7 +84,9 @@ struct HostReferences {
     }
   }
 
-  /// Rewrites the hosts in variables, including those whose port is in a separate variable.
+  /// Rewrites the host names in environment variables.
+  ///
+  /// Also handles a host and port that are in two separate variables.
   private func rewriting(inVariables variables: Mapping) -> Mapping {
     let places = variables.places
     var rewritten = variables
@@ -90,7 +94,7 @@ struct HostReferences {
       rewritten.entries[index].value = texts(in: rewritten.entries[index].value)
     }
     for (index, entry) in variables.entries.enumerated() {
-      // Skip variables such as `SERVER_NAME`, which hold a display name. A variable such as `HOST_NAME` does hold an address.
+      // Skip variables such as `SERVER_NAME`, which hold a display name. Don't skip `HOST_NAME` and the like, which hold an address.
       guard let word = Self.hostVariableWords.first(where: { entry.key.includes($0) }),
         let text = entry.value.scalar?.text,
         !entry.key.includes("NAME") || entry.key.includes("HOST")
@@ -101,8 +105,8 @@ struct HostReferences {
       var services: [String] = []
       for target in targets where !services.contains(target.service) { services.append(target.service) }
       rewritten.entries[index].value = Node.string(services.joined(separator: ",")).marked(entry.value.mark)
-      // Also rewrite the matching port variable, such as `KAFKA_PORT` or `KAFKA_HOST_PORT` for `KAFKA_HOST`. Leave a
-      // plain `PORT` alone, because it is the service's own port.
+      // Also rewrite the matching port variable: for `KAFKA_HOST`, that is `KAFKA_PORT` or `KAFKA_HOST_PORT`. Don't
+      // rewrite a variable named just `PORT`, which is the service's own port.
       let start = entry.key.before(word)
       for name in [start.isEmpty ? nil : "\(start)PORT", "\(entry.key)_PORT"].compactMap(\.self) {
         guard let place = places[Array(name.utf8)], let value = variables.entries[place].value.scalar,
@@ -114,7 +118,7 @@ struct HostReferences {
     return rewritten
   }
 
-  /// Rewrites the hosts and ports in every scalar of a tree.
+  /// Rewrites the hosts and ports in every scalar of a YAML tree.
   func texts(in node: Node) -> Node {
     node.replacingScalars { node, scalar in
       rewriting(in: scalar.text).map { Node(.scalar(Scalar($0, style: scalar.style)), mark: node.mark) } ?? node
@@ -181,10 +185,12 @@ struct HostReferences {
   /// URL schemes that are followed by a bucket name instead of a host.
   private static let bucketSchemes = ["s3://", "s3a://", "s3n://", "gs://"]
 
-  /// The name of the Docker host, provided by Docker Desktop or by `extra_hosts` with `host-gateway`.
+  /// The name by which a container reaches the Docker host.
+  ///
+  /// Docker Desktop defines this name. Elsewhere, an `extra_hosts` entry with `host-gateway` defines it.
   private static let dockerHost = "host.docker.internal"
 
-  /// A variable whose name contains one of these words may contain a host without a port.
+  /// Words that mark a variable as a possible host name without a port, such as `HOST` in `KAFKA_HOST`.
   private static let hostVariableWords = ["HOST", "SERVER", "BROKER", "ADDRESS"]
 
   static func isHostNameByte(_ byte: UInt8) -> Bool {

@@ -7,14 +7,14 @@ import YAML
 
 /// Checks that the broker's container has the files and settings that its TLS and SASL listeners need.
 ///
-/// Without `security`, this program creates no key stores or users and mounts no files.
+/// If the profile has no `security` section, the user must supply the key stores, SASL users and mounts.
 struct ListenerCheck: DiagnosticReporter {
   let cluster: Cluster
   /// The broker service after editing.
   let broker: Mapping
   var diagnostics = Diagnostics()
 
-  /// Reports listeners that can't work on any node.
+  /// Reports listeners that are misconfigured or lack a required file.
   mutating func check() {
     for listener in cluster.listeners {
       let securityProtocol = listener.securityProtocol
@@ -45,7 +45,7 @@ struct ListenerCheck: DiagnosticReporter {
           "\(subject) kafka-cloud-init doesn't manage this listener's key stores or users",
           at: mark,
           help:
-            "restrict access to the user-data, because it contains any passwords and keys that you set under `broker`"
+            "restrict access to the user-data, because it contains any passwords and private keys that you set under `broker`"
         )
       }
     }
@@ -58,9 +58,9 @@ struct ListenerCheck: DiagnosticReporter {
     checkValues()
   }
 
-  /// The broker properties that the upstream file sets as variables.
+  /// The broker properties that the user's compose file sets through environment variables.
   ///
-  /// The profile's properties are checked elsewhere.
+  /// Excludes the properties from the profile, which are checked elsewhere.
   lazy var propertiesOfFile: [(property: String, entry: Mapping.Entry, mark: SourceMark)] = {
     let release = cluster.release
     let own = Set(cluster.brokerVariables.map(\.name))
@@ -72,8 +72,9 @@ struct ListenerCheck: DiagnosticReporter {
     }
   }()
 
-  /// Rejects an authorizer that the node's image lacks, or that would deny the brokers' own unauthenticated
-  /// connections.
+  /// Rejects an authorizer that can't work on the nodes.
+  ///
+  /// Either the image doesn't contain the authorizer, or the authorizer would deny the brokers' own unauthenticated connections.
   private mutating func checkAuthorizer() {
     guard let (_, entry, mark) = propertiesOfFile.first(where: { $0.property == "authorizer.class.name" }),
       let name = entry.value.scalar?.text
@@ -150,8 +151,9 @@ struct ListenerCheck: DiagnosticReporter {
     }
   }
 
-  /// Rejects per-listener variables that match no listener, because Kafka would silently ignore their security
-  /// settings.
+  /// Rejects a `KAFKA_LISTENER_NAME_*` variable that matches no listener.
+  ///
+  /// Kafka would silently ignore the security setting in that variable.
   private mutating func checkNames() {
     let controllers =
       cluster.mode == .kraft ? KRaft.listeners(isSecured: cluster.isSecured, cluster.security?.plaintext) : []
@@ -172,7 +174,7 @@ struct ListenerCheck: DiagnosticReporter {
         "`\(entry.key)` sets the property `\(property)`, which matches no listener on the nodes",
         at: mark,
         help: written.map { "rename the variable to `\($0)`" }
-          ?? "the listeners are \(listed(listeners.map { "`\($0)`" })); rename one in the profile, "
+          ?? "the listeners are \(listed(listeners.map { "`\($0)`" })); rename a listener in the profile to match the variable, "
           + "or remove the variable"
       )
     }
@@ -215,7 +217,7 @@ struct ListenerCheck: DiagnosticReporter {
     return [own, name].lazy.compactMap(cluster.release.variable(ofBrokerProperty:)).compactMap(variable).first
   }
 
-  /// Whether the path is under one of the upstream file's mounts.
+  /// Whether the container path is inside a volume that the user's compose file mounts.
   ///
   /// The data volume doesn't count, because it starts empty.
   private func isMounted(_ path: String) -> Bool {

@@ -21,7 +21,9 @@ extension ComposeFile {
     }
   }
 
-  /// Checks that the container range has a subnet for every network, unless the profile supplies its own daemon.json.
+  /// Checks that the IP range for containers is large enough to give every Docker network a subnet.
+  ///
+  /// Skips the check if the profile supplies its own daemon.json.
   private static func checkNetworkCount(of file: Mapping, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
     let made = createdNetworks(in: file)
     let isOwn = cluster.cloudConfig["write_files"]?.sequence?.contains {
@@ -32,13 +34,13 @@ extension ComposeFile {
     diagnostics.error(
       .tooManyNetworks,
       "the compose file has \(made.count) networks, "
-        + "but the container range \(cluster.network.containers.range) only fits \(most)",
+        + "but the container range \(cluster.network.containers.range) only has enough addresses for \(most)",
       at: made.lazy.compactMap(\.keyMark).first,
       help: "remove some networks, or choose a larger unused range, such as `network: {containers: 198.18.0.0/20}`"
     )
   }
 
-  /// Rejects subnets that overlap the addresses of real hosts, which containers could then no longer reach.
+  /// Rejects a Docker subnet that overlaps the address of a real host, because containers could not reach that host.
   static func checkNetworks(of file: Mapping, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
     checkNetworkCount(of: file, in: cluster, &diagnostics)
     for network in file["networks"]?.mapping?.entries ?? [] {
@@ -58,9 +60,9 @@ extension ComposeFile {
     }
   }
 
-  /// Rejects secrets and configs that aren't files or inline content, because nothing on a node provides them.
+  /// Rejects secrets and configs that are `external` or come from an environment variable.
   ///
-  /// Source: `create.go` in github.com/docker/compose.
+  /// Neither source exists on a node. Source: `create.go` in github.com/docker/compose.
   static func checkSecretsAndConfigs(of file: Mapping, services: Mapping, _ diagnostics: inout Diagnostics) {
     for (key, what) in [("secrets", "secret"), ("configs", "config")] {
       let used = Set(
@@ -104,13 +106,13 @@ extension ComposeFile {
     let help = "remove the network and all references to it; the services on a node already share a network"
     for (entry, what, help) in networks.map({ ($0, "network", help) })
       + (file["volumes"]?.mapping?.entries ?? []).map({
-        ($0, "volume", "remove `external` so that Docker Compose creates it")
+        ($0, "volume", "remove `external` so that Docker Compose creates the volume")
       })
     {
       guard let external = entry.value.mapping?.entry("external"),
         external.value.mapping != nil || external.value.scalar?.type == .boolean(true)
       else { continue }
-      // Docker predefines these two networks.
+      // Accept the `host` and `none` networks, which exist on every Docker host.
       if ["host", "none"].contains(entry.value.mapping?["name"]?.scalar?.text) { continue }
       diagnostics.error(
         .externalResource,

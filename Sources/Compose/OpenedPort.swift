@@ -2,18 +2,19 @@ import Findings
 import Text
 import YAML
 
-/// A port that an environment variable opens in a container: for JMX, a debugger, an agent or the service's own
-/// listener.
+/// A container port that is opened by an environment variable.
+///
+/// The port is for JMX, a debugger, a Java agent or the service's own listener.
 struct OpenedPort {
   let port: Int
-  /// Whether the service itself listens on the port, rather than JMX, a debugger or an agent.
+  /// Whether the port is the service's own listener, rather than a port for JMX, a debugger or a Java agent.
   ///
-  /// Such a listener may use the service's regular port without a conflict.
+  /// If the service's own listener uses the service's standard port, that is not a port conflict.
   let isListener: Bool
   let variable: String
   let mark: SourceMark?
 
-  /// The distinct ports that an environment opens.
+  /// The ports that a container's environment variables open, without duplicates.
   ///
   /// `portVariables` are the variables that set the service's own port.
   ///

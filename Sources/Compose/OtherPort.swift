@@ -4,7 +4,9 @@ import Text
 package import Services
 package import YAML
 
-/// An extra port that a node publishes because of the profile's `environment` or an upstream file.
+/// A non-standard port that a node publishes, such as a JMX port.
+///
+/// The port comes from `environment` in the profile, or from the user's compose file.
 package struct OtherPort: Sendable, Equatable {
   /// The host port, or nil if Docker chooses it.
   package let port: String?
@@ -17,7 +19,7 @@ package struct OtherPort: Sendable, Equatable {
   /// Whether the port is bound to localhost.
   package let isLocal: Bool
 
-  /// The ports in a node's compose file other than the standard ports of the cluster's services.
+  /// Lists the ports that a node's compose file publishes, except each service's standard ports.
   package static func all(in file: Node, of node: ClusterNode, in cluster: Cluster) -> [OtherPort] {
     let services = file.mapping?["services"]?.mapping ?? Mapping()
     return services.entries.flatMap { entry -> [OtherPort] in

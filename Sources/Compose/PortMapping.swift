@@ -12,7 +12,7 @@ struct PortMapping {
   let target: String
   /// `tcp`, `udp` or `sctp`.
   let transport: String
-  /// `published` as numbers.
+  /// The host ports in `published`, parsed as a numeric range.
   let range: ClosedRange<Int>?
   private let mark: SourceMark?
 
@@ -90,9 +90,9 @@ struct PortOwners {
   typealias Owner = (service: String, port: PortMapping, mark: SourceMark?)
 
   private var all: [Owner] = []
-  /// The indexes of the entries in `all`, by port.
+  /// Maps each host port to the indexes of its entries in `all`.
   ///
-  /// Entries with a long port range are in `withLongRange` instead.
+  /// Entries that publish a range of more than 16 ports are in `withLongRange` instead.
   private var byPort: [Int: [Int]] = [:]
   private var withLongRange: [Int] = []
 
@@ -113,7 +113,9 @@ struct PortOwners {
 }
 
 extension Node {
-  /// The host ports that an item of `ports` exposes to other hosts, or nil if there are none or they are unknown.
+  /// The host ports that an item of `ports` exposes to other hosts.
+  ///
+  /// Nil if the item is bound to localhost, or if its host port is unknown.
   package var publishedPorts: ClosedRange<Int>? { PortMapping(self).flatMap { $0.isLocal ? nil : $0.range } }
 
   var containerPort: String? { PortMapping(self)?.target }

@@ -32,7 +32,9 @@ struct RecognisedService {
 
   // MARK: Ports
 
-  /// Maps the file's ports to the ports that replace them on the nodes, omitting ports that stay the same.
+  /// Maps each port in the user's compose file to the port that replaces it on the nodes.
+  ///
+  /// Ports that don't change are omitted.
   func ports(in cluster: Cluster) -> [Int: Int] {
     guard let placed = cluster.placement(of: service) else { return [:] }
     let own = cluster.context(of: placed, on: cluster.nodes[placed.firstIndex]).containerPorts
@@ -40,7 +42,7 @@ struct RecognisedService {
     let others = entries.flatMap { entry in
       let found = listenedPorts(entry, in: cluster)
       if service.portVariables(ofFilesIn: cluster.release).isEmpty { return found }
-      // If the service listens on the standard port, keep its other ports. Otherwise move its first port to the standard port.
+      // If the service already listens on its standard port, change nothing. Otherwise replace its first port with the standard port.
       return found.contains(port) ? [] : Array(found.prefix(1))
     }
     return Dictionary(others.filter { !own.contains($0) }.map { ($0, port) }) { first, _ in first }
@@ -57,14 +59,14 @@ struct RecognisedService {
     ) { first, _ in first }
   }
 
-  /// The ports on which an entry accepts client connections.
+  /// The ports on which a service in the compose file accepts client connections.
   private func listenedPorts(_ entry: Mapping.Entry, in cluster: Cluster) -> [Int] {
     listeners(of: entry, in: cluster).filter { !$0.isForControllers }.map(\.port)
   }
 
-  /// The listeners of an entry.
+  /// The listeners of a service in the compose file.
   ///
-  /// `host` is the host that a broker advertises for that listener.
+  /// `host` is the host name that a broker advertises for the listener.
   private func listeners(
     of entry: Mapping.Entry,
     in cluster: Cluster
@@ -76,7 +78,7 @@ struct RecognisedService {
     let addresses = service.portVariables.flatMap(items)
     if addresses.isEmpty { return [service.usualPort(in: cluster.release)].compactMap(\.self).map { ($0, false, nil) } }
     let named = items("KAFKA_CONTROLLER_LISTENER_NAMES")
-    // Fall back on the conventional name.
+    // If the variable is not set, assume that the controller listener has the conventional name.
     let controllers = named.isEmpty ? ["CONTROLLER"] : named
     let hosts = Dictionary(
       items("KAFKA_ADVERTISED_LISTENERS").map { ($0.before("://"), ComposeFile.hosts(in: String($0)).first) }
@@ -89,7 +91,7 @@ struct RecognisedService {
     }
   }
 
-  /// Adapts a compose file entry to the nodes, by giving it the cluster's host name and ports.
+  /// Replaces the host name and ports of a compose file service with the ones that the nodes use.
   func adopt(_ rewritten: inout Mapping, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
     let ports = ports(in: cluster)
     if isRenamed, let hostname = rewritten["hostname"] {
@@ -129,9 +131,9 @@ struct RecognisedService {
     rewritten["environment"] = environment.holding(.mapping(variables))
   }
 
-  /// Reports client ports that the nodes publish under a different number.
+  /// Reports client ports whose number on the nodes differs from the number in the user's compose file.
   ///
-  /// `hosts` are the names that the file's services use for each other.
+  /// `hosts` are the host names that the file's services use to reach each other.
   func reportPublishedPorts(besides hosts: Set<String>, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
     guard let placed = cluster.placement(of: service) else { return }
     let own = ServiceEdit(placed, on: cluster.nodes[placed.firstIndex], in: cluster).ports.compactMap {
@@ -148,7 +150,7 @@ struct RecognisedService {
         // A broker that advertises an external host name has clients on other machines.
         let isForOthers = !port.isLocal && listener.host.map { !hosts.contains($0) } ?? false
         let reachable = isForOthers ? own.filter { !$0.isLocal } : own
-        // For the broker, suggest the port of its last reachable listener, which is the listener for clients.
+        // For the broker, suggest the last port that the clients can reach, because the client listener comes last.
         let new =
           (service == .broker ? reachable.last : reachable.first { $0.target == String(others[target] ?? target) })
         guard let new = new?.published, !reachable.contains(where: { $0.published == published }) else { continue }
@@ -169,7 +171,7 @@ struct RecognisedService {
 
   // MARK: Differences
 
-  /// Reports settings that differ between entries that are merged into one service.
+  /// Reports conflicting settings in compose file services that will be merged into one, such as two brokers.
   func reportDifferences(_ references: HostReferences, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
     guard !others.isEmpty, let placed = cluster.placement(of: service) else { return }
     let decided = ServiceEdit(placed, on: cluster.nodes[placed.firstIndex], in: cluster).decided
@@ -191,7 +193,7 @@ struct RecognisedService {
     }
   }
 
-  /// The settings of a compose file entry that this program leaves unchanged, indexed by key or variable name.
+  /// The settings of a service that this program passes through unchanged, indexed by YAML key or variable name.
   private func comparable(
     _ entry: Mapping.Entry,
     _ references: HostReferences,
@@ -219,7 +221,9 @@ struct RecognisedService {
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  /// Keys that this program sets, or that must differ between two containers on one host.
+  /// Service keys to ignore when services are compared.
+  ///
+  /// Either this program sets the key itself, or the value must differ between two containers on one host.
   private static let perContainerKeys = [
     "container_name", "depends_on", "environment", "expose", "healthcheck", "hostname", "links", "networks", "ports",
     "profiles", "restart", "scale", "volumes",

@@ -3,7 +3,9 @@ import Text
 import YAML
 
 extension ComposeFile {
-  /// Removes a service's references to dropped services, and returns the variables that it removed.
+  /// Removes a service's references to other services that the node doesn't run.
+  ///
+  /// Returns the environment variables that were removed.
   static func dropReferences(to dropped: Set<String>, in service: inout Mapping) -> [Mapping.Entry] {
     for key in ["depends_on", "links", "external_links", "volumes_from"] {
       guard let value = service[key] else { continue }
@@ -24,11 +26,11 @@ extension ComposeFile {
     }
     guard let environment = service["environment"], var variables = environment.mapping else { return [] }
     let named = variables.entries.filter { entry in
-      // Keep multi-line variables, because they hold a whole configuration.
+      // Keep a multi-line variable even if it mentions a dropped service, because it usually holds an entire configuration file.
       entry.value.scalar.map { !$0.text.includes("\n") && names(dropped, in: $0.text) } ?? false
     }.map(\.key)
     if named.isEmpty { return [] }
-    // A converter can't start without its schema registry, so remove the converter too.
+    // If a Connect converter loses its Schema Registry URL, remove the converter setting too: the converter can't start without the URL.
     let left = Set(named + named.compactMap { $0.ends(with: registry) ? String($0.before(registry)) : nil })
     let gone = variables.entries.filter { left.contains($0.key) }
     variables.entries.removeAll { left.contains($0.key) }
@@ -44,7 +46,7 @@ extension ComposeFile {
     String((item.scalar?.text ?? "").before(":"))
   }
 
-  /// Whether a value uses one of the services as a host.
+  /// Whether the value contains one of these service names as a host name.
   static func names(_ services: Set<String>, in value: String) -> Bool {
     hosts(in: value).contains(where: services.contains)
   }

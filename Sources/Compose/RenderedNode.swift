@@ -5,7 +5,7 @@ package import YAML
 
 /// A node and its compose file.
 ///
-/// This is a class to avoid copying it between stages.
+/// This is a class rather than a struct, so that passing it around doesn't copy its contents.
 package final class RenderedNode: Sendable {
   /// The node that runs the compose file.
   package let node: ClusterNode
@@ -13,7 +13,7 @@ package final class RenderedNode: Sendable {
   package let composeFile: [UInt8]
   /// The ports that the node publishes in addition to the cluster's standard ports.
   package let otherPorts: [OtherPort]
-  /// The Compose service names that must be running for the broker to work.
+  /// The names of the Compose services that the broker needs, including the broker itself.
   package let brokerServices: [String]
   /// Whether the node runs any services other than `brokerServices`.
   package let hasOtherServices: Bool
@@ -21,14 +21,16 @@ package final class RenderedNode: Sendable {
   package let networkCount: Int
   /// The images that the node pulls.
   package let images: [String]
-  /// Whether the compose file refers to files in the checkout, which must then exist before any service starts.
-  package let needsCheckout: Bool
-  /// A topic to create first, with its replication factor.
+  /// Whether the compose file refers to files in the git checkout.
   ///
-  /// Otherwise a service would create it with too few replicas while other brokers are still starting.
+  /// If it does, the node must clone the repository before it starts any service.
+  package let needsCheckout: Bool
+  /// An internal topic that the node creates before it starts the companion services, with the topic's replication factor.
+  ///
+  /// If the service that uses the topic created it while brokers are still starting, the topic would get too few replicas.
   package let firstTopic: (name: String, copies: String)?
 
-  /// Collects what later stages need to know about a node's compose file.
+  /// Serializes a node's compose file and summarizes its ports, services and images.
   package init(_ node: ClusterNode, composeFile: Node, in cluster: Cluster) {
     self.node = node
     self.composeFile = composeFile.yamlBytes

@@ -5,7 +5,7 @@ import Services
 import Text
 import YAML
 
-/// Merges a service's variables from the compose file, this program and the profile.
+/// Merges a service's environment variables from three sources: the compose file, this program and the profile.
 extension ServiceEdit {
   /// The merged environment.
   ///
@@ -48,7 +48,8 @@ extension ServiceEdit {
 
   /// The variables that this program sets for the service.
   ///
-  /// If the file points the service at another Kafka cluster, variables that are derived from this cluster are omitted.
+  /// If the compose file connects the service to another Kafka cluster, omits the settings that only suit this cluster,
+  /// such as replication factors.
   private func variables(beside file: Mapping) -> [Variable] {
     let own = facts.service.variables(context)
     let elsewhere = own.filter { variable in
@@ -63,14 +64,14 @@ extension ServiceEdit {
     var context = context
     if isOfOtherKafka { context.client = ClientSettings(securityProtocol: .plaintext, port: context.client.port) }
     return facts.service.variables(context).filter { variable in
-      // The service connects to something outside this cluster, so don't remove any of its variables, such as the name
-      // of a Connect cluster.
+      // The service connects to a host outside this cluster and may need variables that are normally removed, such as
+      // the name of a Connect cluster. Keep those variables.
       if case .set(nil) = variable.value { return false }
       return !isOfOtherKafka || !variable.name.includes("_REPLICA")
     }
   }
 
-  /// Whether this program sets or removes the variable regardless of the file.
+  /// Whether this program sets or removes the variable, whatever the user's compose file says.
   func sets(_ variable: Mapping.Entry) -> Bool {
     facts.service.withoutLicensedParts(variable) == nil || facts.service.replaces(variable.key, in: context.cluster)
       || facts.service.variables(context).contains { $0.name.isSame(as: variable.key) }
@@ -91,7 +92,9 @@ extension ServiceEdit {
     return !named.isEmpty && named.allSatisfy(hosts.contains)
   }
 
-  /// Whether a value from the compose file names at least one host, and none of those hosts is a service in the file.
+  /// Whether a value from the compose file refers only to hosts outside that file.
+  ///
+  /// False if the value contains no host name.
   private func isExternalAddress(_ value: Node?) -> Bool {
     guard let value, value.mark != nil, let text = value.scalar?.text, ComposeFile.unsetVariables(in: text).isEmpty
     else { return false }

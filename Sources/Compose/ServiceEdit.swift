@@ -5,7 +5,7 @@ import Cluster
 import Services
 import YAML
 
-/// Merges a service's settings for one node into its entry in the compose file.
+/// Applies the generated settings to one service in one node's compose file.
 struct ServiceEdit {
   let placed: PlacedService
   let context: ServiceContext
@@ -15,13 +15,13 @@ struct ServiceEdit {
   let heap: Int?
   /// The `uid:gid` that overrides the image's user.
   let user: String?
-  /// The nodes that the container must resolve without DNS.
+  /// The other nodes' host names and fixed addresses, for the container's `extra_hosts`.
   let peers: [(address: String, host: String)]
   /// The host names of the compose file's own services.
   ///
-  /// References to other hosts are kept.
+  /// An address with any other host name points outside the cluster, so it is not rewritten.
   let hosts: Set<String>
-  /// The variables for which the compose file takes precedence over the profile.
+  /// The broker variables that the user's compose file may override, because the profile still has the defaults from `init`.
   let overridableByFile: Set<String>
 
   init(_ placed: PlacedService, on node: ClusterNode, in cluster: Cluster, beside hosts: Set<String> = []) {
@@ -40,7 +40,7 @@ struct ServiceEdit {
 
   var facts: ServiceFacts { placed.facts }
 
-  /// The variables that this program or the profile sets regardless of the compose file.
+  /// The variables that this program or the profile always sets, overriding the user's compose file.
   var decided: Set<String> {
     let own = facts.service.variables(context).filter { variable in
       switch variable.value {
@@ -67,8 +67,8 @@ struct ServiceEdit {
     joinDefaultNetwork(&service)
     if let names = facts.service.hostNames?(context) { setNames(names, in: &service) }
     if facts.service.isCoreService || facts.service.alwaysRunsAsOwner {
-      // Replace the compose file's `user`. The container must run as the owner of its directories, which is the image's
-      // user unless the profile sets another owner.
+      // Override `user` from the compose file, because the container must run as the owner of its data directories.
+      // That owner is the image's default user, unless the profile sets another.
       service["user"] = user.map(Node.string)
     }
     if !facts.service.isOwn {
@@ -77,8 +77,8 @@ struct ServiceEdit {
     }
     dropConflictingTmpfs(from: &service)
     var environment = environment(over: service["environment"]?.mapping ?? Mapping())
-    // Unset the image's variables by listing their names without values. Compose passes such names on to Docker, which
-    // removes the variables (`ReplaceOrAppendEnvVars` in github.com/moby/moby).
+    // To unset a variable that the image defines, list its name without a value. Compose passes the bare name to
+    // Docker, which removes the variable (`ReplaceOrAppendEnvVars` in github.com/moby/moby).
     for name in unwanted { environment[name] = .null }
     service["environment"] = environment.entries.isEmpty ? nil : Node(.mapping(environment))
     service["ports"] = merged(ports, into: service["ports"], containerPart: \.containerPort)
@@ -112,12 +112,12 @@ struct ServiceEdit {
 
   /// Sets the command that runs before the image's start script.
   ///
-  /// A service with a custom command, entrypoint or image is left unchanged. In that case, the function returns the
-  /// variables that the caller must unset instead.
+  /// Doesn't change a service that has a custom command, entrypoint or image. For such a service, returns the variables
+  /// that the generated command would have unset, so that the caller can unset them.
   private func setStart(of service: inout Mapping) -> [String] {
     let release = context.cluster.release
     let image = service["image"]?.scalar?.text ?? placed.image.value
-    // A controller of a dynamic quorum cannot start without its command, so it gets the command with any image.
+    // In a dynamic KRaft quorum, a controller can't start without the generated command. Set that command even for a custom image.
     let required = context.commandOfDynamicController
     let hasOwnImage = required == nil && !ImageReference(image).isPublished
     if service["command"] != nil || service["entrypoint"] != nil || hasOwnImage {
@@ -198,13 +198,16 @@ struct ServiceEdit {
     service["restart"] = "unless-stopped"
     for (key, value) in facts.service.runtime where service[key] == nil { service[key] = value }
     if context.hasLocalController, service["depends_on"] == nil {
-      // Depend on the controller, so that Compose stops the broker first. The controller must be running to move partition leadership.
+      // Make the broker depend on the controller, so that Compose stops the broker first. A broker needs a running
+      // controller to hand over partition leadership during shutdown.
       service["depends_on"] = ([.string(Service.controller.name)] as Node).inFlow
     }
     setHealthCheck(of: &service)
   }
 
-  /// Replaces the file's health check, which may use other ports, or tools that the node's image lacks.
+  /// Replaces the health check from the compose file or the image.
+  ///
+  /// The original check may use the wrong port, or a tool that the image on the nodes doesn't contain.
   private func setHealthCheck(of service: inout Mapping) {
     var check = service["healthcheck"]?.mapping ?? Mapping()
     let isOff = check["disable"]?.scalar?.text == "true" || check["test"]?.sequence?.first?.scalar?.text == "NONE"
@@ -215,7 +218,7 @@ struct ServiceEdit {
     service["healthcheck"] = Node(.mapping(check), isFlow: true)
   }
 
-  /// Drops a secured container's privileges, and runs it as the user that owns its keys.
+  /// Drops a container's privileges in a secured cluster, and runs it as the user that owns its TLS private keys.
   private func confine(_ service: inout Mapping) {
     if !facts.service.isCoreService && !facts.service.alwaysRunsAsOwner {
       service["user"] = facts.service.uid.map { .string("\($0):\($0)") }
@@ -226,7 +229,7 @@ struct ServiceEdit {
 
   // MARK: Ports and volumes
 
-  /// Publishes the ports that the environment opens, on localhost only.
+  /// Publishes the ports that environment variables open, such as a JMX port, on localhost only.
   private func addOpenedPorts(of variables: Mapping, to service: inout Mapping) {
     // Skip custom services: the profile lists their ports.
     if facts.service.isOwn { return }
@@ -265,7 +268,7 @@ struct ServiceEdit {
 
   /// Merges generated ports or volumes with those from the compose file.
   ///
-  /// The generated items come first. An item from the file is dropped if it has the same container port or path.
+  /// The generated items come first. An item from the file is dropped if a generated item has the same container port or path.
   private func merged(_ own: [Node], into base: Node?, containerPart: (Node) -> String?) -> Node? {
     let taken = Set(own.compactMap(containerPart))
     let others = (base?.sequence ?? []).filter { item in containerPart(item).map { !taken.contains($0) } ?? true }

@@ -17,10 +17,9 @@ struct ServiceRecognition {
       "docker-entrypoint.sh zk",
     ] + foreignStarts
 
-  /// Start commands that Confluent's images don't have.
+  /// Start commands that exist only in non-Confluent images.
   ///
-  /// The commands come from the Dockerfiles of apache, bitnami, wurstmeister and Docker Hub's official zookeeper image.
-  /// Each is a bare name or a full path.
+  /// The commands come from the Dockerfiles of the Apache, Bitnami and wurstmeister images and of Docker Hub's official ZooKeeper image.
   private static let foreignStarts =
     [
       "/etc/kafka/docker/run", "/opt/bitnami/scripts/kafka/run.sh", "/opt/bitnami/scripts/zookeeper/run.sh",
@@ -49,7 +48,9 @@ struct ServiceRecognition {
     ].contains { command.includes($0) }
   }
 
-  /// Identifies an entry of `services`, and returns nil for a third-party service or a one-off job.
+  /// Works out which built-in service an entry of `services` is.
+  ///
+  /// Returns nil for a third-party service or a one-off job.
   func service(_ entry: Node) -> Service? {
     guard let service = entry.mapping else { return nil }
     let variables = ComposeFile.variables(of: service)
@@ -59,7 +60,8 @@ struct ServiceRecognition {
     // If the image name is an unresolved variable, the service has to be identified by its environment.
     let name = (service["image"]?.scalar).map { ImageReference($0.text).name }
     guard let found = release.service(ofImage: name, hasVariable: { variables[$0] != nil }) else { return nil }
-    // Don't treat `connect-distributed` on a broker image as Connect: it is configured by a file instead of variables.
+    // Don't treat a broker image that runs `connect-distributed` as the built-in Connect service. Such a worker reads a
+    // properties file, not environment variables.
     if found == .broker && Self.command(of: service).includes("connect-distributed") { return nil }
     // Every image that supports KRaft reads the roles from one of these variables.
     let roles = (variables["KAFKA_PROCESS_ROLES"] ?? variables["KAFKA_CFG_PROCESS_ROLES"])?.scalar?.text ?? ""

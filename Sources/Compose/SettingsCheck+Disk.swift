@@ -9,14 +9,14 @@ import Text
 extension SettingsCheck {
   /// One year in milliseconds.
   static let year = 365.0 * 86_400_000
-  /// The retention time from which records count as kept forever.
+  /// Retention times of this many milliseconds or more are treated as unlimited.
   ///
-  /// For example, the largest 32-bit number of minutes is above this threshold.
+  /// For example, users sometimes set `log.retention.minutes` to the largest 32-bit integer to mean "forever".
   static let forever = 50 * year
   /// The size of the data volume in GiB.
   var volume: Int { cluster.data.volume.size.value }
 
-  /// Reads a duration in milliseconds from the first of the given properties that is set.
+  /// Reads a duration from the first property in `units` that is set, and converts it to milliseconds.
   ///
   /// A negative value means unlimited, and is returned as infinity.
   private func time(_ units: KeyValuePairs<String, Double>) -> Sourced<Double>? {
@@ -27,12 +27,16 @@ extension SettingsCheck {
     return nil
   }
 
-  /// The disk space in GiB that a topic with default settings uses on each broker, if each partition holds `bytes`.
+  /// Estimates the GiB that a topic uses on one broker, with the default partition count and replication factor.
+  ///
+  /// `bytes` is the size of each partition.
   private func topicSize(_ bytes: Int) -> Double {
     sizeOnBroker(bytes, partitions: number("num.partitions")?.value ?? 1, replicas: cluster.defaultReplicationFactor)
   }
 
-  /// The GiB that a topic uses on the broker with the most replicas, if each partition has `bytes`.
+  /// Estimates the GiB that a topic uses on the broker that holds the most replicas.
+  ///
+  /// `bytes` is the size of each partition.
   func sizeOnBroker(_ bytes: Int, partitions: Int, replicas: Int) -> Double {
     (Double(partitions) * Double(replicas) / Double(cluster.nodes.count)).rounded(.up) * Double(bytes) / Double(1 << 30)
   }
@@ -40,7 +44,7 @@ extension SettingsCheck {
   mutating func checkRetention() {
     if let policy = property("log.cleanup.policy"), !policy.value.includes("delete") {
       warnAboutGrowth(
-        "`log.cleanup.policy` lacks `delete`, so retention limits don't apply and topics can grow until the disk is full",
+        "`log.cleanup.policy` does not include `delete`, so retention limits don't apply and topics can grow until the disk is full",
         at: policy.mark,
         help: "remove the property, and set `cleanup.policy` only on the topics that need it"
       )
@@ -48,8 +52,8 @@ extension SettingsCheck {
     }
     let retention = time(["log.retention.ms": 1, "log.retention.minutes": 60_000, "log.retention.hours": 3_600_000])
     if let limit = number("log.retention.bytes"), limit.value >= 0 {
-      // A partition can grow to at least `log.retention.bytes`, because Kafka deletes a segment only if the remaining
-      // segments still reach that size.
+      // Expect each partition to reach `log.retention.bytes` or more. Kafka deletes a segment only if the partition
+      // would still be at least that large afterwards.
       let size = topicSize(limit.value)
       if size >= Double(volume) {
         diagnostics.warning(
@@ -58,14 +62,14 @@ extension SettingsCheck {
             + "The data volume has only \(volume) GiB",
           at: limit.mark,
           help:
-            "lower the limit to less than the volume size divided by the number of partitions per broker, or raise `data.volume.size`"
+            "lower `log.retention.bytes` so that all of a broker's partitions fit on the volume, or raise `data.volume.size`"
         )
       }
     } else if let retention, retention.value >= Self.forever {
       warnAboutGrowth(
         "retention is unlimited, so brokers will stop when their disks fill up",
         at: retention.mark,
-        help: "set a retention time here, and use unlimited retention only for individual topics"
+        help: "set a finite default retention time, and use unlimited retention only for individual topics"
       )
     }
     if let segment = number("log.segment.bytes"), topicSize(segment.value) >= Double(volume) {
@@ -115,7 +119,7 @@ extension SettingsCheck {
       guard let setting = property(name), stops(setting.value) else { continue }
       diagnostics.warning(
         .compactionOff,
-        "`\(name)` stops log compaction, so compacted topics such as `__consumer_offsets` grow until the disk is full",
+        "`\(name)=\(setting.value)` turns off log compaction, so compacted topics such as `__consumer_offsets` grow until the disk is full",
         at: setting.mark,
         help: "remove the property to use Kafka's default"
       )

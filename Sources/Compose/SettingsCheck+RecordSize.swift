@@ -27,8 +27,8 @@ extension SettingsCheck {
     ]
     for (name, standard, effect) in followers {
       let setting = number(name)
-      // Allow a shortfall of 12 bytes, the size of a batch's offset and length fields. A limit of exactly 1 MiB is then
-      // accepted with the default `message.max.bytes`.
+      // Let the setting be up to 12 bytes below `message.max.bytes`. The default `message.max.bytes` is 1 MiB plus 12
+      // bytes, and a setting of exactly 1 MiB should not cause a warning.
       guard setting?.value ?? standard < size - 12 else { continue }
       diagnostics.warning(
         .recordSize,
@@ -46,9 +46,9 @@ extension SettingsCheck {
     )
   }
 
-  /// Warns if a companion service's producer rejects records that the brokers accept.
+  /// Warns if a companion service's producer has a lower record size limit than the brokers.
   ///
-  /// The program does not raise these limits itself, because running services would need a restart.
+  /// This program deliberately doesn't raise the producer's limits, because doing so would force running services to restart.
   mutating func checkProducer(broker: Mapping) {
     let limits =
       cluster.topics.compactMap { $0.number("max.message.bytes") } + [number(Self.limit, in: broker)].compactMap(\.self)
@@ -68,7 +68,7 @@ extension SettingsCheck {
     diagnostics.warning(
       .recordSize,
       "the brokers accept records of \(largest.value) bytes, but `\(name)` cannot produce them, "
-        + "because of its producer's \(listed(names))",
+        + "because its producer is limited by \(listed(names))",
       at: largest.mark,
       help: "add \(listed(low.map { "`\(prefix)\($0.0): \(largest.value)`" })) to `services.\(name).environment`"
     )

@@ -17,8 +17,8 @@ extension SettingsCheck {
         continue
       }
       let size = sizeOnBroker(limit.value, partitions: topic.partitions.value, replicas: topic.replicas.value)
-      // Report each topic that could fill the volume by itself. Add up the other topics, and report the one that takes
-      // the total past the volume's size.
+      // Warn about each topic that could fill the volume by itself. Keep a running total of the smaller topics, and
+      // warn once when that total reaches the volume size.
       let isAlone = size >= Double(volume)
       let wasBelow = total < Double(volume)
       if !isAlone { total += size }
@@ -49,7 +49,7 @@ extension SettingsCheck {
       guard let setting = topic[name], let value = Double(setting.value), value >= limit else { continue }
       diagnostics.warning(
         .compactionOff,
-        "`\(name)` stops the compaction of topic `\(topic.name.value)`, so the topic can grow until the disk is full",
+        "`\(name)=\(setting.value)` turns off compaction for topic `\(topic.name.value)`, so the topic can grow until the disk is full",
         at: setting.mark,
         help: "remove the property to use the brokers' default"
       )
@@ -66,7 +66,7 @@ extension SettingsCheck {
     for (name, limit) in limits where limit < largest.value {
       diagnostics.warning(
         .recordSize,
-        "topic `\(topic.name.value)` allows records of \(largest.value) bytes, but `\(name)` rejects more than \(limit)",
+        "topic `\(topic.name.value)` allows records of \(largest.value) bytes, but `\(name)` limits them to \(limit) bytes",
         at: (own ?? segment)?.mark,
         help: "set `\(name)` to more than \(largest.value), or lower the topic's `max.message.bytes`"
       )

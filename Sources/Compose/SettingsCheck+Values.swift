@@ -5,7 +5,7 @@ import Services
 import Text
 import YAML
 
-/// Finds values that the service would misread, and values that refer to something the image lacks.
+/// Finds values that a service would misread, and Java classes that are missing from its image.
 extension SettingsCheck {
   /// Warns about values that Java would misread in a `.properties` file, such as a value with a backslash.
   ///
@@ -51,7 +51,7 @@ extension SettingsCheck {
     return nil
   }
 
-  /// Properties that name classes although their type is not `class`.
+  /// Broker properties that hold Java class names, although Kafka doesn't declare them with type `class`.
   private static let classLists = [
     "group.consumer.assignors", "group.share.assignors", "kafka.metrics.reporters", "metric.reporters",
     "security.providers",
@@ -59,7 +59,7 @@ extension SettingsCheck {
 
   /// Warns about classes that are not in Confluent's image, unless the user mounts files or sets a class path.
   mutating func checkClasses() {
-    // Connect also loads classes from its plugin directory on the data volume.
+    // Skip Connect, because it also loads classes from its plugin directory on the data volume.
     guard service["image"]?.isConfluentImage == true, placed.facts.service.state?.plugins == nil,
       variables["CLASSPATH"] == nil, !(service["volumes"]?.sequence ?? []).contains(where: { $0.mark != nil })
     else { return }

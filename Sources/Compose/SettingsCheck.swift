@@ -5,10 +5,10 @@ import Services
 import Text
 import YAML
 
-/// Finds settings that a service accepts but that fail in production.
+/// Finds settings that a service accepts but that cause failures in production.
 ///
-/// The check reads a container's final environment, so it covers `broker`, a service's `environment` and the user's
-/// compose file alike. Values that this program generated have no source location.
+/// The check reads a container's final environment, so it covers settings from both the profile and the user's compose
+/// file. Values that this program generated have no source location.
 struct SettingsCheck: DiagnosticReporter {
   let cluster: Cluster
   let placed: PlacedService
@@ -30,7 +30,8 @@ struct SettingsCheck: DiagnosticReporter {
   mutating func check(among services: Mapping) {
     if placed.facts.service.isOwn { return }
     let isBroker = placed.facts.service == .broker
-    // Run the memory checks on every node, because the heap size can differ between nodes. The other checks run only on the first node.
+    // Run the memory checks for every node, because the heap size can differ between nodes. Run the other checks only
+    // for the service's first node.
     if isBroker {
       checkStartupMemory()
       checkLoadBuffers()
@@ -74,7 +75,9 @@ struct SettingsCheck: DiagnosticReporter {
 
   // MARK: Memory
 
-  /// Compares the heap with the buffers that the log cleaner allocates at startup (LogCleaner in github.com/apache/kafka).
+  /// Checks that the log cleaner's buffers fit in the broker's heap.
+  ///
+  /// The log cleaner allocates them at startup (LogCleaner in github.com/apache/kafka).
   private mutating func checkStartupMemory() {
     guard let heap = placed.heap(on: node), property("log.cleaner.enable")?.value.lowercased() != "false" else {
       return
@@ -85,7 +88,7 @@ struct SettingsCheck: DiagnosticReporter {
     let mapSize = min((map?.value ?? 128 << 20) >> 20, threads * 2048)
     let bufferSize = (buffer?.value ?? 0) >> 20
     let needed = mapSize + bufferSize
-    // Accept the buffers if they leave at least 128 MiB of heap free, as the default buffers do in the smallest default heap.
+    // Require 128 MiB of free heap. That is how much Kafka's default buffers leave in the smallest heap that this program chooses.
     if heap - needed >= 128 { return }
     let (largest, setting) =
       bufferSize > mapSize ? ("log.cleaner.io.buffer.size", buffer) : ("log.cleaner.dedupe.buffer.size", map)
@@ -125,13 +128,15 @@ struct SettingsCheck: DiagnosticReporter {
     guard let setting = property(unclean), setting.value.lowercased() == "true" else { return }
     diagnostics.warning(
       .uncleanElection,
-      "`\(unclean)` lets an out-of-sync replica become leader, which loses records",
+      "`\(unclean)=true` lets an out-of-sync replica become leader, which can lose records",
       at: setting.mark,
       help: "remove the property unless data loss is acceptable"
     )
   }
 
-  /// Whether a companion service connects to another Kafka cluster, about which nothing is known.
+  /// Whether a companion service connects to a different Kafka cluster.
+  ///
+  /// This program can't check settings against that cluster.
   var usesOtherCluster: Bool {
     let own = cluster.clientSettings.bootstrapServers
     return userVariables.contains { $0.name.ends(with: "BOOTSTRAP_SERVERS") && !$0.text.includes(own) }
@@ -143,7 +148,8 @@ struct SettingsCheck: DiagnosticReporter {
     let (brokers, safe) = (cluster.nodes.count, cluster.replicationFactor)
     for (variable, text, mark) in userVariables
     where variable.ends(with: "_REPLICATION_FACTOR") || variable.ends(with: "_REPLICAS") {
-      // Standby replicas and the min ISR are not replication factors, and -1 selects the broker's default.
+      // Skip standby replica counts and min ISR settings, which are not replication factors. Also skip -1, which means
+      // the broker's default.
       guard !variable.includes("STANDBY"), !variable.includes("INSYNC"), let count = Int(text), count > 0 else {
         continue
       }
