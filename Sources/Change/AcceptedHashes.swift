@@ -4,12 +4,12 @@ package import YAML
 
 /// The hashes that count as up to date for a node's launch template and files.
 ///
-/// `cluster.sh roll` skips a node whose current hashes are in this list. `render` keeps an old hash in the list if the
-/// change needs no action. For example, upgrading this program doesn't restart or replace any node.
+/// `cluster.sh roll` skips a node whose current hashes are in this list. If a change needs no action on a node,
+/// `render` keeps the old hash in the list. That is why upgrading this program doesn't restart or replace any node.
 package struct AcceptedHashes: Sendable {
-  /// The items of a node that each have their own list of hashes.
+  /// The parts of a node that are hashed separately.
   ///
-  /// The raw value completes the key in the render manifest, as in `fits.launch`.
+  /// The raw value is the suffix of the JSON key in the render manifest, such as `launch` in `fits.launch`.
   package enum Kind: String, CaseIterable, Sendable {
     /// The launch template, identified by the hash in the user-data's header.
     case launch
@@ -19,7 +19,7 @@ package struct AcceptedHashes: Sendable {
     case acls
   }
 
-  /// The text of a render manifest or of `cluster.sh` without the lines that list accepted hashes.
+  /// Removes the lines that list accepted hashes from the text of a render manifest or `cluster.sh`.
   static func removed(from record: [UInt8]) -> [UInt8] {
     let others = record.lines.filter { line in
       !line.starts(with: "ACCEPTED_HASHES=".utf8) && !String(decoding: line, as: UTF8.self).includes("\"\(prefix)")
@@ -27,10 +27,11 @@ package struct AcceptedHashes: Sendable {
     return Array(others.joined(separator: [UInt8(ascii: "\n")]))
   }
 
-  /// Adds launch template hashes to a manifest from an earlier release, which recorded none.
+  /// Adds launch template hashes to a render manifest that has none because an earlier version of this program wrote it.
   ///
-  /// Without the hashes, `roll` would forget instances that still need to be replaced. The hash covers the instance type and the user-data,
-  /// except the files that a restart can update. `is_instance_current` in roll.sh computes the same hash from a running instance.
+  /// Without the hashes, `roll` could not tell which instances still need to be replaced. The hash covers the instance
+  /// type and the user-data, except the files that a restart can update. `is_instance_current` in roll.sh computes the
+  /// same hash from a running instance.
   /// - Parameters:
   ///   - manifest: the earlier render's manifest.
   ///   - read: reads a file of the earlier output directory.
@@ -60,21 +61,24 @@ package struct AcceptedHashes: Sendable {
     return manifest
   }
 
-  /// The prefix of the keys in the render manifest.
+  /// The prefix of the JSON keys that hold accepted hashes in the render manifest.
   private static let prefix = "fits."
-  /// The placeholder hash for an instance from an earlier version, whose user-data has no hash.
+  /// The placeholder for an instance whose user-data contains no hash.
+  ///
+  /// Earlier versions of this program didn't write one.
   private static let unmarked = "none"
 
   private var parts: [Kind: [String]]
 
-  /// The hashes of a node that is launched from the current files.
+  /// Computes the hashes that a node would have if it were launched from the current files.
   package init(launch mark: String, composeFile: [UInt8], acls: String) {
     parts = [.launch: [mark], .composeFile: [Self.mark(of: composeFile)], .acls: [Self.mark(of: Array(acls.utf8))]]
   }
 
   /// Reads the hashes from a node's entry in the render manifest.
   ///
-  /// Older manifests have no hashes. In that case, this hashes `composeFile` and `acls`, and uses a placeholder for the launch template.
+  /// Earlier versions of this program stored no hashes. For their output, computes the hashes of `composeFile` and
+  /// `acls`, and uses a placeholder for the launch template.
   package init(given: Mapping, composeFile: [UInt8], acls: [UInt8]) {
     parts = [
       .launch: [Self.unmarked], .composeFile: [Self.mark(of: composeFile)], .acls: [Self.mark(of: acls)],
@@ -85,7 +89,9 @@ package struct AcceptedHashes: Sendable {
     }
   }
 
-  /// Keeps accepting the hashes of the previous render, except for items that `change` must update on the node.
+  /// Adds the previous render's hashes, so that they still count as up to date.
+  ///
+  /// Leaves out the old hashes of any part that `change` requires the node to update.
   package mutating func add(_ earlier: AcceptedHashes, through change: NodeChange) {
     for (kind, marks) in earlier.parts where !change.needsNew(kind) {
       let own = parts[kind] ?? []
@@ -100,8 +106,8 @@ package struct AcceptedHashes: Sendable {
 
   /// The hash of a launch template.
   ///
-  /// The hash changes only if a setting needs a new instance.
-  /// - Parameter nodes: each node's manifest entries and compose file.
+  /// The hash covers only the settings that can't change without replacing the instance.
+  /// - Parameter nodes: each node's render manifest entries and compose file.
   /// - Returns: the hash.
   package static func mark(ofLaunch nodes: [(given: Mapping, composeFile: Node?)]) -> String {
     let facts = nodes.map { node in

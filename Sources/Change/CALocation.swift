@@ -9,7 +9,7 @@ package enum CALocation: Equatable, Sendable {
   case parameter(String)
   /// A file on every instance.
   case file(String)
-  /// The CA is on the data volume of the cluster's only node, which generated it.
+  /// The data volume of a single-node cluster, whose node generated the CA.
   case volume
 
   /// Reads the location from a node's entry in the render manifest.

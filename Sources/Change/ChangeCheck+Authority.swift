@@ -4,14 +4,16 @@ import Catalog
 import Cluster
 import Services
 
-/// Checks changes to the location and the KMS key of the cluster's CA.
+/// Checks changes to where the cluster's CA is stored and to the KMS key that encrypts it.
 extension ChangeCheck {
-  /// Warns if the CA moves, because nodes and clients that trust the old CA reject a different one.
+  /// Warns if the CA's storage location changes.
+  ///
+  /// If the new location holds a different CA, existing nodes and clients will reject the certificates that it issues.
   mutating func checkAuthority() {
     guard let old = before.authority, let security = cluster.security else { return }
     let new = CALocation(security)
     if old == new { return checkKey(security) }
-    // The stage that adds nodes copies the CA itself.
+    // Don't warn when a single-node cluster grows: the `addNodes` stage copies the CA to the parameter automatically.
     if beginning == .addNodes, old == .volume, security.parameter != nil { return }
     let region = cluster.region.map { " --region \($0)" } ?? ""
     let shell = "ssh \(cluster.operatingSystem.user)@\(cluster.nodes[0].host)"
@@ -44,7 +46,7 @@ extension ChangeCheck {
     )
   }
 
-  /// Warns if the KMS key changes, because an existing parameter stays encrypted with the old key.
+  /// Warns if the KMS key changes, because the CA's Systems Manager parameter stays encrypted with the old key.
   private mutating func checkKey(_ security: Security) {
     guard let parameter = security.parameter, let old = before.kmsKey, old != security.kmsKey ?? "" else { return }
     let region = cluster.region.map { " --region \($0)" } ?? ""
@@ -57,7 +59,7 @@ extension ChangeCheck {
       .keyChanged,
       "the cluster's CA is still encrypted with the previous KMS key",
       at: security.mark,
-      help: "keep the previous key until you \(step)"
+      help: "do not disable or delete the previous KMS key until you \(step)"
     )
   }
 }

@@ -7,11 +7,11 @@ import Services
 extension ChangeCheck {
   /// Checks a change of cluster id.
   ///
-  /// The id is stored on the volumes, in Kafka's meta.properties. If the profile sets `cluster_id`, the file system
-  /// UUID is also derived from it.
+  /// Kafka stores the id in meta.properties on each data volume. If the profile sets `cluster_id`, each volume's file
+  /// system UUID is also derived from the id.
   mutating func checkClusterID() {
     let mark = cluster.givenID?.mark ?? cluster.mark
-    // A wrong id can be corrected until the first controller is deployed.
+    // During a KRaft migration, let the user correct the cluster id until the first controller is deployed.
     let isUnused = before.stage.pending == .addControllers && !before.stage.isStarted
     if !isUnused, let old = before.nodes.lazy.compactMap(\.clusterID).first,
       let new = after.lazy.compactMap(\.clusterID).first, old.text != new.text
@@ -26,8 +26,7 @@ extension ChangeCheck {
       )
       return
     }
-    // Skip the check if the previous launch template is unknown, because the cluster id on the volumes is then unknown
-    // too.
+    // Skip the check if the previous render didn't record its launch template. Without it, the volumes' cluster id is unknown.
     guard before.claimsVolumes != nil, before.givenID != cluster.givenID?.value else { return }
     if let old = before.givenID {
       diagnostics.error(
@@ -38,7 +37,7 @@ extension ChangeCheck {
         help: "write `cluster_id: \(old)`"
       )
     } else if let new = cluster.givenID?.value {
-      // Ask the user to tag the existing resources, because `claim` and `cluster.sh` find volumes by tag.
+      // Ask the user to tag the existing instances and volumes, because the `claim` boot step and `cluster.sh` look them up by tag.
       let step = "tag the existing instances and volumes: \(tagging(with: new))"
       order.preparations.append(step)
       diagnostics.warning(

@@ -7,7 +7,8 @@ import Services
 extension ChangeCheck {
   /// Checks changes to existing data volumes.
   ///
-  /// If EBS can't modify a property, Terraform and CloudFormation would create a new, empty volume.
+  /// EBS can't modify some properties in place. If one of those changed, Terraform or CloudFormation would replace the
+  /// volume with an empty one.
   mutating func checkDataVolumes() {
     for node in cluster.nodes {
       guard let (zone, mark) = zone(ofVolumeOf: node), let new = node.zone?.value, new != zone else { continue }
@@ -27,7 +28,7 @@ extension ChangeCheck {
         .volumeShrunk,
         "EBS can't shrink the data volumes from \(size) to \(volume.size.value) GiB",
         at: volume.size.mark ?? cluster.mark,
-        help: "write `data: {volume: {size: \(size)}}`, or more",
+        help: "set `data.volume.size` to \(size) or more",
         notes: [Diagnostic.Note("the previous render set the size here", at: mark)]
       )
     }
@@ -55,8 +56,8 @@ extension ChangeCheck {
     let differs = kept.compactMap(\.performance).contains { $0 != performance }
     if !grows && !differs { return }
     order.ends.append("`\(before.script) launch` modifies the data volumes")
-    // Skip the warning if Terraform or CloudFormation manages the volumes. Those tools modify the volumes, and only the
-    // file systems still need to grow.
+    // Skip the warning if Terraform or CloudFormation manages the volumes, because those tools apply the new settings.
+    // `launch` then only has to grow the file systems.
     if !kept.contains(where: { $0.performance != nil }) { return }
     diagnostics.warning(
       .volumeKept,
@@ -68,7 +69,7 @@ extension ChangeCheck {
 
   /// The Availability Zone of a node's existing data volume.
   ///
-  /// If the previous render doesn't record the zone, the broker's previous rack is used.
+  /// If the previous render didn't record the zone, falls back on the previous `broker.rack`, which holds the zone's name.
   private func zone(ofVolumeOf node: ClusterNode) -> (text: String, mark: SourceMark?)? {
     if let zone = before.volumes.first(where: { $0.brokerID == node.id })?.zone { return zone }
     let rack = pairs.first { $0.after.id == node.id }?.before.variable("KAFKA_BROKER_RACK")

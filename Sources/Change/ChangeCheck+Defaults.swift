@@ -52,7 +52,7 @@ extension ChangeCheck {
     where old < change.first && change.first <= cluster.release.kafka && change.applies(next) {
       diagnostics.warning(
         .defaultChanged,
-        "from version \(change.first), Kafka by default \(change.effect)",
+        "by default, Kafka \(change.first) or later \(change.effect)",
         at: releaseMark,
         help: change.help
       )

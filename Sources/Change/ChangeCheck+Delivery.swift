@@ -17,8 +17,8 @@ extension ChangeCheck {
     checkVPC()
     checkSecurityGroup()
     checkGroupSize()
-    // Check the data volumes only if they outlive their instances. If each new Auto Scaling instance creates its own
-    // volume, the volume settings can change freely.
+    // Check the data volumes only if they outlive their instances. Otherwise every new instance creates a new volume,
+    // and any change to the volume settings is safe.
     if cluster.claimsVolumes ? before.claimsVolumes != false : !cluster.hasGroups { checkDataVolumes() }
     if diagnostics.hasErrors || cluster.keepsState { return }
     checkOpenings()
@@ -27,8 +27,8 @@ extension ChangeCheck {
 
   /// Warns if the Auto Scaling group shrinks.
   ///
-  /// Auto Scaling chooses which instances to terminate (Amazon EC2 Auto Scaling user guide, "Configure termination
-  /// policies").
+  /// Auto Scaling chooses which instances to terminate, and may pick a broker that should stay (Amazon EC2 Auto Scaling
+  /// user guide, "Configure termination policies").
   private mutating func checkGroupSize() {
     guard cluster.hasGroups, cluster.hasVolumeIdentity else { return }
     let gone = Set(before.volumes.map(\.brokerID)).subtracting(cluster.nodes.map(\.id)).sorted().map(String.init)
@@ -39,7 +39,7 @@ extension ChangeCheck {
     order.preparations.append(step)
     diagnostics.warning(
       .groupShrinks,
-      "removing \(brokers) shrinks the Auto Scaling group to \(cluster.nodes.count) instances, but AWS may terminate other brokers instead",
+      "removing \(brokers) shrinks the Auto Scaling group to \(cluster.nodes.count) instances, but Auto Scaling chooses which instances to terminate and may pick the wrong ones",
       at: nodesMark,
       help: "before you deploy, \(step)"
     )
@@ -67,8 +67,8 @@ extension ChangeCheck {
 
   /// Checks a change of `delivery`, such as from Terraform to CloudFormation, and returns whether it changed.
   ///
-  /// Such a change is dangerous. Terraform would destroy the resources that leave its configuration. The new tool would
-  /// create a second copy of every resource.
+  /// Such a change is dangerous. Terraform would destroy every resource that is no longer in its configuration, and the
+  /// new tool would create duplicates of the existing resources.
   private mutating func checkMakers() -> Bool {
     let gone = before.makers.filter { !cluster.delivers($0) }
     let new = cluster.forms.filter { $0.value.hasGroups && !before.makers.contains($0.value) }
@@ -98,7 +98,8 @@ extension ChangeCheck {
 
   /// Rejects a switch between the generated security group and the user's own security groups.
   ///
-  /// Terraform or CloudFormation would either remove rules that running nodes need, or put new instances in a different group.
+  /// Depending on the direction, Terraform or CloudFormation would remove rules that running nodes need, or put new
+  /// instances in a different security group.
   private mutating func checkSecurityGroup() {
     guard let made = before.makesSecurityGroup else { return checkSecurityGroups() }
     if made == cluster.makesSecurityGroup { return }
@@ -114,9 +115,9 @@ extension ChangeCheck {
     )
   }
 
-  /// Checks a change of security groups.
+  /// Warns if new instances would be in different security groups than the running instances.
   ///
-  /// Nodes can connect to each other only because their security group allows traffic from its own members.
+  /// A security group typically admits node traffic only from its own members, so old and new nodes may be unable to connect.
   private mutating func checkSecurityGroups() {
     guard before.nodes.count > 1, let old = before.securityGroups, old != cluster.securityGroups,
       old.isEmpty || !old.allSatisfy(cluster.securityGroups.contains)
@@ -134,8 +135,8 @@ extension ChangeCheck {
 
   /// Rejects a change of VPC.
   ///
-  /// A security group can't move to another VPC, so Terraform or CloudFormation would create a new group. The old group
-  /// would lose its rules while the running instances still use it.
+  /// A security group can't move to another VPC, so Terraform or CloudFormation would create a new one. The old
+  /// security group would lose its rules while the running instances still use it.
   private mutating func checkVPC() {
     guard let old = before.vpc, let new = cluster.network.vpc, old.value != new.value else { return }
     diagnostics.error(
@@ -183,7 +184,9 @@ extension ChangeCheck {
     }
   }
 
-  /// Warns about new ports that must be opened; only Terraform and CloudFormation open them automatically.
+  /// Warns that the user must open new ports in the security group.
+  ///
+  /// Not needed with Terraform or CloudFormation, which open the ports automatically.
   private mutating func checkOpenings() {
     let closed = cluster.openings.filter { opening in !before.nodes.contains { $0.publishes(opening.port) } }
     if closed.isEmpty { return }
@@ -236,7 +239,7 @@ extension ChangeCheck {
 }
 
 extension Cluster {
-  /// Whether deploying a change launches new brokers without a manual step.
+  /// Whether new brokers launch automatically when a change is deployed.
   var launchesByItself: Bool {
     keepsState || hasGroups && hasVolumeIdentity
   }

@@ -5,8 +5,8 @@ import Services
 
 /// A change to the servers in the ZooKeeper ensemble.
 ///
-/// Each list has broker ids in the order of the ZooKeeper server ids. For example, `[4, 7]` means that server 1 runs on
-/// broker 4 and server 2 on broker 7.
+/// Both lists contain broker ids, ordered by ZooKeeper server id. For example, `[4, 7]` means that server 1 runs on
+/// broker 4 and server 2 runs on broker 7.
 private struct EnsembleChange {
   let old: [Int]
   let new: [Int]
@@ -23,8 +23,8 @@ private struct EnsembleChange {
   ///
   /// If the majorities overlap, no restart order can cause a split brain, and every majority includes an up-to-date server.
   ///
-  /// A server that moves to another node doesn't count towards an old majority. The old server must stop before the new
-  /// server starts with the same id.
+  /// A server that moves to another node doesn't count towards an old majority, because it must be stopped on its old
+  /// node before it starts on the new one.
   var isSafe: Bool {
     let (ofOld, ofNew) = (old.count / 2 + 1, new.count / 2 + 1)
     if ofOld > old.count - moved.count { return false }
@@ -33,15 +33,15 @@ private struct EnsembleChange {
 
   /// A sequence of safe changes from the old ensemble to the new ensemble, or nil if there is none.
   var safeStages: [[Int]]? {
-    // First list the stages that change one server at a time.
+    // Start with a list of stages that each change one server.
     var stages = [old]
     var current = old
     for server in moved {
       var next = current
       next[server - 1] = new[server - 1]
       if !EnsembleChange(old: current, new: next).isSafe {
-        // Moving this server in one step would leave too few servers running. Instead, shrink the ensemble until this
-        // server is gone. The code below grows the ensemble again.
+        // Moving this server in one step would leave too few servers running. Instead, remove servers from the end of
+        // the list, up to and including this one. The code below adds them back on their new nodes.
         while current.count >= server {
           current.removeLast()
           stages.append(current)
@@ -59,7 +59,7 @@ private struct EnsembleChange {
       current.append(new[current.count])
       stages.append(current)
     }
-    // Shorten the list by skipping intermediate stages wherever the larger step is still safe.
+    // Merge consecutive stages wherever the combined change is still safe.
     var safeStages: [[Int]] = []
     var last = 0
     while last < stages.count - 1 {
@@ -73,13 +73,13 @@ private struct EnsembleChange {
 }
 
 extension ChangeCheck {
-  /// Checks a change of the server list.
+  /// Checks a change to the list of ZooKeeper servers.
   ///
-  /// Nodes switch to the new list one at a time, so both lists are in use for a while. There must never be two
-  /// majorities, or a majority without the data.
+  /// Nodes switch to the new list one at a time, so both lists are in use for a while. During that time, the servers
+  /// must not form two quorums, or a quorum in which no server has the data.
   ///
-  /// Observed with three and five servers on 3.4.14, 3.5.9 and 3.8.4: if an old server gets the new list before the new
-  /// servers are followers, a second leader is elected.
+  /// If an old server gets the new list before the new servers are followers, a second leader is elected. This was
+  /// observed with three and five servers on ZooKeeper 3.4.14, 3.5.9 and 3.8.4.
   mutating func checkEnsemble() {
     if reportServerIDs() { return }
     let change = ensembleChange()
@@ -140,7 +140,9 @@ extension ChangeCheck {
     )
   }
 
-  /// Reports servers that would start on another server's data, and returns whether there are any.
+  /// Reports each node whose ZooKeeper server id would change, and returns whether there is any.
+  ///
+  /// Such a server would start with data that belongs to another server id.
   private mutating func reportServerIDs() -> Bool {
     var isAny = false
     for (before, after) in pairs {
@@ -167,7 +169,7 @@ extension ChangeCheck {
   private static let standalone = "the server reports `Mode: standalone`"
   private static let hasLeader = "one server reports `Mode: leader` and the rest report `Mode: follower`"
 
-  /// The command that prints a server's mode, to be run in its container.
+  /// The command that prints a ZooKeeper server's mode (leader, follower or standalone) when run in the server's container.
   private var modeCommand: String {
     Service.zooKeeperMode(port: cluster.plainZooKeeperPort)
   }
@@ -204,7 +206,7 @@ extension ChangeCheck {
         "deploy the new files to broker \(kept[0]), and wait until \(change.new.count == 1 ? Self.standalone : Self.hasLeader)"
       ]
     }
-    // Tell the user if a restart will interrupt ZooKeeper. ZooKeeper is available only while a majority of the old servers is running.
+    // Tell the user if restarting one server would break the quorum. ZooKeeper needs a majority of the old servers to be running.
     let pause =
       min(change.old.count, change.new.count) > change.old.count / 2 + 1
       ? "" : "; ZooKeeper is unavailable while each one restarts"
@@ -215,7 +217,7 @@ extension ChangeCheck {
     ]
   }
 
-  /// The step that removes a server permanently, so that it can't restart alongside the new servers.
+  /// The step that permanently removes a ZooKeeper server, so that it can't come back while the new servers are running.
   private func removalStep(_ server: Int, _ change: EnsembleChange) -> String {
     let node = change.old[server - 1]
     return node == Self.gone

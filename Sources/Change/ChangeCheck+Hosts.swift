@@ -36,7 +36,7 @@ extension ChangeCheck {
   /// Checks a change of Route 53 hosted zone.
   ///
   /// During the change, old instances write their DNS records to the old zone, and new instances write to the new zone.
-  /// The VPC resolves the names in only one of the two zones.
+  /// Lookups in the VPC use only one of the zones, so they would miss some of the DNS records.
   private mutating func checkHostedZone() {
     guard let old = before.hostedZone, old != cluster.hostedZone else { return }
     guard let new = cluster.hostedZone else {
@@ -104,7 +104,9 @@ extension ChangeCheck {
     )
   }
 
-  /// Checks changes to fixed addresses, which are written into the nodes' files and override DNS.
+  /// Checks changes to the nodes' fixed IP addresses.
+  ///
+  /// The addresses are written into each node's compose file, where they take precedence over DNS.
   private mutating func checkAddresses() {
     if cluster.nodes.contains(where: { $0.address != nil }), before.nodes.allSatisfy(\.addresses.isEmpty) {
       diagnostics.warning(
@@ -114,7 +116,7 @@ extension ChangeCheck {
         help: "check that these are the instances' current addresses"
       )
     }
-    // Each node's compose file lists the addresses of all other nodes, so the files of two nodes contain every address.
+    // Read only two compose files. Each lists the address of every node but its own, so any two cover all the nodes.
     let known = before.nodes.prefix(2).flatMap(\.addresses)
     let old = Dictionary(known.map { ($0.host, $0.address) }) { first, _ in first }
     let next = Dictionary(cluster.nodes.map { ($0.id, $0.address) }) { first, _ in first }

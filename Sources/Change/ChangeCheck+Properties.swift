@@ -6,7 +6,7 @@ import Cluster
 /// Checks how changed broker properties affect topics and writes.
 extension ChangeCheck {
   mutating func checkProperties(from first: NodeFacts, to next: NodeFacts) {
-    /// The old and new values of a replica count, or nil if either is unknown.
+    /// The old and new values of a broker property that counts replicas, or nil if either is unknown.
     func replicas(_ property: String) -> (old: Int, new: Int)? {
       guard let name = cluster.release.variable(ofBrokerProperty: property),
         let old = first.variable(name).flatMap({ Int($0.text) }),
@@ -59,10 +59,12 @@ extension ChangeCheck {
     return own >= first
   }
 
-  /// Checks a higher `min.insync.replicas` against existing topics, which keep their replication factor.
+  /// Checks whether raising `min.insync.replicas` would block writes to existing topics.
+  ///
+  /// Existing topics keep their replication factor, even if the default is raised too.
   private mutating func checkRaised(_ needed: (old: Int, new: Int), ofTopicsWith factor: Int) {
     if needed.new <= needed.old || needed.new < factor { return }
-    // From 3.7, Kafka caps the minimum at the topic's replica count (`effectiveMinIsr` in kafka.cluster.Partition).
+    // Kafka 3.7 and later cap `min.insync.replicas` at the topic's replication factor (`effectiveMinIsr` in kafka.cluster.Partition).
     let isBounded = hasKafka(from: "3.7")
     let message =
       "a write with acks=all would need \(needed.new) in-sync replicas, but existing topics have replication factor \(factor)"
@@ -90,7 +92,7 @@ extension ChangeCheck {
   private mutating func reportStoredMinimum(_ needed: (old: Int, new: Int)) {
     let tool = "sudo kafka-node tool"
     let server = "--bootstrap-server \(cluster.bootstrapOfTools)"
-    // Growing a cluster always stores the value.
+    // Omit the condition for a dynamic quorum: the stages that grow a cluster always store `min.insync.replicas` as a dynamic config.
     let condition =
       cluster.hasDynamicQuorum
       ? "" : "if `\(tool) kafka-features \(server) describe` shows `eligible.leader.replicas.version` at level 1, "

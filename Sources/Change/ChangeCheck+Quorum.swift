@@ -7,7 +7,7 @@ import Text
 extension ChangeCheck {
   /// Rejects changes to KRaft node ids, roles and voters, which are fixed when the storage is formatted.
   ///
-  /// In a dynamic quorum, a broker may also become a controller.
+  /// There is one exception: with a dynamic quorum, a broker can gain the controller role.
   mutating func checkQuorum(from first: NodeFacts, to next: NodeFacts) {
     for (before, after) in pairs {
       for service in [Service.broker, .controller] {
@@ -46,15 +46,15 @@ extension ChangeCheck {
       message,
       at: serviceMark(.controller),
       help: controllers.isEmpty || controllers.count < voters.count
-        ? "\(hasGrown ? "use few enough nodes that the controllers stay the same" : "keep the current controller nodes"), or create a new cluster"
+        ? "\(hasGrown ? "add fewer nodes, so that the number of controllers does not change" : "keep the current controller nodes"), or create a new cluster"
         : "set \(setting(.controller, on: controllers)) to keep the current controllers",
       notes: [Diagnostic.Note("the previous render set the value here", at: old.mark)]
     )
   }
 
-  /// The profile text that places a service on the given nodes.
+  /// The YAML that the user should add to the profile to run a service on the given nodes.
   ///
-  /// If the profile has no `services` yet, the text also lists the default services so that they keep running.
+  /// If the profile has no `services` yet, the YAML also lists the default services. Otherwise adding `services` would remove them.
   func setting(_ service: Service, on ids: [String]) -> String {
     let own = "\(service.name): {on: [\(ids.joined(separator: ", "))]}"
     if cluster.services.contains(where: { $0.mark != nil }) { return "`\(own)` under `services`" }

@@ -41,7 +41,7 @@ extension ChangeCheck {
       }
       let texts = texts(of: steps, from: release, first)
       let first = texts.firstIndex { $0.begins(with: Self.setRelease) } ?? 0
-      // The profile already has the new release, so the plan starts with replacing the instances.
+      // The user has already set the new release in the profile, so drop that half of the step and keep only the instance replacement.
       let replacing = texts[first].split(at: Self.rendering, maxSplits: 1).last.map(String.init) ?? texts[first]
       take([replacing] + texts[(first + 1)...], after: Array(texts[..<first]), for: Stage.Change.upgrade.name)
       if release.kafka < target.kafka { beginning = beginning ?? .upgradeRelease }
@@ -57,10 +57,11 @@ extension ChangeCheck {
     checkVariables(from: release)
   }
 
-  /// Why a downgrade to the profile's release is unsafe, or nil if it is safe or not a downgrade.
+  /// The reason why a downgrade to the profile's release is unsafe, or nil if it is safe or not a downgrade.
   ///
-  /// Brokers can be downgraded while they all use the older protocol. ZooKeeper isn't known to read data that a newer
-  /// version wrote. KRaft's metadata version may have been raised, which the rendered files don't show.
+  /// Brokers can be downgraded as long as they still use the older inter-broker protocol. An older ZooKeeper may be
+  /// unable to read data from a newer one. In KRaft mode, assume that the metadata version has been raised, because the
+  /// rendered files don't record it.
   private func reasonAgainstDowngrade(from release: Release, _ first: NodeFacts) -> String? {
     let target = cluster.release
     let isSameLine = target.line.major == release.line.major && target.line.minor == release.line.minor
@@ -73,7 +74,7 @@ extension ChangeCheck {
     }
     return zooKeeperLine(target) == zooKeeperLine(release)
       ? nil
-      : "an earlier ZooKeeper may be unable to read data written by \(release.zooKeeperVersion ?? "the current version")"
+      : "an older ZooKeeper may be unable to read data written by \(release.zooKeeperVersion.map { "ZooKeeper \($0)" } ?? "the current version")"
   }
 
   private func zooKeeperLine(_ release: Release) -> [Substring]? {
@@ -135,13 +136,13 @@ extension ChangeCheck {
     }
   }
 
-  /// The start of a step that sets a release.
+  /// The prefix of an upgrade step that tells the user to change `release` in the profile.
   ///
-  /// Steps before the first step with this prefix are preparations.
+  /// Any steps before the first such step are preparations.
   private static let setRelease = "set `release:"
-  /// The separator in a `setRelease` step.
+  /// The text that separates the two halves of a `setRelease` step.
   ///
-  /// The text before it describes the profile change, and the text after it describes the deployment.
+  /// The first half describes the profile change, and the second half describes the deployment.
   private static let rendering = ", render, and "
 
   /// The instructions for each step of an upgrade.
@@ -190,7 +191,7 @@ extension ChangeCheck {
 
   /// The step that finalizes an upgrade in KRaft mode.
   ///
-  /// The step uses `--metadata` because `--release-version` would also change how the voters are configured.
+  /// The command uses `--metadata` rather than `--release-version`, which would also change how the KRaft voters are configured.
   func finish(_ release: Release) -> String {
     let features = release.features.map { " --feature \($0)" }.joined()
     return

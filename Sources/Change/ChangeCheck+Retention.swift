@@ -12,7 +12,7 @@ extension ChangeCheck {
   /// The defaults and the order of precedence come from the Kafka documentation, "Broker Configs".
   mutating func checkRetention(from first: NodeFacts, to next: NodeFacts) {
     let (old, new) = (Retention(of: first, in: cluster.release), Retention(of: next, in: cluster.release))
-    // Time and size limits don't apply to topics that are only compacted.
+    // Compare the time and size limits only if the cleanup policy includes `delete` both before and after the change.
     let isBounded = old.policies.contains(Retention.byAge) && new.policies.contains(Retention.byAge)
     if isBounded, new.milliseconds < old.milliseconds {
       report(

@@ -6,10 +6,10 @@ import Services
 
 /// Checks changes between a plaintext and a secured cluster, in either direction.
 extension ChangeCheck {
-  /// Checks that updated and not yet updated brokers can still connect to each other.
+  /// Checks that brokers with the old and the new configuration can connect to each other during a rollout.
   ///
-  /// Each broker connects through the inter-broker listener in its own compose file, so a rollout could split the
-  /// cluster. Tested with three nodes on 5.3.1, 7.9.0 and 8.3.0, with a producer running throughout.
+  /// Each broker uses the inter-broker listener from its own compose file, so changing that listener could split the
+  /// cluster. Tested with three nodes and a running producer on Confluent Platform 5.3.1, 7.9.0 and 8.3.0.
   mutating func checkSecurity(from first: NodeFacts, to next: NodeFacts) {
     guard let old = first.interBrokerListener, let new = next.interBrokerListener else { return }
     let mark = cluster.security?.mark ?? cluster.listeners.first?.securityProtocol.mark ?? cluster.mark
@@ -63,7 +63,8 @@ extension ChangeCheck {
       help: "give every client its credentials (see the cluster's README) "
         + (before.nodes.count > 1 ? "before you update any node" : "once the node is updated")
     )
-    // A single node is secured without stages, so `roll` does not add the znode ACLs.
+    // Tell the user to add the ZooKeeper ACLs by hand. `roll` adds them only in a staged rollout, and a single node is
+    // secured in one step.
     if cluster.mode == .zookeeper, !first.isSecured { take([replacing, addZooKeeperACLs], for: Self.security) }
   }
 
@@ -76,7 +77,9 @@ extension ChangeCheck {
     }
   }
 
-  /// Warns about removing security, which a single node can do in one step.
+  /// Warns that the change turns off security.
+  ///
+  /// Only a single-node cluster can turn it off in one step.
   private mutating func warnAboutRemovedSecurity(at mark: SourceMark?) {
     let ports = cluster.openings.map { "\($0.port)" }
     diagnostics.warning(
@@ -88,15 +91,15 @@ extension ChangeCheck {
     )
   }
 
-  /// Whether two versions of a listener are compatible.
+  /// Whether the old and the new configuration of a listener are compatible.
   ///
-  /// If the security group is generated, the ports must also match: the group allows the old ports or the new ports,
-  /// but not both.
+  /// The security protocols must match. With a generated security group, the ports must match too, because it can't
+  /// allow the old and the new port at once.
   private func isCompatible(_ other: NodeFacts.Listener?, _ listener: NodeFacts.Listener) -> Bool {
     other?.text == listener.text && (other?.port == listener.port || !cluster.makesSecurityGroup)
   }
 
-  /// Instructions for changing the inter-broker listener so that any two brokers always share one.
+  /// Instructions for changing the inter-broker listener in stages, so that any two brokers always have a listener in common.
   private func listenerChangeHelp(from old: NodeFacts.Listener, to new: NodeFacts.Listener) -> String {
     let what =
       old.name == new.name
@@ -110,7 +113,7 @@ extension ChangeCheck {
     let open = next.listeners.values.map(\.port)
     let gone = first.listeners.values.filter { listener in
       !open.contains(listener.port) && first.publishes(Int(listener.port) ?? 0)
-        // `checkSecurity` warns separately that plaintext clients need credentials.
+        // Skip plaintext listeners in a secured cluster: `checkSecurity` already warns that their clients need credentials.
         && !(cluster.isSecured && listener.text == SecurityProtocol.plaintext.rawValue)
     }.map(\.port).sorted()
     if gone.isEmpty { return }
@@ -161,10 +164,10 @@ extension ChangeCheck {
     return false
   }
 
-  /// Rejects a rolling change of ZooKeeper TLS, because no server or broker can use both TLS and plaintext.
+  /// Rejects turning ZooKeeper TLS on or off in a rolling change, because TLS and plaintext nodes can't connect to each other.
   ///
-  /// The images have no variable for `portUnification` (ZooKeeper Administrator's Guide, "Upgrading existing non-TLS
-  /// cluster").
+  /// ZooKeeper's `portUnification` setting would allow both at once, but Confluent's images have no variable for it.
+  /// See "Upgrading existing non-TLS cluster" in the ZooKeeper Administrator's Guide.
   mutating func checkZooKeeperTLS(from first: NodeFacts) {
     let hadTLS = first.variable("KAFKA_ZOOKEEPER_SSL_CLIENT_ENABLE")?.text == "true"
     if before.nodes.count < 2 || hadTLS == cluster.hasZooKeeperTLS { return }
@@ -191,7 +194,7 @@ extension ChangeCheck {
   private static let security = Stage.Change.security.name
   private var replacing: String { "replace the instances one at a time with `\(before.script) roll`" }
 
-  /// The stages that secure a cluster while brokers and clients always share a listener.
+  /// The steps that secure a running cluster without disconnecting brokers or clients.
   private var securingStages: [String] {
     [
       "set `security: {plaintext: everybody}`, render, create the CA as described in the cluster's README, and open "
@@ -203,8 +206,9 @@ extension ChangeCheck {
     ]
   }
 
-  /// The step that adds ACLs to existing znodes, which would otherwise stay open (the Kafka documentation, "Migrating
-  /// clusters").
+  /// The step that adds ACLs to existing znodes.
+  ///
+  /// Without this step, anyone could still modify those znodes (the Kafka documentation, "Migrating clusters").
   private var addZooKeeperACLs: String {
     "on a ZooKeeper node, add ACLs to the existing znodes: \(migration("secure", cluster.plainZooKeeperPort))"
   }
@@ -259,7 +263,7 @@ extension NodeFacts {
     )
   }
 
-  /// How many of the three stages of securing the node has completed.
+  /// How many of the three stages from plaintext to fully secured this node has completed (0 to 3).
   fileprivate var securingProgress: Int {
     if !isSecured { return 0 }
     if variable("KAFKA_SUPER_USERS")?.text.includes("ANONYMOUS") != true { return 3 }
@@ -267,7 +271,7 @@ extension NodeFacts {
   }
 
   fileprivate var interBrokerListener: Listener? {
-    // Kafka's default is the listener named PLAINTEXT.
+    // If the variable is not set, Kafka uses the listener named PLAINTEXT.
     listeners[variable("KAFKA_INTER_BROKER_LISTENER_NAME")?.text ?? "PLAINTEXT"]
   }
 }

@@ -8,7 +8,7 @@ import Services
 extension ChangeCheck {
   /// Warns about services that the nodes would no longer run.
   ///
-  /// This happens if `--upstream` is no longer given, or if `services` now omits a default service.
+  /// This happens if the user leaves out `--upstream` this time, or if `services` in the profile now omits a default service.
   mutating func checkServices() {
     let names = Set(pairs.flatMap { before, after in before.serviceNames.filter { !after.serviceNames.contains($0) } })
     let gone = names.filter { cluster.placement(ofName: $0) == nil && Service.named($0)?.isCoreService != true }

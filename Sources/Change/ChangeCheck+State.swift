@@ -9,13 +9,16 @@ extension ChangeCheck {
     pairs.first { $0.before.running.contains(service) && $0.after.running.contains(service) }
   }
 
-  /// Rejects renaming the topics or ids under which a service stores its state, because it would lose that state.
+  /// Rejects a change to the topic names or ids under which a service stores its state.
+  ///
+  /// With new names, the service would start without its existing state.
   mutating func checkStates() {
     for service in Service.all {
       guard let state = service.state, let (old, new) = pair(with: service) else { continue }
       let names = state.names.map { old.variable($0.variable, of: service)?.text }
       if !cluster.isSecured, names == state.earlierNames, new.looksForEarlierNames(of: service) { continue }
-      // Accept a profile that now sets the names of version 0.1 explicitly. The previous start command already looked for those names.
+      // Allow the profile to set the topic names that kafka-cloud-init 0.1 used. That is not a rename: the previous
+      // start command already used those topics if they existed.
       let newNames = state.names.map { new.variable($0.variable, of: service)?.text }
       if old.looksForEarlierNames(of: service), newNames == state.earlierNames, !new.looksForEarlierNames(of: service) {
         continue
@@ -42,9 +45,10 @@ extension ChangeCheck {
     }
   }
 
-  /// Warns that a service with a custom image will no longer look for the topics of version 0.1.
+  /// Warns that a service with a custom image will no longer detect internal topics that were created under kafka-cloud-init 0.1.
   ///
-  /// An earlier release gave the image a start command that looked for those topics. A custom image now keeps its own start command.
+  /// The detection is part of the generated start command. Earlier versions of this program set that command for every
+  /// image, but a custom image now keeps its own command.
   private mutating func checkEarlierNames(
     of service: Service,
     _ state: Service.State,

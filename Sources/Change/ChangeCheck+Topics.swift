@@ -2,9 +2,9 @@ import Cluster
 import Findings
 import Text
 
-/// Compares the declared topics with those of the previous render.
+/// Compares the topics in the profile with the topics of the previous render.
 ///
-/// `cluster.sh` also compares them with the running cluster before it changes a topic.
+/// This check doesn't contact the cluster. `cluster.sh` checks the live topics later, before it changes one.
 extension ChangeCheck {
   mutating func checkTopics() {
     let earlier = Dictionary(before.topics.map { ($0.name.value, $0) }) { first, _ in first }
@@ -30,7 +30,8 @@ extension ChangeCheck {
         .fewerPartitions,
         "Kafka cannot reduce the partitions of topic `\(new.name.value)` from \(old.partitions.value) to \(new.partitions.value)",
         at: new.partitions.mark,
-        help: "set `partitions: \(old.partitions.value)`, or use a new topic; if the topic does not have that many, "
+        help:
+          "set `partitions: \(old.partitions.value)`, or use a new topic; if the live topic never had that many partitions, "
           + "delete its line from \(before.folder)/\(Topic.fileName)"
       )
     }

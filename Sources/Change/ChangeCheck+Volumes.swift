@@ -4,7 +4,7 @@ import Services
 
 /// Checks that containers keep their data directories.
 extension ChangeCheck {
-  /// Checks for data directories that move, because the container would start with no data.
+  /// Reports a data directory whose host path changes, because the container would start with no data.
   mutating func checkVolumes() {
     for (before, after) in pairs {
       for service in before.serviceNames {

@@ -4,7 +4,7 @@ import Catalog
 package import Cluster
 import Services
 
-/// Compares a profile with the deployed cluster, reports destructive changes, and lists the steps for safe changes.
+/// Compares a profile with the deployed cluster, reports destructive changes, and lists the steps that apply the other changes.
 package struct ChangeCheck: DiagnosticReporter {
   let before: Deployment
   let cluster: Cluster
@@ -13,9 +13,9 @@ package struct ChangeCheck: DiagnosticReporter {
   let after: [NodeFacts]
   /// The steps that the change needs in addition to updating each node.
   var order = ChangeOrder()
-  /// The changes that need their own sequence of steps, by name.
+  /// The names of the changes that each need their own sequence of steps.
   private var ordered: [String] = []
-  /// The stage that this render begins.
+  /// The rollout stage that this render starts, if any.
   var beginning: StageKind?
 
   /// Reports the effects of a change on a running cluster.
@@ -49,9 +49,9 @@ package struct ChangeCheck: DiagnosticReporter {
     return check.order
   }
 
-  /// Records the steps of a change that an ordinary rolling update can't apply.
+  /// Adds special steps to the plan, for a change that an ordinary rolling update can't apply.
   ///
-  /// The steps deploy the new files to `brokers`, or to all brokers if that is nil.
+  /// `brokers` lists the brokers that these steps update; nil means all brokers.
   mutating func take(
     _ steps: [String],
     after preparations: [String] = [],
@@ -68,7 +68,9 @@ package struct ChangeCheck: DiagnosticReporter {
     if !ordered.contains(what) { ordered.append(what) }
   }
 
-  /// Rejects combining changes that each need their own steps, because one render deploys all of them together.
+  /// Rejects a render that contains several changes that each need their own sequence of steps.
+  ///
+  /// The rendered files contain all the changes, so the user could not deploy them one after another.
   private mutating func checkCombinedChanges() {
     if ordered.count < 2 { return }
     diagnostics.error(
@@ -95,7 +97,7 @@ package struct ChangeCheck: DiagnosticReporter {
     if let id = missing {
       diagnostics.error(
         .missingEarlierOutput,
-        "\(before.folder) has no files for broker \(id), but the other brokers' files refer to it",
+        "\(before.folder) has no files for broker \(id), but the other brokers' files refer to that broker",
         at: nodesMark,
         help:
           "restore the files from the last render. If you want a new cluster instead, rename the directory \(before.folder)"
@@ -130,7 +132,7 @@ package struct ChangeCheck: DiagnosticReporter {
     checkStage(from: first)
     checkCombinedChanges()
     if beginning == .addNodes { return }
-    // The steps of an ensemble change already launch its new servers.
+    // Don't add a launch step for new ZooKeeper nodes: the steps of the ensemble change already launch them.
     let servers = ordered.contains(Self.ensemble) ? cluster.metadata.nodes.map(\.id) : []
     let new = newNodes.filter { !servers.contains($0) }
     if !order.steps.isEmpty, !new.isEmpty { order.ends.append(ChangePlan.launching(new, before.script)) }
@@ -140,7 +142,7 @@ package struct ChangeCheck: DiagnosticReporter {
     }
   }
 
-  /// The name of an ensemble change in messages.
+  /// The phrase that messages use for a change to the ZooKeeper ensemble.
   static let ensemble = "the ZooKeeper ensemble"
 
   /// The ids of the nodes that this change adds.
@@ -149,7 +151,9 @@ package struct ChangeCheck: DiagnosticReporter {
     return after.map(\.id).filter { !known.contains($0) }
   }
 
-  /// A node that the other nodes list as a controller or ZooKeeper server, but that has no files in the previous render.
+  /// The id of a controller or ZooKeeper node whose files are missing from the previous render.
+  ///
+  /// Such a node looks new, but the other nodes' files already refer to it.
   private var missing: Int? {
     let keepers = before.nodes.flatMap { node in
       [KRaft.voters, KRaft.bootstrapServers, "KAFKA_ZOOKEEPER_CONNECT"].compactMap { node.variable($0)?.text }
@@ -163,7 +167,7 @@ package struct ChangeCheck: DiagnosticReporter {
     "\(ids.count == 1 ? "broker" : "brokers") \(listed(ids.map(String.init)))"
   }
 
-  /// Numbers the steps, as notes of a diagnostic.
+  /// Converts steps into numbered notes for a diagnostic.
   func notes(of steps: [String]) -> [Diagnostic.Note] {
     steps.enumerated().map { Diagnostic.Note("step \($0 + 1): \($1)", at: nil) }
   }

@@ -4,19 +4,21 @@ package import Cluster
 package struct ChangeOrder: Sendable {
   /// Steps to take before anything is deployed to AWS or a node.
   package internal(set) var preparations: [String] = []
-  /// Steps that replace the ordinary rolling update; empty if a rolling update is enough.
+  /// Steps to take instead of the ordinary rolling update; empty if a rolling update is enough.
   package internal(set) var steps: [String] = []
   /// The brokers that `steps` update, or nil for all of them.
   package internal(set) var brokers: Set<Int>?
   /// Steps to take after every node is updated.
   package internal(set) var ends: [String] = []
-  /// The stage that `cluster.sh roll` applies, if the change has several.
+  /// The stage that `cluster.sh roll` applies next, if the change is rolled out in several stages.
   package internal(set) var stage: Stage?
   /// Whether the plan must mention `stage`.
   var isStagePending = false
-  /// The topics that are new or changed, which need no action on any node.
+  /// The topics that are new or changed.
+  ///
+  /// Applying a topic change doesn't restart or replace any node.
   var topics: [(name: String, changes: [String])] = []
 
-  /// Creates an order with no steps.
+  /// Creates an empty list of steps.
   package init() {}
 }

@@ -4,7 +4,7 @@ package import YAML
 
 /// The plan as diagnostics, text and JSON.
 extension ChangePlan {
-  /// Reports the effect on existing brokers, with one note per group.
+  /// Reports the effect on existing brokers, with one note for each set of brokers that change in the same way.
   package func report(into diagnostics: inout Diagnostics) {
     for group in groups {
       let id: Diagnostic.ID
@@ -27,7 +27,9 @@ extension ChangePlan {
     )
   }
 
-  /// The plan as text: one line per group, then the steps; empty for a new cluster.
+  /// Formats the plan as text: the changes to the brokers and topics, followed by the steps.
+  ///
+  /// Returns an empty string for a new cluster.
   package func text(colour: Bool) -> String {
     if isOfNewCluster { return "" }
     let nodes = groups.map { group in

@@ -5,7 +5,7 @@ import Findings
 import Text
 import YAML
 
-/// The effect of a new render on each node of a running cluster, and the steps that deploy it.
+/// How a new render affects each node of a running cluster, and the steps for deploying the change.
 package struct ChangePlan: Sendable {
   /// How a change is applied to a node.
   package enum Action: String, Sendable {
@@ -13,7 +13,7 @@ package struct ChangePlan: Sendable {
     case launch
     /// No action is needed.
     case nothing
-    /// A command applies the new users and ACLs.
+    /// The new users and ACLs are applied without a restart.
     case users
     /// The node gets its new compose file and restarts.
     case restart
@@ -29,9 +29,9 @@ package struct ChangePlan: Sendable {
     case file(String)
     /// Some variables in a file.
     case variables([String], file: String)
-    /// A top-level key of the user-data.
+    /// A top-level YAML key in the user-data.
     case userData(String)
-    /// A key of the launch template.
+    /// A setting in the EC2 launch template.
     case launchTemplate(String)
 
     /// The part's name in messages.
@@ -157,7 +157,7 @@ package struct ChangePlan: Sendable {
       ofNodes = order.steps + help(for: others)
     }
     let isNew = groups.allSatisfy { $0.action == .launch }
-    // If the plan runs `roll`, it needs no separate deployment step, because `roll` first deploys the files to AWS.
+    // Omit the separate deployment step if the plan runs `roll`, which starts by deploying the files to AWS.
     let rolls =
       order.steps.isEmpty
       && (stage?.change.altersQuorum == true || !order.topics.isEmpty
@@ -187,7 +187,7 @@ package struct ChangePlan: Sendable {
 
   /// A step that runs `cluster.sh launch`, if any file that is deployed to AWS has changed.
   ///
-  /// Only a plan without a `roll` step needs this step.
+  /// A plan that runs `roll` doesn't need this step, because `roll` deploys the files too.
   private static func deliverySteps(
     _ changes: [String: FileChange.Content],
     _ folder: String,
@@ -211,7 +211,7 @@ package struct ChangePlan: Sendable {
     "`\(script) launch` launches \(Group.name(of: brokers))"
   }
 
-  /// The shell command for an output directory's `cluster.sh`.
+  /// The shell command that runs the `cluster.sh` in an output directory.
   static func script(in folder: String) -> String { "\(folder)/cluster.sh".command }
 
   /// Whether the cluster has no nodes yet.
@@ -237,9 +237,9 @@ extension ChangePlan.Group {
     }
   }
 
-  /// The instruction that tells the user how to update this group of nodes.
+  /// The instruction that tells the user how to update these nodes.
   ///
-  /// If `isOrdered` is set, the change needs a special sequence of steps, so the instruction avoids `roll`.
+  /// If `isOrdered` is true, the instruction describes a manual update, because `roll` would not follow the required order.
   func help(_ folder: String, isOrdered: Bool = false) -> String? {
     let script = ChangePlan.script(in: folder)
     return switch action {
@@ -254,9 +254,9 @@ extension ChangePlan.Group {
         + ", then run `sudo systemctl restart kafka-node`; or replace the instance"
     case .restart: "`\(script) roll` restarts the brokers one at a time"
     case .replacement where isOrdered:
-      "`\(script) replace ID` replaces one instance at a time; until then, each keeps running unchanged"
+      "`\(script) replace ID` replaces one instance at a time; each instance runs unchanged until it is replaced"
     case .replacement:
-      "`\(script) roll` replaces the instances one at a time; until then, they keep running unchanged"
+      "`\(script) roll` replaces the instances one at a time; each instance runs unchanged until it is replaced"
     }
   }
 }

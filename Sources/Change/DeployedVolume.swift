@@ -12,10 +12,10 @@ package struct DeployedVolume: Sendable {
   let isEncrypted: (value: Bool, mark: SourceMark?)?
   /// The volume type, IOPS and throughput; nil if Terraform or CloudFormation manages them.
   let performance: [String?]?
-  /// The KMS key that the profile named; nil for the account's default key.
+  /// The KMS key from the profile; nil if the volume uses the account's default KMS key.
   package var kmsKey: String?
 
-  /// Creates a volume from the values in a rendered file.
+  /// Reads a volume's settings from the values in a rendered file.
   package init(brokerID: Int, zone: Node?, size: Node?, encrypted: Node?, performance: [Node?]? = nil) {
     self.brokerID = brokerID
     self.zone = zone.flatMap { node in node.scalar.map { ($0.text, node.mark) } }
@@ -24,7 +24,7 @@ package struct DeployedVolume: Sendable {
     self.isEncrypted = encrypted.flatMap { node in node.scalar.flatMap { Bool($0.text) }.map { ($0, node.mark) } }
   }
 
-  /// Reads a node's volume from the render manifest, and returns nil if it has none.
+  /// Reads a node's data volume from the render manifest, and returns nil if the manifest has no volume for that node.
   init?(ofBroker brokerID: Int, given facts: Mapping) {
     guard let volume = facts["volume"]?.mapping else { return nil }
     self.init(

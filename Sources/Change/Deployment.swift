@@ -10,17 +10,17 @@ package struct Deployment: Sendable {
   package let folder: String
   /// The nodes, sorted by id.
   package let nodes: [NodeFacts]
-  /// The ids of brokers that the manifest lists but whose directories are missing.
+  /// The ids of brokers that are in the render manifest but have no directory in the output.
   package var gone: [Int] = []
   /// Whether a node gets its broker id from its data volume.
   package var hasVolumeIdentity = false
-  /// Whether an instance claims its data volume; nil if unknown.
+  /// Whether each instance finds and attaches its data volume at boot (`data.claim`); nil if unknown.
   package var claimsVolumes: Bool?
-  /// The cluster id in the volumes' tags; nil if they are identified by the cluster's name only.
+  /// The cluster id in the volumes' tags; nil if the volumes are tagged with the cluster name only.
   package var givenID: String?
   /// Where the CA is stored; nil if the cluster isn't secured.
   package var authority: CALocation?
-  /// The KMS key that encrypts the CA's parameter; empty for the AWS managed key, nil if unknown.
+  /// The KMS key that encrypts the CA in Parameter Store; empty for the AWS managed key, nil if unknown.
   package var kmsKey: String?
   /// The Route 53 hosted zone in which the nodes register their addresses, if any.
   package var hostedZone: String?
@@ -30,7 +30,7 @@ package struct Deployment: Sendable {
   package var makers: [DeliveryForm] = []
   /// The data volumes that the rendered files describe.
   package var volumes: [DeployedVolume] = []
-  /// The VPC of the security group that Terraform or CloudFormation creates, with its source location.
+  /// The VPC in which Terraform or CloudFormation creates the security group, and where that VPC is set.
   package var vpc: Sourced<String>?
   /// Whether Terraform or CloudFormation creates the security group; nil if neither is used.
   package var makesSecurityGroup: Bool?
@@ -40,7 +40,7 @@ package struct Deployment: Sendable {
   package var securityGroups: [String]?
   /// The topics that the profile declared.
   package var topics: [Topic] = []
-  /// The profile's `migration`.
+  /// The value of `migration` in the previous profile.
   package private(set) var migration: MigrationStage?
   /// Whether the profile had `kafka_cluster_id`.
   private(set) var hasKafkaClusterID = false
@@ -58,10 +58,10 @@ package struct Deployment: Sendable {
     )
   }
 
-  /// The shell command for the cluster's `cluster.sh`.
+  /// The shell command that runs the cluster's `cluster.sh`.
   var script: String { "\(folder)/cluster.sh".command }
 
-  /// Creates a deployment of which only the nodes are known.
+  /// Creates a deployment from the nodes alone, without a render manifest.
   package init(folder: String, nodes: [NodeFacts]) {
     self.folder = folder
     self.nodes = nodes.sorted { $0.id < $1.id }
@@ -86,7 +86,7 @@ package struct Deployment: Sendable {
     let groups =
       given["launch_template.SecurityGroupIds"]
       ?? given["launch_template.NetworkInterfaces"]?.sequence?.first?.mapping?["Groups"]
-    // Use `ImageId` to detect whether the manifest describes a launch template: every launch template has an AMI.
+    // Every launch template has an AMI, so a missing `ImageId` means that the render manifest doesn't describe a launch template.
     if given["launch_template.ImageId"] != nil {
       securityGroups = groups?.sequence?.compactMap { $0.scalar?.text } ?? []
     }

@@ -17,8 +17,9 @@ package struct FileChange: Sendable {
   /// Whether the file is created, deleted or modified.
   package let content: Content
 
-  /// Compares a file before and after a render, and returns nil if they differ only in line endings or trailing
-  /// whitespace.
+  /// Compares a file before and after a render.
+  ///
+  /// Returns nil if the contents are the same apart from line endings and trailing whitespace.
   package init?(_ path: String, from old: [UInt8]?, to new: [UInt8]?) {
     self.path = path
     guard var old, var new else {
@@ -27,14 +28,14 @@ package struct FileChange: Sendable {
       return
     }
     if path.isSame(as: RenderManifest.path) || path.isSame(as: "cluster.sh") {
-      // Ignore the lines that list hashes for `roll`. Those lines change only as a result of other changes.
+      // Ignore the lines that list hashes for `roll`. A hash changes only when something else does, and that other change is reported.
       (old, new) = (AcceptedHashes.removed(from: old), AcceptedHashes.removed(from: new))
     }
     if old == new || Self.text(old) == Self.text(new) { return nil }
     content = .other(old: old, new: new)
   }
 
-  /// Normalizes what editors, Windows and git may change: a byte order mark, line endings and trailing whitespace.
+  /// Normalizes the byte order mark, line endings and trailing whitespace, which editors, Windows and git may change.
   package static func text(_ bytes: [UInt8]) -> [UInt8] {
     let hasMark = bytes.starts(with: [0xEF, 0xBB, 0xBF] as [UInt8])
     var text: [UInt8] = []

@@ -3,26 +3,27 @@ import Services
 import Text
 package import YAML
 
-/// Differences from the output of earlier releases that need no action on a running node.
+/// Handles output from earlier versions of this program, so that upgrading the program needs no action on running nodes.
 extension NodeChange {
   /// The version number of the boot steps.
   ///
-  /// Increase this number when new compose files omit a setting that nodes with older boot steps still need. For
-  /// example, version 2 moved the log driver and the network range from the compose file to the Docker daemon.
+  /// Increase this number when a setting moves from the compose file into the boot steps, because existing nodes still
+  /// need it in the compose file. For example, version 2 of the boot steps moved the log driver and the network range
+  /// to the Docker daemon's configuration.
   package static let steps = 2
-  /// The key for `steps` in a node's manifest entry.
+  /// The JSON key under which the render manifest stores a node's boot steps version.
   package static let stepsKey = "boot_steps"
 
-  /// Adds the settings that a node with older boot steps needs to a new compose file.
+  /// Makes a new compose file work on a node that has older boot steps, by adding the settings that those steps don't provide.
   ///
   /// The node can then apply the file with a restart, and doesn't need a new instance.
   /// - Parameters:
-  ///   - new: the compose file for new instances, which also work with the added settings.
+  ///   - new: the compose file for new instances. The added settings do no harm there.
   ///   - old: the node's current compose file.
   ///   - given: the node's entry in the render manifest.
   /// - Returns: a compose file that works on both old and new instances.
   package static func fitting(_ new: Node, to old: Node, given: Mapping) -> Node {
-    // If the previous file sets the log driver, keep setting it. Otherwise a second render would report another change.
+    // If the previous compose file sets the log driver, keep that setting. Otherwise the next render would remove it and report a change.
     let logging = old.mapping?["services"]?.mapping?["broker"]?.mapping?["logging"]?.mapping?["driver"]?.scalar?.text
     guard given[stepsKey]?.scalar?.text == "1" || logging == "local", var file = new.mapping,
       var services = file["services"]?.mapping
@@ -55,10 +56,10 @@ extension NodeChange {
       if let known = Service.named(services.entries[index].key), !known.isOwn { service["command"] = nil }
       if service["logging"]?.mapping?["driver"]?.scalar?.text == "local" { service["logging"] = nil }
       service["hostname"] = nil
-      // Ignore the gid, which depends on the image. Also ignore the uid if the old file didn't set `user`.
+      // Ignore the gid, which depends on the image. Also ignore the uid if the previous compose file didn't set `user`.
       if let user = service["user"]?.scalar?.text { service["user"] = .string(String(user.before(":"))) }
       if let before = before?[services.entries[index].key]?.mapping, before["user"] == nil { service["user"] = nil }
-      // Ignore container privilege restrictions, which version 0.2 did not set in secured clusters.
+      // Ignore the options that drop container privileges, because kafka-cloud-init 0.2 did not set them.
       if service["security_opt"]?.isSame(as: ["no-new-privileges:true"]) == true { service["security_opt"] = nil }
       if service["cap_drop"]?.isSame(as: ["ALL"]) == true { service["cap_drop"] = nil }
       if let ports = service["ports"]?.sequence, services.entries[index].key == Service.localOnlyInVersion02.name {
@@ -66,7 +67,7 @@ extension NodeChange {
       }
       // Ignore health checks, which only report a container's state.
       service["healthcheck"] = nil
-      // Treat the 5-minute stop grace period of earlier versions as the current 6 minutes.
+      // Treat a stop grace period of 5 minutes, which earlier versions of this program set, as equal to the current 6 minutes.
       if service["stop_grace_period"]?.scalar?.text == "5m" { service["stop_grace_period"] = "6m" }
       // Ignore `depends_on`, which only affects the start and stop order.
       service["depends_on"] = nil
@@ -81,22 +82,24 @@ extension NodeChange {
         }
         // Ignore null values, which only unset variables inherited from the image.
         environment.entries.removeAll { $0.value.scalar?.type == .null }
-        // Ignore replication settings that equal Kafka's defaults, which version 0.2 set explicitly.
+        // Ignore replication settings that equal Kafka's defaults. kafka-cloud-init 0.2 set them explicitly.
         environment.entries.removeAll { entry in
           BrokerProperty.defaultReplication.contains {
             $0.key == entry.key && "\($0.value)" == entry.value.scalar?.text
           }
         }
-        // Ignore the default interval for SASL re-authentication. Version 0.2 did not set it, and adding it does not justify a restart.
+        // Ignore the default interval for SASL re-authentication. kafka-cloud-init 0.2 did not set it, and adding it is
+        // not worth a restart.
         let session = BrokerProperty.session
         if environment[session.name]?.scalar?.text == session.standard { environment[session.name] = nil }
-        // Ignore two more differences from version 0.2. That version gave Kafka UI write access, and Schema Registry
-        // used the same key store for all connections.
+        // Ignore two more differences from kafka-cloud-init 0.2: Kafka UI had write access, and Schema Registry used
+        // one key store for all connections.
         for (name, value) in ownVariables where environment[name]?.scalar?.text == value { environment[name] = nil }
         if let place = environment[keyStoreOfRegistry]?.scalar?.text {
           environment[keyStoreOfRegistry] = .string(place.putting("/node.p12", for: "/https.p12"))
         }
-        // Ignore the JVM's out-of-memory option: nodes from earlier versions run correctly without it.
+        // Ignore the JVM option that exits on OutOfMemoryError. Earlier versions of this program did not set it, and
+        // nodes run correctly without it.
         for entry in environment.entries where entry.key.ends(with: "_HEAP_OPTS") || entry.key == "JAVA_OPTS" {
           guard let heap = entry.value.scalar?.text else { continue }
           environment[entry.key] = .string(heap.putting("", for: " \(Service.exitOnOutOfMemory)"))

@@ -6,14 +6,15 @@ package import YAML
 
 /// The action needed to apply a change to a running broker's instance.
 ///
-/// cloud-init writes files only once per instance (cloud-init documentation, Write Files module). Terraform, CloudFormation and new launch
-/// template versions never replace our instances. A node keeps working with the boot steps of an older release, so only changes made by
-/// the user require an action.
+/// A running instance never picks up a change by itself. cloud-init writes files only once per instance (cloud-init
+/// documentation, Write Files module), and deploying a new launch template doesn't replace the instance.
+///
+/// Only the user's own changes require an action. Upgrading this program doesn't, because a node keeps working with its older boot steps.
 package struct NodeChange: Hashable, Sendable {
   package private(set) var action = ChangePlan.Action.nothing
   /// The parts that the user changed.
   ///
-  /// If the user changed nothing, the list has the parts that a newer version of this program changed.
+  /// If the user changed nothing, lists the parts that differ only because this program was upgraded.
   package var parts: [ChangePlan.Part] { chosen.isEmpty ? waiting : chosen }
   private var chosen: [ChangePlan.Part] = []
   private var waiting: [ChangePlan.Part] = []
@@ -52,21 +53,23 @@ package struct NodeChange: Hashable, Sendable {
 
   // MARK: The compose file
 
-  /// Top-level compose keys that can only change with a new instance.
+  /// Top-level compose file keys that can't change without replacing the instance.
   ///
-  /// After a project rename, the old project's containers would conflict with the new ones. Part of the network range is
-  /// in the Docker daemon's own configuration.
+  /// If `name` changed, the old Compose project's containers would conflict with the new ones. `networks` depends on an
+  /// address range in the Docker daemon's configuration.
   static let projectKeys: Set = ["name", "networks"]
 
   private mutating func addComposeFile(from old: Node, to new: Node) {
     if old.isSame(as: new) { return }
     let (before, after) = (Self.withoutOwn(old), Self.withoutOwn(new, since: old))
     let services = Self.changedKeys(before["services"]?.mapping, after["services"]?.mapping)
-    // Only a new address range counts as a change of `networks`. A newer version of this program may add or remove the key.
+    // Count `networks` as changed only if both files have that key. Upgrading this program can add or remove the key
+    // without changing the address range.
     let others = Self.changedKeys(before, after).filter {
       $0 != "services" && ($0 != "networks" || (before[$0] != nil && after[$0] != nil))
     }
-    // The boot steps start ZooKeeper and the controller by name, so a migration cannot remove one with a restart.
+    // Replace the instance if a KRaft migration removes its ZooKeeper or controller service. A restart is not enough,
+    // because the node's boot steps would still try to start the removed service.
     let haveBoth = [before, after].map { file in
       [Service.zookeeper, .controller].allSatisfy { file["services"]?.mapping?[$0.name] != nil }
     }
@@ -78,7 +81,7 @@ package struct NodeChange: Hashable, Sendable {
 
   // MARK: Settings that require a new instance
 
-  /// The boot step settings that the user controls; all others are internal.
+  /// The variables in node.env that the user controls through the profile; all others are internal.
   package static let settings: Set = [
     "CLUSTER", "CLUSTER_ID", "DEVICE", "FORMAT", "MOUNT", "FSTAB_OPTIONS", "OWNER", "REPOSITORY", "DIRECTORY",
     "INSTANCE_METADATA",
@@ -87,17 +90,17 @@ package struct NodeChange: Hashable, Sendable {
     "ZOOKEEPER_ACL",
   ]
 
-  /// The key in a node's manifest entry for the digest of the profile's users and ACLs.
+  /// The JSON key under which the render manifest stores a hash of the profile's users and ACLs.
   package static let rightsKey = "rights"
 
-  /// Settings that are lists.
+  /// The variables in node.env whose values are lists.
   ///
-  /// Removing an item needs no action, because extra items do no harm.
+  /// Removing an item needs no action, because a leftover item on a running node does no harm.
   package static let lists: Set = [
     "DATA_DIRECTORIES", "PACKAGES", "SECRETS", "CERTIFICATES", "CERTIFICATE_NAMES", "JAAS", "TLS_LISTENERS", "STEPS",
   ]
 
-  /// Whether a change to this manifest key takes effect only on a new instance.
+  /// Whether changing this render manifest entry requires a new instance.
   static func isOfInstance(_ key: String) -> Bool {
     ["node.env.", "launch_template.", "user_data.", "write_files."].contains { key.begins(with: $0) }
       && key != "write_files.\(Security.aclsPath)" || key == stepsKey
@@ -107,7 +110,7 @@ package struct NodeChange: Hashable, Sendable {
     var variables: [String] = []
     for key in Self.changedKeys(old, new) {
       if let name = key.rest(after: "node.env.").map(String.init) {
-        // A removed setting can stay on the node.
+        // Ignore a removed setting: it does no harm on a running node.
         guard let value = new[key] else { continue }
         if !Self.lists.contains(name) || !Self.words(value, of: name).isSubset(of: Self.words(old[key], of: name)) {
           variables.append(name)
@@ -121,7 +124,7 @@ package struct NodeChange: Hashable, Sendable {
         {
           continue
         }
-        // Brokers read SASL/PLAIN users only at startup.
+        // With SASL/PLAIN, a change of users needs a restart, because brokers read those users only at startup.
         let isPlain = new["node.env.CLIENT_MECHANISM"]?.scalar?.text == "PLAIN"
         add(path.isSame(as: Security.aclsPath) ? isPlain ? .restart : .users : .replacement, .file(String(path)))
       }
@@ -131,11 +134,11 @@ package struct NodeChange: Hashable, Sendable {
 
   private static func words(_ value: Node?, of name: String) -> Set<Substring> {
     let words = (value?.scalar?.text ?? "").split(at: " ")
-    // Version 0.2 did not record which user reads a service's certificates, so ignore that part.
+    // Ignore the user that follows the colon in each `CERTIFICATES` item, because kafka-cloud-init 0.2 did not record it.
     return Set(name == "CERTIFICATES" ? words.map { $0.before(":") } : words)
   }
 
-  /// The keys whose values differ, in document order, with removed keys last.
+  /// The YAML keys whose values differ, in document order, with removed keys last.
   private static func changedKeys(_ old: Mapping?, _ new: Mapping?) -> [String] {
     let keys = (new?.entries ?? []).map(\.key) + (old?.entries ?? []).map(\.key).filter { new?[$0] == nil }
     return keys.filter { key in !(old?[key]?.isSame(as: new?[key]) ?? (new?[key] == nil)) }

@@ -26,7 +26,7 @@ package struct NodeFacts: Sendable {
   package let composeFile: Node
   private let services: Mapping
 
-  /// Reads a compose file, and returns nil if it has no broker with an environment.
+  /// Reads a compose file, and returns nil if the `broker` service or its `environment` is missing.
   package init?(id: Int, composeFile: Node) {
     guard let services = composeFile.mapping?["services"]?.mapping else { return nil }
     self.id = id
@@ -42,7 +42,7 @@ package struct NodeFacts: Sendable {
     mapping(of: .broker)?["networks"]?.mapping?.entries.first?.value.mapping?["aliases"]?.sequence?.first?.scalar?.text
   }
 
-  /// The fixed addresses that the broker uses for other nodes instead of DNS.
+  /// The other nodes' fixed IP addresses, which the broker uses instead of DNS lookups.
   var addresses: [(host: String, address: String)] {
     (mapping(of: .broker)?["extra_hosts"]?.sequence ?? []).compactMap { item in
       guard let text = item.scalar?.text, !text.ends(with: ":host-gateway") else { return nil }
@@ -63,9 +63,9 @@ package struct NodeFacts: Sendable {
   /// The built-in services that the node runs, in file order.
   package var running: [Service] { services.entries.compactMap { Service.named($0.key) } }
 
-  /// The release in the broker's image tag.
+  /// The Confluent Platform release, read from the tag of the broker's image.
   ///
-  /// If the broker's image comes from a mirror with its own tags, the image tag of another service is used.
+  /// If that tag is not a release number, as with some mirrors, falls back on another service's image tag.
   var release: (release: Release, mark: SourceMark?)? {
     for service in [.broker] + Service.all.filter(\.hasReleaseInTag) {
       guard let image = mapping(of: service)?["image"], let text = image.scalar?.text,
@@ -79,7 +79,7 @@ package struct NodeFacts: Sendable {
 
   func image(of service: Service) -> String? { mapping(of: service)?["image"]?.scalar?.text }
 
-  /// Whether the service's start command also looks for the topic names that version 0.1 used.
+  /// Whether the service's start command checks for internal topics under the names that kafka-cloud-init 0.1 used.
   ///
   /// Always false for a custom image, which has its own start command.
   func looksForEarlierNames(of service: Service) -> Bool {

@@ -1,15 +1,16 @@
 import Text
 package import YAML
 
-/// The render manifest, `cluster.json`: the settings that a later render needs and can't read from any other file.
+/// The render manifest, `cluster.json`.
 ///
-/// Entries are sorted and written one per line, so that git can merge the file and diffs are readable.
+/// It stores the settings that the next render needs but can't recover from the other output files. Entries are sorted
+/// and written one per line, so that git can merge the file and diffs are readable.
 package struct RenderManifest: Sendable {
   /// The path within the cluster's output directory.
   package static let path = "cluster.json"
-  /// The format version that this program writes.
+  /// The version of the `cluster.json` format that this program writes.
   ///
-  /// A later format version may contain entries that this program doesn't understand.
+  /// A file with a higher format version may contain entries that this program doesn't understand.
   package static let format = 1
 
   /// The cluster-wide settings.
@@ -20,13 +21,13 @@ package struct RenderManifest: Sendable {
   /// or `write_files./etc/motd`. A long value from the profile is replaced by its SHA-256.
   package var nodes: [Int: Mapping]
 
-  /// Creates a manifest, empty by default.
+  /// Creates a render manifest, empty by default.
   package init(facts: Mapping = Mapping(), nodes: [Int: Mapping] = [:]) {
     self.facts = facts
     self.nodes = nodes
   }
 
-  /// Reads a manifest, and returns nil if the document isn't one.
+  /// Reads a render manifest, and returns nil if the document is not a valid render manifest.
   package init?(_ document: Node) {
     guard var facts = document.mapping, facts["format"] != nil, let all = facts["instances"]?.mapping,
       let own = facts["nodes"]?.mapping
@@ -41,7 +42,7 @@ package struct RenderManifest: Sendable {
     self.facts = facts
   }
 
-  /// The manifest as a document.
+  /// The render manifest as a JSON document.
   ///
   /// Settings that all nodes share are written once, under `instances`.
   package var document: Node {
@@ -67,7 +68,7 @@ package struct RenderManifest: Sendable {
 }
 
 extension Node {
-  /// The tree with the keys of every mapping sorted bytewise.
+  /// A copy of the YAML tree in which the keys of every mapping are sorted bytewise.
   fileprivate var sorted: Node {
     switch content {
     case .scalar: self
@@ -79,7 +80,7 @@ extension Node {
     }
   }
 
-  /// Whether two trees have the same content, ignoring style and key order.
+  /// Whether two YAML trees have the same content, ignoring style and key order.
   func isSame(as other: Node?) -> Bool {
     switch (content, other?.content) {
     case (.scalar(let one), .scalar(let other)): one.text.isSame(as: other.text)
@@ -91,6 +92,8 @@ extension Node {
     }
   }
 
-  /// The SHA-256 of the value, independent of its YAML style, for storing in place of a long value.
+  /// The SHA-256 of the value, independent of its YAML style.
+  ///
+  /// The render manifest stores this hash in place of a long value.
   package var digest: Node { .string(String(decoding: jsonBytes, as: UTF8.self).sha256) }
 }
