@@ -2,12 +2,12 @@
 ///
 /// Each delay must be longer than the disruption that a rolling restart causes.
 package enum AlertDelay {
-  /// A broker, controller or ZooKeeper server is not responding.
+  /// Minutes before alerting that a broker, controller or ZooKeeper server is not responding.
   package static let down = 5
-  /// Partitions are offline or under min ISR.
+  /// Minutes before alerting that partitions are offline or under min ISR.
   package static let unusable = 2
-  /// Partitions are under-replicated.
+  /// Minutes before alerting that partitions are under-replicated.
   package static let lagging = 15
-  /// Disk usage is above the warning threshold.
+  /// Minutes before alerting that disk usage is above the warning threshold.
   package static let filling = 5
 }

@@ -72,7 +72,7 @@ extension Service {
           forAdministrators: false
         )
       }
-      // The broker's definition also opens the controller ports, even if the controllers run in separate containers.
+      // Open the controller ports here too, even if the controllers run in separate containers.
       let controllers = cluster.hasPeers ? cluster.controllerListeners : []
       return listeners + controllers.map { .forNodes($0.port, Service.controller.title) }
     },
@@ -86,8 +86,8 @@ extension Service {
         version: Version(8, 0, 0),
         text: "clients older than Kafka 2.1 can no longer connect: upgrade them first"
       ),
-      // The minimum segment size changed between Kafka 4.0 and 4.1 (LogConfig.java of github.com/apache/kafka). The
-      // failure was reproduced with 4.1.2 and 4.3.1.
+      // Kafka 4.1 raised the minimum `segment.bytes` to 1 MiB (LogConfig.java of github.com/apache/kafka). The
+      // resulting startup failure was reproduced with 4.1.2 and 4.3.1.
       UpgradeNote(
         version: Version(8, 1, 0),
         text: """
@@ -98,8 +98,9 @@ extension Service {
   )
 }
 
-/// Adds the node's host names as aliases on the compose network, so that the other containers on the node can reach the
-/// broker without DNS.
+/// Makes the node's host names aliases of the broker's container on the compose network.
+///
+/// Other containers on the node can then reach the broker without DNS.
 private func brokerNames(_ context: ServiceContext) -> HostNames {
   let host = context.node.host
   var aliases = [host]
@@ -121,7 +122,8 @@ private func brokerComments(_ context: ServiceContext) -> [String: String] {
 extension ServiceContext {
   /// The ports on which other containers on the node can reach the service, preferred port first.
   package var containerPorts: [Int] {
-    // Skip listeners that advertise `localhost`. Another container would connect to itself instead of the broker.
+    // Skip listeners that advertise `localhost`. A client in another container would resolve `localhost` to its own
+    // container instead of the broker's.
     facts.service == .broker
       ? [client.port] + cluster.listeners.filter { !$0.isLocal }.map(\.port.value)
       : [facts.port].compactMap(\.self) + facts.peerPorts
@@ -145,11 +147,11 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
   }
   var variables: [Variable] = [
     .set("KAFKA_BROKER_ID", isKRaft ? nil : .integer(node.id)),
-    // Turn off id generation for large broker ids. Kafka reserves ids above `reserved.broker.max.id` (1000) for the ids
-    // that it generates.
+    // Turn off automatic broker id generation if this broker's id is above 1000. While generation is on, Kafka rejects
+    // a configured id above `reserved.broker.max.id` (1000).
     .set("KAFKA_BROKER_ID_GENERATION_ENABLE", !isKRaft && node.id > 1000 ? "false" : nil),
   ]
-  // A broker that is not also a controller needs only the first controller listener, which it uses to reach the controllers.
+  // Give a broker-only process just the first controller listener. Brokers always use that listener to connect to the controllers.
   var controllers = isController ? cluster.controllerListeners : Array(cluster.controllerListeners.prefix(1))
   if isKRaft {
     let roles = isController ? "broker,controller" : "broker"
@@ -165,7 +167,7 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
     .set("KAFKA_LISTENERS", list(bound + (isController ? controllers.map(\.bound) : []))),
     .set("KAFKA_ADVERTISED_LISTENERS", list(advertised)),
     .set("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP", list(protocols + controllers.map(\.mapped))),
-    // Omit the property if the listener is named PLAINTEXT and uses plaintext, which is Kafka's default.
+    // Omit `inter.broker.listener.name` if Kafka's default is correct: a plaintext listener named PLAINTEXT.
     .set(
       "KAFKA_INTER_BROKER_LISTENER_NAME",
       text: between.name.value == "PLAINTEXT" && between.securityProtocol.value == .plaintext ? nil : between.name.value
@@ -196,14 +198,15 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
         : [Variable(name: BrokerProperty.session.name, value: .unlessSet(.string(BrokerProperty.session.standard)))])
       + [
         // Protect the znodes with ACLs only after all brokers authenticate to ZooKeeper. A broker that doesn't
-        // authenticate yet could no longer update them.
+        // authenticate yet would be unable to update protected znodes.
         .set("KAFKA_ZOOKEEPER_SET_ACL", isKRaft || !cluster.isFullySecured ? nil : "true"),
         Variable(name: "KAFKA_OPTS", value: .option(Certificate.loginOption)),
       ] + (isKRaft ? [] : cluster.zooKeeperClientVariables)
     if !isKRaft, cluster.plaintext == .everybody {
       // Don't use SASL with ZooKeeper in the first stage of the migration to TLS. A broker exits if it tries SASL with
-      // a ZooKeeper server that doesn't support it yet. Kafka's JaasUtils accepts this only if the broker has no
-      // ZooKeeper login context, so `clientconfig` names one that doesn't exist.
+      // a ZooKeeper server that doesn't support it yet. Kafka's JaasUtils allows turning SASL off only if the broker
+      // has no JAAS login context for ZooKeeper. To meet that condition, point `clientconfig` at a login context that
+      // doesn't exist.
       let noLogin = "-Dzookeeper.sasl.client=false -Dzookeeper.sasl.clientconfig=None"
       variables += [
         Variable(name: "KAFKA_OPTS", value: .option(noLogin)),
@@ -239,7 +242,7 @@ extension BrokerProperty {
     "KAFKA_SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR": 2,
   ]
 
-  /// Broker properties that the program derives, each with the profile key that controls it.
+  /// The broker properties that this program sets itself, each mapped to the profile key that determines its value.
   package static let owned = [
     "advertised.host.name": "listeners", "advertised.listeners": "listeners", "advertised.port": "listeners",
     "broker.id": "nodes", "broker.id.generation.enable": "nodes", "broker.rack": "nodes",
@@ -259,18 +262,18 @@ extension BrokerProperty {
     return release.variable(ofBrokerProperty: property) == variable ? key : nil
   }
 
-  /// Whether `security` controls this property, in either its global or its per-listener form.
+  /// Whether the profile's `security` section controls this broker property, with or without a listener prefix.
   package static func isOwnedBySecurity(_ name: String) -> Bool {
     ownedBySecurity.contains(name)
       || name.begins(with: "listener.name.") && ownedBySecurity.contains { name.ends(with: ".\($0)") }
   }
 
-  /// Whether `security` controls the property that this environment variable sets.
+  /// Whether the profile's `security` section controls the broker property that this environment variable sets.
   package static func isOwnedBySecurity(variable: String, in release: Release) -> Bool {
     variable.rest(after: "KAFKA_").map { isOwnedBySecurity(release.property(ofVariable: String($0))) } ?? false
   }
 
-  /// The properties that `security` controls, including those of the authorizer.
+  /// The broker properties that the profile's `security` section controls, including the authorizer settings.
   private static let ownedBySecurity: Set<String> = [
     "allow.everyone.if.no.acl.found", "authorizer.class.name", "principal.builder.class", "sasl.enabled.mechanisms",
     "sasl.jaas.config",

@@ -5,8 +5,9 @@ import YAML
 
 /// Certificate paths and settings inside the containers of a secured cluster.
 ///
-/// The `certificates` boot step fills one directory per service on the data volume. Each service mounts its directory
-/// where Confluent's images expect secrets (the volume declared in their Dockerfiles).
+/// The `certificates` boot step writes each service's certificates to a separate directory on the data volume. The
+/// service's container mounts that directory at /etc/kafka/secrets, where Confluent's images expect secrets (see their
+/// Dockerfiles).
 package enum Certificate {
   /// The common name in the certificates of brokers and controllers.
   ///
@@ -19,13 +20,15 @@ package enum Certificate {
   /// The name of the secret that encrypts the key stores.
   package static let password = "KEY_STORE_PASSWORD"
 
-  /// The Kafka principal for a certificate, which contains the subject's full distinguished name.
+  /// The Kafka principal for a certificate.
+  ///
+  /// The principal contains the full distinguished name of the certificate's subject.
   package static func principal(_ commonName: String) -> String { "User:CN=\(commonName)" }
 
-  /// The key store and trust store variables, with a service's prefix.
+  /// The environment variables for a service's key store and trust store; each name starts with `prefix`.
   ///
-  /// The stores use PKCS12 and JKS: the boot steps can write both formats, and Java 8 to 25 can read them. The trust store holds no
-  /// secrets, so it has no password.
+  /// The key store is PKCS12 and the trust store is JKS. The boot steps can write both formats, and Java 8 to 25 can
+  /// read both. The trust store holds no secrets, so it has no password.
   static func variables(prefix: String, keyStore: String = "node.p12") -> [Variable] {
     [
       .set("\(prefix)SSL_KEYSTORE_TYPE", "PKCS12"),
@@ -37,8 +40,8 @@ package enum Certificate {
 
   /// The variables that make a Confluent service require a client certificate on its HTTPS port.
   ///
-  /// The service's own HTTPS certificate is issued to the host name and has no Kafka ACLs. The passwords must be set
-  /// explicitly, because Jetty would otherwise receive an empty password.
+  /// The service's own HTTPS certificate is issued to the node's host name, and that principal has no Kafka ACLs. The
+  /// passwords must be set explicitly, because Jetty would otherwise receive an empty password.
   ///
   /// Source: RestConfig.java and Application.java of github.com/confluentinc/rest-utils.
   static func serverVariables(prefix: String) -> [Variable] {
@@ -76,7 +79,8 @@ extension ClusterContext {
 
   /// Whether the listener is reachable only from the instance itself.
   ///
-  /// In a single-node cluster, this is also true of the mutual TLS listener for nodes, because there are no other nodes.
+  /// This is true of a `localhost` listener. In a single-node cluster, it is also true of the internal mutual TLS
+  /// listener, because no other node needs to connect.
   func isForInstance(_ listener: Listener) -> Bool {
     listener.isLocal || isForNodes(listener) && !hasPeers
   }

@@ -25,7 +25,7 @@ package struct ClientSettings: Sendable {
       ? "\(bootstrapServers) --command-config \(Certificate.path)/client.properties" : "localhost:\(port)"
   }
 
-  /// The bootstrap and TLS variables for a service, with its prefix.
+  /// The environment variables for a service's bootstrap servers and TLS settings; each name starts with `prefix`.
   func variables(prefix: String) -> [Variable] {
     [.address("\(prefix)BOOTSTRAP_SERVERS", bootstrapServers)] + securityVariables(prefix: prefix)
   }

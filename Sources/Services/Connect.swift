@@ -18,7 +18,7 @@ extension Service {
       )
     },
     heap: Heap(divisor: 8, bounds: 512...4096),
-    // Connect gets the instance's IAM role, because connectors may call AWS services.
+    // Give Connect the instance's IAM role, because connectors may call AWS services.
     usesInstanceRole: true,
     images: Images(
       names: [
@@ -50,9 +50,9 @@ extension Service {
     // Connectors may read, write and create any topic.
     acls: { _ in [ACL(.topic, [.all]), ACL(.group, [.all]), ACL(.transactionalID, [.all])] },
     probe: { $0.portProbe($0.port) },
-    // The image's built-in health check always fails on our nodes. The check calls the advertised host name, which
-    // resolves to the broker's container. The check also needs curl, which release 8.3 lacks.
-    // Source: healthcheck.sh of kafka-connect-base in github.com/confluentinc/kafka-images.
+    // The image's built-in health check always fails on a node. The check connects to Connect's advertised host name,
+    // but that name resolves to the broker's container. The check also needs curl, which release 8.3 lacks. Source:
+    // healthcheck.sh of kafka-connect-base in github.com/confluentinc/kafka-images.
     hasFaultyHealthCheck: true,
     // The root path of the REST API serves as the status check (Kafka documentation, "Kafka Connect", "REST API").
     statusPath: "",
@@ -80,17 +80,18 @@ extension Service {
   )
 }
 
-/// The group id and topic names that version 0.1 used, in the order of `State.names`.
+/// The group id and topic names that kafka-cloud-init 0.1 used, in the order of `State.names`.
 private let earlierNames = [
   "compose-connect-group", "docker-connect-configs", "docker-connect-offsets", "docker-connect-status",
 ]
 
 /// The start script of the Connect container.
 ///
-/// Version 0.1 used the same group id and topic names for every cluster. If the old config topic exists and the new one
-/// doesn't, the script keeps using the old names.
+/// In kafka-cloud-init 0.1, every Connect cluster had the same group id and topic names. If the old config topic exists
+/// and the new one doesn't, the script keeps using the old names.
 ///
-/// The script waits until a broker is listed, because a broker that has just started reports no topics.
+/// Before looking for those topics, the script waits until `kafka-broker-api-versions` lists a broker. A broker that
+/// has only just started would report no topics.
 private let start = """
   # Keep the old group and topic names in a cluster that version 0.1 created.
   kafka() { env -i PATH="$$PATH" "$$@" --bootstrap-server "$$CONNECT_BOOTSTRAP_SERVERS"; }
@@ -141,8 +142,8 @@ private func connectVariables(_ context: ServiceContext) -> [Variable] {
     .set("CONNECT_OFFSET_STORAGE_REPLICATION_FACTOR", factor),
     .set("CONNECT_STATUS_STORAGE_REPLICATION_FACTOR", factor),
   ] + [registry.map { .address("CONNECT_VALUE_CONVERTER_SCHEMA_REGISTRY_URL", $0) }].compactMap(\.self) + [
-    // Default to Avro if the cluster has Schema Registry, and to JSON otherwise. The user's compose file may override
-    // the converter and the registry URL.
+    // Default to Avro if the cluster has Schema Registry, and to JSON otherwise. The user's compose file can override
+    // both the converter and the Schema Registry URL.
     Variable(
       name: "CONNECT_VALUE_CONVERTER",
       value: registry == nil
@@ -167,9 +168,9 @@ private func connectVariables(_ context: ServiceContext) -> [Variable] {
 }
 
 extension Release {
-  /// The Connect image that cp-all-in-one uses, which adds the datagen connector.
+  /// The Connect image that cp-all-in-one uses; this image includes the datagen connector.
   ///
-  /// The part of the tag after the hyphen is the Confluent Platform release that the image is built on.
+  /// In a tag such as `0.6.4-7.6.0`, the second version is the Confluent Platform release that the image is built on.
   package var sampleConnect: String {
     let (connector, base) = Self.connectImages.at(number) ?? ("0.6.4", Version(7, 6, 0))
     return "cnfldemos/kafka-connect-datagen:\(connector)-\(base.text)"

@@ -81,12 +81,15 @@ private func controllerVariables(_ context: ServiceContext) -> [Variable] {
   variables += cluster.securityVariables(in: .kraft)
   if cluster.hasMigratingControllers { variables += migrationVariables(context) }
   KRaft.addProperties(of: cluster, to: &variables)
-  // Remove `early.start.listeners`. The property lists broker listeners, and a controller fails to start with unknown listeners.
+  // Remove `early.start.listeners`. Its value names broker listeners, which a controller doesn't have, so the
+  // controller would fail to start.
   variables.removeAll { $0.name == "KAFKA_EARLY_START_LISTENERS" }
   return variables
 }
 
-/// The settings with which a controller reaches ZooKeeper and the brokers that are still in ZooKeeper mode.
+/// The settings that a controller needs during a migration to KRaft.
+///
+/// They let the controller connect to ZooKeeper, and to brokers that are still in ZooKeeper mode.
 private func migrationVariables(_ context: ServiceContext) -> [Variable] {
   let cluster = context.cluster
   let login: [Variable] = [
@@ -95,7 +98,7 @@ private func migrationVariables(_ context: ServiceContext) -> [Variable] {
   return [
     .set(Migration.variable, "true"),
     .set("KAFKA_ZOOKEEPER_CONNECT", text: context.zooKeeperConnect),
-    // The migration never starts unless the controller knows the brokers' listener (KAFKA-15670).
+    // The migration never starts unless the controller has `inter.broker.listener.name` set (KAFKA-15670).
     .set("KAFKA_INTER_BROKER_LISTENER_NAME", text: cluster.interBrokerListener.name.value),
   ] + (cluster.isSecured ? login : []) + cluster.zooKeeperClientVariables
 }

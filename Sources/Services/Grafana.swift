@@ -36,7 +36,7 @@ extension Service {
         .set("GF_SECURITY_ADMIN_PASSWORD", text: "${\(password)}"),
         .set("GF_USERS_ALLOW_SIGN_UP", "false"),
         .set("GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH", text: dashboardPath),
-        // Turn off all requests to the internet.
+        // Stop Grafana from making any requests to the internet.
         .set("GF_ANALYTICS_REPORTING_ENABLED", "false"), .set("GF_ANALYTICS_CHECK_FOR_UPDATES", "false"),
         .set("GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES", "false"), .set("GF_PLUGINS_PREINSTALL_DISABLED", "true"),
       ] + (context.cluster.isFullySecured ? https : [])

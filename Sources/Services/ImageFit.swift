@@ -5,7 +5,7 @@ import Text
 package enum ImageFit: Sendable, Equatable {
   /// The image belongs to the release or is compatible with it.
   case fits
-  /// The image is from the same release line, but newer than this program knows.
+  /// The image is from the cluster's release line, but from a newer patch release than any in this program's catalog.
   case isLater(Version)
   /// The image is incompatible.
   ///
@@ -17,7 +17,7 @@ package enum ImageFit: Sendable, Equatable {
   case untold
 }
 
-/// Rules for recognising and checking the other images that a user may choose for a service.
+/// Rules for recognising and checking an image that a user chooses instead of a service's default image.
 package struct Images: Sendable {
   /// The names of all images that run the service, from any publisher and under any licence.
   ///
@@ -36,15 +36,17 @@ package struct Images: Sendable {
   var architectures: [String: @Sendable (Version?) -> [Architecture]?] = [:]
   /// Docker Hub paths of third-party images that use different variables and directories.
   var foreign: [String] = []
-  /// The prefix of environment variables in third-party images and in the default image, such as `KAFKA_CFG_` and `KAFKA_`.
+  /// The environment variable prefixes that third-party images and the default image use, such as `KAFKA_CFG_` and `KAFKA_`.
   var prefixes: (foreign: String, own: String)?
-  /// Maps a third-party image's variable to the default image's variable, for names that differ in more than the prefix.
+  /// Maps environment variable names in third-party images to their equivalents in the default image.
+  ///
+  /// A name is listed only if replacing its prefix is not enough.
   var otherNames: [String: String] = [:]
   /// Variables that the default image ignores or rejects, each with the help text to show.
   var unread: [String: String] = [:]
-  /// The port that all these images listen on by default; nil means `ServiceFacts.port`.
+  /// The default port of the service's images; if nil, `ServiceFacts.port` is used.
   var port: Int?
-  /// Checks an independently versioned image against a release.
+  /// Checks whether an image is compatible with a release, for images that are versioned independently of Confluent Platform.
   var fault: @Sendable (ImageReference, Release) -> ImageFit = { _, _ in .fits }
 }
 
@@ -124,8 +126,8 @@ extension Release {
 
   /// The image to use instead of the one in a compose file, or nil to keep the file's image.
   ///
-  /// An image is replaced if it needs an enterprise licence. It is also replaced if this release's cp-all-in-one branch
-  /// is known to have a wrong tag, or a variable in the image name.
+  /// An image is replaced if it needs an enterprise licence. Two known problems in cp-all-in-one also cause a
+  /// replacement: a wrong image tag, and an image name that contains a variable.
   package func replacement(of image: String, for facts: ServiceFacts) -> String? {
     let isStray = incorrectUpstreamTag.map { image == "\(ImageReference(facts.image).repository):\($0)" } ?? false
     let isUnnamed = namesImagesByVariables && image.utf8.contains(UInt8(ascii: "$"))
@@ -137,9 +139,9 @@ extension Release {
 }
 
 extension ImageReference {
-  /// Whether this is an image published by Confluent, or a mirror with the same path.
+  /// Whether this is one of Confluent's published images, in its original registry or in a mirror.
   ///
-  /// A custom build may have a different start command.
+  /// Only these images have a known start command. A custom build may use a different one.
   package var isPublished: Bool {
     ["confluentinc/", "cnfldemos/"].contains { "/\(path)".ends(with: "/\($0)\(name)") }
   }
@@ -153,7 +155,7 @@ extension ImageReference {
 }
 
 extension Service {
-  /// Translates a variable of a third-party image to its name in the default image.
+  /// Translates an environment variable name from a third-party image to the equivalent name in the default image.
   package func ownName(ofVariable name: String) -> String {
     if let own = images.otherNames[name] { return own }
     guard let prefixes = images.prefixes, let rest = name.rest(after: prefixes.foreign) else { return name }
@@ -163,7 +165,7 @@ extension Service {
   /// The help text for a variable that the default image does not support; nil if it is supported.
   package func replacement(ofVariable name: String) -> String? { images.unread[name] }
 
-  /// The variables with which a compose file can set the service's port.
+  /// The environment variables that a compose file can use to set the service's port.
   ///
   /// A broker's listener variables are excluded, because the profile controls them.
   package func portVariables(ofFilesIn release: Release) -> [String] {

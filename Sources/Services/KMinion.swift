@@ -11,8 +11,8 @@ extension Service {
     heap: nil,
     images: Images(hasVersionsOfItsOwn: true),
     settings: { _ in [afterBroker, ("mem_limit", "128m")] },
-    // Each key in kminion's docs/reference-config.yaml can be set as an upper-case environment variable (`newConfig` in
-    // kminion's config.go).
+    // Each setting in kminion's docs/reference-config.yaml can be set as an upper-case environment variable
+    // (`newConfig` in kminion's config.go).
     variables: { context in
       let certificate = "\(Certificate.path)/node.pem"
       let tls: [Variable] = [

@@ -11,7 +11,7 @@ package enum KRaft {
 
     /// This listener's entry in the `listeners` property, such as `CONTROLLER://:9093`.
     ///
-    /// The empty host binds all addresses. Release 7.9.0 accepts no other way to write that (KAFKA-18281).
+    /// The empty host binds all addresses. Don't write `0.0.0.0` instead: release 7.9.0 rejects it (KAFKA-18281).
     var bound: String { "\(name)://:\(port)" }
     /// The entry in `listener.security.protocol.map`.
     var mapped: String { "\(name):\(securityProtocol.rawValue)" }
@@ -22,10 +22,10 @@ package enum KRaft {
   /// The controller listener of a secured cluster.
   private static let secured = Listener(name: "QUORUM", port: 9095, securityProtocol: .ssl)
 
-  /// The controller listeners, starting with the one that nodes connect to.
+  /// The controller listeners; brokers and controllers connect to the first one in the list.
   ///
-  /// A secured cluster needs a TLS listener, because the authorizer rejects anonymous brokers. While a cluster migrates to TLS, it has
-  /// both listeners.
+  /// A secured cluster needs a TLS listener, because the authorizer rejects anonymous brokers. While a cluster migrates
+  /// to TLS, it has both the plaintext listener and the TLS listener.
   package static func listeners(isSecured: Bool, _ plaintext: PlaintextUse?) -> [Listener] {
     if !isSecured { return [plain] }
     return switch plaintext {
@@ -45,7 +45,7 @@ package enum KRaft {
       + (cluster.hasDynamicQuorum && roles != "broker" ? [.set(autoJoin, "true")] : [])
   }
 
-  /// The variables with which a process finds the controllers.
+  /// The environment variables that a broker or controller uses to find the quorum.
   static func quorumVariables(_ listeners: [Listener], in cluster: any ClusterContext) -> [Variable] {
     [
       .set(cluster.hasDynamicQuorum ? bootstrapServers : voters, text: cluster.controllerAddresses),
@@ -58,7 +58,9 @@ package enum KRaft {
   /// The variable that lists the controllers of a dynamic quorum.
   package static let bootstrapServers = "KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS"
   static let autoJoin = "KAFKA_CONTROLLER_QUORUM_AUTO_JOIN_ENABLE"
-  /// The option that formats a controller without voters, so that it can join a quorum but never form one.
+  /// The `kafka-storage format` option that leaves the initial voter list empty.
+  ///
+  /// A controller formatted this way can join an existing quorum, but can never form a new one.
   package static let joinOption = "--no-initial-controllers"
 
   /// Adds the profile's broker properties, which override the program's defaults.
@@ -75,7 +77,8 @@ package enum KRaft {
 
   /// Whether a variable in the user's compose file must be removed, because the program controls that setting.
   ///
-  /// This includes ZooKeeper settings in KRaft mode and vice versa. It also includes synonyms, such as `log.dir` for `log.dirs`.
+  /// ZooKeeper settings are removed in KRaft mode, and KRaft settings are removed in ZooKeeper mode. Synonyms of a
+  /// controlled setting are removed too, such as `log.dir` for `log.dirs`.
   @Sendable static func replacesVariable(_ name: String, in release: Release) -> Bool {
     name == "CLUSTER_ID" || BrokerProperty.owner(ofVariable: name, in: release) != nil
   }
@@ -114,7 +117,9 @@ package enum KRaft {
 }
 
 extension ClusterContext {
-  /// The controller listeners, starting with the one that nodes connect to; empty if there are no controllers.
+  /// The cluster's controller listeners, or an empty list if the cluster has no controllers.
+  ///
+  /// Brokers and controllers connect to the first listener in the list.
   var controllerListeners: [KRaft.Listener] {
     mode == .kraft || migration != nil ? KRaft.listeners(isSecured: isSecured, plaintext) : []
   }
@@ -133,7 +138,8 @@ extension ClusterContext {
 extension ServiceContext {
   /// The host name to give a controller's container, or nil if it needs none.
   ///
-  /// A controller advertises its container's host name in a dynamic quorum, and in some releases always (KAFKA-20380).
+  /// In a dynamic quorum, a controller advertises its container's host name. In some releases, it does so in a static
+  /// quorum too (KAFKA-20380). In both cases, the container needs the node's host name so that other nodes can connect.
   var hostNameOfController: String? {
     cluster.hasDynamicQuorum || cluster.hasPeers && cluster.release.controllerAddress == .containerName
       ? node.host : nil
@@ -141,8 +147,9 @@ extension ServiceContext {
 
   /// The start command of a controller in a dynamic quorum; nil for any other container.
   ///
-  /// The image's start script runs `configure`, `ensure` and `launch`. Its `ensure` formats the storage without
-  /// `joinOption`, which fails if no voters are configured (kafka/include of github.com/confluentinc/kafka-images).
+  /// This command replaces the image's start script, which runs `configure`, `ensure` and `launch`. The `ensure` step
+  /// would fail, because it formats the storage without `joinOption` and a dynamic quorum has no configured voters
+  /// (kafka/include of github.com/confluentinc/kafka-images).
   package var commandOfDynamicController: Node? {
     let isController = facts.service == .controller || facts.service == .broker && node.isBrokerController
     guard cluster.hasDynamicQuorum, isController else { return nil }
@@ -164,12 +171,13 @@ extension ServiceContext {
 
   /// Whether this service's container must resolve the node's host name to the instance's address.
   ///
-  /// Normally, that name resolves to the broker's container. However, the quorum also uses the name for a separate
-  /// controller, whose port is published on the instance. The broker needs the instance's address to reach that
-  /// controller, and the controller needs it to register (KIP-919).
+  /// Normally, the node's host name resolves to the broker's container. But a separate controller container uses the
+  /// same host name, and publishes its port on the instance. The broker needs the instance's address to reach that
+  /// controller. The controller needs the same address to register itself (KIP-919).
   ///
-  /// In some releases, the controller's container has the node's host name. Docker 25 and later then resolve the name
-  /// to that container, so every service except the controller needs the instance's address.
+  /// In some releases, the controller's container has the node's host name. Docker 25 and later then resolve that name
+  /// to the controller's container, where no broker is listening. To reach the broker, every other service must resolve
+  /// the name to the instance's address.
   ///
   /// Source: `buildEndpointDNSNames` of github.com/moby/moby.
   package var resolvesNodeToInstance: Bool {

@@ -64,7 +64,7 @@ extension Service {
       // ksqlDB finds its stored queries by the service id (ksqlDB configuration reference, `ksql.service.id`).
       state: State(
         names: [("KSQL_KSQL_SERVICE_ID", "default_")],
-        loss: "\(title) would start with no streams, tables or queries, because its service id changes"
+        loss: "\(title) would start with no streams, tables or queries, because its service id would change"
       ),
       upgradeNotes: upgradeNotes
     )
@@ -107,8 +107,8 @@ private func ksqlVariables(_ context: ServiceContext) -> [Variable] {
       .set("KSQL_KSQL_STREAMS_REPLICATION_FACTOR", factor),
     ]
   }
-  // Set the replication factor of the processing log and of embedded Connect's topics only if the compose file already
-  // sets it. Those features are optional.
+  // The processing log and embedded Connect are optional features. Override the replication factors of their topics
+  // only if the compose file already sets those variables.
   let topics = ["KSQL_LOGGING_PROCESSING_TOPIC"] + ["CONFIG", "OFFSET", "STATUS"].map { "CONNECT_\($0)_STORAGE" }
   return variables + topics.map { Variable(name: "KSQL_\($0)_REPLICATION_FACTOR", value: .replacingIfSet(factor)) }
 }

@@ -78,7 +78,7 @@ private let managerPassword = "KAFKA_MANAGER_PASSWORD"
 /// Kafka Manager's image exists only for x86_64, and was last built in 2021 (github.com/hleb-albau/kafka-manager-docker).
 private let architectures: [Architecture] = [.x86_64]
 
-/// The first release whose ZooKeeper works with every Kafka Manager version.
+/// The first Confluent Platform release whose bundled ZooKeeper works with every Kafka Manager version.
 private let firstForAnyManager = Version(5, 4, 0)
 
 /// The Kafka Manager version for each release.
@@ -87,7 +87,7 @@ private let firstForAnyManager = Version(5, 4, 0)
 /// ZooKeeper 3.5 (issue 731 of github.com/yahoo/CMAK).
 private let versions = History((Version(5, 3, 1), "2.0.0.2"), (firstForAnyManager, "3.0.0.5"))
 
-/// Kafka Manager is the default web UI in ZooKeeper mode, if its image supports the architecture.
+/// Kafka Manager is the default web UI in ZooKeeper mode, provided that its image supports the node's CPU architecture.
 @Sendable func isManagerDefault(_ cluster: DefaultCluster) -> Bool {
   !cluster.isKRaft && architectures.contains(cluster.architecture)
 }

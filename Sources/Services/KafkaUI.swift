@@ -39,7 +39,7 @@ extension Service {
         ACL(.topic, [.describeConfigs, .read]), ACL(.group, [.describe]), ACL(.cluster, [.describe, .describeConfigs]),
       ]
     },
-    // Allow everything except managing users and ACLs, which would permit privilege escalation.
+    // Allow everything except managing users and ACLs. With those two permissions, a UI user could grant themselves any access.
     readWriteACLs: { cluster in
       // Kafka UI's producer is idempotent by default, so it needs the IdempotentWrite ACL on brokers older than Kafka 2.8.
       let writes: [ACL.Operation] = cluster.release.hasIdempotentWrite ? [.idempotentWrite] : []

@@ -48,7 +48,9 @@ package enum AdvertisedHost: Sendable, Equatable {
 
   package static let localhost = AdvertisedHost.name("localhost")
 
-  /// The host as written in a compose file, where boot-time values refer to the `.env` file.
+  /// The host as written in a compose file.
+  ///
+  /// A host that is known only at boot is written as a reference to a variable in the `.env` file.
   var composeText: String {
     switch self {
     case .name(let name): name

@@ -42,10 +42,11 @@ package struct Migration: Sendable {
     self.clusterID = clusterID
   }
 
-  /// The migration as one step of an upgrade path.
+  /// The instructions for migrating to KRaft, which are printed as one of the steps of an upgrade.
   package static let instruction =
     "migrate to KRaft: set `kafka_cluster_id`, and set `migration` to "
-    + listed(MigrationStage.allCases.map { "`\($0.rawValue)`" }) + " in turn. After each edit, render and run `roll`"
+    + listed(MigrationStage.allCases.map { "`\($0.rawValue)`" })
+    + ", one stage at a time. After each edit, run `render` and then `roll`"
 
   /// The variable that puts a broker or controller into migration mode.
   package static let variable = "KAFKA_ZOOKEEPER_METADATA_MIGRATION_ENABLE"

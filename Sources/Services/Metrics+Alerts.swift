@@ -17,7 +17,9 @@ extension Metrics {
     let condition: String
     /// How long the condition must hold before the alert fires.
     let duration: String
-    /// What is wrong and what to do, in one line because the user-data has a size limit.
+    /// What is wrong and what to do about it.
+    ///
+    /// Keep the text to one line, because the user-data has a size limit.
     let summary: String
   }
 
@@ -153,7 +155,9 @@ extension Metrics {
   /// The used fraction of each data volume.
   var usedDisk: String { "1 - \(volume("avail")) / \(volume("size"))" }
 
-  /// Seconds until each data volume is full at the rate of the last six hours, capped at one year.
+  /// The number of seconds until each data volume is full, capped at one year.
+  ///
+  /// The estimate assumes that usage keeps growing as it did in the last six hours.
   var secondsToFullDisk: String {
     "clamp_max(\(volume("avail")) / clamp_min(-deriv(\(volume("avail"))[6h]), 1), 31536000)"
   }

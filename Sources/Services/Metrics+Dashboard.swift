@@ -1,9 +1,9 @@
 package import YAML
 
 extension Metrics {
-  /// The dashboard for Grafana 13, with problems at the top (Grafana documentation, "Dashboard JSON model").
+  /// The dashboard for Grafana 13, with the alert and health panels at the top (Grafana documentation, "Dashboard JSON model").
   ///
-  /// Each title must be self-explanatory: the user-data has no space for panel descriptions.
+  /// Each panel title must be self-explanatory: the user-data has no space for panel descriptions.
   package var dashboard: Node {
     let panels = ([alertsPanel] + tiles + graphs).enumerated().map { $1.node(id: $0 + 1) }
     return [
@@ -58,7 +58,9 @@ extension Metrics {
     }
   }
 
-  /// Grafana thresholds: a base colour, then a colour from each value upwards.
+  /// Builds the colour thresholds of a Grafana panel.
+  ///
+  /// `first` is the base colour. Each pair in `others` sets the colour for values at or above its threshold.
   private func colours(_ first: String, _ others: (value: String, colour: String)...) -> Node {
     let steps =
       [["color": .string(first), "value": .null] as Node]

@@ -16,13 +16,15 @@ package struct Metrics: Sendable {
 
   package init(of cluster: any ClusterContext) { self.cluster = cluster }
 
-  /// The path in the node-exporter container at which a directory of the data volume is mounted.
+  /// The mount point through which the node-exporter container sees the data volume.
   static let dataPath = "/data"
 
-  /// The scrape jobs: each service with its port on the instance and the nodes that run it.
+  /// The Prometheus scrape jobs.
+  ///
+  /// Each job has a service, that service's published metrics port, and the nodes that run the service.
   private var jobs: [(service: Service, port: Int, nodes: [ClusterNode])] {
     [Service.broker, .controller, .zookeeper, .nodeExporter, .kminion].compactMap { service in
-      // Skip a custom service of the same name, because its port is unknown.
+      // Skip a custom service that has the same name as one of these built-in services, because its metrics port is unknown.
       guard let place = cluster.place(of: service), let port = service.agent?.port ?? place.port else { return nil }
       if service.agent != nil && service.metricsAgent(in: cluster) == nil { return nil }
       return (service, port, cluster.nodes.filter { place.on?.contains($0.id) ?? true })
@@ -66,7 +68,7 @@ package struct Metrics: Sendable {
 
   /// The web configuration of Prometheus and node-exporter (exporter-toolkit, "Web configuration").
   ///
-  /// A fully secured cluster requires a client certificate from its CA.
+  /// In a fully secured cluster, both require a client certificate signed by the cluster's CA.
   var web: Node {
     if !cluster.isFullySecured { return [:] }
     return [

@@ -14,11 +14,11 @@ package struct MetricsAgent: Sendable {
   /// Source: `kafka-server-start.sh` and `zookeeper-server-start.sh` of github.com/apache/kafka.
   let process: String
 
-  /// The port inside the container, by jmx_exporter's convention.
+  /// The metrics port inside the container; 9404 is the conventional port for jmx_exporter.
   package static let targetPort = 9404
   /// The metrics ports on the instance.
   ///
-  /// Controllers and ZooKeeper servers share one port.
+  /// Controllers and ZooKeeper servers use the same port number, `quorumPort`.
   package static let (brokerPort, quorumPort) = (9404, 9405)
 
   /// The directory on the node that holds the agent's rules and, for older images, the agent itself.
@@ -107,14 +107,15 @@ package struct MetricsAgent: Sendable {
 extension Release {
   /// Whether the release's images include the agent.
   ///
-  /// For earlier releases, a boot step downloads it.
+  /// For releases before 6.2, a boot step downloads the agent.
   package var hasMetricsAgent: Bool { Version(6, 2, 0) <= number }
 }
 
 extension Service {
-  /// The service's metrics agent, or nil if the cluster has no `metrics`.
+  /// The service's metrics agent, or nil if the profile has no `metrics` section.
   ///
-  /// During a migration, the shared port passes from ZooKeeper to the controller when the controller takes over.
+  /// ZooKeeper and the controller use the same metrics port, so only one of them gets the agent during a migration.
+  /// ZooKeeper has it in the `controllers` stage, and the controller has it in all later stages.
   package func metricsAgent(in cluster: any ClusterContext) -> MetricsAgent? {
     let standby: Service? = cluster.migration.map { $0.stage == .controllers ? .controller : .zookeeper }
     return cluster.hasMetrics && self != standby ? agent : nil

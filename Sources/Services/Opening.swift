@@ -1,7 +1,9 @@
 /// A port on the nodes that must be reachable from other hosts.
 package struct Opening: Sendable {
   package let port: Int
-  /// What listens on the port; also used as the description of the security group rule.
+  /// A description of what listens on the port.
+  ///
+  /// The security group rule uses the same description.
   package let what: String
   /// Whether other nodes connect to the port.
   package let forNodes: Bool
@@ -50,7 +52,7 @@ package struct Opening: Sendable {
       }
   }
 
-  /// A service's metrics port, open to a Prometheus on another node or outside the cluster.
+  /// A service's metrics port, which Prometheus scrapes from another node or from outside the cluster.
   private static func metrics(of service: Service, in cluster: any ClusterContext) -> [Opening] {
     [service.metricsAgent(in: cluster)].compactMap(\.self).map { agent in
       Opening(

@@ -37,7 +37,7 @@ package struct OwnService: Sendable {
   package var files: [ServiceFile] = []
   /// Whether the profile sets a JVM heap size for the service.
   package var hasHeap = false
-  /// Additional Compose keys.
+  /// Additional Compose settings for the service's container.
   package var settings: [(key: String, value: Node)] = []
   /// Whether the service uses `network_mode: host`, and therefore publishes no ports.
   package var usesHostNetwork = false
@@ -101,16 +101,18 @@ package struct OwnService: Sendable {
 
 /// A configuration file that the user-data writes and that a service mounts read-only.
 package struct ServiceFile: Sendable {
-  /// The file's path, which is in the container for a service's files and on the instance for a node's files.
+  /// The file's path.
+  ///
+  /// For a service's file, this is the path in the container. For a node's file, it is the path on the instance.
   package private(set) var path: String
   package let content: String
   /// The part of the file's content that depends on the profile's settings.
   ///
-  /// A change to this part requires a new instance. Other changes to the content don't.
+  /// If this part changes, the instance must be replaced. Changes to the rest of the content need no replacement.
   package let choice: String
-  /// The file's name in the output directory, for a file that a node may download after boot.
+  /// The file's name in the output directory, if a node can download the file after boot.
   ///
-  /// Nil if the file must be in the user-data because the service can't start without it.
+  /// Nil if the service can't start without the file. Such a file must be in the user-data.
   package let copy: String?
 
   /// Creates a file whose whole content comes from the profile.

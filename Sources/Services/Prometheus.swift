@@ -47,15 +47,17 @@ extension Service {
         ServiceFile(path: "/etc/prometheus/web.yml", metrics.web.yamlBytes),
       ]
     },
-    // The image runs as `nobody`, which cannot write to the mounted directory (Dockerfile of
-    // github.com/prometheus/prometheus).
+    // Run Prometheus as the owner of the data directories. The image's default user, `nobody`, cannot write to the
+    // mounted directory (Dockerfile of github.com/prometheus/prometheus).
     alwaysRunsAsOwner: true,
     usesPublishedPorts: true
   )
 }
 
 extension ServiceFacts {
-  /// The image, port and volumes of a monitoring service, whose image supports all releases and architectures.
+  /// The image, port and volumes of a monitoring service.
+  ///
+  /// The same image works with every release and CPU architecture.
   static func monitoring(
     _ service: Service,
     image: String,

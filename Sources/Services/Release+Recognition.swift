@@ -1,9 +1,9 @@
 package import Catalog
 
 extension Release {
-  /// Identifies a service by its image name (without registry and tag), or else by the container's variables.
+  /// Identifies a service by its image name or, failing that, by the container's environment variables.
   ///
-  /// If several services match, the service of this release is preferred.
+  /// `image` excludes the registry and the tag. If several services match, the one that exists in this release is preferred.
   package func service(ofImage image: String?, hasVariable: (String) -> Bool) -> Service? {
     let named = image.flatMap(Self.services(ofImage:))
     let candidates =

@@ -9,7 +9,7 @@ package struct DefaultCluster: Sendable {
   let architecture: Architecture
   /// Whether the cluster is secured.
   ///
-  /// A secured cluster doesn't run services by default if they give unauthenticated HTTP access to Kafka.
+  /// In a secured cluster, the defaults exclude any service that gives unauthenticated HTTP access to Kafka.
   let isSecured: Bool
 
   /// Whether the release's preferred mode is KRaft.
@@ -37,7 +37,9 @@ extension Release {
     return services.map(\.service).filter { $0.isDefault(cluster) }
   }
 
-  /// The built-in compose file for this release, modelled on the upstream file, plus the given custom services.
+  /// The built-in compose file for this release, with the custom services in `own` added.
+  ///
+  /// The file is modelled on Confluent's cp-all-in-one.
   package func base(with own: [ServiceFacts] = []) -> Node {
     var entries = Mapping()
     for facts in services + own {

@@ -30,7 +30,7 @@ extension Service {
         ]
     },
     isForNodes: false,
-    // Anyone who can reach REST Proxy gets these permissions.
+    // Anyone who can reach REST Proxy can use Kafka with these ACLs.
     acls: { _ in [ACL(.topic, [.describeConfigs, .read, .write]), ACL(.group, [.read])] },
     probe: { $0.portProbe($0.port) },
     // Check the status with API v2, which every release has (Confluent documentation, REST Proxy API reference).

@@ -63,7 +63,7 @@ private let copies = "SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR"
 private func schemaRegistryVariables(_ context: ServiceContext) -> [Variable] {
   let cluster = context.cluster
   var variables: [Variable] = [
-    // Other instances forward writes to the leader at this host name.
+    // If this Schema Registry server is the leader, the other servers forward writes to this host name.
     .set("SCHEMA_REGISTRY_HOST_NAME", text: context.hostNameForPeers),
     .set("SCHEMA_REGISTRY_KAFKASTORE_CONNECTION_URL", nil),
     .address("SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS", context.client.bootstrapURL),
@@ -71,7 +71,8 @@ private func schemaRegistryVariables(_ context: ServiceContext) -> [Variable] {
   variables += context.client.securityVariables(prefix: "SCHEMA_REGISTRY_KAFKASTORE_")
   if let port = context.facts.service.certificatePort(in: cluster) {
     variables += [
-      // Listen on both HTTP and HTTPS. The cluster's other services use HTTP, and Schema Registry instances use HTTPS between each other.
+      // Listen on both HTTP and HTTPS. The cluster's other services connect over HTTP. Schema Registry servers connect
+      // to each other over HTTPS.
       .set("SCHEMA_REGISTRY_LISTENERS", text: "http://0.0.0.0:\(context.port),https://0.0.0.0:\(port)"),
       .set("SCHEMA_REGISTRY_INTER_INSTANCE_PROTOCOL", cluster.hasPeers ? "https" : nil),
     ]
@@ -81,6 +82,6 @@ private func schemaRegistryVariables(_ context: ServiceContext) -> [Variable] {
 }
 
 extension Service {
-  /// Schema Registry, whose port was bound to 127.0.0.1 by version 0.2 of this program.
+  /// The service whose port was bound to 127.0.0.1 in kafka-cloud-init 0.2.
   package static var localOnlyInVersion02: Service { schemaRegistry }
 }

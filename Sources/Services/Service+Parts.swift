@@ -4,28 +4,32 @@ import Text
 package import YAML
 
 extension Service {
-  /// The state that a service stores in Kafka, and loses if its topic or group names change.
+  /// The state that a service stores in Kafka.
+  ///
+  /// The service loses this state if its topic names or group id change.
   package struct State: Sendable {
-    /// The environment variables that name the service's topics and groups, each with its default value.
+    /// The environment variables that set the service's topic names and Kafka group id, each with its default value.
     ///
     /// The default is nil if the variable is required.
     package let names: [(variable: String, standard: String?)]
-    /// Variables for other names that appear in the service's ACLs, such as a group id, and that can change without data loss.
+    /// Environment variables for names that can change without data loss, such as Schema Registry's group id.
+    ///
+    /// These names are listed because the service's ACLs refer to them.
     package var otherNames: [(variable: String, standard: String?)] = []
     /// The variable that sets the replication factor of the first topic in `names`.
     ///
     /// A boot step creates that topic in advance. Otherwise the service would create it with too few replicas while
     /// brokers are still starting.
     package var copies: String?
-    /// The names that version 0.1 used, in the same order as `names`.
+    /// The topic names and group id that kafka-cloud-init 0.1 used, in the same order as `names`.
     ///
-    /// The service keeps these names if their topics exist.
+    /// If topics with these old names exist, the service keeps using the old names.
     package var earlierNames: [String] = []
-    /// The message that explains what is lost if the names change.
+    /// The message that explains what is lost if the service's topic names or group id change.
     package let loss: String
-    /// The diagnostic id for a change of names.
+    /// The diagnostic id to report when the service's topic names or group id change.
     package var finding = Diagnostic.ID.stateChanged
-    /// Plugins that the service needs, from its image or from its directory on the data volume.
+    /// The plugins that the service loads, either from its image or from the data volume.
     package var plugins: Plugins?
   }
 
@@ -51,10 +55,10 @@ extension Service {
 }
 
 extension Service {
-  /// The variables that name the service's topics and groups, each with its default.
+  /// The environment variables that set the service's topic names and Kafka group id, each with its default value.
   package var namesInKafka: [(variable: String, standard: String?)] { (state?.names ?? []) + (state?.otherNames ?? []) }
 
-  /// Whether to remove a variable that comes from a compose file.
+  /// Whether to discard an environment variable that the input compose file sets.
   ///
   /// The program removes the settings that it controls, such as access control in a secured cluster.
   package func replaces(_ variable: String, in cluster: any ClusterContext) -> Bool {
@@ -62,9 +66,9 @@ extension Service {
       || cluster.isSecured && isCoreService && BrokerProperty.isOwnedBySecurity(variable: variable, in: cluster.release)
   }
 
-  /// Removes the parts of a variable that need an enterprise licence, and returns nil if nothing remains.
+  /// Removes enterprise-licensed features from an environment variable's value, and returns nil if nothing remains.
   ///
-  /// Other entries in class lists and class paths are kept.
+  /// If the value is a list of classes or a class path, only the licensed entries are removed.
   package func withoutLicensedParts(_ variable: Mapping.Entry) -> Mapping.Entry? {
     let isLicensed = licensedVariables.contains { pattern in
       pattern.ends(with: "*") ? variable.key.begins(with: pattern.before("*")) : variable.key.isSame(as: pattern)

@@ -1,7 +1,7 @@
 package import Catalog
 package import YAML
 
-/// The definition of a service: its fixed properties, and its settings as functions of the cluster.
+/// The definition of a service: its fixed properties, and the functions that compute its settings for a cluster.
 ///
 /// Each service has one file in this directory and one entry in `all`. Other modules read these properties instead of
 /// testing for a service by name.
@@ -46,12 +46,12 @@ package struct Service: Sendable {
     package let password: String
   }
 
-  /// The name in the profile and in the compose file.
+  /// The service's name, as written in the profile and in the compose file.
   package let name: String
   /// The display name.
   package let title: String
   package var placement: Placement = .anywhere
-  /// The image, ports and volumes in a release; nil if the release does not have the service.
+  /// Returns the service's image, ports and volumes for a release, or nil if that release does not include the service.
   package let facts: @Sendable (Release) -> ServiceFacts?
   /// Whether the service runs when the profile lists no services.
   var isDefault: @Sendable (DefaultCluster) -> Bool = { _ in false }
@@ -59,9 +59,11 @@ package struct Service: Sendable {
   package var hasDoubtfulLicence: @Sendable (Release) -> Bool = { _ in false }
   /// The default heap; nil if the service is not known to run a JVM.
   package let heap: Heap?
-  /// The service to use instead in KRaft mode, if this service requires ZooKeeper.
+  /// The name of the service that replaces this one in KRaft mode; set only for a service that requires ZooKeeper.
   package var successor: String?
-  /// The name of another service that this service queries, and that must run on the same node.
+  /// The name of another service that this service queries.
+  ///
+  /// Both services must run on the same node.
   package var neighbour: String?
   /// Whether the service's JVM can read AES-encrypted key stores.
   package var readsAES = true
@@ -78,32 +80,32 @@ package struct Service: Sendable {
   var images = Images()
   /// Variables that identify the service when its image name is not recognised.
   var identifyingVariables: [String] = []
-  /// Variables that set the service's port, either directly or as listener URLs.
+  /// Environment variables that set the service's port, either as a number or as part of a listener URL.
   package var portVariables: [String] = []
   /// The service's settings in the built-in compose file, other than its image and name.
   ///
   /// The settings are modelled on cp-all-in-one.
   var settings: @Sendable (Release) -> [(key: String, value: Node)] = { _ in [] }
-  /// A wrapper around the start script of Confluent's images, for releases that need one.
+  /// Returns a container command that wraps the Confluent image's start script, or nil if the release needs no wrapper.
   package var command: @Sendable (Release) -> Node? = { _ in nil }
   /// Environment variables that the image sets, but that the service must not see.
   ///
-  /// Normally, the wrapper in `command` unsets them. If the user gives the service a custom command, the compose file
-  /// lists the variables without a value, which makes Docker unset them.
+  /// Normally, the wrapper in `command` unsets these variables. A custom command from the user replaces that wrapper.
+  /// In that case, the compose file lists the variables without a value, which makes Docker unset them.
   package var unwantedVariables: @Sendable (Release) -> [String] = { _ in [] }
-  /// Compose keys that nodes add for this service only.
+  /// Extra Compose settings for this service's container, such as `ulimits`.
   package var runtime: [(key: String, value: Node)] = []
   /// Variables that only licensed features read; a trailing `*` matches any suffix.
   package var licensedVariables: [String] = []
   /// Returns the profile setting to use instead of an environment variable, or nil if the user may set the variable directly.
   var variableOwner: @Sendable (String, Release) -> VariableOwner? = { _, _ in nil }
-  /// Whether to remove a variable that comes from a compose file.
+  /// Returns whether this program controls an environment variable, and so discards the value from the input compose file.
   var replacesVariable: @Sendable (String, Release) -> Bool = { _, _ in false }
   /// Variable values that turn authentication off.
   package var unauthenticatedValues: [String: Set<String>] = [:]
   /// The container's environment variables.
   package let variables: @Sendable (ServiceContext) -> [Variable]
-  /// The common name of the service's certificate, if it is not simply the service name.
+  /// The common name (CN) of the service's TLS certificate; nil to use the default from `commonName`.
   var certificateName: String?
   /// Whether the service needs a certificate in a secured cluster.
   ///
@@ -113,11 +115,11 @@ package struct Service: Sendable {
   package var readsJAASFile = false
   /// The HTTPS port on which users can connect with a client certificate in a fully secured cluster.
   ///
-  /// Nil if the service has no such port, because it would give every user too much access.
+  /// Nil for services where such a port would give every user too much access.
   package var certificatePort: Int?
   /// Whether the service's regular port uses HTTPS in a fully secured cluster.
   var hasHTTPS = false
-  /// Whether other nodes connect to the service, in addition to clients.
+  /// Whether the service receives connections from other nodes as well as from clients.
   var isForNodes = true
   /// The kind of remote host that connects to the service.
   ///
@@ -125,11 +127,13 @@ package struct Service: Sendable {
   var audience = Audience.clients
   /// The ACLs of the service's own principal in a secured cluster.
   package var acls: @Sendable (any ClusterContext) -> [ACL] = { _ in [] }
-  /// The ACLs of a web UI if the profile turns off its read-only mode.
+  /// The ACLs that a web UI gets when the profile turns off read-only mode.
   package var readWriteACLs: (@Sendable (any ClusterContext) -> [ACL])?
   /// The container's names on the compose network; nil means only the service name.
   package var hostNames: (@Sendable (ServiceContext) -> HostNames)?
-  /// Comments for the generated compose file, keyed by the variable or Compose key that they explain.
+  /// Comments to write into the generated compose file.
+  ///
+  /// Each dictionary key names the environment variable or Compose setting that the comment explains.
   package var comments: @Sendable (ServiceContext) -> [String: String] = { _ in [:] }
   /// The ports that the service publishes on the instance.
   package var ports: @Sendable (ServiceContext) -> [PublishedPort] = {
@@ -143,44 +147,54 @@ package struct Service: Sendable {
   }
   /// The metrics agent, for brokers, controllers and ZooKeeper.
   var agent: MetricsAgent?
-  /// Mounts other than `files` and the data volume directories, in Compose's short syntax.
+  /// Additional mounts, in Compose's short syntax.
+  ///
+  /// The list excludes `files` and the service's directories on the data volume.
   package var mounts: [Node] = []
   /// Configuration files to mount into the container.
   package var files: @Sendable (any ClusterContext) -> [ServiceFile] = { _ in [] }
-  /// Whether the container runs as the owner of the data directories if its image would otherwise run as root.
+  /// Whether to replace the image's root user with the user that owns the data directories.
+  ///
+  /// This has no effect on an image that already runs as a non-root user.
   package var runsAsOwner = false
   /// Whether to run as the owner of the data directories regardless of the image's user.
   package var alwaysRunsAsOwner = false
-  /// Whether the service reaches its own node in the same way as other nodes: by host name and published port.
+  /// Whether the service always connects by host name and published port, even to containers on its own node.
   var usesPublishedPorts = false
-  /// The uid that the container runs as, and that owns its private keys, in a secured cluster.
+  /// The container's uid in a secured cluster.
   ///
-  /// If nil, the default uid of the release's images applies.
+  /// This uid also owns the service's TLS private keys. If it is nil, the default uid of the release's images applies.
   package var uid: Int?
   /// The health check command, or nil for no check.
   ///
-  /// The command may use only tools that every image of the service has.
+  /// The command may use only tools that are present in every version of the service's image.
   package var probe: @Sendable (ServiceContext) -> String? = { _ in nil }
   /// Whether the image's built-in health check always fails on a node.
   package var hasFaultyHealthCheck = false
-  /// A path that returns HTTP 200 without a login when the service is healthy; nil if it does not use HTTP.
+  /// The URL path for status checks; nil if the service does not use HTTP.
+  ///
+  /// The path needs no login, and returns HTTP 200 when the service is healthy.
   package var statusPath: String?
-  /// The path that lists brokers and their racks, given a release and a cluster id; nil if there is none.
+  /// Returns the URL path that lists the brokers and their racks, or nil if the service has no such endpoint.
+  ///
+  /// The arguments are the release and the cluster id.
   package var brokersPath: @Sendable (Release, String) -> String? = { _, _ in nil }
   /// An example request, for services with an HTTP API.
   package var exampleRequest: Request?
-  /// State in Kafka that would be lost if its names changed.
+  /// The state that the service stores in Kafka, and would lose if its topic names or group id changed.
   package var state: State?
-  /// The names of the secrets that the service reads from the `.env` file; each node generates its own.
+  /// The names of the secrets that the service reads from the `.env` file.
+  ///
+  /// Each node generates its own values for these secrets.
   package var secrets: [String] = []
-  /// A boot step to run once the node is up.
+  /// The name of a boot step that sets up this service after the containers have started.
   package var bootStep: String?
   /// The login, if the service is a web UI.
   package var login: Login?
   /// Text that `plan` prints after the service's name.
   package var remark: @Sendable (ServiceContext) -> String? = { _ in nil }
   var upgradeNotes: [UpgradeNote] = []
-  /// Variables that the service needs in order to start on data from an earlier release.
+  /// Environment variables that the service needs after an upgrade, to read data written by an earlier release.
   var upgradeVariables: [UpgradeVariable] = []
 }
 
@@ -201,7 +215,7 @@ extension Service {
 
   package static func named(_ name: String) -> Service? { byName[name] }
 
-  /// The common name of the service's certificate in a secured cluster; nil if it needs none.
+  /// The common name (CN) of the service's TLS certificate in a secured cluster; nil if the service needs no certificate.
   package var commonName: String? { certificateName ?? (isClient ? name : nil) }
 
   /// Whether the service gets a certificate in a secured cluster.
@@ -211,11 +225,13 @@ extension Service {
 
   /// Whether the image may have a mutable tag, such as `latest`.
   ///
-  /// Services that are versioned independently of Confluent Platform may have such a tag. So may Connect, because users
-  /// often build their own Connect image.
+  /// A mutable tag is allowed for services that are versioned independently of Confluent Platform. It is also allowed
+  /// for Connect, because users often build their own Connect image.
   package var allowsMutableTag: Bool { images.hasVersionsOfItsOwn || state?.plugins != nil }
 
-  /// Whether this is a broker, controller or ZooKeeper server, which start before all other services.
+  /// Whether this is a broker, controller or ZooKeeper server.
+  ///
+  /// These three services start before all others.
   package var isCoreService: Bool { name == Service.broker.name || placement == .quorum }
 
   /// Whether the image tag is the release number.
@@ -228,10 +244,11 @@ extension Service {
 
   /// Whether the service's port is bound to 127.0.0.1.
   ///
-  /// In a fully secured cluster this applies to every service without authentication, unless other nodes need it.
+  /// In a fully secured cluster, every port without authentication is bound to 127.0.0.1, unless other nodes must connect to it.
   package func isLocal(in cluster: any ClusterContext) -> Bool {
     if !cluster.isFullySecured || !isForClients { return false }
-    // If every node runs the service, nodes connect to each other only on the HTTPS port. The regular port can then stay local.
+    // If every node runs the service, only its HTTPS port receives traffic from other nodes. The plain HTTP port can
+    // then stay bound to 127.0.0.1.
     let isEverywhere = (cluster.place(of: self)?.on?.count ?? cluster.nodeCount) == cluster.nodeCount
     return !isForNodes || !cluster.hasPeers || certificatePort(in: cluster) != nil && isEverywhere
   }
@@ -253,8 +270,8 @@ extension Service {
 
   /// Makes the JVM exit when it runs out of memory, so that Docker restarts it.
   ///
-  /// Otherwise a broken service may keep running with its port open. The option needs Java 8u92 (JDK-8138745), so
-  /// custom services, whose Java version is unknown, don't get it.
+  /// Otherwise a broken service may keep running with its port open. The option needs Java 8u92 or later (JDK-8138745).
+  /// Custom services don't get the option, because their Java version is unknown.
   package static let exitOnOutOfMemory = "-XX:+ExitOnOutOfMemoryError"
 
   /// The profile setting that controls a container variable, or nil if the user may set the variable.

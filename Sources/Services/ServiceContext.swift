@@ -3,7 +3,7 @@ import Text
 package import Catalog
 package import YAML
 
-/// The view of a cluster that service definitions depend on.
+/// The properties of a cluster that service definitions can read.
 package protocol ClusterContext: Sendable {
   var name: String { get }
   var release: Release { get }
@@ -11,11 +11,11 @@ package protocol ClusterContext: Sendable {
   var migration: Migration? { get }
   /// Whether the voters are stored in the metadata log instead of in `controller.quorum.voters` (KIP-853).
   var hasDynamicQuorum: Bool { get }
-  /// The nodes, in profile order.
+  /// The cluster's nodes, in the order that the profile lists them.
   var nodes: [ClusterNode] { get }
   var listeners: [Listener] { get }
   var interBrokerListener: Listener { get }
-  /// The listener that a secured cluster reserves for its nodes.
+  /// The mutual TLS listener for internal traffic in a secured cluster.
   var nodesListener: Listener? { get }
   /// How services and boot steps connect to the brokers.
   var clientSettings: ClientSettings { get }
@@ -54,15 +54,17 @@ extension ClusterContext {
   var quorum: [ClusterNode] { metadata.nodes }
   /// Whether the cluster has more than one node, or is about to grow.
   var hasPeers: Bool { nodeCount > 1 || hasDynamicQuorum }
-  /// Whether ZooKeeper runs, which it does in every stage of a migration.
+  /// Whether the cluster runs ZooKeeper.
+  ///
+  /// This is true in ZooKeeper mode and in every stage of a migration to KRaft.
   package var hasZooKeeper: Bool { mode == .zookeeper || migration != nil }
-  /// Whether controllers connect to ZooKeeper.
+  /// Whether the KRaft controllers connect to ZooKeeper, as they do until a migration is finalized.
   package var hasMigratingControllers: Bool { migration.map { $0.stage < .finalized } ?? false }
   /// Whether the controllers run in separate containers instead of in the broker processes.
   var hasIsolatedControllers: Bool { place(of: .controller) != nil }
 }
 
-/// A service on one node: the input for computing its variables, ports and host names.
+/// The input for computing a service's environment variables, ports and host names on one node.
 package struct ServiceContext: Sendable {
   package let facts: ServiceFacts
   package let node: ClusterNode
@@ -87,16 +89,18 @@ package struct ServiceContext: Sendable {
   /// The host name that other nodes use to connect to this service.
   var hostNameForPeers: String { runsOnSeveralNodes ? node.host : facts.service.name }
 
-  /// The URL of another service, on this node if it runs here and otherwise on the first node that runs it.
+  /// The URL of another service.
+  ///
+  /// The URL points to this node if the service runs here. Otherwise it points to the first node that runs the service.
   func url(of other: Service) -> String? {
     guard let place = cluster.place(of: other), let port = place.port else { return nil }
     let isHere = place.on?.contains(node.id) ?? true
     return "http://\(isHere ? other.name : place.firstHost):\(port)"
   }
 
-  /// A health check that opens the port with bash, which avoids starting a JVM.
+  /// A health check that uses bash to connect to the port, so that no JVM has to start.
   ///
-  /// Every Confluent image has bash, but from 8.3 none has curl, wget or nc (base-java-micro/Dockerfile.ubi9 of
-  /// github.com/confluentinc/common-docker).
+  /// Every Confluent image has bash, but the images of release 8.3 and later have no curl, wget or nc
+  /// (base-java-micro/Dockerfile.ubi9 of github.com/confluentinc/common-docker).
   func portProbe(_ port: Int) -> String { "bash -c '</dev/tcp/localhost/\(port)'" }
 }

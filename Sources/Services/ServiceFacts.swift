@@ -25,7 +25,7 @@ package final class ServiceFacts: Sendable {
   ///
   /// The ports of brokers and custom services come from the profile instead.
   package let port: Int?
-  /// Ports that only the service's instances on other nodes connect to.
+  /// Ports for traffic between the service's own servers, such as ZooKeeper's quorum and election ports.
   package let peerPorts: [Int]
   package let volumes: [Volume]
   /// The variable that sets the JVM heap; nil if the service runs no JVM.

@@ -1,6 +1,6 @@
 package import Catalog
 
-/// A note to show when an upgrade reaches or passes a release.
+/// A note to show when a cluster upgrades from a release before `version` to `version` or later.
 package struct UpgradeNote: Sendable {
   /// The first release that the note applies to.
   package let version: Version
@@ -8,7 +8,7 @@ package struct UpgradeNote: Sendable {
   package let text: String
 }
 
-/// A variable that a service needs in order to start on data from an earlier release.
+/// An environment variable that a service needs after an upgrade, to read data written by an earlier release.
 package struct UpgradeVariable: Sendable {
   package let name: String
   /// Text that the variable must contain.
@@ -21,7 +21,7 @@ package struct UpgradeVariable: Sendable {
 
   /// Whether an upgrade from `release` to `target` needs the variable.
   ///
-  /// `isSet` tells whether the running nodes already have the variable.
+  /// `isSet` is true if the running nodes already have the variable.
   package func isNeeded(from release: Release, having isSet: Bool, to target: Release) -> Bool {
     first <= target.number && (release.number < first || isSet && release.number < last)
   }

@@ -16,9 +16,10 @@ package struct Variable: Sendable {
     case unlessUserSet(Node)
     /// Replaces the compose file's value; nothing is added if the file does not set the variable.
     case replacingIfSet(Node)
-    /// An item to append to a comma-separated list, which is the compose file's value or else `default`.
+    /// An item to append to a comma-separated list.
     ///
-    /// If the profile sets the variable, nothing is appended.
+    /// The list is the compose file's value, or `default` if the file doesn't set the variable. If the profile sets the
+    /// variable, nothing is appended.
     case appended(String, default: String)
     /// A command-line option, added after the options from the compose file and the profile.
     case option(String)
@@ -41,17 +42,17 @@ package struct Variable: Sendable {
 
 /// The profile setting to use instead of an environment variable that the user may not set directly.
 package enum VariableOwner: Sendable, Equatable {
-  /// The service's `heap`.
+  /// The service's `heap` setting in the profile.
   case heap
-  /// Another profile key.
+  /// The profile key with the given name.
   case key(String)
-  /// The equivalent property under `broker`.
+  /// The equivalent Kafka property in the profile's `broker` section.
   case brokerProperty
 }
 
 /// A container's names on the compose network.
 package struct HostNames: Sendable {
   package let hostName: String?
-  /// Names in addition to the service name.
+  /// Host names that resolve to the container, in addition to its service name.
   package let aliases: [String]
 }

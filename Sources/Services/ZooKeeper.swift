@@ -65,9 +65,11 @@ extension Service {
     remark: { "server \($0.node.zooKeeperServerID ?? 1) of \($0.cluster.quorum.count)" },
     upgradeVariables: [
       // Let ZooKeeper start after an upgrade even if its data has no snapshot. ZooKeeper 3.4 writes its first snapshot
-      // only after 100,000 changes, and 3.5.9, 3.6.4 and 3.8.4 all failed on such data in tests (ZOOKEEPER-3056).
+      // only after 100,000 changes. In tests, ZooKeeper 3.5.9, 3.6.4 and 3.8.4 all failed to start without a snapshot
+      // (ZOOKEEPER-3056).
       //
-      // The option must stay until ZooKeeper 3.6.3, because older followers write no snapshot when they start with it (ZOOKEEPER-3781).
+      // Keep the option until the cluster runs ZooKeeper 3.6.3 or later. In older versions, a follower that starts with
+      // this option still writes no snapshot (ZOOKEEPER-3781).
       //
       // The setting is a JVM option, because Confluent's images have no variable for it (zookeeper.properties.template
       // of github.com/confluentinc/kafka-images).
@@ -83,8 +85,9 @@ extension Service {
 
   /// A command that prints the server's mode: `leader`, `follower` or `standalone`.
   ///
-  /// The command prints nothing if the server is not serving. ZooKeeper 3.5 and later allow only the four-letter word `srvr` by default
-  /// (ZooKeeper administrator's guide, "4lw.commands.whitelist"). The command uses bash because later images have no nc.
+  /// The command prints nothing if the server is not serving. It sends `srvr`, the only four-letter command that
+  /// ZooKeeper 3.5 and later allow by default (ZooKeeper administrator's guide, "4lw.commands.whitelist"). The command
+  /// uses bash because newer Confluent images have no nc.
   package static func zooKeeperMode(port: Int) -> String {
     "bash -c 'exec 3<>/dev/tcp/localhost/\(port); echo srvr >&3; grep Mode <&3'"
   }
@@ -92,7 +95,7 @@ extension Service {
 
 /// The variables that identify a ZooKeeper server in its ensemble.
 ///
-/// ZOOKEEPER_MY_ID is this program's translation of ZOO_MY_ID, which the Docker Official Image uses.
+/// ZOOKEEPER_MY_ID is listed because this program renames the Docker Official Image's ZOO_MY_ID to that name.
 private let identityVariables = ["ZOOKEEPER_SERVER_ID", "ZOOKEEPER_MY_ID", "ZOOKEEPER_SERVERS"]
 
 private let purgeInterval = "ZOOKEEPER_AUTOPURGE_PURGE_INTERVAL"
@@ -160,8 +163,8 @@ extension ClusterContext {
     if !hasZooKeeperTLS { return [] }
     return [
       .set("KAFKA_ZOOKEEPER_SSL_CLIENT_ENABLE", "true"),
-      // Not every image can set `zookeeper.clientCnxnSocket` from a variable, but Kafka also reads it as a system
-      // property (KafkaConfig.scala).
+      // Pass `zookeeper.clientCnxnSocket` as a Java system property, which Kafka also reads (KafkaConfig.scala). Some
+      // images can't set this property from an environment variable.
       Variable(
         name: "KAFKA_OPTS",
         value: .option("-Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty")
@@ -178,9 +181,10 @@ extension ServiceContext {
     cluster.hasZooKeeperTLS ? "\(Service.zookeeper.name):\(cluster.plainZooKeeperPort)" : zooKeeperConnect
   }
 
-  /// The connection string for containers on this node.
+  /// The ZooKeeper connection string for containers on this node.
   ///
-  /// The local server is listed by service name, which needs no DNS, and the others by host name.
+  /// The ZooKeeper server on this node is listed by its Compose service name, which needs no DNS. The other servers are
+  /// listed by host name.
   package var zooKeeperConnect: String {
     let port = cluster.place(of: .zookeeper)?.port ?? 2181
     let own = node.zooKeeperServerID == nil ? [] : ["\(Service.zookeeper.name):\(port)"]
