@@ -34,7 +34,7 @@ package struct ACL: Sendable, Equatable {
 
   package enum Operation: String, Sendable, CaseIterable {
     case all = "All"
-    /// On the cluster resource, this includes changing ACLs and users.
+    /// On the cluster resource, `Alter` also allows changing ACLs and users.
     case alter = "Alter"
     case alterConfigs = "AlterConfigs"
     /// Inter-broker requests.
@@ -72,7 +72,7 @@ package struct ACL: Sendable, Equatable {
     self.operations = operations
   }
 
-  /// The arguments of the `kafka-acls --add` calls that grant `acls` to a principal such as `User:orders`.
+  /// Returns one argument string for each `kafka-acls --add` call needed to add `acls` for a principal, such as `User:orders`.
   ///
   /// ACLs with the same operations share one call, because each call starts a JVM. In Kafka, a deny ACL overrides any allow ACL.
   package static func arguments(for principal: String, _ acls: [ACL], areDenied: Bool = false) -> [String] {

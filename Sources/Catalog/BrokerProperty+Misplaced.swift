@@ -7,7 +7,8 @@ extension BrokerProperty {
   /// Returns nil for any other name.
   package static func advice(onMisplaced name: String) -> String? {
     if let property = TopicSetting.defaults[name] ?? (definitions(of: "log.\(name)").isEmpty ? nil : "log.\(name)") {
-      return "move this topic setting under `topics.NAME.config`; for all topics, use `\(property)` under `broker`"
+      return
+        "move this topic setting under `topics.NAME.config`, or set `\(property)` under `broker` to change the default for all topics"
     }
     guard let client = clientSettings.first(where: { $0.names.contains(name) })?.client else { return nil }
     return "this is a \(client) setting; set it in your application, or in the `environment` of a service, such as "

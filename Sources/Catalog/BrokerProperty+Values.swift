@@ -15,7 +15,8 @@ extension BrokerProperty {
       case "int": Int32(value) != nil
       case "long": Int64(value) != nil
       case "short": Int16(value) != nil
-      // Allow only decimal notation. Swift and Java parse it alike, but they disagree on infinity and on other bases.
+      // Allow only decimal notation. Swift and Java parse decimal numbers the same way, but differ on infinity and
+      // hexadecimal numbers.
       case "double": Double(value) != nil && value.utf8.allSatisfy { "0123456789.+-eE".utf8.contains($0) }
       default: true
       }
@@ -49,7 +50,7 @@ extension BrokerProperty {
 extension BrokerProperty.Values.Range {
   /// The range as a phrase for an error message, such as "1 to 9" or "at least 1".
   ///
-  /// A range without a minimum stands for a special value that means "unlimited", so only its maximum is shown.
+  /// If the range has no minimum, only its maximum is shown. Such a range represents a special value that means "unlimited".
   fileprivate var text: String {
     switch (least, most) {
     case (let least?, let most?): least == most ? least : "\(least) to \(most)"

@@ -28,9 +28,9 @@ package struct BrokerProperty: Sendable {
   package let name: String
   /// Kafka's name for the type, such as `int` or `list`.
   package let type: String
-  /// The first version with this definition.
+  /// The first Kafka version that defines the property this way.
   package let first: KafkaVersion
-  /// The last version with this definition, or nil if it still applies in the newest known version.
+  /// The last Kafka version that defines the property this way, or nil if the definition is still current.
   package let last: KafkaVersion?
   package let values: Values
 }
@@ -63,7 +63,7 @@ package struct KafkaVersion: Sendable, Comparable, CustomStringConvertible {
   /// Whether this version number exists or may exist in the future.
   package var exists: Bool { minor <= (Self.lastMinors[major] ?? .max) }
 
-  /// The final minor version of each completed major version.
+  /// Maps each past major version of Kafka to its last minor version.
   private static let lastMinors = [0: 11, 1: 1, 2: 8, 3: 9]
 
   package init(_ major: Int, _ minor: Int) {
@@ -134,7 +134,8 @@ extension BrokerProperty {
   /// Property prefixes that Kafka passes to other components.
   ///
   /// Source: the classes AclAuthorizer, AbstractConfig, KafkaServer and RemoteLogManagerConfig in each version's jars.
-  /// Up to Kafka 2.5, Confluent's wrapper reads `confluent.support.` (bin/kafka-server-start.sh).
+  /// Up to Kafka 2.5, Confluent's wrapper around the broker reads the properties that start with `confluent.support.`
+  /// (bin/kafka-server-start.sh).
   private static let prefixes = """
     authorizer.zookeeper. string 2.5-3.9
     config.providers. string 2.3-

@@ -1,6 +1,8 @@
 import Text
 
-/// A KafkaConfig constraint that one broker property must not exceed another, in a range of Kafka versions.
+/// A rule in KafkaConfig that one broker property must not exceed another.
+///
+/// Each rule applies to a range of Kafka versions.
 package struct BrokerPropertyRelation: Sendable {
   /// A property and its default value.
   package struct Side: Sendable {
@@ -20,7 +22,7 @@ package struct BrokerPropertyRelation: Sendable {
   /// The constraint does not apply if `large` has this value or a lower one.
   package let unbounded: Int?
 
-  /// The constraints in a Kafka version that involve any of the named properties.
+  /// Returns the given Kafka version's constraints on any of the properties in `names`.
   package static func relations(of names: [String], inKafka version: KafkaVersion) -> [BrokerPropertyRelation] {
     Table.brokerPropertyRelations.split(at: "\n").filter { line in names.contains { line.includes($0) } }
       .compactMap { BrokerPropertyRelation($0, ofKafka: version) }

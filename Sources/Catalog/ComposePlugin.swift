@@ -1,4 +1,4 @@
-/// Docker Compose for distributions that don't package it.
+/// The source of the Docker Compose binary on Linux distributions that don't package it.
 package enum ComposePlugin {
   /// An image that contains only the Compose binary, for every supported architecture.
   ///

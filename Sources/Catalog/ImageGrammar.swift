@@ -35,11 +35,12 @@ package enum ImageGrammar {
   }
 
   private static func fault(inName name: ArraySlice<UInt8>) -> String? {
-    if name.count > 255 { return "shorten the name to 255 characters, not counting the tag and digest" }
+    if name.count > 255 { return "shorten the image name to at most 255 characters, not counting the tag and digest" }
     var parts = name.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
     if parts.contains(where: \.isEmpty) { return "add the missing name before the tag or between the slashes" }
-    // Docker treats the first component as a registry if it has a dot or a port, or is localhost. A component with uppercase letters also
-    // counts as a registry, whose host name then fails to resolve.
+    // Docker treats the first component as a registry if it has a dot or a port, or is localhost. Docker also treats a
+    // first component with uppercase letters as a registry, and then fails to resolve it. Reject that case below as an
+    // invalid image name.
     if parts.count > 1,
       parts[0].contains(where: { ".:[".utf8.contains($0) }) || parts[0].elementsEqual("localhost".utf8),
       let fault = fault(inRegistry: parts.removeFirst())
@@ -52,7 +53,7 @@ package enum ImageGrammar {
       }
       guard isPathComponent(part) else {
         return
-          "between slashes, use lowercase letters and digits, optionally separated by `.`, `_`, `__` or hyphens"
+          "in each part of the image name, use only lowercase letters and digits, optionally separated by `.`, `_`, `__` or hyphens"
       }
     }
     if parts.count == 1, name.count == 64, name.allSatisfy(isHexadecimal) {
@@ -111,7 +112,7 @@ package enum ImageGrammar {
   private static func fault(inTag tag: ArraySlice<UInt8>) -> String? {
     if tag.contains(UInt8(ascii: ":")) { return "use a single colon, followed by the tag" }
     if tag.isEmpty { return "add a tag after the colon, such as 5.3.1" }
-    if tag.count > 128 { return "shorten the tag to 128 characters" }
+    if tag.count > 128 { return "shorten the tag to at most 128 characters" }
     let isWord = tag.allSatisfy { isAlphanumeric($0) || "_.-".utf8.contains($0) }
     if isWord && tag.first != UInt8(ascii: ".") && tag.first != UInt8(ascii: "-") { return nil }
     return "use only letters, digits, `_`, `.` and `-` in the tag, and don't start it with `.` or `-`"

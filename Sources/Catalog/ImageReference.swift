@@ -4,7 +4,9 @@ import Text
 package struct ImageReference: Sendable {
   /// The path, including the registry if there is one.
   package let repository: String
-  /// The last component of the path, such as `cp-kafka`, which is the same in every mirror registry.
+  /// The last component of the path, such as `cp-kafka`.
+  ///
+  /// This name stays the same when the image is mirrored to another registry.
   package let name: String
   package let tag: String?
   package let digest: String?
@@ -46,7 +48,9 @@ package struct ImageReference: Sendable {
     return versions.isEmpty && says("latest") || ["stable", "main", "master", "edge", "nightly"].contains(tag)
   }
 
-  /// The three-part versions in the tag, such as 8.3.0 in `prod-8.3.0-1-ubi9.amd64`, excluding dates.
+  /// The three-part version numbers in the tag, such as 8.3.0 in `prod-8.3.0-1-ubi9.amd64`.
+  ///
+  /// Dates such as 2026.01.15 don't count as version numbers.
   package var versions: [Version] {
     let runs = (tag ?? "").utf8.split { !Self.isDigit($0) && $0 != UInt8(ascii: ".") }
     return runs.compactMap { run in

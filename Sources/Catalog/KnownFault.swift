@@ -5,7 +5,9 @@ package struct KnownFault: Sendable {
   package let remedy: String
   /// The service that the bug prevents from starting, if any.
   package let stops: String?
-  /// Whether the bug crashes containers only on some hosts, so that users need a warning before launch.
+  /// Whether the bug crashes containers only on some hosts.
+  ///
+  /// Users get a warning about such a bug before they launch the cluster.
   package let dependsOnMachine: Bool
   private let patches: [ClosedRange<Version>]
 
@@ -42,8 +44,8 @@ package struct KnownFault: Sendable {
       remedy: "use 8.1.1 or later for Connect",
       stops: "connect"
     ),
-    // The JVM in these images looks for `memory` in /proc/cgroups, and kernels without cgroup v1 have no such entry.
-    // Source for the Java version: the Dockerfiles in github.com/confluentinc/common-docker.
+    // The JVM in these images crashes if /proc/cgroups has no `memory` entry. Kernels without cgroup v1 lack that
+    // entry. Source for the Java version: the Dockerfiles in github.com/confluentinc/common-docker.
     KnownFault(
       Version(6, 0, 10)...Version(6, 0, 10),
       Version(6, 1, 8)...Version(6, 1, 8),

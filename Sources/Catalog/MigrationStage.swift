@@ -1,12 +1,12 @@
 /// The stages of a migration from ZooKeeper to KRaft, in order (Kafka 3.9 documentation, "ZooKeeper to KRaft Migration").
 package enum MigrationStage: String, Sendable, CaseIterable, Comparable {
-  /// Controllers run beside ZooKeeper, and wait for the brokers.
+  /// The controllers run alongside ZooKeeper, and wait for the brokers to enter migration mode.
   case controllers
   /// The brokers are in migration mode. The controllers copy the metadata, and then keep ZooKeeper up to date.
   case brokers
   /// The brokers are in KRaft mode. The controllers still write to ZooKeeper, so a rollback is possible.
   case kraft
-  /// Nothing uses ZooKeeper.
+  /// The migration is complete, and nothing uses ZooKeeper any more.
   case finalized
 
   /// The position in the sequence, from 1.

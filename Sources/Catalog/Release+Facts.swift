@@ -3,8 +3,9 @@ import Text
 extension Release {
   /// The bundled ZooKeeper version, or nil if the release has no ZooKeeper.
   ///
-  /// Kafka 2.8 to 3.5 all moved to ZooKeeper 3.8.3 at the same time, to fix CVE-2023-44981. For release lines before
-  /// 7.5, we assume that this happened in the patch release published together with 7.5.3.
+  /// Confluent's branches of Kafka 2.8 to 3.5 all moved to ZooKeeper 3.8.3 at the same time, to fix CVE-2023-44981. In
+  /// the 7.5 line, the change shipped in 7.5.3. For each older line, we assume that it shipped in the patch release
+  /// published at the same time as 7.5.3.
   ///
   /// Source: gradle/dependencies.gradle at the tags of github.com/confluentinc/kafka.
   package var zooKeeperVersion: String? { modes.contains(.zookeeper) ? Self.zooKeepers.at(number) : nil }
@@ -36,18 +37,19 @@ extension Release {
 
   /// The location of Confluent's compose file for this release.
   ///
-  /// An unknown patch release uses the branch of the latest known patch release. Up to 5.3, Confluent has no compose
-  /// file without licensed services. Source: branches 5.3.1-post to 8.3.0-post.
+  /// An unknown patch release uses the branch of the latest known patch release. In release 5.3, Confluent's compose
+  /// file includes licensed services, because there is no community version of the file. Source: branches 5.3.1-post to
+  /// 8.3.0-post.
   package var checkout: Checkout {
     let (repository, directory) =
       Self.folders.at(number) ?? ("https://github.com/confluentinc/cp-all-in-one", "cp-all-in-one-community")
     return Checkout(repository: repository, ref: "\(lastKnown)-post", directory: directory)
   }
 
-  /// This version if it is known, otherwise the latest known patch release of its line.
+  /// This release's version number if it is in the catalog; otherwise the newest cataloged version in the same release line.
   var lastKnown: String { Version(line.major, line.minor, min(number.patch, line.patches.upperBound)).text }
 
-  /// The full hash of the commit at the head of the release's branch.
+  /// The full hash of the commit at the head of this release's branch in Confluent's cp-all-in-one or examples repository.
   package var commit: String? {
     "\n\(Table.commits)".split(at: "\n\(lastKnown) ", maxSplits: 1, omittingEmptySubsequences: false).dropFirst().first
       .map { String($0.before("\n")) }
@@ -119,15 +121,16 @@ extension Release {
     (Version(8, 2, 1), .voter)
   )
 
-  /// The next release whose controllers advertise their address from the voter list.
+  /// The next release in which each controller advertises the address listed for it in `controller.quorum.voters`.
   package var nextWithVoterAddress: Release? {
     let later = Self.all.filter { number < $0.number && $0.controllerAddress == .voter }
     return later.last
   }
 
-  /// Variables that the image defines as empty, and that a dedicated controller must unset.
+  /// Environment variables that a dedicated controller must unset, because the image sets them to an empty string.
   ///
-  /// Kafka 4.2 and later reject an empty `advertised.listeners`. The image's start script unsets the variable up to 7.9, but not from 8.0.
+  /// Kafka 4.2 and later reject an empty `advertised.listeners`. Up to release 7.9, the image's start script unsets the
+  /// empty variable. In release 8.0 and later, it doesn't.
   ///
   /// Sources: `ENV` in kafka/Dockerfile and `configure` in github.com/confluentinc/kafka-images;
   /// SocketServerConfigs.java in github.com/apache/kafka.
@@ -137,7 +140,7 @@ extension Release {
 
   /// Whether the broker sends support metrics to Confluent by default.
   ///
-  /// Source: bin/kafka-server-start.sh in github.com/confluentinc/kafka; removed in 6.0.
+  /// Release 6.0 removed support metrics. Source: bin/kafka-server-start.sh in github.com/confluentinc/kafka.
   package var reportsToConfluent: Bool { number < Version(6, 0, 0) }
 
   /// Whether the Connect image exits unless the internal converters are set.
@@ -145,7 +148,9 @@ extension Release {
   /// Source: the difference in `configure` between cp-docker-images v5.3.1 and v5.3.2.
   package var needsInternalConverters: Bool { number < Version(5, 3, 2) }
 
-  /// Whether brokers store share group state in a topic, which is generally available since Kafka 4.2.
+  /// Whether brokers support share groups, and so keep an internal topic for share group state.
+  ///
+  /// Share groups are generally available since Kafka 4.2.
   ///
   /// Source: ShareCoordinatorConfig.java in github.com/confluentinc/kafka.
   package var hasShareGroups: Bool { Version(8, 2, 0) <= number }
@@ -157,22 +162,25 @@ extension Release {
 
   /// Whether the license of the packaged ksqlDB is unclear.
   ///
-  /// Confluent's pages contradict each other, and the packaged configuration asks for a license
-  /// (github.com/confluentinc/ksql pull request 10806).
+  /// Confluent's documentation pages contradict each other, and ksqlDB's packaged configuration file has a license
+  /// setting (github.com/confluentinc/ksql pull request 10806).
   package var hasUnclearKsqlLicense: Bool { Version(8, 0, 0) <= number }
 
   /// The feature levels that a new KRaft cluster starts with, other than the metadata version.
   ///
-  /// Dynamic voters and eligible leader replicas are left out, because both change the meaning of the nodes'
-  /// configuration. Source: `kafka-features version-mapping` in Kafka 4.0 to 4.3. Before 4.0, clients depend on no such
-  /// features.
+  /// The list omits dynamic quorums and eligible leader replicas, because enabling either would change how Kafka
+  /// interprets the nodes' existing configuration. The list is empty before Kafka 4.0, where no client depends on a
+  /// feature level.
+  ///
+  /// Source: `kafka-features version-mapping` in Kafka 4.0 to 4.3.
   package var features: [String] {
     if number < Version(8, 0, 0) { return [] }
     return ["transaction.version=2", "group.version=1"]
       + (hasShareGroups ? ["share.version=1", "streams.version=1"] : [])
   }
 
-  /// Upstream services that are always removed, because they need a license or only generate sample data.
+  /// The services that this program always removes from Confluent's compose file, because they need a license or only
+  /// generate sample data.
   package var droppedServices: [String] { Self.droppedServices }
 
   /// Whether a Compose service is one of `droppedServices`, rather than a custom service with the same name.

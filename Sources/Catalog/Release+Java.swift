@@ -26,10 +26,11 @@ extension Release {
 
   /// JVM options that newer Java versions reject.
   ///
-  /// `first` is the oldest Java version in Confluent's images that rejects the options. A trailing `*` matches any suffix.
+  /// `first` is the oldest Java version that rejects the options, counting only the versions that Confluent's images
+  /// ship. A trailing `*` matches any suffix.
   ///
   /// Source: `special_jvm_flags` and the flag definitions in github.com/openjdk at 11, 17, 21 and 25. Each option was
-  /// tested with 17 and 25.
+  /// tested with Java 17 and 25.
   private static let refusals: [(first: Int, names: [String], help: String?)] = [
     (
       11,

@@ -17,13 +17,13 @@ extension Release {
 
   /// Whether companion services can offer HTTPS with client certificates.
   ///
-  /// Older releases can't, because EC2 limits user-data to 16,384 bytes. Their extra boot code for creating users in
-  /// ZooKeeper leaves no space for these certificates.
+  /// This is false before release 6.1, because EC2 limits user-data to 16,384 bytes. Those releases need extra boot
+  /// code to create users in ZooKeeper, which leaves no space for setting up HTTPS certificates.
   package var hasCertificatePorts: Bool { !hasUsersInZooKeeper }
 
-  /// Whether the images' Java can read AES-encrypted key stores.
+  /// Whether the Java runtime in the release's images can read AES-encrypted key stores.
   ///
-  /// In tests, Java 11.0.13 could and Java 11.0.10 could not.
+  /// In tests, Java 11.0.13 read such key stores, but Java 11.0.10 failed to.
   package var readsAES: Bool { Version(7, 0, 0) <= number }
 
   /// Whether brokers accept TLS 1.0 and 1.1 by default (compare SslConfigs.java between Kafka 2.4 and 2.5).

@@ -4,9 +4,9 @@ import Text
 extension Release {
   /// Whether `__` and `___` in a variable name become `_` and `-` in the property name.
   ///
-  /// If not, properties containing those characters can't be set through a variable. Source: the docker-utils version
-  /// in each base Dockerfile in github.com/confluentinc/cp-docker-images and common-docker; support was added in
-  /// v0.0.37.
+  /// If this is false, an environment variable can't set a property whose name contains `_` or `-`. Source: the
+  /// docker-utils version in each base Dockerfile in github.com/confluentinc/cp-docker-images and common-docker;
+  /// support was added in v0.0.37.
   package var readsLongUnderscores: Bool { Self.longUnderscores.at(number) ?? true }
 
   private static let longUnderscores = History(
@@ -22,12 +22,13 @@ extension Release {
   ///
   /// For example, `A_B_C` becomes `a.b_c`, because the image's regular expression consumes the letters on both sides of the first `_`.
   ///
-  /// Source: `re` in base-java/ub/ub.go in github.com/confluentinc/common-docker, which replaced docker-utils in 8.1.
+  /// The `ub` tool replaced docker-utils in release 8.1. Source: `re` in base-java/ub/ub.go in
+  /// github.com/confluentinc/common-docker.
   package var skipsAfterOneLetter: Bool { Version(8, 1, 0) <= number }
 
   /// Converts a variable name to a property name, as Confluent's images do.
   ///
-  /// `name` has no prefix such as `KAFKA_`. For example, `LOG_DIRS` becomes `log.dirs`.
+  /// Pass `name` without its prefix, such as `KAFKA_`. For example, `LOG_DIRS` becomes `log.dirs`.
   ///
   /// Sources: env_to_props in dub.py in github.com/confluentinc/confluent-docker-utils; ConvertKey in ub.go.
   package func property(ofVariable name: String) -> String {

@@ -8,7 +8,7 @@ package struct Release: Sendable {
   /// The location of the release's cp-all-in-one directory.
   package struct Checkout: Sendable {
     package let repository: String
-    /// The branch.
+    /// The Git branch, such as `8.3.0-post`.
     package let ref: String
     /// The directory that contains docker-compose.yml.
     package let directory: String
@@ -20,7 +20,7 @@ package struct Release: Sendable {
     }
   }
 
-  /// The user that the release's containers run as, which owns the data directories.
+  /// The user that the release's containers run as; this user also owns the data directories.
   package struct Owner: Sendable, Equatable {
     package let uid: Int
     package let gid: Int
@@ -33,9 +33,9 @@ package struct Release: Sendable {
 
   /// Where the cluster stores its metadata.
   package enum Mode: String, Sendable, CaseIterable {
-    /// In a quorum of Kafka controllers.
+    /// A quorum of KRaft controllers stores the metadata.
     case kraft
-    /// In ZooKeeper.
+    /// A ZooKeeper ensemble stores the metadata.
     case zookeeper
   }
 
@@ -53,7 +53,9 @@ package struct Release: Sendable {
   package var kafka: KafkaVersion { line.kafka }
   /// The bundled Kafka version for use in messages, with its patch number if known.
   package var kafkaVersion: String { line.kafkaPatch.map { "\(kafka).\($0)" } ?? kafka.description }
-  /// Whether the release is in our catalog; a newer patch release inherits the properties of its release line.
+  /// Whether the release is in this program's catalog.
+  ///
+  /// A patch release that is too new to be listed inherits the properties of its release line.
   package var isKnown: Bool { line.patches.contains(number.patch) }
   /// The end of Confluent's longest support period, as YYYY-MM-DD or YYYY-MM.
   package var endOfSupport: String { line.endOfSupport }
@@ -74,7 +76,9 @@ extension Release {
     line.patches.reversed().map { Release(line, patch: $0) }
   }
 
-  /// Looks up a known release, or a newer patch release of a known line.
+  /// Looks up a release by its version number.
+  ///
+  /// A patch release that is newer than the catalog is also accepted, if its release line is known.
   package static func named(_ version: String) -> Release? {
     let numbers = version.split(at: ".").compactMap { Int($0) }
     guard numbers.count == 3, Version(numbers[0], numbers[1], numbers[2]).text == version else { return nil }

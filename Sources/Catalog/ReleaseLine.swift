@@ -49,8 +49,8 @@ package struct ReleaseLine: Sendable {
   /// and cp-docker-images.
   ///
   /// Support dates up to 5.5 come from Confluent's table of supported versions. The dates for 7.4 and 7.5 come from
-  /// Confluent's legacy ksqlDB documentation page. The other dates are inferred from the same pattern: three years
-  /// after the first release.
+  /// Confluent's legacy ksqlDB documentation page. The other dates assume the same pattern: support ends three years
+  /// after the line's first release.
   package static let all: [ReleaseLine] = [
     // The columns are: release line, patch numbers, Kafka version, Java runtime, end of support.
     ReleaseLine(8, 3, 0...0, KafkaVersion(4, 3), "Temurin 25", "2029-06", isSupported: true),

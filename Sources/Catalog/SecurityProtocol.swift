@@ -24,9 +24,9 @@ package enum PlaintextUse: String, Sendable, CaseIterable {
   case clients
 }
 
-/// Additional protection of ZooKeeper.
+/// Optional extra security for ZooKeeper in a secured cluster.
 ///
-/// Writes always require authentication.
+/// With or without this option, writes to ZooKeeper require authentication.
 package enum ZooKeeperProtection: String, Sendable, CaseIterable {
   /// Mutual TLS, both between servers and for clients.
   case tls
@@ -34,9 +34,9 @@ package enum ZooKeeperProtection: String, Sendable, CaseIterable {
 
 /// How clients of a secured cluster authenticate: with SASL (org.apache.kafka.common.security) or with mutual TLS.
 package enum ClientMechanism: String, Sendable, CaseIterable {
-  /// Passwords that brokers store as hashes, and that can be changed without a restart.
+  /// SASL/SCRAM: brokers store password hashes, and passwords can be changed without a restart.
   case scramSHA512 = "SCRAM-SHA-512"
-  /// Passwords that each broker loads at startup.
+  /// SASL/PLAIN: each broker loads the passwords at startup.
   case plain = "PLAIN"
   /// Client certificates signed by the cluster's CA.
   case certificates

@@ -1,11 +1,13 @@
 import Text
 
-/// The settings that a topic can override, which Kafka defines in the same way as broker properties.
+/// The settings that a topic can override.
+///
+/// Kafka defines topic settings in the same format as broker properties, so both use the type `BrokerProperty`.
 package enum TopicSetting {
-  /// Every definition in every Kafka version, sorted by name and version.
+  /// The topic setting definitions of all Kafka versions, sorted by name and version.
   package static let all: [BrokerProperty] = Table.topicSettings.split(at: "\n").compactMap(BrokerProperty.init)
 
-  /// The definitions of one Kafka version.
+  /// The topic settings that exist in the given Kafka version.
   package static func known(to version: KafkaVersion) -> [BrokerProperty] { all.filter { $0.isKnown(to: version) } }
 
   /// The topic setting that overrides a broker property, if there is one.
@@ -18,7 +20,7 @@ package enum TopicSetting {
     return all.first { $0.name == name }?.name
   }
 
-  /// Broker properties that set a topic setting's default in another unit.
+  /// Broker properties that provide the default for a topic setting, but in hours or minutes instead of milliseconds.
   private static let otherUnits = [
     "log.retention.hours": "retention.ms", "log.retention.minutes": "retention.ms", "log.roll.hours": "segment.ms",
   ]

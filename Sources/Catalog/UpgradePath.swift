@@ -18,8 +18,8 @@ package enum UpgradeStage {
 
   /// The first release that supports migration to KRaft.
   ///
-  /// The upgrade path prefers the newest release that supports both modes. Sources: Confluent Platform 8.3, "Upgrade Confluent Platform";
-  /// 7.9, "Migrate from ZooKeeper to KRaft".
+  /// If a cluster must upgrade before it can migrate, the suggested upgrade goes to the newest suitable release, not to
+  /// this one. Sources: Confluent Platform 8.3, "Upgrade Confluent Platform"; 7.9, "Migrate from ZooKeeper to KRaft".
   package static let firstMigration = Version(7, 7, 1)
 
   /// The first release in which new controllers join a running quorum automatically.
@@ -29,9 +29,10 @@ package enum UpgradeStage {
 }
 
 extension Release {
-  /// The ordered steps to upgrade from this release in `mode` to `target` in `targetMode`.
+  /// The steps, in order, that upgrade a cluster from this release to `target`.
   ///
-  /// The list is empty if nothing changes, and nil if the upgrade is impossible.
+  /// `mode` and `targetMode` are the metadata modes before and after the upgrade. The result is empty if nothing
+  /// changes, and nil if the upgrade is impossible.
   package func steps(in mode: Mode, to target: Release, _ targetMode: Mode) -> [UpgradeStep]? {
     guard number <= target.number, mode == targetMode || mode == .zookeeper else { return nil }
     var steps: [UpgradeStep] = []
@@ -68,8 +69,11 @@ extension Release {
 
   /// Whether a cluster can migrate from ZooKeeper to KRaft in this release.
   ///
-  /// During a migration, the active controller connects to every broker. A controller whose container has the node's
-  /// host name would resolve that name to itself, and never reach the broker on its own node.
+  /// Migration needs release 7.7.1 or later, and a release that still has ZooKeeper.
+  ///
+  /// A cluster also cannot migrate in a release where the controller's container must have the node's host name. During
+  /// a migration, the active controller must connect to every broker. In such a release, the controller would resolve
+  /// the node's host name to its own container, and never reach the broker on the same node.
   package var canMigrate: Bool {
     UpgradeStage.firstMigration <= number && modes.contains(.zookeeper) && controllerAddress == .voter
   }

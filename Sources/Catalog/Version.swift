@@ -18,7 +18,9 @@ package struct Version: Sendable, Hashable, Comparable {
   package var text: String { "\(major).\(minor).\(patch)" }
 }
 
-/// A setting that varies by release; each value applies from its version until the next entry.
+/// A setting that varies by release.
+///
+/// Each entry has a version and a value. The value applies from that version until the version of the next entry.
 package struct History<Value: Sendable>: Sendable {
   private let entries: [(from: Version, value: Value)]
 

@@ -1,4 +1,4 @@
-/// The kind of files that are generated to launch the instances.
+/// The format of the generated files that launch the instances.
 package enum DeliveryForm: String, Sendable, CaseIterable {
   /// Launch template data, for the console or the AWS CLI.
   case launchTemplate = "launch-template"
@@ -12,7 +12,9 @@ package enum DeliveryForm: String, Sendable, CaseIterable {
   /// Whether the tool (Terraform or CloudFormation) tracks resources, and deletes those that are removed from its files.
   package var keepsState: Bool { change != nil }
 
-  /// For CloudFormation and Terraform: the tool's name, its output path, and the step that applies a change.
+  /// The tool's name, the path of its generated files, and the instruction for applying a change.
+  ///
+  /// Nil unless the tool is CloudFormation or Terraform.
   package var change: (tool: String, path: String, step: String)? {
     switch self {
     case .launchTemplate, .autoscaling: nil

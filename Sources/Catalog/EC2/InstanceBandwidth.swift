@@ -2,7 +2,7 @@ import Text
 
 /// The baseline bandwidths of an instance type in bytes per second.
 ///
-/// Small types can burst above them for a limited time.
+/// Small instance types can burst above their baseline for a limited time.
 package struct InstanceBandwidth: Sendable {
   /// The combined bandwidth to all attached EBS volumes.
   package let ebs: Int

@@ -34,7 +34,7 @@ extension InstanceType {
     return InstanceType(memory: Int(Double(family.large) * multiple), architecture: architecture(of: name))
   }
 
-  /// Types with up to 150 GiB of memory, for shell completion and the JSON Schema.
+  /// Instance types with up to 150 GiB of memory, for shell completion and the JSON Schema.
   package static let commonNames: [String] = lines.flatMap { $0.split(at: ": ")[1].split(at: " ") }
     .map(String.init).sorted()
     .flatMap { family in sizes(of: family).filter { $0.memory <= 150 << 10 }.map(\.name) }
@@ -47,9 +47,10 @@ extension InstanceType {
     }
   }
 
-  /// The architecture of a type, even an unknown one.
+  /// The CPU architecture of an instance type, inferred from its name so that unknown types work too.
   ///
-  /// A `g` after the generation marks Graviton, as in `m6g`, `c7gn` and `t4g`. `a1` predates that convention.
+  /// A `g` after the generation marks Graviton, as in `m6g`, `c7gn` and `t4g`. The `a1` family is also Graviton, but
+  /// predates that convention.
   package static func architecture(of name: String) -> Architecture {
     let family = name.before(".")
     let marks = family.utf8.drop { !$0.isDigit }.drop { $0.isDigit }
@@ -64,7 +65,9 @@ extension InstanceType {
   /// Source: EC2 API, ConnectionTrackingSpecificationRequest.
   package static let nitroV6IdleSeconds = 350
 
-  /// Whether a type runs on Nitro v6 or later: generation 8 and up, except the first Graviton4 families such as m8g and m8gd.
+  /// Whether an instance type runs on Nitro v6 or later.
+  ///
+  /// This is true of generation 8 and later, except for the first Graviton4 families, such as m8g and m8gd.
   ///
   /// Source: Amazon EC2 Instance Types guide, "Instances built on the AWS Nitro System".
   package static func isNitroV6(_ name: String) -> Bool {

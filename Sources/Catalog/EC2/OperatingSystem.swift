@@ -7,7 +7,8 @@ package enum OperatingSystem: String, Sendable, CaseIterable {
   case debian13 = "debian-13"
   case debian12 = "debian-12"
 
-  /// Whether its AMIs include the SSM Agent (Systems Manager user guide, "Find AMIs with the SSM Agent preinstalled").
+  /// Whether the operating system's AMIs include the SSM Agent (Systems Manager user guide, "Find AMIs with the SSM
+  /// Agent preinstalled").
   package var hasSystemsManagerAgent: Bool {
     switch self {
     case .amazonLinux2023, .amazonLinux2, .ubuntu24_04, .ubuntu22_04: true

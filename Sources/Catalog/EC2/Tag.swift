@@ -15,7 +15,7 @@ package struct Tag: Sendable {
   package static let brokerKey = "kafka-broker-id"
   /// An instance tag that lists the ids of the instance's data volumes.
   package static let volumesKey = "kafka-volumes"
-  /// An instance tag with the CloudFormation stack and the logical id of the Auto Scaling group.
+  /// The key of the instance tag that holds the CloudFormation stack and the Auto Scaling group's logical id.
   package static let stackKey = "kafka-stack"
   /// The key of the tag that selects data volumes for backup by Data Lifecycle Manager.
   package static let backupKey = "kafka-backup"

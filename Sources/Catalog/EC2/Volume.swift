@@ -10,10 +10,12 @@ package struct Volume: Sendable {
   /// The provisioned throughput in MiB/s; nil for the volume type's default.
   package let throughput: Sourced<Int>?
   package let encrypted: Sourced<Bool>
-  /// A key ARN or `managedKey`; nil for the account's default EBS key.
+  /// The ARN of a KMS key, or `managedKey`; nil selects the account's default KMS key for EBS.
   package var kmsKey: Sourced<String>?
 
-  /// The AWS managed key for EBS, which every principal of an account may use through EC2.
+  /// The alias of the AWS managed KMS key for EBS.
+  ///
+  /// Every IAM principal in the account may use this key through EC2.
   package static let managedKey = "alias/aws/ebs"
 
   /// The ARN of the volume's KMS key, if it is a customer managed key.

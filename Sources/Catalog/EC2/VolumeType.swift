@@ -22,7 +22,7 @@ package enum VolumeType: String, Sendable, CaseIterable {
     }
   }
 
-  /// The IOPS that can be provisioned; nil if they depend on the size (EC2 API, EbsBlockDevice).
+  /// The range of IOPS that can be provisioned; nil if the volume's size determines its IOPS (EC2 API, EbsBlockDevice).
   package var operations: ClosedRange<Int>? {
     switch self {
     case .gp3: 3_000...80_000
@@ -51,7 +51,9 @@ package enum VolumeType: String, Sendable, CaseIterable {
     }
   }
 
-  /// The IOPS required per MiB/s; nil if throughput can't be provisioned (Amazon EBS user guide, "General Purpose SSD volumes").
+  /// The IOPS required for each MiB/s of provisioned throughput; nil if throughput can't be provisioned.
+  ///
+  /// Source: Amazon EBS user guide, "General Purpose SSD volumes".
   package var operationsPerMiB: Int? { self == .gp3 ? 4 : nil }
 
   /// Whether this volume type can be a root volume (Amazon EBS user guide, "Amazon EBS volume types").
