@@ -22,7 +22,7 @@ package struct Alarm: Sendable {
   /// Otherwise it fires at or above the threshold.
   package let isLow: Bool
   package let threshold: Int
-  /// How many minutes the condition must last.
+  /// How many minutes the condition must last before the alarm fires.
   package let minutes: Int
 
   private init(
@@ -45,8 +45,8 @@ package struct Alarm: Sendable {
 
   /// The alarms of a cluster; empty if the profile has no `alarms`.
   ///
-  /// The thresholds follow prometheus-kafka-rules.yaml of github.com/strimzi/strimzi-kafka-operator and "Monitor an
-  /// Amazon MSK Provisioned cluster". A normal restart is too short to trigger an alarm.
+  /// A normal broker restart is too short to trigger an alarm. Sources of the thresholds: prometheus-kafka-rules.yaml
+  /// in github.com/strimzi/strimzi-kafka-operator; "Monitor an Amazon MSK Provisioned cluster".
   package static func all(of cluster: Cluster) -> [Alarm] {
     if cluster.alarmReceiver == nil { return [] }
     let ofBrokers = cluster.nodes.flatMap { node in

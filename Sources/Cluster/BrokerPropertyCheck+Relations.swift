@@ -3,7 +3,7 @@ import Text
 import Catalog
 import Profile
 
-/// Checks for properties that override each other, or that Kafka compares at startup.
+/// Checks for broker properties that override or contradict each other.
 ///
 /// Source: `validateValues` of kafka.server.KafkaConfig in github.com/apache/kafka.
 extension BrokerPropertyCheck {
@@ -44,14 +44,16 @@ extension BrokerPropertyCheck {
     if let reporters = value("metric.reporters"), reporters.value.includes("io.confluent.") {
       diagnostics.warning(
         .propertyValue,
-        "`broker.metric.reporters` lists a Confluent Server class that the nodes' image lacks, so brokers would not start",
+        "`broker.metric.reporters` lists a Confluent Server class. The broker image doesn't include that class, so the brokers would not start",
         at: reporters.mark,
         help: "remove the property; see docs/watch.md for the metrics that are available"
       )
     }
   }
 
-  /// Rejects a protocol version before 3.0 in KRaft mode, as Kafka's `validateValues` does.
+  /// Checks that Kafka supports the value of `inter.broker.protocol.version`.
+  ///
+  /// KRaft mode requires 3.0 or later (see Kafka's `validateValues`).
   private mutating func checkProtocolVersion() {
     let name = "inter.broker.protocol.version"
     guard let setting = value(name) else { return }
@@ -66,7 +68,7 @@ extension BrokerPropertyCheck {
     )
   }
 
-  /// Checks values whose format Kafka would otherwise reject only at startup.
+  /// Reports malformed property values that would make a broker fail at startup.
   private mutating func checkFormats() {
     let overrides = "max.connections.per.ip.overrides"
     if let setting = value(overrides),
@@ -76,7 +78,7 @@ extension BrokerPropertyCheck {
     {
       report(overrides, setting.mark, setting.value, "a comma-separated list of HOST:NUMBER")
     }
-    // Since Kafka 3.3, the property's definition lists the valid codecs.
+    // Before Kafka 3.3, the definition of `compression.type` doesn't list the valid codecs, so list them here.
     let codecs = ["gzip", "lz4", "producer", "snappy", "uncompressed", "zstd"]
     if let setting = value("compression.type"), release.kafka < KafkaVersion(3, 3),
       !codecs.contains(setting.value.lowercased())
@@ -93,7 +95,7 @@ extension BrokerPropertyCheck {
         "control.plane.listener.name",
         setting.mark,
         setting.value,
-        "it to be unset in KRaft mode",
+        "this property to be unset in KRaft mode",
         help: "remove the property"
       )
     }

@@ -48,7 +48,7 @@ extension BrokerPropertyCheck {
         .allInSync,
         "`broker.\(least)` equals the replication factor (\(copies)), so writes with acks=all fail whenever one broker is down",
         at: setting.mark,
-        help: "use \(copies - 1)"
+        help: "lower the value to \(copies - 1)"
       )
     }
     if brokers > 1, let setting = setting(factor), setting.value == 1 {
@@ -67,8 +67,8 @@ extension BrokerPropertyCheck {
   /// Warns if an internal topic's replication settings can't tolerate the loss of one broker.
   private mutating func warnAboutInternalTopic(_ topic: String, factor: String, least: String) {
     let safe = min(3, brokers)
-    // Avoid a duplicate warning. `checkReplication` already reports an offsets topic with so few replicas that it
-    // lowers the default min ISR of all topics.
+    // Avoid a duplicate warning. If the offsets topic's replication factor lowers the default min ISR,
+    // `checkReplication` already warns about that factor.
     let isReported = least == "min.insync.replicas" && lowersMinInSync
     if let setting = setting(factor), (1..<safe).contains(setting.value), !isReported {
       diagnostics.warning(
@@ -87,7 +87,7 @@ extension BrokerPropertyCheck {
         .allInSync,
         "`broker.\(least)` equals the replication factor (\(copies)), so the topic's clients fail whenever one broker is down",
         at: setting.mark,
-        help: "use \(copies - 1)"
+        help: "lower the value to \(copies - 1)"
       )
     } else if copies > 2, setting.value == 1 {
       diagnostics.warning(
@@ -99,13 +99,13 @@ extension BrokerPropertyCheck {
     }
   }
 
-  /// Whether the offsets topic has so few replicas that the default `min.insync.replicas` drops to 1.
+  /// Whether `min.insync.replicas` defaults to 1 only because the offsets topic has fewer than three replicas.
   private var lowersMinInSync: Bool {
     brokers > 2 && copies("offsets.topic.replication.factor") < 3 && copies("default.replication.factor") > 2
       && setting("min.insync.replicas") == nil
   }
 
-  /// Checks that the replication factor is at most the broker count, and min ISR at most the replication factor.
+  /// Checks that the replication factor doesn't exceed the broker count, and that min ISR doesn't exceed the replication factor.
   mutating func checkReplication() {
     for (factor, _, _) in Self.factors {
       guard let setting = setting(factor), !(1...brokers).contains(setting.value) else { continue }
@@ -113,14 +113,14 @@ extension BrokerPropertyCheck {
         .replicationFactor,
         "`broker.\(factor)` is \(setting.value), but the cluster has \(brokers) \(brokers == 1 ? "broker" : "brokers")",
         at: setting.mark,
-        help: brokers == 1 ? "use 1" : "use 1 to \(brokers)"
+        help: brokers == 1 ? "use 1" : "use a value from 1 to \(brokers)"
       )
     }
     let offsets = "offsets.topic.replication.factor"
     if let fewer = setting(offsets), lowersMinInSync {
       diagnostics.warning(
         .oneCopy,
-        "the offsets topic has only \(fewer.value) \(fewer.value == 1 ? "replica" : "replicas"), which puts committed offsets at risk. To keep that topic writable, `min.insync.replicas` is also lowered to 1 for all topics",
+        "the offsets topic has only \(fewer.value) \(fewer.value == 1 ? "replica" : "replicas"), which puts committed offsets at risk. To keep that topic writable, kafka-cloud-init also lowers `min.insync.replicas` to 1 for all topics",
         at: fewer.mark,
         help: "remove `\(offsets)`"
       )
@@ -135,7 +135,9 @@ extension BrokerPropertyCheck {
         .minInsyncReplicas,
         "`broker.\(least)` is \(setting.value), but \(topics) \(copies) \(copies == 1 ? "replica" : "replicas")",
         at: setting.mark,
-        help: copies == 1 ? "use 1" : "use 1 to \(copies); with \(copies - 1), writes continue while one broker is down"
+        help: copies == 1
+          ? "use 1"
+          : "use a value from 1 to \(copies). A value of \(copies - 1) keeps writes working while one broker is down"
       )
       reported.insert(least)
     }

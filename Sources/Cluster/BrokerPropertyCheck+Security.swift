@@ -14,7 +14,7 @@ extension BrokerPropertyCheck {
     let isForNodes: Bool
   }
 
-  /// Whether the profile's `security` section sets this property, so that the user must not.
+  /// Whether this broker property is managed by the profile's `security` section and cannot be set directly.
   ///
   /// There is one exception: the user may make a client listener require a client certificate in addition to a password.
   func isOwnedBySecurity(_ property: Setting) -> Bool {
@@ -63,7 +63,7 @@ extension BrokerPropertyCheck {
 
   /// Rejects a cipher suite list that contains only RSA suites.
   ///
-  /// A secured cluster has elliptic-curve keys, which do not work with RSA suites.
+  /// A secured cluster's TLS certificates use elliptic-curve keys, which do not work with RSA suites.
   mutating func checkCipherSuites() {
     guard isSecured else { return }
     // TLS 1.3 suites work with any key type. Kafka supports them from 2.6 (KIP-573).
@@ -73,7 +73,7 @@ extension BrokerPropertyCheck {
       if suites.isEmpty || fitting.contains(where: { suites.includes($0) }) { continue }
       diagnostics.error(
         .propertyValue,
-        "none of the cipher suites \(quoted(suites)) works with the nodes' elliptic-curve keys",
+        "none of the cipher suites \(quoted(suites)) works with the nodes' TLS certificates, which use elliptic-curve keys",
         at: property.value.mark,
         help: "add `TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384`"
       )
@@ -114,11 +114,11 @@ extension BrokerPropertyCheck {
     if !isAnonymous || isSuper || value("allow.everyone.if.no.acl.found")?.value == "true" { return }
     let message = "the authorizer would lock out the brokers, which connect over plaintext as `\(nobody)`"
     let help =
-      "replace the property with `security: {}` to give the brokers certificates, or add `\(nobody)` to `super.users`"
+      "remove the property and add `security: {}` to give the brokers certificates, or add `\(nobody)` to `super.users`"
     if mode == .kraft {
       diagnostics.error(.brokersShutOut, message, at: authorizer.mark, help: help)
     } else {
-      // In ZooKeeper mode this is only a warning, because ZooKeeper may already hold an ACL that grants the brokers access.
+      // In ZooKeeper mode, report only a warning: ZooKeeper may already hold an ACL that grants the brokers access.
       diagnostics.warning(.brokersShutOut, message, at: authorizer.mark, help: help)
     }
   }

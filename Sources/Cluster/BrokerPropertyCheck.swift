@@ -4,7 +4,7 @@ import Catalog
 import Profile
 import Services
 
-/// Checks the profile's broker properties against the release's Kafka version and the program's own settings.
+/// Checks that the profile's broker properties are valid for the Kafka version and are not managed by kafka-cloud-init.
 struct BrokerPropertyCheck: DiagnosticReporter {
   let release: Release
   let mode: Release.Mode
@@ -46,9 +46,9 @@ struct BrokerPropertyCheck: DiagnosticReporter {
     if release.brokerVariables.contains(variable) || variable == release.facts(of: .broker)?.heapVariable {
       diagnostics.error(
         .unsettableProperty,
-        "`\(name)` is not a broker property: `\(variable)` configures the image",
+        "`\(name)` is not a broker property: `\(variable)` is an environment variable that configures the Docker image",
         at: property.name.mark,
-        help: "set the variable under `services.broker.environment`, or the heap size with `services.broker.heap`"
+        help: "set the variable under `services.broker.environment`. To set the heap size, use `services.broker.heap`"
       )
       return
     }
@@ -71,7 +71,7 @@ struct BrokerPropertyCheck: DiagnosticReporter {
     }
   }
 
-  /// Help text for an environment variable that was written in place of a property name.
+  /// Help text for a user who wrote an environment variable's name instead of the property name.
   private func variable(_ text: String) -> String? {
     guard let name = text.rest(after: "KAFKA_").map({ release.property(ofVariable: String($0)) }),
       !BrokerProperty.definitions(of: name).isEmpty
@@ -79,7 +79,7 @@ struct BrokerPropertyCheck: DiagnosticReporter {
     return "use the property name `\(name)` instead of the variable name"
   }
 
-  /// Reports a property that no environment variable of the image can set.
+  /// Reports a broker property that can't be passed to the image as an environment variable.
   private mutating func reportUnsettable(_ name: Sourced<String>) {
     let text = name.value
     let message = "the images of release \(release.version) cannot set `\(text)`"

@@ -1,6 +1,6 @@
 package import Services
 
-/// The content that does not fit into the user-data, even as gzip.
+/// The content that does not fit into the user-data, even when compressed.
 ///
 /// Nodes download it from Parameter Store.
 package enum BundleContent: Sendable, CaseIterable {
@@ -13,15 +13,15 @@ package enum BundleContent: Sendable, CaseIterable {
 }
 
 extension Cluster {
-  /// The Parameter Store path from which the nodes download files that don't fit in the user-data; nil if it is not needed.
+  /// The Parameter Store path for files that don't fit in the user-data; nil if no path is needed.
   ///
-  /// A cluster with `security` and `metrics` may need the path even without such files. Nodes that version 0.3 launched
-  /// read their dashboard from it at every boot.
+  /// A cluster with `security` and `metrics` may need the path even if everything fits. Nodes launched by
+  /// kafka-cloud-init 0.3 download their dashboard from this path at every boot.
   package var bundlePath: String? {
     bundle != nil || (isSecured && hasMetrics && callsAWS && makesRoles) ? "/kafka-cloud-init/\(name)/board" : nil
   }
 
-  /// Whether a file is delivered in the bundle instead of the user-data.
+  /// Whether nodes download this file from Parameter Store instead of receiving it in the user-data.
   ///
   /// Files that the user wrote in the profile always stay in the user-data.
   package func isBundled(_ file: ServiceFile) -> Bool {

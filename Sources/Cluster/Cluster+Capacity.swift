@@ -44,7 +44,7 @@ extension Cluster {
     return min((capacity << 30) / max(seconds, 1), throughputLimits[0].rate)
   }
 
-  /// How data volume usage develops at a given write rate.
+  /// The projected usage of the data volumes at a given write rate.
   package enum Filling: Sendable, Equatable {
     /// Usage levels off, because retention deletes old records.
     case steady(percent: Int)
@@ -66,7 +66,7 @@ extension Cluster {
     )
   }
 
-  /// The `bootstrap.servers` value for a listener, with at most `most` brokers.
+  /// The `bootstrap.servers` value for a listener, limited to the first `most` brokers.
   package func bootstrapServers(_ listener: Listener, most: Int = .max) -> String {
     nodes.prefix(most).map { node in
       // If the listener advertises an address from instance metadata, that address is unknown until boot. Use the

@@ -8,13 +8,13 @@ extension Cluster {
   /// The AWS region of the nodes, if their zones are known.
   package var region: String? { nodes.compactMap(\.zone?.value).first.flatMap(Region.ofZone) }
 
-  /// The subnet of a node, if the profile gives one for its zone.
+  /// The subnet that the profile lists for the node's Availability Zone, if any.
   package func subnet(of node: ClusterNode) -> String? { node.zone.flatMap { network.subnet(in: $0.value) } }
 
   /// Whether the profile's `delivery` includes `form`.
   package func delivers(_ form: DeliveryForm) -> Bool { forms.contains { $0.value == form } }
 
-  /// The `delivery` method that `cluster.sh` deploys, which is the first one in the profile.
+  /// The delivery method that `cluster.sh` uses: the first one listed under `delivery` in the profile.
   package var launchForm: DeliveryForm { forms.first?.value ?? .launchTemplate }
 
   /// Whether Terraform or CloudFormation creates the resources and tracks them.
@@ -49,7 +49,7 @@ extension Cluster {
   /// Whether a node's host name automatically resolves to the new instance after a replacement.
   package var hostNamesFollowInstances: Bool { hostedZone != nil || nodes.allSatisfy { $0.address != nil } }
 
-  /// Whether the nodes call AWS at boot, which needs the AWS CLI and an instance role.
+  /// Whether the nodes call AWS at boot, and so need the AWS CLI and an instance role.
   package var callsAWS: Bool {
     claimsVolumes || hostedZone != nil || hasLifecycleHook || security?.parameter != nil || alarmReceiver != nil
       || bundle != nil
@@ -58,20 +58,22 @@ extension Cluster {
   /// Whether the nodes need IAM permissions, to call AWS or to pull their images.
   package var needsPermissions: Bool { callsAWS || !privateImages.isEmpty }
 
-  /// The name of the stack.
+  /// The name of the CloudFormation stack.
   ///
   /// Cluster-wide resources, such as the security group, have the same name.
   package var stackName: String { "kafka-\(name)" }
 
   /// Whether the nodes signal the CloudFormation stack when they are up.
   ///
-  /// The IAM roles that the stack creates grant the permission to signal.
+  /// Signaling needs an IAM permission, so nodes signal only if the stack creates their IAM roles.
   package var signalsStack: Bool { delivers(.cloudformation) && claimsVolumes && makesRoles }
 
-  /// Whether IAM roles are created, because the nodes need permissions and the profile has no instance profile.
+  /// Whether IAM roles are created for the nodes.
+  ///
+  /// They are created if the nodes need permissions and the user supplies no IAM instance profile.
   package var makesRoles: Bool { needsPermissions && instanceProfile == nil }
 
-  /// Whether a security group is created, because the profile has none.
+  /// Whether a security group is created, which happens if the profile lists no existing one.
   package var makesSecurityGroup: Bool { securityGroups.isEmpty }
 
   /// The configuration files that the given nodes need in addition to their compose files.
@@ -83,12 +85,12 @@ extension Cluster {
       }
   }
 
-  /// The file of users and ACLs, one per line.
+  /// The contents of the `acls` file, with one user or ACL per line.
   package var aclsFile: String { acls.map { "\($0)\n" }.joined() }
 
   /// Whether the `init` command generated the cluster id.
   ///
-  /// Before that command existed, ids came from `kafka-storage random-uuid` or were derived from the cluster name.
+  /// Before `init` existed, cluster ids came from `kafka-storage random-uuid` or were derived from the cluster name.
   package var hasIDOfInit: Bool {
     givenID.map { !Self.isIDOfKafka($0.value) && $0.value != Self.id(ofName: name) } ?? false
   }

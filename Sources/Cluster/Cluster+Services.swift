@@ -13,7 +13,7 @@ extension Cluster: ClusterContext {
     placement(of: service).map { ($0.on, nodes[$0.firstIndex].host, $0.facts.port) }
   }
 
-  /// Collects the inputs that determine a service's variables, ports and host names on one node.
+  /// Collects the inputs needed to configure a service on one node.
   package func context(of placed: PlacedService, on node: ClusterNode) -> ServiceContext {
     ServiceContext(facts: placed.facts, node: node, cluster: self)
   }

@@ -5,7 +5,7 @@ extension Cluster {
   /// Suggests a `cluster_id` for a profile that has none.
   package func suggestID(into diagnostics: inout Diagnostics) {
     if givenID != nil { return }
-    // A running KRaft cluster must keep the id that was derived from its name, because its storage is formatted with that id.
+    // If a KRaft cluster is already running, suggest its current id. The id can't change once the storage is formatted.
     let running = metadata.id.map { "if the cluster is already running, add `cluster_id: \($0)`; otherwise " } ?? ""
     diagnostics.note(
       .noClusterID,

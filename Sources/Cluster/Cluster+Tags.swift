@@ -12,8 +12,8 @@ extension Tag {
 
   /// The tag that selects data volumes for backup.
   ///
-  /// A lifecycle policy selects every volume with a matching tag (Data Lifecycle Manager API reference, "PolicyDetails"), so the value
-  /// must be unique to the cluster.
+  /// The tag's value must be unique to the cluster, because a lifecycle policy backs up every volume with a matching
+  /// tag (Data Lifecycle Manager API reference, "PolicyDetails").
   package static func backup(of cluster: Cluster) -> Tag {
     Tag(key: backupKey, value: cluster.givenID?.value ?? cluster.name)
   }

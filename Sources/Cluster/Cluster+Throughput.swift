@@ -23,8 +23,8 @@ extension Cluster {
   /// The throughput limits of the data volume and of each known instance type, lowest first.
   ///
   /// The list is never empty. The calculation assumes evenly spread partitions and one consumer group. Each broker then
-  /// receives and writes an equal share of all replicas. It sends the same amount, because each record goes to the
-  /// followers and to one consumer.
+  /// receives and writes an equal share of the replicated data. A broker sends as much as it receives, because a leader
+  /// sends each record to its followers and to one consumer.
   package var throughputLimits: [ThroughputLimit] {
     func limit(_ resource: ThroughputLimit.Resource, _ type: String, _ perBroker: Int) -> ThroughputLimit {
       let rate = perBroker * nodes.count / defaultReplicationFactor
@@ -38,7 +38,7 @@ extension Cluster {
     return limits.sorted { $0.rate < $1.rate }
   }
 
-  /// The instance types whose bandwidth is unknown, and which `throughputLimits` therefore omits.
+  /// The instance types that `throughputLimits` omits because their bandwidth is unknown.
   package var typesWithUnknownBandwidth: [String] { distinctInstanceTypes.filter { InstanceBandwidth(of: $0) == nil } }
 
   private var distinctInstanceTypes: [String] { Set(nodes.map(\.instanceType.value)).sorted() }

@@ -9,17 +9,21 @@ extension Cluster {
     package let replication: Int
     /// The cost of producer traffic.
     ///
-    /// Each consumer group that reads from the partition leaders costs the same amount again.
+    /// A consumer group that reads from the partition leaders costs as much as the producers do.
     package let producers: Int
 
     /// The total cost of replication, the producers and one consumer group.
     package var total: Int { replication + 2 * producers }
   }
 
-  /// The number of Availability Zones; up to three are assumed if the profile names none.
+  /// The number of Availability Zones.
+  ///
+  /// If the profile lists no zones, assume one zone per node, up to three.
   package var zoneCount: Int { nodes.zones.isEmpty ? min(nodes.count, 3) : nodes.zones.count }
 
-  /// The cost of traffic when producers write `rate` bytes per second, with clients spread over the brokers' zones.
+  /// The monthly cost of cross-zone traffic when producers write `rate` bytes per second.
+  ///
+  /// Clients are assumed to be spread evenly over the brokers' zones.
   package func trafficCost(at rate: Int) -> TrafficCost { trafficCost(at: rate, zones: zoneCount) }
 
   private func trafficCost(at rate: Int, zones: Int) -> TrafficCost {
@@ -32,8 +36,8 @@ extension Cluster {
 
   /// Compares the monthly cost of this cluster with Amazon MSK at us-east-1 prices.
   ///
-  /// Returns nil if no comparison is possible. For example, MSK needs brokers in at least two zones. MSK charges for
-  /// client traffic but not for replication.
+  /// MSK charges for client traffic but not for replication. Returns nil if MSK has no comparable broker type, or if
+  /// the cluster has only one broker (MSK needs at least two).
   ///
   /// Sources: Amazon MSK developer guide, "Create an MSK Provisioned cluster"; msk_sizing.py in github.com/aws/agent-toolkit-for-aws.
   package func managedComparison(at rate: Int = 0) -> (own: Int?, managed: Int, types: [String])? {

@@ -6,7 +6,7 @@ package import YAML
 
 /// A cluster with all defaults applied: its nodes, their services and their listeners.
 ///
-/// Values keep their position in the profile, so that later stages can report diagnostics.
+/// Values keep their source location in the profile, so that later checks can point to the right line.
 package struct Cluster: Sendable {
   package let name: String
   /// The position of the `cluster` key in the profile, where diagnostics about the whole cluster are reported.
@@ -19,16 +19,18 @@ package struct Cluster: Sendable {
   package let releaseMark: SourceMark?
   /// The nodes, in profile order.
   package let nodes: [ClusterNode]
-  /// The position in the profile of the node count, or of the first listed node.
+  /// The source location of the node count, or of the first listed node.
   package let nodesMark: SourceMark?
   package let metadata: Metadata
   /// The profile's `kafka_cluster_id`.
   package let kafkaClusterID: Sourced<String>?
   package let migration: Migration?
   package let hasDynamicQuorum: Bool
-  /// The number of nodes in the profile, which exceeds `nodes.count` in the first stage of growing.
+  /// The number of nodes in the profile.
+  ///
+  /// When a cluster is being expanded, this exceeds `nodes.count` during the first stage, before the new nodes are added.
   package internal(set) var plannedNodeCount: Int
-  /// The stage of a change that `cluster.sh roll` applies next.
+  /// The next stage that `cluster.sh roll` applies, if a multi-stage change is in progress.
   package var stage: Stage?
   package let listeners: [Listener]
   /// The security settings; nil for a cluster without authentication.
@@ -43,7 +45,7 @@ package struct Cluster: Sendable {
   package let brokerProperties: [Setting]
   /// The environment variables that set `brokerProperties`.
   package let brokerVariables: [(name: String, value: Node)]
-  /// The broker variables whose values in the profile are still the defaults that `init` wrote.
+  /// The environment variables for broker properties that the user hasn't changed since `init` wrote the profile.
   ///
   /// A compose file given with `--upstream` may override these variables.
   package internal(set) var variablesOfNewProfile: Set<String> = []
@@ -65,7 +67,7 @@ package struct Cluster: Sendable {
   package let packages: [String]
   /// The profile's `cloud_config`.
   ///
-  /// Its `write_files` and `runcmd` are appended to the generated entries. All other keys are copied.
+  /// Its `write_files` and `runcmd` are appended to the generated entries. All other YAML keys are copied to the user-data unchanged.
   package let cloudConfig: Mapping
 
   // MARK: The instances
@@ -73,7 +75,7 @@ package struct Cluster: Sendable {
   package let data: DataVolume
   package let network: Network
   package let operatingSystem: OperatingSystem
-  /// The image to copy Docker Compose from if the operating system has no package.
+  /// The container image that provides Docker Compose if the operating system has no Compose package.
   package let composeImage: String
   /// Images in Amazon ECR, including those of an `--upstream` compose file.
   package internal(set) var privateImages: [PrivateImage] = []
@@ -93,7 +95,7 @@ package struct Cluster: Sendable {
   package let identity: Sourced<BrokerIdentity>
   /// The hosted zone in which each node writes its DNS record.
   ///
-  /// The value is the id of an existing zone, or the domain of a zone that the program creates.
+  /// For an existing zone, the value is the zone id. For a zone that is created with the cluster, it is the domain name.
   package var hostedZone: String?
   /// Whether the Auto Scaling groups wait until a new broker is in sync.
   package let hasLifecycleHook: Bool
@@ -110,10 +112,10 @@ package struct Cluster: Sendable {
 
 /// A service with its nodes and its settings from the profile.
 ///
-/// This type is a class because it is passed often, and a struct with so many fields is slow to copy.
+/// This type is a class for speed: it is passed around often, and a large struct is slow to copy.
 package final class PlacedService: Sendable {
   package let facts: ServiceFacts
-  /// The position of the service's `on` key in the profile, or else of the service name.
+  /// The source location of the service's `on` list, or of the service name if it has no such list.
   package let mark: SourceMark?
   package let image: Sourced<String>
   /// The ids of the nodes that run the service; nil for all nodes.
@@ -164,7 +166,7 @@ extension Cluster {
 
   /// Finds a built-in or custom service by name.
   package func placement(ofName name: String) -> PlacedService? {
-    // Iterating over indices avoids retaining each element.
+    // Iterate over indices to avoid the cost of reference counting on each element.
     services.indices.first { services[$0].facts.service.name.isSame(as: name) }.map { services[$0] }
   }
 
@@ -179,7 +181,7 @@ extension Cluster {
   /// The default KRaft cluster id: a 128-bit FNV-1a hash of the name, formatted like org.apache.kafka.common.Uuid.
   package static func id(ofName name: String) -> String {
     var hash: UInt128 = 0x6c62_272e_07bb_0142_62b8_2175_6295_c58d
-    // Hash a suffix too, so that similar names get very different ids.
+    // Append a fixed suffix before hashing, so that names that differ only at the end still get very different ids.
     for byte in "\(name), a cluster of Kafka".utf8 {
       hash = (hash ^ UInt128(byte)) &* 0x0000_0000_0100_0000_0000_0000_0000_013b
     }
@@ -190,9 +192,12 @@ extension Cluster {
     return String(leading + [digits[Int(hash & 3) << 4]])
   }
 
-  /// The `uid:gid` for containers that store data, if the profile sets `data.owner` and the images would run as root.
+  /// The `uid:gid` to run containers as, if they store data.
   ///
-  /// The group is always 0, because the images write to /etc/kafka at startup. From 5.3.7, 5.4.6 and 5.5.7, only group 0 may write there.
+  /// The value is nil unless the profile sets `data.owner` and the images run as root by default.
+  ///
+  /// The gid is always 0, because the images write to /etc/kafka at startup. Since releases 5.3.7, 5.4.6 and 5.5.7,
+  /// that directory is writable only with gid 0.
   ///
   /// Sources: docs/operations/external-volumes.rst in github.com/confluentinc/cp-docker-images; kafka/Dockerfile.deb8
   /// in github.com/confluentinc/kafka-images.
@@ -202,7 +207,7 @@ extension Cluster {
 
   /// The first SSL listener that other hosts can reach.
   ///
-  /// In a secured cluster, the nodes use this listener.
+  /// The nodes of a secured cluster connect to each other on this listener. The value is nil in an unsecured cluster.
   package var nodesListener: Listener? {
     isSecured ? listeners.first { $0.securityProtocol.value == .ssl && !$0.isLocal } : nil
   }

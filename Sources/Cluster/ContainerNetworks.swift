@@ -4,9 +4,9 @@ import Profile
 
 /// The address ranges of Docker's networks on a node.
 ///
-/// By default Docker uses 172.17.0.0/16 for its bridge, then the ranges up to 172.31 and 192.168 for other networks
-/// (dockerd documentation, "Default address pools"). A VPC may use the same ranges, and containers could then not reach
-/// its hosts.
+/// By default, Docker takes its networks from 172.17.0.0 to 172.31.255.255 and from 192.168.0.0/16 (dockerd
+/// documentation, "Default address pools"). If the VPC uses the same addresses, containers can't reach the hosts in the
+/// VPC.
 package struct ContainerNetworks: Sendable, Equatable {
   /// The range that contains all Docker networks.
   let all: AddressRange
@@ -15,7 +15,7 @@ package struct ContainerNetworks: Sendable, Equatable {
   package var range: String { all.description }
   /// The instance's address on Docker's bridge, with its prefix length.
   package var bridge: String { all.part(0, bits: 2).router }
-  /// The pool for the compose file's default network and any networks that an upstream file declares.
+  /// The address pool for Compose networks, including any that an `--upstream` compose file declares.
   package var others: String { all.part(1, bits: 1).description }
   /// The prefix length to give each Docker network so that `count` networks fit in the pool.
   ///
@@ -40,8 +40,8 @@ package struct ContainerNetworks: Sendable, Equatable {
 
   /// The default container ranges, in order of preference.
   ///
-  /// VPCs rarely use the lower half of the benchmarking range (RFC 2544). AWS uses parts of the upper half. The last candidate is the end
-  /// of the shared address space (RFC 6598).
+  /// Prefer 198.18.0.0/16, which is reserved for benchmarking (RFC 2544) and rarely used by VPCs. Avoid 198.19.0.0/16,
+  /// because AWS uses parts of it. Fall back to 100.127.0.0/16, in the shared address space (RFC 6598).
   private static let candidates = ["198.18.0.0/16", "100.127.0.0/16"].compactMap { AddressRange($0) }.flatMap { range in
     (0..<256).map { ContainerNetworks(all: range.part($0, bits: 8)) }
   }
@@ -57,7 +57,7 @@ package struct ContainerNetworks: Sendable, Equatable {
 extension Profile {
   /// The addresses of nodes, clients and administrators in the profile.
   ///
-  /// Ranges wider than /8, such as 0.0.0.0/0, are skipped because they do not show where hosts are.
+  /// Skip ranges wider than /8, such as 0.0.0.0/0: they are too broad to show which addresses are in use.
   var knownAddresses: [Sourced<AddressRange>] {
     var known: [Sourced<AddressRange>] = []
     if case .list(let nodes) = nodes {
@@ -75,7 +75,7 @@ extension Profile {
 
   /// The address range for Docker's networks.
   ///
-  /// If the profile sets none, this is the first default range that does not overlap the profile's addresses.
+  /// If the profile doesn't set `network.containers`, use the first default range that overlaps no address in the profile.
   var containerNetworks: ContainerNetworks {
     delivery.network.containers.map { ContainerNetworks(all: $0.value) }
       ?? ContainerNetworks.chosen(besides: knownAddresses.map(\.value)) ?? .standard
@@ -90,7 +90,7 @@ extension Resolver {
       if ContainerNetworks.chosen(besides: known.map(\.value)) != nil { return }
       diagnostics.error(
         .noContainerRange,
-        "no default address range is left for Docker's networks, because all of them overlap the CIDR blocks under `network`",
+        "every default address range for Docker's networks overlaps a CIDR block under `network`",
         at: (network.clients + network.administrators).first?.mark,
         help: "set a range that no host uses, such as `network: {containers: 10.255.255.0/24}`"
       )
@@ -104,14 +104,14 @@ extension Resolver {
         "invalid range `\(range.value)` for `network.containers`: Docker's networks need a private range of "
           + "/\(lengths.lowerBound) to /\(lengths.upperBound)",
         at: range.mark,
-        help: "choose a range within \(listed(ranges.map(\.description), "or")), or remove the key"
+        help: "choose a range within \(listed(ranges.map(\.description), "or")), or remove `network.containers`"
       )
     } else if let other = known.first(where: { $0.value.touches(range.value) }) {
       diagnostics.error(
         .containerRange,
         "`network.containers` (`\(range.value)`) overlaps `\(other.value)`, so containers would be unable to reach hosts at those addresses",
         at: range.mark,
-        help: "choose a range that no host uses, or remove the key",
+        help: "choose a range that no host uses, or remove `network.containers`",
         notes: [Diagnostic.Note("the overlapping addresses are set here", at: other.mark)]
       )
     }

@@ -4,7 +4,7 @@ import Catalog
 import Profile
 import Services
 
-/// Limits that AWS or Terraform would report only at deployment.
+/// Checks for limits that AWS or Terraform would not enforce until deployment.
 extension DeliveryCheck {
   mutating func checkLimits() {
     let subnets = profile.delivery.network.subnets
@@ -20,7 +20,7 @@ extension DeliveryCheck {
     if cluster.hostedZone != nil, let node = cluster.nodes.first(where: { !$0.host.includes(".") }) {
       diagnostics.error(
         .hostWithoutDomain,
-        "host name `\(node.host)` has no domain, so it can't have a record in the hosted zone",
+        "host name `\(node.host)` has no domain, so it can't have a DNS record in the hosted zone",
         at: node.mark ?? profile.nodes.mark,
         help: "add the hosted zone's domain, as in `\(node.host).example.internal`"
       )
@@ -41,13 +41,14 @@ extension DeliveryCheck {
         "\(groups.count) security groups are listed, but the default quota is \(Self.groupQuota) per instance"
       let mark = groups[Self.groupQuota].mark
       if groups.count > Self.maximumGroupQuota {
-        diagnostics.error(.manyRules, message, at: mark, help: "list at most \(Self.groupQuota)")
+        diagnostics.error(.manyRules, message, at: mark, help: "list at most \(Self.groupQuota) security groups")
       } else {
         diagnostics.warning(
           .manyRules,
           message,
           at: mark,
-          help: "list fewer, or request an increase of the quota \"Security groups per network interface\""
+          help:
+            "list fewer security groups, or request an increase of the quota \"Security groups per network interface\""
         )
       }
     }
@@ -59,7 +60,7 @@ extension DeliveryCheck {
         .volumeThroughput,
         "Terraform's AWS provider rejects a throughput of \(throughput.value) MiB/s",
         at: throughput.mark,
-        help: "use 125 to 1000"
+        help: "use a value from 125 to 1000"
       )
     }
     checkInterBrokerListener()
@@ -78,7 +79,7 @@ extension DeliveryCheck {
 
   /// Warns if EC2 would drop idle connections before the broker closes them.
   ///
-  /// Kafka closes an idle connection after 10 minutes by default. EC2 drops a connection without notifying either side.
+  /// Kafka closes an idle connection after 10 minutes by default. Nitro v6 instances drop it sooner, without notifying either side.
   private mutating func checkIdleTimeout() {
     guard let type = cluster.nodes.map(\.instanceType).first(where: { InstanceType.isNitroV6($0.value) }) else {
       return
@@ -96,9 +97,10 @@ extension DeliveryCheck {
     )
   }
 
-  /// Reports an inter-broker listener that advertises public addresses, which the security group would block.
+  /// Reports an inter-broker listener that advertises public addresses.
   ///
-  /// A rule that references a security group matches only private addresses (Amazon VPC user guide, "Security group
+  /// The security group would block traffic between the brokers. Its rule for that traffic references the security
+  /// group itself, and such a rule matches only private addresses (Amazon VPC user guide, "Security group
   /// referencing").
   private mutating func checkInterBrokerListener() {
     let listener = cluster.interBrokerListener

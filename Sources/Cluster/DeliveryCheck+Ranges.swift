@@ -21,7 +21,8 @@ extension DeliveryCheck {
 
   /// Warns if `network.clients` lists no private CIDR block.
   ///
-  /// Applications in the VPC could then not connect, because the list replaces the VPC's CIDR blocks.
+  /// By default, clients may connect from the whole VPC. `network.clients` replaces that default, so a list of only
+  /// public blocks locks out applications in the VPC.
   private mutating func checkOwnVPC() {
     let network = profile.delivery.network
     guard cluster.makesSecurityGroup, let first = network.clients.first else { return }

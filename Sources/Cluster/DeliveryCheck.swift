@@ -22,7 +22,7 @@ struct DeliveryCheck: DiagnosticReporter {
         .noGroup,
         "`lifecycle_hook` needs an Auto Scaling group, but `delivery` creates none",
         at: hook.mark,
-        help: "remove the key, or set `delivery` to `autoscaling`, `cloudformation` or `terraform`"
+        help: "remove `lifecycle_hook`, or set `delivery` to `autoscaling`, `cloudformation` or `terraform`"
       )
     }
     checkAlarms()
@@ -44,7 +44,7 @@ struct DeliveryCheck: DiagnosticReporter {
         .missingZone,
         "node \(zoneless.id) has no Availability Zone, but its data volume needs one",
         at: group?.mark ?? profile.data.claim?.mark ?? cluster.mark,
-        help: "add one, such as `zones: [ap-northeast-2a]`"
+        help: "add a zone, such as `zones: [ap-northeast-2a]`"
       )
     }
     if let group = cluster.forms.first(where: { $0.value == .autoscaling }) { checkGroups(group) }
@@ -98,13 +98,13 @@ struct DeliveryCheck: DiagnosticReporter {
       .severalRegions,
       "node \(other.id) is in zone `\(other.zone?.value ?? "")`, but other nodes are in region `\(region)`",
       at: other.zone?.mark,
-      help: "use zones of a single region"
+      help: "use zones that are all in the same region"
     )
   }
 
-  /// Rejects `{{resolve` in tags and the key pair name, where CloudFormation would read it as a dynamic reference.
+  /// Rejects `{{resolve` in tags and in the EC2 key pair name, because CloudFormation would treat it as a dynamic reference.
   ///
-  /// User-data may contain that text, because it is encoded.
+  /// `{{resolve` is safe in the user-data, which is encoded.
   private mutating func checkDynamicReferences() {
     let instance = profile.instance
     var texts = instance.tags.map { (path: "instance.tags.\($0.name.value)", text: $0.value) }
@@ -112,7 +112,7 @@ struct DeliveryCheck: DiagnosticReporter {
     for (path, text) in texts where text.value.hasDynamicReference {
       diagnostics.error(
         .dynamicReference,
-        "`\(path)` is \(quoted(text.value)), which CloudFormation would replace as a dynamic reference",
+        "`\(path)` is \(quoted(text.value)), which CloudFormation would treat as a dynamic reference",
         at: text.mark,
         help:
           "remove `{{resolve` from the value, or use another `delivery`. A CloudFormation template has no way to escape this text"
@@ -168,7 +168,7 @@ struct DeliveryCheck: DiagnosticReporter {
         .blankReplacement,
         "with `claim: false`, each instance that Auto Scaling launches starts with an empty data volume",
         at: profile.data.claim?.mark,
-        help: "remove the key, so that a replacement attaches the previous instance's volume"
+        help: "remove `claim: false`, so that a replacement instance attaches the previous instance's volume"
       )
     }
   }
@@ -177,8 +177,8 @@ struct DeliveryCheck: DiagnosticReporter {
   private mutating func checkLogin(_ group: Sourced<DeliveryForm>?) {
     let instance = profile.instance
     let system = instance.operatingSystem
-    // An AMI with the SSM Agent allows login through Session Manager. It also accepts keys from EC2 Instance Connect if
-    // port 22 is reachable. In a cluster without Auto Scaling groups, `cluster.sh` opens that port.
+    // An AMI with the SSM Agent allows login through Session Manager. Such an AMI also accepts SSH keys from EC2
+    // Instance Connect if port 22 is reachable. In a cluster without Auto Scaling groups, `cluster.sh` opens that port.
     let hasSessions = system.value.hasSystemsManagerAgent && cluster.makesRoles
     let acceptsKeys =
       system.value.hasSystemsManagerAgent
@@ -213,7 +213,7 @@ struct DeliveryCheck: DiagnosticReporter {
       guard let zone, !cluster.delivers(.autoscaling) else { return }
       diagnostics.warning(
         .missingSubnet,
-        "`network.subnets` has no subnet for zone `\(zone.value)`, which a node uses",
+        "a node is in zone `\(zone.value)`, but `network.subnets` has no subnet for that zone",
         at: zone.mark ?? network.subnets[0].zone.mark ?? cluster.mark,
         help: "add the subnet, such as \(example)"
       )
@@ -240,7 +240,7 @@ struct DeliveryCheck: DiagnosticReporter {
     if let node = cluster.nodes.first(where: { $0.zone != nil && cluster.subnet(of: $0) == nil }) {
       diagnostics.error(
         .missingSubnet,
-        "`network.subnets` has no subnet for zone `\(node.zone?.value ?? "")`, which the Auto Scaling group needs",
+        "the Auto Scaling group needs a subnet in zone `\(node.zone?.value ?? "")`, but `network.subnets` has none",
         at: group.mark,
         help: "add the subnet, such as `network: {subnets: {\(node.zone?.value ?? ""): subnet-0123456789abcdef0}}`"
       )
@@ -251,7 +251,7 @@ struct DeliveryCheck: DiagnosticReporter {
         "`delivery: [autoscaling]` needs an existing security group",
         at: group.mark,
         help:
-          "add one, such as `instance: {security_groups: [sg-0123456789abcdef0]}`, or set `delivery` to `terraform` or `cloudformation`, which create a security group"
+          "add a security group, such as `instance: {security_groups: [sg-0123456789abcdef0]}`, or set `delivery` to `terraform` or `cloudformation` to have one created"
       )
     }
     if case .list(let nodes) = profile.nodes, let address = nodes.compactMap(\.address).first {

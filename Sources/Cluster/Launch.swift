@@ -5,11 +5,11 @@ import Text
 package struct Launch: Sendable {
   /// The name of the launch template and the Auto Scaling group.
   ///
-  /// Template names have 3 to 128 characters (EC2 API, CreateLaunchTemplate); a cluster name has at most 40.
+  /// The name always fits EC2's limit of 128 characters (EC2 API, CreateLaunchTemplate), because a cluster name has at most 40.
   package let name: String
-  /// The subdirectory of the cluster's output directory.
+  /// The subdirectory for this launch template's files, within the cluster's output directory.
   package let folder: String
-  /// The nodes of the launch template; never empty.
+  /// The nodes that use this launch template; never empty.
   package var nodes: [ClusterNode]
   /// An AMI id, or `resolve:ssm:PARAMETER` for the operating system's latest AMI (EC2 API, RequestLaunchTemplateData).
   package let image: String

@@ -5,14 +5,16 @@ import Profile
 
 /// Per-listener property names: `listener.name.LISTENER.PROPERTY` or `listener.name.LISTENER.MECHANISM.PROPERTY`.
 ///
-/// Listener and mechanism are in lower case (ListenerName.java and ChannelBuilders.java of github.com/apache/kafka).
+/// The listener and mechanism names must be lower case (ListenerName.java and ChannelBuilders.java in github.com/apache/kafka).
 enum ListenerProperty {
   static let prefix = "listener.name."
 
   /// Kafka's built-in SASL mechanisms, as spelled in property names (org.apache.kafka.common.security).
   static let mechanisms = ["gssapi", "oauthbearer", "plain", "scram-sha-256", "scram-sha-512"]
 
-  /// Whether Kafka supports a property per listener, according to its channel builders and DynamicListenerConfig.
+  /// Whether a property can be set for an individual listener.
+  ///
+  /// Source: Kafka's channel builders and DynamicListenerConfig.
   static func isReadByListener(_ property: String) -> Bool {
     let others = [
       "connections.max.reauth.ms", "max.connection.creation.rate", "max.connections", "num.network.threads",
@@ -75,7 +77,7 @@ extension BrokerPropertyCheck {
     )
   }
 
-  /// Warns about a broker-wide property with a listener prefix, which Kafka accepts but ignores.
+  /// Warns if a broker-wide property has a listener prefix, because Kafka silently ignores such a setting.
   private mutating func checkScope(_ property: String, _ name: Sourced<String>) {
     if ListenerProperty.isReadByListener(property) { return }
     diagnostics.warning(

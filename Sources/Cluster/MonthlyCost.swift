@@ -19,7 +19,7 @@ package struct MonthlyCost: Sendable {
   /// The total monthly cost in US dollars; nil if the price of any item is unknown.
   package var total: Int? { Self.sum(items) }
 
-  /// The cost of a stopped cluster in US dollars; nil if the price of a remaining item is unknown.
+  /// The cost of a stopped cluster in US dollars; nil if an item that is still charged has no known price.
   package var whileStopped: Int? { Self.sum(items.filter(\.isChargedWhileStopped)) }
 
   private static func sum(_ items: [Item]) -> Int? {
@@ -39,7 +39,7 @@ extension Cluster {
 
   /// Whether the instances get public IPv4 addresses.
   ///
-  /// They do in the default VPC's subnets, and when a listener advertises a public address.
+  /// Instances get a public address if they run in a default subnet, or if a listener advertises a public address.
   package var hasPublicAddresses: Bool {
     (network.subnets.isEmpty && nodes[0].address == nil)
       || instanceMetadataPaths.contains { $0.begins(with: "public-") }
@@ -47,7 +47,7 @@ extension Cluster {
 
   /// The monthly cost of snapshots in US dollars, assuming full volumes; nil if backups are off.
   ///
-  /// Snapshots hold all current records, plus those deleted since the oldest snapshot.
+  /// Together, the snapshots hold all current Kafka records, plus the records deleted since the oldest snapshot was taken.
   package var backupCost: Int? {
     backupDays.map { days in
       let turns = if case .seconds(let kept) = retention { Double(days * 86_400) / Double(max(kept, 1)) } else { 0.0 }

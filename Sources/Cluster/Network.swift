@@ -23,7 +23,7 @@ package struct Network: Sendable {
       }
   }
 
-  /// Finds the first node, client or administrator address range that overlaps the CIDR block in `text`.
+  /// Finds the first entry of `knownAddresses` that overlaps the CIDR block in `text`.
   ///
   /// The result also contains the CIDR block in canonical notation.
   package func hosts(within text: String) -> (range: String, hosts: Sourced<String>)? {

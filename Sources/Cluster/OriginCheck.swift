@@ -70,7 +70,7 @@ struct OriginCheck: DiagnosticReporter {
     case .untold:
       diagnostics.warning(
         .unknownVersion,
-        "cannot tell from its tag whether image `\(image)` is from release \(release.version)",
+        "the tag of image `\(image)` doesn't show whether the image is from release \(release.version)",
         at: placed.image.mark,
         help: "verify the version yourself, or use a tag that contains the release, such as \(example)"
       )
@@ -99,9 +99,9 @@ struct OriginCheck: DiagnosticReporter {
 
   /// Checks that a service's image supports the architectures of its nodes.
   ///
-  /// An image may support fewer architectures than its release.
+  /// Some images support fewer architectures than the other images of the same release.
   private mutating func checkArchitecture(_ placed: PlacedService) {
-    // If the profile sets its own image, the image's architectures are usually unknown and the check is skipped.
+    // Skip the check if the image's architectures are unknown, as they usually are for an image that the profile sets.
     let images =
       placed.image.mark == nil ? placed.facts.architectures : Release.architectures(ofImage: placed.image.value)
     guard let images else { return }
@@ -139,7 +139,7 @@ struct OriginCheck: DiagnosticReporter {
       .movingCheckout,
       "branch or tag `\(ref)` of \(repository) is not pinned to a commit, so its files can change. The nodes may run those files as root",
       at: profile.checkout.ref?.mark ?? profile.checkout.repository?.mark,
-      help: "add `commit: ID` to `checkout`, with the id that `git ls-remote \(repository) \(ref)` prints"
+      help: "run `git ls-remote \(repository) \(ref)` to get the commit id, and add `commit: ID` under `checkout`"
     )
   }
 }

@@ -3,11 +3,11 @@ package import Services
 
 /// Values from the last time that the cluster's files were generated.
 ///
-/// They serve as defaults for keys that the profile omits.
+/// These values serve as defaults for settings that the profile omits.
 package struct PreviousRender: Sendable {
   /// The values for a cluster that has never been rendered.
   ///
-  /// Such a cluster defaults to CloudFormation where possible.
+  /// For a new cluster, `delivery` defaults to CloudFormation where possible.
   package static let none = PreviousRender(forms: nil, services: nil)
 
   let forms: [DeliveryForm]?
@@ -20,7 +20,7 @@ package struct PreviousRender: Sendable {
   /// The declared topics.
   package var topics: [Topic] = []
 
-  /// The state of a KRaft cluster that decides whether and how it grows.
+  /// The state of a KRaft quorum, used to decide whether and how nodes can be added.
   package struct Quorum: Sendable {
     /// The host name of each node, by broker id.
     let hosts: [Int: String]
@@ -28,7 +28,7 @@ package struct PreviousRender: Sendable {
     let voters: [Int]
     /// Whether the quorum is dynamic, or `cluster.sh roll` has started to make it dynamic.
     let isDynamic: Bool
-    /// Whether more controllers can join now.
+    /// Whether the quorum is ready to accept more controllers.
     let acceptsVoters: Bool
 
     package init(hosts: [Int: String], voters: [Int], isDynamic: Bool, acceptsVoters: Bool) {

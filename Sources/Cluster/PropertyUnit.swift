@@ -1,8 +1,8 @@
 import Text
 
-/// Converts a value such as `7d` or `1GB` to the unit that the property name ends with, such as `ms` or `bytes`.
+/// Converts a value such as `7d` or `1GB` to the property's unit.
 ///
-/// Returns nil if the result is not a whole number.
+/// The unit is the last part of the property name, such as `ms` or `bytes`. Returns nil if the result is not a whole number.
 func valueWithoutUnit(_ text: String, of property: String) -> (number: Int, unit: String)? {
   let digits = text.utf8.prefix { $0.isDigit }
   let letters = String(Substring(text.utf8.dropFirst(digits.count).drop { $0 == UInt8(ascii: " ") })).lowercased()

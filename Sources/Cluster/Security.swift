@@ -12,12 +12,12 @@ package struct Security: Sendable {
     package let acls: [ACL]
   }
 
-  /// The path of the list of users and ACLs on a node.
+  /// The file on each node that lists the users and ACLs.
   package static let aclsPath = "/etc/kafka-node/acls"
-  /// The path of the users' passwords on a node, readable only by root.
+  /// The file on each node that holds the users' passwords; only root can read it.
   package static let passwordsPath = "/etc/kafka-node/keys/passwords"
 
-  /// The source location of the `security` key.
+  /// The source location of `security` in the profile.
   package let mark: SourceMark?
   /// The Systems Manager parameter that holds the CA, if any.
   package let parameter: String?
@@ -40,14 +40,14 @@ extension Cluster {
 
   /// Whether this node creates the cluster's users and ACLs.
   ///
-  /// Of the nodes that are able to create them, the node with the lowest id is chosen.
+  /// The task goes to the eligible node with the lowest id (see `canCreateUsers`).
   package func createsUsers(on node: ClusterNode) -> Bool {
     canCreateUsers(on: node) && nodes.allSatisfy { $0.id >= node.id || !canCreateUsers(on: $0) }
   }
 
   /// Whether this node can create and delete users and ACLs.
   ///
-  /// No node can until every broker enforces ACLs.
+  /// The result is false for all nodes until every broker enforces ACLs.
   package func canCreateUsers(on node: ClusterNode) -> Bool {
     // If ZooKeeper uses TLS, only a node that runs a ZooKeeper server can create users. The boot step uses
     // zookeeper-shell, which would need a separate TLS configuration file to reach a server on another node.
@@ -57,7 +57,7 @@ extension Cluster {
 
   /// A `SERVICE:UID` pair for each service on the node that has a certificate.
   ///
-  /// Only the user with that UID can read the service's private key.
+  /// Only the Linux user with that UID can read the service's private key.
   package func certificates(on node: ClusterNode) -> [String] {
     certified(on: node).map { service in
       "\(service.name):\(service.uid ?? (service.isCoreService || service.alwaysRunsAsOwner ? data.owner.uid : release.owner.uid))"
@@ -70,7 +70,7 @@ extension Cluster {
     return services(on: node).map(\.facts.service).filter { $0.hasCertificate(self) }
   }
 
-  /// Whether users get client certificates, for Kafka or for a service that requires them.
+  /// Whether users get client certificates, because Kafka or another service requires them.
   package var hasUserCertificates: Bool {
     isSecured
       && (protocolsOfUsers.contains(.ssl) || clientListeners.contains(where: requiresCertificate)
@@ -95,8 +95,8 @@ extension Cluster {
 
   /// The KMS key that encrypts the CA parameter: the user's key, or else a key created for the cluster.
   ///
-  /// Nil means the default key `aws/ssm`, which gives no extra protection. The default key is used only if the user
-  /// supplies the IAM role, because that role may lack permission for other keys.
+  /// Nil means the AWS managed key `aws/ssm`, which gives no extra protection. Fall back to `aws/ssm` only if the user
+  /// supplies the IAM role, because that role may not be allowed to use any other KMS key.
   package var authorityKey: String? { security?.parameter == nil ? nil : security?.kmsKey ?? authorityAlias }
 
   /// The alias of the KMS key that is created for the CA; nil if none is created.
@@ -107,7 +107,9 @@ extension Cluster {
   /// Whether SCRAM users are created through ZooKeeper instead of through the brokers.
   package var keepsUsersInZooKeeper: Bool { release.hasUsersInZooKeeper && security?.mechanism == .scramSHA512 }
 
-  /// The plaintext ZooKeeper connection string for setting znode ACLs from the broker's container; nil without ZooKeeper.
+  /// The plaintext ZooKeeper connection string; nil if the cluster has no ZooKeeper.
+  ///
+  /// It is used to set znode ACLs from inside the broker's container.
   package func plainZooKeeper(on node: ClusterNode) -> String? {
     guard hasZooKeeper, let broker = placement(of: .broker) else { return nil }
     return context(of: broker, on: node).plainZooKeeperConnect
@@ -121,7 +123,7 @@ extension Cluster {
 
   /// The listeners for clients on other hosts.
   ///
-  /// In a secured cluster, the nodes' own listener is not included.
+  /// In a secured cluster, this excludes the listener that the nodes use to connect to each other.
   package var clientListeners: [Listener] {
     listeners.filter { !$0.isLocal && $0.name.value != nodesListener?.name.value }
   }
@@ -134,13 +136,13 @@ extension Cluster {
     return protocols.isEmpty ? [.ssl] : protocols
   }
 
-  /// A user's Kafka principals: its name on SASL listeners, and its certificate's subject on SSL listeners.
+  /// A user's Kafka principals: the user name for SASL listeners, and the certificate subject for SSL listeners.
   private func principals(of user: Security.User) -> [String] {
     (protocolsOfUsers.contains(.saslSSL) ? ["User:\(user.name)"] : [])
       + (protocolsOfUsers.contains(.ssl) ? [Certificate.principal(user.name)] : [])
   }
 
-  /// The host names for a node's certificate that are known before boot.
+  /// The host names to put in a node's certificate, excluding any that are unknown until boot.
   package func certificateNames(of node: ClusterNode) -> [String] {
     let advertised = listeners.compactMap { listener -> String? in
       if case .name(let name) = listener.advertisedHost(on: node) { name } else { nil }
@@ -176,8 +178,8 @@ extension Cluster {
 
   /// The kafka-acls arguments that grant a principal its ACLs.
   ///
-  /// A wildcard or prefix ACL could let the principal change Schema Registry's topic or join its consumer group. A deny
-  /// ACL is added in that case. A client in that group would disrupt Schema Registry's leader election.
+  /// Add a deny ACL if a wildcard or prefix ACL would let the principal change Schema Registry's topic or join its
+  /// consumer group. An outside member of that consumer group would disrupt Schema Registry's leader election.
   private func arguments(for principal: String, _ acls: [ACL]) -> [String] {
     let all = ACL.arguments(for: principal, acls)
     guard let keeper = Service.all.first(where: { $0.ownTopic != nil }), let topic = keeper.ownTopic,
@@ -203,7 +205,7 @@ extension PlacedService {
 }
 
 extension ACL {
-  /// Returns this ACL with the service's default topic or group name replaced by the name that the profile sets.
+  /// Updates this ACL if the profile renames the service's topic or consumer group.
   fileprivate func named(as placed: PlacedService) -> ACL {
     let names = placed.facts.service.namesInKafka
     guard let variable = names.first(where: { $0.standard == name })?.variable,
@@ -213,9 +215,9 @@ extension ACL {
   }
 }
 
-/// Warnings about containers that could read a secured cluster's keys.
+/// Warnings about containers that could read a secured cluster's private keys.
 extension Diagnostics {
-  /// Warns about a service on the host network, where the metadata hop limit does not apply.
+  /// Warns about a service on the host network, where the hop limit doesn't block access to instance metadata.
   package mutating func warnAboutInstanceRole(in service: String, at mark: SourceMark?) {
     warning(
       .authorityInReach,
@@ -225,7 +227,9 @@ extension Diagnostics {
     )
   }
 
-  /// Warns about a mount that exposes keys or passwords; the CA certificate is not secret.
+  /// Warns about a mount that exposes private keys or passwords.
+  ///
+  /// Mounting only the CA certificate is fine, because it is not secret.
   package mutating func warnAboutKeys(in source: String, of service: String, mount: String, at mark: SourceMark?) {
     let folder = source.ends(with: "/") ? source : "\(source)/"
     // The Docker socket gives root access to the node. The `.env` file and Docker's data directory contain the passwords.
@@ -234,7 +238,7 @@ extension Diagnostics {
     }) {
       warning(
         .authorityInReach,
-        "service `\(service)` mounts \(quoted(source)), which gives it full access to the node and the cluster's keys",
+        "service `\(service)` mounts \(quoted(source)), which gives it full access to the node and the cluster's private keys",
         at: mark,
         help: "mount only the paths that the service needs, unless you fully trust the image"
       )
@@ -245,7 +249,7 @@ extension Diagnostics {
     if !isAbove && !isHidden { return }
     warning(
       .authorityInReach,
-      "service `\(service)` could read the cluster's keys and passwords in \(quoted(mount))",
+      "service `\(service)` could read the cluster's private keys and passwords in \(quoted(mount))",
       at: mark,
       help: "mount only the paths that the service needs, unless you fully trust the image"
     )

@@ -1,4 +1,6 @@
-/// One stage of a change that needs several rollouts, as `cluster.sh roll` applies it (docs/design/stages.md).
+/// One stage of a multi-stage change, such as a migration to KRaft.
+///
+/// `cluster.sh roll` applies one stage at a time (see docs/design/stages.md).
 package struct Stage: Sendable {
   /// When a step runs.
   package enum Phase: String, Sendable {
@@ -12,12 +14,12 @@ package struct Stage: Sendable {
     case finish
   }
 
-  /// A gate or a one-off command.
+  /// A check that must pass, or a command that runs once, during a stage.
   package struct Step: Sendable {
     package let phase: Phase
-    /// The brokers on whose nodes the step runs; empty if it runs where `cluster.sh` does.
+    /// The broker ids of the nodes that run this step; empty if the step runs on the same machine as `cluster.sh`.
     package let brokers: [Int]
-    /// A function of `cluster.sh` and its arguments.
+    /// The name of a shell function in `cluster.sh`, followed by its arguments.
     package let command: String
 
     package init(_ phase: Phase, on brokers: [Int] = [], _ command: String) {
@@ -27,7 +29,7 @@ package struct Stage: Sendable {
     }
   }
 
-  /// The kinds of change that have stages.
+  /// The kinds of change that are rolled out in stages.
   package enum Change: Sendable {
     case growth
     case migration
@@ -36,23 +38,26 @@ package struct Stage: Sendable {
 
     /// Whether the change alters the quorum.
     ///
-    /// Only `roll` may start a stage of such a change, and `render` writes the next stage only after `roll` has finished.
+    /// If so, only `cluster.sh roll` may start a stage. `render` doesn't generate the next stage until `roll` has
+    /// finished the current one.
     package var altersQuorum: Bool { self == .growth || self == .migration }
   }
 
   package let change: Change
-  /// The name in the render manifest.
+  /// The stage's name in the render manifest (`cluster.json`).
   package let name: String
-  /// Counts the cluster's stages, so that a repeated stage is not mistaken for one that is complete.
+  /// The stage's sequence number within the cluster.
+  ///
+  /// If a stage is repeated, the number distinguishes the new run from the earlier, completed one.
   package let number: Int
   /// What the stage does, as a verb phrase.
   package var purpose = ""
   package var steps: [Step] = []
-  /// The question that `roll` asks before a stage that cannot be undone.
+  /// The confirmation prompt that `roll` shows if the stage cannot be undone.
   package var question: String?
-  /// Whether a restart leaves the node's other containers as they are.
+  /// Whether only the broker's container is restarted, while the node's other containers keep running.
   package var restartsOnlyBroker = false
-  /// What to do after the stage.
+  /// The instruction that tells the user what to do after this stage.
   package var next = ""
 
   package init(of change: Change, name: String, number: Int) {

@@ -7,7 +7,7 @@ import Text
 package struct Topic: Sendable {
   /// The name of the file that lists the topics, both in the output directory and on a node.
   package static let fileName = "topics"
-  /// The path of the list of topics on a node.
+  /// The file on a node that lists the topics.
   package static let path = "/etc/kafka-node/\(fileName)"
 
   package let name: Sourced<String>
@@ -20,9 +20,10 @@ package struct Topic: Sendable {
   /// The value of one of the topic's own settings.
   package subscript(setting: String) -> Sourced<String>? { config.first { $0.name.value == setting }?.value }
 
-  /// The topic's line in the `topics` file, which holds the arguments that follow `kafka-topics --create --topic`.
+  /// The topic's line in the `topics` file.
   ///
-  /// Keep the order of the words, because `plan_topics` in topic-plan.sh reads them by position.
+  /// The line holds the arguments for `kafka-topics --create --topic`. Don't reorder them, because `plan_topics` in
+  /// topic-plan.sh reads them by position.
   var line: String {
     "\(name.value) --partitions \(partitions.value) --replication-factor \(replicas.value)"
       + config.map { " --config \($0.name.value)=\($0.value.value)" }.joined()
@@ -65,7 +66,7 @@ extension Cluster {
 
   /// Whether this node creates missing topics at boot.
   ///
-  /// Only the first node does, and its data volume records which topics it has created. A newly added broker therefore
-  /// never recreates a deleted topic.
+  /// Only the first node creates topics. It keeps a list of them on its data volume, so that it never recreates a
+  /// deleted topic. A newly added node would not have that list.
   package func createsTopics(on node: ClusterNode) -> Bool { !topics.isEmpty && node.id == nodes[0].id }
 }

@@ -80,7 +80,7 @@ struct TopicCheck: DiagnosticReporter {
     } else if name == "unclean.leader.election.enable", text == "true" {
       diagnostics.warning(
         .uncleanElection,
-        "`\(name)` lets an out-of-sync replica become leader, which loses records",
+        "`\(name)=true` lets an out-of-sync replica become leader, which loses records",
         at: setting.value.mark,
         help: "remove the property unless data loss is acceptable"
       )
@@ -96,12 +96,12 @@ struct TopicCheck: DiagnosticReporter {
     if definition.name == "remote.storage.enable", text == "true",
       !cluster.brokerProperties.contains(where: { $0.name.value == tiered && $0.value.value == "true" })
     {
-      return "`false`, unless the brokers have `\(tiered)`"
+      return "`false`, unless the brokers have `\(tiered)=true`"
     }
     let isWord = text.split(at: ",", omittingEmptySubsequences: false).allSatisfy { item in
       !item.isEmpty && item.utf8.allSatisfy { $0.isLetter || $0.isDigit || ".+-".utf8.contains($0) }
     }
-    return isWord ? nil : "a value of letters, digits, `.` and `-`"
+    return isWord ? nil : "a value that contains only letters, digits, `.` and `-`"
   }
 
   private mutating func reportUnknown(_ name: Sourced<String>, _ known: [BrokerProperty]) {
@@ -112,7 +112,7 @@ struct TopicCheck: DiagnosticReporter {
     let others = TopicSetting.all.filter { $0.name == name.value }
     let help: String
     if let key = keys[name.value] {
-      help = "set `\(key)` next to `config`"
+      help = "set `\(key)` on the topic itself, outside `config`"
     } else if let last = others.last?.last, last < cluster.release.kafka {
       help = "remove the setting: it was dropped in Kafka \(last.next)"
     } else if let first = others.first {
@@ -190,7 +190,7 @@ struct TopicCheck: DiagnosticReporter {
   }
 
   private mutating func checkAccess(to topic: Topic) {
-    // Skip this check while a plaintext listener is open, because clients can then connect without a user.
+    // Skip this check while a plaintext listener is open, because clients can then connect without authenticating.
     guard let security = cluster.security, security.plaintext == nil else { return }
     let name = topic.name.value
     let isUsable = security.users.lazy.flatMap(\.acls).contains { acl in

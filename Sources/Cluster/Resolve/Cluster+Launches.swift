@@ -22,7 +22,9 @@ extension Cluster {
     return nodes.map { launch("broker-\($0.id)", folder: "broker-\($0.id)", [$0]) }
   }
 
-  /// The instance profile for a launch template: the user's own, or a generated one if the nodes need IAM permissions.
+  /// The name of the IAM instance profile for a launch template.
+  ///
+  /// If the user supplies no instance profile and the nodes need IAM permissions, generate a name.
   private func roleName(of folder: String) -> String? {
     // The name always fits IAM's limit of 64 characters (IAM API, CreateRole). A cluster name has at most 40
     // characters, and a broker id at most 10.
@@ -39,8 +41,8 @@ extension Cluster {
 
   /// The default hop limit of the instance metadata service.
   ///
-  /// Containers can use the instance role only if the limit is 2, and only Connect's connectors need the role. A
-  /// secured cluster defaults to 1, because its role can read the CA key and so impersonate any user.
+  /// A limit of 2 lets containers use the instance role, which only Kafka Connect needs. A secured cluster always
+  /// defaults to 1: a container with the role could read the CA's private key and impersonate any user.
   ///
   /// Source: Amazon EC2 user guide, "Configure the Instance Metadata Service options".
   private func metadataHopLimit(of nodes: [ClusterNode]) -> Int {

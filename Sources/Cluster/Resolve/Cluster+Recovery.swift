@@ -7,8 +7,8 @@ import Services
 extension Cluster {
   /// Reports an unknown release, and returns the release that the user probably meant.
   ///
-  /// The rest of the profile can then still be checked. `doubts` is the set of profile keys with invalid values.
-  /// `release` is added to that set, unless the value at least identifies a release line such as 7.9.
+  /// Returning a guess lets the caller check the rest of the profile. `doubts` is the set of profile keys with invalid
+  /// values. Add the key `release` to it, unless the value is close enough to identify a release line such as 7.9.
   static func unknownRelease(
     _ written: Sourced<String>,
     _ doubts: inout Set<String>,
@@ -23,8 +23,7 @@ extension Cluster {
     }
     let numbers = text.split(at: ".", omittingEmptySubsequences: false).map { Int($0) }
     let line = ReleaseLine.all.first { numbers.prefix(2).elementsEqual([$0.major, $0.minor]) }
-    // Handle a patch release that is older than the oldest known one in its line. Newer patch releases never get here,
-    // because they are accepted.
+    // Handle a patch number that is too low for its release line. Newer patch releases never get here, because they are accepted.
     if numbers.count == 3, let line, let patch = numbers[2], patch < line.patches.lowerBound,
       let release = Release.named("\(line.major).\(line.minor).\(line.patches.lowerBound)")
     {
@@ -44,7 +43,7 @@ extension Cluster {
       )
       return newest
     }
-    // A well-formed version number is not treated as a typo of a known one.
+    // Don't suggest a spelling correction for a well-formed version number.
     let isVersion = numbers.count <= 3 && !numbers.contains(nil)
     if numbers.count > 1,
       let kafka = Release.all.first(where: { numbers.prefix(2).elementsEqual([$0.kafka.major, $0.kafka.minor]) })
@@ -79,16 +78,17 @@ extension Cluster {
 extension Diagnostic {
   /// Whether the diagnostic is still reliable although some profile keys have invalid values.
   ///
-  /// `doubts` contains those keys. A diagnostic that is not listed in `sources` is assumed to depend on every key.
+  /// `doubts` contains the invalid profile keys. If a diagnostic is not listed in `sources`, assume that it depends on
+  /// the whole profile.
   func holds(despite doubts: Set<String>) -> Bool {
     guard mark != nil, let sources = Self.sources[id] else { return false }
     return sources.isDisjoint(with: doubts)
   }
 
-  /// The profile keys that each diagnostic depends on, apart from the value that it points to.
+  /// For each diagnostic, the other profile keys that must be valid for the diagnostic to be reliable.
   private static let sources: [ID: Set<String>] = [
     .operatingSystemSupport: [], .endOfSupport: ["release"],
-    // Diagnostics about nodes. An empty list means that the diagnostic depends on no other key.
+    // Diagnostics about nodes. An empty list means that the diagnostic depends on no other profile key.
     .oneHost: [], .duplicateID: [], .duplicateHost: [], .duplicateAddress: [],
     .missingAddress: ["nodes"],
     .idTooLarge: ["services"], .badHostName: [], .serviceName: [], .unknownInstanceType: ["instance"],

@@ -4,7 +4,7 @@ import Catalog
 import Profile
 import Services
 
-/// Warns about host names in reserved domains, which resolvers never look up in DNS.
+/// Warns about host names in reserved domains such as `.local`, which may never be looked up in DNS.
 ///
 /// Sources: systemd-resolved.service(8), "Synthetic Records" and "Protocols and Routing"; RFC 6761, 6762 and 7686.
 extension Resolver {
@@ -35,7 +35,7 @@ extension Resolver {
   private static let reservedDomains: [(name: String, effect: String)] = [
     (
       ".local",
-      "which is reserved for multicast DNS: nodes and clients with systemd-resolved, as on Ubuntu, don't resolve it"
+      "which is reserved for multicast DNS. Hosts that use systemd-resolved, such as Ubuntu hosts, can't resolve the name"
     ),
     (".localhost", "which systemd-resolved resolves to the loopback address"),
     (".localhost.localdomain", "which systemd-resolved resolves to the loopback address"),

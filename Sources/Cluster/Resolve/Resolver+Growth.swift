@@ -6,9 +6,11 @@ import Text
 
 /// Growing a KRaft cluster from one controller to several.
 ///
-/// The profile only states the final size. The previous render determines the stage.
+/// The profile states only the final size. The current stage is worked out from the previously generated files.
 extension Resolver {
-  /// The previous quorum, if it has one controller or has already grown.
+  /// The quorum from the previous render, if it can be expanded.
+  ///
+  /// A quorum can be expanded if it has a single controller or is already dynamic.
   var quorumThatMayGrow: PreviousRender.Quorum? {
     previous?.quorum.flatMap { $0.voters.count == 1 || $0.isDynamic ? $0 : nil }
   }
@@ -17,7 +19,7 @@ extension Resolver {
     !hasZooKeeper && (previous?.quorum?.isDynamic == true || quorumOfStage != nil || addsControllers)
   }
 
-  /// Whether the profile keeps all nodes and adds controllers to the only one.
+  /// Whether the profile adds controllers to a single-controller cluster without removing any node.
   private var addsControllers: Bool {
     guard let before = previous?.quorum, before.voters.count == 1, UpgradeStage.firstGrowth <= release.number else {
       return false
@@ -26,9 +28,10 @@ extension Resolver {
       && Set(before.hosts.keys).isSubset(of: patterns.map(\.id.value))
   }
 
-  /// Names the nodes that are added to a broker whose host name has no `{id}`.
+  /// Generates host names for new nodes if the profile's host name has no `{id}` placeholder.
   ///
-  /// Clients already use the first broker's name, so it stays. kafka.example.com is joined by kafka-2.example.com.
+  /// The first broker keeps its name, because clients already use it. If that name is kafka.example.com, broker 2 gets
+  /// kafka-2.example.com.
   mutating func nameAddedNodes() {
     guard case .pattern(let pattern) = profile.nodes, !pattern.host.value.includes("{id}"),
       quorumThatMayGrow?.hosts[pattern.firstID.value] == pattern.host.value
@@ -40,7 +43,9 @@ extension Resolver {
     }
   }
 
-  /// The cluster of the first stage, which has only the existing nodes; nil if that stage is not the current one.
+  /// The cluster to deploy in the first stage of an expansion; nil at any other time.
+  ///
+  /// This cluster has only the existing nodes.
   func clusterBeforeGrowth() -> Cluster? {
     guard hasDynamicQuorum, addsControllers, let previous, let before = previous.quorum, !before.acceptsVoters else {
       return nil
@@ -48,7 +53,7 @@ extension Resolver {
     var resolver = self
     resolver.patterns.removeAll { before.hosts[$0.id.value] == nil }
     resolver.quorumOfStage = before.voters
-    // Settings and topics that need more replicas wait for the second stage.
+    // Postpone new topics, and settings that need more brokers, until the second stage adds the new nodes.
     resolver.profile.broker.removeAll { property in
       ["replication.factor", "min.insync.replicas", "min.isr"].contains { property.name.value.ends(with: $0) }
         && Int(property.value.value) ?? 0 > before.hosts.count

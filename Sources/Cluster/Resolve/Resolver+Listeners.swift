@@ -6,7 +6,7 @@ import Services
 
 /// Resolves the listeners, and checks the ports of all services.
 extension Resolver {
-  /// The listeners, each with the host that it advertises on each node.
+  /// Builds the listeners, and works out their advertised host names for every node.
   func listeners(of nodes: [ClusterNode]) -> [Listener] {
     profile.listeners.map { listener in
       let advertise = listener.advertise
@@ -86,10 +86,10 @@ extension Resolver {
 
   /// Checks that a listener's `advertise` value is a host name and not a misspelled keyword.
   ///
-  /// A name without a dot resolves only within its own domain, so it is reported unless it belongs to one of the nodes.
+  /// Report a name without a dot, because clients in other domains can't resolve it. The short name of one of the nodes is allowed.
   mutating func isHost(_ name: String, of listener: Profile.Listener) -> Bool {
-    // Accept service names here, because `checkName` reports them. Also accept a name that contains a dot or `{id}`,
-    // which is clearly meant as a host name.
+    // Don't report a service name here, because `checkName` already does. Also accept a name that contains a dot or
+    // `{id}`, which is clearly meant as a host name.
     if Service.named(name.lowercased()) != nil { return true }
     if name.includes(".") || name.includes("{id}") { return true }
     let hosts =

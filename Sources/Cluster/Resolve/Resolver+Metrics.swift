@@ -7,7 +7,7 @@ import Services
 extension Resolver {
   func isMonitoring(_ name: String) -> Bool { Service.monitoring.contains { $0.name.isSame(as: name) } }
 
-  /// The services that `metrics` adds, with their settings from `services`.
+  /// The monitoring services that the profile's `metrics` section adds, with any overrides from its `services` section.
   ///
   /// A custom service with the same name replaces the built-in one.
   func monitoring(
@@ -27,11 +27,10 @@ extension Resolver {
 
   /// The default nodes for a monitoring service.
   ///
-  /// Some services must run next to another service, as Grafana does with Prometheus. If the profile places that other
-  /// service with `on`, the same nodes are used.
+  /// Grafana must run on the same node as Prometheus. If the profile sets `on` for Prometheus, Grafana defaults to the same node.
   ///
-  /// Otherwise the service runs on the second node. The first node already has the largest user-data, and the last node
-  /// changes when the cluster grows.
+  /// Otherwise, use the second node. Avoid the first node, which already has the largest user-data. Also avoid the last
+  /// node, because the service would move whenever a node is added.
   private func defaultNodes(of service: Service) -> [Sourced<Int>] {
     let ids = patterns.prefix(2).map(\.id.value)
     return service.neighbour.flatMap(settings(ofName:))?.on ?? ids.suffix(1).map { Sourced($0) }
@@ -43,7 +42,7 @@ extension Resolver {
         .ownServiceKey,
         "`services.\(service.name).heap` cannot be set: \(service.title) does not run on the JVM",
         at: heap.mark,
-        help: "remove the key"
+        help: "remove `heap`"
       )
     }
     // Require Grafana to run on the same node as Prometheus, whose port is not open to other nodes.

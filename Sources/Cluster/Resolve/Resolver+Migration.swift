@@ -10,7 +10,7 @@ extension Resolver {
     profile.migration.map { Migration(stage: $0, clusterID: profile.kafkaClusterID?.value ?? "") }
   }
 
-  /// Adds the controllers, and replaces services that need the brokers to register in ZooKeeper.
+  /// Adds the KRaft controllers, and replaces services that work only in ZooKeeper mode.
   func adjustedForMigration(_ services: [Profile.ServiceSettings]) -> [Profile.ServiceSettings] {
     func find(_ name: String) -> Profile.ServiceSettings? { services.first { $0.name.value.isSame(as: name) } }
     guard let stage = profile.migration, find(Service.zookeeper.name) != nil, release.canMigrate else {
@@ -30,7 +30,7 @@ extension Resolver {
     return kept + (find(Service.controller.name) == nil ? [controller] : [])
   }
 
-  /// The steps from the running ZooKeeper cluster to the profile's release, as notes of a diagnostic.
+  /// Diagnostic notes that list the steps for upgrading the running ZooKeeper cluster to the profile's release.
   var pathToKRaft: [Diagnostic.Note] {
     guard let previous, previous.quorum == nil else { return [] }
     let steps = previous.release?.steps(in: .zookeeper, to: release, .kraft) ?? []
@@ -71,14 +71,14 @@ extension Resolver {
     }
     if let plaintext = profile.security?.plaintext {
       report(
-        "a cluster cannot migrate to KRaft while it is being secured",
+        "a cluster cannot migrate to KRaft and to TLS at the same time",
         at: plaintext.mark,
-        help: "finish one change before you start the other"
+        help: "finish one migration before you start the other"
       )
     }
     for property in profile.broker where property.name.value == "inter.broker.protocol.version" {
       report(
-        "the migration needs the inter-broker protocol of Kafka \(release.kafka), but the profile pins the version",
+        "the migration needs the inter-broker protocol of Kafka \(release.kafka), but the profile pins `inter.broker.protocol.version`",
         at: property.name.mark,
         help: "remove `\(property.name.value)` and roll out that change before you set `migration`"
       )

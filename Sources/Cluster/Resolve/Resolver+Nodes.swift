@@ -6,14 +6,14 @@ import Services
 
 /// Node ids, host names, addresses and zones.
 extension Resolver {
-  /// A node as the profile describes it, before it is checked against the others.
+  /// A node as the profile describes it, before it is checked against the other nodes.
   struct NodePattern {
     let id: Sourced<Int>
     var host: Sourced<String>
     let zone: Sourced<String>?
     let address: Sourced<String>?
     let instanceType: Sourced<String>
-    /// The memory in MiB from the profile, which overrides the catalog's value.
+    /// The memory that the profile sets, in MiB; it overrides the known memory of the instance type.
     let memory: Int?
   }
 
@@ -70,7 +70,7 @@ extension Resolver {
         .badMemory,
         "`memory` is \(asked) MiB, but `\(pattern.instanceType.value)` has only \(type.memory) MiB",
         at: profile.instance.memory?.mark ?? pattern.instanceType.mark,
-        help: "remove `memory`: the key is needed only for unknown instance types"
+        help: "remove `memory`: it is needed only for unknown instance types"
       )
     }
   }

@@ -123,7 +123,7 @@ extension Resolver {
     )
   }
 
-  /// Rejects a data volume directory that belongs to a built-in service.
+  /// Rejects a custom service that uses the data directory of a built-in service.
   private mutating func checkDirectory(_ volume: Profile.OwnService.Volume, of name: String) {
     let owner = Service.all.first { service in
       service.facts(release)?.volumes.contains { $0.directory == volume.source } == true
@@ -154,7 +154,7 @@ extension Resolver {
     checkDependencyCycles(own.compactMap { settings[$0.facts.service.name] })
   }
 
-  /// Checks that a service name differs from every node's host name, because containers resolve both.
+  /// Checks that a service name differs from every node's host name, because a container could not tell the two apart.
   private mutating func checkName(_ name: Sourced<String>, _ nodes: [ClusterNode]) {
     let isHost = nodes.contains { $0.host.lowercased() == name.value }
     let isAdvertised = profile.listeners.contains { $0.advertise.value == .name(name.value) }

@@ -14,7 +14,7 @@ extension Resolver {
     let settings = settingsOfQuorum
     if settings == nil && mode == .zookeeper { return [] }
     let ids = patterns.map(\.id.value)
-    // Default to 1, 3 or 5 members. A quorum of 2n + 1 members tolerates n failures, and more than five only slow down writes.
+    // Default to 1, 3 or 5 members. A quorum of 2n + 1 members tolerates n failures, and having more than five only slows down writes.
     return settings?.on.map { $0.map(\.value) } ?? Array(ids.prefix(ids.count >= 5 ? 5 : ids.count >= 3 ? 3 : 1))
   }
 
@@ -44,7 +44,7 @@ extension Resolver {
 
   /// Warns that the cluster has only one controller or ZooKeeper server.
   ///
-  /// A single server has no failover. Two servers have none either, because a majority needs both.
+  /// A single server has no failover. A second server would not help, because a quorum of two needs both to be up.
   mutating func warnAboutSingleServer(_ id: Int, _ settings: Profile.ServiceSettings?, isPair: Bool) {
     let server = mode == .zookeeper ? "ZooKeeper server" : "controller"
     diagnostics.warning(
@@ -53,7 +53,7 @@ extension Resolver {
       at: settings?.on?.first?.mark ?? markOfCount,
       help: isPair
         ? "use three nodes, or take snapshots of node \(id)'s volume"
-        : "list three nodes in `on`"
+        : "list three nodes in the service's `on` setting"
     )
   }
 

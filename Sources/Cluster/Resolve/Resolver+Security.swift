@@ -80,7 +80,7 @@ extension Resolver {
     }
   }
 
-  /// Warns that plaintext is still enabled, and shows the next step of the migration on every render.
+  /// Warns on every render that plaintext is still enabled, and shows the next step of the migration to TLS.
   private mutating func warnAboutPlaintext(_ asked: Profile.Security) {
     guard let plaintext = asked.plaintext else { return }
     let own = profile.listeners.filter { $0.securityProtocol.value == .plaintext }.map(\.port.value)
@@ -113,7 +113,7 @@ extension Resolver {
         .noZooKeeperTLS,
         "`security.zookeeper` is set, but this cluster uses KRaft",
         at: zookeeper.mark,
-        help: "remove the key: the controllers already use TLS"
+        help: "remove `security.zookeeper`: the controllers already use TLS"
       )
     } else if !release.hasZooKeeperTLS {
       diagnostics.error(
@@ -165,7 +165,7 @@ extension Resolver {
         .badGroup,
         "ZooKeeper cannot store an ACL for \(quoted(acl.value.name)), because the name contains a slash",
         at: acl.mark,
-        help: "use the part before the slash, with `prefix: true`"
+        help: "use only the part of the name before the slash, and add `prefix: true`"
       )
     }
   }
@@ -183,7 +183,7 @@ extension Resolver {
     if let file = asked.file, file.value.begins(with: "/opt/kafka-node/") {
       diagnostics.error(
         .badPath,
-        "`security.authority_file` is in the git checkout directory, which must not exist before the first boot",
+        "`security.authority_file` is in the git checkout directory. The node would skip the checkout, because that directory would already exist",
         at: file.mark,
         help: "choose a path such as /etc/kafka-authority.pem"
       )
@@ -201,13 +201,13 @@ extension Resolver {
         .unusedKMSKey,
         "`security.kms_key` has no effect, because the CA is not stored in Parameter Store",
         at: key.mark,
-        help: "remove the key, or set `authority_parameter`"
+        help: "remove `security.kms_key`, or set `security.authority_parameter`"
       )
     }
     if hasParameter, let limit = profile.instance.metadataHopLimit, limit.value > 1 {
       diagnostics.warning(
         .authorityInReach,
-        "with this `metadata_hop_limit`, every container can use the instance role and read the CA's private key",
+        "with `metadata_hop_limit: \(limit.value)`, every container can use the instance role and read the CA's private key",
         at: limit.mark,
         help: "remove `metadata_hop_limit`, and configure separate AWS credentials for connectors that need them"
       )

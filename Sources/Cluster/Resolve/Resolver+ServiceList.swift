@@ -9,7 +9,7 @@ extension Resolver {
 
   /// The services that the profile lists, plus any default services.
   ///
-  /// Default services are added if the profile has no `services` key, or uses that key only to change settings.
+  /// Add the default services if the profile has no `services` section, or if that section only changes settings.
   private var listedAndDefaultServices: [Profile.ServiceSettings] {
     if let asked = profile.services, !profile.leavesServices { return asked }
     let asked = profile.services ?? []
@@ -30,7 +30,8 @@ extension Resolver {
   private var unlistedServices: [Service] {
     if profile.leavesServices, var running = previous?.services {
       if let stage = previous?.migration {
-        // The previous render has both. Keep the one that remains when `migration` is removed.
+        // During a migration, the cluster runs both ZooKeeper and controllers. Keep the controllers once the migration
+        // is finalized and `migration` is removed from the profile. Until then, keep ZooKeeper.
         running.removeAll { $0 == (stage == .finalized && profile.migration == nil ? .zookeeper : .controller) }
       }
       return running.filter { release.facts(of: $0) != nil && !$0.isOwn && !isMonitoring($0.name) }
@@ -40,7 +41,7 @@ extension Resolver {
       architecture: InstanceType.architecture(of: firstInstanceType.value),
       isSecured: isFullySecured
     )
-    // A cluster that grows keeps its controllers where they are, because their storage cannot move.
+    // When a cluster is expanded, don't switch between combined and separate controllers: their storage can't be moved.
     guard quorumThatMayGrow != nil else { return defaults }
     return defaults.filter { $0 != .controller } + (previous?.services ?? []).filter { $0 == .controller }
   }

@@ -29,7 +29,7 @@ extension Resolver {
     return nearest(to: name, in: release.services.map(\.service.name)).flatMap(Service.named)
   }
 
-  /// Whether the profile defines a custom service here rather than configuring a built-in one.
+  /// Whether this entry under `services` defines a custom service rather than configuring a built-in one.
   ///
   /// A custom service has an `image`, and its name does not resemble the name of a built-in service.
   func isOwn(_ settings: Profile.ServiceSettings) -> Bool {
@@ -84,15 +84,15 @@ extension Resolver {
     }
   }
 
-  /// Rejects keys that only custom services may have.
+  /// Rejects profile keys that are valid only for custom services.
   private mutating func checkKeys(_ settings: Profile.ServiceSettings) {
     guard let service = Service.named(settings.name.value) else { return }
     for key in settings.own.keys {
       diagnostics.error(
         .ownServiceKey,
-        "`services.\(service.name).\(key.value)` cannot be set: the key is only for custom services",
+        "`services.\(service.name).\(key.value)` cannot be set: it applies only to custom services",
         at: key.mark,
-        help: "remove the key; `\(service.name)` accepts only `on`, `image`, `heap` and `environment`"
+        help: "remove `\(key.value)`; `\(service.name)` accepts only `on`, `image`, `heap` and `environment`"
       )
     }
   }
@@ -136,7 +136,8 @@ extension Resolver {
         .noZooKeeper,
         "release \(release.version) has no ZooKeeper: Kafka \(release.kafkaVersion) supports only KRaft",
         at: name.mark,
-        help: "remove `zookeeper`; migrate an existing ZooKeeper cluster to KRaft on a release before 8.0",
+        help:
+          "remove `zookeeper`. If the cluster already runs with ZooKeeper, migrate it to KRaft before you upgrade to 8.0 or later",
         notes: pathToKRaft
       )
       return
@@ -144,7 +145,7 @@ extension Resolver {
     if release.droppedServices.contains(name.value) {
       diagnostics.error(
         .licensedService,
-        "service `\(name.value)` is not available as a built-in service. Services that require an enterprise licence or only generate sample data are left out",
+        "service `\(name.value)` is not available as a built-in service. kafka-cloud-init omits services that require an enterprise licence or only generate sample data",
         at: name.mark,
         help: "remove the service, or set `image` to run it as a custom service"
       )
@@ -177,7 +178,8 @@ extension Resolver {
     indices: [Int: Int]
   ) -> PlacedService {
     var asked = settings.on.map { Set($0.map(\.value)) }
-    // In the first stage of growing, a service whose nodes do not exist yet runs on the first node.
+    // In the first stage of an expansion, the new nodes don't exist yet. If a service is placed only on new nodes, run
+    // it on the first node for now.
     if asked?.allSatisfy({ indices[$0] == nil }) == true { asked = Set(patterns.prefix(1).map(\.id.value)) }
     let on =
       switch facts.service.placement {
@@ -229,7 +231,7 @@ extension Resolver {
         .oneUserInterface,
         "\(name) is placed on \(on.count) nodes, but can run on only one",
         at: asked[1].mark,
-        help: "list one node; a single instance serves the whole cluster"
+        help: "list one node; a single copy of the service covers the whole cluster"
       )
     }
   }

@@ -5,7 +5,7 @@ import Services
 
 /// Warnings about unknown or unsupported releases and operating systems.
 extension Resolver {
-  /// Warns about a patch release that is newer than the program.
+  /// Warns about a Confluent Platform patch release that is too new for kafka-cloud-init to know.
   mutating func warnAboutLaterPatch() {
     if release.isKnown { return }
     let line = "\(release.line.major).\(release.line.minor)"
@@ -24,7 +24,8 @@ extension Resolver {
         .operatingSystemSupport,
         "\(system.value.rawValue) has been out of support since \(end), and no longer receives fixes",
         at: system.mark,
-        help: "use `\(OperatingSystem.amazonLinux2023.rawValue)`; the data volumes are kept"
+        help:
+          "use `\(OperatingSystem.amazonLinux2023.rawValue)`. The data volumes are kept when you change the operating system"
       )
     }
     if let fault = release.knownFaults.first(where: \.dependsOnMachine) {

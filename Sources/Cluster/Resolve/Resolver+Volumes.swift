@@ -21,7 +21,7 @@ extension Cluster {
 extension Resolver {
   /// The data volume's settings, with defaults applied.
   ///
-  /// In an Auto Scaling group, instances claim their data volume by default, so that a replacement keeps the data.
+  /// In an Auto Scaling group, an instance attaches the existing data volume by default, so that the data survives a replacement.
   var dataVolume: Cluster.DataVolume {
     let asked = profile.data
     let group = profile.delivery.forms.first(where: \.value.hasGroups)
@@ -39,8 +39,8 @@ extension Resolver {
 
   /// The root volume's settings.
   ///
-  /// Unless the profile sets a KMS key for it, the root volume uses the data volume's key. The account's default EBS
-  /// key is avoided because the instance would fail to launch if that key were unusable.
+  /// By default, the root volume uses the same KMS key as the data volume. This avoids depending on the account's
+  /// default EBS key as well: if that key were unusable, the instance would fail to launch.
   var rootVolume: Volume {
     var volume = profile.instance.rootVolume
     if volume.kmsKey == nil, volume.encrypted.value { volume.kmsKey = profile.data.volume.kmsKey }
@@ -64,7 +64,7 @@ extension Resolver {
       "owner \(owner.value.uid):\(owner.value.gid) is ignored, because the images of release \(release.version) always run as "
         + "\(release.owner.uid):\(release.owner.gid)",
       at: owner.mark,
-      help: "remove `owner`; the key applies only to releases up to 5.5"
+      help: "remove `owner`; it applies only to releases up to 5.5"
     )
   }
 
@@ -77,7 +77,7 @@ extension Resolver {
         .volumeSize,
         "invalid size of \(volume.size.value) GiB for volume type \(type.rawValue)",
         at: volume.size.mark ?? volume.type.mark,
-        help: "use \(type.sizes.lowerBound) to \(type.sizes.upperBound) GiB"
+        help: "use a size from \(type.sizes.lowerBound) to \(type.sizes.upperBound) GiB"
       )
     }
     switch (type.operations, volume.iops) {
@@ -86,21 +86,21 @@ extension Resolver {
         .volumeIOPS,
         "volume type \(type.rawValue) doesn't support `iops`",
         at: iops.mark,
-        help: "remove the key, or use gp3"
+        help: "remove `iops`, or use gp3"
       )
     case (let range?, let iops?) where !range.contains(iops.value):
       diagnostics.error(
         .volumeIOPS,
         "volume type \(type.rawValue) doesn't support \(iops.value) IOPS",
         at: iops.mark,
-        help: "use \(range.lowerBound) to \(range.upperBound)"
+        help: "use a value from \(range.lowerBound) to \(range.upperBound)"
       )
     case (_, nil) where type.needsOperations:
       diagnostics.error(
         .volumeIOPS,
         "volume type \(type.rawValue) requires `iops`",
         at: volume.type.mark,
-        help: "add the key, or use gp3"
+        help: "set `iops`, or use gp3"
       )
     default: break
     }
@@ -109,7 +109,7 @@ extension Resolver {
         .volumeThroughput,
         "volume type \(type.rawValue) doesn't support `throughput`",
         at: throughput.mark,
-        help: "remove the key, or use gp3"
+        help: "remove `throughput`, or use gp3"
       )
     }
     if diagnostics.count == findings { checkRatios(volume) }
@@ -123,7 +123,7 @@ extension Resolver {
         .badKMSKey,
         "`kms_key` is set for a volume with `encrypted: false`",
         at: key.mark,
-        help: "remove one of the two keys"
+        help: "remove either `kms_key` or `encrypted: false`"
       )
     }
     // A KMS key can be used only in its own region (AWS KMS developer guide, "Key ARN").
@@ -133,14 +133,14 @@ extension Resolver {
       .badKMSKey,
       "the KMS key is in region `\(other)`, but the volumes are in `\(region)`",
       at: key.mark,
-      help: "use a key in `\(region)`"
+      help: "use a KMS key in `\(region)`"
     )
   }
 
   mutating func checkRatios(_ volume: Volume) {
     let type = volume.type.value
     let size = volume.size.value
-    // The limit on IOPS per GiB applies only above the type's baseline IOPS, which are allowed at any volume size.
+    // A volume of any size may have its type's baseline IOPS. Apply the limit on IOPS per GiB only above that baseline.
     if let ratio = type.operationsPerGiB, let iops = volume.iops, iops.value > type.standardOperations ?? 0,
       iops.value > ratio * size
     {
@@ -148,7 +148,7 @@ extension Resolver {
         .volumeIOPS,
         "\(iops.value) IOPS is too many for a \(size) GiB \(type.rawValue) volume",
         at: iops.mark,
-        help: "use at most \(ratio * size) (\(ratio) per GiB), or a larger volume"
+        help: "use at most \(ratio * size) IOPS (\(ratio) per GiB), or enlarge the volume"
       )
     }
     if let ratio = type.operationsPerMiB, let throughput = volume.throughput,
@@ -166,7 +166,8 @@ extension Resolver {
 
   /// Warns about a data volume smaller than 10 GiB.
   ///
-  /// Kafka deletes whole segments (`log.segment.bytes`, 1 GiB by default), and never the active one.
+  /// Such a volume fills up quickly, because Kafka never deletes a partition's active segment. A segment grows to 1 GiB
+  /// by default (`log.segment.bytes`).
   mutating func warnAboutSmallVolume() {
     let size = profile.data.volume.size
     if size.value >= 10 { return }
@@ -204,7 +205,7 @@ extension Resolver {
         .noNofail,
         "`data.options` lacks `nofail`: if the volume is missing, the instance stops booting before SSH starts",
         at: options.mark,
-        help: "add `nofail`: \(options.value),nofail"
+        help: "set `data.options` to `\(options.value),nofail`"
       )
     }
   }

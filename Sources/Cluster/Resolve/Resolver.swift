@@ -8,8 +8,8 @@ package import YAML
 extension Cluster {
   /// Reads a profile, fills in its defaults, and checks it as a whole.
   ///
-  /// Returns nil if there are errors. `precedent` takes a cluster name and returns the values from that cluster's
-  /// previously generated files, or nil to ignore those files.
+  /// Returns nil if there are errors. `precedent` looks up the previous render by cluster name; it returns nil if the
+  /// previous render should be ignored.
   package static func resolve(
     _ document: Node,
     precedent: (String) -> PreviousRender? = { _ in nil },
@@ -50,7 +50,7 @@ struct Resolver: DiagnosticReporter {
   var patterns: [NodePattern]
   /// The services to run, with their settings.
   lazy var wantedServices = findServices()
-  /// The voters of the first stage of growing, which replace those of the profile.
+  /// The quorum voters to use instead of the profile's during the first stage of an expansion.
   var quorumOfStage: [Int]?
   var diagnostics = Diagnostics()
 
@@ -62,12 +62,12 @@ struct Resolver: DiagnosticReporter {
     nameAddedNodes()
   }
 
-  /// The largest cluster that defaults to CloudFormation.
+  /// The maximum number of brokers for which `delivery` defaults to CloudFormation.
   ///
-  /// Each broker needs eight of a stack's 500 resources (AWS CloudFormation user guide, "Quotas").
+  /// A CloudFormation stack can hold 500 resources, and each broker needs eight (AWS CloudFormation user guide, "Quotas").
   private static let largestDefaultStack = 50
 
-  /// Sets `delivery` to the value with which the cluster's files were last generated.
+  /// Sets `delivery` to the value that the previous render used.
   ///
   /// A new cluster defaults to CloudFormation if its profile allows that.
   fileprivate mutating func deliver(by forms: [DeliveryForm]?) {
@@ -225,7 +225,9 @@ struct Resolver: DiagnosticReporter {
     return domain
   }
 
-  /// The profile's commit, or the release's pinned commit if the repository and ref are the defaults.
+  /// The git commit that the nodes check out; nil if none is pinned.
+  ///
+  /// If the profile sets no commit and uses the default repository and ref, use the commit that is pinned for the release.
   var commit: String? {
     let checkout = profile.checkout
     let isOwn =
@@ -246,7 +248,7 @@ struct Resolver: DiagnosticReporter {
 
   var hasControllers: Bool { !hasZooKeeper || migration != nil }
 
-  /// The mode of the brokers.
+  /// Whether the brokers run in ZooKeeper mode or KRaft mode.
   var mode: Release.Mode { hasZooKeeper && migration?.stage ?? .controllers < .kraft ? .zookeeper : .kraft }
 
   private func metadata(on nodes: [ClusterNode]) -> Metadata {
@@ -286,6 +288,8 @@ struct Resolver: DiagnosticReporter {
     )
   }
 
-  /// The offset that is added to a broker's id to get the node id of the controller on the same instance.
+  /// The offset between the ids of a broker and the controller on the same instance.
+  ///
+  /// For example, broker 1 runs next to controller 10001.
   static let controllerIDs = 10_000
 }
