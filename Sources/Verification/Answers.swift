@@ -9,7 +9,7 @@ package enum Connection: Sendable, Equatable {
   case refused
   /// The attempt timed out.
   case silent
-  /// The attempt failed for another reason, given in the operating system's words.
+  /// The attempt failed for another reason; the value is the operating system's error message.
   case failed(String)
 
   /// The result as shown in the report.
@@ -92,7 +92,7 @@ package struct Answers: Sendable {
     }
   }
 
-  /// The address used to connect to a host, which is the first one that the resolver returned.
+  /// The IP address to connect to, which is the first address that the host name resolved to.
   package func address(of host: String) -> String? { addresses[host]?.first }
 }
 

@@ -25,12 +25,12 @@ package struct Check: Sendable, Equatable {
   package let seen: String
   /// What to do if the check did not pass.
   package let help: String?
-  /// Whether a failure needs manual action, so that waiting won't fix it.
+  /// Whether a failure needs manual action and won't clear by itself.
   var needsManualAction = false
 
   /// The name of the check in the text report.
   ///
-  /// The JSON report uses `what` instead, whose older wording must not change because scripts match it.
+  /// The JSON report uses `what` instead. Don't reword `what`, because scripts match it.
   var title: String {
     what.putting("replicas of", for: "copies of").putting("cluster ID on", for: "cluster id, by")
       .putting("that accept writes", for: "that take writes")

@@ -1,7 +1,9 @@
 /// A broker's disk usage, from a DescribeLogDirs request.
 ///
-/// The program encodes the request itself, because no common client package can send it. Sources: DescribeLogDirsRequest.json and
-/// DescribeLogDirsResponse.json in github.com/apache/kafka, version 4, which brokers support since Kafka 3.3 (KIP-827).
+/// Encode the request here, because no common client package can send it. Use version 4 of the request, which brokers
+/// support since Kafka 3.3 (KIP-827).
+///
+/// Sources: DescribeLogDirsRequest.json and DescribeLogDirsResponse.json in github.com/apache/kafka.
 package struct LogDirectories: Sendable {
   /// The length-prefixed request, which lists no topics.
   package static let request: [UInt8] =
@@ -11,9 +13,11 @@ package struct LogDirectories: Sendable {
     // The request body has an empty topic list and no tagged fields.
     + [1, 0]
 
-  /// The size in bytes of the disk with the least free space.
+  /// The total size of the broker's disk, in bytes.
+  ///
+  /// If the broker has several disks, this is the one with the least free space.
   let size: Int
-  /// The free space on that disk in bytes.
+  /// The free space on the broker's disk, in bytes.
   let left: Int
 
   /// Parses a response without its length prefix; nil if it is malformed or reports an error.

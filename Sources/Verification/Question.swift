@@ -64,7 +64,7 @@ extension Question {
   /// This is generous, because a connection within a Region takes milliseconds.
   package static let patience = 5
 
-  /// The seconds between the two samples of a nearly full disk.
+  /// The time between the two usage samples that are taken of a nearly full disk, in seconds.
   package static let diskSampleInterval = 10
 
   /// The external command that performs the probe, or nil if we use a socket directly.
@@ -93,7 +93,8 @@ extension Question {
         ]
       )
     case .page(let url):
-      // Bypass any proxy and connect directly, as Kafka clients do. The request contains no secrets, so the certificate is not verified.
+      // Bypass any proxy and connect directly, as Kafka clients do. Don't verify the server's certificate: the request
+      // contains no secrets.
       return (
         .curl,
         (url.begins(with: "https:") ? ["--insecure"] : []) + [

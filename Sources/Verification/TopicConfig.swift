@@ -1,7 +1,8 @@
 /// Settings of one topic, fetched with a hand-encoded DescribeConfigs request because kcat cannot send one.
 ///
-/// Sources: DescribeConfigsRequest.json and DescribeConfigsResponse.json in github.com/apache/kafka, version 1, which
-/// every release supports.
+/// Use version 1 of the request, which all known Confluent Platform releases support.
+///
+/// Sources: DescribeConfigsRequest.json and DescribeConfigsResponse.json in github.com/apache/kafka.
 package struct TopicConfig: Sendable {
   /// The length-prefixed request for some settings of a topic.
   package static func request(topic: String, settings: [String]) -> [UInt8] {

@@ -9,7 +9,7 @@ import YAML
 extension Verification {
   /// The cluster metadata that the brokers returned on one listener.
   ///
-  /// This is the first response with the expected cluster ID, or else the first response.
+  /// Prefer a response with the expected cluster ID. If there is none, use the first response.
   func view(by listener: Listener, _ answers: Answers) -> ClusterMetadata? {
     let all = cluster.nodes.compactMap { try? answers.metadata[endpoint(of: listener, on: $0)]?.get() }
     return all.first { $0.clusterID == plannedID } ?? all.first
@@ -53,7 +53,7 @@ extension Verification {
       + racks(view, answers) + [controller(view)]
   }
 
-  /// Checks that each open listener port is a Kafka broker in the expected cluster.
+  /// Checks that a broker from the expected cluster responds on each open listener port.
   private func listening(_ answers: Answers) -> [Check] {
     let expected = plannedID ?? view(answers)?.clusterID
     return cluster.nodes.flatMap { node in
@@ -86,8 +86,8 @@ extension Verification {
             planned: planned,
             seen: id,
             help:
-              "the broker at \(endpoint(of: listener, on: node).text) belongs to another cluster: fix the "
-              + "DNS record, or "
+              "the broker at \(endpoint(of: listener, on: node).text) belongs to another cluster. Fix the "
+              + "DNS record, or correct "
               + "`cluster` and `cluster_id` in the profile"
           )
         }
@@ -95,7 +95,7 @@ extension Verification {
     }
   }
 
-  /// Checks that exactly the brokers in the profile are registered.
+  /// Checks that every broker in the profile is registered, and that no other broker is.
   private func registered(_ view: ClusterMetadata) -> [Check] {
     let planned = Set(cluster.nodes.map(\.id))
     return cluster.nodes.map { node in
@@ -187,7 +187,9 @@ extension Verification {
       .compactMap { page in page.service.brokersPath(cluster.release, id).map { "\(page.root)/\($0)" } }.first
   }
 
-  /// Checks that each broker's rack is its zone, using REST Proxy because librdkafka doesn't expose racks.
+  /// Checks that each broker's rack matches its Availability Zone.
+  ///
+  /// The racks come from REST Proxy, because librdkafka doesn't expose them.
   private func racks(_ view: ClusterMetadata, _ answers: Answers) -> [Check] {
     let nodes = cluster.nodes.filter { $0.zone != nil && view.brokers[$0.id] != nil }
     if nodes.isEmpty { return [] }
@@ -213,7 +215,8 @@ extension Verification {
         rack == node.zone?.value,
         planned: node.zone?.value ?? "",
         seen: rack ?? "none",
-        help: "check the instance's zone and that its compose file is current; all replicas of a partition may "
+        help:
+          "check the instance's zone and that its compose file is current. With a wrong rack, all replicas of a partition could "
           + "be in one zone"
       )
     }

@@ -6,7 +6,7 @@ import Text
 
 /// Checks of the topics that the profile declares.
 extension Verification {
-  private static let applyTopics = "render, then run `cluster.sh topics --apply`"
+  private static let applyTopics = "render the profile again, then run `cluster.sh topics --apply`"
 
   /// The requests that fetch the current values of the topic settings in the profile.
   ///
@@ -59,7 +59,7 @@ extension Verification {
     let owner = "topic \(topic.name.value)"
     let planned = topic.config.map { "\($0.name.value)=\($0.value.value)" }.joined(separator: " ")
     guard let values = config?.values else {
-      let help = "run `cluster.sh topics`, which reads the settings on a broker"
+      let help = "run `cluster.sh topics`, which reads the topic's settings from one of the nodes"
       return Check("settings", of: owner, .untold, planned: planned, seen: "not readable from here", help: help)
     }
     let different = topic.config.filter { setting in

@@ -6,7 +6,7 @@ import Text
 
 /// Checks of the brokers' disk usage.
 extension Verification {
-  /// The usage at which the check fails.
+  /// The disk usage, in percent, at which the check fails.
   private static let fullPercent = 80
 
   /// A plaintext listener to query, or nil if there is none or the release doesn't report disk usage.

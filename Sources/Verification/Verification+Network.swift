@@ -10,7 +10,7 @@ extension Verification {
     return cluster.nodes.map { node in
       let found = answers.addresses[node.host] ?? []
       let seen = found.isEmpty ? "doesn't resolve" : listed(found)
-      let record = "fix the record for `\(node.host)` in your DNS or hosts file"
+      let record = "fix the entry for `\(node.host)` in your DNS or hosts file"
       if let address = node.address {
         return Check(
           "host name",
@@ -21,7 +21,7 @@ extension Verification {
           help: record
         )
       }
-      // If two nodes resolve to the same address, at least one record is wrong.
+      // If two nodes resolve to the same address, at least one DNS record is wrong.
       let other = found.compactMap { owners[$0] }.first
       for address in found where owners[address] == nil { owners[address] = node }
       return Check(
@@ -31,7 +31,7 @@ extension Verification {
         planned: "a unique address",
         seen: other.map { "\(seen), same as broker \($0.id)" } ?? seen,
         help: "\(record): it must resolve to the instance's private IP address"
-          + (found.isEmpty ? ". If it is in a private hosted zone, run this command inside the VPC" : "")
+          + (found.isEmpty ? ". If the name is in a private hosted zone, run this command inside the VPC" : "")
       )
     }
   }

@@ -4,12 +4,12 @@ import Catalog
 import Services
 import Text
 
-/// Compares a running cluster with its profile from outside, by choosing probes and interpreting their results.
+/// Probes a running cluster over the network, and compares the results with the cluster's profile.
 package struct Verification: Sendable {
   let cluster: Cluster
   /// Whether client credentials are available for TLS or SASL listeners.
   let hasClientProperties: Bool
-  /// The user in the client properties, if it can be determined.
+  /// The Kafka user that the client properties authenticate as, if known.
   private let user: String?
   /// The listeners that remote clients can use.
   let listeners: [Listener]
@@ -29,8 +29,8 @@ package struct Verification: Sendable {
 
   /// The Kafka user that the client properties authenticate as.
   ///
-  /// This is the SASL user name, or else the name of the certificate file. The instructions in the cluster's README
-  /// name each certificate file after its user.
+  /// Use the SASL user name if there is one. Otherwise use the certificate's file name, because the cluster's README
+  /// tells you to name that file after the user.
   private static func user(in properties: String) -> String? {
     let lines = properties.split(at: "\n").map { $0.putting("", for: " ").putting("", for: "\r") }
     func value(_ name: String) -> String? { lines.lazy.compactMap { $0.rest(after: "\(name)=") }.last.map(String.init) }
@@ -98,7 +98,7 @@ package struct Verification: Sendable {
     listener.securityProtocol.value == .plaintext || hasClientProperties
   }
 
-  /// A node port that remote clients or administrators connect to.
+  /// A port on a node that remote clients or administrators connect to.
   struct Port {
     let node: ClusterNode
     let endpoint: Endpoint

@@ -40,7 +40,7 @@ package struct VerificationReport: Sendable {
 
   /// The text report: failed checks with their help, then inconclusive checks, then passed checks.
   ///
-  /// A passed check has one row for all nodes.
+  /// If a check passed on several nodes, the results are merged into one row.
   package var text: String {
     var rows: [(cells: [String], help: String?)] = []
     for (state, word) in [(Check.State.fails, "WRONG"), (.untold, "?")] {
