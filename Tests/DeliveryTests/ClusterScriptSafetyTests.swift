@@ -134,7 +134,7 @@ extension ClusterScriptTests {
       draw --set broker.log.retention.hours=7272
       files=lab/$(head -n 1 first)
       sed -i.saved 's/QUORUM_VOTERS: /&9@other,/' $files/docker-compose.yml
-      failed cluster roll | sed 's/ of broker.*//'
+      failed cluster roll | sed 's/ that broker.*//'
       mv $files/docker-compose.yml{.saved,}
       grep -v /lock lab/calls | grep -cE '^(cloudformation|ec2)' || true
       echo 7272 > lab/fatal
@@ -153,7 +153,7 @@ extension ClusterScriptTests {
         1 replace 3 replace 2 replace
         cluster.sh: EC2 would reject the new instance of broker 1. Fix the profile and render again. \
         An error occurred (InvalidAMIID.NotFound): no such image
-        cluster.sh: this change alters the quorum
+        cluster.sh: roll cannot change the ZooKeeper servers or KRaft voters
         0
         cluster.sh: the update of broker 1 failed, so the roll stopped. Fix the error shown above, render, and run SELF roll again.
         Broker 1 did not start. Its last log lines:

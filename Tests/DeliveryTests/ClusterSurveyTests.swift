@@ -38,7 +38,7 @@ extension ClusterScriptTests {
         cluster.sh: run-namesake was launched in account 111122223333, ap-northeast-2, not in account 123456789012, ap-northeast-2. \
         Switch credentials. For a second cluster, render into another directory.
         cluster.sh: run-namesake was launched in account 123456789012, us-east-1, not in account 123456789012, ap-northeast-2. \
-        Use zones of us-east-1 in the profile and render again. For a second cluster, render into another directory.
+        Set nodes.zones to zones in us-east-1 and render again. For a second cluster, render into another directory.
         cluster.sh: the profile is for account 111122223333, but your credentials are for account 123456789012. Switch credentials.
         cluster.sh: another cluster named run-namesake is running in this region. Choose a different name.
         cluster.sh: the stack kafka-run-namesake belongs to another cluster named run-namesake. Choose a different name, or \

@@ -165,8 +165,8 @@ import Testing
         Nothing was launched
         warning: enableDnsHostnames
         launched
-        warning: VPC uses custom DNS servers (10.9.9.9). The brokers find each other only if these forward check-dns.internal to the VPC's \
-        resolver, 10.78.0.2. Add that rule, or give each node an address in the profile.
+        warning: VPC uses custom DNS servers (10.9.9.9). The brokers resolve each other only if those servers forward \
+        check-dns.internal to the VPC's resolver, 10.78.0.2. Add a forwarding rule, or give each node an address in the profile.
         launched
 
         """
@@ -191,7 +191,7 @@ import Testing
     #expect(
       output == """
         warning: The account's default EBS key
-        warning: Neither the policy of KEY
+        warning: No key policy or grant
           aws iam create-service-linked-role --region
           aws kms create-grant --region
         launched

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Sets ACCOUNT and REGION. They must match the profile, and the file launched-in that the first launch writes.
+# Sets ACCOUNT and REGION, and checks them against the profile and the file launched-in. The first launch writes that file.
 check_account() {
   local account='' region='' fix='Switch credentials'
   if [ -e launched-in ]; then read -r account region _ < launched-in || true; fi
@@ -15,7 +15,7 @@ check_account() {
 #endif
   if [ "${account:-$ACCOUNT} ${region:-$REGION}" = "$ACCOUNT $REGION" ]; then return; fi
 #if REGION
-  if [ "$account" = "$ACCOUNT" ]; then fix="Use zones of $region in the profile and render again"; fi
+  if [ "$account" = "$ACCOUNT" ]; then fix="Set nodes.zones to zones in $region and render again"; fi
 #else
   if [ "$account" = "$ACCOUNT" ]; then fix="Set AWS_REGION=$region"; fi
 #endif
@@ -23,17 +23,17 @@ check_account() {
     "render into another directory."
 }
 
-# remember LINE: records an event in the cluster's history, in the file launched-in.
+# remember LINE: adds LINE to the file launched-in, which holds the cluster's history.
 remember() {
   local line
   for line in "$ACCOUNT $REGION" "$1"; do grep -qsx "$line" launched-in || echo "$line" >> launched-in; done
 }
 
-# Loads the resources for a command that changes them, and verifies that they belong to this cluster.
+# Loads the AWS resources before a command changes them, and verifies that they belong to this cluster.
 load_cluster() {
   load_resources
 #if cluster-id
-  # Adopt resources without an ID tag if the profile has gained a cluster_id since this directory launched the cluster.
+  # If cluster_id was added to the profile after the launch, adopt the resources that have no ID tag yet.
   if [[ $name = launch || $name = roll ]] && [ "$WITHOUT_ID" ] && grep -qs ^up launched-in && ! grep -q ^id launched-in; then
     add_cluster_id
   fi
@@ -44,7 +44,7 @@ load_cluster() {
   if [ -z "$DATA_VOLUMES$INSTANCES" ] || [ -e launched-in ] || has_option --dry-run; then return; fi
 #if !cluster-id
   log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
-  # Ask only on a terminal, so that existing scripts keep working. Fail with --yes, or for an unattended delete or restore.
+  # Prompt only on a terminal, so that scripts keep working. With --yes, or in an unattended delete or restore, fail instead.
   if has_option --yes || { [ ! -t 0 ] && [[ $name = delete || $name = restore ]]; }; then
     fail "cannot verify that the cluster is yours. If it is, run: echo $ACCOUNT $REGION > ${self%/*}/launched-in"
   elif [ -t 0 ]; then
@@ -67,7 +67,7 @@ tag_cluster_id() {
   local id
   if [ "$OWN_IDS" = "$CLUSTER_ID" ] || [ -z "$WITHOUT_ID" ]; then return; fi
   load_snapshots
-  # Tag the volumes last and in one call: while they lack the tag, the next run repeats this loop.
+  # Tag the volumes last, in one call. If this loop is interrupted, the next run finds them untagged and repeats it.
   for id in $(snapshots id) $(instances id) "$WITHOUT_ID"; do
     aws ec2 create-tags --resources $id --tags "Key=kafka-cluster-id,Value=$CLUSTER_ID"
   done

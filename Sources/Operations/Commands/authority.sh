@@ -8,7 +8,7 @@ are_certificates_fresh() {
 has_ca() { if [ -e /etc/kafka-node/keys/ca.pem ]; then echo yes; fi; }
 
 #if !shared-authority
-# edit_ca_file FUNCTION ARGUMENT...: edit_ca for a single node, which keeps its CA in a file.
+# edit_ca_file FUNCTION ARGUMENT...: like edit_ca, but for a single-node cluster, whose CA is in a file.
 edit_ca_file() {
   local file=${AUTHORITY_FILE:-$MOUNT/.authority}
   umask 077
@@ -26,13 +26,13 @@ write_rotation_step() {
 
 hash_certificates() { sed -n '/^-----BEGIN CERT/,/^-----END /p' | openssl sha256 -r | cut -d ' ' -f 1; }
 
-# change_authority STEP: step 1 adds a new CA, step 2 makes it the signer, and step 3 removes the old CA. Nodes accept the
-# new CA because the old CA has signed the new certificate (with line breaks removed).
+# change_authority STEP: step 1 adds a new CA, step 2 makes it the signer, and step 3 removes the old CA. The old CA signs the new CA
+# certificate (without its line breaks), so that nodes accept it.
 change_authority() {
   local text secret next signature
   text=$(cat)
   secret=$(sed -n 's/^PASSWORD_SECRET=//p' <<< "$text")
-  # Fall back to the CA's key, from which earlier versions of this program derived the passwords.
+  # Fall back to the CA's private key: earlier versions of this program derived the passwords from it.
   if [ -z "$secret" ]; then secret=$(select_pem k1 <<< "$text" | base64 | tr -d '\n'); fi
   signature=$(sed -n 's/^SIGNATURE=//p' <<< "$text")
   case $1 in
@@ -56,7 +56,7 @@ change_authority() {
   echo "RENEWAL=$1"
 }
 
-# Prints a CA key and certificate. LibreSSL (macOS) writes explicit curve parameters by default, which Java rejects.
+# Prints a new CA key and certificate. Use a named curve: Java rejects the explicit parameters that LibreSSL (macOS) defaults to.
 new_authority() {
   printf '%s\n' '[req]' distinguished_name=req x509_extensions=ca \
     '[ca]' basicConstraints=critical,CA:TRUE keyUsage=critical,keyCertSign,cRLSign subjectKeyIdentifier=hash |
@@ -64,7 +64,7 @@ new_authority() {
       -keyout /dev/stdout 2> /dev/null | cat
 }
 
-# Prints keys (k1, k2) and certificates (c1, c2) by position. Fails if one is missing.
+# Prints PEM blocks by position: k1 is the first private key, c2 the second certificate. Fails if one is missing.
 select_pem() {
   awk -v wanted="$*" '
     /^-----BEGIN/ { kind = $0 ~ "PRIVATE" ? "k" : "c"; count[kind]++; name = kind count[kind] }
@@ -76,7 +76,7 @@ select_pem() {
     }'
 }
 
-# restart_with_ca HASH: restarts the node unless it was started with these CA certificates.
+# restart_with_ca HASH: restarts the containers, unless they have already loaded the CA certificates with this hash.
 restart_with_ca() {
   local keys=/etc/kafka-node/keys started
   started=$(date -d "$(docker inspect -f '{{.State.StartedAt}}' broker)" +%s)

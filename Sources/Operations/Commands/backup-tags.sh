@@ -1,5 +1,5 @@
 #!/bin/bash
-# Updates the tag kafka-backup, by which the backup policy selects volumes.
+# Updates the kafka-backup tag. The backup policy selects volumes by this tag.
 update_backup_tags() {
   local outdated
   load_volumes

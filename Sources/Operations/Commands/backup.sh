@@ -5,7 +5,7 @@ make_backup() {
   AWS_MAX_ATTEMPTS=2 update_backup_policy 2> "$scratch/backup" ||
     log "Warning: could not update the backup policy. Fix this error, then run $self launch again: $(grep -m 1 . "$scratch/backup")"
 #else
-  # A cluster that never had backups needs no dlm permissions.
+  # Skip the dlm calls if no volume is tagged for backup, so that no dlm permissions are needed.
   if [ -z "$(volumes id backup!=None)" ]; then return; fi
   echo "Stopping daily backups, because the profile no longer has \`backup\`. Existing snapshots are kept."
   remove_backup || log "Warning: could not delete the backup policy. The error is shown above."

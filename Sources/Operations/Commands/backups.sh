@@ -1,11 +1,11 @@
 #!/bin/bash
-# Sets BACKUPS: one row for each snapshot or set-aside volume, with the time of the backup that it belongs to.
+# Sets BACKUPS to one row per snapshot or set-aside volume. Rows with the same time form one backup.
 load_backups() {
   load_snapshots
   BACKUPS=$(
     restore_volumes time,broker,id,size,time state!=error | sed 's/$/ volumes/'
     snapshots final,broker,id,size,final state=completed final!=None | sed 's/$/ final/'
-    # Group snapshots into backups. Data Lifecycle Manager starts them within an hour of each other (its API reference, CreateRule).
+    # Snapshots that start within one hour form one backup (Data Lifecycle Manager API reference, CreateRule).
     snapshots started,broker,id,size state=completed backup!=None | sort | awk '
       function flush(broker) { for (broker in rows) print time, rows[broker], "daily"; split("", rows) }
       { minute = substr($1, 12, 2) * 60 + substr($1, 15, 2) }
@@ -16,7 +16,7 @@ load_backups() {
 }
 backups() { select_rows 'time broker source size taken kind' "$@" <<< "$BACKUPS"; }
 
-# Queries a summary with one row for each backup, oldest first. `missing` lists the brokers that it lacks, or is a hyphen.
+# Prints one row per backup, oldest first. The column `missing` lists the brokers that are not in the backup, or "-".
 list_backups() {
   local time missing
   for time in $(backups time | LC_ALL=C sort -u); do

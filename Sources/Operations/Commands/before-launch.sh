@@ -1,5 +1,5 @@
 #!/bin/bash
-# Checks the account before `launch` creates anything. A check prints an error only if AWS documents that the launch must fail.
+# Checks the AWS account before `launch` creates anything. Only problems that are certain to fail the launch are errors.
 before_launch() {
   local missing types pause=5
   local -x AWS_MAX_ATTEMPTS=2
@@ -26,12 +26,12 @@ before_launch() {
   if [ "$COST" ]; then
     log "Launching $types. The cluster costs about $COST USD a month."
   else
-    log "Launching $types. The monthly cost is unknown; kafka-cloud-init plan lists the items without a price."
+    log "Launching $types. The monthly cost is unknown; run kafka-cloud-init plan to see which prices are missing."
   fi
   if [ -t 0 ]; then log "Press Ctrl-C within $pause seconds to cancel." && sleep $pause; fi
 }
 
-# run_check NAME COMMAND...: a failed AWS call skips the check. The check is a background job, because `||` would turn off set -e.
+# run_check NAME COMMAND...: skips the check if an AWS call fails. Run it in the background: `||` would turn off set -e.
 run_check() {
   "${@:2}" >> "$scratch/checks" 2> "$scratch/error" &
   wait $! || log "note: skipped the $1 check: $(grep . "$scratch/error" | tail -n 1)"
@@ -48,7 +48,8 @@ check_offerings() {
   done
 }
 
-# The Free plan rejects other types (github.com/aws-samples/eks-workshop-v2/issues/1644). Accounts from before July 2025 have no plan.
+# The AWS Free plan allows only free-tier instance types (github.com/aws-samples/eks-workshop-v2/issues/1644). Accounts created before July
+# 2025 have no plan.
 check_plan() {
   plan=$(or_empty ResourceNotFoundException aws freetier get-account-plan-state --region us-east-1 --query accountPlanType)
   if [ "$plan" != FREE ]; then return; fi
@@ -62,7 +63,8 @@ instance_types() {
     select_rows 'type vcpus free' "$@"
 }
 
-# The standard families share one quota (EC2 user guide, "On-Demand Instance quotas"). Spot, reserved and dedicated capacity is left out.
+# The standard instance families share one vCPU quota (EC2 user guide, "On-Demand Instance quotas"). Spot, reserved and dedicated capacity
+# does not count.
 check_quota() {
   local code=L-1216C47A
   quota=$(aws service-quotas get-service-quota --service-code ec2 --quota-code $code --query Quota.Value)
@@ -77,10 +79,10 @@ check_quota() {
       "aws service-quotas request-service-quota-increase --region $REGION --service-code ec2 --quota-code $code --desired-value $((used + needed))"
 }
 
-# Reads rows of an instance type and two factors.
+# Sums the vCPUs of rows "TYPE A B", where A × B is the vCPU count.
 sum_vcpus() { awk '/^[acdhimrtz][0-9]/ {sum += $2 * $3} END {print sum + 0}'; }
 
-# Only warns, because a proxy, VPC endpoints or mirrors can replace a default route.
+# A missing default route is only a warning: the nodes may use a proxy, VPC endpoints or mirrors.
 check_outbound_access() {
   local default="DestinationCidrBlock == '0.0.0.0/0' && State == 'active'" reason='Nodes must download packages and images.'
   vpc=$(find_vpc)
@@ -135,14 +137,14 @@ check_dns() {
   servers=$(aws ec2 describe-dhcp-options --dhcp-options-ids "$dhcp_options" \
     --query "DhcpOptions[].DhcpConfigurations[?Key == 'domain-name-servers'][].Values[].[Value]" |
     select_rows server all "server!=AmazonProvidedDNS 169.254.169.253 fd00:ec2::253 $resolver" | xargs)
-  [ -z "$servers" ] || echo "warning: $vpc uses custom DNS servers ($servers). The brokers find each other only if these forward" \
-    "$PRIVATE_ZONE to the VPC's resolver, $resolver. Add that rule, or give each node an address in the profile."
+  [ -z "$servers" ] || echo "warning: $vpc uses custom DNS servers ($servers). The brokers resolve each other only if those servers" \
+    "forward $PRIVATE_ZONE to the VPC's resolver, $resolver. Add a forwarding rule, or give each node an address in the profile."
 #endif
 }
 #endif
 #if EBS_KEYS
 
-# With an unusable key, EBS can neither create nor attach a volume (KMS developer guide, "How unusable KMS keys affect data keys").
+# EBS cannot create or attach a volume if its KMS key is unusable (KMS developer guide, "How unusable KMS keys affect data keys").
 check_ebs_key() {
   local key=$1
   if [ "$key" = default ]; then key=$(aws ec2 get-ebs-default-kms-key-id --query KmsKeyId); fi
@@ -159,12 +161,12 @@ check_ebs_key() {
     "unable to attach volumes with it. Set data.volume.kms_key to $key or to alias/aws/ebs."
 #endif
 #if has-groups
-  # Only warns, because a statement can allow the role without naming it (Auto Scaling user guide, "Required AWS KMS key policy").
+  # Only warn: the key policy can allow the role without naming it (Auto Scaling user guide, "Required AWS KMS key policy").
   local role=AWSServiceRoleForAutoScaling
   access=$(aws kms get-key-policy --key-id "$key" --policy-name default --query Policy &&
     aws kms list-grants --key-id "$key" --query 'Grants[].[GranteePrincipal]')
-  [[ $access = *$role* ]] || echo "warning: Neither the policy of $key nor a grant names $role, so Auto Scaling may be unable to launch" \
-    "instances. Run these (the first fails if the role exists):
+  [[ $access = *$role* ]] || echo "warning: No key policy or grant explicitly gives $role access to $key, so Auto Scaling may be unable" \
+    "to launch instances. Run these (the first fails if the role exists):
   aws iam create-service-linked-role --region $REGION --aws-service-name autoscaling.amazonaws.com
   aws kms create-grant --region $REGION --key-id $key --grantee-principal" \
     "${key%%:kms:*}:iam::$ACCOUNT:role/aws-service-role/autoscaling.amazonaws.com/$role --operations Encrypt Decrypt ReEncryptFrom" \

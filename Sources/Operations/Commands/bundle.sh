@@ -1,6 +1,6 @@
 #!/bin/bash
 ## upload-bundle
-##   Uploads bundle.sh, which holds what does not fit into the user-data, to Parameter Store. `launch` and `roll` do this too. If you
+##   Upload bundle.sh to Parameter Store. It holds the files that do not fit into the user-data. `launch` and `roll` do this too. If you
 ##   paste the user-data yourself, run it after each render and before you launch instances.
 run_upload-bundle() {
   [ -e bundle.sh ] || fail "This cluster has no bundle: everything fits into its user-data."
@@ -8,7 +8,7 @@ run_upload-bundle() {
   echo "Uploaded bundle.sh to $BUNDLE_PATH."
 }
 
-# Uploads the bundle in parts, because a standard parameter is limited to 4 KB. Keeps old bundles for old launch template versions.
+# Uploads the bundle in parts, because a standard parameter holds 4 KB. Old bundles stay: old launch template versions need them.
 upload_bundle() {
   local name part number=0
   if [ ! -e bundle.sh ]; then return; fi

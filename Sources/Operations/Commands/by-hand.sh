@@ -1,6 +1,6 @@
 #!/bin/bash
 # Without CloudFormation or Terraform, this script creates and deletes each resource itself.
-DEPLOYMENT="The launch templates, roles and groups that launch created are deleted"
+DEPLOYMENT="The cluster's launch templates, IAM roles, and Auto Scaling or security groups will be deleted"
 
 # latest_template DIRECTORY QUERY: prints nothing if the launch template does not exist.
 latest_template() {
@@ -19,7 +19,7 @@ load_deployment() {
   done
 }
 
-# Creates what a new instance needs, and launches nothing. Roles come first, so that a name conflict stops the launch early.
+# Creates the resources that instances depend on. Create the IAM roles first, so that a name conflict stops the launch early.
 prepare() {
 #if roles
   make_roles
@@ -65,7 +65,7 @@ destroy() {
   remove_backup
 }
 
-# Creates or updates the launch templates. Each version's description stores the checksum of its file and the source of its AMI.
+# Creates or updates the launch templates. The version description holds the JSON file's checksum and the AMI's source.
 make_templates() {
   local directory file source image deployed_image description expected pinned=''
   for directory in $(nodes directory | uniq); do

@@ -15,8 +15,8 @@ check_zones() {
   done <<< "$1"
 }
 
-# check_can_terminate INSTANCES: checks for termination protection first. If one instance is protected, EC2 still terminates the
-# instances in other zones (EC2 API reference, TerminateInstances).
+# check_can_terminate INSTANCES: fails if any has termination protection. Otherwise EC2 would terminate only some of them (EC2 API
+# reference, TerminateInstances).
 check_can_terminate() {
   local instance protected
   for instance in $1; do
@@ -28,8 +28,8 @@ check_can_terminate() {
   if [ "$1" ]; then ignore_error DryRunOperation aws ec2 terminate-instances --dry-run --instance-ids $1; fi
 }
 
-# check_can_launch BROKERS: a dry run with each broker's AMI, type and subnet. A valid request fails with DryRunOperation
-# (EC2 API reference, RunInstances). Only a rejected value is fatal: a policy may require settings that this request lacks.
+# check_can_launch BROKERS: does a dry run with each broker's AMI, instance type and subnet. DryRunOperation means success. Fail only on an
+# invalid value: an IAM policy may deny the dry run because it omits other launch settings.
 check_can_launch() {
   local broker image subnet result
   for broker in $1; do

@@ -1,6 +1,6 @@
 #!/bin/bash
 STACK=kafka-$CLUSTER
-DEPLOYMENT="The stack $STACK is deleted"
+DEPLOYMENT="The stack $STACK will be deleted"
 
 # Sets `state` to the stack's status and parameters, or to nothing if there is no stack.
 load_deployment() {
@@ -37,8 +37,8 @@ prepare() {
       delete_stack || fail_with_event '' "could not be deleted"
       state='' ;;
     UPDATE_ROLLBACK_FAILED*)
-      fail "the rollback of stack $STACK failed. Fix the error in its events. EBS cannot shrink a volume, so list enlarged" \
-        "ones after --resources-to-skip. Then run: aws cloudformation continue-update-rollback --region $REGION --stack-name $STACK" ;;
+      fail "the rollback of stack $STACK failed. Fix the error in its events. EBS cannot shrink volumes, so list any enlarged" \
+        "volume after --resources-to-skip when you run: aws cloudformation continue-update-rollback --region $REGION --stack-name $STACK" ;;
     *_FAILED*) fail "stack $STACK is in the state ${state%% *}. Run $self delete, which keeps the data volumes, then $self launch." ;;
   esac
 }
@@ -54,7 +54,7 @@ deploy() {
   fi
   parameters=$(choose_parameters)
 #if claims
-  # Pass a nonexistent volume ID for each delayed broker, so that a new stack does not create a blank volume for it.
+  # For each broker whose start is delayed, pass a dummy volume ID, so that a new stack creates no blank volume for it.
   for broker in $held; do
     if [ "$state" ]; then break; fi
 #if cannot-hold
@@ -101,8 +101,8 @@ fail_with_event() {
   fail "stack $STACK $2. Fix the error shown above, then run this command again."
 }
 
-# Deletes the stack. Brokers need their DNS records while they run, and each deletes its record when it terminates. Route 53 cannot
-# delete a zone that has records, so after a failure this deletes the remaining records and tries again.
+# Deletes the stack. Each broker deletes its own DNS record when it terminates. A leftover record blocks the deletion of the hosted zone, so
+# on failure, delete the remaining DNS records and retry.
 destroy() {
   local zone records
   wait_for_stack
@@ -112,7 +112,7 @@ destroy() {
   load_resources
   zone=$(stack_resources id type=AWS::Route53::HostedZone status!=DELETE_COMPLETE)
   if [ "$zone" ] && [ -z "$INSTANCES" ]; then
-    # Keep NS, SOA and the stack's wildcard, which Route 53 lists as \052.
+    # Keep the NS, SOA and wildcard DNS records. Route 53 lists the * as \052.
     records=$(aws route53 list-resource-record-sets --hosted-zone-id "$zone" --output json \
       --query "{Changes: ResourceRecordSets[?Type != 'NS' && Type != 'SOA' && !starts_with(Name, '*') && !starts_with(Name, '\\052')
         ].{Action: 'DELETE', ResourceRecordSet: @}}")

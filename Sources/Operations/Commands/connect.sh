@@ -1,6 +1,6 @@
 #!/bin/bash
 ## connect [USER]
-##   Write and read a test record, and print how applications connect.
+##   Produce and consume a test record, then print connection settings for applications.
 #if client-users
 ##   Save the user's client settings in secrets/USER, which git ignores.
 #endif

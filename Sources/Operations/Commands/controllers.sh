@@ -1,5 +1,6 @@
 #!/bin/bash
-# check_quorum EXCLUDED_BROKER: allows a controller to lag by two records. A controller's node ID is the broker ID, or broker ID + 10,000.
+# check_quorum EXCLUDED_BROKER: reports controllers that lag by more than two metadata records. A controller's node.id is its broker's ID,
+# or that ID + 10,000.
 check_quorum() {
   describe_quorum | awk -v excluded="$1" '
     !lag { for (i = 1; i <= NF; i++) if ($i == "Lag") lag = i; next }

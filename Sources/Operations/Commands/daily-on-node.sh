@@ -1,9 +1,9 @@
 #!/bin/bash
-# The boot steps stop first, because a retry would start the broker again. Nodes of earlier versions have no such unit.
+# Stop kafka-node-boot first, or its retries would restart the broker. Nodes from earlier versions of this program lack it.
 stop_broker() { systemctl stop kafka-node-boot 2> /dev/null; docker stop -t 360 broker; }
 start_broker() { systemctl start kafka-node-boot 2> /dev/null || docker start broker; }
 
-# print_lag [GROUP]: the tool reports most errors on standard output, and older releases then exit with status 0.
+# print_lag [GROUP]: kafka-consumer-groups prints most errors to standard output, and older releases still exit with status 0.
 print_lag() {
   local output groups=--all-groups
 #if kafka-2.3
@@ -23,7 +23,7 @@ print_lag() {
 
 consumer_groups() { tool timeout 100 kafka-consumer-groups --bootstrap-server $BOOTSTRAP --timeout 60000 "$@"; }
 
-# print_log SERVICE: leaves out older lines until the rest fits the 24,000 characters of Systems Manager, as gzip in base64.
+# print_log SERVICE: drops the oldest lines until the encoded log fits Systems Manager's output limit of 24,000 characters.
 print_log() {
   local text size=400000
   if [ "$1" = boot ]; then

@@ -1,6 +1,6 @@
 #!/bin/bash
 ## delete [--and-data] [--no-snapshot]
-##   Delete what launch created, except the data volumes and DNS records in your own hosted zone. You must type the cluster's name.
+##   Delete the cluster, after you type its name. Keeps the data volumes, and any DNS records in a hosted zone that you manage.
 ##   --and-data also deletes the volumes, after a final snapshot of each. --no-snapshot skips the snapshots.
 run_delete() {
   if has_option --no-snapshot && ! has_option --and-data; then usage_error "--no-snapshot requires --and-data."; fi
@@ -21,7 +21,7 @@ run_delete() {
     echo "Deleted $CLUSTER. Its data volumes are kept, and $self launch will use them again."
   fi
   if [ "$(load_snapshots && snapshots id)" ]; then
-    log "Its snapshots are kept and billed. $self restore lists them. To delete them, run:"
+    log "The cluster's snapshots are kept and still billed. $self restore lists them. To delete them, run:"
     log "  aws ec2 describe-snapshots --region $REGION --owner-ids self --filters Name=tag:kafka-cluster,Values=$CLUSTER" \
       "${CLUSTER_ID:+Name=tag:kafka-cluster-id,Values=$CLUSTER_ID }--query 'Snapshots[].[SnapshotId]' --output text |" \
       "xargs -n 1 aws ec2 delete-snapshot --region $REGION --snapshot-id"
@@ -32,21 +32,21 @@ confirm_delete() {
   local answer='' all size
   all=$(volumes all && restore_volumes all "id!=$(volumes id)")
   size=$(select_rows "$VOLUME_COLUMNS" size <<< "$all" | awk '{sum += $1} END {print sum + 0}')
-  log "$DEPLOYMENT, and these instances are terminated:"
+  log "$DEPLOYMENT, and these instances will be terminated:"
   print_instances >&2
   if has_option --no-snapshot; then
-    log "These data volumes are DELETED WITHOUT A SNAPSHOT:"
+    log "These data volumes will be DELETED WITHOUT A SNAPSHOT:"
   elif has_option --and-data; then
     # Amazon EBS pricing, standard snapshots in us-east-1.
-    log "These data volumes are DELETED after a final snapshot. At about 0.05 USD per GB of written data, the snapshots cost" \
+    log "These data volumes will be DELETED after a final snapshot. At about 0.05 USD per GB of written data, the snapshots cost" \
       "up to $(((size + 19) / 20)) USD a month:"
   else
-    log "These data volumes are kept and billed:"
+    log "These data volumes will be kept, and are still billed:"
   fi
   print_volumes <<< "$all" >&2
   warn_of_unknown_volumes
 #if PRIVATE_ZONE
-  log "The hosted zone $PRIVATE_ZONE is deleted too, with any DNS records that you added."
+  log "The hosted zone $PRIVATE_ZONE will also be deleted, including any DNS records that you added."
 #endif
   if has_option --yes; then return; fi
   printf "Type the cluster's name to confirm: " >&2
@@ -54,7 +54,7 @@ confirm_delete() {
   [ "$answer" = "$CLUSTER" ] || fail "cancelled, because the answer was not $CLUSTER. To confirm without a prompt, pass --yes."
 }
 
-# Deletes the data volumes. Sets them aside first, so that their data cannot change and a resumed run can reuse an existing snapshot.
+# Deletes the data volumes. Hide them from the nodes first: their data then cannot change, so a rerun can reuse the snapshots.
 delete_data() {
   local volume in_use failed=''
   in_use=$(volumes id)

@@ -1,7 +1,7 @@
 #!/bin/bash
 published=''
 
-# Once every broker has an instance, writes the A records to the domain's private hosted zone, or prints them if there is none.
+# Writes the A records to the private hosted zone, or prints them if there is no zone. Does nothing until all brokers have instances.
 update_dns() {
   local addresses vpc zone answer='' broker address
   if [ "$(nodes broker "broker!=$held $(instances broker)")" ]; then return; fi
@@ -25,7 +25,7 @@ update_dns() {
   published=$addresses
 }
 
-# write_record HOST ADDRESS: never overwrites another cluster's DNS record, which would send that cluster's clients to this cluster.
+# write_record HOST ADDRESS: never overwrites another cluster's DNS record, because its clients would then connect here.
 write_record() {
   local old other
   old=$(aws route53 list-resource-record-sets --hosted-zone-id "$zone" \

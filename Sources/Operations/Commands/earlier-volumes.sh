@@ -1,6 +1,6 @@
 #!/bin/bash
-# Detaches and untags the blank volumes of a recreated stack or module. A node refuses a blank volume if its broker has an earlier
-# volume, and claims the earlier volume as soon as the blank volume is gone.
+# A recreated stack or Terraform module gives each broker a blank volume, even if its earlier volume still exists. Detach and untag the
+# blank volume, so that the node attaches the earlier one.
 reattach_earlier_volumes() {
   local broker blank instance earlier output
   for broker in $(volumes broker | uniq -d); do

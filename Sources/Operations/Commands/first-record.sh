@@ -1,5 +1,5 @@
 #!/bin/bash
-# Creates the topic `first` if needed, writes a record, and prints one that it reads back.
+# Creates the topic `first` if needed, produces a test record, then consumes and prints one record.
 try_record() {
   local count topics error servers=--bootstrap-server
   topics=$(topics --list) || return

@@ -4,7 +4,7 @@ self=$0
 if [[ $self != */* ]]; then self=./$self; fi
 cd "$(dirname "$0")"
 export AWS_DEFAULT_OUTPUT=text AWS_PAGER='' AWS_RETRY_MODE=standard AWS_MAX_ATTEMPTS=${AWS_MAX_ATTEMPTS:-8}
-# Seconds to wait for the brokers, and seconds for which they must then stay healthy.
+# PATIENCE is how long to wait for the brokers, and CALM how long they must then stay healthy. Both are in seconds.
 PATIENCE=${PATIENCE:-2400}
 CALM=${CALM:-30}
 
@@ -15,7 +15,7 @@ first() { sed -n 1p; }
 has_option() { [[ "$options " = *" $1 "* ]]; }
 at_most() { echo $((PATIENCE < $1 ? PATIENCE : $1)); }
 
-# Uses env because `command` makes bash 3.2 (macOS) exit on errors that the caller handles.
+# Use `env`, not `command`: with `command`, bash 3.2 (macOS) exits even on errors that the caller handles.
 aws() {
   if [ "$verbose" ]; then log "+ aws $*"; fi
   env aws "$@"
@@ -38,7 +38,7 @@ confirm() {
   [[ $answer = [yY]* ]] || fail "cancelled. To confirm without a prompt, pass ${2:---yes}."
 }
 
-# wait_until COMMAND...: retries a command that sets `reason` when it fails. Callers may set `advice`.
+# wait_until COMMAND...: retries COMMAND, which sets `reason` when it fails. On a timeout, prints `advice` if it is set.
 wait_until() {
   local end=$((SECONDS + PATIENCE)) reason='' reported=''
   until "$@"; do
@@ -80,6 +80,6 @@ select_rows() {
 }
 
 nodes() { select_rows 'broker host zone subnet address type directory image' "$@" <<< "$NODES"; }
-# node BROKER COLUMN: prints nothing where the profile leaves the choice to AWS.
+# node BROKER COLUMN: prints the broker's value in NODES, or nothing if the profile does not set it.
 node() { nodes "$2" "broker=$1" "$2!=-"; }
 BROKERS=$(nodes broker | xargs)

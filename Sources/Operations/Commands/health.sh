@@ -1,7 +1,7 @@
 #!/bin/bash
 # END node functions
 
-# call_node INSTANCE FUNCTION ARGUMENT...: runs a node function, for up to `time_limit` seconds.
+# call_node INSTANCE FUNCTION ARGUMENT...: runs FUNCTION on the instance, for up to `time_limit` seconds.
 call_node() {
   local script time_limit=${time_limit:-$(at_most 120)}
   script="set -o pipefail; BROKERS='$BROKERS' RELEASE=$RELEASE; . /etc/kafka-node/node.env
@@ -43,12 +43,12 @@ is_healthy() {
   return 1
 }
 
-# Prints why new instances are not up yet, each reason once. The serial console needs neither an agent nor a network.
+# Prints the boot errors of new instances, once each. Reads the serial console, which needs no SSM agent or network.
 report_boot_errors() {
   local text
   instances broker,id,launched state=running | while read -r broker instance launched; do
     if (($(hours_since "$launched") > 1)); then continue; fi
-    # Try --latest first: only it returns live output, but it needs a Nitro instance (EC2 user guide, "Instance console output").
+    # Try --latest first. It returns live output, but only on Nitro instances (EC2 user guide, "Instance console output").
     text=$(aws ec2 get-console-output --instance-id "$instance" --latest --query Output 2> /dev/null ||
       aws ec2 get-console-output --instance-id "$instance" --query Output 2>&1) ||
       log_once "Note: cannot read boot errors from the console $(grep -o '([A-Za-z.]*)' <<< "$text" | first)"
@@ -66,7 +66,7 @@ report_boot_errors() {
   stuck_volume_advice "$BROKERS" | while read -r text; do log_once "$text"; done
 }
 
-# Advises on a stuck volume. On a failed host an instance can keep its volume for hours (EC2 user guide, "Delayed instance termination").
+# Prints how to detach a stuck volume. On a failed host it can stay attached for hours (EC2 user guide, "Delayed instance termination").
 stuck_volume_advice() {
   volumes id,instance "broker=$1" "instance=$TERMINATING" | while read -r volume instance; do
     echo "$volume is still attached to $instance, which is shutting down. If that lasts more than 10 minutes, run:" \

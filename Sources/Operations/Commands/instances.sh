@@ -12,7 +12,7 @@ make_instances() {
   for broker in $(nodes broker "broker!=$held"); do
     instance=$(instances id "broker=$broker" | first)
 #if volume-identity
-    # An instance that has not claimed a volume yet counts for any broker in its zone.
+    # An instance that has not claimed a volume yet can become any broker in its zone.
     instance=${instance:-$(instances id broker=None "zone=$(node "$broker" zone)" "id!=$assigned" | first)}
 #endif
     if [ -z "$instance" ]; then

@@ -1,7 +1,7 @@
 #!/bin/bash
 ## launch [--no-wait] [--blank-volumes]
 ##   Create the cluster, or deploy the rendered files, and wait until it is ready for clients. Running brokers are not restarted.
-##   --blank-volumes confirms that brokers whose data volume is lost get a blank one.
+##   --blank-volumes allows a blank volume for each broker whose data volume is lost.
 run_launch() {
   local instance
   take_lock
@@ -18,7 +18,7 @@ run_launch() {
 #if shared-authority
   ensure_ca_key
 #endif
-  # Grow the file system of each enlarged volume. Nodes from newer versions of this program also do this on their own.
+  # Grow the file system of each enlarged volume. Nodes from earlier versions of this program do not do this on their own.
   for instance in $(instances id state=running); do
     time_limit=$(at_most 120) run_on_instance "$instance" 'sudo kafka-node mount' &> /dev/null || true
   done
@@ -67,8 +67,8 @@ apply() {
 }
 #if !by-hand
 
-# while_watching COMMAND...: runs a deployment that waits for the brokers. Meanwhile, creates the CA and volumes that the brokers need,
-# and prints their boot errors before a rollback deletes the instances.
+# while_watching COMMAND...: runs the deployment COMMAND, which blocks until the brokers are up. In the background, creates the CA and
+# volumes, and prints boot errors before a rollback can terminate the instances.
 while_watching() {
   local watcher status=0
 #if shared-authority

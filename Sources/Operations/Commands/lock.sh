@@ -1,5 +1,5 @@
 #!/bin/bash
-# The lock is a Systems Manager parameter. Only the command that created it may change the cluster. Its value lists the owner's machine,
+# The lock is a Systems Manager parameter that lets only one command change the cluster at a time. Its value names the owner's machine,
 # process and temporary directory.
 lock=/kafka-cloud-init/$CLUSTER/lock
 lock_owner=''
@@ -15,8 +15,8 @@ take_lock() {
   load_cluster
 }
 
-# Tries once to take the lock. Parameter Store is eventually consistent, so a successful write is not read back. A deleted parameter
-# can still block its name for 30 seconds (Systems Manager API reference, DeleteParameter).
+# Tries once to take the lock. Don't read the parameter back after writing it: the read could be stale. After a parameter is deleted, its
+# name can stay in use for 30 seconds (Systems Manager API reference, DeleteParameter).
 try_lock() {
   local me="$machine, process $$ in $scratch" owner
   lock_owner=$me
@@ -31,8 +31,8 @@ try_lock() {
   aws ssm put-parameter --name "$lock" --type String --value "$me" --overwrite > /dev/null || exit
 }
 
-# is_abandoned OWNER: whether the owner ran on this machine and has exited. Moves the owner's directory, so that only one process takes
-# over the lock. Validates the directory name first, because anyone who can write the parameter can choose that name.
+# is_abandoned OWNER: whether the lock's owner ran on this machine and has exited. Moving its directory ensures that only one process takes
+# over. Validate the path first: anyone who can write the parameter controls it.
 is_abandoned() {
   local directory=${1##* in } process=${1##*, process }
   [[ ${1%, process *} = "$machine" && $directory = */kafka-cluster.?????? && -O $directory ]] &&

@@ -9,7 +9,7 @@ run_lag() {
 }
 
 ## logs BROKER [SERVICE]
-##   Print the last 200 log lines of the broker or another container. The service `boot` is the boot steps.
+##   Print the last 200 log lines of the broker or another container. For the boot log, use `boot` as SERVICE.
 run_logs() {
   local instance
   load_resources
@@ -17,7 +17,7 @@ run_logs() {
   call_node "$instance" print_log "${2:-broker}"
 }
 
-# Prints the instance of the first broker that is up. If no broker answers, prints any running instance, whose error the caller reports.
+# Prints the instance of the first broker that is up. Falls back to any running instance, so that the caller gets an error to report.
 serving_instance() {
 #if several-brokers
   local broker instance

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Brokers that must not start yet. If a broker with a blank volume starts first, Kafka can elect it leader, and the other
-# replicas then truncate their logs.
+# Brokers whose start is delayed because their volume is blank. If one started before the others, Kafka could elect it leader, and the other
+# replicas would truncate their logs.
 held=''
 
 # Prints the brokers that were launched before and now have no data volume. Omits brokers that are new in the profile.
@@ -24,11 +24,11 @@ check_lost_volumes() {
   fi
 #endif
 #if dynamic-quorum
-  fail "no data volume found for broker ${lost// /, }, so the quorum is lost, and these nodes never form a new one. Restore a backup" \
-    "(docs/backup.md). For an empty cluster, delete this one, remove this directory, and render again."
+  fail "no data volume found for broker ${lost// /, }, so the controller quorum is lost and cannot be re-created. Restore a backup" \
+    "(docs/backup.md). To start over, delete the cluster, remove this directory, and render again."
 #else
   log "No data volume found for broker ${lost// /, }, so the quorum is lost. With blank volumes the cluster starts without its" \
-    "topics and records. If the volumes only lack their tags, or you have a backup, see docs/backup.md."
+    "topics and records. If the volumes exist but are untagged, or you have a backup, see docs/backup.md."
   confirm "Start an empty cluster?" --blank-volumes
   time=$(now)
   volumes broker,id | while read -r broker volume; do
@@ -39,8 +39,8 @@ check_lost_volumes() {
 }
 
 confirm_blank_volumes() {
-  log "No data volume found for broker ${1// /, }. If it only lacks its tags, stop and add them (docs/replace.md). With a blank" \
-    "volume the broker replicates from the others. Records that only it had are lost, unless $self restore has a backup."
+  log "No data volume found for broker ${1// /, }. If the volume exists but is untagged, cancel and tag it (docs/replace.md). With a" \
+    "blank volume the broker replicates from the others. Records with no other replica are lost, unless $self restore lists a backup."
   confirm "Give broker ${1// /, } a blank volume?" --blank-volumes
 }
 #if several-brokers
@@ -71,7 +71,8 @@ elect_without_held() {
 
 # Asks whether to start all brokers at once. No option, not even --yes, skips this question.
 confirm_unordered_start() {
-  log "This deployment cannot delay broker ${held// /, }. If it starts first, Kafka may discard the other replicas of its partitions."
+  log "Broker ${held// /, } gets a blank volume and should start last, but this deployment starts all brokers at once." \
+    "If the empty broker becomes a partition's leader, the other replicas may lose their records."
   options='' confirm "Start all brokers at once?" "the answer on standard input"
 }
 #endif

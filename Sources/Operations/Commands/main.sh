@@ -2,7 +2,7 @@
 # show_help [COMMAND]: prints the ## comments.
 show_help() {
   echo "usage: $self [--verbose] [--yes] COMMAND"
-  echo "  --verbose prints each AWS call. --yes answers all prompts but two: using blank volumes, and taking over a cluster."
+  echo "  --verbose prints each AWS call. --yes confirms all prompts, except those about blank volumes or cluster ownership."
   sed -n 's/^## /  /p' "${0##*/}" | awk -v name="${1-}" '/^  [a-z]/ {shown = name == "" || $1 == name} shown'
 }
 

@@ -1,6 +1,6 @@
 #!/bin/bash
 ## move BROKER,BROKER...
-##   Reassign all partitions to these brokers, throttled to 50 MB/s until done. Run it again to resume.
+##   Reassign all partitions to these brokers, throttled to 50 MB/s. If interrupted, run it again to resume.
 run_move() {
   local instance broker report reported=''
   take_lock

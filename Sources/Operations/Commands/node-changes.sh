@@ -8,8 +8,8 @@ describe_files() {
 
 roll_rank() { if ! is_registered "$1"; then echo 0; elif is_quorum_leader "$1"; then echo 2; else echo 1; fi; }
 
-# install_files FUNCTION ARGUMENT...: installs the *.new files and activates them with the function. If that fails, the previous
-# files are restored and activated. The node finishes this even if the connection is lost.
+# install_files FUNCTION ARGUMENT...: installs the *.new files, then calls FUNCTION to apply them. If that fails, restores the old files and
+# calls FUNCTION again. Continues even if the connection is lost.
 install_files() {
   local files file errors status=0
   trap '' HUP PIPE
@@ -30,11 +30,11 @@ install_files() {
 restart_kafka() {
   local end
 #if secured
-  # Link https.p12 to node.p12: on nodes of version 0.2, Schema Registry has a single key store.
+  # Nodes launched by kafka-cloud-init 0.2 have no https.p12 for Schema Registry, so link it to node.p12.
   (cd "$MOUNT/.certificates/schema-registry" && [ ! -e https.p12 ] && ln -s node.p12 https.p12) 2> /dev/null
 #endif
 #if restarts-only-broker
-  # The controllers must stay stopped: a broker in migration mode exits if it finds a new quorum with an empty log.
+  # Leave the controllers stopped: a broker in migration mode exits if it connects to a new, empty controller quorum.
   local restart='kafka-node compose up -d --no-deps broker'
 #else
   local restart='systemctl restart kafka-node'
@@ -52,14 +52,14 @@ restart_kafka() {
 }
 #if secured
 
-# Prints the idempotent boot step that creates users and ACLs, on the nodes that have one.
+# Prints the name of the boot step that creates users and ACLs, if this node has it. The step is idempotent.
 users_step() { grep -oE '[a-z-]*users\b' <<< "$STEPS" | tail -n 1; }
 create_users() { if [ "$(users_step)" ]; then [ -e /etc/kafka-node/acls ] && kafka-node "$(users_step)"; fi; }
 update_users() { if [ "$(users_step)" ]; then kafka-node users | sed -n '/no longer in the profile/Ip'; fi; }
 #endif
 
-# continue_reassignment BROKERS: starts a reassignment and stores its plan on the volume, or prints its progress. Prints nothing
-# once it is complete; --verify has then removed the throttle.
+# continue_reassignment BROKERS: starts a reassignment, or prints the progress of the current one. The plan is kept on the data volume.
+# Prints nothing once the reassignment is complete and --verify has removed the throttle.
 continue_reassignment() {
   local plan=$MOUNT/.move-$1 topics output
   if [ ! -s "$plan" ]; then
@@ -80,7 +80,7 @@ continue_reassignment() {
   fi
 }
 
-# reassign OPTION...: the last option's file is read from standard input. Up to Kafka 2.5 the tool needs ZooKeeper.
+# reassign OPTION...: passes standard input as the file for the last option. Up to Kafka 2.5, the tool needs ZooKeeper.
 reassign() {
   local run=tool servers="--bootstrap-server $BOOTSTRAP"
 #if zookeeper

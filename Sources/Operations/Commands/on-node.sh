@@ -5,7 +5,7 @@
 check_cluster() {
   local excluded=${1-}
   "${3:-check_registered}" "$excluded" || return 0
-  # Counts the excluded broker as in sync, and as the leader of partitions that have no other in-sync replica.
+  # Treat the excluded broker as in sync. Where it is the only in-sync replica, also treat it as the leader.
   topics --describe | awk -F'\t' -v OFS='\t' -v id="$excluded" '
     /Partition: / && $5 ~ "[ ,]" id "(,|$)" && $6 !~ "[ ,]" id "(,|$)" { $6 = $6 ($6 ~ /[0-9]/ ? "," : "") id }
     /Partition: / && $6 == "Isr: " id { $4 = "Leader: " id }
@@ -23,21 +23,21 @@ check_registered() {
 }
 #if several-brokers
 
-# elect_leaders LOST_BROKERS: runs an unclean election for partitions whose last in-sync replica was a lost broker. Otherwise that broker
+# elect_leaders LOST_BROKERS: runs an unclean election for partitions whose last in-sync replica was on a lost volume. Otherwise that broker
 # would return as the leader with an empty log, and the other replicas would truncate their logs.
 elect_leaders() {
   check_registered "$1" || return
   if have_leaders "$1"; then return; fi
 #if kafka-2.3
-  # kafka-leader-election came with Kafka 2.4 (KIP-460). Before that, enabling this setting triggers an election
-  # (DynamicLogConfig in Kafka's DynamicBrokerConfig.scala).
+  # Kafka 2.3 has no kafka-leader-election (KIP-460). Instead, briefly enable unclean.leader.election.enable, which triggers an election
+  # (DynamicLogConfig in DynamicBrokerConfig.scala).
   local change
   for change in '--add-config unclean.leader.election.enable=true' '--delete-config unclean.leader.election.enable'; do
     tool timeout 50 kafka-configs --bootstrap-server $BOOTSTRAP --entity-type brokers --entity-default --alter $change > /dev/null
     sleep 5
   done
 #else
-  # The tool fails if a partition has no other replica.
+  # Ignore errors: the tool fails if any partition has no surviving replica.
   tool timeout 100 kafka-leader-election --bootstrap-server ${BOOTSTRAP/--command-config/--admin.config} --election-type unclean \
     --all-topic-partitions &> /dev/null || true
   sleep 5
@@ -45,7 +45,7 @@ elect_leaders() {
   have_leaders "$1" || { echo "some partitions have no leader" && return 1; }
 }
 
-# have_leaders LOST_BROKERS: whether every partition with a replica on another broker has a leader.
+# have_leaders LOST_BROKERS: whether every partition with a surviving replica has a leader.
 have_leaders() {
   topics --describe | awk -F'\t' -v lost=" $1 " '
     /Partition: / && !/Leader: [0-9]/ {
@@ -61,7 +61,7 @@ volume_usage() { if mountpoint -q "$MOUNT"; then df --output=pcent "$MOUNT" | ta
 # report_status BROKER [SKIP_CLUSTER]: prints a summary line, the node's problems, then cluster problems prefixed with "cluster: ".
 report_status() {
   local registered='' certificates='' problems=''
-  # Run `kafka-node status` only if it lists problems; on nodes from the earliest versions it does not.
+  # Skip `kafka-node status` on nodes from early versions of this program, where it lists no problems.
   if [ -e /etc/kafka-node/support.sh ] || grep -qs ^find_faults /usr/sbin/kafka-node; then
     problems=$(kafka-node status | sed '/^Filesystem /,$d; /^healthy$/d; /^all is well$/d; /certificates are .* for .* days$/d') || true
     registered=$(sed -n '1s/.* sees brokers: //p' <<< "$problems")

@@ -23,7 +23,7 @@ choose_parameters() {
       continue
 #if shared-authority
     elif [ "$name" = AuthorityKeyId ]; then
-      # Reuse the CA's KMS key if an earlier stack left it behind and this stack has no key.
+      # If this stack has no KMS key for the CA, reuse the one that an earlier stack left behind.
       if grep -q '^AuthorityKey[[:space:]]' <<< "$resources"; then continue; fi
       value=$(find_retained_key) || exit
 #endif
@@ -59,14 +59,14 @@ choose_clients() {
       echo "Clients$1=$block"
       shift
     else
-      log "warning: Clients in $block cannot connect: the stack allows at most five of the VPC's CIDR blocks. Set network.clients."
+      log "warning: Clients in $block cannot connect: the stack admits clients from at most five VPC CIDR blocks. Set network.clients."
     fi
   done
 }
 #endif
 #if latest-image
 
-# Pins the AMI, so that a replacement boots the same system as the other brokers. Only `new_image` or a new operating system changes it.
+# Pins the AMI, so that replacement instances match the other brokers. It changes only with --new-image or a new operating system.
 choose_images() {
   local name path current image
   while read -r name path _; do

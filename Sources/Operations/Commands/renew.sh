@@ -28,12 +28,13 @@ run_step() {
   run_on_instance "$instance" "sudo kafka-node $2" > "$scratch/step" 2>&1 || fail "broker $1: $(cat "$scratch/step")"
 }
 
-# Runs the next rotation step. The CA text records the progress: RENEWAL=1 during step 1, and `2 next` once all nodes have completed step 1.
+# Runs the next step of a CA rotation. Progress is stored with the CA: RENEWAL is `1` during step 1, then `2 next`, and so on.
 rotate_ca() {
   local step hash broker instance restarted needs=('' ca.pem 'certificate, if they use one' password)
   local steps=('' 'the nodes trust a second CA' "the new CA signs the nodes' certificates" 'the old CA is removed, and each user gets a new password')
 #if !shared-authority
-  [[ $BROKERS != *" "* ]] || fail "each node has the CA in a file of its own. Replace it manually, as described in docs/secure.md."
+  [[ $BROKERS != *" "* ]] || fail "cannot rotate a CA that is stored in a file on each node. Replace the files manually," \
+    "as described in docs/secure.md."
 #endif
   has_option --dry-run || take_lock
   step=$(edit_ca read_rotation_step)

@@ -1,7 +1,7 @@
 #!/bin/bash
 ## replace BROKER [--blank-volumes]
 ##   Replace the broker's instance and keep its data volume. Nothing is terminated unless all other brokers are in sync.
-##   --blank-volumes confirms a blank volume if the broker's own is lost.
+##   --blank-volumes allows a blank volume if the broker's data volume is lost.
 run_replace() {
   take_lock
   check_replaceable "$1"
@@ -46,7 +46,7 @@ replace() {
     wait_terminated "$old"
   fi
 #if instances
-  # Launch an instance only if the old one had no Auto Scaling group. The group may be one that the user created.
+  # If the old instance was in an Auto Scaling group, even one that the user created, that group launches the replacement.
   [ "$group" ] || make_instances
 #endif
   log "Broker $1: waiting for the new instance. This takes several minutes."

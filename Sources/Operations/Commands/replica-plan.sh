@@ -1,5 +1,5 @@
 #!/bin/bash
-# continue_replication TOPIC:FACTOR...: finishes an earlier reassignment, then starts the next. Prints nothing once all is done.
+# continue_replication TOPIC:FACTOR...: resumes a pending reassignment, or starts a new one. Prints nothing when all are done.
 continue_replication() {
   local plan=$MOUNT/.move-replicas
   if [ ! -s "$plan" ]; then
@@ -10,8 +10,8 @@ continue_replication() {
   continue_reassignment replicas && { [ -e "$plan" ] || echo "Finished the reassignment"; }
 }
 
-# Prints the reassignment. Replicas stay where they are. A new one goes to the rack with the fewest replicas of its partition, and there to
-# the broker with the fewest replicas. The preferred leader is the replica whose broker leads the fewest partitions.
+# Prints the reassignment plan. Existing replicas do not move. A new replica goes to the rack that has the fewest replicas of that
+# partition, on its least loaded broker. The broker that leads the fewest partitions becomes the preferred leader.
 assign_replicas() {
   local state
   state=$(tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP && topics --describe) || return

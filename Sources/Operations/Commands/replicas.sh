@@ -1,6 +1,6 @@
 #!/bin/bash
-# set_replicas TOPIC:FACTOR...: changes replication factors, and waits until the new replicas are in sync. `:FACTOR` raises every other
-# topic that has fewer replicas.
+# set_replicas TOPIC:FACTOR...: changes replication factors, and waits until the new replicas are in sync. An empty TOPIC sets the minimum
+# factor for all other topics.
 set_replicas() {
   local instance report reported=''
   CALM=0 wait_healthy

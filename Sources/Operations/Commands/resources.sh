@@ -1,6 +1,6 @@
 #!/bin/bash
-# The cluster's resources in AWS. Each listing is requested here, and queried elsewhere by column name (see select_rows).
-# The AWS CLI prints None for a missing value.
+# Loads the cluster's AWS resources into tables, which the commands query by column name (see select_rows). The AWS CLI prints None for a
+# missing value.
 OWN_IDS=${CLUSTER_ID:-None}
 VOLUME_COLUMNS='broker id instance state zone size created volume-type iops throughput cluster_id backup role time'
 INSTANCE_COLUMNS='broker id state address type group zone cluster_id launched image subnet vpc disk stopped'
@@ -27,7 +27,7 @@ load_resources() {
     while read -r broker id rest; do
       if [ "$broker" = None ]; then broker=$(volumes broker "instance=$id" | first); fi
 #if volume-identity
-      # An instance with neither may be booting.
+      # Keep an instance that has no broker tag and no volume: it may be booting.
       echo "${broker:-None} $id $rest"
 #else
       if [ "$broker" ]; then echo "$broker $id $rest"; fi
@@ -71,8 +71,8 @@ only_one() {
 
 require_instance() { instance "$1" | grep . || fail "broker $1 has no usable instance. Run $self launch."; }
 
-# For wait_until: EC2 lists new volumes and tags with a delay (EC2 API reference, "Eventual consistency").
-# are_listed TABLE IDS [CONDITION...]
+# are_listed TABLE IDS [CONDITION...]: whether EC2 lists all these volumes yet. New volumes and tags appear with a delay (EC2 API reference,
+# "Eventual consistency").
 are_listed() {
   load_volumes
   reason="EC2 does not list these volumes as ready yet: $(xargs <<< "$2")"

@@ -1,6 +1,6 @@
 #!/bin/bash
 ## restore [TIME]
-##   Restore all brokers from the last backup up to TIME, such as 2026-12-21 or 2026-12-21T03:01 (UTC). Newer records are lost.
+##   Restore all brokers from the last backup at or before TIME, such as 2026-12-21 or 2026-12-21T03:01 (UTC). Newer records are lost.
 ##   The current volumes are kept. Without TIME, list the backups.
 run_restore() {
   local time sources restored outdated stale holders
@@ -12,12 +12,12 @@ run_restore() {
 #endif
   take_lock
   load_backups
-  # Volumes that were set aside are selected only by their exact time.
+  # To restore set-aside volumes, the user must give their exact time.
   time=$(list_backups time,kind missing=- |
     awk -v limit="$1" '$2 == "volumes" ? $1 == limit : substr($1, 1, length(limit)) <= limit {last = $1} END {print last}')
   [ "$time" ] || fail "no backup up to $1 includes all brokers. Run $self restore to list the backups."
   sources=$(choose_sources)
-  # When restoring from snapshots, do not reuse a volume that has been in use since an earlier restore.
+  # Don't reuse a volume from an earlier restore of these snapshots if a broker has used it since.
   if [[ $sources = *snap-* ]]; then sources=$(choose_sources "source!=$(volumes id)"); fi
   (($(wc -l <<< "$sources") == $(wc -w <<< "$BROKERS"))) || fail "the backup of $time is no longer complete. Choose another one."
   restored=$(grep -o 'vol-[0-9a-f]*' <<< "$sources") || true
@@ -37,7 +37,7 @@ run_restore() {
 #endif
   create_restored_volumes
 #if terraform
-  # Remove the volumes from the Terraform state. The next apply imports the volumes that have the broker tags by then.
+  # Remove the old volumes from the Terraform state. The next apply imports the restored ones by their broker tags.
   remove_from_state aws_ebs_volume
 #endif
   set_aside "$outdated" "$(now)"
@@ -94,7 +94,7 @@ confirm_restore() {
   confirm "Continue?"
 }
 
-# Turns `sources` into rows of "BROKER VOLUME". No node can claim these volumes yet.
+# Creates volumes from the snapshots, and sets `sources` to "BROKER VOLUME" rows. No node can claim these volumes yet.
 create_restored_volumes() {
   local broker source size settings created=''
   while read -r broker source size; do

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Creates a role and an instance profile for each node policy. IAM is global, so a cluster in another region may already have the name.
+# Creates an IAM role and instance profile for each policy file. IAM is global, so a cluster in another region may use the same names.
 make_roles() {
   local policy role partition region
   partition=$(aws sts get-caller-identity --query Arn | cut -d : -f 2)
@@ -24,7 +24,7 @@ make_roles() {
 
 role_of() { basename "kafka-$CLUSTER${1#iam/policy}" .json; }
 
-# region_of ROLE: prints the region of the role's cluster, if the role exists. Earlier versions recorded the region only in the policy.
+# region_of ROLE: prints the region of the cluster that owns the role. Older roles have it only in their policy, not their description.
 region_of() {
   local text
   text=$(or_empty NoSuchEntity aws iam get-role --role-name "$1" --query Role.Description) || exit

@@ -1,6 +1,6 @@
 #!/bin/bash
 ## roll [--dry-run] [--new-image]
-##   Apply the rendered changes one broker at a time, by a restart or a new instance. Brokers that are down go first, and the
+##   Apply the rendered changes by restarting or replacing one broker at a time. Brokers that are down go first, and the
 ##   quorum leader last. The roll stops at the first unhealthy broker; run it again to resume.
 ##   --dry-run prints the plan. --new-image also moves the brokers to the latest AMI.
 run_roll() {
@@ -18,7 +18,7 @@ run_roll() {
     [ "$action" = "$(cat cloudformation.yaml)" ] || log "The stack $STACK would be deployed first."
 #endif
 #if stage
-    is_stage 'done' || log "Stage: $STAGE_PURPOSE${STAGE_STEPS:+. Its steps, by phase and broker:$'\n'$STAGE_STEPS}"
+    is_stage 'done' || log "Stage: $STAGE_PURPOSE${STAGE_STEPS:+. Steps (phase, brokers, action):$'\n'$STAGE_STEPS}"
 #endif
     echo "${plan:-All brokers are up to date.}"
 #if topic-changes
@@ -95,13 +95,14 @@ plan_broker() {
   if [ -z "$instance" ]; then echo "0 $1 replace" && return; fi
   is_instance_current "$1" "$instance" || action=replace
   wait_until read_node_files "$1" "$instance" "$action"
-  # Replace an unreachable instance first: after a failed roll it may never respond.
+  # Put an unreachable instance first in the roll: after a failed roll, it may never respond.
   if [ -z "$files" ]; then echo "0 $1 replace" && return; fi
 #if alters-quorum
   ! is_stage 'done' ||
 #endif
   [ "$(sed 1,2d <<< "$files" | quorum)" = "$(quorum < "broker-$1/docker-compose.yml")" ] ||
-    fail "this change alters the quorum of broker $1, which roll cannot do. Follow the steps that render printed (docs/upgrade.md)."
+    fail "roll cannot change the ZooKeeper servers or KRaft voters that broker $1 uses. Follow the steps that render printed" \
+      "(docs/upgrade.md)."
   is_accepted "$1" docker-compose.yml "$(first <<< "$files")" || action=${action:-restart}
 #if secured
   if [ -z "$action" ] && ! is_accepted "$1" acls "$(sed -n 2p <<< "$files")"; then
@@ -114,7 +115,7 @@ plan_broker() {
   echo "$rank $1 $action"
 }
 
-# is_accepted BROKER PART HASH: whether the hash is one that `render` accepts for this broker's launch template or file.
+# is_accepted BROKER PART HASH: whether HASH counts as up to date. PART is `launch` or a file name.
 is_accepted() { [[ " $ACCEPTED_HASHES " = *" $1:$2:$3 "* ]]; }
 
 # is_instance_current BROKER INSTANCE
@@ -130,7 +131,7 @@ is_instance_current() {
   hash=$(sed -n '2s/.*, launch \([0-9a-f]*\)$/\1/p' <<< "$data")
 #if old-hashes
   if [ "$hash" ]; then is_accepted "$1" launch "$hash"; return; fi
-  # Earlier versions wrote no hash. Compute one from the instance type and the user-data, without the files that a restart updates.
+  # Older user-data has no hash. Hash the instance type and the user-data, excluding the files that a restart can update.
   hash=$({
     instances type "id=$2"
     awk '/^- path: / {skip = $3 ~ /(docker-compose.yml|broker-[0-9]+.yml|acls)$/} /^[a-z]/ {skip = 0} !skip' <<< "$data"
@@ -141,8 +142,8 @@ is_instance_current() {
 #endif
 }
 
-# read_node_files BROKER INSTANCE ACTION: sets `files` to the output of describe_files. An unreachable node is waited for,
-# unless it is to be replaced anyway.
+# read_node_files BROKER INSTANCE ACTION: sets `files` to the output of describe_files. Waits for an unreachable node, unless it will be
+# replaced anyway.
 read_node_files() {
   local status=0
   files=$(call_node "$2" describe_files 2> "$scratch/error") || status=$?
@@ -154,7 +155,7 @@ read_node_files() {
   return 1
 }
 
-# Prints the quorum settings without ports, because securing a cluster changes the controllers' port but not the voters.
+# Prints the quorum settings without ports. Enabling security changes the controller port, which is not a change of voters.
 quorum() { grep -E 'ZOOKEEPER_SERVERS|QUORUM_VOTERS' | sed 's/:[0-9]*//g'; }
 
 restart() {

@@ -3,12 +3,12 @@
 # restored, and `old` for a volume that was set aside. TIME is the timestamp of the volume's data.
 tag_restore() { aws ec2 create-tags --resources "$1" --tags "Key=kafka-restore,Value=$2"; }
 
-# set_aside VOLUMES TIME: hides data volumes from the nodes.
+# set_aside VOLUMES TIME: removes the broker tags from data volumes, so that no node claims them.
 set_aside() {
   local volume
   if [ -z "$1" ]; then return; fi
   for volume in $1; do tag_restore "$volume" "old/$(volumes broker "id=$volume")/$2"; done
-  # Untag all volumes in one call, so that an interruption leaves either all of them or none in use.
+  # Untag all volumes in one call, so that an interruption cannot leave only some of them tagged.
   aws ec2 delete-tags --resources $1 --tags Key=kafka-broker-id Key=kafka-backup
 }
 

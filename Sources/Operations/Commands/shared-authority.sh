@@ -1,7 +1,7 @@
 #!/bin/bash
 ## authority
-##   Create the certificate authority (CA) if it does not exist. launch does this too. Run it while you apply the template or
-##   module yourself, because the nodes wait for the CA.
+##   Create the certificate authority (CA) if it does not exist. launch does this too. If you deploy with CloudFormation or
+##   Terraform yourself, run this during the deployment: the nodes wait for the CA.
 run_authority() {
   take_lock
   (check_ca_exists) || confirm "Create a new CA? All nodes and clients must then switch to it."
@@ -11,7 +11,7 @@ run_authority() {
   create_ca
 }
 
-# Exits if the CA of running brokers was deleted: nodes with a new CA would not trust those brokers.
+# Exits if brokers are running but their CA was deleted. Nodes with a new CA would not trust them.
 check_ca_exists() {
   local key instance had_ca=''
   key=$(current_ca_key)
@@ -34,7 +34,7 @@ create_ca() {
   if [ "$key" ] && is_key_deleted "$key"; then
     [ -z "$INSTANCES" ] || fail "the KMS key $key is scheduled for deletion, and the nodes need it to read $AUTHORITY_PARAMETER. Run:" \
       "aws kms cancel-key-deletion --region $REGION --key-id $key && aws kms enable-key --region $REGION --key-id $key"
-    # Delete the unreadable CA: the rollback of the first launch has deleted its KMS key.
+    # The CA is unreadable, because a failed first launch rolled back and deleted its KMS key. Delete the CA too.
     aws ssm delete-parameter --name "$AUTHORITY_PARAMETER"
   elif [ "$key" ]; then
     remember authority
@@ -62,8 +62,8 @@ generate_ca() {
   printf '%s\n' "$text" "PASSWORD_SECRET=$(openssl rand -base64 24)" "ZOOKEEPER_PASSWORD=$(openssl rand -hex 16)"
 }
 
-# Re-encrypts the CA with the cluster's KMS key, which all nodes may use after a deployment. Earlier versions used the account's
-# default key, which any instance that can read parameters may use.
+# Re-encrypts the CA with the cluster's own KMS key. Earlier versions of this program used the account's default key, so any instance with
+# access to Parameter Store could decrypt the CA.
 ensure_ca_key() {
   local key current text
   if [ "${ca_job-}" ]; then wait "$ca_job" || true; fi
@@ -86,7 +86,7 @@ write_ca() {
   aws ssm put-parameter "$@" --name "$AUTHORITY_PARAMETER" --type SecureString --tier Intelligent-Tiering --value file:///dev/stdin > /dev/null
 }
 
-# Identifies the cluster's KMS key after its alias is deleted. Existing keys have this description, so it must not change.
+# Do not change this text. It identifies existing KMS keys after their alias is deleted.
 KEY_DESCRIPTION="Authority of the Kafka cluster $CLUSTER"
 
 # Prints the KMS key that should encrypt the CA, or nothing until the stack or module has created that key.
@@ -125,7 +125,7 @@ is_key_deleted() {
   grep -qE 'PendingDeletion|NotFound' <<< "$(AWS_MAX_ATTEMPTS=1 aws kms describe-key --key-id "$1" --query KeyMetadata.KeyState 2>&1)"
 }
 
-# Deletes the KMS key (KMS keeps it for 30 days), then the CA parameter. A resumed run finds the key through the parameter.
+# Schedules the KMS key for deletion in 30 days, then deletes the CA parameter. A rerun needs the parameter to find the key.
 delete_ca() {
   local key description
   key=$(current_ca_key)

@@ -36,8 +36,8 @@ run_on_instance() {
   return 254
 }
 
-# Runs a command through Systems Manager, which returns 24,000 characters of output and stores them for 30 days. The node encrypts the
-# output, which may contain passwords. The reply is OUTPUT:STATUS:ERRORS, because the agent appends its own message to standard error.
+# Runs a command through Systems Manager. AWS stores the output (up to 24,000 characters) for 30 days, so the node encrypts it. The reply is
+# OUTPUT:STATUS:ERRORS on standard output, because the agent adds its own text to standard error.
 run_by_agent() {
   local limit=${time_limit:-3600} id script reply output status errors end
   end=$((SECONDS + limit))
@@ -68,14 +68,14 @@ run_by_agent() {
 create_reply_key() {
   [ -e "$scratch/reply.pem" ] ||
     openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=cluster.sh -keyout "$scratch/reply.key" -out "$scratch/reply.pem" 2> /dev/null ||
-    fail "openssl could not create a key."
+    fail "openssl could not create a temporary key pair."
 }
 
-# send_file INSTANCE FILE PATH: encrypts the file with a one-time key from the node, because Systems Manager also stores commands.
+# send_file INSTANCE FILE PATH: Systems Manager stores commands, so encrypt the file with a one-time public key from the node.
 send_file() {
   local key=/run/kafka-node.seal
   run_on_instance "$1" "sudo bash -c 'umask 077; openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=node -keyout $key 2> /dev/null'" \
-    > "$scratch/node.pem" || fail "could not create a key on $1. Check that it is reachable and has openssl."
+    > "$scratch/node.pem" || fail "could not create a temporary key pair on $1. Check that it is reachable and has openssl."
   run_on_instance "$1" "echo $(openssl smime -encrypt -aes256 -binary -outform DER "$scratch/node.pem" < "$2" | encode) |
     base64 --decode | sudo bash -c 'umask 077; openssl smime -decrypt -inform DER -inkey $key -out $3 && rm $key'"
 }
@@ -84,8 +84,8 @@ encode() { base64 | tr -d '\n'; }
 # quoted_command SCRIPT: prints a one-line command that runs the script.
 quoted_command() { echo "bash -c \"\$(echo $(encode <<< "$1") | base64 --decode)\""; }
 
-# run_ssh INSTANCE [ARGUMENT...]: tries EC2 Instance Connect and your own keys. The host key is stored under the instance ID,
-# because addresses are reused.
+# run_ssh INSTANCE [ARGUMENT...]: tries EC2 Instance Connect and the user's own SSH keys. Stores the host key under the instance ID, because
+# IP addresses are reused.
 run_ssh() {
   local address key=$scratch/$1.ssh
   address=$(aws ec2 describe-instances --instance-ids "$1" \

@@ -66,7 +66,7 @@ print_broker() {
 }
 #if has-backup
 
-# Prints the age of the newest backup. Lacking permission to list snapshots does not affect cluster health.
+# Prints the age of the newest backup. Succeeds even if the snapshots cannot be listed.
 print_backup_age() {
   local time untagged
   untagged=$(volumes broker "backup!=$BACKUP_TAG" | xargs)
@@ -79,7 +79,7 @@ print_backup_age() {
 #endif
 #if IMAGE_NAMES
 
-# Reports an AMI whose publisher released a newer one at least 30 days ago. Variants of one release have the same date.
+# Reports if a newer AMI has been available for at least 30 days. AMIs published on the same day count as one version.
 print_image_age() {
   local images columns='created id owner' created image owner newer
   images=$(aws ec2 describe-images --include-deprecated --filters "Name=name,Values=$IMAGE_NAMES" \

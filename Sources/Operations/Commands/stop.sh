@@ -9,7 +9,7 @@ run_stop() {
   unsafe=$(instances id disk=None "id!=$(volumes instance)" | xargs)
   [ -z "$unsafe" ] || fail "no EBS data volume is attached to $unsafe, so a stop could erase data. Check $self status."
   ignore_error DryRunOperation aws ec2 stop-instances --dry-run --instance-ids $ids
-  log "Records and backups keep expiring while the cluster is stopped. Kafka deletes expired records after the start."
+  log "Records and backups keep expiring while the cluster is stopped. Kafka deletes expired records when it starts again."
   confirm "Kafka will be unavailable until you run $self start. Stop $CLUSTER?"
   set_supervision suspend disable
   aws ec2 create-tags --resources $ids --tags Key=kafka-stopped,Value=yes
@@ -20,10 +20,10 @@ run_stop() {
   aws ec2 stop-instances --instance-ids $ids > /dev/null
   aws ec2 wait instance-stopped --instance-ids $ids
   echo "Stopped $CLUSTER. Its volumes and other resources are still billed${STOPPED_COST:+: about $STOPPED_COST USD a month}."
-  echo "To continue, run $self start."
+  echo "To start it again, run $self start."
 }
 
-# stop_brokers CONDITION: stops them in parallel, because a combined broker and controller needs the others to shut down.
+# stop_brokers CONDITION: stops the brokers in parallel. In combined mode, a controlled shutdown needs the other controllers.
 stop_brokers() {
   local instance job pids='' failed=''
   create_reply_key
@@ -60,8 +60,8 @@ run_start() {
   echo "All brokers are up."
 }
 
-# set_supervision suspend|resume disable|enable: an Auto Scaling group replaces a stopped instance unless these processes are
-# suspended (Amazon EC2 Auto Scaling user guide, "Considerations for suspending processes").
+# set_supervision suspend|resume disable|enable: pauses or resumes health checks and alarms. Otherwise Auto Scaling would replace stopped
+# instances (Auto Scaling user guide, "Considerations for suspending processes").
 set_supervision() {
   local group groups
   groups=$(instances group group!=None)
@@ -72,7 +72,7 @@ set_supervision() {
     ignore_error 'not found' aws autoscaling "$1-processes" --auto-scaling-group-name "$group" --scaling-processes HealthCheck ReplaceUnhealthy
   done
 #if alarms
-  # Each call accepts 100 names (CloudWatch API reference, DisableAlarmActions).
+  # Each call accepts up to 100 alarm names (CloudWatch API reference, DisableAlarmActions).
   xargs -n 100 <<< "$ALARMS" | while read -r names; do aws cloudwatch "$2-alarm-actions" --alarm-names $names; done
 #endif
 }

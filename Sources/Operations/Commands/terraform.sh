@@ -1,7 +1,7 @@
 #!/bin/bash
-DEPLOYMENT="The resources in the Terraform state are destroyed"
+DEPLOYMENT="The resources in the Terraform state will be destroyed"
 
-# Sets `state` to the addresses in the Terraform state.
+# Sets `state` to the resource addresses in the Terraform state.
 load_deployment() {
   terraform -chdir=terraform init -input=false > /dev/null
   state=$(or_empty 'No state file was found' terraform -chdir=terraform state list)
@@ -12,7 +12,8 @@ load_deployment() {
 deploy() {
   local broker address volume plan arguments='' apply_arguments=" ${TF_CLI_ARGS_apply-} " status=0
 #if claims
-  # Import the volumes of a deleted or restored cluster. Version 0.1 kept the volumes outside the module.
+  # Import data volumes that are missing from the state, as after a delete or restore. In kafka-cloud-init 0.1 their addresses had no module
+  # prefix.
   for broker in $BROKERS; do
     address=aws_ebs_volume.broker_$broker
     volume=$(volumes id "broker=$broker" | first)
@@ -34,7 +35,7 @@ deploy() {
     ignore_error 'not tainted' terraform -chdir=terraform untaint "$address"
   done
 #if volume-identity
-  # One broker cannot be delayed with -target, because the single Auto Scaling group depends on every volume.
+  # -target cannot delay a single broker, because the shared Auto Scaling group depends on every volume.
   if [ "$held" ] && [ "$INSTANCES" ]; then return; elif [ "$held" ]; then confirm_unordered_start; fi
 #else
   if [ "$held" ]; then arguments=$(nodes broker "broker!=$held" | sed 's/^/-target=module.kafka.aws_autoscaling_group.broker_/'); fi
@@ -42,7 +43,7 @@ deploy() {
 #if latest-image
   if [ "$new_image" ]; then arguments=$(select_rows 'name path address' address <<< "$IMAGES" | sed 's/^/-replace=/'); fi
 #endif
-  # Pass the arguments for `apply` to `plan` instead, because applying a saved plan accepts no arguments.
+  # Pass TF_CLI_ARGS_apply to `terraform plan`, because `terraform apply` rejects planning options with a saved plan.
   TF_CLI_ARGS_plan="${TF_CLI_ARGS_plan-}${apply_arguments// -auto-approve / }" \
     terraform -chdir=terraform plan -input=false -detailed-exitcode -out="$scratch/plan" $arguments >&2 || status=$?
   [ $status = 0 ] || [ $status = 2 ] || fail "terraform plan failed. Fix the error shown above, then run this command again."

@@ -6,7 +6,7 @@ apply_topics() {
   local changes
   changes=$(call_topics plan_topics < topics | sed -E "/^[^ ]*: keep /d; /${1-.}/!d") || exit
   if [ "$changes" ]; then log "$changes"; fi
-  if [[ $changes = *';'* ]]; then confirm "These changes can move keys or delete data. Apply them?"; fi
+  if [[ $changes = *';'* ]]; then confirm "These changes can delete data or send record keys to different partitions. Apply them?"; fi
   call_topics record_topics < topics
   sed '/: replicas /,$d' <<< "$changes" | time_limit=3600 call_topics change_topics
 #if replicas
@@ -15,11 +15,12 @@ apply_topics() {
     sed -n '/: replicas /,$p' <<< "$changes" | time_limit=3600 call_topics change_topics
   fi
 #endif
-  [[ $changes != *': cannot '* ]] || fail "Kafka cannot remove partitions. Set the current number in the profile, and render."
+  [[ $changes != *': cannot '* ]] || fail "Kafka cannot remove partitions. Set the current partition count in the profile, and render."
   if [ -z "${1-}" ]; then echo "The topics match the profile."; fi
 }
 
-# Before brokers restart with a shorter default retention, topics get their own. A cluster that does not respond must still roll.
+# Applies per-topic retention before the restarts, so that a shorter broker default deletes no records. If Kafka is down, the user can skip
+# this.
 apply_topic_retention() {
   if (call_topics list_topics) < /dev/null &> /dev/null; then apply_topics ' set (retention|cleanup)'; return; fi
   log "Could not read the topics. If this change shortens the brokers' retention, first run $self topics --apply."

@@ -1,17 +1,17 @@
 #!/bin/bash
-# .topics-made has every line that was ever applied. Only the settings in it may be removed from a topic.
+# .topics-made lists every topic definition that was ever applied. A topic setting is unset only if it appears there.
 record_topics() { touch "$MOUNT/.topics-made" && sort -uo "$MOUNT/.topics-made" "$MOUNT/.topics-made" -; }
 
 # Compares the topics file on standard input with Kafka. Prints "TOPIC: ACTION ARGUMENT (now VALUE; RISK)" in the order to apply.
 plan_topics() {
   local state
   state=$({ topics --describe | sed -n '/Partition: /p' && topic_configs --describe; } < /dev/null) || return
-  # An interrupted reassignment looks complete, but its throttle is still set.
+  # If a saved plan exists, resume the reassignment: it may look complete while its throttle is still set.
   { echo "$state"; sed 's/^/made /' "$MOUNT/.topics-made" 2> /dev/null; sed 's/^/want /'; } | awk -v resume="$(ls "$MOUNT/.move-replicas" 2> /dev/null)" '
     function plan(stage, text, now, risk) { lines[stage] = lines[stage] t ": " text (now == "" ? "" : " (now " now (risk ? "; " risk : "") ")") "\n" }
     function change(action, key, new,  old, stage) {
       old = (t, key) in own ? own[t, key] : "inherited"
-      # Writes would fail if the minimum were raised before the replicas exist.
+      # Raise min.insync.replicas only after adding the replicas, or writes would fail.
       stage = key == "min.insync.replicas" && $6 > factor[t] ? 3 : 1
       if (old != new) plan(stage, action, old, key ~ /retention|cleanup|compaction/ && !(key ~ /^retention/ && (new == -1 ||
         old != "inherited" && old >= 0 && new > old)) ? "may delete records" : "")
@@ -56,7 +56,7 @@ change_topics() {
 
 topic_configs() {
 #if zookeeper
-  # kafka-configs can reach topics through a broker since Kafka 2.5 (KIP-543).
+  # Before Kafka 2.5, kafka-configs needs ZooKeeper for topic settings (KIP-543).
   if [[ $RELEASE = 5.[34].* ]]; then
     zookeeper_tool timeout 100 kafka-configs --zookeeper "$(zookeeper_servers)" --entity-type topics "$@"
     return

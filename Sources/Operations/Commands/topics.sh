@@ -18,9 +18,9 @@ run_topics() {
 #endif
 }
 
-# call_topics FUNCTION: runs a node function on standard input. Prefers the first broker, which creates topics at boot.
+# call_topics FUNCTION: runs FUNCTION on a node with this standard input. Prefers the first broker, which creates topics at boot.
 call_topics() {
   local instance
   instance=$(serving_instance) || exit
-  call_node "$instance" with_input "$(gzip | encode)" "$1" || fail "the request about topics failed. Check $self status."
+  call_node "$instance" with_input "$(gzip | encode)" "$1" || fail "the topic operation failed. Check $self status."
 }

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Instances that were launched from pasted user-data may have no tags. Launching again would create a second, empty cluster
-# with the same host names, so this looks for the cluster's name in the user-data of untagged instances.
+# Looks for the cluster's name in the user-data of untagged instances. A cluster launched from pasted user-data may have no tags, and
+# `launch` would then create a second, empty cluster with the same host names.
 check_untagged() {
   local listed data instance matches=''
   listed=$(aws ec2 describe-instances --filters Name=instance-state-name,Values=pending,running,stopping,stopped \

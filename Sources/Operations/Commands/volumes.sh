@@ -5,7 +5,7 @@ make_volumes() {
   load_volumes
   for broker in $(nodes broker "broker=$(volumes broker)"); do modify_volume "$broker" "$(volumes id "broker=$broker" | first)"; done
 #if creates-volumes
-  # Skip delayed brokers, and brokers that have an instance: they have had a volume before.
+  # Skip brokers whose start is delayed or that have an instance: they are not new, so a missing volume means lost data.
   create_volumes "$(nodes broker "broker!=$held $(instances broker)")"
 #endif
 }
@@ -29,12 +29,12 @@ modify_volume() {
   while read -r option wanted; do
     actual=$(volumes "${option#--}" "id=$2")
     if [[ $option != --size && $VOLUME != *" $type "* ]]; then
-      # The speeds of different types are not compared.
+      # Across volume types, ignore IOPS and throughput. Change the type only if the current one is slower.
       if [[ " $SLOWER_TYPES " = *" $type "* ]]; then changes+=" $option $wanted" && continue; fi
     elif [ "$wanted" != "$actual" ] && ((wanted > ${actual/None/0})); then
       changes+=" $option $wanted" && continue
     fi
-    [ "$wanted" = "$actual" ] || log "Broker $1: keeping the manual change to $2: ${option#--} $actual instead of $wanted"
+    [ "$wanted" = "$actual" ] || log "Broker $1: keeping the manual change to $2: ${option#--} is $actual, not the profile's $wanted"
   done < <(xargs -n 2 <<< "$VOLUME")
   if [ -z "$changes" ]; then return; fi
   if ! aws ec2 modify-volume --volume-id "$2" $changes > /dev/null 2> "$scratch/volume"; then

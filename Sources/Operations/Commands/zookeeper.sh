@@ -1,6 +1,6 @@
 #!/bin/bash
-# check_quorum EXCLUDED_BROKER EXCLUDED_HOST: every other server must be a leader or follower. With TLS this can only check that
-# it accepts connections.
+# check_quorum EXCLUDED_BROKER EXCLUDED_HOST: checks that every other ZooKeeper server is a leader or follower. With TLS, checks only that
+# each accepts connections.
 check_quorum() {
   local server probe='echo srvr >&3; grep -q Mode <&3'
   if print_variable KAFKA_ZOOKEEPER_SSL_CLIENT_ENABLE > /dev/null; then probe=true; fi
@@ -18,7 +18,7 @@ check_quorum() {
 }
 
 #if migrating
-# Of the two containers, only the controller knows both ZooKeeper and the quorum throughout a stage.
+# Ask the controller container first: during a migration, only it always has both the ZooKeeper and the KRaft settings.
 print_variable() { docker exec controller printenv "$1" 2> /dev/null || docker exec broker printenv "$1"; }
 #else
 print_variable() { docker exec broker printenv "$1"; }
