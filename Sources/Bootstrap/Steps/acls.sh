@@ -1,6 +1,5 @@
 #!/bin/bash
-# Creates the users and ACLs that are missing in Kafka. The file .users-made lists the users and ACLs that this node has seen in
-# Kafka, one per line.
+# Creates the users and ACLs that are missing in Kafka. The file .users-made caches the ones that are known to exist, one per line.
 step_users() {
   local step
   case ${1-} in
@@ -44,7 +43,8 @@ remove_acl() {
   fi
 }
 
-# Lists the users and ACLs that were removed from the profile. Kafka keeps them, because a client may still need them.
+# Lists the users and ACLs that were removed from the profile but are still in Kafka. They are not deleted automatically, because a
+# client may still need them.
 describe_stale_acls() {
   list_stale_acls |
     sed 's/^/no longer in the profile, but in effect until you run "sudo kafka-node users --remove": /'

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Enables the timer that sends the metrics for the CloudWatch alarms every minute.
+# Enables a timer that sends metrics to CloudWatch every minute. The alarms use these metrics.
 step_alarms() { systemctl enable --now kafka-alarms.timer; }
 
 # Sends the metrics. A broker that does not respond is reported as down, without partition counts.
@@ -14,7 +14,7 @@ step_report() {
     "MetricName=DiskUsed,Unit=Percent,Value=$used,$broker"
 }
 
-# Each query starts a JVM. The three detailed queries therefore run only if the first query finds a problem.
+# Run the three detailed queries only if the first query finds a problem, because each query starts a JVM.
 count_partitions() {
   local lagging found metric
   lagging=$(topics --describe | count_under_replicated) || return

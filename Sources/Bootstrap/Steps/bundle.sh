@@ -1,5 +1,5 @@
 #!/bin/bash
-# Downloads and installs the files that did not fit into the user-data, after checking their SHA-256.
+# Downloads the files that did not fit into the user-data, checks their SHA-256, and installs them.
 step_bundle() {
   local file=/etc/kafka-node/bundle.sh part=0 encoded='' sum=''
   # If the bundle is already installed, skip the download. A reboot then keeps any files that an operator has changed.
@@ -20,7 +20,7 @@ step_bundle() {
   if systemctl -q is-active docker; then docker kill -s HUP prometheus &> /dev/null || true; fi
 }
 
-# An alias: version 0.3 used this name for the step.
+# kafka-cloud-init 0.3 called this step `board`.
 step_board() { step_bundle; }
 
 # Load the downloaded bundle, which can define more boot steps.

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Prints the CA of a single-node cluster. The CA is generated once and kept on the data volume. One year before the CA expires, the
-# node issues a new CA certificate for the same key, so signed certificates stay valid.
+# Prints the CA of a single-node cluster. The CA is generated once and kept on the data volume. A year before it expires, the node
+# renews the CA certificate. The private key stays the same, so existing certificates remain valid.
 print_ca() {
   local file=$MOUNT/.authority
   umask 077

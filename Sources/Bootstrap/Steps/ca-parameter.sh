@@ -1,7 +1,7 @@
 #!/bin/bash
 subcommand=${1-}
 
-# Prints the shared CA. The CA key can sign any identity in the cluster, so the key is never stored on a node's disk.
+# Prints the shared CA. Never store its private key on disk: it can sign a certificate for any identity in the cluster.
 print_ca() {
   local own=$KEYS/ca.pem
   # A replacement instance has no ca.pem yet, so it uses the copy of the CA certificates on the data volume.
@@ -17,10 +17,9 @@ print_ca() {
   cat parameter
 }
 
-# A node accepts a new CA only if the current CA has signed it. Permission to write the parameter is therefore not enough to take
-# over the cluster.
+# Accepts a new CA only if the current CA has signed it. Otherwise anyone who can write the parameter could take over the cluster.
 is_signed() {
-  # Accept any CA if none is stored yet. That is the case on a new volume, and on a volume from an earlier release.
+  # Accept any CA if none is stored yet: the volume is new, or was set up by an earlier version of this program.
   if [ ! -e "$own" ]; then return; fi
   list_certificates < parameter | grep -vxFf <(list_certificates < "$own") | tr -d '\n' > new || true
   [ "$(openssl pkey -pubout -passin pass: -in parameter)" = "$(openssl x509 -noout -pubkey -in parameter)" ] &&

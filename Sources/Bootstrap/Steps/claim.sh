@@ -1,5 +1,6 @@
 #!/bin/bash
-# Attaches the data volume that is tagged for this broker, and waits for its device. EC2 attaches a volume to only one instance.
+# Attaches the data volume that is tagged for this broker, and waits for its device. Two instances cannot claim the same volume,
+# because EC2 rejects the second attachment.
 step_claim() {
   local instance zone all volumes own broker volume others disk
   # After a reboot the volume is still attached.
@@ -29,9 +30,9 @@ step_claim() {
   fi
 }
 
-# Waits for an attached volume to appear, and sets `disk` to its device. An attachment can get stuck, so the function rescans the
-# PCI bus while it waits. After 90 seconds it detaches the volume, so that the next attempt can attach it again. Sources: volume.rb
-# in AWS ParallelCluster for the rescan; stuckAttachingTimeout in the EBS CSI driver's cloud.go for the detach.
+# Waits for an attached volume to appear, and sets `disk` to its device. An attachment can get stuck, so rescan the PCI bus while
+# waiting (as volume.rb in AWS ParallelCluster does). After 90 seconds, detach the volume so that the next attempt can attach it
+# again (as the EBS CSI driver does after stuckAttachingTimeout).
 wait_for_disk() {
   local attempt
   for attempt in {1..45}; do
@@ -49,8 +50,8 @@ wait_for_disk() {
 # Prints one line for each of the cluster's data volumes: broker id, volume id, zone, state and attached instance.
 list_volumes() {
   local tag="Tags[?Key=='kafka-broker-id']|[0].Value" id="Tags[?Key=='kafka-cluster-id']|[0].Value"
-  # Filter by cluster id, because another cluster may have the same name. Skip root volumes (/dev/xvda or /dev/sda1), because a
-  # launch template that tags volumes tags them too.
+  # Filter by cluster id, because another cluster may have the same name. Skip root volumes (/dev/xvda or /dev/sda1): a launch
+  # template gives them the same tags as the data volume.
   aws ec2 describe-volumes --output text \
     --filters "Name=tag:kafka-cluster,Values=$CLUSTER" "Name=tag:kafka-broker-id,Values=${BROKER_ID:-*}" \
     --query "Volumes[].[$tag,VolumeId,AvailabilityZone,State,Attachments[0].InstanceId,$id,Attachments[0].Device]" |

@@ -2,7 +2,8 @@
 # This file holds the volume's serial number while mkfs runs.
 export MKFS_MARKER=/etc/kafka-node/formatting
 
-# True if this node started mkfs on the volume and did not finish. XFS then still has the flag sb_inprogress set in byte 126.
+# True if this node started mkfs on the volume and did not finish. In that case sb_inprogress (byte 126 of the XFS superblock) is
+# still set.
 was_mkfs_interrupted() {
   grep -qsx "$(volume_serial "$1" || echo none)" "$MKFS_MARKER" && [ "$(od -An -j126 -N1 -tx1 "$1")" = ' 01' ]
 }
@@ -41,8 +42,8 @@ check_disks_readable() {
   done
 }
 
-# Prints the first 8 MiB, the last MiB, and 16 KiB at each of 512 evenly spaced offsets. Blocks 4096 and 8192 (64 and 128 MiB)
-# hold the backup superblocks of Btrfs and ext4. Fails if any read fails.
+# Prints samples of a disk: the first 8 MiB, the last MiB, and 512 evenly spaced blocks of 16 KiB. Also prints the blocks at 64 and
+# 128 MiB, where Btrfs and ext4 keep backup superblocks. Fails if any read fails.
 read_samples() {
   local blocks block
   blocks=$(blockdev --getsize64 "$1") && blocks=$((blocks / 16384)) &&
@@ -52,8 +53,8 @@ read_samples() {
   done
 }
 
-# Creates the mount point and makes it immutable, so that nothing is written to the root disk while the volume is missing. The
-# directory is empty on a stock AMI, which has no /data (Amazon Linux 2023 user guide, "Filesystem Layout"; file-hierarchy(7)).
+# Creates the mount point and makes it immutable, so that nothing is written to the root disk while the volume is missing. Fails if
+# the directory contains files. Stock AMIs have no /data (Amazon Linux 2023 user guide, "Filesystem Layout"; file-hierarchy(7)).
 lock_mount_point() {
   mkdir -p "$MOUNT"
   [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them."

@@ -5,7 +5,7 @@ start_docker() {
   sysctl -qw vm.max_map_count=1048576 || true
   systemctl enable --now docker
   if ! docker compose version; then
-    # The plugin is copied out of its image. The container never runs.
+    # Copy the Compose plugin out of its image, without starting the container.
     mkdir -p $plugins
     container=$(docker create "$COMPOSE_IMAGE" none)
     docker cp "$container:/docker-compose" $plugins
@@ -24,6 +24,6 @@ stop_containers() {
   compose stop
 }
 
-# Runs before Docker starts, and changes nothing. Fails if a copy of the data volume is attached too, because the wrong volume may
-# be mounted. The check is skipped while containers are running (each has a containerd-shim process).
+# Runs before Docker starts. Fails if both the data volume and a copy of it are attached, because the wrong one may be mounted.
+# Skips the check while containers are running (each has a containerd-shim process).
 check_volume() { pgrep containerd-shim || find_by_uuid; }

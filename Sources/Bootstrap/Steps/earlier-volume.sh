@@ -1,6 +1,6 @@
 #!/bin/bash
-# Adopts a volume that was formatted before the profile had a `cluster_id`. Such a volume has a different UUID, so the cluster id in
-# Kafka's meta.properties must match.
+# Adopts a data volume that was formatted before `cluster_id` was added to the profile. Adding `cluster_id` changes the UUID that
+# the node looks for, so this step looks for the old UUID. In KRaft mode, it also checks the cluster id in meta.properties.
 step_earlier-volume() {
   local disk properties
   disk=$(find_by_uuid)
@@ -9,8 +9,7 @@ step_earlier-volume() {
   if [ -z "$disk" ]; then return; fi
   # Mount in a private namespace, so that the mount disappears when the command exits or is killed.
   properties=$(unshare -m sh -ec "mount -o ro,norecovery $disk /mnt; cat /mnt/kafka-data/meta.properties || true")
-  # version=0 means ZooKeeper mode, where ZooKeeper generated the cluster id. The ids can't be compared then, so the matching volume
-  # UUID is enough.
+  # In ZooKeeper mode (version=0), ZooKeeper generated the cluster id, so it differs from the profile's. Rely on the UUID alone.
   if grep -qxE "cluster.id=$CLUSTER_ID|version=0" <<< "$properties"; then
     echo "VOLUME_UUID='$EARLIER_UUID'" >> /etc/kafka-node/node.env
     sync

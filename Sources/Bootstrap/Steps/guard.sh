@@ -1,6 +1,6 @@
 #!/bin/bash
-# Runs before Docker starts. The instance role can read the CA key, so only root may reach the instance metadata service. EC2
-# Instance Connect is allowed too, because it reads SSH keys from there.
+# Blocks the instance metadata service for everyone but root, because the instance role can read the CA's private key. EC2 Instance
+# Connect is also allowed, because it gets SSH keys from that service. Runs before Docker starts.
 step_guard() {
   local tables rule
   for tables in 'iptables 169.254.169.254' 'ip6tables fd00:ec2::254'; do

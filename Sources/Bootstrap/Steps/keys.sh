@@ -1,6 +1,6 @@
 #!/bin/bash
-# Creates a key and a one-year certificate for each service that talks to Kafka. The node renews them monthly, when its host names
-# change, and when the CA changes.
+# Creates a private key and a one-year certificate for each service that connects to Kafka. Certificates are renewed every month. A
+# change of the node's host names or of the CA also triggers a renewal.
 step_keys() {
   local name
   if ! type openssl &> /dev/null; then
@@ -50,8 +50,8 @@ step_certificates() {
   echo "$purpose" > "$KEYS/made-for"
 }
 
-# Saves the CA certificates on the data volume for a replacement instance. That instance needs whole certificates, not just a
-# fingerprint, to verify the signature of a rotated CA.
+# Saves the CA certificates on the data volume. A replacement instance uses them to verify the signature on a rotated CA, which a
+# fingerprint could not do.
 pin_ca() {
   local file=$MOUNT/.pinned-ca.pem
   if cmp -s ca.pem "$file"; then return; fi
@@ -60,8 +60,8 @@ pin_ca() {
   mv "$file.new" "$file"
 }
 
-# Creates the key directories on the root disk, and links to them from the data volume. Snapshots of the data volume therefore
-# contain no keys, certificates or client passwords, except for passwords that an operator has changed.
+# Creates the directories for TLS keys on the root disk. The data volume gets only symbolic links, so its snapshots contain no
+# private keys or certificates from these directories. Client passwords are on the data volume only if an operator has changed them.
 prepare_directory() {
   mkdir -p "$KEYS/users"
   chmod 700 "$KEYS"

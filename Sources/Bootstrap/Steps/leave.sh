@@ -1,6 +1,6 @@
 #!/bin/bash
-# Deletes the DNS record when the instance terminates, because AWS does not delete a hosted zone that has records. An instance that
-# stops or reboots keeps its address and its record.
+# Deletes the broker's DNS record when the instance terminates, because a hosted zone cannot be deleted while it has records. A stop
+# or reboot does not change the IP address, so the record is kept then.
 step_leave() {
   local address marker=/etc/kafka-node/route53
   if [[ $(systemctl list-jobs) != *poweroff.target* ]] || [ ! -e $marker ]; then return; fi

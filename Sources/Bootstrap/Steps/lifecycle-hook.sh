@@ -19,5 +19,5 @@ call_hook() {
     "${@:2}"
 }
 
-# An alias: version 0.1 used this name for the step.
+# kafka-cloud-init 0.1 called this step `in-service`.
 step_in-service() { step_lifecycle-hook; }

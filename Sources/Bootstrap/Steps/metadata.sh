@@ -8,5 +8,5 @@ step_metadata() {
   done
 }
 
-# An alias: version 0.1 used this name for the step.
+# kafka-cloud-init 0.1 called this step `identity`.
 step_identity() { step_metadata; }

@@ -1,5 +1,6 @@
 #!/bin/bash
-# Downloads the Prometheus JMX agent, which images before release 6.2 lack. If that fails, the broker starts without metrics.
+# Downloads the Prometheus JMX agent, which Confluent's images include only since release 6.2. If the download fails, the broker
+# starts without metrics.
 step_metrics-agent() {
   local name=jmx_prometheus_javaagent-0.20.0.jar directory=/etc/kafka-node/metrics
   if [ -e $directory/$name ]; then return; fi

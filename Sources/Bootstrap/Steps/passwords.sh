@@ -1,6 +1,6 @@
 #!/bin/bash
-# Writes each user's password to a file that only root can read. Passwords are derived from a secret of the CA, so all nodes have
-# the same ones. Changed passwords are also kept on the volume, for the next instance.
+# Writes each user's password to a file that only root can read. All nodes derive the same passwords from a random secret that is
+# stored with the CA. If you change a password, it is also saved on the data volume, so that a replacement instance has it.
 step_passwords() {
   local name derived password own=$MOUNT/.users
   umask 077
@@ -14,7 +14,7 @@ step_passwords() {
     password=$(find_password "$name" "$own") || password=$derived
     echo "$name $password" >> "$KEYS/passwords"
   done
-  # Earlier releases also stored the derived passwords on the volume. Remove them.
+  # Remove the derived passwords that earlier versions of this program stored on the data volume.
   if [ -e derived ]; then
     grep -vxFf derived "$own" > "$own.new" || true
     sync "$own.new"
@@ -22,7 +22,7 @@ step_passwords() {
   fi
 }
 
-# Gives every user a new password after the CA's secret has changed. Only one node stores the new passwords in Kafka.
+# Derives new passwords for all users after PASSWORD_SECRET has changed. Only one node stores them in Kafka.
 step_new-passwords() {
   local name
   rm -f "$MOUNT/.users" "$KEYS/passwords"
@@ -32,7 +32,8 @@ step_new-passwords() {
   fi
 }
 
-# Prints the secret that passwords are derived from. If an earlier release created the CA, the CA's key is the secret.
+# Prints the secret that passwords are derived from. A CA created by an earlier version of this program has no PASSWORD_SECRET, so
+# its private key is used instead.
 print_secret() {
   if ! grep -q ^PASSWORD_SECRET= authority.pem; then print_key; fi
   sed -n 's/^PASSWORD_SECRET=//p' authority.pem | base64 -d

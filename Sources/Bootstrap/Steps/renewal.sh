@@ -1,6 +1,6 @@
 #!/bin/bash
-# Runs daily from kafka-node-renewal.timer, and keeps the first error for `status` and the alarm. The step `authority` detects an
-# unavailable CA before a renewal is due.
+# Runs daily from kafka-node-renewal.timer, and saves the first error for `status` and the alarm. It loads the CA every day, so that
+# an unavailable CA is noticed before a renewal is due.
 step_renewal() {
   local step output error=''
   for step in authority user-certificates renew-if-due; do
@@ -12,15 +12,15 @@ step_renewal() {
   [ -z "$error" ]
 }
 
-# Renews the certificates if they are due, and restarts the containers before their loaded certificates expire. Most containers read
-# certificates only at startup. The day of the restart depends on the broker id, so that the nodes restart on different days.
+# Renews the certificates if they are due. Most containers read certificates only at startup, so this also restarts them before the
+# old certificates expire. The day of the restart depends on the broker id, so that the nodes restart on different days.
 step_renew-if-due() {
   local days newest lagging
   if is_due; then step_renew; fi
   days=$(days_left)
   newest=$((($(awk 'END {print $2}' "$KEYS/ends") - $(date +%s)) / 86400))
-  # Restart 35 to 64 days before expiry, ahead of the alarm at 30 days. Skip the restart if the newest certificates expire no later
-  # than the loaded ones, which happens when the CA expires first.
+  # Restart 35 to 64 days before expiry, ahead of the alarm at 30 days. Skip the restart if the new certificates would not last
+  # longer, which happens when the CA itself is about to expire.
   if ((${days:-365} > 35 + BROKER_ID % 30 || newest <= days)); then return; fi
   lagging=$(topics --describe | count_under_replicated)
   [ -z "$lagging" ] || fail "the restart for new certificates is postponed by a day because $lagging."
@@ -49,10 +49,10 @@ is_due() (
   use_ca && { ! cmp -s ca.pem "$KEYS/ca.pem" || [ -z "$(find "$KEYS/made-for" -mtime -30)" ]; }
 ) 2> /dev/null
 
-# True if the monthly renewal is overdue. The limit is 32 days, because two runs of the daily timer can be 36 hours apart.
+# True if the monthly renewal is overdue. Allow 32 days rather than 30, because two runs of the daily timer can be 36 hours apart.
 is_overdue() { [ -z "$(find "$KEYS/made-for" -mtime -32 2> /dev/null)" ]; }
 
-# Prints the number of days until the first certificate expires. Only certificates that running containers have loaded count.
+# Prints the number of days until the earliest expiry among the certificates that running containers have loaded.
 days_left() {
   local service start end
   end=$(for service in $CERTIFICATES; do

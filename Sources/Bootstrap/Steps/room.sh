@@ -1,6 +1,6 @@
 #!/bin/bash
-# Runs every minute. Grows XFS to fill an enlarged volume, and keeps a reserve file of 5% of the volume. If a full volume has
-# stopped the broker, this step deletes the reserve file. The broker can then start, and an operator can shorten the retention.
+# Runs every minute. Grows XFS to fill an enlarged volume, and reserves 5% of the volume in a file. If the volume fills up and the
+# broker stops, deletes that file so that the broker can start and an operator can shorten the retention.
 step_room() {
   local used reserve=$MOUNT/reserve
   [ "$(findmnt -no UUID "$MOUNT")" = "${VOLUME_UUID-none}" ] || return 0

@@ -15,8 +15,8 @@ step_route53() {
 change_dns_record() {
   local zone zones=$HOSTED_ZONE
   use_aws
-  # If the hosted zone was created with the cluster, HOSTED_ZONE is its domain rather than its id. Try every private zone with that
-  # domain. The instance role can write only to the cluster's own zone.
+  # If the hosted zone was created with the cluster, HOSTED_ZONE is a domain name, not a zone id. Try every private zone with that
+  # name. This is safe, because the instance role can write only to the cluster's own zone.
   if [[ $HOSTED_ZONE = *.* ]]; then
     zones=$(aws route53 list-hosted-zones-by-name --dns-name "$HOSTED_ZONE" --output text \
       --query "HostedZones[?Name=='$HOSTED_ZONE.' && Config.PrivateZone].Id")

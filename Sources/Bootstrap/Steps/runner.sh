@@ -3,8 +3,8 @@
 # `optional: ERROR`. The last state means that one of the OPTIONAL_STEPS failed, which does not affect Kafka.
 STATES=/run/kafka-node/steps
 
-# Runs the steps in order, and stops if a required step fails. Until the broker is up, each attempt starts again with the first
-# step, because a volume may have been attached or detached.
+# Runs the steps in order, and stops if a required step fails. Until the broker is up, each retry starts from the first step,
+# because a volume may have been attached or detached in the meantime.
 run_steps() {
   local step result=0
   mkdir -p $STATES

@@ -1,3 +1,4 @@
 #!/bin/bash
-# Creates `_schemas` first: Schema Registry would create it with too few replicas while brokers are still starting.
+# Creates the topic `_schemas` before Schema Registry starts. Otherwise Schema Registry could create it with too few replicas while
+# other brokers are still starting.
 step_schemas() { create_topic $SCHEMAS --partitions 1 --config cleanup.policy=compact; }

@@ -8,6 +8,6 @@ step_secrets() {
     grep -q "^$name=." "$file" || echo "$name=$(tr -d - < /proc/sys/kernel/random/uuid)" >> "$file"
   done
   sync "$file"
-  # Copy only after a change, so that a reboot works even if the root volume is full.
+  # Copy the file only if it has changed, so that a reboot works even if the root volume is full.
   cmp -s "$file" "$copy" || cp "$file" "$copy"
 }

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Signals the CloudFormation stack that this broker is up. The stack waits for that when it creates the Auto Scaling group.
+# Signals CloudFormation that this broker is up. When the stack creates an Auto Scaling group, it waits for this signal.
 step_signal() {
   local stack response marker=/etc/kafka-node/signal
   if [ -e $marker ]; then return; fi

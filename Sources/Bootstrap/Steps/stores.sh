@@ -1,11 +1,11 @@
 #!/bin/bash
-# This directory holds the keys and passwords that the node can recreate. Only root can read it.
+# This directory holds the TLS keys and passwords that the node can recreate. Only root can read it.
 export KEYS=/etc/kafka-node/keys
 # Keys are processed in a temporary directory in memory. Only root can read the directory, and it is deleted when the step exits.
 work=/run/kafka-node.$$
 
-# Enters the temporary directory and loads the CA's key and certificate. All trusted certificates are written to ca.pem. There are
-# several during a CA rotation.
+# Enters the temporary directory and loads the CA's private key and certificate. Writes the trusted CA certificates to ca.pem;
+# during a CA rotation there is more than one.
 use_ca() {
   if [ "$PWD" = "$work" ]; then return; fi
   mkdir -m 700 "$work"
@@ -13,7 +13,7 @@ use_ca() {
   cd "$work"
   print_ca | tr -d '\r' > authority.pem
   sed -n '/^-----BEGIN CERT/,/^-----END /p' authority.pem > ca.pem
-  # Always check the key, because passwords may be derived from it.
+  # Check the private key even if nothing will be signed, because passwords may be derived from it.
   openssl pkey -noout -passin pass: -in authority.pem || fail "the CA has no private key in PEM format."
 }
 

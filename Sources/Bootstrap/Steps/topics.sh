@@ -1,8 +1,8 @@
 #!/bin/bash
 # Creates the profile's topics that are missing. It never changes or deletes a topic.
 step_topics() {
-  # The file .topics-made lists the topics that this step has already handled. They are never created again, because someone may
-  # have deleted them on purpose.
+  # The file .topics-made lists the topics that this step has already handled. Don't create them again: someone may have deleted
+  # them on purpose.
   local made=$MOUNT/.topics-made new arguments failed=''
   touch "$made"
   new=$(awk 'FILENAME == ARGV[1] {made[$1]; next} !($1 in made)' "$made" /etc/kafka-node/topics)

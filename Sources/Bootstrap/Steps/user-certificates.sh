@@ -1,6 +1,6 @@
 #!/bin/bash
-# Creates a key and a certificate for each user, readable only by root. The certificates are valid for only 90 days, because Schema
-# Registry accepts a removed user until the certificate expires. They are renewed monthly.
+# Creates a private key and a certificate for each user, readable only by root. Certificates are renewed monthly and last only 90
+# days, because a removed user can still access Schema Registry until their certificate expires.
 step_user-certificates() {
   local name file
   umask 077

@@ -1,9 +1,8 @@
 #!/bin/bash
 describe_users() { configure_users --describe; }
 
-# Stores a user's salted password hash directly in ZooKeeper, and notifies the brokers of the change. Brokers up to release 6.0 have
-# no API for this. kafka-configs is not used, because it takes the password as an argument, which any user of the instance could
-# read.
+# Stores a user's salted password hash directly in ZooKeeper, and notifies the brokers. Up to Confluent Platform 6.0, brokers have
+# no API for this. Don't use kafka-configs: it takes the password as an argument, which any user of the instance could read.
 create_user() {
   local path=/config/users/$1 acl=${ZOOKEEPER_ACL-sasl:kafka:cdrwa} hash
   hash=$(password_of "$1" | print_hash) &&

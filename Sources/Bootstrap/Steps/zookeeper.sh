@@ -1,6 +1,6 @@
 #!/bin/bash
-# Allows only Kafka to create and delete top-level znodes, such as /controller. Kafka Manager does not log in, so its znode is
-# created first.
+# Restricts ZooKeeper so that only Kafka can create and delete top-level znodes, such as /controller. Creates /kafka-manager
+# beforehand, because Kafka Manager does not authenticate and could not create it later.
 step_zookeeper() {
   # Leave the znodes open while some brokers do not authenticate yet.
   if [ -n "${ZOOKEEPER_ACL-}" ]; then return; fi
