@@ -23,7 +23,7 @@ extension ReleaseLine {
       """
   }
 
-  /// One line per fault, with the affected releases.
+  /// Formats each known fault as one line, which includes the affected releases.
   private func faults(of releases: [Release]) -> [String] {
     var versions: [String: (versions: [String], remedy: String)] = [:]
     for release in releases.reversed() {

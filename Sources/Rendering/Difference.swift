@@ -16,10 +16,10 @@ struct Hunk {
   /// The lines of the hunk, without line feeds.
   let lines: [(mark: Mark, text: ArraySlice<UInt8>)]
 
-  /// Fingerprints of this hunk, which are used to recognize the same change in other files.
+  /// The fingerprints of this hunk, used to recognize the same change in other files.
   ///
-  /// A fingerprint consists of the enclosing keys and the changed lines, without indentation. A hunk in a broker's file
-  /// gets a second fingerprint, in which `{id}` replaces the broker id.
+  /// A fingerprint consists of the enclosing YAML keys and the changed lines, without indentation. A hunk in a broker's
+  /// file gets a second fingerprint, in which `{id}` replaces the broker id.
   func changes(of broker: Int?) -> [[[UInt8]]] {
     let changed = lines.filter { $0.mark != .kept }.map { mark, text in
       Array(mark.rawValue.utf8) + text.drop { $0 == UInt8(ascii: " ") }
@@ -54,7 +54,7 @@ func hunks(from old: [UInt8], to new: [UInt8]) -> [Hunk] {
 
 private typealias Line = (mark: Hunk.Mark, text: ArraySlice<UInt8>)
 
-/// The lines, without the empty one after the final line feed.
+/// Splits text into lines, ignoring the final line feed.
 private func split(_ bytes: [UInt8]) -> [ArraySlice<UInt8>] {
   FileChange.text(bytes).lines.dropLast()
 }

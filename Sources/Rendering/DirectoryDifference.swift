@@ -3,14 +3,17 @@ import Text
 
 /// The changes to a cluster's output directory, with each change shown only once.
 ///
-/// One change usually appears in many files. For example, the compose file is embedded in every broker's user-data,
-/// which is embedded in launch templates and the HTML page. Files that only repeat a change are listed by name.
+/// One change usually appears in many files. For example, every broker's user-data embeds a compose file, and the
+/// launch templates and the HTML page embed the user-data. A file that only repeats a change is listed by name, without
+/// a diff.
 package struct DirectoryDifference {
-  /// The hunks shown for one file, or for one file embedded in it.
+  /// The diff of one file, or of a file that is embedded in another file.
   private struct Section {
     let path: String
     let part: String?
-    /// The hunks to show, each with the YAML keys of the other places where the same change occurs.
+    /// The hunks to show.
+    ///
+    /// If the same change occurs elsewhere in the file, `others` has the YAML keys of those places.
     let hunks: [(hunk: Hunk, others: [String])]
     /// The other brokers that have the same changes in this file.
     var others: [Int] = []
@@ -18,15 +21,19 @@ package struct DirectoryDifference {
 
   private let directory: String
   private var sections: [Section] = []
-  /// Maps the fingerprint of each change to the name of the file under which the change is shown.
+  /// Remembers which file's diff already shows each change.
   ///
-  /// The names omit the broker's directory.
+  /// The dictionary maps a change's fingerprint to a file name.
+  ///
+  /// The file name omits the `broker-ID` directory.
   private var shown: [[[UInt8]]: String] = [:]
-  /// Finds the section that already shows a file's changes, given the file name and the fingerprints of all its hunks.
+  /// The index in `sections` of each diff, used to detect brokers that have identical changes.
+  ///
+  /// Look up the index by file name, and then by the fingerprints of the file's hunks.
   private var files: [String: [[[[UInt8]]]: Int]] = [:]
-  /// The names of template entries that appear or disappear only because a broker was added or removed.
+  /// The Terraform or CloudFormation entries that changed only because a broker was added or removed.
   private var repeatedEntries: [(path: String, names: [String])] = []
-  /// The paths of files that are listed without a diff: files that repeat a change, new files and removed files.
+  /// The files that are listed without a diff, because they repeat a change, are new or were removed.
   private var (repeated, new, removed): ([String], [String], [String]) = ([], [], [])
 
   /// Compares the old and new versions of the files.
@@ -38,8 +45,8 @@ package struct DirectoryDifference {
       guard case .other = file.content else { return false }
       return file.path == "support.sh"
     }
-    // These files are derived from the others. Never show a diff of index.html or topology.svg. Show a diff of the
-    // README or the manifest only if nothing else changed.
+    // These four files are derived from the other output files. Never show a diff of index.html or topology.svg. Show a
+    // diff of the README or the render manifest only if nothing else changed.
     let derived = ["index.html", "topology.svg", "README.md", RenderManifest.path]
     let composeFiles = files.filter { $0.path.ends(with: ".yml") }
     let others = files.filter { !$0.path.ends(with: ".yml") }
@@ -71,14 +78,15 @@ package struct DirectoryDifference {
     var seen: Set<String> = []
     for part in after.map(\.path) + before.map(\.path).filter({ path in !after.contains { $0.path == path } }) {
       if !seen.insert(part ?? "").inserted { continue }
-      // Skip the copy of support.sh inside the user-data, which has no comments. The diff of the commented file is shown instead.
+      // Skip the copy of support.sh that is embedded in the user-data. The diff of the standalone support.sh shows the
+      // same change, and includes the comments.
       if isSupportShown && part == "/etc/kafka-node/support.sh" { continue }
       let old = before.first { $0.path == part }?.text ?? []
       let new = after.first { $0.path == part }?.text ?? []
       if old == new { continue }
       let file = "\(name), \(part ?? "")"
       let found = hunks(from: old, to: new).map { (hunk: $0, changes: $0.changes(of: broker)) }
-      // Identify the file's whole set of changes in two ways: as written, and with `{id}` in place of the broker id.
+      // Build two fingerprints for the whole file: one from the changes as written, and one with `{id}` in place of the broker id.
       let wholes = [found.compactMap(\.changes.first), found.compactMap(\.changes.last)]
       if let broker, let place = wholes.compactMap({ files[file]?[$0] }).first {
         if !sections[place].path.begins(with: "broker-\(broker)/"), !sections[place].others.contains(broker) {
@@ -87,8 +95,8 @@ package struct DirectoryDifference {
         isShown = true
         continue
       }
-      // Skip changes that were already shown under a different file name. Changes shown for another broker's copy of
-      // this file are shown again, so that this broker's diff is complete.
+      // Skip a change if the diff of a different file already shows it. Another broker's copy of this file doesn't
+      // count as a different file, so each broker's diff is complete.
       let own = found.filter { found in found.changes.allSatisfy { shown[$0] == nil || shown[$0] == file } }
       if own.isEmpty { continue }
       for change in own.flatMap(\.changes) { shown[change] = file }
@@ -99,7 +107,7 @@ package struct DirectoryDifference {
     if !isShown { repeated.append(path) }
   }
 
-  /// Merges the hunks that a template repeats for each broker.
+  /// Merges identical hunks, which occur once per broker in Terraform and CloudFormation files.
   private static func eachOnce(_ hunks: [Hunk]) -> [(hunk: Hunk, others: [String])] {
     var all: [(hunk: Hunk, others: [String])] = []
     for hunk in hunks {
@@ -141,7 +149,8 @@ package struct DirectoryDifference {
       text += "\n"
     }
     for (path, names) in repeatedEntries {
-      text += "\(directory)/\(path), entries like those of the other brokers: \(names.joined(separator: ", "))\n"
+      text +=
+        "\(directory)/\(path), entries not shown because they match those of other brokers: \(names.joined(separator: ", "))\n"
     }
     for (title, paths) in [("new", new), ("removed", removed), ("also updated", repeated)] where !paths.isEmpty {
       text += "\(directory), \(title): \(Self.summary(of: paths))\n"

@@ -8,7 +8,7 @@ import Services
 import Text
 import YAML
 
-/// The files of the previous render that the next one depends on.
+/// The output of the previous render, which is an input to the next render.
 package struct EarlierOutput: Sendable {
   static let cloudFormationPath = "cloudformation.yaml"
 
@@ -16,15 +16,17 @@ package struct EarlierOutput: Sendable {
   let folder: String
   /// The running nodes; nil if the directory has no cluster.
   package let deployment: Deployment?
-  /// The render manifest, reconstructed if an old version wrote none.
+  /// The render manifest, which is reconstructed if kafka-cloud-init 0.1 or 0.2 wrote the directory.
   let record: RenderManifest?
   /// The list of users and ACLs; empty if there is none.
   let acls: [UInt8]
   /// The Terraform and CloudFormation files.
   package let files: DeployedFiles
-  /// The files that the program generated.
+  /// The files that kafka-cloud-init generated, as opposed to the user's own files.
   let written: WrittenFiles
-  /// Errors for damaged files, without which changes can't be checked.
+  /// An error for each damaged file.
+  ///
+  /// If any file is damaged, changes to the cluster can't be checked.
   package let findings: Diagnostics
 
   /// Reads an output directory.
@@ -76,7 +78,8 @@ package struct EarlierOutput: Sendable {
     let tree = document(RenderManifest.path)
     let last = tree.flatMap(RenderManifest.init)
     if let tree, !isReleased {
-      // The first release with cluster.sh recorded no launch template hashes, so compute them if they are missing.
+      // Compute the launch template hashes if they are missing. The first version of this program that generated
+      // cluster.sh did not record them.
       let hasScript = names.contains { $0.isSame(as: ClusterScript.path) }
       record = last.map { last in
         hasScript ? AcceptedHashes.addingLaunchHashes(to: last) { try? read($0)?.get() } : last
@@ -112,7 +115,7 @@ package struct EarlierOutput: Sendable {
       }
       nodes += [node].compactMap(\.self)
     }
-    // Read the list of topics. An empty list is valid, because the user may delete lines from this file.
+    // Read the list of topics. Don't treat an empty file as damaged, because the user may delete lines from it.
     let topics = (try? read(Topic.fileName)?.get()).map { String(decoding: FileChange.text($0), as: UTF8.self) } ?? ""
     self.findings = findings
     guard let record, !record.nodes.isEmpty, !findings.hasErrors else {
@@ -133,7 +136,7 @@ package struct EarlierOutput: Sendable {
     self.deployment = deployment
   }
 
-  /// The values of the previous render that complete the profile.
+  /// The values from the previous render that fill in settings missing from the profile.
   ///
   /// Nil if the previous files are damaged.
   package var precedent: PreviousRender? {
@@ -142,7 +145,7 @@ package struct EarlierOutput: Sendable {
     let forms = DeliveryForm.allCases.filter { (told + deployment.makers).contains($0) }
     let services = deployment.nodes.flatMap(\.running)
     var previous = PreviousRender(
-      // Put the `delivery` methods that create Auto Scaling groups first, because one of them probably launched the running instances.
+      // If a `delivery` method creates Auto Scaling groups, list it first. That method probably launched the running instances.
       forms: forms.isEmpty ? [.launchTemplate] : forms.filter(\.hasGroups) + forms.filter { !$0.hasGroups },
       services: Service.all.filter(services.contains)
     )
@@ -154,7 +157,7 @@ package struct EarlierOutput: Sendable {
   }
 }
 
-/// Damage to a generated file that makes it unusable for checking changes.
+/// A problem that makes a generated file unreadable, such as merge conflict markers.
 private struct Damage {
   let message: String
   let mark: SourceMark
@@ -187,7 +190,7 @@ private struct Damage {
         message: "the file has merge conflict markers, so changes to the running cluster can't be checked",
         mark: mark(line + 1),
         help:
-          "keep the version that the nodes run: `git checkout --ours \(source.name)` or `git checkout --theirs \(source.name)`"
+          "keep the side of the merge that is deployed on the nodes: `git checkout --ours \(source.name)` or `git checkout --theirs \(source.name)`"
       )
     }
   }

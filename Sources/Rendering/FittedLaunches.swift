@@ -13,12 +13,14 @@ import YAML
 ///
 /// To fit EC2's size limit, the user-data may be compressed, or some files may move to a bundle that nodes download at boot.
 struct FittedLaunches {
-  /// The size limit in bytes for the user-data of all launch templates together.
+  /// The limit in bytes on the total size of a cluster's user-data.
   ///
   /// For comparison, a secured cluster of 1,000 nodes needs 43 MiB.
   private static let mostDocumentBytes = 64 << 20
 
-  /// The cluster, updated with a bundle and an IAM role if the user-data needs them to fit.
+  /// The cluster.
+  ///
+  /// If the user-data is too large for EC2, the cluster gains a bundle to download at boot, and an IAM role to read it.
   let cluster: Cluster
   let builder: UserDataBuilder
   /// Each node's entry in the render manifest, by broker id.
@@ -28,13 +30,13 @@ struct FittedLaunches {
   private(set) var launches: [RenderedLaunch] = []
   /// The errors that make the user-data unusable.
   ///
-  /// If there are any, `launches` is incomplete.
+  /// If there are errors, `launches` is incomplete.
   private(set) var errors = Diagnostics()
 
   /// Builds user-data that fits EC2's size limit.
   ///
-  /// If the user-data is too large, more and more files are moved to a bundle that nodes download at boot. If it still
-  /// doesn't fit, the result contains the error of the last attempt.
+  /// If the user-data is too large, each new attempt moves more files into a bundle that nodes download at boot. If no
+  /// attempt fits, the result contains the error from the last attempt.
   static func first(
     of cluster: Cluster,
     nodes: [[RenderedNode]],
@@ -63,8 +65,8 @@ struct FittedLaunches {
       for (node, facts) in zip(nodes, facts) { given[node.node.id] = facts }
       let mark = AcceptedHashes.mark(ofLaunch: zip(nodes, facts).map { ($1, composeFiles[$0.node.id]) })
       marks.append(mark)
-      // With CloudFormation or Terraform, compress every node's user-data if the first node's is compressed. A template
-      // can store the common ending once only if all documents have the same encoding.
+      // With CloudFormation or Terraform, compress either all user-data or none, as decided by the first node.
+      // CloudFormation can share common text between nodes only if their user-data has the same encoding.
       let needsGzip = cluster.keepsState && launches.first?.userData.gzip != nil
       let userData = builder.userData(of: launch, nodes, mark: mark, mayBePlain: !needsGzip)
       total += userData.document.count

@@ -11,7 +11,9 @@ import Pages
 import Operations
 import YAML
 
-/// A file in a cluster's output directory, generated on demand so that a large cluster is never in memory all at once.
+/// A file in a cluster's output directory.
+///
+/// The contents are generated on demand, so that a large cluster's files are never all in memory at once.
 package struct OutputFile: Sendable {
   /// The path, relative to the output directory.
   package let path: String
@@ -24,7 +26,7 @@ package struct OutputFile: Sendable {
     self.make = make
   }
 
-  /// Generates the contents on every access.
+  /// The file's contents, which are generated again on every access.
   package var bytes: [UInt8] { make() }
 }
 
@@ -59,7 +61,7 @@ extension Rendering {
       + [.json(path: "\(folder)/launch-template.json") { launch.template.data(userData: launch.launched) }]
   }
 
-  /// Readable copies of the shell support functions in the user-data, and of the bundle that nodes download at boot.
+  /// A readable copy of support.sh, and the bundle that nodes download at boot.
   private var scripts: [OutputFile] {
     [OutputFile(UserDataBuilder.supportName) { Array(builder.supportSource.utf8) }]
       + (builder.bundle.map { bundle in [OutputFile(NodeBundle.path) { Array(bundle.text.utf8) }] } ?? [])
@@ -71,7 +73,7 @@ extension Rendering {
     if cluster.isSecured { files.append(OutputFile("acls") { Array(cluster.aclsFile.utf8) }) }
     if !cluster.topics.isEmpty { files.append(OutputFile(Topic.fileName) { Array(cluster.topicsFile.utf8) }) }
     if cluster.delivers(.autoscaling) { files += AutoScaling.files(of: stack).map(OutputFile.json) }
-    // Terraform and CloudFormation embed the policies of the roles they create, so they need no policy files.
+    // Skip the IAM policy files if only Terraform or CloudFormation creates the roles. Their own files contain the policies.
     if cluster.needsPermissions, !cluster.makesRoles || cluster.isMadeByHand {
       files += launches.map(\.launch).map { launch in
         .json(path: AccessPolicy.path(of: launch, in: cluster)) { AccessPolicy.document(of: launch, in: cluster) }
@@ -108,7 +110,7 @@ extension Rendering {
     ]
   }
 
-  /// The script and documentation for operators; the HTML page embeds the diagram and the README.
+  /// The files for operators: `cluster.sh`, the diagram, the HTML page and the README.
   private var filesForPeople: [OutputFile] {
     let picture = TopologyPicture(of: cluster)
     let readme = readme
@@ -138,14 +140,15 @@ extension Rendering {
     if cluster.delivers(.terraform) { terraform.check(file, into: &diagnostics) }
   }
 
-  /// CloudFormation's size limit in bytes for an inline template (AWS CloudFormation user guide, "Quotas").
+  /// The largest template, in bytes, that CloudFormation accepts without S3 (AWS CloudFormation user guide, "Quotas").
   private static let largestTemplate = 51_200
 
-  /// The CloudFormation template, with plain-text user-data if that fits the EC2 and inline template limits.
+  /// The contents of the CloudFormation template file.
   ///
-  /// Otherwise the user-data is compressed, and the template's metadata describes it in as much detail as fits.
+  /// The user-data is embedded as plain text if the size limits of EC2 and CloudFormation allow that. Otherwise it is
+  /// compressed, and a readable copy or a summary is added to the template's metadata if there is space.
   var cloudFormation: [UInt8] {
-    // With more than 16 launch templates, no encoding fits the inline limit, so don't try the alternatives.
+    // With more than 16 launch templates, go straight to gzip. The CloudFormation template will need S3 whatever the encoding.
     if launches.count > 16 { return template(asGzip: true).bytes() }
     if !launches.contains(where: \.form.isCompressed) {
       let text = template(asGzip: false).bytes()
@@ -172,13 +175,15 @@ extension Rendering {
 
   /// Whether an Auto Scaling group spans several zones.
   ///
-  /// The zone distribution setting requires an AWS CLI from November 2024 or later (Amazon EC2 Auto Scaling release
-  /// notes).
+  /// Such a group uses the `AvailabilityZoneDistribution` setting, which requires an AWS CLI from November 2024 or
+  /// later (Amazon EC2 Auto Scaling release notes).
   package var spreadsGroups: Bool {
     cluster.delivers(.autoscaling) && cluster.launches.contains { $0.nodes.zones.count > 1 }
   }
 
-  /// The maximum number of launch templates whose user-data is embedded in the HTML page, at about 16 KiB each.
+  /// The HTML page embeds user-data only if the cluster has at most this many launch templates.
+  ///
+  /// Each launch template adds about 16 KiB to the page.
   private static let mostOfPage = 120
 
   /// The topology diagram as an SVG document.

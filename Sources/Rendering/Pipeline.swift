@@ -6,7 +6,7 @@ package import YAML
 
 /// Runs every stage from profiles to rendered files.
 ///
-/// All commands and tests use this pipeline, up to the stage that they need.
+/// All commands and tests use this pipeline. Each runs only the stages that it needs.
 package struct Pipeline: Sendable {
   /// A parsed document with the diagnostics from parsing it.
   package struct Document: Sendable {
@@ -28,14 +28,14 @@ package struct Pipeline: Sendable {
     }
   }
 
-  /// The clusters of the profiles that have no errors.
+  /// One cluster for each profile that has no errors.
   package let clusters: [Cluster]
-  /// The compose file that replaces the release's built-in one.
+  /// The compose file passed with `--upstream`, which replaces the built-in compose file.
   private let upstream: Node?
   /// Whether `--upstream` named a file that can't be parsed.
   private let lacksUpstream: Bool
 
-  /// Resolves profiles into clusters, and reports diagnostics for them and for the upstream compose file.
+  /// Resolves profiles into clusters, and reports any problems in the profiles or the upstream compose file.
   ///
   /// `precedent` looks up a cluster's previous render by name.
   package init(
@@ -52,7 +52,7 @@ package struct Pipeline: Sendable {
       diagnostics.append(contentsOf: found.inReadingOrder)
     }
     if let upstream { diagnostics.append(contentsOf: upstream.findings) }
-    // Two clusters with the same name would overwrite each other's output.
+    // Reject duplicate cluster names, because the clusters would overwrite each other's output.
     var names: Set<String> = []
     for cluster in clusters where !names.insert(cluster.name).inserted {
       diagnostics.error(

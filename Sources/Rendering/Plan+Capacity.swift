@@ -5,17 +5,20 @@ import Services
 import Text
 
 extension Plan {
-  /// The lines of the plan on disk space: how much is available for records, and how much the given write rate would use.
+  /// The plan's `capacity` section, which shows the disk space for records and how full it gets at the given write rate.
   var capacity: [String] {
     let longer = cluster.topics.filter { topic in
       topic["retention.ms"].flatMap { Int($0.value) }.map { $0 < 0 || $0 > cluster.retention.milliseconds } ?? false
     }
     let topics = longer.count > 3 ? "\(longer.count) topics" : listed(longer.map(\.name.value))
     return [space] + (rate.map { [filling(at: $0)] } ?? [])
-      + (longer.isEmpty ? [] : ["the volumes fill sooner than this, because of the longer retention of \(topics)"])
+      + (longer.isEmpty
+        ? [] : ["the volumes will fill up sooner than estimated, because of the longer retention of \(topics)"])
   }
 
-  /// The lines of the plan on throughput: the highest sustained write rate, and any limit that the given rate exceeds.
+  /// The plan's `throughput` section, which shows the highest sustainable write rate.
+  ///
+  /// If the given write rate is higher, the section also lists the limits that it exceeds.
   var throughput: [String] {
     let limits = cluster.throughputLimits
     var lines = ["at most \(limits[0].rate / 1000) kB/s across the cluster, limited by \(name(of: limits[0]))"]

@@ -5,7 +5,7 @@ import Services
 import Text
 
 extension Plan {
-  /// The monthly cost with its items, and the comparison with Amazon MSK.
+  /// The itemized monthly cost, and a comparison with Amazon MSK.
   var cost: [String] {
     let cost = cluster.monthlyCost
     let prices = cost.prices
@@ -42,7 +42,7 @@ extension Plan {
     ]
     var caveat: String?
     if case (.full, let size?) = cluster.filling(at: rate), size <= cluster.data.volume.type.value.sizes.upperBound {
-      caveat = "these totals are for volumes that fill up; for the real cost, add --set data.volume.size=\(size)"
+      caveat = "the volumes are too small for this rate; for the real cost, add --set data.volume.size=\(size)"
     }
     return lines + [comparison(at: rate), caveat].compactMap(\.self)
   }

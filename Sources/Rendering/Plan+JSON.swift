@@ -44,7 +44,7 @@ extension Plan {
     return Node(.mapping(plan))
   }
 
-  /// The bootstrap servers for clients on other hosts, by listener.
+  /// The bootstrap servers of each listener, except listeners that are reachable only from localhost.
   private var servers: [(String, Node)] {
     cluster.listeners.filter { !$0.isLocal }.map { ($0.name.value, .string(cluster.bootstrapServers($0))) }
   }

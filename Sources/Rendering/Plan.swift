@@ -32,7 +32,9 @@ package struct Plan {
     }
   }
 
-  /// The plan as text: the cluster, then its nodes, grouped where their details are the same.
+  /// The plan as text: a summary of the cluster, followed by its nodes.
+  ///
+  /// Nodes with the same details are listed together.
   package var text: String {
     let release = cluster.release
     let brokers = "\(cluster.nodes.count) \(cluster.nodes.count == 1 ? "broker" : "brokers")"
@@ -60,7 +62,7 @@ package struct Plan {
     cluster.nodes.count == 1 && cluster.mode == .kraft && cluster.release.number < UpgradeStage.firstGrowth
   }
 
-  /// Formats lines with a title in front of the first.
+  /// Formats a section of the plan, with the title at the start of its first line.
   private static func row(_ title: String, _ lines: [String]) -> String {
     lines.enumerated().map { index, line in
       let title = index == 0 ? title : ""
@@ -112,7 +114,7 @@ package struct Plan {
     ]
   }
 
-  /// The details that nodes must share to be listed together.
+  /// The details of a node; nodes with equal details are listed together.
   private struct Details: Equatable {
     let services: [String]
     let isInQuorum: Bool
@@ -149,7 +151,7 @@ package struct Plan {
     return groups
   }
 
-  /// The maximum number of node lines in a group.
+  /// The maximum number of lines used to list a set of similar nodes.
   private static let maximumNodeLines = 10
 
   private func text(_ details: Details, _ entries: [Entry]) -> String {
@@ -162,7 +164,7 @@ package struct Plan {
     let rest =
       shown.count < entries.count
       ? "and \(entries.count - shown.count) more, up to broker \(entries[entries.count - 1].node.id)\n" : ""
-    // Show the largest size, since that determines whether all of them fit.
+    // Show only the largest user-data size. If the largest fits EC2's limit, so do the others.
     let size = entries.map(\.size).max() ?? 0
     let spare = UserData.limit - size
     let compressed = entries.map(\.compressed).max() ?? 0
@@ -186,9 +188,9 @@ package struct Plan {
     return "\n" + titles.joined() + rest + rows.map(Self.row).joined()
   }
 
-  /// The services of a group of nodes.
+  /// The services that run on a set of similar nodes.
   ///
-  /// A service's remark is shown only if it is the same on every node.
+  /// A remark in parentheses follows a service's name, but only if the remark is the same on all these nodes.
   private func services(_ details: Details, on entries: [Entry]) -> [String] {
     let remarks = entries.map { entry in
       cluster.services(on: entry.node).map { placed in

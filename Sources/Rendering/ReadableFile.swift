@@ -5,7 +5,7 @@ import Operations
 import Text
 import YAML
 
-/// A generated file, or a file embedded in its user-data, in decoded form.
+/// The decoded text of a generated file, or of a file that is embedded in user-data.
 struct ReadablePart {
   /// The path on the instance; nil for the generated file itself.
   let path: String?
@@ -14,7 +14,7 @@ struct ReadablePart {
 
 /// A generated file prepared for comparison: gzip and base64 are decoded, and embedded files are split out.
 struct ReadableFile {
-  /// The tree of a launch template, Terraform module or CloudFormation template, without its user-data.
+  /// The parsed launch template, Terraform module or CloudFormation template, with the user-data removed.
   private var template: Node?
   private let isJSON: Bool
   private let others: [ReadablePart]
@@ -30,7 +30,8 @@ struct ReadableFile {
     } else if isTemplate, let tree = tree(text) {
       var parts: [ReadablePart] = []
       template = tree.withoutSharedUserData.withoutUserData(in: tree, &parts)
-      // Keep only the files that are embedded in the user-data. The diff of the user-data file already shows its other cloud-config keys.
+      // Keep only the files that the user-data writes. Drop the rest of the cloud-config, because the diff of
+      // user-data.yaml already shows it.
       others = parts.filter { $0.path != nil }
     } else if path == ClusterScript.path {
       others = [ReadablePart(path: nil, text: ClusterScript.settings(in: text))]
@@ -43,9 +44,9 @@ struct ReadableFile {
     (template.map { [ReadablePart(path: nil, text: isJSON ? $0.jsonBytes : $0.yamlBytes)] } ?? []) + others
   }
 
-  /// Removes the template entries of brokers that `other` doesn't have, and returns their keys.
+  /// Removes the Terraform or CloudFormation entries of brokers that are missing from `other`, and returns the entries' names.
   ///
-  /// An entry is removed only if it looks like another broker's entry, so that the diff doesn't repeat it.
+  /// An entry is removed only if it matches another broker's entry apart from the broker id. Showing it would add nothing to the diff.
   mutating func removeRepeatedEntries(of other: ReadableFile) -> [String] {
     guard let old = other.template, let new = template else { return [] }
     var names: [String] = []
@@ -55,7 +56,9 @@ struct ReadableFile {
 }
 
 extension Node {
-  /// Removes entries that are not in `other` but differ from one of its entries only in a number, such as the broker id.
+  /// Removes each new entry that is a near copy of an entry in `other`.
+  ///
+  /// A near copy differs only in one number, such as the broker id.
   fileprivate func withoutRepeatedEntries(of other: Node, _ names: inout [String]) -> Node {
     guard var mapping, let others = other.mapping else { return self }
     mapping.entries = mapping.entries.compactMap { entry in
@@ -109,7 +112,7 @@ private func tree(_ text: [UInt8]) -> Node? {
 
 /// Decodes base64, gzip or both.
 ///
-/// Other text is returned unchanged.
+/// Text that is not encoded is returned unchanged.
 private func unpacked(_ bytes: [UInt8]) -> [UInt8] {
   if let text = gunzipped(bytes) { return text }
   // Don't decode short text, because ordinary words can be valid base64.
@@ -117,10 +120,12 @@ private func unpacked(_ bytes: [UInt8]) -> [UInt8] {
   return gunzipped(inner) ?? inner
 }
 
-/// Decodes an entry of `write_files` by its `encoding`: b64, base64, gz+b64, gzip+base64 and so on (cloud-init's cc_write_files.py).
+/// Decodes the content of a `write_files` entry.
+///
+/// `encoding` is a value such as b64, base64, gz+b64 or gzip+base64 (see cloud-init's cc_write_files.py).
 private func decoded(_ content: String, encoding: String?) -> [UInt8] {
   let bytes = Array(content.utf8)
-  // YAML folds the line breaks of a long plain scalar into spaces.
+  // Remove spaces before decoding, because YAML turns the line breaks in a long unquoted value into spaces.
   guard encoding?.ends(with: "64") == true, let inner = decodedBase64(bytes.filter { $0 != UInt8(ascii: " ") })
   else { return bytes }
   return gunzipped(inner) ?? inner
@@ -142,7 +147,7 @@ private func partsOfUserData(_ text: [UInt8]) -> [ReadablePart] {
 }
 
 extension Node {
-  /// Replaces each user-data with a placeholder, and appends its files to `parts`.
+  /// Replaces all embedded user-data with a placeholder, and appends the files in that user-data to `parts`.
   fileprivate func withoutUserData(in template: Node, _ parts: inout [ReadablePart]) -> Node {
     if let text = decodedText(in: template), text.starts(with: userDataHeader) {
       parts += partsOfUserData(text)
@@ -159,7 +164,7 @@ extension Node {
     }
   }
 
-  /// The CloudFormation template without the `UserData` mapping, which stores the text that ends every node's user-data.
+  /// The CloudFormation template without `Mappings.UserData`, which holds the user-data text that all nodes share.
   fileprivate var withoutSharedUserData: Node {
     guard var template = mapping, var mappings = template["Mappings"]?.mapping else { return self }
     mappings["UserData"] = nil
@@ -167,7 +172,9 @@ extension Node {
     return Node(.mapping(template))
   }
 
-  /// The decoded text of a scalar, or of the CloudFormation functions that assemble user-data from pieces.
+  /// Decodes a YAML value that may contain user-data.
+  ///
+  /// The value is either a string, or CloudFormation functions that assemble the user-data from pieces.
   private func decodedText(in template: Node) -> [UInt8]? {
     if let scalar { return unpacked(Array(scalar.text.utf8)) }
     if let argument = mapping?["Fn::Base64"] { return argument.decodedText(in: template) }

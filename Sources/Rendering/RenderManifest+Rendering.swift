@@ -10,7 +10,9 @@ import Text
 import YAML
 
 extension Rendering {
-  /// Builds the render manifest that later runs compare against, including the paths of all generated files.
+  /// Builds the render manifest, which later runs use to detect changes.
+  ///
+  /// `paths` lists all generated files.
   func record(of paths: [String]) -> RenderManifest {
     func list(_ texts: [String]) -> Node { Node(.sequence(Set(texts).sorted().map(Node.string))) }
     let names = launches.map(\.launch.name)
@@ -67,7 +69,9 @@ extension Rendering {
   }
 }
 
-/// Builds a node's entry in the render manifest, from files that this release or an earlier release generated.
+/// Helpers that build a node's entry in the render manifest.
+///
+/// Their input may come from this version of the program or from an earlier version.
 extension Mapping {
   /// Adds the data of a launch template.
   mutating func add(template: Node, isProfileGiven: Bool) {
@@ -75,12 +79,13 @@ extension Mapping {
       let value: Node?
       switch entry.key {
       case "UserData", "TagSpecifications": continue
-      // The name of a generated instance profile is not a user setting, so it is not compared.
+      // Record the instance profile only if the user chose it. A generated name is not a setting, so it must not count as a change.
       case "IamInstanceProfile": value = isProfileGiven ? entry.value : nil
       case "MetadataOptions":
         value = entry.value.mapping?["HttpPutResponseHopLimit"].map { ["HttpPutResponseHopLimit": $0] }
       case "BlockDeviceMappings":
-        // Record only the device name of the data volume. A replacement instance reuses that volume, so its other settings have no effect.
+        // For the data volume, record only the device name. Changing its other settings in the launch template has no
+        // effect, because a replacement instance reuses the existing volume.
         let devices = entry.value.sequence ?? []
         value = Node(
           .sequence(devices.prefix(1) + devices.dropFirst().map { ["DeviceName": $0.mapping?["DeviceName"] ?? .null] })
@@ -93,13 +98,14 @@ extension Mapping {
 
   /// Adds the boot step settings that come from the profile.
   mutating func add(settings: [(name: String, value: String)], createsUsers: Bool) {
-    // Leave out `HOST` unless the node writes its own DNS record. In other cases only the compose file uses the host name.
+    // Record `HOST` only if the node writes its own DNS record. Otherwise no boot step reads it.
     let unread = settings.contains { $0.name == "HOSTED_ZONE" && !$0.value.isEmpty } ? ["STEPS"] : ["STEPS", "HOST"]
     for (name, value) in settings
     where !unread.contains(name) && !value.isEmpty
       && (NodeChange.settings.contains(name) || NodeChange.lists.contains(name))
     {
-      // Remove the `# kafka-node` comment that version 0.3 adds to its lines in the hosts file, so that it doesn't count as a change.
+      // Strip the `# kafka-node` comment, so that it doesn't count as a change. kafka-cloud-init has added that comment
+      // to its /etc/hosts lines since version 0.3.
       self["node.env.\(name)"] = .string(value.putting("", for: " # kafka-node"))
     }
     if createsUsers { self["node.env.STEPS"] = "users" }
@@ -121,7 +127,7 @@ extension Mapping {
     }
   }
 
-  /// Adds the profile's remaining cloud-config keys.
+  /// Adds everything in the profile's `cloud_config` except `write_files`.
   mutating func add(userData: Mapping) {
     for entry in userData.entries where entry.key != "write_files" && entry.value.sequence?.isEmpty != true {
       self["user_data.\(entry.key)"] = entry.value.digest

@@ -9,7 +9,7 @@ package struct RenderedLaunch: Sendable {
   package let template: LaunchTemplate
   /// The nodes that use the launch template.
   package let nodes: [RenderedNode]
-  /// The encoding in which EC2 gets the user-data.
+  /// The encoding of the user-data that is sent to EC2.
   package let form: Encoding
   let userData: UserData
 
@@ -29,12 +29,12 @@ package struct RenderedLaunch: Sendable {
   /// The user-data, as cloud-init reads it.
   package var document: [UInt8] { userData.document }
 
-  /// The bytes that count towards EC2's limit: the document, or its gzip.
+  /// The bytes that count towards EC2's size limit: the user-data after any compression, but before base64.
   package var launched: [UInt8] { form.isCompressed ? compressed : document }
 
   var compressed: [UInt8] { userData.gzip ?? gzip(document) }
 
-  /// The user-data in any encoding.
+  /// The user-data in the given encoding.
   package func encoded(_ form: Encoding) -> [UInt8] {
     switch form {
     case .plain: document

@@ -13,7 +13,7 @@ extension Rendering {
 
   /// A lower bound on the total size of the compose files, computed without generating them.
   ///
-  /// The bound counts the common keys of each service, the profile's variables and the listeners.
+  /// The bound counts only the listeners, the profile's environment variables, and the lines that every service has.
   private static func leastComposeBytes(of cluster: Cluster) -> Int {
     func size(_ name: String, _ value: String) -> Int { "      : \n".utf8.count + name.utf8.count + value.utf8.count }
     let ofBroker =
@@ -29,14 +29,14 @@ extension Rendering {
     }
   }
 
-  /// Returns the rendered nodes grouped by launch template, or nil after errors.
+  /// Returns the rendered nodes grouped by launch template, or nil if there are errors.
   static func nodes(
     of cluster: Cluster,
     upstream: Node?,
     into diagnostics: inout Diagnostics,
     look: (ClusterNode, inout Node) -> Void
   ) -> [[RenderedNode]]? {
-    // Collect these diagnostics separately, so that an unrelated earlier error does not suppress them.
+    // Start with an empty list of diagnostics, so that an unrelated earlier error does not stop these checks.
     var found = Diagnostics()
     defer { diagnostics.append(contentsOf: found) }
     func reportSize() {

@@ -9,12 +9,16 @@ package import Findings
 import Text
 package import YAML
 
-/// The checked result of rendering a cluster; the contents of `files` are generated on demand.
+/// A cluster that has been rendered and checked.
+///
+/// The contents of `files` are generated on demand.
 package struct Rendering: Sendable {
   package let cluster: Cluster
   /// The rendered launch templates, in the same order as `cluster.launches`.
   package let launches: [RenderedLaunch]
-  /// The cluster-wide steps of the change, in addition to the action on each node.
+  /// The cluster-wide steps that are needed to apply a change.
+  ///
+  /// For the action that each node needs, see `changes`.
   package let order: ChangeOrder
   /// The change to each previously rendered node, by broker id.
   package private(set) var changes: [Int: NodeChange] = [:]
@@ -23,7 +27,7 @@ package struct Rendering: Sendable {
   /// Each node's entry in the render manifest, by broker id.
   private(set) var given: [Int: Mapping] = [:]
   package private(set) var files: [OutputFile] = []
-  /// The builder of the user-data, which also provides support.sh and the bundle that nodes download at boot.
+  /// Builds the user-data, support.sh, and the bundle that nodes download at boot.
   let builder: UserDataBuilder
   /// The version of kafka-cloud-init.
   let program: String
@@ -55,7 +59,7 @@ package struct Rendering: Sendable {
   ) {
     if let earlier { diagnostics.append(contentsOf: earlier.findings) }
     var cluster = cluster
-    // A running cluster already has working DNS, so don't add a hosted zone to it.
+    // If a running cluster has no hosted zone, don't create one. Its host names already resolve some other way.
     if cluster.madeZone != nil, let deployment = earlier?.deployment, deployment.hostedZone == nil {
       cluster.hostedZone = nil
     }
@@ -81,7 +85,8 @@ package struct Rendering: Sendable {
       var found = Diagnostics()
       order = ChangeCheck.check(from: deployment, to: after, of: cluster, into: &found)
       cluster.stage = order.stage
-      // If a change is rejected, explain how to start over. Skip `missingEarlierOutput` errors, which have their own advice.
+      // If a change is rejected, add a note on how to start over. A `missingEarlierOutput` error needs no such note,
+      // because it includes its own advice.
       if found.all.contains(where: { $0.severity == .error && $0.id != .missingEarlierOutput }) {
         found.note(
           .neverLaunched,
@@ -95,9 +100,9 @@ package struct Rendering: Sendable {
       if let migration = cluster.migration, earlier?.findings.hasErrors != true {
         diagnostics.error(
           .stageOrder,
-          "`migration` is set, but \(earlier?.folder ?? "") has no files of a running cluster",
+          "`migration` is set, but \(earlier?.folder ?? "") does not contain the output of an existing cluster",
           at: migration.mark,
-          help: "restore the directory. For a new cluster, remove `migration` and `zookeeper`"
+          help: "restore that directory from git or a backup. For a new cluster, remove `migration` and `zookeeper`"
         )
       }
     }
@@ -137,8 +142,8 @@ package struct Rendering: Sendable {
 
   /// Computes the change to each existing node.
   ///
-  /// A node keeps the version of its boot steps until it is replaced. The hashes of its current files still count as up
-  /// to date, unless the change affects those files.
+  /// A node keeps running its current boot steps until its instance is replaced. If the change doesn't affect a file on
+  /// the node, that file's old hash still counts as up to date.
   private mutating func compare(
     _ after: [NodeFacts],
     with before: Deployment,
@@ -158,7 +163,9 @@ package struct Rendering: Sendable {
     }
   }
 
-  /// Warns that rendering without `--upstream` removes the upstream file's settings, such as retention.
+  /// Warns that the previous render used `--upstream` but this one doesn't.
+  ///
+  /// The nodes would lose the settings from the upstream compose file, such as retention.
   private static func reportGone(_ upstream: String, of cluster: Cluster, into diagnostics: inout Diagnostics) {
     diagnostics.warning(
       .upstreamGone,
@@ -173,18 +180,18 @@ package struct Rendering: Sendable {
     diagnostics.note(
       .bundleNeeded,
       "the user-data is too large even as gzip, so the nodes download \(what) from Parameter Store. Their instance role "
-        + "must be able to read it, and `cluster.sh launch` or `cluster.sh upload-bundle` must upload \(NodeBundle.path) first",
+        + "needs read access. Before they boot, upload \(NodeBundle.path) with `cluster.sh launch` or `cluster.sh upload-bundle`",
       at: cluster.mark
     )
   }
 
   /// CloudFormation's size limit in bytes for a template stored in S3 (AWS CloudFormation user guide, "Quotas").
   private static let largestStoredTemplate = 1 << 20
-  /// CloudFormation's limits on the number of entries in each section.
+  /// The maximum number of entries that CloudFormation allows in each section of a template.
   private static let mostEntries = [("Resources", 500), ("Parameters", 200), ("Outputs", 200)]
 
   private func checkTemplate(into diagnostics: inout Diagnostics) {
-    // Skip the check if there are at most 16 launch templates. A template for so few can't exceed these limits.
+    // Check only clusters with more than 16 launch templates. Smaller clusters never reach CloudFormation's limits.
     guard cluster.delivers(.cloudformation), launches.count > 16 else { return }
     let template = template(asGzip: true)
     let excess = Self.mostEntries.compactMap { section, most -> (what: String, most: Int)? in
@@ -206,7 +213,7 @@ package struct Rendering: Sendable {
 
   /// Warns if the cluster uses the name of a built-in profile.
   ///
-  /// Only the first render warns, because a running cluster cannot be renamed.
+  /// The warning appears only on the first render, because a running cluster cannot be renamed.
   private static func checkName(of cluster: Cluster, into diagnostics: inout Diagnostics) {
     if cluster.givenID != nil || !Cluster.shippedNames.contains(cluster.name) { return }
     diagnostics.warning(
@@ -220,7 +227,9 @@ package struct Rendering: Sendable {
 
   // MARK: Sizes
 
-  /// The launch template with the largest user-data, or the first in a tie; nil if there are none.
+  /// The launch template with the largest user-data; nil if there are no launch templates.
+  ///
+  /// In a tie, the first one wins.
   package var largest: RenderedLaunch? {
     launches.max { $0.document.count < $1.document.count }
   }
