@@ -1,7 +1,7 @@
 package import Cluster
 package import YAML
 
-/// The resource-based policies, which name who may use a role or a key.
+/// The resource-based policies, which specify who may use an IAM role or a KMS key.
 extension AccessPolicy {
   /// The trust policy that lets EC2 instances assume the role.
   package static func trust(of cluster: Cluster) -> Node {
@@ -11,8 +11,9 @@ extension AccessPolicy {
 
   /// The policy of the KMS key that encrypts the CA.
   ///
-  /// The first statement lets IAM policies grant access to the key, as the default key policy does. The second
-  /// statement lets the nodes decrypt, because roles from earlier releases lack that permission.
+  /// The first statement lets IAM policies grant access to the KMS key, as the default key policy does. The second
+  /// statement lets the nodes decrypt. It is needed because IAM roles created by earlier versions of this program lack
+  /// that permission.
   ///
   /// Source: KMS developer guide, "Default key policy".
   static func ofAuthorityKey(nodes: [Node], at place: Place) -> Node {

@@ -5,11 +5,15 @@ import Catalog
 package import Cluster
 package import YAML
 
-/// The IAM policy of a node role: only the actions that the boot steps call, and only on the node's own resources.
+/// The IAM policy of a node's role.
+///
+/// The policy allows only the actions that the boot steps call, and only on the node's own resources.
 ///
 /// Resources and condition keys follow the Service Authorization Reference for Amazon EC2, Amazon Route 53 and Amazon EC2 Auto Scaling.
 package struct AccessPolicy {
-  /// The partition, region and account for building ARNs, written in the syntax of the tool that deploys the policy.
+  /// The AWS partition, region and account to use in ARNs.
+  ///
+  /// Each value may be a placeholder or an expression for the tool that deploys the policy.
   package struct Place {
     let partition: String
     let region: String?
@@ -59,11 +63,13 @@ package struct AccessPolicy {
     AccessPolicy(cluster: cluster, launch: launch, place: place).statements
   }
 
-  /// The size limit of a role's inline policies, without white space (IAM user guide, "IAM and AWS STS quotas").
+  /// The maximum total length of an IAM role's inline policies, not counting white space.
+  ///
+  /// Source: IAM user guide, "IAM and AWS STS quotas".
   private static let sizeLimit = 10_240
 
   package static func checkSize(in cluster: Cluster, into diagnostics: inout Diagnostics) {
-    // Check only a role that all brokers share. The policy of a single broker always fits the size limit.
+    // Check the size only if all brokers share one role. A policy for a single broker is always small enough.
     guard cluster.makesRoles, cluster.hasVolumeIdentity else { return }
     let size = document(of: cluster.launches[0], in: cluster).jsonBytes.count { $0 > UInt8(ascii: " ") }
     if size <= sizeLimit { return }
@@ -75,7 +81,7 @@ package struct AccessPolicy {
     )
   }
 
-  /// The partition of a region (`partitions.json` of github.com/boto/botocore).
+  /// The AWS partition of a region, such as `aws` or `aws-cn` (see `partitions.json` in github.com/boto/botocore).
   static func partition(of region: String) -> String {
     partitions.first(where: { region.begins(with: $0.region) })?.name ?? "aws"
   }
@@ -102,8 +108,9 @@ package struct AccessPolicy {
 
   /// The actions that the SSM Agent needs for Session Manager.
   ///
-  /// The managed policy AmazonSSMManagedInstanceCore is not used, because it allows reading every parameter in the account. None of these
-  /// actions supports resource-level permissions.
+  /// Don't use the managed policy AmazonSSMManagedInstanceCore instead: it allows reading every parameter in the account.
+  ///
+  /// `Resource` is `*` because none of these actions supports resource-level permissions.
   private var sessions: Node {
     [
       "Effect": "Allow",
@@ -132,7 +139,7 @@ package struct AccessPolicy {
     var describe = Mapping()
     describe["Effect"] = "Allow"
     describe["Action"] = ["ec2:DescribeTags", "ec2:DescribeVolumes"]
-    // These actions don't support resource-level permissions.
+    // The `Describe` actions don't support resource-level permissions.
     describe["Resource"] = "*"
     describe["Condition"] = place.region.map { ["StringEquals": ["aws:RequestedRegion": .string($0)]] }
     return [
@@ -152,7 +159,9 @@ package struct AccessPolicy {
     ]
   }
 
-  /// Allows using the customer managed KMS key, which is required to attach an encrypted volume.
+  /// Allows using the customer managed KMS key that encrypts the data volume.
+  ///
+  /// Without this permission, a node can't attach the volume.
   ///
   /// Source: Amazon EBS user guide, "Requirements for Amazon EBS encryption".
   private var volumeKey: [Node] {
@@ -190,7 +199,7 @@ package struct AccessPolicy {
 
   /// Allows changing only the A records of this launch template's nodes.
   ///
-  /// Deleting records is allowed only in the cluster's own hosted zone.
+  /// A node may delete its DNS record only if the hosted zone was created with the cluster.
   private func record(in zone: String) -> Node {
     let names = Node(.sequence(launch.nodes.map { .string($0.host.lowercased()) }))
     let values: Node = [
@@ -203,8 +212,8 @@ package struct AccessPolicy {
       "Resource": .string("arn:\(place.partition):route53:::hostedzone/\(zone)"),
       "Condition": [
         "ForAllValues:StringEquals": values,
-        // Require the condition keys to be present, because ForAllValues also matches a missing key (IAM user guide,
-        // "Multivalued context keys").
+        // Require each condition key to be present in the request. On its own, ForAllValues also allows a request that
+        // lacks the condition key (IAM user guide, "Multivalued context keys").
         "Null": .mapping((values.mapping?.entries ?? []).map { ($0.key, "false") }),
       ],
     ]
@@ -212,8 +221,10 @@ package struct AccessPolicy {
 
   /// Allows reading and decrypting the Systems Manager parameter that stores the CA.
   ///
-  /// Decryption is limited to this parameter, because Systems Manager passes the parameter's ARN as the encryption
-  /// context. A key alias can't be listed as a resource, so the policy matches an alias with a condition.
+  /// A condition on the encryption context limits decryption to this one parameter. Systems Manager puts the
+  /// parameter's ARN in that context.
+  ///
+  /// If the KMS key is given by its alias, a second condition matches the alias. IAM does not accept an alias as the resource.
   ///
   /// Sources: Systems Manager user guide, "How AWS Systems Manager Parameter Store uses AWS KMS"; KMS developer guide,
   /// "Use aliases to control access to KMS keys".

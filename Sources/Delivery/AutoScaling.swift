@@ -46,6 +46,6 @@ extension Tag {
 
   /// The tag for an Auto Scaling group.
   ///
-  /// The tag is not propagated, because instances get their tags from the launch template.
+  /// Don't propagate the tag to instances: they get their tags from the launch template.
   var ofGroup: Node { ["Key": .string(key), "Value": .string(value), "PropagateAtLaunch": false] }
 }

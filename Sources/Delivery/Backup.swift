@@ -14,7 +14,9 @@ package struct Backup: Sendable {
     self.days = days
   }
 
-  /// The policy's description, in which Data Lifecycle Manager accepts only letters, digits, spaces, `_` and `-`.
+  /// The description of the snapshot policy.
+  ///
+  /// Data Lifecycle Manager accepts only letters, digits, spaces, `_` and `-` here.
   package var description: String { "Daily snapshots of the Kafka cluster \(cluster.name)" }
 
   var roleName: String { "\(cluster.stackName)-backup" }
@@ -23,7 +25,7 @@ package struct Backup: Sendable {
 
   var partition: String { AccessPolicy.partition(of: cluster.region ?? "") }
 
-  /// The schedule and retention of the snapshots, as "PolicyDetails" in the Data Lifecycle Manager API reference.
+  /// The schedule and retention of the snapshots (see "PolicyDetails" in the Data Lifecycle Manager API reference).
   ///
   /// Snapshots expire by age, not by count. Retention by count would never expire the last snapshots of a deleted volume.
   var details: Node {
@@ -48,7 +50,7 @@ package struct Backup: Sendable {
     ["Effect": "Allow", "Principal": ["Service": "dlm.amazonaws.com"], "Action": "sts:AssumeRole"]
   ])
 
-  /// The AWS managed policy for the role.
+  /// The ARN of the AWS managed policy for Data Lifecycle Manager's IAM role.
   static func policy(in partition: String) -> String {
     "arn:\(partition):iam::aws:policy/service-role/AWSDataLifecycleManagerServiceRole"
   }

@@ -45,8 +45,8 @@ extension CloudFormation {
 extension Alarm {
   /// The PutMetricAlarm arguments that decide when the alarm fires.
   ///
-  /// Missing data counts as breaching only if the alarm watches one broker for a low value. A cluster-wide alarm
-  /// ignores missing data, because every node reports the metric.
+  /// Missing data triggers the alarm only if the alarm watches a single broker for a low value. A cluster-wide alarm
+  /// can ignore missing data, because the other nodes keep reporting the metric when one node is down.
   var condition: [(name: String, value: Node)] {
     [
       ("Statistic", isLow ? "Minimum" : "Maximum"), ("Period", 60), ("EvaluationPeriods", .integer(minutes)),

@@ -6,9 +6,9 @@ import Text
 import YAML
 
 extension CloudFormation {
-  /// The prefix of the logical id of each node-to-node ingress rule.
+  /// The logical id prefix for the ingress rules between nodes.
   ///
-  /// The port number completes the id.
+  /// The full logical id is this prefix followed by the port number.
   static let keyOfPort = "NodesPort"
 
   static let zoneKey = "Zone"
@@ -83,7 +83,7 @@ extension CloudFormation {
 
   /// A prefix list that contains the extra client CIDR blocks.
   ///
-  /// With the list, each port needs one extra security group rule instead of four.
+  /// With a prefix list, each port needs only one extra security group rule, instead of one rule for each of the four CIDR blocks.
   private static func moreClientsList(of cluster: Cluster) -> Node {
     [
       "Type": "AWS::EC2::PrefixList", "Condition": .string("Has\(moreClients[0])"),
@@ -97,7 +97,7 @@ extension CloudFormation {
     ]
   }
 
-  /// A list item that is left out if a parameter is empty.
+  /// Includes a list item only if the given stack parameter is not empty.
   private static func ifSet(_ parameter: String, _ item: Node) -> Node {
     (["Fn::If": [.string("Has\(parameter)"), item, ref("AWS::NoValue")]] as Node).inFlow
   }

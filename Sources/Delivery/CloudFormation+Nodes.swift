@@ -47,7 +47,7 @@ extension CloudFormation {
     properties["Encrypted"] = .boolean(volume.encrypted.value)
     properties["KmsKeyId"] = volume.kmsKey.map { .string($0.value) }
     properties["Tags"] = tags(dataVolume.tags)
-    // Retain the volume, except when the stack's creation rolls back.
+    // Keep the volume when the stack is deleted. Delete it only if CloudFormation rolls back the operation that created it.
     let key = volumeKey(dataVolume.brokerID)
     var resource = Mapping()
     resource["Type"] = "AWS::EC2::Volume"
@@ -108,17 +108,18 @@ extension CloudFormation {
     resource["Type"] = "AWS::AutoScaling::AutoScalingGroup"
     // Resources that must exist before an instance boots.
     let needed =
-      // List the volumes only if no launch template tag refers to them. Such a reference already makes CloudFormation create them first.
+      // Add the data volumes to `DependsOn` only if the launch template doesn't refer to them in a tag. Such a
+      // reference is already an implicit dependency.
       (group.namedVolumes.isEmpty ? group.volumes.map { volumeKey($0.brokerID) } : [])
       + resources.entries.map(\.key).filter { $0.begins(with: keyOfPort) }
       + (cluster.madeZone == nil ? [] : [missingKey])
       + (hasCommonPolicy ? [commonPolicyKey] : [])
     if !needed.isEmpty { resource["DependsOn"] = Node(.sequence(needed.map(Node.string))) }
     if cluster.signalsStack, cluster.hostNamesFollowInstances {
-      // Make the stack wait until each node's `signal` boot step reports success. The stack can't wait if the DNS
-      // records are written after launch, so that case is excluded above.
+      // Make CloudFormation wait until each node's `signal` boot step reports success. Don't wait if the DNS records
+      // are written only after the launch, because the brokers can't start without them.
       //
-      // Allow six extra seconds per user or ACL, because each one starts a JVM. CloudFormation waits at most 12 hours.
+      // Allow six extra seconds per user or ACL, because creating each one starts a JVM. CloudFormation waits at most 12 hours.
       let minutes = min(AutoScalingGroup.bootMinutes + cluster.acls.count / 10, 720)
       resource["CreationPolicy"] = [
         "ResourceSignal": ["Count": .integer(group.size), "Timeout": .string("PT\(minutes)M")]
@@ -128,7 +129,7 @@ extension CloudFormation {
     resources["\(key)Group"] = Node(.mapping(resource))
   }
 
-  /// The instance tags that identify an instance's data volumes and stack.
+  /// The tags that tell an instance the ids of its data volumes and the name of its CloudFormation stack.
   private static func tags(of group: AutoScalingGroup, in cluster: Cluster) -> [Node] {
     var tags: [Node] = []
     func add(_ key: String, _ value: Node) { tags.append(["Key": .string(key), "Value": value]) }
@@ -164,8 +165,8 @@ extension CloudFormation {
     properties["HealthCheckType"] = .string(AutoScalingGroup.healthCheck)
     properties["HealthCheckGracePeriod"] = .integer(AutoScalingGroup.gracePeriod)
     properties["LifecycleHookSpecificationList"] = group.hook.map { [$0.specification] }
-    // Keep the zones balanced, so that AZRebalance has nothing to do. CloudFormation can't suspend that process, and
-    // cluster.sh suspends it only after the launch.
+    // Keep the zones balanced, so that the AZRebalance process never moves an instance. CloudFormation can't suspend
+    // AZRebalance, and cluster.sh suspends it only after the launch.
     properties["AvailabilityZoneDistribution"] = group.distribution.map {
       ["CapacityDistributionStrategy": .string($0)]
     }

@@ -3,7 +3,9 @@ import Cluster
 import Services
 import YAML
 
-/// The same outputs as the Terraform module, but as strings, the only type that CloudFormation allows.
+/// The stack's outputs, which match the outputs of the Terraform module.
+///
+/// All values are strings, because CloudFormation allows no other type.
 extension CloudFormation {
   /// The maximum number of bootstrap servers to list; clients discover the other brokers.
   private static let bootstrapServerLimit = 10
@@ -21,7 +23,7 @@ extension CloudFormation {
       values.count == 1 ? values[0] : ["Fn::Join": [",", Node(.sequence(values))]]
     }
     for listener in cluster.clientListeners {
-      // Output names must be alphanumeric, so they use the listener's port and not its name.
+      // Name the output after the listener's port. The listener's name may not be alphanumeric, which CloudFormation requires.
       add(
         "BootstrapServers\(listener.port.value)",
         cluster.isOfBrokers(listener)

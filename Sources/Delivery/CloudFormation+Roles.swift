@@ -6,10 +6,10 @@ import YAML
 
 /// IAM roles of the instances, and the KMS key of the CA.
 extension CloudFormation {
-  /// The logical id of the policy with the statements that all node roles share.
+  /// The logical id of the IAM policy that all node roles share.
   static let commonPolicyKey = "NodesPolicy"
 
-  /// The prefix of the logical ids of the `Role` and `Profile` for a launch template.
+  /// The logical id prefix for a launch template's IAM role and instance profile.
   static func roleKey(_ launch: Launch, _ cluster: Cluster) -> String {
     cluster.hasVolumeIdentity ? "" : key(launch)
   }
@@ -19,7 +19,8 @@ extension CloudFormation {
     let cluster = stack.cluster
     let launches = stack.groups.map(\.launch)
     let policies = launches.map { statements(of: $0, in: cluster) }
-    // Move common statements into a shared policy only if there are 2 to 16 roles. Comparing the statements of more roles would be slow.
+    // Move common statements into a shared policy only if there are 2 to 16 roles. With more roles, finding the common
+    // statements would be slow.
     let isShared = (2...16).contains(launches.count)
     let common = isShared ? policies[0].filter { one in policies.allSatisfy { $0.contains(one) } } : []
     for (launch, policy) in zip(launches, policies) {
@@ -96,7 +97,7 @@ extension CloudFormation {
     madeZone: "${\(zoneKey)}"
   )
 
-  /// Wraps text that has pseudo parameters in `Fn::Sub`.
+  /// Wraps a string in `Fn::Sub` if it contains a pseudo parameter such as `${AWS::Region}`.
   ///
   /// IAM policy variables are escaped, so that `Fn::Sub` leaves them unchanged.
   private static func substituted(_ node: Node) -> Node {
@@ -105,17 +106,17 @@ extension CloudFormation {
     }
   }
 
-  /// Copies the IAM roles of the previous template that the new template would drop.
+  /// Keeps IAM roles from the previous CloudFormation template that would otherwise be deleted.
   ///
-  /// Running instances need those roles until they are replaced.
+  /// A running instance needs its old role until the instance is replaced.
   static func addRoles(of before: Node?, _ cluster: Cluster, to resources: inout Mapping) {
     let keys = ([""] + cluster.launches.map(key)).flatMap { ["\($0)Role", "\($0)Profile"] }
     for entry in before?.mapping?["Resources"]?.mapping?.entries ?? []
     where keys.contains(entry.key) && resources[entry.key] == nil {
       resources[entry.key] = entry.value
     }
-    // Version 0.1 created one role for all nodes, and running instances may still use it. If there is no previous
-    // template to check, as in CI, keep that role to be safe.
+    // kafka-cloud-init 0.1 created one IAM role for all nodes, and running instances may still use it. Without the
+    // previous CloudFormation template (in CI, for example) there is no way to tell, so keep that role.
     guard before == nil, !cluster.hasIDOfInit, cluster.makesRoles, !cluster.hasVolumeIdentity, !cluster.isSecured
     else { return }
     var launch = cluster.launches[0]

@@ -3,9 +3,13 @@ import Cluster
 import Text
 import YAML
 
-/// Embeds user-data in the template, storing the part that all nodes share only once.
+/// Embeds user-data in the CloudFormation template.
+///
+/// Text that all nodes share is stored only once.
 extension CloudFormation {
-  /// A reference to the text that ends every node's user-data, which is stored once in the template's `Mappings` section.
+  /// A reference to the shared suffix of the nodes' user-data.
+  ///
+  /// The suffix is stored once, in the CloudFormation template's `Mappings` section.
   private static func common(asGzip: Bool) -> Node {
     ["Fn::FindInMap": ["UserData", "OfAllNodes", .string(key(asGzip: asGzip))]]
   }
@@ -16,15 +20,17 @@ extension CloudFormation {
 
   private static func key(asGzip: Bool) -> String { asGzip ? "Gzip" : "Text" }
 
-  /// The user-data of all launch templates, split into each template's own beginning and an ending that they share.
+  /// The user-data of all launch templates, split into a prefix for each launch template and one shared suffix.
   struct Documents {
     /// The `UserData` value of each launch template, in the order of the documents.
     let ofLaunches: [Node]
-    /// The mapping that contains the shared suffix; nil if each launch template contains its whole document.
+    /// The `Mappings` section that contains the shared suffix; nil if the user-data was not split.
     let mapping: Node?
   }
 
-  /// Embeds the documents either as text, which CloudFormation encodes, or as base64-encoded gzip.
+  /// Embeds the user-data documents as plain text or as base64-encoded gzip.
+  ///
+  /// CloudFormation converts plain text to base64 itself.
   static func documents(_ documents: [[UInt8]], asGzip: Bool) -> Documents {
     if asGzip || documents.contains(where: { String(decoding: $0, as: UTF8.self).hasDynamicReference }) {
       return packed(documents, asGzip: asGzip)
@@ -40,8 +46,8 @@ extension CloudFormation {
 
   /// Embeds the user-data as base64, so that CloudFormation doesn't resolve dynamic references in it.
   ///
-  /// With gzip, each document's own beginning and the shared ending are compressed separately, and CloudFormation joins
-  /// them. The joined gzip members decompress to a single text (RFC 1952, section 2.2).
+  /// With gzip, each document's prefix and the shared suffix are compressed separately, and CloudFormation concatenates
+  /// them. Concatenated gzip streams decompress to a single text (RFC 1952, section 2.2).
   private static func packed(_ documents: [[UInt8]], asGzip: Bool) -> Documents {
     let shared = asGzip ? commonEnd(of: documents) : []
     let end = gzip(shared)

@@ -9,7 +9,7 @@ package import YAML
 ///
 /// Types and properties follow the AWS CloudFormation template reference.
 package enum CloudFormation {
-  /// A template that is built once and can be written with different metadata.
+  /// A CloudFormation template that is built once and can then be written with different `Metadata` sections.
   package struct Template {
     /// Parameters, conditions, mappings, resources and outputs.
     package let sections: Mapping
@@ -46,8 +46,8 @@ package enum CloudFormation {
 
     /// The contents of the template file.
     ///
-    /// `reading` adds a readable copy of compressed user-data. If the template is too large to deploy without an S3
-    /// bucket, a denser layout is used where that makes it fit.
+    /// `reading` adds a readable copy of the compressed user-data. A compact layout is used if it makes the template
+    /// small enough to deploy without an S3 bucket.
     package func bytes(with reading: Reading? = nil) -> [UInt8] {
       let start = head + (["Metadata": metadata(of: stack, reading)] as Node).yamlBytes
       let size = start.count + rest.count
@@ -98,7 +98,7 @@ package enum CloudFormation {
     /// The purpose of each boot step, and the first node's compose file.
     case summary(steps: [(step: String, text: String)], composeFile: [UInt8])
 
-    /// Whether CloudFormation would substitute part of the text.
+    /// Whether the text contains a dynamic reference, which CloudFormation would try to resolve.
     fileprivate var hasDynamicReference: Bool {
       switch self {
       case .document(let bytes), .summary(_, let bytes): String(decoding: bytes, as: UTF8.self).hasDynamicReference
@@ -129,7 +129,7 @@ package enum CloudFormation {
     return Node(.mapping(metadata))
   }
 
-  /// The prefix of the logical ids of the resources that belong to a launch template.
+  /// The logical id prefix for a launch template and its related resources, such as `Broker1`.
   static func key(_ launch: Launch) -> String {
     launch.nodes.count == 1 && launch.folder != "brokers" ? "Broker\(launch.nodes[0].id)" : "Brokers"
   }
@@ -205,7 +205,7 @@ package enum CloudFormation {
     launch.nodes[0].architecture == .aarch64 ? "ImageForArm" : "Image"
   }
 
-  /// The pinned AMI, or else the newest.
+  /// An expression for the AMI id: the pinned AMI if one is set, otherwise the newest AMI.
   static func image(of launch: Launch) -> Node {
     let key = imageKey(of: launch)
     return (["Fn::If": [.string("Has\(key)Id"), ref("\(key)Id"), ref(key)]] as Node).inFlow
@@ -233,7 +233,9 @@ extension Node {
   /// The maximum length of a YAML list or mapping that is written on one line, not counting its indentation and key.
   private static let longestLine = 125
 
-  /// Uses flow style for every collection below `depth` that fits on a line, which shortens the template.
+  /// Shortens the CloudFormation template by writing small lists and mappings on one line.
+  ///
+  /// The outermost `depth` levels keep the block style.
   fileprivate func laidOut(from depth: Int) -> Node {
     if depth == 0, scalar == nil, inFlow.yamlBytes.count <= Self.longestLine { return inFlow }
     let next = max(0, depth - 1)

@@ -6,14 +6,14 @@ package import YAML
 
 /// The Terraform and CloudFormation files of the previous render.
 ///
-/// Both tools delete any resource that the next render omits.
+/// Terraform and CloudFormation delete any resource that is in these files but missing from the next render.
 package struct DeployedFiles: Sendable {
-  /// The Terraform files of the previous render that may list resources to keep (see `Terraform.kept`).
+  /// The previous render's Terraform files, which are searched for resources to keep (see `Terraform.kept`).
   package let terraform: [Node]
   private let terraformVariables: Node?
   package let cloudFormation: Node?
 
-  /// Whether the cluster was rendered before, but has no record of a launch by `cluster.sh`.
+  /// Whether the cluster has been rendered before, but there is no sign that `cluster.sh` launched it.
   ///
   /// Such a cluster may have been launched by hand before `cluster.sh` existed, so its resources may have no tags.
   package let isOlderThanCommands: Bool
@@ -49,7 +49,7 @@ package struct DeployedFiles: Sendable {
       || cloudFormation?.mapping?["Parameters"]?.mapping?["Clients"] != nil
   }
 
-  /// The VPC of the security group, if a file names it.
+  /// The security group's VPC, if the Terraform or CloudFormation files specify one.
   package var vpc: Sourced<String>? {
     let variable = terraformVariables?.mapping?["variable"]?.mapping?["vpc"]?.mapping?["default"]
     let vpc = variable ?? cloudFormation?.mapping?["Parameters"]?.mapping?["Vpc"]?.mapping?["Default"]

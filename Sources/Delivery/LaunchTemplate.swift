@@ -18,7 +18,7 @@ package struct LaunchTemplate: Sendable {
     return Node(.mapping(data))
   }
 
-  /// Builds the launch template data for a group of nodes.
+  /// Builds the launch template data for one or more nodes.
   ///
   /// Field names and defaults follow RequestLaunchTemplateData in the Amazon EC2 API reference.
   package init(of launch: Launch, in cluster: Cluster) {
@@ -83,8 +83,8 @@ package struct LaunchTemplate: Sendable {
 
   /// The tags that a launch template puts on an instance or volume.
   ///
-  /// Nodes may find their data volumes by the broker id tag. In that case the root volume gets no such tag, so that a
-  /// node never mistakes it for a data volume.
+  /// If nodes find their data volumes by the broker id tag, the root volume doesn't get that tag. Otherwise a node
+  /// could mistake a root volume for a data volume.
   private static func tags(of resource: String, _ launch: Launch, _ cluster: Cluster) -> [Tag] {
     let isClaimed = cluster.claimsVolumes && resource == "volume"
     let node = launch.nodes.count == 1 ? launch.nodes[0] : nil

@@ -1,14 +1,16 @@
-/// The wildcard DNS record that answers queries for a node that has no DNS record of its own.
+/// The wildcard DNS record that is returned while a node has no DNS record of its own.
 ///
 /// Without the wildcard, resolvers would cache the negative answer, and a replaced broker would stay unreachable for 15 minutes.
 ///
 /// Source: Route 53 developer guide, "SOA and NS records that Amazon Route 53 creates for a public hosted zone".
 enum MissingName {
-  /// The address that the wildcard returns, which no real host has because it is reserved for documentation (RFC 5737).
+  /// The IP address in the wildcard DNS record.
+  ///
+  /// The address is reserved for documentation (RFC 5737), so no real host has it.
   static let address = "192.0.2.1"
-  /// The record's TTL.
+  /// The TTL of the wildcard DNS record, in seconds.
   static let seconds = 5
-  /// The record's comment, for anyone who reviews the stack.
+  /// The comment on the wildcard DNS record, which explains it to anyone who reviews the stack.
   static let reason =
     "Placeholder (RFC 5737) for nodes without a record yet. Resolvers would cache NXDOMAIN for 15 minutes"
 }

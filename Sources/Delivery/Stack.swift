@@ -5,7 +5,7 @@ package import Cluster
 
 /// The AWS resources of a cluster.
 ///
-/// Each `delivery` method only converts these resources to its own syntax.
+/// Every `delivery` method describes these same resources, each in its own syntax.
 package struct Stack: Sendable {
   let cluster: Cluster
   /// The Auto Scaling groups, in the order of the cluster's launch templates.
@@ -30,14 +30,15 @@ package struct Stack: Sendable {
 
   /// The Auto Scaling groups that must be up before an alarm is created.
   ///
-  /// An alarm that is created earlier would fire immediately.
+  /// If the alarm were created before its brokers are up, it would fire immediately.
   func groups(before alarm: Alarm) -> [AutoScalingGroup] {
     groups.filter { group in alarm.brokerID.map { id in group.launch.nodes.contains { $0.id == id } } ?? true }
   }
 
-  /// The security group rules for client ports, when the clients' CIDR block is given at deployment instead of in the profile.
+  /// The security group rules that open the client ports if the profile doesn't set `network.clients`.
   ///
-  /// The CIDR block defaults to that of the VPC. An existing cluster that was deployed without these rules doesn't get them.
+  /// The clients' CIDR block is then an input at deployment, and defaults to the VPC's block. These rules are never
+  /// added to a cluster that was deployed without them.
   var openings: [SecurityGroupRule] {
     guard cluster.makesSecurityGroup, cluster.network.clients.isEmpty, earlier.makers.isEmpty || earlier.asksForClients
     else { return [] }
@@ -51,12 +52,12 @@ package struct AutoScalingGroup: Sendable {
   /// Keeps a new instance in `Pending:Wait` until it has finished booting.
   let hook: LifecycleHook?
   let volumes: [DataVolume]
-  /// Keeps a fixed address across replacements.
+  /// The network interface that keeps a node's IP address when its instance is replaced.
   let interface: Interface?
 
   /// Seconds after a launch during which failed health checks are ignored.
   static let gracePeriod = 900
-  /// How long CloudFormation and Terraform wait for the brokers of a new group.
+  /// How many minutes CloudFormation and Terraform wait for the brokers in a new Auto Scaling group to start.
   static let bootMinutes = 30
   static let healthCheck = "EC2"
   /// The Auto Scaling process that must be suspended.
@@ -67,11 +68,11 @@ package struct AutoScalingGroup: Sendable {
   var launch: Launch { template.launch }
   var name: String { launch.name }
   var size: Int { launch.nodes.count }
-  /// The data volumes whose ids are passed to the instances in a tag.
+  /// The data volumes that are listed by id in an instance tag.
   ///
-  /// With the ids, a node can tell these volumes from older volumes that have the same tags.
+  /// A node uses the ids to distinguish these volumes from older volumes that have the same tags.
   var namedVolumes: [DataVolume] { launch.canNameVolumes ? volumes : [] }
-  /// How a group that spans several Availability Zones chooses a zone for a new instance.
+  /// The strategy that a multi-zone Auto Scaling group uses to choose the zone of a new instance.
   ///
   /// A replacement must start in the zone of the instance that it replaces, because the free data volume is there.
   ///
@@ -94,15 +95,16 @@ package struct AutoScalingGroup: Sendable {
 extension Launch {
   /// Whether the ids of all the nodes' data volumes fit in one tag value.
   ///
-  /// An id takes 21 characters plus a separator. A tag value has at most 256 (Amazon EC2 user guide, "Tag restrictions").
+  /// A volume id takes 21 characters plus a separator. A tag value is limited to 256 characters (Amazon EC2 user guide,
+  /// "Tag restrictions").
   package var canNameVolumes: Bool { nodes.count * 22 <= 256 }
 }
 
-/// The KMS key that encrypts the CA parameter.
+/// The KMS key that encrypts the certificate authority (CA) in Parameter Store.
 ///
-/// Like the parameter, it outlives the stack.
+/// Both the KMS key and the parameter are kept when the stack is deleted.
 enum AuthorityKey {
-  /// The longest waiting period that KMS allows.
+  /// The number of days that KMS waits before it deletes the key; 30 is the maximum.
   static let daysToDelete = 30
 
   /// The KMS key's description, which must not change because `cluster.sh` identifies the key by it.
@@ -116,13 +118,15 @@ struct Interface: Sendable {
   let tags: [Tag]
 }
 
-/// The Auto Scaling lifecycle hook that holds a new instance until the `lifecycle-hook` boot step reports that it is ready.
+/// The Auto Scaling lifecycle hook that keeps a new instance out of service until it is ready.
+///
+/// The `lifecycle-hook` boot step completes the hook.
 package struct LifecycleHook: Sendable {
   package static let name = "in-service"
   let transition = "autoscaling:EC2_INSTANCE_LAUNCHING"
   /// The heartbeat timeout in seconds.
   ///
-  /// The boot step sends heartbeats while it waits.
+  /// The `lifecycle-hook` boot step sends heartbeats while it waits for the broker.
   let timeout = 7_200
   /// The action when the hook times out.
   ///

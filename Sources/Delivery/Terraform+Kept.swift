@@ -6,7 +6,7 @@ import Change
 package import Cluster
 package import YAML
 
-/// Protects resources that are removed from the module.
+/// Stops Terraform from destroying important resources when they are removed from the module.
 ///
 /// Terraform destroys every resource that is in the state but not in the configuration. `prevent_destroy` doesn't help, because it is
 /// removed together with the resource (Terraform, "The lifecycle Meta-Argument").
@@ -20,7 +20,7 @@ extension Terraform {
 
   package static func volumeAddress(_ brokerID: Int) -> String { "\(volumeType).\(volumeKey(brokerID))" }
 
-  /// The resource addresses that Terraform must not destroy when they are removed from the module.
+  /// The Terraform addresses of resources that must survive being removed from the module.
   ///
   /// These are the data volumes, the KMS key that encrypts the CA, and the roles that instances still use.
   static func forgotten(by cluster: Cluster, before: [Node]) -> [String] {
@@ -47,7 +47,8 @@ extension Terraform {
   ///
   /// Applying this module leaves the data volumes and the CA's KMS key in place. Returns nil if the previous render had no such resources.
   package static func remainder(of before: [Node], _ cluster: Cluster) -> Node? {
-    // List each resource both inside the module and in the root module, because the Terraform state may still use the old root address.
+    // List each resource twice, with its module address and with its root address. The Terraform state may still use
+    // the root address from kafka-cloud-init 0.1.
     let kept = addresses(in: before).filter(isKept).flatMap { [inModule($0), $0] }
     guard let removed = removed(kept) else { return nil }
     var root = Mapping()
@@ -62,14 +63,14 @@ extension Terraform {
     cluster.region.map { ["aws": ["region": .string($0), "skip_region_validation": true]] }
   }
 
-  /// The address as seen from the root module.
+  /// Adds the `module.kafka.` prefix that the root module needs to address a resource.
   package static func inModule(_ address: String) -> String { "module.\(moduleName).\(address)" }
 
   private static func isKept(_ address: String) -> Bool {
     address.begins(with: "\(volumeType).") || address == authorityKey
   }
 
-  /// The distinct addresses of the modules' resources and `removed` blocks.
+  /// The addresses of all resources that the modules declare or list in `removed` blocks, without duplicates.
   private static func addresses(in modules: [Node]) -> [String] {
     let resources = modules.flatMap { module in
       (module.mapping?["resource"]?.mapping?.entries ?? []).flatMap { type in

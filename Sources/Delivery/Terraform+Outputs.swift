@@ -54,7 +54,7 @@ extension Terraform {
     return Node(.mapping(outputs))
   }
 
-  /// References to the `name` attribute of each Auto Scaling group's resource of the given type.
+  /// Terraform expressions for the names of the brokers' Auto Scaling groups or launch templates, depending on `type`.
   private func names(of type: String) -> Node {
     Node(.sequence(stack.groups.map { .string("${\(type).\(Self.key($0.launch)).name}") }))
   }

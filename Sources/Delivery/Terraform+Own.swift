@@ -5,7 +5,7 @@ import YAML
 
 /// Checks the operator's own Terraform files in the root module.
 ///
-/// They may refer to resources that have moved into the generated module.
+/// Those files may refer to resources that have moved into the generated module.
 extension Terraform {
   /// Warns about references to moved resources, and about duplicate outputs.
   package func check(_ file: Source, into diagnostics: inout Diagnostics) {
@@ -24,7 +24,7 @@ extension Terraform {
         .terraformMoved,
         "the generated root module already has an output `\(output.key)`",
         at: mark,
-        help: "rename yours before the next apply"
+        help: "rename the output in this file before the next `terraform apply`"
       )
     }
   }

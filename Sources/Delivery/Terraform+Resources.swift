@@ -37,7 +37,7 @@ extension Terraform {
           "name": .string(zone), "vpc": [["vpc_id": vpc]], "tags": Self.tags(Tag.identity(of: stack.cluster)),
           // Allow destroying the hosted zone while it contains DNS records that the nodes wrote outside Terraform.
           "force_destroy": true,
-          // Keep VPCs that the operator associates later.
+          // Don't undo VPC associations that the operator adds later.
           "lifecycle": ["ignore_changes": ["vpc"]],
         ]
       )
@@ -54,10 +54,10 @@ extension Terraform {
       )
     }
     for image in newestImages.entries {
-      // Pin the AMI, so that a replacement runs the same system as the other brokers.
+      // Pin the AMI, so that a replacement instance runs the same OS image as the other brokers.
       var pin: Mapping = ["input": .string(Self.newestImage(image.key)), "lifecycle": ["ignore_changes": ["input"]]]
-      // Select a new AMI when the profile changes the operating system. Set no trigger for the default system, because
-      // adding a trigger would change the AMI of existing clusters.
+      // Select a new AMI when the operating system in the profile changes. Omit the trigger for the default, Amazon
+      // Linux 2023: existing clusters have no trigger, and adding one would change their AMI.
       let system = stack.cluster.operatingSystem
       if system != .amazonLinux2023 { pin["triggers_replace"] = .string(system.rawValue) }
       resources.add(Self.imageType, image.key, Node(.mapping(pin)))
@@ -184,7 +184,8 @@ extension Terraform {
     resources.add("aws_launch_template", key, Node(.mapping(template)))
     resources.add("aws_autoscaling_group", key, arguments(of: group, network: network))
     guard let hook = group.hook else { return }
-    // Also declare the hook as its own resource, because `initial_lifecycle_hook` has no effect on a group that already exists.
+    // Also declare the lifecycle hook as a separate resource, because `initial_lifecycle_hook` has no effect on an
+    // existing Auto Scaling group.
     resources.add(
       "aws_autoscaling_lifecycle_hook",
       key,
@@ -192,7 +193,7 @@ extension Terraform {
         "name": .string(LifecycleHook.name), "autoscaling_group_name": .string("${aws_autoscaling_group.\(key).name}"),
         "lifecycle_transition": .string(hook.transition), "heartbeat_timeout": .integer(hook.timeout),
         "default_result": .string(hook.result),
-        // Keep notifications that the operator adds.
+        // Don't remove notification settings that the operator adds to the hook.
         "lifecycle": ["ignore_changes": ["notification_target_arn", "role_arn"]],
       ]
     )
@@ -229,15 +230,16 @@ extension Terraform {
         ]
       ]
     }
-    // Ignore changes to `initial_lifecycle_hook`, which would replace the group and terminate its instances
-    // (internal/service/autoscaling/group.go of github.com/hashicorp/terraform-provider-aws).
+    // Ignore changes to `initial_lifecycle_hook`. Applying one would replace the Auto Scaling group and terminate its
+    // instances (internal/service/autoscaling/group.go of github.com/hashicorp/terraform-provider-aws).
     arguments["lifecycle"] = ["ignore_changes": ["initial_lifecycle_hook"]]
     let tag = Tag.cluster(stack.cluster)
     arguments["tag"] = [["key": .string(tag.key), "value": .string(tag.value), "propagate_at_launch": false]]
     if let distribution = group.distribution {
       arguments["availability_zone_distribution"] = [["capacity_distribution_strategy": .string(distribution)]]
     }
-    // Create these resources before the group. An instance needs them to boot, and `terraform apply` may be interrupted at any point.
+    // Create these resources before the Auto Scaling group, because an instance can't boot without them. The order
+    // matters if `terraform apply` is interrupted.
     let needed =
       group.volumes.map { Self.volumeAddress($0.brokerID) }
       + (stack.securityGroup == nil ? [] : ["aws_vpc_security_group_egress_rule.all"])
@@ -277,8 +279,8 @@ extension Terraform {
       ["final_snapshot", #"tags["kafka-restore"]"#, #"tags_all["kafka-restore"]"#]
       + (volume.volume.kmsKey == nil ? [] : ["kms_key_id"])
     arguments["lifecycle"] = ["prevent_destroy": true, "ignore_changes": .sequence(ignored)]
-    // Prevent duplicate volumes if the Terraform state is lost. The volume depends on a resource with a fixed name, so
-    // Terraform fails with a name conflict before it creates a second volume.
+    // Make the volume depend on a resource that has a fixed name. If the Terraform state is lost, the apply then fails
+    // with a name conflict before it can create a duplicate volume.
     let named =
       stack.cluster.makesRoles
       ? "aws_iam_role.\(Self.roleKey(launch, stack.cluster))"

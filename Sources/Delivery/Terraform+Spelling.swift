@@ -4,25 +4,27 @@ import YAML
 
 /// Converts values to Terraform's JSON syntax.
 extension Terraform {
-  /// Escapes `${` and `%{`, which would start a template.
+  /// Escapes `${` and `%{`, which Terraform would otherwise interpret.
   static func literal(_ text: String) -> Node { .string(text.terraformText) }
 
-  /// The ARN of the AWS managed key for EBS.
+  /// The ARN of the AWS managed KMS key for EBS.
   static let managedKeyARN = "${data.aws_kms_key.ebs.arn}"
 
   func subnet(in zone: String) -> Node {
     .string("${\(asksForSubnets ? "local" : "var").subnets[\"\(zone)\"]}")
   }
 
-  /// A Terraform expression that reads a user-data file as base64, the form that the provider needs.
+  /// A Terraform expression that returns a user-data file in base64, as the AWS provider requires.
   ///
-  /// The file is compressed by this program, not by Terraform's `base64gzip`. That function would produce different
-  /// bytes, which would create a new version of every launch template.
+  /// Don't compress the file with Terraform's `base64gzip`. Its output differs from this program's gzip output, so
+  /// every launch template would get a new version.
   static func content(of file: UserDataFile) -> Node {
     .string("${\(file.isBase64 ? "file" : "filebase64")(\"${path.module}/\(file.path)\")}")
   }
 
-  /// A policy as a string, with references in place of the account and zone placeholders.
+  /// Converts an IAM policy to a JSON string for Terraform.
+  ///
+  /// Terraform references replace the placeholders for the account id and the hosted zone id.
   static func json(_ document: Node) -> Node {
     .string(
       text(of: document).terraformText.putting(
@@ -58,7 +60,7 @@ extension Terraform {
   /// Converts the fields of an EC2 request to provider arguments, which are the same names in snake case.
   static func arguments(_ node: Node) -> Node {
     switch node.content {
-    // The provider accepts only a key ARN.
+    // Replace the alias of the AWS managed KMS key with the key's ARN, because the provider doesn't accept an alias.
     case .scalar(let scalar) where scalar.text == Volume.managedKey: .string(managedKeyARN)
     case .scalar(let scalar): scalar.style == .plain ? node : literal(scalar.text)
     case .sequence(let items): .sequence(items.map(arguments))
