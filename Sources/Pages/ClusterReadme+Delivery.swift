@@ -34,7 +34,7 @@ extension ClusterReadme {
     ].compactMap(\.self)
     let volumes =
       cluster.claimsVolumes
-      ? " It can list all volumes in the region, because EC2 can't restrict that. If your account encrypts EBS volumes with a customer managed KMS key, "
+      ? " The role can list all volumes in the region, because IAM can't restrict `ec2:DescribeVolumes` to particular volumes. If your account encrypts EBS volumes with a customer managed KMS key, "
         + "the role also needs `kms:CreateGrant` on that key\(cluster.hasGroups ? ", and the key policy must allow `AWSServiceRoleForAutoScaling`" : "")."
       : ""
     let shared =
@@ -46,7 +46,7 @@ extension ClusterReadme {
 
   static func terraform(_ cluster: Cluster) -> String {
     let volumes = """
-      Terraform never destroys a data volume: such a plan fails (`prevent_destroy`). If you remove a broker from the profile, its volume is \
+      Terraform never destroys a data volume: `prevent_destroy` rejects any plan that would do so. If you remove a broker from the profile, its volume is \
       removed from the state and remains in EC2. Before you add that broker again, import the volume, or Terraform creates a second one. For \
       broker \(cluster.nodes[0].id): `terraform -chdir=DIRECTORY/terraform import \(Terraform.inModule(Terraform.volumeAddress(cluster.nodes[0].id))) VOLUME`.
 

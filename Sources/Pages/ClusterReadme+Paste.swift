@@ -8,7 +8,7 @@ import Text
 
 /// The steps to launch a cluster in the AWS console, without `cluster.sh launch`.
 extension ClusterReadme {
-  /// The title of the section to which the HTML page adds its copy buttons.
+  /// The title of the README section where the HTML page shows its buttons for copying user-data.
   static let pasteTitle = "Show the steps"
 
   /// The path of each node's user-data file.
@@ -48,7 +48,7 @@ extension ClusterReadme {
     return """
       \(steps)
 
-      The `launch-template.json` next to each user-data has the same template for `aws ec2 create-launch-template`.\(backups)
+      The `launch-template.json` next to each user-data file describes the same launch template, as input for `aws ec2 create-launch-template`.\(backups)
       """
   }
 
@@ -133,16 +133,16 @@ extension ClusterReadme {
   }
 
   private static func attachedVolumeStep(_ cluster: Cluster) -> String {
-    "**Data volume.** Add a second volume to the template (\(describe(cluster.data.volume))), with device name "
+    "**Data volume.** Add a second volume to the launch template (\(describe(cluster.data.volume))), with device name "
       + "`\(cluster.data.device)` and **Delete on termination: No**."
   }
 
   /// The instruction for setting tags in the launch template.
   ///
-  /// If nodes find their data volumes by tag, the template must not tag volumes. The root volume would get the same
-  /// tags and look like a data volume.
+  /// If nodes find their data volumes by tag, the launch template must not tag volumes. The root volume would get the
+  /// same tags and look like a data volume.
   private static func tagsStep(_ cluster: Cluster) -> String {
-    "**Tags.** In the template, tag \(cluster.claimsVolumes ? "instances only (not volumes)" : "instances and volumes") "
+    "**Tags.** In the launch template, tag \(cluster.claimsVolumes ? "instances only (not volumes)" : "instances and volumes") "
       + "with \(tags(cluster, withBrokerID: !cluster.hasVolumeIdentity))."
   }
 
@@ -192,10 +192,12 @@ extension ClusterReadme {
     let record = "**DNS.** Create an A record for \(hosts), with its instance's private IP address."
     if cluster.hostNamesFollowInstances { return "\(record) Only clients need it; the nodes use `/etc/hosts`." }
     return
-      "\(record) Update it whenever the instance is replaced, or set `route53` in the profile so that the node does."
+      "\(record) Update it whenever the instance is replaced, or set `route53` in the profile so that each node updates its own DNS record."
   }
 
-  /// The CPU architectures; if there are several, each is listed with its brokers.
+  /// The nodes' CPU architectures.
+  ///
+  /// If the cluster has more than one, each architecture is followed by the ids of its brokers.
   private static func architectures(of cluster: Cluster) -> String {
     let all = Architecture.allCases.compactMap { architecture -> String? in
       let ids = cluster.nodes.filter { $0.architecture == architecture }.map { String($0.id) }

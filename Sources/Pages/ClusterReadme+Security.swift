@@ -35,7 +35,7 @@ extension ClusterReadme {
 
       It also creates the certificate authority (CA) that signs all nodes' certificates, in the Systems Manager parameter \
       `\(parameter)`\(key). Anyone who can read that parameter can impersonate any user or node. That includes the nodes, and every \
-      principal in your account that may decrypt with all KMS keys.
+      principal in your account that has `kms:Decrypt` on all KMS keys.
 
       """
   }
@@ -50,8 +50,8 @@ extension ClusterReadme {
 
       Each node renews its own certificates, which are valid for one year. \
       \(cluster.hasUserCertificates ? "User certificates are valid for 90 days and are reissued monthly, so schedule a job to fetch them. " : "")\
-      The CA is valid for ten years, and `sudo kafka-node status` warns during the last one. Replace the CA then, or whenever its key or a \
-      node's key may have leaked. This command does so in three stages, and prints what clients need before each next stage:
+      The CA is valid for ten years, and `sudo kafka-node status` warns during the final year. Replace the CA then, or whenever its private key or a \
+      node's private key may have leaked. This command replaces it in three stages, and prints what clients need before you start the next stage:
 
           ./cluster.sh renew --authority
 
@@ -65,7 +65,7 @@ extension ClusterReadme {
       """
 
 
-      If a password has leaked, generate a new one. Clients need it to reconnect, and those with the old password are disconnected \
+      If a password has leaked, generate a new one. Clients need the new password to reconnect. Clients that use the old one are disconnected \
       within an hour:
 
           ./cluster.sh shell \(node.id) sudo kafka-node users --password \(user)

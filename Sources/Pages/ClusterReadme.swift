@@ -8,7 +8,7 @@ import Text
 
 /// The README of a cluster's output directory.
 ///
-/// The README has four steps, ending with a first record, followed by collapsed reference sections.
+/// The README has four steps (launch, connect, check and operate), followed by collapsed reference sections.
 package enum ClusterReadme {
   /// The README in Markdown.
   /// - Parameters:
@@ -81,7 +81,7 @@ package enum ClusterReadme {
     let disk = cluster.data.volume.size.value
     return [
       cluster.region.map { ", in \($0)" },
-      cluster.monthlyCost.total.map { ", for about \($0) USD a month with \(disk) GiB of disk each" },
+      cluster.monthlyCost.total.map { ", for about \($0) USD a month with \(disk) GiB of disk per broker" },
     ].compactMap(\.self).joined()
   }
 
@@ -218,10 +218,10 @@ package enum ClusterReadme {
       : cluster.hasGroups
         ? "The data volume is created with the instance. A replacement starts with an empty volume and replicates from the other brokers; "
           + "topics with one replica lose their data. The old volume remains and is billed."
-        : "The data volume is created with the first instance, and `./cluster.sh replace` moves it to the next."
+        : "The data volume is created with the first instance, and `./cluster.sh replace` moves it to the new instance."
     return """
       An unused volume at `\(cluster.data.device)` is formatted as XFS and mounted at `\(cluster.data.mount.value)`. This broker's existing volume \
-      is mounted without formatting. Any other disk stops the boot and is left untouched.
+      is mounted without formatting. If the disk contains anything else, the boot stops and the disk is left untouched.
 
       \(volumes)
       """

@@ -3,7 +3,9 @@ package import Cluster
 import Text
 import YAML
 
-/// A cluster's HTML page: its README with the diagram inline, and a copy button for each command and user-data.
+/// A cluster's HTML page, which shows the README and the diagram.
+///
+/// Each command and each user-data file has a copy button.
 ///
 /// The page is one self-contained file. Its Content-Security-Policy blocks all network requests.
 package struct Page {
@@ -13,7 +15,7 @@ package struct Page {
     package let path: String
     /// The text to copy; nil if the user-data is binary or the cluster has too many launch templates.
     package let text: String?
-    /// The bytes that count towards EC2's limit.
+    /// The size in bytes that counts towards EC2's user-data limit.
     package let size: Int
     package let isBase64: Bool
 
@@ -82,7 +84,7 @@ package struct Page {
     )
   }
 
-  /// A copy button for each user-data.
+  /// A copy button for each user-data file.
   private var files: Element {
     let items = pasted.enumerated().map { index, file in
       let name = Element(.code, [], file.path)

@@ -42,7 +42,7 @@ struct ReadmePage {
     return Element(.p, [], Line.parts(of: line))
   }
 
-  /// Consumes the consecutive lines that have a prefix, and returns them without it.
+  /// Consumes consecutive lines that start with `beginning`, and returns them with that prefix removed.
   private mutating func rows(from line: Substring, _ beginning: String) -> [Substring] {
     var rows = [line.rest(after: beginning) ?? line]
     while let row = lines.first?.rest(after: beginning) {
@@ -158,7 +158,7 @@ private struct Line {
 
   /// Consumes a span between two equal delimiters, such as `**`, and returns the offset after it.
   ///
-  /// An unclosed span ends with the line.
+  /// If the closing delimiter is missing, the span runs to the end of the line.
   private mutating func take(_ name: Element.Name, at start: Int) -> Int {
     takeText(to: start)
     let mark = bytes[start]

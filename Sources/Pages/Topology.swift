@@ -6,7 +6,9 @@ import Text
 
 /// The content of a cluster's diagram, which `TopologyPicture` draws.
 struct Topology {
-  /// Nodes in one zone that differ only in id, host name and address.
+  /// A box in the diagram, which represents one node or several similar nodes in the same zone.
+  ///
+  /// Similar nodes differ only in id, host name and address.
   struct Box {
     let node: ClusterNode
     /// The ids of the other nodes that this box represents.
@@ -31,9 +33,9 @@ struct Topology {
   /// The Availability Zones, in the order of the nodes.
   let zones: [Zone]
   let audiences: [Audience]
-  /// A sentence on the quorum.
+  /// The caption that describes the quorum.
   let quorum: String
-  /// A sentence on replication.
+  /// The caption that describes the replication settings.
   let replication: String
   /// The AWS resources other than instances.
   let parts: [String]
@@ -60,9 +62,9 @@ struct Topology {
     return names.map { Zone(name: $0, boxes: boxes(of: nodes[$0] ?? [], in: cluster)) }
   }
 
-  /// The maximum number of separate boxes in a zone.
+  /// The maximum number of nodes in a zone that are always drawn as separate boxes.
   ///
-  /// Above this number, similar nodes share a box.
+  /// If a zone has more nodes, similar nodes share a box.
   private static let maxSeparateNodes = 2
 
   private static func boxes(of nodes: [ClusterNode], in cluster: Cluster) -> [Box] {

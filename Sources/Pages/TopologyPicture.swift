@@ -59,7 +59,9 @@ private struct Drawing {
     let widest = 340
     let leastWidth = 420
 
-    /// An upper bound for the width of 13 px sans-serif text, or of a title.
+    /// Estimates the width of a text in pixels, erring on the wide side.
+    ///
+    /// The estimate assumes a 13 px sans-serif font, or a larger font for a title.
     func width(of text: some StringProtocol, isTitle: Bool = false) -> Int {
       let units = text.unicodeScalars.reduce(0) { $0 + ($1.value < 0x1100 ? 1 : 2) }
       return Int(Double(units) * (isTitle ? 9.6 : 7.4)) + 1
