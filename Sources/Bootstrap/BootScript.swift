@@ -6,15 +6,17 @@ import Findings
 import Services
 import Text
 
-/// The shell code of a cluster's nodes, assembled from the files in `Steps` that the cluster needs.
+/// The shell code that runs on a cluster's nodes.
+///
+/// The code is assembled from the files in `Steps`, leaving out those that the cluster doesn't need.
 struct BootScript {
-  /// The file on the node that a script from `Steps` is written to.
+  /// Where a script from `Steps` is installed on the node.
   private enum Destination {
     /// The script is written to /usr/sbin/kafka-node as plain text, with its comments.
     case main
     /// The script is written to /etc/kafka-node/support.sh, without its comments.
     case support
-    /// The script is downloaded from Parameter Store if the cluster's bundle is `.full`.
+    /// The script is downloaded from Parameter Store if `cluster.bundle` is `.full`.
     ///
     /// Otherwise the script is written to /etc/kafka-node/support.sh.
     case bundle
@@ -30,7 +32,7 @@ struct BootScript {
     var isStep = false
     /// Whether the boot continues if the step fails.
     ///
-    /// The node then still counts as healthy.
+    /// A node still counts as healthy if an optional step fails.
     var isOptional = false
     let destination: Destination
     let isNeeded: Condition
@@ -99,7 +101,7 @@ struct BootScript {
     .functions("plain-logins", .bundle) { $1.security?.mechanism == .plain },
     .functions("zookeeper-logins", .bundle) { $1.isSecured && $1.hasZooKeeper },
     .step("metrics-agent") { $1.hasMetrics && !$1.release.hasMetricsAgent },
-    // Register the DNS record before the broker starts, because other nodes resolve its name immediately.
+    // Register the DNS record before the broker starts, because other nodes look up the broker's host name as soon as it joins.
     .step("route53") { $1.hostedZone != nil },
     .functions("leave") { $1.madeZone != nil },
     .step("start", .main),

@@ -1,12 +1,12 @@
 import CZlib
 
-/// Decompresses a gzip member (RFC 1952); nil if it is invalid or expands to more than 1 MiB.
+/// Decompresses gzip data (RFC 1952); nil if it is invalid or expands to more than 1 MiB.
 package func gunzipped(_ bytes: [UInt8]) -> [UInt8]? {
   guard bytes.starts(with: [0x1F, 0x8B]) else { return nil }
   var stream = unsafe z_stream()
-  // The window has 15 bits. Adding 16 selects the gzip format, as in `gzip(_:)`.
+  // Use a window size of 15 bits. Adding 16 tells zlib to expect the gzip format.
   let began = unsafe inflateInit2_(&stream, 15 + 16, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size))
-  precondition(began == Z_OK, "zlib has no memory")
+  precondition(began == Z_OK, "zlib is out of memory")
   defer { _ = unsafe inflateEnd(&stream) }
   var input = bytes
   var isWhole = false

@@ -19,7 +19,7 @@ package enum Encoding: String, Sendable, CaseIterable {
     }
   }
 
-  /// Whether the encoding is compressed.
+  /// Whether the encoding uses gzip.
   package var isCompressed: Bool { self == .gzip || self == .gzipBase64 }
 }
 

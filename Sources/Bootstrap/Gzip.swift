@@ -5,7 +5,7 @@ import CZlib
 /// The header has no file name or timestamp, so the same input always gives the same output.
 package func gzip(_ bytes: [UInt8]) -> [UInt8] {
   var stream = unsafe z_stream()
-  // The window has 15 bits. Adding 16 selects the gzip format (zlib manual, deflateInit2).
+  // Use a window size of 15 bits. Adding 16 tells zlib to write the gzip format (zlib manual, deflateInit2).
   let began = unsafe deflateInit2_(
     &stream,
     Z_BEST_COMPRESSION,
@@ -16,7 +16,7 @@ package func gzip(_ bytes: [UInt8]) -> [UInt8] {
     ZLIB_VERSION,
     Int32(MemoryLayout<z_stream>.size)
   )
-  precondition(began == Z_OK, "zlib has no memory")
+  precondition(began == Z_OK, "zlib is out of memory")
   defer { _ = unsafe deflateEnd(&stream) }
   var input = bytes
   let bound = unsafe Int(deflateBound(&stream, UInt(input.count)))
@@ -28,7 +28,7 @@ package func gzip(_ bytes: [UInt8]) -> [UInt8] {
       unsafe stream.avail_out = UInt32(bound)
       // The buffer is large enough for the whole output, so one call is enough.
       let ended = unsafe deflate(&stream, Z_FINISH)
-      precondition(ended == Z_STREAM_END, "zlib's own bound was too small")
+      precondition(ended == Z_STREAM_END, "the compressed output is larger than zlib's deflateBound")
     }
     count = unsafe Int(stream.total_out)
   }

@@ -33,7 +33,7 @@ package struct NodeBundle: Sendable {
 
   /// The line of node.env that gives the bundle's path in Parameter Store.
   ///
-  /// The path includes the bundle's hash, so an instance from an older launch template version still finds its own
-  /// bundle.
+  /// The path includes the bundle's hash. An instance launched from an older version of the launch template therefore
+  /// downloads the matching older bundle.
   func setting(below path: String) -> String { "BUNDLE=\("\(path)/\(text.sha256)".shellWord)\n" }
 }

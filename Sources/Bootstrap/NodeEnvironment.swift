@@ -12,15 +12,15 @@ package enum NodeEnvironment {
 
   /// The settings of nodes that share a launch template: one common file, and one file per node.
   ///
-  /// The step `claim` copies one node's file to broker.env. The last line of the common file reads broker.env.
+  /// The `claim` boot step copies one node's file to broker.env, and the common file sources broker.env on its last line.
   static func shared(by nodes: [RenderedNode], in cluster: Cluster) -> (all: String, own: [String]) {
     let variables = nodes.map { self.variables(for: $0, in: cluster) }
-    // Keep BROKER_ID and VOLUME_UUID out of the common file. The boot step `claim` installs a broker's files only while
-    // these variables are unset.
+    // Keep BROKER_ID and VOLUME_UUID out of the common file. If they were already set, the `claim` boot step would not
+    // install the broker's own files.
     let common = variables[0].filter { variable in
       !["BROKER_ID", "VOLUME_UUID"].contains(variable.name) && variables.allSatisfy { $0.contains { $0 == variable } }
     }
-    // A node learns its broker id only when it attaches a volume. Until then, it must run the boot steps of every broker.
+    // A node learns its broker id only when it attaches a volume. Until then, `STEPS` lists every boot step that any broker needs.
     let unknown = [("BROKER_ID", ""), ("STEPS", words(BootScript.steps(of: nodes, in: cluster).all) ?? "")]
     let own = variables.map { variables in
       text(variables.filter { variable in !common.contains { $0 == variable } })
@@ -33,7 +33,7 @@ package enum NodeEnvironment {
     variables.map { "\($0.name)=\($0.value.shellWord)\n" }.joined()
   }
 
-  /// The settings of a node, in the order of the file.
+  /// The variables in a node's node.env, in the order in which they are written.
   package static func variables(for rendered: RenderedNode, in cluster: Cluster) -> [(name: String, value: String)] {
     let steps = BootScript.steps(of: [rendered], in: cluster)
     let node = rendered.node
@@ -46,7 +46,7 @@ package enum NodeEnvironment {
       ("CLUSTER_ID", cluster.givenID?.value),
       ("BROKER_ID", String(node.id)),
       ("BOOTSTRAP", cluster.clientSettings.bootstrap),
-      // kafka-console-producer has `--bootstrap-server` since Kafka 2.5 (KIP-499).
+      // Before Kafka 2.5, kafka-console-producer needs `--broker-list` instead of `--bootstrap-server` (KIP-499).
       ("PRODUCER_OPTION", cluster.release.number < Version(5, 5, 0) ? "--broker-list" : nil),
       ("STEPS", words(steps.all)),
       ("OPTIONAL_STEPS", words(steps.optional)),
@@ -66,7 +66,7 @@ package enum NodeEnvironment {
       ("SCHEMAS", rendered.firstTopic.map { "\($0.name) --replication-factor \($0.copies)" }),
       ("BROKER_COUNT", cluster.createsTopics(on: node) ? String(cluster.nodes.count) : nil),
       ("REPOSITORY", cluster.checkout.repository),
-      // The step `checkout` fetches the pinned commit, or else the branch.
+      // The `checkout` boot step fetches the pinned commit if there is one, otherwise the branch.
       ("COMMIT", cluster.commit ?? cluster.checkout.ref),
       ("DIRECTORY", cluster.checkout.directory),
       ("PACKAGES", words(cluster.packages)),
@@ -89,8 +89,8 @@ package enum NodeEnvironment {
 
   /// The UUID of a broker's data volume.
   ///
-  /// The UUID is derived from the cluster's name, the broker's id and the profile's `cluster_id`. A replacement instance therefore finds
-  /// the same volume.
+  /// The UUID is derived from the cluster name, the broker id and the profile's `cluster_id`. A replacement instance
+  /// gets the same UUID, and uses it to recognize the broker's volume.
   static func volumeUUID(_ names: [String]) -> String {
     var digits = (names.joined(separator: " ") + "\n").sha256[...]
     return [8, 4, 4, 4, 12].map { count in
@@ -102,7 +102,7 @@ package enum NodeEnvironment {
   /// The variables that the boot steps need in a secured cluster.
   private static func security(of node: ClusterNode, in cluster: Cluster) -> [(name: String, value: String?)] {
     guard let security = cluster.security else { return [] }
-    // Each name selects a shell function that prints JAAS configuration: `scram` selects `print_scram_logins`.
+    // Each name selects a shell function that prints JAAS configuration. For example, `scram` selects `print_scram_logins`.
     let logins = [security.mechanism == .plain ? "plain" : "scram"] + (cluster.hasZooKeeper ? ["zookeeper"] : [])
     let protocolOfNodes = cluster.interBrokerListener.securityProtocol.value.rawValue
     return [

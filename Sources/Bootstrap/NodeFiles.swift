@@ -10,7 +10,7 @@ struct NodeFile {
   /// Whether the cluster's bundle installs the file.
   var isBundled = false
 
-  /// The file as an item of cloud-init's `write_files`, which creates it with mode 0644.
+  /// The file as an entry in cloud-init's `write_files`, with the default mode of 0644.
   var item: Node { ["path": .string(path), "content": .literal(content)] }
 
   /// The files that differ between launch templates.

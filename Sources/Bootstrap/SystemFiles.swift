@@ -22,7 +22,8 @@ enum SystemFiles {
 
   /// The commands that cloud-init runs at the end of an instance's first boot.
   ///
-  /// `systemctl enable` comes first. If the instance loses power before that command has run, Kafka never starts.
+  /// Run `systemctl enable` before the other commands. If the instance loses power before the unit is enabled, Kafka
+  /// won't start on later boots.
   static func commands(of cluster: Cluster) -> [String] {
     [
       "systemctl enable kafka-node",
@@ -37,7 +38,7 @@ enum SystemFiles {
   /// This command runs before the profile's own `runcmd` commands, which may need the broker.
   static let waitForBroker = "until kafka-node status --json | grep -q '\"up\": true'; do sleep 10; done"
 
-  /// Returns the profile's `write_files`, with each systemd drop-in for kafka-node.service copied to kafka-node-boot.service.
+  /// Returns the profile's `write_files`, plus a copy of each kafka-node.service drop-in for kafka-node-boot.service.
   ///
   /// Such drop-ins typically set a proxy, which the boot steps need too.
   static func withBootDropIns(_ files: [Node]) -> [Node] {
@@ -52,10 +53,10 @@ enum SystemFiles {
 
   /// The systemd unit that starts and stops Kafka.
   ///
-  /// The unit has no process, so needrestart never restarts it after a library update.
+  /// The unit has no running process. This stops the needrestart tool from restarting Kafka after a library update.
   ///
-  /// When the unit stops, it deletes the node's DNS record before it stops the broker. EC2 may cut the power before a
-  /// slow broker has stopped.
+  /// On shutdown, the unit first deletes the node's DNS record and then stops the broker. In the opposite order, EC2
+  /// could cut the power before a slow broker has stopped, leaving the DNS record behind.
   private static func service(deletesRecord: Bool) -> String {
     """
     [Unit]
@@ -74,10 +75,10 @@ enum SystemFiles {
 
   /// The systemd unit that runs and retries the boot steps.
   ///
-  /// Restarting it leaves the containers running.
+  /// Restarting this unit leaves the containers running.
   ///
-  /// The unit enables SIGPIPE, which systemd ignores by default. `is_unused` needs the signal to stop reading at the
-  /// first written sector.
+  /// The unit enables SIGPIPE, which systemd ignores by default. The disk check `is_unused` relies on that signal to
+  /// stop reading as soon as it finds a sector with data.
   private static let bootService = """
     [Unit]
     After=kafka-node.service
@@ -92,8 +93,8 @@ enum SystemFiles {
 
   /// The systemd drop-in that makes Docker depend on the data volume.
   ///
-  /// In a secured cluster, it also runs `kafka-node guard`, which blocks non-root access to the instance metadata
-  /// service. If the AMI's firewall does not support that rule, the broker starts anyway.
+  /// In a secured cluster, the drop-in also runs `kafka-node guard`, which blocks non-root access to the instance
+  /// metadata service. If the AMI's firewall can't block that access, the broker starts anyway.
   private static func dockerDropIn(of cluster: Cluster) -> String {
     """
     [Unit]

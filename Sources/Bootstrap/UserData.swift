@@ -7,7 +7,7 @@ import YAML
 
 /// The user-data of one launch template: a `#cloud-config` document.
 package struct UserData: Sendable {
-  /// EC2's limit in bytes, before base64 (Amazon EC2 user guide, "Work with instance user data").
+  /// EC2's size limit for user-data, in bytes before base64 encoding (Amazon EC2 user guide, "Work with instance user data").
   package static let limit = 16_384
 
   /// The document, as cloud-init reads it.
@@ -19,7 +19,7 @@ package struct UserData: Sendable {
   /// Whether the user-data fits EC2's size limit.
   package var fits: Bool { (gzip ?? document).count <= Self.limit }
 
-  /// The files and other keys of the document, with their sizes in bytes.
+  /// The size in bytes of each embedded file, and of each other top-level section of the user-data.
   package var parts: [(name: String, size: Int)] {
     (tree["write_files"]?.sequence ?? []).map { ($0.mapping?["path"]?.scalar?.text ?? "", $0.yamlBytes.count) }
       + tree.entries.dropFirst().map { ($0.key, $0.value.yamlBytes.count) }
@@ -43,15 +43,15 @@ package struct UserData: Sendable {
 
 /// Builds the user-data of a cluster's launch templates, and stores the parts that they share.
 package struct UserDataBuilder: Sendable {
-  /// The name of the support functions' file, both in /etc/kafka-node and in the output directory.
+  /// The name of the shell file with the support functions, both in /etc/kafka-node and in the output directory.
   package static let supportName = "support.sh"
 
-  /// The cluster's bundle, if it has one.
+  /// The content that nodes download at boot because it doesn't fit in the user-data; nil if everything fits.
   package let bundle: NodeBundle?
   private let cluster: Cluster
   private let script: BootScript
   private let bundleSetting: String
-  /// The files that all nodes have, except the support functions.
+  /// The files that are the same on all nodes, except support.sh.
   private let commonFiles: [Node]
   private let support: (text: Node, packed: Node)
 
@@ -107,7 +107,7 @@ package struct UserDataBuilder: Sendable {
     return cluster.bundle == .monitoring ? NodeFile(path: file.path, content: "{}\n").item : nil
   }
 
-  /// The whole document: our files and commands, followed by the profile's `cloud_config`.
+  /// The whole cloud-config document: the generated files and commands, followed by the profile's `cloud_config`.
   private func tree(_ files: [Node]) -> Mapping {
     let config = cluster.cloudConfig
     let commands = config["runcmd"]?.sequence ?? []
