@@ -6,9 +6,12 @@ import Text
 
 /// The client code that `cluster.sh connect` prints, with `@SERVERS@` in place of the bootstrap servers.
 enum ClientExamples {
-  /// The listener whose addresses only EC2 knows; a public listener is preferred.
+  /// The client listener, if it advertises addresses that must be looked up in EC2.
   ///
-  /// The saved client settings are for one security protocol, so listeners with another protocol are left out.
+  /// A public listener is preferred.
+  ///
+  /// Only listeners with the default client listener's security protocol are considered, because the saved client
+  /// settings work with no other protocol.
   static func listenerWithAddresses(of cluster: Cluster) -> (port: Int, field: String)? {
     let standard = cluster.listenerOfClients
     let listener =

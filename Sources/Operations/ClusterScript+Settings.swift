@@ -12,7 +12,7 @@ extension ClusterScript {
 
   static let acceptedHashesName = "ACCEPTED_HASHES"
 
-  /// The accepted hashes that `roll` treats as up to date, each written as `BROKER:PART:HASH`.
+  /// The hashes that `cluster.sh roll` accepts as up to date, each written as `BROKER:PART:HASH`.
   static func acceptedHashes(of nodes: [Int: Mapping]) -> String {
     var words: [String] = []
     for (id, facts) in nodes.sorted(by: { $0.key < $1.key }) {
@@ -34,7 +34,8 @@ extension ClusterScript {
         ].joined(separator: " ")
       }
     }
-    // If the security group allows only private CIDR blocks, SSH to a public address would be blocked.
+    // Use the private address for SSH if administrators connect only from private CIDR blocks. The security group would
+    // block their connections to the public address.
     let usesPublicAddress = network.administrators.isEmpty || network.hasRemoteAdministrators
     return [
       ("NODES", nodes.joined(separator: "\n")),
@@ -69,9 +70,10 @@ extension ClusterScript {
       + settingsByHand(of: cluster) + AccountSettings.all(of: cluster)
   }
 
-  /// One row for each user: the user name and the test topic.
+  /// One row for each user, with the user name and the name of the test topic (`first`).
   ///
-  /// A hyphen replaces the topic if the user may not read it. The result is empty if clients don't authenticate.
+  /// If the user isn't allowed to read the test topic, the row has a hyphen instead. The result is empty if clients
+  /// don't authenticate.
   static func clientUsers(of cluster: Cluster) -> String {
     guard let security = cluster.security, cluster.listenerOfClients.securityProtocol.value.hasKeys else { return "" }
     return security.users.map { user in
@@ -100,7 +102,9 @@ extension ClusterScript {
     return rows.isEmpty ? [] : [("UI", rows.joined(separator: "\n")), ("MOUNT", cluster.data.mount.value)]
   }
 
-  /// The stack parameters that the script looks up, with `:ZONE` after a subnet and `:BROKER` after a volume.
+  /// The names of the CloudFormation parameters that `cluster.sh` must find values for.
+  ///
+  /// A subnet parameter has the suffix `:ZONE`, and a volume parameter has the suffix `:BROKER`.
   private static func parameters(of cluster: Cluster) -> String {
     let zones = cluster.nodes.zones.filter { cluster.network.subnet(in: $0) == nil }
     let ofGroup = cluster.makesSecurityGroup ? (cluster.network.vpc == nil ? ["Vpc"] : []) : []
@@ -113,11 +117,12 @@ extension ClusterScript {
     return (ofGroup + clients + subnets + volumes + key).joined(separator: " ")
   }
 
-  /// The settings of resources that the script creates itself.
+  /// The settings for the AWS resources that `cluster.sh` creates directly with the AWS CLI.
   private static func settingsByHand(of cluster: Cluster) -> [Setting] {
     let volume = cluster.data.volume
     let type = volume.type.value
-    // Pass the defaults explicitly, because ModifyVolume keeps omitted values. restore.sh expects the size last.
+    // Pass even default values, because ModifyVolume leaves omitted settings unchanged. Keep `--size` last, where
+    // restore.sh expects it.
     let options = [
       "--volume-type \(type.rawValue)", (volume.iops?.value ?? type.standardOperations).map { "--iops \($0)" },
       (volume.throughput?.value ?? type.standardThroughput).map { "--throughput \($0)" },
@@ -128,7 +133,7 @@ extension ClusterScript {
     let tags = (Tag.identity(of: cluster) + own).map {
       "{\"Key\": \($0.key.jsonText), \"Value\": \($0.value.jsonText)}"
     }
-    // From slowest to fastest (Amazon EBS user guide, "Amazon EBS volume types").
+    // The volume types are listed from slowest to fastest (Amazon EBS user guide, "Amazon EBS volume types").
     let slowerTypes = ["standard", "sc1", "st1", "gp2", "gp3", "io1", "io2"].prefix { $0 != type.rawValue }
     let groups = cluster.launches.map { launch in
       let subnets = launch.nodes.zones.compactMap(cluster.network.subnet)
@@ -149,7 +154,9 @@ extension ClusterScript {
       } ?? [])
   }
 
-  /// Whether the script must open SSH to the machine that runs it: without a role, Systems Manager is unavailable.
+  /// Whether `cluster.sh` must allow SSH from the machine that runs it.
+  ///
+  /// SSH is needed if the nodes have no IAM role, because Systems Manager then can't reach them.
   static func needsSSH(_ cluster: Cluster) -> Bool { !cluster.makesRoles && cluster.network.administrators.isEmpty }
 
   /// The security group's rules, one row for each source with its ports.

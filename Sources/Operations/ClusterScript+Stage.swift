@@ -3,7 +3,7 @@ import Cluster
 import Services
 
 extension ClusterScript {
-  /// The files that apply the cluster's stage, if it has one.
+  /// The shell files that carry out the current stage of a multi-stage change, such as an upgrade.
   static func partsOfStage(of cluster: Cluster) -> (commands: [String], onNode: [String]) {
     switch cluster.stage?.change {
     case nil: ([], [])

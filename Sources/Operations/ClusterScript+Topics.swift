@@ -1,7 +1,9 @@
 import Cluster
 
 extension ClusterScript {
-  /// The files that list topics and, if the profile declares some, apply changes to them.
+  /// The shell files that list topics and apply topic changes.
+  ///
+  /// The files for topic changes are included only if the profile declares topics.
   static func partsOfTopics(of cluster: Cluster) -> (commands: [String], onNode: [String]) {
     var (commands, onNode) = (["topics"], ["topic-list"])
     if !cluster.topics.isEmpty {

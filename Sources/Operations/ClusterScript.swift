@@ -7,7 +7,9 @@ import Services
 import Text
 package import YAML
 
-/// Assembles `cluster.sh` from a header of settings and the files of `Commands` that the cluster can use.
+/// Assembles `cluster.sh` from a header of settings and the shell files in `Commands`.
+///
+/// Files that the cluster doesn't need are left out.
 package enum ClusterScript {
   /// The script's name in the output directory.
   package static let path = "cluster.sh"
@@ -15,7 +17,7 @@ package enum ClusterScript {
   /// The file in which the script records the account and region of the first launch.
   package static let placeOfLaunch = "launched-in"
 
-  /// Whether a script was written for a cluster that may have been launched without `cluster.sh`.
+  /// Whether an existing `cluster.sh` marks its cluster as possibly launched by hand.
   package static func followsOlder(_ script: [UInt8]) -> Bool {
     String(decoding: script, as: UTF8.self).includes("\nPASTED='yes'\n")
   }
@@ -39,7 +41,7 @@ package enum ClusterScript {
     )
     let commands = parts.map { select(text(ofPart: $0), for: features) }.joined(separator: "\n")
     let variables = variables(in: commands)
-    // The next render reads PASTED back.
+    // Write only the variables that the script uses. Keep `PASTED=yes` even if it is unused, because the next render reads it.
     let settings = all.filter { variables.contains(Array($0.0.utf8)[...]) || $0 == ("PASTED", "yes") }
     return """
       #!/bin/bash
@@ -52,14 +54,14 @@ package enum ClusterScript {
       """ + commands
   }
 
-  /// The settings in a script's header, except the settings that are derived from other files.
+  /// Extracts the settings from the header of `cluster.sh`, leaving out those that are derived from other output files.
   package static func settings(in script: [UInt8]) -> [UInt8] {
     let derived = ["PARAMETERS=", "\(acceptedHashesName)="]
     return script.lines.prefix { !$0.starts(with: "set -e".utf8) }
       .filter { line in !derived.contains { line.starts(with: $0.utf8) } }.flatMap { $0 + [UInt8(ascii: "\n")] }
   }
 
-  /// The upper-case variables that shell text reads.
+  /// The names of the upper-case variables that the given shell code reads.
   private static func variables(in commands: String) -> Set<ArraySlice<UInt8>> {
     let names = Array(commands.utf8).pieces(between: UInt8(ascii: "$")).dropFirst().lazy.map { piece in
       piece.drop { $0 == UInt8(ascii: "{") }.prefix { $0.isCapital || $0 == UInt8(ascii: "_") }
@@ -67,7 +69,7 @@ package enum ClusterScript {
     return Set(names.filter { !$0.isEmpty })
   }
 
-  /// The files of `Commands` that a cluster needs, in script order.
+  /// The shell files in `Commands` that a cluster needs, in the order in which they appear in `cluster.sh`.
   private static func parts(of cluster: Cluster) -> [String] {
     let hasUI = cluster.services.contains { $0.facts.service.isUserInterface }
     var parts = ["head", "lock", "account", "resources", "checks", "set-aside", "launch", "lost-volumes"]
@@ -81,7 +83,7 @@ package enum ClusterScript {
     let topics = partsOfTopics(of: cluster)
     let stage = partsOfStage(of: cluster)
     parts += topics.commands + stage.commands
-    // The node functions begin in on-node.sh and end in health.sh.
+    // The order matters: the functions that run on the nodes must come between on-node.sh and health.sh.
     let watchesZooKeeper = cluster.mode == .zookeeper || cluster.hasMigratingControllers
     parts += ["on-node", "node-changes", "kafka", watchesZooKeeper ? "zookeeper" : "controllers"]
     parts += (cluster.hasZooKeeper ? ["zookeeper-tools"] : []) + topics.onNode + stage.onNode
@@ -98,14 +100,16 @@ package enum ClusterScript {
     }
   }
 
-  /// The files that create resources where neither CloudFormation nor Terraform does.
+  /// The shell files that create AWS resources for a cluster that uses neither CloudFormation nor Terraform.
   private static func partsByHand(of cluster: Cluster) -> [String] {
     let hasGroups = cluster.launchForm == .autoscaling
     return (cluster.makesSecurityGroup && !hasGroups ? ["security-group"] : []) + (cluster.makesRoles ? ["roles"] : [])
       + ["volumes", hasGroups ? "groups" : "instances", "backup"]
   }
 
-  /// The features that `#if` can test, besides the names of the included files and of the settings that are not empty.
+  /// The feature names that `#if` lines in the shell files can test.
+  ///
+  /// An `#if` line can also test whether a file is included, or whether a setting has a value.
   private static func features(of cluster: Cluster) -> [String] {
     // Whether deploying would replace a lost volume with a blank volume while other brokers are still down.
     let cannotHold =
@@ -142,7 +146,9 @@ package enum ClusterScript {
     return features.filter(\.value).map(\.key)
   }
 
-  /// Evaluates the lines `#if FEATURE`, `#if !FEATURE`, `#else` and `#endif`, which are comments to the shell.
+  /// Evaluates the directives `#if FEATURE`, `#if !FEATURE`, `#else` and `#endif` in a shell file.
+  ///
+  /// The shell itself treats these lines as comments.
   private static func select(_ text: Substring, for features: Set<String>) -> String {
     var conditions: [Bool] = []
     var lines: [Substring] = []
@@ -162,7 +168,7 @@ package enum ClusterScript {
     return lines.joined(separator: "\n")
   }
 
-  /// A file of `Commands`, or one shared with the boot steps, without its `#!` line.
+  /// The text of a shell file from `Commands` or `Steps`, without its `#!` line.
   private static func text(ofPart name: String) -> Substring {
     guard let file = unsafe cluster_command(name) ?? boot_step(name) else {
       preconditionFailure("CSteps has no \(name).sh")
