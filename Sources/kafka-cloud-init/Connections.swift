@@ -40,7 +40,9 @@ private func tryConnections(_ endpoints: ArraySlice<Endpoint>, until deadline: I
   return results.map { $0 ?? .silent }
 }
 
-/// Sends a Kafka protocol request and returns the response without its length prefix, or nil after `timeout` seconds.
+/// Sends a Kafka protocol request, and returns the response without its length prefix.
+///
+/// Returns nil if no response arrives within `timeout` seconds.
 func response(from endpoint: Endpoint, to request: [UInt8], timeout: Int) -> [UInt8]? {
   let (socket, result) = begin(endpoint)
   guard socket >= 0 else { return nil }

@@ -4,7 +4,7 @@ import Findings
 import Text
 
 extension Diagnostics {
-  /// Adds the notes to read before using newly rendered user-data.
+  /// Adds notes that the user should read before using newly rendered user-data.
   mutating func addDeliveryNotes(for cluster: Cluster) {
     let forms = cluster.forms.map(\.value.rawValue).joined(separator: ", ")
     if cluster.forms.allSatisfy({ $0.mark == nil }) {

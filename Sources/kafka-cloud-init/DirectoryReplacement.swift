@@ -14,7 +14,7 @@ import Text
 
 /// The output directory, locked so that only one run changes it at a time.
 ///
-/// Other runs wait. The kernel releases the lock when the process exits.
+/// Other runs wait for the lock. The kernel releases it when the process exits.
 struct OutputDirectory: ~Copyable {
   let path: String
   private let created: [String]
@@ -38,8 +38,8 @@ struct OutputDirectory: ~Copyable {
 
 /// Replaces a directory atomically with a new version.
 ///
-/// The new version is staged beside the old version. A failed run removes the staging directory. After a crash, the
-/// next run removes it. The user's own files stay in the directory throughout.
+/// The new version is written to a staging directory next to the old version. If the run fails, it removes the staging
+/// directory. If it crashes, the next run does that. The user's own files stay in place throughout.
 final class DirectoryReplacement {
   private let directory: String
   private let staging: String
@@ -62,7 +62,8 @@ final class DirectoryReplacement {
 
   /// Removes the staging directory.
   ///
-  /// The manifest is removed last, because it distinguishes generated files from the user's files.
+  /// Remove the render manifest last. If this run is interrupted, the next run needs the manifest to tell generated
+  /// files from the user's files.
   private func clear() {
     for name in (try? names(in: staging)) ?? [] where !name.isSame(as: RenderManifest.path) {
       remove("\(staging)/\(name)")
@@ -92,7 +93,7 @@ final class DirectoryReplacement {
     switch kind(at: "\(directory)/\(path)") {
     case .directory: throw FileError("replace", "\(directory)/\(path)", code: EISDIR)
     case .other where !isChanged:
-      // A checkout or an archive may have dropped the executable bit.
+      // Treat a missing executable bit as a change. A git checkout or an archive may have dropped the bit.
       let canRun = unsafe access("\(directory)/\(path)", X_OK) == 0
       isChanged = (try? readFile("\(directory)/\(path)", .regular)) != bytes || isExecutable && !canRun
     case .other: break
@@ -134,8 +135,9 @@ final class DirectoryReplacement {
 
   /// Moves the user's own files from the staging directory back to the output directory.
   ///
-  /// After a swap, the staging directory has the original files and the output directory has hard links to them. If
-  /// `replacing` is true, the originals replace those links, which preserves owners, modes and recent changes.
+  /// After the two directories are swapped, the user's original files are in the staging directory, and the output
+  /// directory has hard links to them. If `replacing` is true, the originals are moved back over those links. This
+  /// preserves owners, modes and recent edits.
   private func restoreUserFiles(except written: WrittenFiles, in parent: String = "", replacing: Bool) throws(FileError)
   {
     for name in try names(in: "\(staging)/\(parent)") where !written.contains(parent + name) {
@@ -167,7 +169,7 @@ final class DirectoryReplacement {
   }
 }
 
-/// Follows a symbolic link to its directory; returns any other path unchanged.
+/// Resolves a symbolic link to a directory, and returns any other path unchanged.
 private func resolved(_ path: String) throws(FileError) -> String {
   if kind(at: path) != .other { return path }
   guard let target = unsafe realpath(path, nil) else { throw FileError("replace", path) }

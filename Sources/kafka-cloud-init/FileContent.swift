@@ -10,15 +10,15 @@ import YAML
 /// A wrong path may point to a file with passwords, and diagnostics often end up in CI logs. Diagnostics therefore
 /// quote a file only if it is of the expected kind.
 struct FileContent {
-  /// The diagnostic for a file of another kind.
+  /// The id of the error to report if a file is not of the expected kind.
   let id: Diagnostic.ID
   let noun: String
   /// The words that follow "specify" in the help text for a wrong file.
   let description: String
-  /// Example lines, shown for an empty file.
+  /// Example lines to suggest if the file is empty.
   let beginning: [String]
   private let keys: [String]
-  /// The prefix of user-defined keys.
+  /// The prefix of user-defined YAML keys, such as `x-` in a compose file.
   private let extensionPrefix: String?
 
   static let profile = FileContent(
@@ -44,15 +44,15 @@ struct FileContent {
 
   /// Whether the file name suggests YAML.
   ///
-  /// This is also true for standard input and pipes, which have no file name.
+  /// Standard input and pipes have no file name, so they are assumed to be YAML.
   func isNamed(_ path: String) -> Bool {
     path == "-" || path.ends(with: ".yaml") || path.ends(with: ".yml")
       || path.begins(with: "/dev/") || path.begins(with: "/proc/self/fd/")
   }
 
-  /// The reason that the file is not of this kind, or nil if it may be.
+  /// Explains why the file is not of the expected kind; nil if it could be.
   ///
-  /// The reason does not quote the file's content.
+  /// The explanation never quotes the file, which could contain passwords.
   func fault(of source: Source, document: Node?, findings: [Diagnostic]) -> String? {
     guard let document else {
       if looksRight(source.bytes) { return nil }
@@ -71,7 +71,9 @@ struct FileContent {
   /// The reason given when a compose file is passed as a profile.
   static let isComposeFile = "it is a compose file"
 
-  /// Whether a file passed as a profile has `services` and no key that only profiles have.
+  /// Whether a file that was passed as a profile is really a compose file.
+  ///
+  /// That is the case if it has `services` and all its top-level keys are valid in a compose file.
   func isComposeFile(_ document: Node?) -> Bool {
     guard id == Self.profile.id, let names = document?.mapping?.entries.map(\.key),
       names.contains(where: { $0 == "services" })
@@ -81,14 +83,16 @@ struct FileContent {
     return names.allSatisfy { $0.begins(with: "x-") || Self.composeFile.keys.contains($0) }
   }
 
-  /// Service keys that the Compose specification has and profiles don't.
+  /// The YAML keys that are valid for a service in a compose file, but not in a profile.
   private static let composeKeys: Set<String> = [
     "build", "cap_add", "container_name", "deploy", "entrypoint", "env_file", "expose", "extra_hosts", "healthcheck",
     "hostname",
     "labels", "links", "logging", "networks", "privileged", "restart", "secrets", "ulimits", "working_dir",
   ]
 
-  /// Whether the services look like those of a compose file, whose variables may hold passwords.
+  /// Whether the `services` section looks like it comes from a compose file.
+  ///
+  /// Such a file must not be quoted, because its environment variables may hold passwords.
   private static func hasComposeServices(_ document: Node) -> Bool {
     document.mapping?["services"]?.mapping?.entries.contains { service in
       service.value.mapping?.entries.contains { setting in
@@ -99,15 +103,15 @@ struct FileContent {
     } == true
   }
 
-  /// Whether the name is a known key or a likely misspelling of one.
+  /// Whether the name is a known top-level YAML key, or a likely misspelling of one.
   private func isKey(_ name: String) -> Bool {
     keys.contains(name) || extensionPrefix.map { name.begins(with: $0) } == true
       || nearest(to: name, in: keys) != nil
   }
 
-  /// Whether every unindented line starts with a known key.
+  /// Whether every unindented line starts with a known YAML key.
   ///
-  /// Such a file is of this kind, even if it has syntax errors.
+  /// If so, the file is treated as the expected kind, even if it has syntax errors.
   private func looksRight(_ bytes: [UInt8]) -> Bool {
     var hasKey = false
     for line in bytes.split(separator: UInt8(ascii: "\n")) {

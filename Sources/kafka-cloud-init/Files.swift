@@ -6,7 +6,7 @@ import Text
   import Glibc
 #endif
 
-/// A file that could not be read or written.
+/// An error from reading or writing a file.
 struct FileError: Error {
   /// The verb that follows "can't" in the message.
   let action: String
@@ -119,13 +119,13 @@ func writeErrors(_ text: String) {
 
 /// Creates a file.
 ///
-/// Fails if it already exists.
+/// Fails if the file already exists.
 func writeFile(_ bytes: [UInt8], to path: String, isExecutable: Bool = false) throws(FileError) {
   let descriptor = unsafe open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, isExecutable ? 0o777 : 0o666)
   guard descriptor >= 0 else { throw FileError("write", path) }
   var failure: FileError?
   do throws(FileError) { try writeAll(bytes, to: descriptor, path: path) } catch { failure = error }
-  // A full disk may show only when the file is closed.
+  // Check the result of `close`, because some file systems report a full disk only then.
   if close(descriptor) != 0 && failure == nil { failure = FileError("write", path) }
   if let failure { throw failure }
 }

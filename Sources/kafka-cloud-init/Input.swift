@@ -12,7 +12,9 @@ func profileNames() -> [String] {
     .sorted()
 }
 
-/// Reads profiles, with `extends` and `--set` applied, and upstream compose files.
+/// Reads profiles and upstream compose files.
+///
+/// `extends` and `--set` are applied to each profile.
 struct Input {
   /// The longest allowed chain of `extends`.
   private static let maxExtendsDepth = 15
@@ -21,10 +23,14 @@ struct Input {
   /// Errors in the values of `--set`.
   let diagnostics: Diagnostics
   private(set) var isUnreadable = false
-  /// The base profiles of the profile that is being read, each with the location of the `extends` key that names it.
+  /// The profiles that the current profile extends, directly or indirectly.
+  ///
+  /// `mark` is the location of the `extends` key that refers to each one.
   private var bases: [(tree: Node, mark: SourceMark?)] = []
 
-  /// The maximum number of `--set` overrides, limited because each override copies the profile's tree.
+  /// The maximum number of `--set` overrides.
+  ///
+  /// The limit exists because each override copies the whole parsed profile.
   private static let maxOverrides = 1_000
 
   init(overrides: [String] = [], delivery: [DeliveryForm]? = nil) {
@@ -66,7 +72,7 @@ struct Input {
     return Pipeline.Document(document, findings: found)
   }
 
-  /// Reads a profile given by its path, or as NAME for profiles/NAME.yaml.
+  /// Reads a profile, given either its path or a bare name such as `prod` for profiles/prod.yaml.
   private mutating func document(of profile: String, into diagnostics: inout Diagnostics) -> Node? {
     let isPath = profile == "-" || profile.includes("/") || profile.ends(with: ".yaml") || profile.ends(with: ".yml")
     let path = isPath ? profile : "profiles/\(profile).yaml"
@@ -173,7 +179,7 @@ struct Input {
         .extendsLoop,
         "`\(name)` also extends this profile",
         at: lower.mark,
-        help: "remove one `extends`"
+        help: "remove `extends` from one of the profiles to break the loop"
       )
       return nil
     }
@@ -193,7 +199,9 @@ struct Input {
 }
 
 extension [UInt8] {
-  /// Converts UTF-16 with a byte order mark, which PowerShell's `>` and some editors write, to UTF-8.
+  /// Converts the bytes to UTF-8 if they are UTF-16 with a byte order mark.
+  ///
+  /// PowerShell's `>` operator and some editors write such files.
   fileprivate var inUTF8: [UInt8] {
     guard let low = [[0xFF, 0xFE], [0xFE, 0xFF]].firstIndex(where: starts), count.isMultiple(of: 2) else { return self }
     let units = stride(from: 2, to: count, by: 2).map { UInt16(self[$0 + low]) | UInt16(self[$0 + 1 - low]) << 8 }

@@ -8,7 +8,7 @@ extension Operand {
 
   static let profiles = Operand("PROFILE", .profile, count: .oneOrMore, profileSummary)
 
-  private static let profileSummary = "A file, NAME for `profiles/NAME.yaml`, or `-` for standard input"
+  private static let profileSummary = "A path, a NAME (short for `profiles/NAME.yaml`), or `-` for standard input"
 }
 
 extension Option {
@@ -72,6 +72,6 @@ extension Choice<Encoding> {
   static let encoding = Choice(
     "encoding",
     value: "ENCODING",
-    "Encoding of the user-data; by default plain, or gzip+base64 if that exceeds EC2's size limit"
+    "Encoding of the user-data; by default plain, or gzip+base64 if plain text exceeds EC2's size limit"
   )
 }

@@ -113,7 +113,7 @@ private struct RunningProgram {
   let process: pid_t
   /// When the program times out, in milliseconds on the `uptime` clock.
   var deadline: Int
-  /// The read ends for standard output and standard error; nil once closed.
+  /// The pipes that carry the program's standard output and standard error; each becomes nil when it is closed.
   var pipes: [Int32?]
   private var written: [[UInt8]] = [[], []]
 
@@ -135,7 +135,7 @@ private struct RunningProgram {
     }
   }
 
-  /// The reply, or nil while the program is running.
+  /// The program's exit status and output, or nil while it is running.
   ///
   /// Kills a program that has timed out.
   func end() -> Reply? {
@@ -150,7 +150,7 @@ private struct RunningProgram {
       repeat { ended = unsafe waitpid(process, &status, 0) } while ended < 0 && errno == EINTR
     }
     for pipe in pipes.compactMap(\.self) { close(pipe) }
-    // WIFEXITED and WEXITSTATUS of <sys/wait.h> are macros, which Swift can't import.
+    // Decode the status by hand, because Swift can't import the macros WIFEXITED and WEXITSTATUS from <sys/wait.h>.
     let signal = status & 0x7F
     let code = signal == 0 ? (status >> 8) & 0xFF : signal + 128
     return Reply(status: wasStopped ? nil : code, output: written[0], errors: written[1])

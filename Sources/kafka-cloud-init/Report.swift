@@ -21,7 +21,7 @@ extension ColorChoice {
 
   /// Whether to use colour.
   ///
-  /// `auto` uses colour only on a terminal that is not dumb, and only if NO_COLOR is unset (no-color.org).
+  /// `auto` uses colour only if the output is a terminal, TERM is not `dumb`, and NO_COLOR is unset (no-color.org).
   fileprivate func isOn(_ descriptor: Int32) -> Bool {
     switch self {
     case .always: true

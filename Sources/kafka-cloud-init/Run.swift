@@ -18,7 +18,7 @@ struct Run {
   /// The exit status, if reading the input has already failed.
   private let failure: ExitStatus?
 
-  /// Reads every profile of the command line, and the upstream compose file.
+  /// Reads the profiles and the upstream compose file that are named on the command line.
   init(_ invocation: Invocation) {
     self.invocation = invocation
     var input = Input(overrides: invocation.values(of: .set), delivery: invocation.values(of: .delivery))
@@ -31,8 +31,8 @@ struct Run {
       upstream: invocation.value(of: .upstream).map { input.composeFile($0) },
       precedent: { name in
         let output = earlier[name]
-        // With `--stdout` and no previous render, don't apply the default `delivery`. The user will paste the user-data
-        // into their own launch template.
+        // With `--stdout` and no previous render, don't apply the default `delivery`. Assume that the user will paste
+        // the user-data into their own launch template.
         return invocation.has(.stdout) && output.deployment == nil ? nil : output.precedent
       },
       into: &diagnostics
@@ -52,7 +52,9 @@ struct Run {
 
   func directory(of cluster: Cluster) -> String { earlier.directory(of: cluster.name) }
 
-  /// The node that `--node` selects, or the only node, as `render` would write it.
+  /// Renders the node that `--node` selects, exactly as `render` would write it.
+  ///
+  /// If the cluster has only one node, `--node` is optional.
   mutating func renderedNode() -> (launch: RenderedLaunch, node: RenderedNode)? {
     guard let id = chosenNode()?.id, let fresh = rendering() else { return nil }
     // Read the previous output, because it can affect the generated files. Ignore its diagnostics, because checking
@@ -93,7 +95,7 @@ struct Run {
     return nil
   }
 
-  /// Renders each cluster against its earlier output.
+  /// Renders each cluster, and compares it with its previous output.
   ///
   /// Omits clusters that can't be rendered.
   mutating func renderings() -> [Rendering] {
@@ -110,7 +112,9 @@ struct Run {
 
   private func hasEarlierOutput(_ cluster: Cluster) -> Bool { earlier[cluster.name].deployment != nil }
 
-  /// Reports the user's own files that `render` would overwrite, and the user's Terraform files that conflict with the generated module.
+  /// Reports conflicts between the generated files and the user's own files.
+  ///
+  /// There is a conflict if `render` would overwrite a user's file, or if a user's Terraform file clashes with the generated module.
   private mutating func checkForeignFiles(_ rendering: Rendering) {
     let directory = directory(of: rendering.cluster)
     if kind(at: directory) == nil { return }
@@ -188,8 +192,7 @@ struct Run {
 extension WrittenFiles {
   /// Reads the previous output in a directory.
   ///
-  /// Throws if the directory can't be read, because generated files could then not be distinguished from the user's
-  /// files.
+  /// Throws if the directory can't be read. Without its contents, there is no way to tell generated files from the user's files.
   init(in directory: String) throws(FileError) {
     let record = "\(directory)/\(RenderManifest.path)"
     let names = kind(at: directory) == nil ? [] : try kafka_cloud_init.names(in: directory)

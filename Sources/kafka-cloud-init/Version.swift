@@ -1,11 +1,13 @@
 import CVersion
 
 enum Version {
-  /// The version number, which becomes the next git tag with a `v` prefix.
+  /// The version number of kafka-cloud-init.
+  ///
+  /// The git tag is this number with a `v` prefix.
   ///
   /// The number must match the first entry of CHANGELOG.md.
   static let number = "0.4.0"
-  /// The release date, shown in the manual page.
+  /// The date of this version of kafka-cloud-init, shown in the manual page.
   static let date = "2026-12-25"
 
   /// The version, with the commit if the build recorded one: `0.4.0 (4f2c9d1)`.

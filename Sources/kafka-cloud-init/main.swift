@@ -13,7 +13,7 @@ exit(run(Array(CommandLine.arguments.dropFirst())).rawValue)
 
 private func run(_ arguments: [String]) -> ExitStatus {
   let program = Program.kafkaCloudInit
-  // `complete` bypasses the parser, because its arguments are an unfinished command line.
+  // Handle `complete` without the argument parser, which would reject an unfinished command line.
   if arguments.first == "complete" {
     return (try? CompletionCommand.complete(Array(arguments.dropFirst()))) ?? .inputOrOutput
   }
@@ -41,7 +41,7 @@ private func run(_ arguments: [String]) -> ExitStatus {
   }
 }
 
-/// The help for a missing command or profile; nil for other usage errors.
+/// The hint to print if the command or the profile argument is missing; nil for other usage errors.
 private func gettingStartedHelp(after error: UsageError) -> String? {
   let program = Program.kafkaCloudInit.name
   switch error.problem {

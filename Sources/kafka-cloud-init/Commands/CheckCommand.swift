@@ -45,10 +45,10 @@ enum CheckCommand {
 
   /// Warns if the installed AWS CLI is too old for the generated Auto Scaling input.
   ///
-  /// `--generate-cli-skeleton` makes no API call.
+  /// The check uses `--generate-cli-skeleton`, which makes no API call.
   private static func checkTool(of rendering: Rendering, into diagnostics: inout Diagnostics) {
     let command = ["autoscaling", "create-auto-scaling-group", "--generate-cli-skeleton"]
-    // Without an AWS CLI here, assume that another machine launches the cluster.
+    // If the AWS CLI is not installed, don't warn. The cluster is probably launched from another machine.
     guard let reply = try? Programs.replies(to: [(.aws, command)], timeout: 20).first, reply.status == 0,
       !String(decoding: reply.output, as: UTF8.self).includes("AvailabilityZoneDistribution")
     else { return }

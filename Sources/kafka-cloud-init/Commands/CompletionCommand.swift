@@ -6,13 +6,13 @@ import Rendering
 import Services
 import Text
 
-/// Prints completion scripts, and the manual page for the build.
+/// Prints shell completion scripts, and also prints the manual page during the build.
 enum CompletionCommand {
   static let command = Command(
     "completion",
     operand: Operand("SHELL", .choice(Kind.Words { Shell.allCases.map(\.rawValue) }), "The shell"),
     "Print a completion script",
-    details: "Completes commands, options, profile names, node ids, and the keys of `--set` with their values.",
+    details: "Completes commands, options, profile names, node ids, and the profile keys and values for `--set`.",
     options: [.manualPage],
     rules: [.replacesOperand(.manualPage)],
     examples: [
@@ -35,7 +35,8 @@ enum CompletionCommand {
   ///
   /// The completion scripts call this.
   static func complete(_ words: [String]) throws(FileError) -> ExitStatus {
-    // Rejoin the words that bash split at `=`, as in `--set a=b`. bash replaces only the text after the last `=` with a completion.
+    // bash splits an argument such as `a=b` into three words, so rejoin them. Print only the part of each candidate
+    // that follows the last `=`, because bash replaces only that part.
     var whole: [String] = []
     var isBroken = false
     for word in words {
@@ -78,9 +79,9 @@ enum CompletionCommand {
     }
   }
 
-  /// The subdirectories (with a trailing slash) and accepted files in the directory that `text` names.
+  /// The completions for a partly typed path: all subdirectories, and the files that pass `accepts`.
   ///
-  /// Expands `~`.
+  /// A leading `~/` is expanded, and each directory gets a trailing slash.
   private static func paths(beginningWith text: String, accepts: (String) -> Bool) -> [String] {
     let end = text.utf8.lastIndex(of: UInt8(ascii: "/")).map(text.utf8.index(after:)) ?? text.startIndex
     let directory = String(text[..<end])

@@ -20,7 +20,7 @@ enum FindingsCommand {
     examples: [Example("findings zone-changed", "Explain `zone-changed`")]
   )
 
-  /// Ids that an earlier release reported, and their successors.
+  /// Maps diagnostic ids from earlier versions of this program to their current names.
   private static let formerIDs: [String: Diagnostic.ID] = ["node-named-twice": .duplicateID]
 
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {

@@ -22,7 +22,7 @@ extension Option {
   )
   static let asg = Option(
     "asg",
-    "One launch template for one Auto Scaling group; a replacement keeps its predecessor's volume, id and host name"
+    "Use one launch template and Auto Scaling group for all brokers; a replacement instance keeps the volume, broker id and host name"
   )
   static let instanceType = Option(
     "instance-type",
@@ -48,10 +48,14 @@ extension Option {
   static let users = Option(
     "users",
     value: Value("NAMES"),
-    "Application names. Each gets a user and the topics prefixed with its name; implies `--secure`"
+    "Application names. Each gets a user with access to topics that start with its name; implies `--secure`"
   )
   static let hostedZone = Option("hosted-zone", value: Value("ID"), "Route 53 hosted zone for the host names")
-  static let account = Option("account", value: Value("ID"), "AWS account id; `cluster.sh` refuses to run in any other")
+  static let account = Option(
+    "account",
+    value: Value("ID"),
+    "AWS account id; `cluster.sh` refuses to run in any other account"
+  )
   static let keyName = Option("key-name", value: Value("NAME"), "Key pair for SSH")
   static let clusterID = Option("cluster-id", value: Value("ID"), "Cluster id; random by default")
 }

@@ -14,12 +14,12 @@ enum InitCommand {
     operand: Operand(
       "NAME",
       count: .optional,
-      "The cluster's name, for `profiles/NAME.yaml`, or the path of the new file"
+      "The cluster name (creates `profiles/NAME.yaml`), or a path for the new profile"
     ),
     "Create a profile",
     details: """
       On a terminal without `--zones`, `init` prompts for the main settings; press Enter to accept the default in brackets. \
-      If the AWS CLI is signed in, the default zones are those of your region, and the profile records your account. `init` never overwrites a file.
+      If the AWS CLI is signed in, the default zones are those of your region, and your account id is saved in the profile. `init` never overwrites a file.
       """,
     options: [
       .brokers, .release, .host, .zones, .address, .instanceType, .volumeSize, .delivery, .asg, .vpc, .subnets,
@@ -58,7 +58,7 @@ enum InitCommand {
       report([Diagnostic(.error, .profileExists, "\(path) already exists", at: nil, help: help)], color: color)
       return .failure
     }
-    // Check the name first, because the defaults of later prompts are derived from it.
+    // Check the cluster name before the other prompts, because their defaults are derived from it.
     if let help = questions.problem({ $0.cluster = cluster }) {
       report(
         [Diagnostic(.error, .badClusterName, "invalid cluster name \(quoted(cluster))", at: nil, help: help)],

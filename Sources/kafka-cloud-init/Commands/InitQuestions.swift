@@ -18,7 +18,7 @@ import YAML
 struct InitQuestions {
   private let invocation: Invocation
   private var isAsking: Bool
-  /// Whether input ended before the last prompt.
+  /// Whether the input ended before all prompts were answered.
   private(set) var isUnanswered = false
   private(set) var findings: [Diagnostic] = []
 
@@ -47,7 +47,8 @@ struct InitQuestions {
     let isForOneGroup = invocation.has(.asg)
     let forms =
       invocation.values(of: .delivery)
-      // Default to CloudFormation only if the zones will be known, because the stack needs them to create the data volumes.
+      // Default to CloudFormation only if the zones come from `--zones` or from a prompt. The stack can't create the
+      // data volumes without knowing their zones.
       ?? (!isForOneGroup && (isAsking || invocation.has(.zones)) ? [.cloudformation] : [.launchTemplate])
     var profile = NewProfile(
       cluster: cluster,
@@ -72,7 +73,7 @@ struct InitQuestions {
     let needsNetwork = forms.contains(.autoscaling)
     profile.subnets = items(
       .subnets,
-      needsNetwork ? "Their subnets, in the same order" : nil,
+      needsNetwork ? "Subnet ids, one for each zone, in the same order" : nil,
       least: zones.count
     ) { ($0.zones, $0.subnets) = (zones, $1) }
     profile.vpc = items(.vpc).first
@@ -88,7 +89,7 @@ struct InitQuestions {
     profile.isSecured = isSecured() || invocation.has(.users)
     if profile.isSecured {
       let question =
-        "Application names, each for a user with its own topics (Enter for one user with access to all topics)"
+        "Application names; each gets its own user and topics (Enter for one user with access to all topics)"
       profile.users = items(.users, isComplete ? nil : question) { ($0.isSecured, $0.users) = (true, $1) }
     }
     let asksForEmail = forms.allSatisfy(\.keepsState) && !isComplete
@@ -108,13 +109,18 @@ struct InitQuestions {
   /// Whether to skip the prompts for optional settings, which is the case if `--zones` was given.
   private var isComplete: Bool { invocation.has(.zones) }
 
-  /// Checks the command-line options before the profile is written, so that errors name options instead of profile keys.
+  /// Checks the command-line options before the profile is written.
+  ///
+  /// An error can then refer to the option that the user typed, instead of to a profile key.
   private mutating func check(_ profile: NewProfile, hasGroups: Bool) {
     if hasGroups && profile.zones.isEmpty {
       fail("Auto Scaling groups need Availability Zones", .zones)
     }
     if !profile.subnets.isEmpty && profile.subnets.count != profile.zones.count {
-      fail("`--subnets` lists \(profile.subnets.count), but `--zones` lists \(profile.zones.count)", .subnets)
+      fail(
+        "the number of subnets (\(profile.subnets.count)) differs from the number of zones (\(profile.zones.count))",
+        .subnets
+      )
     }
     if profile.delivery.contains(.autoscaling) {
       if profile.subnets.isEmpty { fail("`--delivery autoscaling` needs subnets", .subnets) }
@@ -160,7 +166,7 @@ struct InitQuestions {
       )
       if number(in: text) == 2, !isWarned {
         writeErrors(
-          "  two brokers are no safer than one, because the first runs the only controller. Enter 2 again to confirm\n"
+          "  two brokers are no safer than one, because the only controller runs on the first broker. Enter 2 again to confirm\n"
         )
         isWarned = true
       } else if let number = number(in: text) {
@@ -197,7 +203,7 @@ struct InitQuestions {
       let reply = answer(question, fallback)
       let items = reply.lowercased() == "none" ? [] : Self.words(reply)
       if items.count < least || option == .subnets && items.count > least {
-        refuse(reply, least == 1 ? "a value is required" : "enter \(least), one for each zone")
+        refuse(reply, least == 1 ? "a value is required" : "enter \(least) values, one for each zone")
       } else if let problem = items.isEmpty ? nil : problem({ set(&$0, items) }) {
         refuse(reply, problem)
       } else {
@@ -256,8 +262,9 @@ struct InitQuestions {
 
   /// Generates a cluster id: 16 random bytes in URL-safe base64, not starting with a dash.
   ///
-  /// The format follows Uuid.randomUuid of github.com/apache/kafka. However, the id is never a version 4 UUID, which
-  /// `kafka-storage random-uuid` produces. The program can therefore tell that a cluster was created by `init`.
+  /// The format follows Uuid.randomUuid of github.com/apache/kafka, with one difference: `kafka-storage random-uuid`
+  /// always prints a version 4 UUID, and this function never returns one. The difference later shows whether `init`
+  /// generated an id.
   private static func randomID() -> String {
     var generator = SystemRandomNumberGenerator()
     while true {

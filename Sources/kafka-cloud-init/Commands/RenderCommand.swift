@@ -20,8 +20,8 @@ enum RenderCommand {
     details: """
       Writes each node's user-data (to paste into an EC2 launch template), compose file and launch template to \
       `DIR/CLUSTER/`. The same profile always produces the same bytes. If that directory contains earlier output, \
-      `render` lists what each node needs, and rejects a change that would destroy the cluster. To start a new \
-      cluster instead, move the directory away.
+      `render` lists the action that each node needs, and rejects a change that would destroy the cluster. To start a new \
+      cluster instead, move or rename that directory.
       """,
     options: [.output, .node, .stdout, .encoding, .delivery, .upstream, .set, .check, .json],
     rules: [.needs(.node, .stdout), .excludes(.stdout, .check), .excludes(.stdout, .json)],
@@ -41,7 +41,7 @@ enum RenderCommand {
     let output = try OutputDirectory(run.outputPath)
     let renderings = run.renderings()
     if run.hasErrors { return run.finish() }
-    // Stage every directory before committing any, so that a staging error leaves all directories unchanged.
+    // Write every cluster to a staging directory before replacing any output. If a write fails, all output directories stay unchanged.
     var replacements: [DirectoryReplacement] = []
     var summary = ""
     var plans: [ChangePlan] = []
@@ -83,7 +83,7 @@ enum RenderCommand {
     return status
   }
 
-  /// The summary mentions the size of the user-data only if fewer than this many bytes remain below EC2's limit.
+  /// The summary shows the user-data size only if it is within this many bytes of EC2's limit.
   private static let sizeMargin = 500
 
   private static func line(_ rendering: Rendering, directory: String) -> String {
@@ -119,7 +119,7 @@ enum RenderCommand {
         "\(excess), so the output is gzip+base64",
         at: nil,
         help:
-          "in the EC2 console, select \"User data has already been base64 encoded\". To read it, use `--encoding plain`"
+          "in the EC2 console, select \"User data has already been base64 encoded\". For readable output, use `--encoding plain`"
       )
     } else if !encoding.isCompressed && launch.document.count > UserData.limit {
       run.diagnostics.warning(.userDataOverLimit, excess, at: nil, help: "use `--encoding gzip+base64`")

@@ -7,7 +7,7 @@ enum SchemaCommand {
     "schema",
     "Print the JSON Schema of profiles",
     details: """
-      With this schema, an editor completes keys and values and highlights errors. Save it, and reference it in the first line of a \
+      With this schema, an editor completes keys and values and highlights errors. Save the schema, and reference it in the first line of a \
       profile, as in `# yaml-language-server: $schema=profile.schema.json`.
       """,
     options: [.reference]

@@ -11,7 +11,7 @@ enum VerifyCommand {
       Checks host names, ports, brokers, racks, topics, replicas and the companion services, and prints how to fix \
       each difference. It changes nothing, and needs `kcat` and `curl`.
 
-      Listeners with TLS or users need `--client-properties`: a file of librdkafka properties, such as `ssl.ca.location=ca.pem`.
+      For a listener with TLS or authentication, pass `--client-properties` with a file of librdkafka properties, such as `ssl.ca.location=ca.pem`.
       """,
     options: [.wait, .clientProperties, .output, .json, .set],
     examples: [
@@ -28,7 +28,8 @@ enum VerifyCommand {
     guard !run.hasErrors, let cluster = run.clusters.first else { return run.finish() }
     let properties = invocation.value(of: .clientProperties)
     var text: String?
-    // Read the file here to get a clear error if it is missing. kcat would print the same message as for an unreachable broker.
+    // Read the file now, so that a missing file gets a clear error. If kcat found it missing, the error would look the
+    // same as for an unreachable broker.
     if let properties { text = String(decoding: try readFile(properties, .linked), as: UTF8.self) }
     let verification = Verification(of: cluster, clientProperties: text)
     let start = uptime()
@@ -97,7 +98,7 @@ extension Option {
   fileprivate static let clientProperties = Option(
     "client-properties",
     value: Value("FILE", .file),
-    "librdkafka properties for listeners with TLS or users"
+    "File of librdkafka properties, for listeners with TLS or authentication"
   )
 
   fileprivate static let wait = Option(
