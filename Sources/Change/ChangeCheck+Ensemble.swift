@@ -197,7 +197,8 @@ extension ChangeCheck {
     }
     for server in change.added {
       let ask =
-        change.old.count == 1 ? "whose server will not report a mode yet" : "and wait until it reports `Mode: follower`"
+        change.old.count == 1
+        ? "but do not wait for its ZooKeeper server to report a mode" : "and wait until it reports `Mode: follower`"
       steps.append("deploy the new files to broker \(change.new[server - 1]), \(ask)")
     }
     let kept = change.kept.map { String(change.new[$0 - 1]) }

@@ -190,7 +190,7 @@ extension ChangeCheck {
       + "deploy the new files to every node (see \"All at once\" in docs/secure.md)"
   }
 
-  private static let newFiles = "deploy that to every broker"
+  private static let newFiles = "deploy that change to every broker"
   private static let security = Stage.Change.security.name
   private var replacing: String { "replace the instances one at a time with `\(before.script) roll`" }
 

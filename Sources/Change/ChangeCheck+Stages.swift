@@ -30,7 +30,7 @@ extension ChangeCheck {
       )
       return
     }
-    let stage = stage(kind, number: record.number + 1)
+    let stage = stage(kind, number: record.nextNumber)
     order.stage = stage
     order.isStagePending = true
     addOrderedChange(kind.change.name)

@@ -51,8 +51,9 @@ enum StageKind: String, Sendable {
 package struct StageRecord: Sendable {
   /// The stage; nil if the previous render had none.
   private(set) var kind: StageKind?
-  /// The number of the latest stage.
   private(set) var number = 0
+  /// A number that no stage has had, even if the manifest was restored from an earlier commit.
+  private(set) var nextNumber = 1
   private(set) var isStarted = false
   private(set) var isDone = false
   /// Whether the nodes are as the last complete stage left them.
@@ -66,8 +67,8 @@ package struct StageRecord: Sendable {
       .compactMap { $0.rest(after: "stage ") }
     let stage = manifest.facts[Self.key]?.mapping
     kind = stage?["name"]?.scalar.flatMap { StageKind(rawValue: $0.text) }
-    let own = stage?["number"]?.scalar.flatMap { Int32($0.text) }
-    number = Int(own ?? events.compactMap { Int32($0.before(" ")) }.max() ?? 0)
+    number = Int(stage?["number"]?.scalar.flatMap { Int32($0.text) } ?? 0)
+    nextNumber = max(number, Int(events.compactMap { Int32($0.before(" ")) }.max() ?? 0)) + 1
     func has(_ event: String, _ number: Int) -> Bool { events.contains { $0.isSame(as: "\(number) \(event)") } }
     isDone = has("done", number)
     isStarted = isDone || has("started", number)

@@ -80,7 +80,7 @@ struct TopicCheck: DiagnosticReporter {
     } else if name == "unclean.leader.election.enable", text == "true" {
       diagnostics.warning(
         .uncleanElection,
-        "`\(name)=true` lets an out-of-sync replica become leader, which loses records",
+        "`\(name)=true` lets an out-of-sync replica become leader, which can lose records",
         at: setting.value.mark,
         help: "remove the property unless data loss is acceptable"
       )
@@ -200,7 +200,7 @@ struct TopicCheck: DiagnosticReporter {
     if isUsable { return }
     diagnostics.warning(
       .topicWithoutUser,
-      "no user may read or write topic `\(name)`",
+      "no user has permission to read or write topic `\(name)`",
       at: topic.name.mark,
       help: "add `{topic: \(name)}` to a user under `security.users`"
     )

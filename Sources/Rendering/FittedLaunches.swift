@@ -87,7 +87,7 @@ struct FittedLaunches {
       .tooMuchOutput,
       "the user-data of \(cluster.launches.count) nodes exceeds \(Self.mostDocumentBytes) bytes",
       at: cluster.mark,
-      help: "use shorter values, or fewer of them"
+      help: "shorten or remove long values in the profile"
     )
   }
 

@@ -51,7 +51,8 @@ extension Plan {
     guard let (own, managed, types) = cluster.managedComparison(at: rate) else { return nil }
     let standard = PriceList.standard
     let place = cluster.monthlyCost.prices.region == standard.region ? "" : " (at the prices of \(standard.place))"
-    let basis = rate == 0 ? "for \(listed(types)) brokers and the same storage" : "at this rate, with free replication"
+    let basis =
+      rate == 0 ? "for \(listed(types)) brokers and the same storage" : "at this rate, with no charge for replication"
     if let own, managed < own {
       return "Amazon MSK is cheaper: about \(managed) USD \(basis), against \(own) USD\(place)"
     }

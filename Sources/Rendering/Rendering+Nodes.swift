@@ -46,7 +46,7 @@ extension Rendering {
         at: cluster.nodes.first { $0.address != nil }?.mark ?? cluster.mark,
         help: cluster.nodes.contains { $0.address != nil }
           ? "remove the addresses and use DNS or `route53` instead; each node's compose file lists every node's address"
-          : "use shorter values, or fewer of them"
+          : "shorten or remove long values in the profile"
       )
     }
     if leastComposeBytes(of: cluster) > mostComposeBytes {

@@ -84,14 +84,14 @@ extension Service {
       // Kafka 4.0 removed old protocol versions (KIP-896, and the upgrade notes of Kafka 4.0).
       UpgradeNote(
         version: Version(8, 0, 0),
-        text: "clients older than Kafka 2.1 can no longer connect: upgrade them first"
+        text: "clients older than Kafka 2.1 can no longer connect: upgrade those clients before the brokers"
       ),
       // Kafka 4.1 raised the minimum `segment.bytes` to 1 MiB (LogConfig.java of github.com/apache/kafka). The
       // resulting startup failure was reproduced with 4.1.2 and 4.3.1.
       UpgradeNote(
         version: Version(8, 1, 0),
         text: """
-          a broker does not start if a topic has `segment.bytes` below 1 MiB: raise the value with kafka-configs first
+          a broker does not start if a topic has `segment.bytes` below 1 MiB: raise the value with kafka-configs before you upgrade
           """
       ),
     ]

@@ -93,7 +93,7 @@ extension Parser {
         note: "the mapping starts here"
       )
     case "did not find expected node content":
-      return error("expected a value before this")
+      return error("expected a value here")
     case "did not find expected alphabetic or numeric character":
       return error("an anchor or alias needs a name", help: "if the value starts with `&` or `*`, put it in quotes")
     case "did not find expected <document start>":

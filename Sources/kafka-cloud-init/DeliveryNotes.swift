@@ -10,7 +10,7 @@ extension Diagnostics {
     if cluster.forms.allSatisfy({ $0.mark == nil }) {
       note(
         .defaultDelivery,
-        "the profile of `\(cluster.name)` has no `delivery` key, so it gets `delivery: [\(forms)]`",
+        "the profile of `\(cluster.name)` has no `delivery` key, so it defaults to `delivery: [\(forms)]`",
         at: nil,
         help: cluster.isMadeByHand
           ? "add that line to the profile to keep this output format"

@@ -60,7 +60,7 @@ struct FileContent {
       return "it has invalid YAML at line \(findings.first { $0.severity == .error }?.mark?.line ?? 1)"
     }
     guard let names = document.mapping?.entries.map(\.key) else {
-      return "it contains \(document.sequence == nil ? "a single value" : "a list") instead of keys"
+      return "it contains \(document.sequence == nil ? "a single value" : "a list") instead of YAML keys and values"
     }
     if names.isEmpty { return nil }
     if id == Self.profile.id, Self.hasComposeServices(document) { return Self.isComposeFile }

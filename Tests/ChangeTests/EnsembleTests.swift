@@ -119,7 +119,7 @@ import Testing
     #expect(
       try steps(check("1", to: "1, 2")) == [
         Self.ask + "the server reports `Mode: standalone`",
-        "deploy the new files to broker 2, whose server will not report a mode yet",
+        "deploy the new files to broker 2, but do not wait for its ZooKeeper server to report a mode",
         "deploy the new files to broker 1, and wait until \(Self.all)",
       ]
     )

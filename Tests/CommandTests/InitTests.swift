@@ -230,8 +230,14 @@ import Testing
 
   @Test(arguments: [
     ([], "missing argument NAME", "name the cluster: `init orders`"),
-    (["x", "--brokers", "many"], "invalid number of brokers `many`: expected 1 to 1000", "specify `--brokers NUMBER`"),
-    (["x", "--brokers", "5000"], "invalid number of brokers `5000`: expected 1 to 1000", "specify `--brokers NUMBER`"),
+    (
+      ["x", "--brokers", "many"], "invalid number of brokers `many`: expected a number from 1 to 1000",
+      "specify `--brokers NUMBER`"
+    ),
+    (
+      ["x", "--brokers", "5000"], "invalid number of brokers `5000`: expected a number from 1 to 1000",
+      "specify `--brokers NUMBER`"
+    ),
     (
       ["x", "--delivery", "terraform", "--subnets", "subnet-0123456789abcdef0"],
       "Auto Scaling groups need Availability Zones", "specify `--zones ZONES`"
@@ -246,7 +252,7 @@ import Testing
     ),
     (
       ["x", "--asg", "--zones", "us-east-1a"],
-      "`--asg` needs a Route 53 hosted zone, in which a replacement updates its broker's DNS record",
+      "`--asg` needs a Route 53 hosted zone, so that a replacement instance can update the broker's DNS record",
       "specify `--hosted-zone ID`; docs/paste.md shows how to create one"
     ),
     (

@@ -86,7 +86,7 @@ struct LargeInputTests {
         p.yaml:1:10: error: the compose files of 1000 nodes total more than 8388608 bytes [too-much-output]
           cluster: dev
                    ^~~
-          help: use shorter values, or fewer of them
+          help: shorten or remove long values in the profile
 
         """
     )

@@ -85,6 +85,14 @@ import Testing
     #expect(try cluster.errors(["migration": "kraft"]) == ["stage-order"])
   }
 
+  @Test func `a stage gets a new number after the manifest is restored from an earlier commit`() throws {
+    let cluster = try StagedCluster.zooKeeper()
+    try cluster.migrate(through: "controllers")
+    try cluster.scratch.write(cluster.read("launched-in") + "stage 2 done\n", to: "output/shop/launched-in")
+    try cluster.render(["migration": "brokers"])
+    #expect(try cluster.errors(["migration": "kraft"]) == ["stage-order"])
+  }
+
   @Test func `undoing an edit needs a stage only if the nodes have changed`() throws {
     let cluster = try StagedCluster.zooKeeper()
     try cluster.migrate(through: "controllers")

@@ -69,7 +69,7 @@ import Testing
   ])
   func `a profile without delivery gets a note with its output format`(arguments: [String], format: String?) throws {
     let errors = try scratch.run(["render"] + arguments).errors
-    #expect(errors.firstMatch(of: /so it gets `delivery: \[(.*)\]`/).map { String($0.1) } == format)
+    #expect(errors.firstMatch(of: /so it defaults to `delivery: \[(.*)\]`/).map { String($0.1) } == format)
   }
 
   @Test func `clients of kraft-dev are given port 9092, which advertises the host name`() throws {

@@ -98,7 +98,7 @@ import Testing
   @Test func `removing security goes through the same stages in reverse`() throws {
     let errors = try outcome(profile("security: {}"), then: profile()).errors
     #expect(
-      errors.contains("help: set `security: {plaintext: clients}` first, and deploy that to every broker"),
+      errors.contains("help: set `security: {plaintext: clients}` first, and deploy that change to every broker"),
       "\(errors)"
     )
   }

@@ -128,7 +128,11 @@ struct PlanTests {
     // 5 MB/s for 730 hours at 0.02 USD per GiB is 244.75 USD for each replica in another zone.
     let text = try plan(rate: 5_000_000)
     #expect(text.contains("replication 490, producers 163, one consumer group 163"))
-    #expect(text.contains("Amazon MSK is cheaper: about 816 USD at this rate, with free replication, against 1068 USD"))
+    #expect(
+      text.contains(
+        "Amazon MSK is cheaper: about 816 USD at this rate, with no charge for replication, against 1068 USD"
+      )
+    )
     #expect(!(try plan(rate: 1_000_000).contains("cheaper")))
     #expect(try plan(zones: "us-east-1a", rate: 5_000_000).contains("about 0 USD a month between zones"))
   }

@@ -117,10 +117,11 @@ def ignore_new_dependencies():
 
     compare = ResourceMap.build_resource_diff
 
-    def compared(self, template):
-        actions = compare(self, template)
+    def compared(self, template, parameters=None):
+        actions = compare(self, template, parameters)
         for name in list(actions["Modify"]):
-            if self._resource_json_map[name] | {"DependsOn": None} == template["Resources"][name] | {"DependsOn": None}:
+            old, new = self._resource_json_map[name], template["Resources"][name]
+            if old != new and old | {"DependsOn": None} == new | {"DependsOn": None}:
                 actions["Modify"].remove(name)
         return actions
 

@@ -137,7 +137,7 @@ import Testing
         + " [1:1+3 the list starts here]"
     ),
     ("a: 'x' y\n", "1:8+1 unexpected text after the end of the value (put the whole value in one pair of quotes)"),
-    ("a: ]\n", "1:4+1 expected a value before this"),
+    ("a: ]\n", "1:4+1 expected a value here"),
     ("a: *.log\n", "1:5+1 an anchor or alias needs a name (if the value starts with `&` or `*`, put it in quotes)"),
     ("- a\nb\n", "2:1+1 expected `key: value` (put a colon and a space between the key and its value)"),
     ("[a]\nb\n", "2:1+1 unexpected text after the end of the document (check the indentation)"),

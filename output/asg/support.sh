@@ -55,8 +55,8 @@ main() {
 # `optional: ERROR`. The last state means that one of the OPTIONAL_STEPS failed, which does not affect Kafka.
 STATES=/run/kafka-node/steps
 
-# Runs the steps in order, and stops if a required step fails. Until the broker is up, each attempt starts again with the first
-# step, because a volume may have been attached or detached.
+# Runs the steps in order, and stops if a required step fails. Until the broker is up, each retry starts from the first step,
+# because a volume may have been attached or detached in the meantime.
 run_steps() {
   local step result=0
   mkdir -p $STATES
@@ -94,7 +94,8 @@ list_steps() { (cd $STATES && grep -sH . $STEPS) 2> /dev/null || true; }
 # This file holds the volume's serial number while mkfs runs.
 export MKFS_MARKER=/etc/kafka-node/formatting
 
-# True if this node started mkfs on the volume and did not finish. XFS then still has the flag sb_inprogress set in byte 126.
+# True if this node started mkfs on the volume and did not finish. In that case sb_inprogress (byte 126 of the XFS superblock) is
+# still set.
 was_mkfs_interrupted() {
   grep -qsx "$(volume_serial "$1" || echo none)" "$MKFS_MARKER" && [ "$(od -An -j126 -N1 -tx1 "$1")" = ' 01' ]
 }
@@ -133,8 +134,8 @@ check_disks_readable() {
   done
 }
 
-# Prints the first 8 MiB, the last MiB, and 16 KiB at each of 512 evenly spaced offsets. Blocks 4096 and 8192 (64 and 128 MiB)
-# hold the backup superblocks of Btrfs and ext4. Fails if any read fails.
+# Prints samples of a disk: the first 8 MiB, the last MiB, and 512 evenly spaced blocks of 16 KiB. Also prints the blocks at 64 and
+# 128 MiB, where Btrfs and ext4 keep backup superblocks. Fails if any read fails.
 read_samples() {
   local blocks block
   blocks=$(blockdev --getsize64 "$1") && blocks=$((blocks / 16384)) &&
@@ -144,8 +145,8 @@ read_samples() {
   done
 }
 
-# Creates the mount point and makes it immutable, so that nothing is written to the root disk while the volume is missing. The
-# directory is empty on a stock AMI, which has no /data (Amazon Linux 2023 user guide, "Filesystem Layout"; file-hierarchy(7)).
+# Creates the mount point and makes it immutable, so that nothing is written to the root disk while the volume is missing. Fails if
+# the directory contains files. Stock AMIs have no /data (Amazon Linux 2023 user guide, "Filesystem Layout"; file-hierarchy(7)).
 lock_mount_point() {
   mkdir -p "$MOUNT"
   [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them."
@@ -158,7 +159,7 @@ start_docker() {
   sysctl -qw vm.max_map_count=1048576 || true
   systemctl enable --now docker
   if ! docker compose version; then
-    # The plugin is copied out of its image. The container never runs.
+    # Copy the Compose plugin out of its image, without starting the container.
     mkdir -p $plugins
     container=$(docker create "$COMPOSE_IMAGE" none)
     docker cp "$container:/docker-compose" $plugins
@@ -177,8 +178,8 @@ stop_containers() {
   compose stop
 }
 
-# Runs before Docker starts, and changes nothing. Fails if a copy of the data volume is attached too, because the wrong volume may
-# be mounted. The check is skipped while containers are running (each has a containerd-shim process).
+# Runs before Docker starts. Fails if both the data volume and a copy of it are attached, because the wrong one may be mounted.
+# Skips the check while containers are running (each has a containerd-shim process).
 check_volume() { pgrep containerd-shim || find_by_uuid; }
 
 # Prints a value from the instance metadata service. IMDSv2 requires a token.
@@ -218,7 +219,8 @@ step_packages() {
   fi
 }
 
-# Attaches the data volume that is tagged for this broker, and waits for its device. EC2 attaches a volume to only one instance.
+# Attaches the data volume that is tagged for this broker, and waits for its device. Two instances cannot claim the same volume,
+# because EC2 rejects the second attachment.
 step_claim() {
   local instance zone all volumes own broker volume others disk
   # After a reboot the volume is still attached.
@@ -248,9 +250,9 @@ step_claim() {
   fi
 }
 
-# Waits for an attached volume to appear, and sets `disk` to its device. An attachment can get stuck, so the function rescans the
-# PCI bus while it waits. After 90 seconds it detaches the volume, so that the next attempt can attach it again. Sources: volume.rb
-# in AWS ParallelCluster for the rescan; stuckAttachingTimeout in the EBS CSI driver's cloud.go for the detach.
+# Waits for an attached volume to appear, and sets `disk` to its device. An attachment can get stuck, so rescan the PCI bus while
+# waiting (as volume.rb in AWS ParallelCluster does). After 90 seconds, detach the volume so that the next attempt can attach it
+# again (as the EBS CSI driver does after stuckAttachingTimeout).
 wait_for_disk() {
   local attempt
   for attempt in {1..45}; do
@@ -268,8 +270,8 @@ wait_for_disk() {
 # Prints one line for each of the cluster's data volumes: broker id, volume id, zone, state and attached instance.
 list_volumes() {
   local tag="Tags[?Key=='kafka-broker-id']|[0].Value" id="Tags[?Key=='kafka-cluster-id']|[0].Value"
-  # Filter by cluster id, because another cluster may have the same name. Skip root volumes (/dev/xvda or /dev/sda1), because a
-  # launch template that tags volumes tags them too.
+  # Filter by cluster id, because another cluster may have the same name. Skip root volumes (/dev/xvda or /dev/sda1): a launch
+  # template gives them the same tags as the data volume.
   aws ec2 describe-volumes --output text \
     --filters "Name=tag:kafka-cluster,Values=$CLUSTER" "Name=tag:kafka-broker-id,Values=${BROKER_ID:-*}" \
     --query "Volumes[].[$tag,VolumeId,AvailabilityZone,State,Attachments[0].InstanceId,$id,Attachments[0].Device]" |
@@ -311,7 +313,7 @@ step_secrets() {
     grep -q "^$name=." "$file" || echo "$name=$(tr -d - < /proc/sys/kernel/random/uuid)" >> "$file"
   done
   sync "$file"
-  # Copy only after a change, so that a reboot works even if the root volume is full.
+  # Copy the file only if it has changed, so that a reboot works even if the root volume is full.
   cmp -s "$file" "$copy" || cp "$file" "$copy"
 }
 
@@ -331,8 +333,8 @@ step_route53() {
 change_dns_record() {
   local zone zones=$HOSTED_ZONE
   use_aws
-  # If the hosted zone was created with the cluster, HOSTED_ZONE is its domain rather than its id. Try every private zone with that
-  # domain. The instance role can write only to the cluster's own zone.
+  # If the hosted zone was created with the cluster, HOSTED_ZONE is a domain name, not a zone id. Try every private zone with that
+  # name. This is safe, because the instance role can write only to the cluster's own zone.
   if [[ $HOSTED_ZONE = *.* ]]; then
     zones=$(aws route53 list-hosted-zones-by-name --dns-name "$HOSTED_ZONE" --output text \
       --query "HostedZones[?Name=='$HOSTED_ZONE.' && Config.PrivateZone].Id")
@@ -380,11 +382,11 @@ tool() {
 # Fails if Docker is not running. Without this check, Docker commands would hang while the data volume is missing.
 docker_runs() { systemctl -q is-active docker || fail "Docker is not running."; }
 
-# create_topic NAME OPTION...: creates a topic unless it exists. The function lists the topics first, because kafka-topics accepts
-# --if-not-exists only since Kafka 2.6.
+# create_topic NAME OPTION...: creates a topic unless it exists. Don't use --if-not-exists, which needs Kafka 2.6 or later.
 create_topic() { grep -Fx "$1" <<< "${known=$(topics --list)}" || topics --create --topic "$@"; }
 
-# Creates `_schemas` first: Schema Registry would create it with too few replicas while brokers are still starting.
+# Creates the topic `_schemas` before Schema Registry starts. Otherwise Schema Registry could create it with too few replicas while
+# other brokers are still starting.
 step_schemas() { create_topic $SCHEMAS --partitions 1 --config cleanup.policy=compact; }
 
 # Starts the companion services.
@@ -393,8 +395,8 @@ step_services() {
   compose config --services | xargs -n 1 "$0" compose up -d --pull missing --quiet-pull
 }
 
-# Runs every minute. Grows XFS to fill an enlarged volume, and keeps a reserve file of 5% of the volume. If a full volume has
-# stopped the broker, this step deletes the reserve file. The broker can then start, and an operator can shorten the retention.
+# Runs every minute. Grows XFS to fill an enlarged volume, and reserves 5% of the volume in a file. If the volume fills up and the
+# broker stops, deletes that file so that the broker can start and an operator can shorten the retention.
 step_room() {
   local used reserve=$MOUNT/reserve
   [ "$(findmnt -no UUID "$MOUNT")" = "${VOLUME_UUID-none}" ] || return 0

@@ -55,8 +55,8 @@ main() {
 # `optional: ERROR`. The last state means that one of the OPTIONAL_STEPS failed, which does not affect Kafka.
 STATES=/run/kafka-node/steps
 
-# Runs the steps in order, and stops if a required step fails. Until the broker is up, each attempt starts again with the first
-# step, because a volume may have been attached or detached.
+# Runs the steps in order, and stops if a required step fails. Until the broker is up, each retry starts from the first step,
+# because a volume may have been attached or detached in the meantime.
 run_steps() {
   local step result=0
   mkdir -p $STATES
@@ -94,7 +94,8 @@ list_steps() { (cd $STATES && grep -sH . $STEPS) 2> /dev/null || true; }
 # This file holds the volume's serial number while mkfs runs.
 export MKFS_MARKER=/etc/kafka-node/formatting
 
-# True if this node started mkfs on the volume and did not finish. XFS then still has the flag sb_inprogress set in byte 126.
+# True if this node started mkfs on the volume and did not finish. In that case sb_inprogress (byte 126 of the XFS superblock) is
+# still set.
 was_mkfs_interrupted() {
   grep -qsx "$(volume_serial "$1" || echo none)" "$MKFS_MARKER" && [ "$(od -An -j126 -N1 -tx1 "$1")" = ' 01' ]
 }
@@ -133,8 +134,8 @@ check_disks_readable() {
   done
 }
 
-# Prints the first 8 MiB, the last MiB, and 16 KiB at each of 512 evenly spaced offsets. Blocks 4096 and 8192 (64 and 128 MiB)
-# hold the backup superblocks of Btrfs and ext4. Fails if any read fails.
+# Prints samples of a disk: the first 8 MiB, the last MiB, and 512 evenly spaced blocks of 16 KiB. Also prints the blocks at 64 and
+# 128 MiB, where Btrfs and ext4 keep backup superblocks. Fails if any read fails.
 read_samples() {
   local blocks block
   blocks=$(blockdev --getsize64 "$1") && blocks=$((blocks / 16384)) &&
@@ -144,8 +145,8 @@ read_samples() {
   done
 }
 
-# Creates the mount point and makes it immutable, so that nothing is written to the root disk while the volume is missing. The
-# directory is empty on a stock AMI, which has no /data (Amazon Linux 2023 user guide, "Filesystem Layout"; file-hierarchy(7)).
+# Creates the mount point and makes it immutable, so that nothing is written to the root disk while the volume is missing. Fails if
+# the directory contains files. Stock AMIs have no /data (Amazon Linux 2023 user guide, "Filesystem Layout"; file-hierarchy(7)).
 lock_mount_point() {
   mkdir -p "$MOUNT"
   [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them."
@@ -158,7 +159,7 @@ start_docker() {
   sysctl -qw vm.max_map_count=1048576 || true
   systemctl enable --now docker
   if ! docker compose version; then
-    # The plugin is copied out of its image. The container never runs.
+    # Copy the Compose plugin out of its image, without starting the container.
     mkdir -p $plugins
     container=$(docker create "$COMPOSE_IMAGE" none)
     docker cp "$container:/docker-compose" $plugins
@@ -177,8 +178,8 @@ stop_containers() {
   compose stop
 }
 
-# Runs before Docker starts, and changes nothing. Fails if a copy of the data volume is attached too, because the wrong volume may
-# be mounted. The check is skipped while containers are running (each has a containerd-shim process).
+# Runs before Docker starts. Fails if both the data volume and a copy of it are attached, because the wrong one may be mounted.
+# Skips the check while containers are running (each has a containerd-shim process).
 check_volume() { pgrep containerd-shim || find_by_uuid; }
 
 # Installs Docker and the tools that the steps need, unless the machine image has them.
@@ -204,7 +205,7 @@ step_secrets() {
     grep -q "^$name=." "$file" || echo "$name=$(tr -d - < /proc/sys/kernel/random/uuid)" >> "$file"
   done
   sync "$file"
-  # Copy only after a change, so that a reboot works even if the root volume is full.
+  # Copy the file only if it has changed, so that a reboot works even if the root volume is full.
   cmp -s "$file" "$copy" || cp "$file" "$copy"
 }
 
@@ -259,8 +260,8 @@ step_kafka-manager() {
     grep -oE 'Done!|already exists'
 }
 
-# Runs every minute. Grows XFS to fill an enlarged volume, and keeps a reserve file of 5% of the volume. If a full volume has
-# stopped the broker, this step deletes the reserve file. The broker can then start, and an operator can shorten the retention.
+# Runs every minute. Grows XFS to fill an enlarged volume, and reserves 5% of the volume in a file. If the volume fills up and the
+# broker stops, deletes that file so that the broker can start and an operator can shorten the retention.
 step_room() {
   local used reserve=$MOUNT/reserve
   [ "$(findmnt -no UUID "$MOUNT")" = "${VOLUME_UUID-none}" ] || return 0

@@ -60,7 +60,7 @@ self=$0
 if [[ $self != */* ]]; then self=./$self; fi
 cd "$(dirname "$0")"
 export AWS_DEFAULT_OUTPUT=text AWS_PAGER='' AWS_RETRY_MODE=standard AWS_MAX_ATTEMPTS=${AWS_MAX_ATTEMPTS:-8}
-# Seconds to wait for the brokers, and seconds for which they must then stay healthy.
+# PATIENCE is how long to wait for the brokers, and CALM how long they must then stay healthy. Both are in seconds.
 PATIENCE=${PATIENCE:-2400}
 CALM=${CALM:-30}
 
@@ -71,7 +71,7 @@ first() { sed -n 1p; }
 has_option() { [[ "$options " = *" $1 "* ]]; }
 at_most() { echo $((PATIENCE < $1 ? PATIENCE : $1)); }
 
-# Uses env because `command` makes bash 3.2 (macOS) exit on errors that the caller handles.
+# Use `env`, not `command`: with `command`, bash 3.2 (macOS) exits even on errors that the caller handles.
 aws() {
   if [ "$verbose" ]; then log "+ aws $*"; fi
   env aws "$@"
@@ -94,7 +94,7 @@ confirm() {
   [[ $answer = [yY]* ]] || fail "cancelled. To confirm without a prompt, pass ${2:---yes}."
 }
 
-# wait_until COMMAND...: retries a command that sets `reason` when it fails. Callers may set `advice`.
+# wait_until COMMAND...: retries COMMAND, which sets `reason` when it fails. On a timeout, prints `advice` if it is set.
 wait_until() {
   local end=$((SECONDS + PATIENCE)) reason='' reported=''
   until "$@"; do
@@ -136,11 +136,11 @@ select_rows() {
 }
 
 nodes() { select_rows 'broker host zone subnet address type directory image' "$@" <<< "$NODES"; }
-# node BROKER COLUMN: prints nothing where the profile leaves the choice to AWS.
+# node BROKER COLUMN: prints the broker's value in NODES, or nothing if the profile does not set it.
 node() { nodes "$2" "broker=$1" "$2!=-"; }
 BROKERS=$(nodes broker | xargs)
 
-# The lock is a Systems Manager parameter. Only the command that created it may change the cluster. Its value lists the owner's machine,
+# The lock is a Systems Manager parameter that lets only one command change the cluster at a time. Its value names the owner's machine,
 # process and temporary directory.
 lock=/kafka-cloud-init/$CLUSTER/lock
 lock_owner=''
@@ -156,8 +156,8 @@ take_lock() {
   load_cluster
 }
 
-# Tries once to take the lock. Parameter Store is eventually consistent, so a successful write is not read back. A deleted parameter
-# can still block its name for 30 seconds (Systems Manager API reference, DeleteParameter).
+# Tries once to take the lock. Don't read the parameter back after writing it: the read could be stale. After a parameter is deleted, its
+# name can stay in use for 30 seconds (Systems Manager API reference, DeleteParameter).
 try_lock() {
   local me="$machine, process $$ in $scratch" owner
   lock_owner=$me
@@ -172,8 +172,8 @@ try_lock() {
   aws ssm put-parameter --name "$lock" --type String --value "$me" --overwrite > /dev/null || exit
 }
 
-# is_abandoned OWNER: whether the owner ran on this machine and has exited. Moves the owner's directory, so that only one process takes
-# over the lock. Validates the directory name first, because anyone who can write the parameter can choose that name.
+# is_abandoned OWNER: whether the lock's owner ran on this machine and has exited. Moving its directory ensures that only one process takes
+# over. Validate the path first: anyone who can write the parameter controls it.
 is_abandoned() {
   local directory=${1##* in } process=${1##*, process }
   [[ ${1%, process *} = "$machine" && $directory = */kafka-cluster.?????? && -O $directory ]] &&
@@ -197,25 +197,25 @@ release_lock() {
   [ "${owner:-$lock_owner}" != "$lock_owner" ] || ignore_error ParameterNotFound aws ssm delete-parameter --name "$lock"
 }
 
-# Sets ACCOUNT and REGION. They must match the profile, and the file launched-in that the first launch writes.
+# Sets ACCOUNT and REGION, and checks them against the profile and the file launched-in. The first launch writes that file.
 check_account() {
   local account='' region='' fix='Switch credentials'
   if [ -e launched-in ]; then read -r account region _ < launched-in || true; fi
   export AWS_REGION=$REGION AWS_DEFAULT_REGION=$REGION
   ACCOUNT=$(aws sts get-caller-identity --query Account)
   if [ "${account:-$ACCOUNT} ${region:-$REGION}" = "$ACCOUNT $REGION" ]; then return; fi
-  if [ "$account" = "$ACCOUNT" ]; then fix="Use zones of $region in the profile and render again"; fi
+  if [ "$account" = "$ACCOUNT" ]; then fix="Set nodes.zones to zones in $region and render again"; fi
   fail "$CLUSTER was launched in account $account, $region, not in account $ACCOUNT, $REGION. $fix. For a second cluster," \
     "render into another directory."
 }
 
-# remember LINE: records an event in the cluster's history, in the file launched-in.
+# remember LINE: adds LINE to the file launched-in, which holds the cluster's history.
 remember() {
   local line
   for line in "$ACCOUNT $REGION" "$1"; do grep -qsx "$line" launched-in || echo "$line" >> launched-in; done
 }
 
-# Loads the resources for a command that changes them, and verifies that they belong to this cluster.
+# Loads the AWS resources before a command changes them, and verifies that they belong to this cluster.
 load_cluster() {
   load_resources
   [ -z "$FOREIGN_INSTANCES" ] || fail "another cluster named $CLUSTER is running in this region. Choose a different name."
@@ -223,7 +223,7 @@ load_cluster() {
   if [[ $name != stop && $name != start && $name != delete ]]; then check_not_stopped; fi
   if [ -z "$DATA_VOLUMES$INSTANCES" ] || [ -e launched-in ] || has_option --dry-run; then return; fi
   log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
-  # Ask only on a terminal, so that existing scripts keep working. Fail with --yes, or for an unattended delete or restore.
+  # Prompt only on a terminal, so that scripts keep working. With --yes, or in an unattended delete or restore, fail instead.
   if has_option --yes || { [ ! -t 0 ] && [[ $name = delete || $name = restore ]]; }; then
     fail "cannot verify that the cluster is yours. If it is, run: echo $ACCOUNT $REGION > ${self%/*}/launched-in"
   elif [ -t 0 ]; then
@@ -238,8 +238,8 @@ check_owner() {
   fail "$2 belongs to another cluster named $CLUSTER. Choose a different name, or delete that cluster from its own directory."
 }
 
-# The cluster's resources in AWS. Each listing is requested here, and queried elsewhere by column name (see select_rows).
-# The AWS CLI prints None for a missing value.
+# Loads the cluster's AWS resources into tables, which the commands query by column name (see select_rows). The AWS CLI prints None for a
+# missing value.
 OWN_IDS=${CLUSTER_ID:-None}
 VOLUME_COLUMNS='broker id instance state zone size created volume-type iops throughput cluster_id backup role time'
 INSTANCE_COLUMNS='broker id state address type group zone cluster_id launched image subnet vpc disk stopped'
@@ -301,8 +301,8 @@ only_one() {
 
 require_instance() { instance "$1" | grep . || fail "broker $1 has no usable instance. Run $self launch."; }
 
-# For wait_until: EC2 lists new volumes and tags with a delay (EC2 API reference, "Eventual consistency").
-# are_listed TABLE IDS [CONDITION...]
+# are_listed TABLE IDS [CONDITION...]: whether EC2 lists all these volumes yet. New volumes and tags appear with a delay (EC2 API reference,
+# "Eventual consistency").
 are_listed() {
   load_volumes
   reason="EC2 does not list these volumes as ready yet: $(xargs <<< "$2")"
@@ -339,8 +339,8 @@ check_zones() {
   done <<< "$1"
 }
 
-# check_can_terminate INSTANCES: checks for termination protection first. If one instance is protected, EC2 still terminates the
-# instances in other zones (EC2 API reference, TerminateInstances).
+# check_can_terminate INSTANCES: fails if any has termination protection. Otherwise EC2 would terminate only some of them (EC2 API
+# reference, TerminateInstances).
 check_can_terminate() {
   local instance protected
   for instance in $1; do
@@ -352,8 +352,8 @@ check_can_terminate() {
   if [ "$1" ]; then ignore_error DryRunOperation aws ec2 terminate-instances --dry-run --instance-ids $1; fi
 }
 
-# check_can_launch BROKERS: a dry run with each broker's AMI, type and subnet. A valid request fails with DryRunOperation
-# (EC2 API reference, RunInstances). Only a rejected value is fatal: a policy may require settings that this request lacks.
+# check_can_launch BROKERS: does a dry run with each broker's AMI, instance type and subnet. DryRunOperation means success. Fail only on an
+# invalid value: an IAM policy may deny the dry run because it omits other launch settings.
 check_can_launch() {
   local broker image subnet result
   for broker in $1; do
@@ -383,12 +383,12 @@ resolve_image() {
 # restored, and `old` for a volume that was set aside. TIME is the timestamp of the volume's data.
 tag_restore() { aws ec2 create-tags --resources "$1" --tags "Key=kafka-restore,Value=$2"; }
 
-# set_aside VOLUMES TIME: hides data volumes from the nodes.
+# set_aside VOLUMES TIME: removes the broker tags from data volumes, so that no node claims them.
 set_aside() {
   local volume
   if [ -z "$1" ]; then return; fi
   for volume in $1; do tag_restore "$volume" "old/$(volumes broker "id=$volume")/$2"; done
-  # Untag all volumes in one call, so that an interruption leaves either all of them or none in use.
+  # Untag all volumes in one call, so that an interruption cannot leave only some of them tagged.
   aws ec2 delete-tags --resources $1 --tags Key=kafka-broker-id Key=kafka-backup
 }
 
@@ -427,7 +427,7 @@ now() { date -u +%Y-%m-%dT%H:%M:%S; }
 
 ## launch [--no-wait] [--blank-volumes]
 ##   Create the cluster, or deploy the rendered files, and wait until it is ready for clients. Running brokers are not restarted.
-##   --blank-volumes confirms that brokers whose data volume is lost get a blank one.
+##   --blank-volumes allows a blank volume for each broker whose data volume is lost.
 run_launch() {
   local instance
   take_lock
@@ -436,7 +436,7 @@ run_launch() {
   before_launch
   apply
   if [ "$held" ]; then start_held_brokers; fi
-  # Grow the file system of each enlarged volume. Nodes from newer versions of this program also do this on their own.
+  # Grow the file system of each enlarged volume. Nodes from earlier versions of this program do not do this on their own.
   for instance in $(instances id state=running); do
     time_limit=$(at_most 120) run_on_instance "$instance" 'sudo kafka-node mount' &> /dev/null || true
   done
@@ -459,8 +459,8 @@ apply() {
   load_resources
 }
 
-# Brokers that must not start yet. If a broker with a blank volume starts first, Kafka can elect it leader, and the other
-# replicas then truncate their logs.
+# Brokers whose start is delayed because their volume is blank. If one started before the others, Kafka could elect it leader, and the other
+# replicas would truncate their logs.
 held=''
 
 # Prints the brokers that were launched before and now have no data volume. Omits brokers that are new in the profile.
@@ -478,7 +478,7 @@ check_lost_volumes() {
     return
   fi
   log "No data volume found for broker ${lost// /, }, so the quorum is lost. With blank volumes the cluster starts without its" \
-    "topics and records. If the volumes only lack their tags, or you have a backup, see docs/backup.md."
+    "topics and records. If the volumes exist but are untagged, or you have a backup, see docs/backup.md."
   confirm "Start an empty cluster?" --blank-volumes
   time=$(now)
   volumes broker,id | while read -r broker volume; do
@@ -488,8 +488,8 @@ check_lost_volumes() {
 }
 
 confirm_blank_volumes() {
-  log "No data volume found for broker ${1// /, }. If it only lacks its tags, stop and add them (docs/replace.md). With a blank" \
-    "volume the broker replicates from the others. Records that only it had are lost, unless $self restore has a backup."
+  log "No data volume found for broker ${1// /, }. If the volume exists but is untagged, cancel and tag it (docs/replace.md). With a" \
+    "blank volume the broker replicates from the others. Records with no other replica are lost, unless $self restore lists a backup."
   confirm "Give broker ${1// /, } a blank volume?" --blank-volumes
 }
 
@@ -510,7 +510,7 @@ elect_without_held() {
   reason=$(time_limit=$(at_most 300) call_node "$instance" elect_leaders "$held" 2>&1)
 }
 
-# Checks the account before `launch` creates anything. A check prints an error only if AWS documents that the launch must fail.
+# Checks the AWS account before `launch` creates anything. Only problems that are certain to fail the launch are errors.
 before_launch() {
   local missing types pause=5
   local -x AWS_MAX_ATTEMPTS=2
@@ -533,12 +533,12 @@ before_launch() {
   if [ "$COST" ]; then
     log "Launching $types. The cluster costs about $COST USD a month."
   else
-    log "Launching $types. The monthly cost is unknown; kafka-cloud-init plan lists the items without a price."
+    log "Launching $types. The monthly cost is unknown; run kafka-cloud-init plan to see which prices are missing."
   fi
   if [ -t 0 ]; then log "Press Ctrl-C within $pause seconds to cancel." && sleep $pause; fi
 }
 
-# run_check NAME COMMAND...: a failed AWS call skips the check. The check is a background job, because `||` would turn off set -e.
+# run_check NAME COMMAND...: skips the check if an AWS call fails. Run it in the background: `||` would turn off set -e.
 run_check() {
   "${@:2}" >> "$scratch/checks" 2> "$scratch/error" &
   wait $! || log "note: skipped the $1 check: $(grep . "$scratch/error" | tail -n 1)"
@@ -555,7 +555,8 @@ check_offerings() {
   done
 }
 
-# The Free plan rejects other types (github.com/aws-samples/eks-workshop-v2/issues/1644). Accounts from before July 2025 have no plan.
+# The AWS Free plan allows only free-tier instance types (github.com/aws-samples/eks-workshop-v2/issues/1644). Accounts created before July
+# 2025 have no plan.
 check_plan() {
   plan=$(or_empty ResourceNotFoundException aws freetier get-account-plan-state --region us-east-1 --query accountPlanType)
   if [ "$plan" != FREE ]; then return; fi
@@ -569,7 +570,8 @@ instance_types() {
     select_rows 'type vcpus free' "$@"
 }
 
-# The standard families share one quota (EC2 user guide, "On-Demand Instance quotas"). Spot, reserved and dedicated capacity is left out.
+# The standard instance families share one vCPU quota (EC2 user guide, "On-Demand Instance quotas"). Spot, reserved and dedicated capacity
+# does not count.
 check_quota() {
   local code=L-1216C47A
   quota=$(aws service-quotas get-service-quota --service-code ec2 --quota-code $code --query Quota.Value)
@@ -584,10 +586,10 @@ check_quota() {
       "aws service-quotas request-service-quota-increase --region $REGION --service-code ec2 --quota-code $code --desired-value $((used + needed))"
 }
 
-# Reads rows of an instance type and two factors.
+# Sums the vCPUs of rows "TYPE A B", where A × B is the vCPU count.
 sum_vcpus() { awk '/^[acdhimrtz][0-9]/ {sum += $2 * $3} END {print sum + 0}'; }
 
-# Only warns, because a proxy, VPC endpoints or mirrors can replace a default route.
+# A missing default route is only a warning: the nodes may use a proxy, VPC endpoints or mirrors.
 check_outbound_access() {
   local default="DestinationCidrBlock == '0.0.0.0/0' && State == 'active'" reason='Nodes must download packages and images.'
   vpc=$(find_vpc)
@@ -623,7 +625,7 @@ check_dns() {
   done
 }
 
-# With an unusable key, EBS can neither create nor attach a volume (KMS developer guide, "How unusable KMS keys affect data keys").
+# EBS cannot create or attach a volume if its KMS key is unusable (KMS developer guide, "How unusable KMS keys affect data keys").
 check_ebs_key() {
   local key=$1
   if [ "$key" = default ]; then key=$(aws ec2 get-ebs-default-kms-key-id --query KmsKeyId); fi
@@ -656,8 +658,8 @@ vpc_cidr_blocks() {
     --query "Vpcs[].[CidrBlock, CidrBlockAssociationSet[?CidrBlockState.State == 'associated'].CidrBlock][][].[@]" | awk '!seen[$0]++'
 }
 
-# Instances that were launched from pasted user-data may have no tags. Launching again would create a second, empty cluster
-# with the same host names, so this looks for the cluster's name in the user-data of untagged instances.
+# Looks for the cluster's name in the user-data of untagged instances. A cluster launched from pasted user-data may have no tags, and
+# `launch` would then create a second, empty cluster with the same host names.
 check_untagged() {
   local listed data instance matches=''
   listed=$(aws ec2 describe-instances --filters Name=instance-state-name,Values=pending,running,stopping,stopped \
@@ -685,7 +687,7 @@ user_data() {
 }
 
 # Without CloudFormation or Terraform, this script creates and deletes each resource itself.
-DEPLOYMENT="The launch templates, roles and groups that launch created are deleted"
+DEPLOYMENT="The cluster's launch templates, IAM roles, and Auto Scaling or security groups will be deleted"
 
 # latest_template DIRECTORY QUERY: prints nothing if the launch template does not exist.
 latest_template() {
@@ -704,7 +706,7 @@ load_deployment() {
   done
 }
 
-# Creates what a new instance needs, and launches nothing. Roles come first, so that a name conflict stops the launch early.
+# Creates the resources that instances depend on. Create the IAM roles first, so that a name conflict stops the launch early.
 prepare() {
   make_templates
   make_security_group
@@ -732,7 +734,7 @@ destroy() {
   remove_backup
 }
 
-# Creates or updates the launch templates. Each version's description stores the checksum of its file and the source of its AMI.
+# Creates or updates the launch templates. The version description holds the JSON file's checksum and the AMI's source.
 make_templates() {
   local directory file source image deployed_image description expected pinned=''
   for directory in $(nodes directory | uniq); do
@@ -808,12 +810,12 @@ modify_volume() {
   while read -r option wanted; do
     actual=$(volumes "${option#--}" "id=$2")
     if [[ $option != --size && $VOLUME != *" $type "* ]]; then
-      # The speeds of different types are not compared.
+      # Across volume types, ignore IOPS and throughput. Change the type only if the current one is slower.
       if [[ " $SLOWER_TYPES " = *" $type "* ]]; then changes+=" $option $wanted" && continue; fi
     elif [ "$wanted" != "$actual" ] && ((wanted > ${actual/None/0})); then
       changes+=" $option $wanted" && continue
     fi
-    [ "$wanted" = "$actual" ] || log "Broker $1: keeping the manual change to $2: ${option#--} $actual instead of $wanted"
+    [ "$wanted" = "$actual" ] || log "Broker $1: keeping the manual change to $2: ${option#--} is $actual, not the profile's $wanted"
   done < <(xargs -n 2 <<< "$VOLUME")
   if [ -z "$changes" ]; then return; fi
   if ! aws ec2 modify-volume --volume-id "$2" $changes > /dev/null 2> "$scratch/volume"; then
@@ -873,7 +875,7 @@ attach_volume() {
 
 # Makes the Data Lifecycle Manager policy match the profile. A failure does not stop the launch.
 make_backup() {
-  # A cluster that never had backups needs no dlm permissions.
+  # Skip the dlm calls if no volume is tagged for backup, so that no dlm permissions are needed.
   if [ -z "$(volumes id backup!=None)" ]; then return; fi
   echo "Stopping daily backups, because the profile no longer has \`backup\`. Existing snapshots are kept."
   remove_backup || log "Warning: could not delete the backup policy. The error is shown above."
@@ -889,7 +891,7 @@ remove_backup() {
   if [ "$policy" ]; then aws dlm delete-lifecycle-policy --policy-id "$policy"; fi
 }
 
-# Updates the tag kafka-backup, by which the backup policy selects volumes.
+# Updates the kafka-backup tag. The backup policy selects volumes by this tag.
 update_backup_tags() {
   local outdated
   load_volumes
@@ -900,7 +902,7 @@ update_backup_tags() {
 
 published=''
 
-# Once every broker has an instance, writes the A records to the domain's private hosted zone, or prints them if there is none.
+# Writes the A records to the private hosted zone, or prints them if there is no zone. Does nothing until all brokers have instances.
 update_dns() {
   local addresses vpc zone answer='' broker address
   if [ "$(nodes broker "broker!=$held $(instances broker)")" ]; then return; fi
@@ -924,7 +926,7 @@ update_dns() {
   published=$addresses
 }
 
-# write_record HOST ADDRESS: never overwrites another cluster's DNS record, which would send that cluster's clients to this cluster.
+# write_record HOST ADDRESS: never overwrites another cluster's DNS record, because its clients would then connect here.
 write_record() {
   local old other
   old=$(aws route53 list-resource-record-sets --hosted-zone-id "$zone" \
@@ -940,7 +942,7 @@ write_record() {
 }
 
 ## connect [USER]
-##   Write and read a test record, and print how applications connect.
+##   Produce and consume a test record, then print connection settings for applications.
 run_connect() {
   local user=${1-} instance servers=$BOOTSTRAP_SERVERS
   [ -z "$user" ] || fail "this cluster has no users. Anyone who can reach it has full access."
@@ -1010,7 +1012,7 @@ print_broker() {
   [ -z "$report$advice" ]
 }
 
-# Reports an AMI whose publisher released a newer one at least 30 days ago. Variants of one release have the same date.
+# Reports if a newer AMI has been available for at least 30 days. AMIs published on the same day count as one version.
 print_image_age() {
   local images columns='created id owner' created image owner newer
   images=$(aws ec2 describe-images --include-deprecated --filters "Name=name,Values=$IMAGE_NAMES" \
@@ -1032,7 +1034,7 @@ run_lag() {
 }
 
 ## logs BROKER [SERVICE]
-##   Print the last 200 log lines of the broker or another container. The service `boot` is the boot steps.
+##   Print the last 200 log lines of the broker or another container. For the boot log, use `boot` as SERVICE.
 run_logs() {
   local instance
   load_resources
@@ -1040,7 +1042,7 @@ run_logs() {
   call_node "$instance" print_log "${2:-broker}"
 }
 
-# Prints the instance of the first broker that is up. If no broker answers, prints any running instance, whose error the caller reports.
+# Prints the instance of the first broker that is up. Falls back to any running instance, so that the caller gets an error to report.
 serving_instance() {
   local broker instance
   for broker in $BROKERS; do
@@ -1067,7 +1069,7 @@ run_stop() {
   unsafe=$(instances id disk=None "id!=$(volumes instance)" | xargs)
   [ -z "$unsafe" ] || fail "no EBS data volume is attached to $unsafe, so a stop could erase data. Check $self status."
   ignore_error DryRunOperation aws ec2 stop-instances --dry-run --instance-ids $ids
-  log "Records and backups keep expiring while the cluster is stopped. Kafka deletes expired records after the start."
+  log "Records and backups keep expiring while the cluster is stopped. Kafka deletes expired records when it starts again."
   confirm "Kafka will be unavailable until you run $self start. Stop $CLUSTER?"
   set_supervision suspend disable
   aws ec2 create-tags --resources $ids --tags Key=kafka-stopped,Value=yes
@@ -1078,10 +1080,10 @@ run_stop() {
   aws ec2 stop-instances --instance-ids $ids > /dev/null
   aws ec2 wait instance-stopped --instance-ids $ids
   echo "Stopped $CLUSTER. Its volumes and other resources are still billed${STOPPED_COST:+: about $STOPPED_COST USD a month}."
-  echo "To continue, run $self start."
+  echo "To start it again, run $self start."
 }
 
-# stop_brokers CONDITION: stops them in parallel, because a combined broker and controller needs the others to shut down.
+# stop_brokers CONDITION: stops the brokers in parallel. In combined mode, a controlled shutdown needs the other controllers.
 stop_brokers() {
   local instance job pids='' failed=''
   create_reply_key
@@ -1118,8 +1120,8 @@ run_start() {
   echo "All brokers are up."
 }
 
-# set_supervision suspend|resume disable|enable: an Auto Scaling group replaces a stopped instance unless these processes are
-# suspended (Amazon EC2 Auto Scaling user guide, "Considerations for suspending processes").
+# set_supervision suspend|resume disable|enable: pauses or resumes health checks and alarms. Otherwise Auto Scaling would replace stopped
+# instances (Auto Scaling user guide, "Considerations for suspending processes").
 set_supervision() {
   local group groups
   groups=$(instances group group!=None)
@@ -1167,8 +1169,8 @@ run_on_instance() {
   return 254
 }
 
-# Runs a command through Systems Manager, which returns 24,000 characters of output and stores them for 30 days. The node encrypts the
-# output, which may contain passwords. The reply is OUTPUT:STATUS:ERRORS, because the agent appends its own message to standard error.
+# Runs a command through Systems Manager. AWS stores the output (up to 24,000 characters) for 30 days, so the node encrypts it. The reply is
+# OUTPUT:STATUS:ERRORS on standard output, because the agent adds its own text to standard error.
 run_by_agent() {
   local limit=${time_limit:-3600} id script reply output status errors end
   end=$((SECONDS + limit))
@@ -1199,14 +1201,14 @@ run_by_agent() {
 create_reply_key() {
   [ -e "$scratch/reply.pem" ] ||
     openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=cluster.sh -keyout "$scratch/reply.key" -out "$scratch/reply.pem" 2> /dev/null ||
-    fail "openssl could not create a key."
+    fail "openssl could not create a temporary key pair."
 }
 
-# send_file INSTANCE FILE PATH: encrypts the file with a one-time key from the node, because Systems Manager also stores commands.
+# send_file INSTANCE FILE PATH: Systems Manager stores commands, so encrypt the file with a one-time public key from the node.
 send_file() {
   local key=/run/kafka-node.seal
   run_on_instance "$1" "sudo bash -c 'umask 077; openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=node -keyout $key 2> /dev/null'" \
-    > "$scratch/node.pem" || fail "could not create a key on $1. Check that it is reachable and has openssl."
+    > "$scratch/node.pem" || fail "could not create a temporary key pair on $1. Check that it is reachable and has openssl."
   run_on_instance "$1" "echo $(openssl smime -encrypt -aes256 -binary -outform DER "$scratch/node.pem" < "$2" | encode) |
     base64 --decode | sudo bash -c 'umask 077; openssl smime -decrypt -inform DER -inkey $key -out $3 && rm $key'"
 }
@@ -1215,8 +1217,8 @@ encode() { base64 | tr -d '\n'; }
 # quoted_command SCRIPT: prints a one-line command that runs the script.
 quoted_command() { echo "bash -c \"\$(echo $(encode <<< "$1") | base64 --decode)\""; }
 
-# run_ssh INSTANCE [ARGUMENT...]: tries EC2 Instance Connect and your own keys. The host key is stored under the instance ID,
-# because addresses are reused.
+# run_ssh INSTANCE [ARGUMENT...]: tries EC2 Instance Connect and the user's own SSH keys. Stores the host key under the instance ID, because
+# IP addresses are reused.
 run_ssh() {
   local address key=$scratch/$1.ssh
   address=$(aws ec2 describe-instances --instance-ids "$1" \
@@ -1253,7 +1255,7 @@ run_ui() {
 
 ## replace BROKER [--blank-volumes]
 ##   Replace the broker's instance and keep its data volume. Nothing is terminated unless all other brokers are in sync.
-##   --blank-volumes confirms a blank volume if the broker's own is lost.
+##   --blank-volumes allows a blank volume if the broker's data volume is lost.
 run_replace() {
   take_lock
   check_replaceable "$1"
@@ -1290,7 +1292,7 @@ replace() {
     aws ec2 terminate-instances --instance-ids "$old" > /dev/null
     wait_terminated "$old"
   fi
-  # Launch an instance only if the old one had no Auto Scaling group. The group may be one that the user created.
+  # If the old instance was in an Auto Scaling group, even one that the user created, that group launches the replacement.
   [ "$group" ] || make_instances
   log "Broker $1: waiting for the new instance. This takes several minutes."
   advice=${advice:-"Check $self status. Running replace again would terminate the new instance."} wait_healthy
@@ -1300,13 +1302,13 @@ replace() {
 # Waits at most 10 minutes, and ignores a timeout: terminating an instance on a failed host can take hours.
 wait_terminated() { ignore_error 'Max attempts exceeded' aws ec2 wait instance-terminated --instance-ids $1; }
 
-# Sets BACKUPS: one row for each snapshot or set-aside volume, with the time of the backup that it belongs to.
+# Sets BACKUPS to one row per snapshot or set-aside volume. Rows with the same time form one backup.
 load_backups() {
   load_snapshots
   BACKUPS=$(
     restore_volumes time,broker,id,size,time state!=error | sed 's/$/ volumes/'
     snapshots final,broker,id,size,final state=completed final!=None | sed 's/$/ final/'
-    # Group snapshots into backups. Data Lifecycle Manager starts them within an hour of each other (its API reference, CreateRule).
+    # Snapshots that start within one hour form one backup (Data Lifecycle Manager API reference, CreateRule).
     snapshots started,broker,id,size state=completed backup!=None | sort | awk '
       function flush(broker) { for (broker in rows) print time, rows[broker], "daily"; split("", rows) }
       { minute = substr($1, 12, 2) * 60 + substr($1, 15, 2) }
@@ -1317,7 +1319,7 @@ load_backups() {
 }
 backups() { select_rows 'time broker source size taken kind' "$@" <<< "$BACKUPS"; }
 
-# Queries a summary with one row for each backup, oldest first. `missing` lists the brokers that it lacks, or is a hyphen.
+# Prints one row per backup, oldest first. The column `missing` lists the brokers that are not in the backup, or "-".
 list_backups() {
   local time missing
   for time in $(backups time | LC_ALL=C sort -u); do
@@ -1327,7 +1329,7 @@ list_backups() {
 }
 
 ## restore [TIME]
-##   Restore all brokers from the last backup up to TIME, such as 2026-12-21 or 2026-12-21T03:01 (UTC). Newer records are lost.
+##   Restore all brokers from the last backup at or before TIME, such as 2026-12-21 or 2026-12-21T03:01 (UTC). Newer records are lost.
 ##   The current volumes are kept. Without TIME, list the backups.
 run_restore() {
   local time sources restored outdated stale holders
@@ -1336,12 +1338,12 @@ run_restore() {
   [[ $1 =~ $format ]] || usage_error "invalid time $1. Use 2026-12-21 or 2026-12-21T03:01."
   take_lock
   load_backups
-  # Volumes that were set aside are selected only by their exact time.
+  # To restore set-aside volumes, the user must give their exact time.
   time=$(list_backups time,kind missing=- |
     awk -v limit="$1" '$2 == "volumes" ? $1 == limit : substr($1, 1, length(limit)) <= limit {last = $1} END {print last}')
   [ "$time" ] || fail "no backup up to $1 includes all brokers. Run $self restore to list the backups."
   sources=$(choose_sources)
-  # When restoring from snapshots, do not reuse a volume that has been in use since an earlier restore.
+  # Don't reuse a volume from an earlier restore of these snapshots if a broker has used it since.
   if [[ $sources = *snap-* ]]; then sources=$(choose_sources "source!=$(volumes id)"); fi
   (($(wc -l <<< "$sources") == $(wc -w <<< "$BROKERS"))) || fail "the backup of $time is no longer complete. Choose another one."
   restored=$(grep -o 'vol-[0-9a-f]*' <<< "$sources") || true
@@ -1404,7 +1406,7 @@ confirm_restore() {
   confirm "Continue?"
 }
 
-# Turns `sources` into rows of "BROKER VOLUME". No node can claim these volumes yet.
+# Creates volumes from the snapshots, and sets `sources` to "BROKER VOLUME" rows. No node can claim these volumes yet.
 create_restored_volumes() {
   local broker source size settings created=''
   while read -r broker source size; do
@@ -1454,7 +1456,7 @@ tag_restored_volumes() {
 }
 
 ## roll [--dry-run] [--new-image]
-##   Apply the rendered changes one broker at a time, by a restart or a new instance. Brokers that are down go first, and the
+##   Apply the rendered changes by restarting or replacing one broker at a time. Brokers that are down go first, and the
 ##   quorum leader last. The roll stops at the first unhealthy broker; run it again to resume.
 ##   --dry-run prints the plan. --new-image also moves the brokers to the latest AMI.
 run_roll() {
@@ -1511,17 +1513,18 @@ plan_broker() {
   if [ -z "$instance" ]; then echo "0 $1 replace" && return; fi
   is_instance_current "$1" "$instance" || action=replace
   wait_until read_node_files "$1" "$instance" "$action"
-  # Replace an unreachable instance first: after a failed roll it may never respond.
+  # Put an unreachable instance first in the roll: after a failed roll, it may never respond.
   if [ -z "$files" ]; then echo "0 $1 replace" && return; fi
   [ "$(sed 1,2d <<< "$files" | quorum)" = "$(quorum < "broker-$1/docker-compose.yml")" ] ||
-    fail "this change alters the quorum of broker $1, which roll cannot do. Follow the steps that render printed (docs/upgrade.md)."
+    fail "roll cannot change the ZooKeeper servers or KRaft voters that broker $1 uses. Follow the steps that render printed" \
+      "(docs/upgrade.md)."
   is_accepted "$1" docker-compose.yml "$(first <<< "$files")" || action=${action:-restart}
   if [ -z "$action" ]; then return; fi
   rank=$(call_node "$instance" roll_rank "$1") || fail "could not check whether broker $1 is up. Check $self status."
   echo "$rank $1 $action"
 }
 
-# is_accepted BROKER PART HASH: whether the hash is one that `render` accepts for this broker's launch template or file.
+# is_accepted BROKER PART HASH: whether HASH counts as up to date. PART is `launch` or a file name.
 is_accepted() { [[ " $ACCEPTED_HASHES " = *" $1:$2:$3 "* ]]; }
 
 # is_instance_current BROKER INSTANCE
@@ -1536,8 +1539,8 @@ is_instance_current() {
   is_accepted "$1" launch "$hash"
 }
 
-# read_node_files BROKER INSTANCE ACTION: sets `files` to the output of describe_files. An unreachable node is waited for,
-# unless it is to be replaced anyway.
+# read_node_files BROKER INSTANCE ACTION: sets `files` to the output of describe_files. Waits for an unreachable node, unless it will be
+# replaced anyway.
 read_node_files() {
   local status=0
   files=$(call_node "$2" describe_files 2> "$scratch/error") || status=$?
@@ -1549,7 +1552,7 @@ read_node_files() {
   return 1
 }
 
-# Prints the quorum settings without ports, because securing a cluster changes the controllers' port but not the voters.
+# Prints the quorum settings without ports. Enabling security changes the controller port, which is not a change of voters.
 quorum() { grep -E 'ZOOKEEPER_SERVERS|QUORUM_VOTERS' | sed 's/:[0-9]*//g'; }
 
 restart() {
@@ -1571,7 +1574,7 @@ update_files() {
 }
 
 ## move BROKER,BROKER...
-##   Reassign all partitions to these brokers, throttled to 50 MB/s until done. Run it again to resume.
+##   Reassign all partitions to these brokers, throttled to 50 MB/s. If interrupted, run it again to resume.
 run_move() {
   local instance broker report reported=''
   take_lock
@@ -1593,7 +1596,7 @@ run_move() {
 }
 
 ## delete [--and-data] [--no-snapshot]
-##   Delete what launch created, except the data volumes and DNS records in your own hosted zone. You must type the cluster's name.
+##   Delete the cluster, after you type its name. Keeps the data volumes, and any DNS records in a hosted zone that you manage.
 ##   --and-data also deletes the volumes, after a final snapshot of each. --no-snapshot skips the snapshots.
 run_delete() {
   if has_option --no-snapshot && ! has_option --and-data; then usage_error "--no-snapshot requires --and-data."; fi
@@ -1611,7 +1614,7 @@ run_delete() {
     echo "Deleted $CLUSTER. Its data volumes are kept, and $self launch will use them again."
   fi
   if [ "$(load_snapshots && snapshots id)" ]; then
-    log "Its snapshots are kept and billed. $self restore lists them. To delete them, run:"
+    log "The cluster's snapshots are kept and still billed. $self restore lists them. To delete them, run:"
     log "  aws ec2 describe-snapshots --region $REGION --owner-ids self --filters Name=tag:kafka-cluster,Values=$CLUSTER" \
       "${CLUSTER_ID:+Name=tag:kafka-cluster-id,Values=$CLUSTER_ID }--query 'Snapshots[].[SnapshotId]' --output text |" \
       "xargs -n 1 aws ec2 delete-snapshot --region $REGION --snapshot-id"
@@ -1622,16 +1625,16 @@ confirm_delete() {
   local answer='' all size
   all=$(volumes all && restore_volumes all "id!=$(volumes id)")
   size=$(select_rows "$VOLUME_COLUMNS" size <<< "$all" | awk '{sum += $1} END {print sum + 0}')
-  log "$DEPLOYMENT, and these instances are terminated:"
+  log "$DEPLOYMENT, and these instances will be terminated:"
   print_instances >&2
   if has_option --no-snapshot; then
-    log "These data volumes are DELETED WITHOUT A SNAPSHOT:"
+    log "These data volumes will be DELETED WITHOUT A SNAPSHOT:"
   elif has_option --and-data; then
     # Amazon EBS pricing, standard snapshots in us-east-1.
-    log "These data volumes are DELETED after a final snapshot. At about 0.05 USD per GB of written data, the snapshots cost" \
+    log "These data volumes will be DELETED after a final snapshot. At about 0.05 USD per GB of written data, the snapshots cost" \
       "up to $(((size + 19) / 20)) USD a month:"
   else
-    log "These data volumes are kept and billed:"
+    log "These data volumes will be kept, and are still billed:"
   fi
   print_volumes <<< "$all" >&2
   warn_of_unknown_volumes
@@ -1641,7 +1644,7 @@ confirm_delete() {
   [ "$answer" = "$CLUSTER" ] || fail "cancelled, because the answer was not $CLUSTER. To confirm without a prompt, pass --yes."
 }
 
-# Deletes the data volumes. Sets them aside first, so that their data cannot change and a resumed run can reuse an existing snapshot.
+# Deletes the data volumes. Hide them from the nodes first: their data then cannot change, so a rerun can reuse the snapshots.
 delete_data() {
   local volume in_use failed=''
   in_use=$(volumes id)
@@ -1679,20 +1682,20 @@ run_topics() {
   call_topics list_topics < /dev/null
 }
 
-# call_topics FUNCTION: runs a node function on standard input. Prefers the first broker, which creates topics at boot.
+# call_topics FUNCTION: runs FUNCTION on a node with this standard input. Prefers the first broker, which creates topics at boot.
 call_topics() {
   local instance
   instance=$(serving_instance) || exit
-  call_node "$instance" with_input "$(gzip | encode)" "$1" || fail "the request about topics failed. Check $self status."
+  call_node "$instance" with_input "$(gzip | encode)" "$1" || fail "the topic operation failed. Check $self status."
 }
 
-# BEGIN node functions. call_node runs them as root on a node, which may be of any earlier release.
+# BEGIN node functions. call_node runs them as root on a node, which an earlier version of this program may have launched.
 
 # check_cluster [BROKER HOST [elect_leaders]]: prints problems with brokers, partitions and the quorum, ignoring BROKER.
 check_cluster() {
   local excluded=${1-}
   "${3:-check_registered}" "$excluded" || return 0
-  # Counts the excluded broker as in sync, and as the leader of partitions that have no other in-sync replica.
+  # Treat the excluded broker as in sync. Where it is the only in-sync replica, also treat it as the leader.
   topics --describe | awk -F'\t' -v OFS='\t' -v id="$excluded" '
     /Partition: / && $5 ~ "[ ,]" id "(,|$)" && $6 !~ "[ ,]" id "(,|$)" { $6 = $6 ($6 ~ /[0-9]/ ? "," : "") id }
     /Partition: / && $6 == "Isr: " id { $4 = "Leader: " id }
@@ -1709,13 +1712,13 @@ check_registered() {
   done
 }
 
-# elect_leaders LOST_BROKERS: runs an unclean election for partitions whose last in-sync replica was a lost broker. Otherwise that broker
+# elect_leaders LOST_BROKERS: runs an unclean election for partitions whose last in-sync replica was on a lost volume. Otherwise that broker
 # would return as the leader with an empty log, and the other replicas would truncate their logs.
 elect_leaders() {
   check_registered "$1" || return
   if have_leaders "$1"; then return; fi
-  # kafka-leader-election came with Kafka 2.4 (KIP-460). Before that, enabling this setting triggers an election
-  # (DynamicLogConfig in Kafka's DynamicBrokerConfig.scala).
+  # Kafka 2.3 has no kafka-leader-election (KIP-460). Instead, briefly enable unclean.leader.election.enable, which triggers an election
+  # (DynamicLogConfig in DynamicBrokerConfig.scala).
   local change
   for change in '--add-config unclean.leader.election.enable=true' '--delete-config unclean.leader.election.enable'; do
     tool timeout 50 kafka-configs --bootstrap-server $BOOTSTRAP --entity-type brokers --entity-default --alter $change > /dev/null
@@ -1724,7 +1727,7 @@ elect_leaders() {
   have_leaders "$1" || { echo "some partitions have no leader" && return 1; }
 }
 
-# have_leaders LOST_BROKERS: whether every partition with a replica on another broker has a leader.
+# have_leaders LOST_BROKERS: whether every partition with a surviving replica has a leader.
 have_leaders() {
   topics --describe | awk -F'\t' -v lost=" $1 " '
     /Partition: / && !/Leader: [0-9]/ {
@@ -1739,7 +1742,7 @@ volume_usage() { if mountpoint -q "$MOUNT"; then df --output=pcent "$MOUNT" | ta
 # report_status BROKER [SKIP_CLUSTER]: prints a summary line, the node's problems, then cluster problems prefixed with "cluster: ".
 report_status() {
   local registered='' certificates='' problems=''
-  # Run `kafka-node status` only if it lists problems; on nodes from the earliest versions it does not.
+  # Skip `kafka-node status` on nodes from early versions of this program, where it lists no problems.
   if [ -e /etc/kafka-node/support.sh ] || grep -qs ^find_faults /usr/sbin/kafka-node; then
     problems=$(kafka-node status | sed '/^Filesystem /,$d; /^healthy$/d; /^all is well$/d; /certificates are .* for .* days$/d') || true
     registered=$(sed -n '1s/.* sees brokers: //p' <<< "$problems")
@@ -1788,8 +1791,8 @@ describe_files() {
 
 roll_rank() { if ! is_registered "$1"; then echo 0; elif is_quorum_leader "$1"; then echo 2; else echo 1; fi; }
 
-# install_files FUNCTION ARGUMENT...: installs the *.new files and activates them with the function. If that fails, the previous
-# files are restored and activated. The node finishes this even if the connection is lost.
+# install_files FUNCTION ARGUMENT...: installs the *.new files, then calls FUNCTION to apply them. If that fails, restores the old files and
+# calls FUNCTION again. Continues even if the connection is lost.
 install_files() {
   local files file errors status=0
   trap '' HUP PIPE
@@ -1822,8 +1825,8 @@ restart_kafka() {
   return 1
 }
 
-# continue_reassignment BROKERS: starts a reassignment and stores its plan on the volume, or prints its progress. Prints nothing
-# once it is complete; --verify has then removed the throttle.
+# continue_reassignment BROKERS: starts a reassignment, or prints the progress of the current one. The plan is kept on the data volume.
+# Prints nothing once the reassignment is complete and --verify has removed the throttle.
 continue_reassignment() {
   local plan=$MOUNT/.move-$1 topics output
   if [ ! -s "$plan" ]; then
@@ -1844,7 +1847,7 @@ continue_reassignment() {
   fi
 }
 
-# reassign OPTION...: the last option's file is read from standard input. Up to Kafka 2.5 the tool needs ZooKeeper.
+# reassign OPTION...: passes standard input as the file for the last option. Up to Kafka 2.5, the tool needs ZooKeeper.
 reassign() {
   local run=tool servers="--bootstrap-server $BOOTSTRAP"
   if ((${RELEASE%%.*} < 6)); then run=zookeeper_tool servers="--zookeeper $(zookeeper_servers)"; fi
@@ -1878,8 +1881,8 @@ tool() {
 # Fails if Docker is not running. Without this check, Docker commands would hang while the data volume is missing.
 docker_runs() { systemctl -q is-active docker || fail "Docker is not running."; }
 
-# check_quorum EXCLUDED_BROKER EXCLUDED_HOST: every other server must be a leader or follower. With TLS this can only check that
-# it accepts connections.
+# check_quorum EXCLUDED_BROKER EXCLUDED_HOST: checks that every other ZooKeeper server is a leader or follower. With TLS, checks only that
+# each accepts connections.
 check_quorum() {
   local server probe='echo srvr >&3; grep -q Mode <&3'
   if print_variable KAFKA_ZOOKEEPER_SSL_CLIENT_ENABLE > /dev/null; then probe=true; fi
@@ -1895,7 +1898,7 @@ is_quorum_leader() {
   docker exec zookeeper bash -c 'exec 3<> /dev/tcp/localhost/$ZOOKEEPER_CLIENT_PORT; echo srvr >&3; grep leader <&3' &> /dev/null
 }
 
-# A secured node has ZOOKEEPER, and only the broker's login may write there.
+# Logs in as the broker on secured nodes (where ZOOKEEPER is set), because only brokers may write to ZooKeeper.
 zookeeper_tool() { tool ${ZOOKEEPER:+env KAFKA_OPTS=-Djava.security.auth.login.config=/etc/kafka/secrets/jaas.conf} "$@"; }
 zookeeper_servers() { echo "${ZOOKEEPER:-$(docker exec broker printenv KAFKA_ZOOKEEPER_CONNECT)}"; }
 
@@ -1908,7 +1911,7 @@ list_topics() {
     END { fflush(); for (t in count) printf "%-40s %10d %8d\n", t, count[t], replicas[t] | "sort" }'
 }
 
-# Creates the topic `first` if needed, writes a record, and prints one that it reads back.
+# Creates the topic `first` if needed, produces a test record, then consumes and prints one record.
 try_record() {
   local count topics error servers=--bootstrap-server
   topics=$(topics --list) || return
@@ -1927,11 +1930,11 @@ try_record() {
     --max-messages 1 --timeout-ms 50000 | grep .
 }
 
-# The boot steps stop first, because a retry would start the broker again. Nodes of earlier versions have no such unit.
+# Stop kafka-node-boot first, or its retries would restart the broker. Nodes from earlier versions of this program lack it.
 stop_broker() { systemctl stop kafka-node-boot 2> /dev/null; docker stop -t 360 broker; }
 start_broker() { systemctl start kafka-node-boot 2> /dev/null || docker start broker; }
 
-# print_lag [GROUP]: the tool reports most errors on standard output, and older releases then exit with status 0.
+# print_lag [GROUP]: kafka-consumer-groups prints most errors to standard output, and older releases still exit with status 0.
 print_lag() {
   local output groups=--all-groups
   # --all-groups came with Kafka 2.4.
@@ -1949,7 +1952,7 @@ print_lag() {
 
 consumer_groups() { tool timeout 100 kafka-consumer-groups --bootstrap-server $BOOTSTRAP --timeout 60000 "$@"; }
 
-# print_log SERVICE: leaves out older lines until the rest fits the 24,000 characters of Systems Manager, as gzip in base64.
+# print_log SERVICE: drops the oldest lines until the encoded log fits Systems Manager's output limit of 24,000 characters.
 print_log() {
   local text size=400000
   if [ "$1" = boot ]; then
@@ -1965,7 +1968,7 @@ print_log() {
 
 # END node functions
 
-# call_node INSTANCE FUNCTION ARGUMENT...: runs a node function, for up to `time_limit` seconds.
+# call_node INSTANCE FUNCTION ARGUMENT...: runs FUNCTION on the instance, for up to `time_limit` seconds.
 call_node() {
   local script time_limit=${time_limit:-$(at_most 120)}
   script="set -o pipefail; BROKERS='$BROKERS' RELEASE=$RELEASE; . /etc/kafka-node/node.env
@@ -2005,12 +2008,12 @@ is_healthy() {
   return 1
 }
 
-# Prints why new instances are not up yet, each reason once. The serial console needs neither an agent nor a network.
+# Prints the boot errors of new instances, once each. Reads the serial console, which needs no SSM agent or network.
 report_boot_errors() {
   local text
   instances broker,id,launched state=running | while read -r broker instance launched; do
     if (($(hours_since "$launched") > 1)); then continue; fi
-    # Try --latest first: only it returns live output, but it needs a Nitro instance (EC2 user guide, "Instance console output").
+    # Try --latest first. It returns live output, but only on Nitro instances (EC2 user guide, "Instance console output").
     text=$(aws ec2 get-console-output --instance-id "$instance" --latest --query Output 2> /dev/null ||
       aws ec2 get-console-output --instance-id "$instance" --query Output 2>&1) ||
       log_once "Note: cannot read boot errors from the console $(grep -o '([A-Za-z.]*)' <<< "$text" | first)"
@@ -2020,7 +2023,7 @@ report_boot_errors() {
   stuck_volume_advice "$BROKERS" | while read -r text; do log_once "$text"; done
 }
 
-# Advises on a stuck volume. On a failed host an instance can keep its volume for hours (EC2 user guide, "Delayed instance termination").
+# Prints how to detach a stuck volume. On a failed host it can stay attached for hours (EC2 user guide, "Delayed instance termination").
 stuck_volume_advice() {
   volumes id,instance "broker=$1" "instance=$TERMINATING" | while read -r volume instance; do
     echo "$volume is still attached to $instance, which is shutting down. If that lasts more than 10 minutes, run:" \
@@ -2031,7 +2034,7 @@ stuck_volume_advice() {
 # show_help [COMMAND]: prints the ## comments.
 show_help() {
   echo "usage: $self [--verbose] [--yes] COMMAND"
-  echo "  --verbose prints each AWS call. --yes answers all prompts but two: using blank volumes, and taking over a cluster."
+  echo "  --verbose prints each AWS call. --yes confirms all prompts, except those about blank volumes or cluster ownership."
   sed -n 's/^## /  /p' "${0##*/}" | awk -v name="${1-}" '/^  [a-z]/ {shown = name == "" || $1 == name} shown'
 }
 

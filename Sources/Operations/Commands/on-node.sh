@@ -1,5 +1,5 @@
 #!/bin/bash
-# BEGIN node functions. call_node runs them as root on a node, which may be of any earlier release.
+# BEGIN node functions. call_node runs them as root on a node, which an earlier version of this program may have launched.
 
 # check_cluster [BROKER HOST [elect_leaders]]: prints problems with brokers, partitions and the quorum, ignoring BROKER.
 check_cluster() {

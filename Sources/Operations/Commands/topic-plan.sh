@@ -26,7 +26,7 @@ plan_topics() {
     /^want / {
       wanted[t = $2]
       if (!(t in count)) { plan(1, "create" substr($0, length(t) + 6)); next }
-      if ($4 > count[t]) plan(1, "partitions " $4, count[t], "moves keys to other partitions")
+      if ($4 > count[t]) plan(1, "partitions " $4, count[t], "sends record keys to different partitions")
       if ($4 < count[t]) plan(4, "cannot reduce partitions to " $4, count[t])
       if (resume || sizes[t, $6] < count[t]) plan(2, "replicas " $6, factor[t], $6 < factor[t] ? "deletes replicas" : "")
       for (i = 8; i <= NF; i += 2) { split($i, pair, "="); change("set " $i, pair[1], pair[2]); delete own[t, pair[1]] }

@@ -129,7 +129,8 @@ struct InitQuestions {
       }
     }
     if profile.needsHostedZone && profile.hostedZone == nil {
-      let message = "`--asg` needs a Route 53 hosted zone, in which a replacement updates its broker's DNS record"
+      let message =
+        "`--asg` needs a Route 53 hosted zone, so that a replacement instance can update the broker's DNS record"
       fail(message, .hostedZone, more: "; docs/paste.md shows how to create one")
     }
     if let asked = invocation.value(of: .brokers), !profile.addresses.isEmpty, Int(asked) != profile.brokers {
@@ -155,7 +156,10 @@ struct InitQuestions {
     func number(in text: String) -> Int? { Int(text).flatMap { Schema.brokerCounts.contains($0) ? $0 : nil } }
     if let text = invocation.value(of: .brokers) {
       if let number = number(in: text) { return number }
-      fail("invalid number of brokers `\(text)`: expected 1 to \(Schema.brokerCounts.upperBound)", .brokers)
+      fail(
+        "invalid number of brokers `\(text)`: expected a number from 1 to \(Schema.brokerCounts.upperBound)",
+        .brokers
+      )
       return 1
     }
     var isWarned = false

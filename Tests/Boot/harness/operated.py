@@ -23,8 +23,8 @@ SMALL = {"KAFKA_HEAP_OPTS": "-Xmx256m", "KAFKA_JVM_PERFORMANCE_OPTS": "-XX:Tiere
 SCRIPTS = "etc/confluent/docker"
 TOOLS = {"kafka-features": "org.apache.kafka.tools.FeatureCommand", "zookeeper-security-migration": "kafka.admin.ZkSecurityMigrator"}
 # The boot steps that run here, before and after Kafka starts.
-EARLY_STEPS = ("directories", "secrets", "keys")
-LATE_STEPS = ("passwords", "zookeeper", "new-users")
+EARLY_STEPS = ("directories", "secrets", "keys", "passwords")
+LATE_STEPS = ("zookeeper", "new-users")
 
 PROGRAMS = {
     "request": 'exec 3<> "/dev/tcp/127.0.0.1/$CONTROL_PORT"; echo "$*" >&3; read -r reply <&3; [ "$reply" = ok ]',
