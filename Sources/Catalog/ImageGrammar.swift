@@ -37,7 +37,9 @@ package enum ImageGrammar {
   private static func fault(inName name: ArraySlice<UInt8>) -> String? {
     if name.count > 255 { return "shorten the image name to at most 255 characters, not counting the tag and digest" }
     var parts = name.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
-    if parts.contains(where: \.isEmpty) { return "add the missing name before the tag or between the slashes" }
+    if parts.contains(where: \.isEmpty) {
+      return "add the missing part of the image name, which has the form `confluentinc/cp-kafka`"
+    }
     // Docker treats the first component as a registry if it has a dot or a port, or is localhost. Docker also treats a
     // first component with uppercase letters as a registry, and then fails to resolve it. Reject that case below as an
     // invalid image name.

@@ -6,7 +6,7 @@ package struct ReleaseLine: Sendable {
   package let patches: ClosedRange<Int>
   /// The bundled Apache Kafka version.
   package let kafka: KafkaVersion
-  /// Kafka's patch number, if it is the same throughout the line.
+  /// Kafka's patch number, if all releases in this release line share it.
   package let kafkaPatch: Int?
   /// The Java runtime in the line's images.
   package let java: String

@@ -61,7 +61,8 @@ extension ChangeCheck {
         + "connect",
       at: mark,
       help: "give every client its credentials (see the cluster's README) "
-        + (before.nodes.count > 1 ? "before you update any node" : "once the node is updated")
+        + (before.nodes.count > 1
+          ? "before you update any node" : "after you update the node, which creates the credentials")
     )
     // Tell the user to add the ZooKeeper ACLs by hand. `roll` adds them only in a staged rollout, and a single node is
     // secured in one step.

@@ -70,7 +70,7 @@ extension ComposeFile {
       guard let entry = service.entry(key) else { continue }
       diagnostics.warning(
         .otherCommand,
-        "`\(key)` is removed from service `\(name)` because it runs a start script that the image on the nodes doesn't contain",
+        "the `\(key)` of service `\(name)` is ignored, because the nodes' image does not contain that start script",
         at: entry.keyMark,
         help:
           "remove `\(key)` from the compose file. If you need your setup commands, end them with `/etc/confluent/docker/run`, which starts the server"

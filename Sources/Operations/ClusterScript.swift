@@ -22,10 +22,10 @@ package enum ClusterScript {
     String(decoding: script, as: UTF8.self).includes("\nPASTED='yes'\n")
   }
 
-  /// The script of a cluster.
+  /// Generates `cluster.sh`.
   /// - Parameters:
   ///   - cluster: the cluster.
-  ///   - isOlder: whether it may have been launched without `cluster.sh`.
+  ///   - isOlder: whether the cluster may have been launched without `cluster.sh`.
   ///   - nodes: each node's entries in the render manifest.
   /// - Returns: the script's text.
   package static func text(of cluster: Cluster, isOlder: Bool, nodes: [Int: Mapping]) -> String {

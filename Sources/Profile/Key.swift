@@ -111,7 +111,7 @@ indirect enum Shape: Sendable {
 /// The keys allowed in a mapping.
 struct Section: Sendable {
   let keys: [Key]
-  /// The definition shared by all keys with user-defined names, such as the service names under `services`.
+  /// The schema of the entries that the user names, such as those under `services`.
   ///
   /// The names must satisfy `nameRule`. If `others` is nil, the mapping allows only the keys in `keys`.
   let others: Key?

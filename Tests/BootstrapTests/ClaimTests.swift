@@ -80,7 +80,7 @@ struct ClaimTests {
     let run = try machine.run("kafka-node claim; echo status $?; kafka-node check_volume > /dev/null")
     #expect(
       run.output == """
-        kafka-node: volume vol-1 is blank, and broker 1 also has vol-2. To use that one, run on your workstation: ./cluster.sh launch
+        kafka-node: volume vol-1 is blank, and broker 1 also has vol-2. To use the other volume, run on your workstation: ./cluster.sh launch
         status 1
 
         """

@@ -119,7 +119,7 @@ struct DiskTests {
     let disk = try machine.attach()
     try expectRefusal(
       machine,
-      "is unused, but data.format is never. To format it, run: sudo kafka-node format",
+      "is unused, but data.format is set to never. To format it, run: sudo kafka-node format",
       of: disk
     )
     let run = try machine.run("kafka-node format && kafka-node disk && kafka-node mount")

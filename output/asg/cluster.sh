@@ -457,7 +457,7 @@ apply() {
 # replicas would truncate their logs.
 held=''
 
-# Prints the brokers that were launched before and now have no data volume. Omits brokers that are new in the profile.
+# Prints the previously launched brokers whose data volume is missing. Omits brokers that are new in the profile.
 lost_brokers() {
   nodes broker "broker=$(grep -s ^up launched-in)" "broker!=$(volumes broker) $(instances broker disk!=None)" | xargs
 }

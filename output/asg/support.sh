@@ -246,7 +246,7 @@ step_claim() {
   others=$(awk -v broker="$broker" -v volume="$volume" '$1 == broker && $2 != volume {print $2}' <<< "$all" | xargs)
   if [ "$others" ] && is_unused "$disk"; then
     fail "volume $volume is blank, and broker $broker also has $others." \
-      "To use that one, run on your workstation: ./cluster.sh launch"
+      "To use the other volume, run on your workstation: ./cluster.sh launch"
   fi
 }
 

@@ -463,7 +463,7 @@ apply() {
 # replicas would truncate their logs.
 held=''
 
-# Prints the brokers that were launched before and now have no data volume. Omits brokers that are new in the profile.
+# Prints the previously launched brokers whose data volume is missing. Omits brokers that are new in the profile.
 lost_brokers() {
   nodes broker "broker=$(grep -s ^up launched-in)" "broker!=$(volumes broker) $(instances broker)" | xargs
 }
@@ -1892,7 +1892,9 @@ check_quorum() {
   done
 }
 
-print_variable() { docker exec broker printenv "$1"; }
+print_variable() {
+  docker exec broker printenv "$1"
+}
 
 is_quorum_leader() {
   docker exec zookeeper bash -c 'exec 3<> /dev/tcp/localhost/$ZOOKEEPER_CLIENT_PORT; echo srvr >&3; grep leader <&3' &> /dev/null

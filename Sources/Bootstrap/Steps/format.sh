@@ -1,6 +1,6 @@
 #!/bin/bash
 check_format_policy() {
-  [ "${FORMAT_NOW-}" ] || fail "$1 is unused, but data.format is never. To format it, run: sudo kafka-node format"
+  [ "${FORMAT_NOW-}" ] || fail "$1 is unused, but data.format is set to never. To format it, run: sudo kafka-node format"
 }
 
 # With `data: {format: never}`, only this command formats a volume. The command runs all steps up to `disk`, including their checks.

@@ -76,7 +76,7 @@ extension Cluster {
 }
 
 extension Diagnostic {
-  /// Whether the diagnostic is still reliable although some profile keys have invalid values.
+  /// Whether the diagnostic is still reliable when some profile keys have invalid values.
   ///
   /// `doubts` contains the invalid profile keys. If a diagnostic is not listed in `sources`, assume that it depends on
   /// the whole profile.

@@ -3,7 +3,7 @@
 # replicas would truncate their logs.
 held=''
 
-# Prints the brokers that were launched before and now have no data volume. Omits brokers that are new in the profile.
+# Prints the previously launched brokers whose data volume is missing. Omits brokers that are new in the profile.
 lost_brokers() {
 #if claims
   nodes broker "broker=$(grep -s ^up launched-in)" "broker!=$(volumes broker) $(instances broker disk!=None)" | xargs

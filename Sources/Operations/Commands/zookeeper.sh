@@ -17,12 +17,13 @@ check_quorum() {
 #endif
 }
 
+print_variable() {
 #if migrating
-# Ask the controller container first: during a migration, only it always has both the ZooKeeper and the KRaft settings.
-print_variable() { docker exec controller printenv "$1" 2> /dev/null || docker exec broker printenv "$1"; }
-#else
-print_variable() { docker exec broker printenv "$1"; }
+  # Ask the controller container first: during a migration, only it always has both the ZooKeeper and the KRaft settings.
+  if docker exec controller printenv "$1" 2> /dev/null; then return; fi
 #endif
+  docker exec broker printenv "$1"
+}
 
 is_quorum_leader() {
   docker exec zookeeper bash -c 'exec 3<> /dev/tcp/localhost/$ZOOKEEPER_CLIENT_PORT; echo srvr >&3; grep leader <&3' &> /dev/null
