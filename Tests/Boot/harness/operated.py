@@ -154,9 +154,11 @@ class Cluster:
         (folder / "etc/kafka-node/support.sh").write_text(self.support + "use_aws() { :; }\n")
         (folder / "user-data").write_bytes(node.document)
         self.machines[broker] = nodes.Machine(node, self.network, folder, self.images)
-        # As under Docker, a container without `hostname` has a name that no other node can resolve.
-        (folder / "hosts").write_text(f"{self.network.hosts}{self.machines[broker].address} {' '.join(profile.KAFKA)}\n"
-                                      f"127.0.1.1 {os.uname().nodename}\n")
+        # As under Docker, a container without `hostname` has a name that no other node can resolve. Kafka 3.9.2 is exempt: unlike
+        # release 7.9.8, for which it stands in, it advertises that name (KAFKA-20380).
+        address = self.machines[broker].address
+        (folder / "hosts").write_text(f"{self.network.hosts}{address} {' '.join(profile.KAFKA)}\n"
+                                      f"{address if node.release.startswith('7.9.') else '127.0.1.1'} {os.uname().nodename}\n")
         self.start(broker)
 
     def start(self, broker, only=None):
