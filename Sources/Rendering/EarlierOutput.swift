@@ -37,15 +37,17 @@ package struct EarlierOutput: Sendable {
   package init(folder: String, names: [String], read: (String) -> Result<[UInt8], Diagnostic>?) {
     self.folder = folder
     var findings = Diagnostics()
+    // Report a file that can't be read. Treating it as missing would silently change the next render.
+    func bytes(_ path: String) -> [UInt8]? {
+      let result = read(path)
+      if case .failure(let finding) = result { findings.append(finding) }
+      return try? result?.get()
+    }
     func text(_ path: String) -> Source? {
-      switch read(path) {
-      case nil: return nil
-      case .failure(let finding): findings.append(finding)
-      case .success(let bytes):
-        let source = Source(name: "\(folder)/\(path)", bytes: FileChange.text(bytes))
-        guard let damage = Damage(of: source) else { return source }
-        findings.error(.unreadableEarlierOutput, damage.message, at: damage.mark, help: damage.help)
-      }
+      guard let bytes = bytes(path) else { return nil }
+      let source = Source(name: "\(folder)/\(path)", bytes: FileChange.text(bytes))
+      guard let damage = Damage(of: source) else { return source }
+      findings.error(.unreadableEarlierOutput, damage.message, at: damage.mark, help: damage.help)
       return nil
     }
     func document(_ path: String) -> Node? {
@@ -65,14 +67,14 @@ package struct EarlierOutput: Sendable {
       return document
     }
 
-    acls = (try? read("acls")?.get()) ?? []
+    acls = bytes("acls") ?? []
     files = DeployedFiles(
       terraform: Terraform.kept.map(\.path).compactMap(document),
       terraformVariables: document(Terraform.File.rootVariables.path),
       cloudFormation: document(Self.cloudFormationPath),
       isOlderThanCommands: ReleasedFolder.hasCluster(names)
         && !names.contains { $0.isSame(as: ClusterScript.placeOfLaunch) }
-        && (try? read(ClusterScript.path)?.get()).map(ClusterScript.followsOlder) ?? true
+        && bytes(ClusterScript.path).map(ClusterScript.followsOlder) ?? true
     )
     let isReleased = ReleasedFolder.isLast(names) { try? read($0)?.get() }
     let tree = document(RenderManifest.path)
@@ -116,7 +118,8 @@ package struct EarlierOutput: Sendable {
       nodes += [node].compactMap(\.self)
     }
     // Read the list of topics. Don't treat an empty file as damaged, because the user may delete lines from it.
-    let topics = (try? read(Topic.fileName)?.get()).map { String(decoding: FileChange.text($0), as: UTF8.self) } ?? ""
+    let topics = bytes(Topic.fileName).map { String(decoding: FileChange.text($0), as: UTF8.self) } ?? ""
+    let history = bytes(ClusterScript.placeOfLaunch)
     self.findings = findings
     guard let record, !record.nodes.isEmpty, !findings.hasErrors else {
       deployment = nil
@@ -130,7 +133,7 @@ package struct EarlierOutput: Sendable {
       deployment.claimsVolumes = deployment.claimsVolumes ?? true
     }
     deployment.topics = topics.split(at: "\n").compactMap(Topic.init)
-    deployment.stage = StageRecord(manifest: record, history: (try? read(ClusterScript.placeOfLaunch)?.get()) ?? [])
+    deployment.stage = StageRecord(manifest: record, history: history ?? [])
     deployment.vpc = files.vpc
     deployment.makesSecurityGroup = files.makesSecurityGroup
     self.deployment = deployment

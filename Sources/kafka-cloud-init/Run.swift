@@ -13,8 +13,10 @@ import YAML
 struct Run {
   let invocation: Invocation
   var diagnostics: Diagnostics
-  private let pipeline: Pipeline
-  private let earlier: EarlierOutputs
+  private var pipeline: Pipeline
+  private var earlier: EarlierOutputs
+  /// Resolves the profiles against the output directory as it is now.
+  private let resolve: () -> (Pipeline, EarlierOutputs, Diagnostics)
   /// The exit status, if reading the input has already failed.
   private let failure: ExitStatus?
 
@@ -22,24 +24,31 @@ struct Run {
   init(_ invocation: Invocation) {
     self.invocation = invocation
     var input = Input(overrides: invocation.values(of: .set), delivery: invocation.values(of: .delivery))
-    var diagnostics = input.diagnostics
-    let isMisused = diagnostics.hasErrors
-    let earlier = EarlierOutputs(in: invocation.value(of: .output) ?? "output")
-    self.earlier = earlier
-    pipeline = Pipeline(
-      profiles: invocation.operands.map { input.profile($0) },
-      upstream: invocation.value(of: .upstream).map { input.composeFile($0) },
-      precedent: { name in
-        let output = earlier[name]
-        // With `--stdout` and no previous render, don't apply the default `delivery`. Assume that the user will paste
-        // the user-data into their own launch template.
-        return invocation.has(.stdout) && output.deployment == nil ? nil : output.precedent
-      },
-      into: &diagnostics
-    )
-    failure = isMisused ? .usage : input.isUnreadable ? .inputOrOutput : nil
-    self.diagnostics = diagnostics
+    let ofArguments = input.diagnostics
+    let profiles = invocation.operands.map { input.profile($0) }
+    let upstream = invocation.value(of: .upstream).map { input.composeFile($0) }
+    failure = ofArguments.hasErrors ? .usage : input.isUnreadable ? .inputOrOutput : nil
+    resolve = {
+      let earlier = EarlierOutputs(in: invocation.value(of: .output) ?? "output")
+      var diagnostics = ofArguments
+      let pipeline = Pipeline(
+        profiles: profiles,
+        upstream: upstream,
+        precedent: { name in
+          let output = earlier[name]
+          // With `--stdout` and no previous render, don't apply the default `delivery`. Assume that the user will paste
+          // the user-data into their own launch template.
+          return invocation.has(.stdout) && output.deployment == nil ? nil : output.precedent
+        },
+        into: &diagnostics
+      )
+      return (pipeline, earlier, diagnostics)
+    }
+    (pipeline, earlier, diagnostics) = resolve()
   }
+
+  /// Reads the output directory again, because another run may have replaced it before this run took the lock.
+  mutating func reload() { (pipeline, earlier, diagnostics) = resolve() }
 
   /// The clusters whose profiles have no errors.
   var clusters: [Cluster] { pipeline.clusters }

@@ -39,6 +39,7 @@ enum RenderCommand {
     var run = Run(invocation)
     if run.hasErrors { return run.finish() }
     let output = try OutputDirectory(run.outputPath)
+    run.reload()
     let renderings = run.renderings()
     if run.hasErrors { return run.finish() }
     // Write every cluster to a staging directory before replacing any output. If a write fails, all output directories stay unchanged.
