@@ -65,7 +65,7 @@ load_resources() {
 }
 load_resources
 ACCOUNT=local REGION=local
-deploy() { request deploy; }
+deploy() { if declare -F create_ca > /dev/null; then create_ca; fi; request deploy; }
 user_data() { cat "$NODES_IN/node-$1/user-data"; }
 run_on_instance() { setsid --wait flock --shared "$NODES_IN/busy" on-node "$1" "$2" < /dev/null; }
 """
