@@ -43,8 +43,7 @@ extension ChangeCheck {
           Step(.prepare, on: firstVoter, "set_default_min_isr \(cluster.minInSyncReplicas)"),
           Step(.finish, on: voters, "check_voter"),
         ],
-        cluster.plannedNodeCount > cluster.nodes.count || cluster.nodes.count > 1
-          ? "render again, and run `roll` to add the controllers" : "add the nodes to the profile, \(again)"
+        "with the new nodes in the profile, render again, and run `roll` to add them"
       )
     case .addNodes:
       ("add the new controllers, and raise every topic to \(cluster.replicationFactor) replicas", addingNodes, "")

@@ -6,7 +6,7 @@ package import YAML
 
 /// The action needed to apply a change to a running broker's instance.
 ///
-/// A running instance never picks up a change by itself. cloud-init writes files only once per instance (cloud-init
+/// A running instance never picks up a change automatically. cloud-init writes files only once per instance (cloud-init
 /// documentation, Write Files module), and deploying a new launch template doesn't replace the instance.
 ///
 /// Only the user's own changes require an action. Upgrading this program doesn't, because a node keeps working with its older boot steps.

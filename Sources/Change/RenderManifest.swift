@@ -3,7 +3,7 @@ package import YAML
 
 /// The render manifest, `cluster.json`.
 ///
-/// It stores the settings that the next render needs but can't recover from the other output files. Entries are sorted
+/// The manifest stores the settings that the next render needs but can't recover from the other output files. Entries are sorted
 /// and written one per line, so that git can merge the file and diffs are readable.
 package struct RenderManifest: Sendable {
   /// The path within the cluster's output directory.

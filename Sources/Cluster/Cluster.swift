@@ -26,10 +26,6 @@ package struct Cluster: Sendable {
   package let kafkaClusterID: Sourced<String>?
   package let migration: Migration?
   package let hasDynamicQuorum: Bool
-  /// The number of nodes in the profile.
-  ///
-  /// When a cluster is being expanded, this exceeds `nodes.count` during the first stage, before the new nodes are added.
-  package internal(set) var plannedNodeCount: Int
   /// The next stage that `cluster.sh roll` applies, if a multi-stage change is in progress.
   package var stage: Stage?
   package let listeners: [Listener]

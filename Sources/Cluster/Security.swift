@@ -109,7 +109,7 @@ extension Cluster {
 
   /// The plaintext ZooKeeper connection string; nil if the cluster has no ZooKeeper.
   ///
-  /// It is used to set znode ACLs from inside the broker's container.
+  /// Boot steps use the string to set znode ACLs from inside the broker's container.
   package func plainZooKeeper(on node: ClusterNode) -> String? {
     guard hasZooKeeper, let broker = placement(of: .broker) else { return nil }
     return context(of: broker, on: node).plainZooKeeperConnect

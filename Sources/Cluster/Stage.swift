@@ -50,7 +50,7 @@ package struct Stage: Sendable {
   ///
   /// If a stage is repeated, the number distinguishes the new run from the earlier, completed one.
   package let number: Int
-  /// What the stage does, as a verb phrase.
+  /// The goal of the stage, as a verb phrase.
   package var purpose = ""
   package var steps: [Step] = []
   /// The confirmation prompt that `roll` shows if the stage cannot be undone.

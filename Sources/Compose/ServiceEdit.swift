@@ -68,7 +68,7 @@ struct ServiceEdit {
     if let names = facts.service.hostNames?(context) { setNames(names, in: &service) }
     if facts.service.isCoreService || facts.service.alwaysRunsAsOwner {
       // Override `user` from the compose file, because the container must run as the owner of its data directories.
-      // That owner is the image's default user, unless the profile sets another.
+      // The directories belong to the image's default user, unless the profile sets `data.owner`.
       service["user"] = user.map(Node.string)
     }
     if !facts.service.isOwn {

@@ -17,7 +17,7 @@ extension SettingsCheck {
         continue
       }
       let size = sizeOnBroker(limit.value, partitions: topic.partitions.value, replicas: topic.replicas.value)
-      // Warn about each topic that could fill the volume by itself. Keep a running total of the smaller topics, and
+      // Warn about each topic that alone could fill the volume. Keep a running total of the smaller topics, and
       // warn once when that total reaches the volume size.
       let isAlone = size >= Double(volume)
       let wasBelow = total < Double(volume)

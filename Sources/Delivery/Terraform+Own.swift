@@ -5,7 +5,7 @@ import YAML
 
 /// Checks the operator's own Terraform files in the root module.
 ///
-/// Those files may refer to resources that have moved into the generated module.
+/// The operator's files may refer to resources that have moved into the generated module.
 extension Terraform {
   /// Warns about references to moved resources, and about duplicate outputs.
   package func check(_ file: Source, into diagnostics: inout Diagnostics) {

@@ -11,7 +11,7 @@ package struct Profile: Sendable {
   package let clusterID: Sourced<String>?
   /// The cluster ID that Kafka generated, for a cluster that was created in ZooKeeper mode.
   ///
-  /// It differs from `clusterID`.
+  /// Kafka's ID differs from `clusterID`, which identifies the data volumes.
   package let kafkaClusterID: Sourced<String>?
   package let migration: Sourced<MigrationStage>?
   /// The id of the AWS account that the cluster must run in; nil for any.

@@ -7,7 +7,7 @@ import YAML
 
 /// Reads an output directory written by kafka-cloud-init 0.1 or 0.2.
 ///
-/// Those versions wrote no render manifest, so its entries are recovered from the README, launch templates and user-data.
+/// Versions 0.1 and 0.2 wrote no render manifest, so its entries are recovered from the README, launch templates and user-data.
 enum ReleasedFolder {
   /// Whether the directory was last written by kafka-cloud-init 0.1 or 0.2.
   ///

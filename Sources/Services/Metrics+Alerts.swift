@@ -17,7 +17,7 @@ extension Metrics {
     let condition: String
     /// How long the condition must hold before the alert fires.
     let duration: String
-    /// What is wrong and what to do about it.
+    /// A description of the problem and its fix.
     ///
     /// Keep the text to one line, because the user-data has a size limit.
     let summary: String

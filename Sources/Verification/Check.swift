@@ -25,7 +25,7 @@ package struct Check: Sendable, Equatable {
   package let seen: String
   /// What to do if the check did not pass.
   package let help: String?
-  /// Whether a failure needs manual action and won't clear by itself.
+  /// Whether a failure persists until someone fixes it.
   var needsManualAction = false
 
   /// The name of the check in the text report.

@@ -60,7 +60,6 @@ extension Resolver {
     }
     var cluster = resolver.cluster()
     cluster.topics = previous.topics
-    cluster.plannedNodeCount = patterns.count
     return cluster
   }
 }

@@ -139,7 +139,6 @@ struct Resolver: DiagnosticReporter {
       kafkaClusterID: profile.kafkaClusterID,
       migration: migration,
       hasDynamicQuorum: hasDynamicQuorum,
-      plannedNodeCount: nodes.count,
       listeners: listeners(of: nodes),
       security: security,
       hasMetrics: profile.metrics != nil,
