@@ -143,7 +143,11 @@ final class DirectoryReplacement {
     for name in try names(in: "\(staging)/\(parent)") where !written.contains(parent + name) {
       let path = parent + name
       let inside = kind(at: "\(staging)/\(path)") == .directory ? try files(below: "\(staging)/\(path)") : nil
-      if let inside, inside.contains(where: { written.contains(path + "/" + $0) }) {
+      // Don't move a directory back as a whole if either version has generated files in it.
+      if let inside,
+        inside.contains(where: { written.contains(path + "/" + $0) })
+          || paths.contains(where: { $0.begins(with: path + "/") })
+      {
         try restoreUserFiles(except: written, in: path + "/", replacing: replacing)
       } else if kind(at: "\(directory)/\(path)") == nil {
         // When recovering from a crash, skip empty directories. The crashed run may have created them for generated files.

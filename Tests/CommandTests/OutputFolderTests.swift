@@ -61,6 +61,15 @@ import Testing
     #expect(try scratch.names("output/prod/broker-1").count == 3)
   }
 
+  @Test(arguments: ["", "touch mine.json"])
+  func `a generated file is written into a directory that has no other generated file`(command: String) throws {
+    let scratch = try rendered()
+    #expect(try scratch.shell("cd output/prod/iam && rm ./* && { \(command)\n:; }").status == 0)
+    #expect(try scratch.run(["render", "prod"]).status == 0)
+    #expect(scratch.exists("output/prod/iam/operator.json"))
+    #expect(scratch.exists("output/prod/iam/mine.json") == !command.isEmpty)
+  }
+
   @Test func `user-data in the previous encoding is deleted`() throws {
     let scratch = try Scratch()
     _ = try scratch.run(["render", "dev", "--encoding", "gzip"])
@@ -98,7 +107,8 @@ import Testing
     #expect(try scratch.shell("test -L \(path)").status == 0)
     #expect(
       try scratch.names("output/prod") == [
-        "README.md", "broker-1", "broker-2", "cluster.json", "cluster.sh", "index.html", "support.sh", "topology.svg",
+        "README.md", "broker-1", "broker-2", "cluster.json", "cluster.sh", "iam", "index.html", "support.sh",
+        "topology.svg",
       ]
     )
     #expect(try scratch.names("elsewhere").count == (path == "output" ? 1 : 8))
