@@ -193,7 +193,7 @@ package struct ChangePlan: Sendable {
     _ folder: String,
     _ cluster: Cluster
   ) -> [String] {
-    let paths = ["iam/", "autoscaling/"] + cluster.forms.compactMap { $0.value.change?.path }
+    let paths = ["iam/policy", "iam/trust", "autoscaling/"] + cluster.forms.compactMap { $0.value.change?.path }
     let isForAWS = changes.contains { path, content in
       if path.includes("/user-data.") { return true }
       guard case .other = content else { return false }

@@ -43,6 +43,9 @@ package struct Alarm: Sendable {
     self.what = what
   }
 
+  /// IAM wildcard patterns that together match every alarm's name.
+  package static let namePatterns = ["broker-*", "certificates", "offline-*", "renewal", "under-*"]
+
   /// The alarms of a cluster; empty if the profile has no `alarms`.
   ///
   /// A normal broker restart is too short to trigger an alarm. Sources of the thresholds: prometheus-kafka-rules.yaml

@@ -12,11 +12,11 @@ extension AccessPolicy {
   /// The policy of the KMS key that encrypts the CA.
   ///
   /// The first statement lets IAM policies grant access to the KMS key, as the default key policy does. The second
-  /// statement lets the nodes decrypt. It is needed because IAM roles created by earlier versions of this program lack
-  /// that permission.
+  /// statement lets the nodes decrypt the CA. It is needed because IAM roles created by earlier versions of this program
+  /// lack that permission.
   ///
   /// Source: KMS developer guide, "Default key policy".
-  static func ofAuthorityKey(nodes: [Node], at place: Place) -> Node {
+  static func ofAuthorityKey(of cluster: Cluster, nodes: [Node], at place: Place) -> Node {
     let account = Node.string("arn:\(place.partition):iam::\(place.account):root")
     return document([
       [
@@ -24,7 +24,7 @@ extension AccessPolicy {
       ],
       [
         "Sid": "Nodes", "Effect": "Allow", "Principal": ["AWS": Node(.sequence(nodes))], "Action": "kms:Decrypt",
-        "Resource": "*",
+        "Resource": "*", "Condition": Node(.mapping(place.decrypts(cluster.security?.parameter ?? ""))),
       ],
     ])
   }

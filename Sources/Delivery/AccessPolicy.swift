@@ -22,6 +22,15 @@ package struct AccessPolicy {
     let madeZone: String
     /// The ARN of the CloudFormation stack that waits for the nodes, if any.
     var stack: String? = nil
+
+    func arn(_ service: String, _ resource: String) -> String {
+      "arn:\(partition):\(service):\(region ?? "*"):\(account):\(resource)"
+    }
+
+    /// The condition that limits decryption to one Systems Manager parameter.
+    func decrypts(_ parameter: String) -> Mapping {
+      ["StringLike": ["kms:EncryptionContext:PARAMETER_ARN": .string(arn("ssm", "parameter\(parameter)"))]]
+    }
   }
 
   /// A placeholder for the account id, filled in at deployment.
@@ -91,15 +100,13 @@ package struct AccessPolicy {
     ("us-isob-", "aws-iso-b"), ("eu-isoe-", "aws-iso-e"), ("us-isof-", "aws-iso-f"),
   ]
 
-  private func arn(_ service: String, _ resource: String) -> String {
-    "arn:\(place.partition):\(service):\(place.region ?? "*"):\(place.account):\(resource)"
-  }
+  private func arn(_ service: String, _ resource: String) -> String { place.arn(service, resource) }
 
   private var statements: [Node] {
-    (cluster.claimsVolumes ? dataVolumeAccess + volumeKey : [])
+    descriptions + (cluster.claimsVolumes ? dataVolumeAccess + volumeKey : [])
       + (place.stack.map { [signal(to: $0)] } ?? [])
       + (cluster.hostedZone.map { zone in
-        cluster.madeZone == nil ? [record(in: zone)] : [Self.lookups, record(in: place.madeZone)]
+        cluster.madeZone == nil ? [record(in: zone)] : [Self.zoneLookup, record(in: place.madeZone)]
       } ?? [])
       + (cluster.hasLifecycleHook ? [hook] : []) + authority + bundle
       + (cluster.alarmReceiver == nil ? [] : [metrics]) + images
@@ -122,7 +129,19 @@ package struct AccessPolicy {
     ]
   }
 
-  /// Permissions to find and attach the data volume.
+  /// Allows finding the data volume, and checking whether the instance is terminating before its DNS record is deleted.
+  private var descriptions: [Node] {
+    let actions: [Node] =
+      (cluster.madeZone == nil ? [] : ["ec2:DescribeInstances"])
+      + (cluster.claimsVolumes ? ["ec2:DescribeTags", "ec2:DescribeVolumes"] : [])
+    if actions.isEmpty { return [] }
+    // The `Describe` actions don't support resource-level permissions.
+    var statement: Mapping = ["Effect": "Allow", "Action": .sequence(actions), "Resource": "*"]
+    statement["Condition"] = place.region.map { ["StringEquals": ["aws:RequestedRegion": .string($0)]] }
+    return [Node(.mapping(statement))]
+  }
+
+  /// Permissions to attach the data volume.
   ///
   /// The volume and the instance need separate statements, because they have different condition keys.
   private var dataVolumeAccess: [Node] {
@@ -136,14 +155,7 @@ package struct AccessPolicy {
     let instance = ids.count == 1 ? volume : condition(tags)
     // A node detaches its volume only to retry an attachment that is stuck.
     let actions: Node = ["ec2:AttachVolume", "ec2:DetachVolume"]
-    var describe = Mapping()
-    describe["Effect"] = "Allow"
-    describe["Action"] = ["ec2:DescribeTags", "ec2:DescribeVolumes"]
-    // The `Describe` actions don't support resource-level permissions.
-    describe["Resource"] = "*"
-    describe["Condition"] = place.region.map { ["StringEquals": ["aws:RequestedRegion": .string($0)]] }
     return [
-      Node(.mapping(describe)),
       [
         "Effect": "Allow", "Action": actions, "Resource": .string(arn("ec2", "volume/*")),
         "Condition": ["StringEquals": volume],
@@ -159,21 +171,23 @@ package struct AccessPolicy {
     ]
   }
 
-  /// Allows using the customer managed KMS key that encrypts the data volume.
-  ///
-  /// Without this permission, a node can't attach the volume.
+  /// Without this permission, a node can't attach a data volume that has a customer managed key.
+  private var volumeKey: [Node] { cluster.data.volume.customerKey.map(Self.useOfVolumeKey) ?? [] }
+
+  /// Allows using a KMS key through EBS.
   ///
   /// Source: Amazon EBS user guide, "Requirements for Amazon EBS encryption".
-  private var volumeKey: [Node] {
-    guard let key = cluster.data.volume.customerKey else { return [] }
-    return [
+  static func useOfVolumeKey(_ key: String) -> [Node] {
+    [
       [
         "Effect": "Allow",
-        "Action": [
-          "kms:CreateGrant", "kms:Decrypt", "kms:DescribeKey", "kms:GenerateDataKeyWithoutPlaintext", "kms:ReEncrypt*",
-        ],
+        "Action": ["kms:Decrypt", "kms:DescribeKey", "kms:GenerateDataKeyWithoutPlaintext", "kms:ReEncrypt*"],
         "Resource": .string(key), "Condition": ["StringLike": ["kms:ViaService": "ec2.*.amazonaws.com"]],
-      ]
+      ],
+      [
+        "Effect": "Allow", "Action": "kms:CreateGrant", "Resource": .string(key),
+        "Condition": ["Bool": ["kms:GrantIsForAWSResource": "true"]],
+      ],
     ]
   }
 
@@ -189,13 +203,8 @@ package struct AccessPolicy {
     ["Effect": "Allow", "Action": "cloudformation:SignalResource", "Resource": .string(stack)]
   }
 
-  /// Allows two read-only calls that a node needs to manage its DNS record.
-  ///
-  /// The node finds the hosted zone by name, and checks whether its instance is terminating or only stopping. Neither
-  /// action supports resource-level permissions.
-  private static let lookups: Node = [
-    "Effect": "Allow", "Action": ["ec2:DescribeInstances", "route53:ListHostedZonesByName"], "Resource": "*",
-  ]
+  /// Allows finding the hosted zone by name; the action doesn't support resource-level permissions.
+  private static let zoneLookup: Node = ["Effect": "Allow", "Action": "route53:ListHostedZonesByName", "Resource": "*"]
 
   /// Allows changing only the A records of this launch template's nodes.
   ///
@@ -249,9 +258,7 @@ package struct AccessPolicy {
     let name = key.begins(with: "arn:") ? key.split(at: ":").last ?? key[...] : key[...]
     let alias = name.begins(with: "alias/") ? name : nil
     let id = name.rest(after: "key/") ?? name
-    var conditions: Mapping = [
-      "StringLike": ["kms:EncryptionContext:PARAMETER_ARN": .string(arn("ssm", "parameter\(parameter)"))]
-    ]
+    var conditions = place.decrypts(parameter)
     conditions["ForAnyValue:StringEquals"] = alias.map { ["kms:ResourceAliases": .string(String($0))] }
     return [
       "Effect": "Allow", "Action": "kms:Decrypt",

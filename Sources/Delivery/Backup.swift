@@ -42,9 +42,23 @@ package struct Backup: Sendable {
   }
 
   /// `details` as JSON on one line.
-  package var line: String {
-    Terraform.text(of: details).putting(" ", for: "\n").split(at: " ").joined(separator: " ")
+  package var line: String { Self.line(of: details) }
+
+  private static func line(of node: Node) -> String {
+    Terraform.text(of: node).putting(" ", for: "\n").split(at: " ").joined(separator: " ")
   }
+
+  /// The IAM policy that lets Data Lifecycle Manager's role use the data volumes' customer managed key; nil without such a key.
+  ///
+  /// Source: Amazon EBS user guide, "Control access to Amazon Data Lifecycle Manager using IAM".
+  static func keyPolicy(of cluster: Cluster) -> Node? {
+    cluster.data.volume.customerKey.map { AccessPolicy.document(AccessPolicy.useOfVolumeKey($0)) }
+  }
+
+  /// `keyPolicy` as JSON on one line.
+  package static func keyPolicyLine(of cluster: Cluster) -> String? { keyPolicy(of: cluster).map(line) }
+
+  var keyPolicy: Node? { Self.keyPolicy(of: cluster) }
 
   static let trust = AccessPolicy.document([
     ["Effect": "Allow", "Principal": ["Service": "dlm.amazonaws.com"], "Action": "sts:AssumeRole"]
@@ -58,13 +72,12 @@ package struct Backup: Sendable {
 
 extension CloudFormation {
   static func add(_ backup: Backup, to resources: inout Mapping) {
-    resources["BackupRole"] = [
-      "Type": "AWS::IAM::Role",
-      "Properties": [
-        "AssumeRolePolicyDocument": Backup.trust,
-        "ManagedPolicyArns": [["Fn::Sub": .string(Backup.policy(in: "${AWS::Partition}"))]],
-      ],
+    var role: Mapping = [
+      "AssumeRolePolicyDocument": Backup.trust,
+      "ManagedPolicyArns": [["Fn::Sub": .string(Backup.policy(in: "${AWS::Partition}"))]],
     ]
+    role["Policies"] = backup.keyPolicy.map { [["PolicyName": "volume-key", "PolicyDocument": $0]] }
+    resources["BackupRole"] = ["Type": "AWS::IAM::Role", "Properties": Node(.mapping(role))]
     resources["Backup"] = [
       "Type": "AWS::DLM::LifecyclePolicy",
       "Properties": [
@@ -87,6 +100,13 @@ extension Terraform {
       "backup",
       ["role": "${aws_iam_role.backup.name}", "policy_arn": .string(Backup.policy(in: backup.partition))]
     )
+    if let policy = backup.keyPolicy {
+      resources.add(
+        "aws_iam_role_policy",
+        "backup",
+        ["name": "volume-key", "role": "${aws_iam_role.backup.id}", "policy": .string(Self.text(of: policy))]
+      )
+    }
     let details = backup.details.mapping
     resources.add(
       "aws_dlm_lifecycle_policy",

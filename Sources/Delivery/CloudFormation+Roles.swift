@@ -59,7 +59,9 @@ extension CloudFormation {
       "Properties": [
         "Description": .string(AuthorityKey.description(cluster)), "EnableKeyRotation": true,
         "PendingWindowInDays": .integer(AuthorityKey.daysToDelete),
-        "KeyPolicy": substituted(AccessPolicy.ofAuthorityKey(nodes: roles.map { attribute($0.key, "Arn") }, at: place)),
+        "KeyPolicy": substituted(
+          AccessPolicy.ofAuthorityKey(of: cluster, nodes: roles.map { attribute($0.key, "Arn") }, at: place)
+        ),
       ],
     ]
     resources["AuthorityAlias"] = [
@@ -86,7 +88,9 @@ extension CloudFormation {
 
   private static func statements(of launch: Launch, in cluster: Cluster) -> [Statement] {
     var place = place
-    place.stack = cluster.signalsStack ? "${AWS::StackId}" : nil
+    // A node signals by the stack's name, for which AWS may check `stack/NAME/*` instead of the stack's id
+    // (github.com/awslabs/ecs-refarch-continuous-deployment, issue 21). This pattern matches both.
+    place.stack = cluster.signalsStack ? place.arn("cloudformation", "stack/${AWS::StackName}/*") : nil
     return AccessPolicy.statements(of: launch, in: cluster, at: place).map { Statement(substituted($0)) }
   }
 

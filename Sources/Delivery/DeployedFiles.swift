@@ -18,6 +18,9 @@ package struct DeployedFiles: Sendable {
   /// Such a cluster may have been launched by hand before `cluster.sh` existed, so its resources may have no tags.
   package let isOlderThanCommands: Bool
 
+  /// The features that a launched cluster has had, even if the profile no longer uses them.
+  package var features: Set<OperatorPolicy.Feature> = []
+
   package init(
     terraform: [Node],
     terraformVariables: Node? = nil,

@@ -124,7 +124,7 @@ extension Terraform {
         "//": "Nodes need this key to read the cluster's CA, so it is protected from `terraform destroy`.",
         "description": .string(AuthorityKey.description(cluster)), "enable_key_rotation": true,
         "deletion_window_in_days": .integer(AuthorityKey.daysToDelete),
-        "policy": .string(Self.text(of: AccessPolicy.ofAuthorityKey(nodes: roles, at: place))),
+        "policy": .string(Self.text(of: AccessPolicy.ofAuthorityKey(of: cluster, nodes: roles, at: place))),
         "lifecycle": ["prevent_destroy": true],
       ]
     )

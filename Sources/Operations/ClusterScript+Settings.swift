@@ -148,6 +148,7 @@ extension ClusterScript {
       ("VOLUME", options.compactMap(\.self).joined(separator: " ")),
       ("ENCRYPTED", volume.encrypted.value ? "--encrypted\(key)" : "--no-encrypted"),
       ("TAGS", tags.joined(separator: ", ")),
+      ("BACKUP_KEY_POLICY", Backup.keyPolicyLine(of: cluster) ?? ""),
     ]
       + (Backup(of: cluster).map {
         [("BACKUP_TAG", Tag.backup(of: cluster).value), ("BACKUP_NAME", $0.description), ("LIFECYCLE", $0.line)]

@@ -68,7 +68,7 @@ package struct EarlierOutput: Sendable {
     }
 
     acls = bytes("acls") ?? []
-    files = DeployedFiles(
+    var files = DeployedFiles(
       terraform: Terraform.kept.map(\.path).compactMap(document),
       terraformVariables: document(Terraform.File.rootVariables.path),
       cloudFormation: document(Self.cloudFormationPath),
@@ -76,6 +76,14 @@ package struct EarlierOutput: Sendable {
         && !names.contains { $0.isSame(as: ClusterScript.placeOfLaunch) }
         && bytes(ClusterScript.path).map(ClusterScript.followsOlder) ?? true
     )
+    if names.contains(where: { $0.isSame(as: ClusterScript.placeOfLaunch) }) {
+      files.features = OperatorPolicy.Feature.all(
+        inPolicy: document(OperatorPolicy.path),
+        cloudFormation: files.cloudFormation,
+        terraform: files.terraform
+      )
+    }
+    self.files = files
     let isReleased = ReleasedFolder.isLast(names) { try? read($0)?.get() }
     let tree = document(RenderManifest.path)
     let last = tree.flatMap(RenderManifest.init)

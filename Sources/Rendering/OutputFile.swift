@@ -73,7 +73,8 @@ extension Rendering {
     if cluster.isSecured { files.append(OutputFile("acls") { Array(cluster.aclsFile.utf8) }) }
     if !cluster.topics.isEmpty { files.append(OutputFile(Topic.fileName) { Array(cluster.topicsFile.utf8) }) }
     if cluster.delivers(.autoscaling) { files += AutoScaling.files(of: stack).map(OutputFile.json) }
-    // Skip the IAM policy files if only Terraform or CloudFormation creates the roles. Their own files contain the policies.
+    files.append(.json(path: OperatorPolicy.path) { OperatorPolicy.document(of: cluster, deployed: earlier.features) })
+    // Skip the nodes' IAM policy files if only Terraform or CloudFormation creates the roles. Their own files contain the policies.
     if cluster.needsPermissions, !cluster.makesRoles || cluster.isMadeByHand {
       files += launches.map(\.launch).map { launch in
         .json(path: AccessPolicy.path(of: launch, in: cluster)) { AccessPolicy.document(of: launch, in: cluster) }

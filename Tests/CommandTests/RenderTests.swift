@@ -17,6 +17,8 @@ import Testing
         "dev/broker-1/user-data.yaml",
         "dev/cluster.json",
         "dev/cluster.sh",
+        "dev/iam",
+        "dev/iam/operator.json",
         "dev/index.html",
         "dev/support.sh",
         "dev/topology.svg",
@@ -36,6 +38,8 @@ import Testing
         "prod/broker-3/user-data.yaml",
         "prod/cluster.json",
         "prod/cluster.sh",
+        "prod/iam",
+        "prod/iam/operator.json",
         "prod/index.html",
         "prod/support.sh",
         "prod/topology.svg",
@@ -59,7 +63,7 @@ import Testing
     #expect(outcome.status == 0)
     #expect(
       try scratch.names("\(directory)/dev") == [
-        "README.md", "broker-1", "cluster.json", "cluster.sh", "index.html", "support.sh", "topology.svg",
+        "README.md", "broker-1", "cluster.json", "cluster.sh", "iam", "index.html", "support.sh", "topology.svg",
       ]
     )
     #expect(!outcome.output.contains("//"))
@@ -81,7 +85,7 @@ import Testing
     #expect(try scratch.run(["render", "dev", "-o", "\(scratch.url.path)/there"]).status == 0)
     #expect(
       try scratch.names("there/dev") == [
-        "README.md", "broker-1", "cluster.json", "cluster.sh", "index.html", "support.sh", "topology.svg",
+        "README.md", "broker-1", "cluster.json", "cluster.sh", "iam", "index.html", "support.sh", "topology.svg",
       ]
     )
   }
@@ -184,7 +188,7 @@ import Testing
     #expect(try scratch.run(arguments).status == 0)
     #expect(
       try scratch.names("output/other") == [
-        "README.md", "broker-1", "cluster.json", "cluster.sh", "index.html", "support.sh", "topology.svg",
+        "README.md", "broker-1", "cluster.json", "cluster.sh", "iam", "index.html", "support.sh", "topology.svg",
       ]
     )
     #expect(try scratch.data("profiles/prod.yaml") == before)

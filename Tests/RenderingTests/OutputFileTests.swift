@@ -80,7 +80,9 @@ import Testing
     let node = ["user-data.yaml", "user-data.gz", "docker-compose.yml", "launch-template.json"]
     let nodes = (1...3).flatMap { id in node.map { "broker-\(id)/\($0)" } }
     #expect(
-      paths == ["cluster.json"] + nodes + ["support.sh", "cluster.sh", "topology.svg", "index.html", "README.md"]
+      paths == ["cluster.json"] + nodes + [
+        "support.sh", "iam/operator.json", "cluster.sh", "topology.svg", "index.html", "README.md",
+      ]
     )
   }
 

@@ -1,9 +1,13 @@
 #!/bin/bash
-# Makes the Data Lifecycle Manager policy match the profile. A failure does not stop the launch.
+# All clusters of the account share this role.
+BACKUP_ROLE=AWSDataLifecycleManagerDefaultRole
+
+# Makes the Data Lifecycle Manager policy match the profile. A failure sets `backup_error`, which fails the command only at its
+# end, so that the brokers still come up.
 make_backup() {
 #if has-backup
   AWS_MAX_ATTEMPTS=2 update_backup_policy 2> "$scratch/backup" ||
-    log "Warning: could not update the backup policy. Fix this error, then run $self launch again: $(grep -m 1 . "$scratch/backup")"
+    backup_error=$(grep -m 1 . "$scratch/backup" || echo 'the AWS CLI failed')
 #else
   # Skip the dlm calls if no volume is tagged for backup, so that no dlm permissions are needed.
   if [ -z "$(volumes id backup!=None)" ]; then return; fi
@@ -17,14 +21,19 @@ make_backup() {
 update_backup_policy() {
   local policy role
   policy=$(find_backup_policy) || return
+  if [ -z "$policy" ]; then
+    role=$(aws dlm create-default-role --resource-type snapshot) || return
+    # Wait for the new IAM role to propagate.
+    if [ "$role" ]; then sleep 15; fi
+  fi
+#if BACKUP_KEY_POLICY
+  aws iam put-role-policy --role-name $BACKUP_ROLE --policy-name "kafka-$CLUSTER-$REGION" --policy-document "$BACKUP_KEY_POLICY" || return
+#endif
   if [ "$policy" ]; then
     aws dlm update-lifecycle-policy --policy-id "$policy" --state ENABLED --policy-details "$LIFECYCLE"
     return
   fi
-  role=$(aws dlm create-default-role --resource-type snapshot) || return
-  # Wait for the new IAM role to propagate.
-  if [ "$role" ]; then sleep 15; fi
-  role=$(aws iam get-role --role-name AWSDataLifecycleManagerDefaultRole --query Role.Arn) || return
+  role=$(aws iam get-role --role-name $BACKUP_ROLE --query Role.Arn) || return
   aws dlm create-lifecycle-policy --description "$BACKUP_NAME" --state ENABLED \
     --execution-role-arn "$role" --policy-details "$LIFECYCLE" > /dev/null
 }
@@ -36,5 +45,8 @@ remove_backup() {
   local policy
   if [ -z "${BACKUP_TAG-}$(volumes id backup!=None)" ]; then return; fi
   policy=$(AWS_MAX_ATTEMPTS=2 find_backup_policy) || log "Warning: the backup policy may still exist. The error is shown above."
+#if BACKUP_KEY_POLICY
+  ignore_error NoSuchEntity aws iam delete-role-policy --role-name $BACKUP_ROLE --policy-name "kafka-$CLUSTER-$REGION"
+#endif
   if [ "$policy" ]; then aws dlm delete-lifecycle-policy --policy-id "$policy"; fi
 }

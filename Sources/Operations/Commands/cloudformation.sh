@@ -5,8 +5,8 @@ DEPLOYMENT="The stack $STACK will be deleted"
 # Sets `state` to the stack's status and parameters, or to nothing if there is no stack.
 load_deployment() {
   local template tags
-  state=$(aws cloudformation describe-stacks \
-    --query "Stacks[?StackName=='$STACK'].[StackStatus, Parameters[].join('=', [ParameterKey, ParameterValue])]" | xargs) || exit
+  state=$(or_empty 'does not exist' aws cloudformation describe-stacks --stack-name "$STACK" \
+    --query "Stacks[].[StackStatus, Parameters[].join('=', [ParameterKey, ParameterValue])]" | xargs) || exit
   if [[ -z $state || $state = REVIEW_IN_PROGRESS* ]]; then return; fi
   template=$(deployed_template) || exit
   if [ -z "$template" ]; then return; fi

@@ -1,0 +1,128 @@
+import Catalog
+package import Cluster
+import Text
+package import YAML
+
+/// The IAM policy of the person or CI job that runs `cluster.sh`.
+///
+/// It includes the calls that CloudFormation and Terraform make with the operator's credentials. Resources and condition keys follow
+/// the Service Authorization Reference. Some actions are wildcards, to stay within the 6,144 characters of a managed policy.
+package struct OperatorPolicy {
+  /// The policy's path in the cluster's directory.
+  package static let path = "iam/operator.json"
+
+  let cluster: Cluster
+  let features: Set<Feature>
+
+  /// The IAM policy document.
+  ///
+  /// `deployed` lists the features whose resources may still exist, so that the operator can delete them.
+  package static func document(of cluster: Cluster, deployed: Set<Feature>) -> Node {
+    let policy = OperatorPolicy(
+      cluster: cluster,
+      features: deployed.union(Feature.allCases.filter { $0.isUsed(by: cluster) })
+    )
+    return AccessPolicy.document(
+      policy.core + Feature.allCases.filter(policy.features.contains).flatMap(policy.statements)
+    )
+  }
+
+  /// The statements that every cluster needs.
+  private var core: [Node] {
+    let hasOwnTag: Node = ["StringEquals": ["aws:ResourceTag/\(Tag.clusterKey)": .string(cluster.name)]]
+    let parameters = ["/kafka-cloud-init/\(cluster.name)/*"] + [cluster.security?.parameter].compactMap(\.self)
+    return [
+      allow("Read", reads, on: ["*"]),
+      allow(
+        "Create",
+        [
+          "ec2:CreateLaunchTemplate*", "ec2:CreateSnapshot", "ec2:CreateVolume", "ec2:DeleteLaunchTemplate",
+          "ec2:ModifyLaunchTemplate", "ec2:RunInstances",
+        ],
+        on: [arn("ec2", "*")]
+      ),
+      // Tags decide what the next two statements allow, so other resources must not get them later.
+      allow("TagAtCreation", ["ec2:CreateTags"], on: [arn("ec2", "*")], if: ["Null": ["ec2:CreateAction": "false"]]),
+      allow(
+        "Operate",
+        [
+          "ec2:AttachVolume", "ec2:CreateTags", "ec2:DeleteTags", "ec2:DetachVolume", "ec2:ModifyVolume",
+          "ec2:StartInstances", "ec2:StopInstances", "ec2:TerminateInstances", "ec2-instance-connect:SendSSHPublicKey",
+          "ssm:SendCommand", "ssm:StartSession",
+        ],
+        on: [arn("ec2", "*")],
+        if: hasOwnTag
+      ),
+      allow("DeleteData", ["ec2:DeleteSnapshot", "ec2:DeleteVolume"], on: [arn("ec2", "*")], if: hasOwnTag),
+      allow(
+        "Documents",
+        ["ssm:SendCommand", "ssm:StartSession"],
+        on: ["AWS-RunShellScript", "AWS-StartPortForwardingSession", "SSM-SessionManagerRunShell"].map {
+          arn("ssm", "document/\($0)")
+        }
+      ),
+      allow("Parameters", ["ssm:*Parameter*", "ssm:*Tags*"], on: parameters.map { arn("ssm", "parameter\($0)") }),
+      // Any volume may need this, because the account's default EBS key can be customer managed.
+      allow(
+        "UseKeys",
+        ["kms:CreateGrant", "kms:Decrypt", "kms:Encrypt", "kms:GenerateDataKey*", "kms:ReEncrypt*"],
+        on: ["*"],
+        if: [
+          "StringLike": [
+            "kms:ViaService": list((cluster.authorityKey == nil ? ["ec2"] : ["ec2", "ssm"]).map { "\($0).*" })
+          ]
+        ]
+      ),
+      images,
+    ] + ownRole
+  }
+
+  /// The actions that read, or that continue a session; most accept no resource.
+  private var reads: [String] {
+    let actions = [
+      "ec2:Describe*", "ec2:GetConsoleOutput", "ec2:GetEbsDefaultKmsKeyId", "freetier:GetAccountPlanState",
+      "kms:DescribeKey", "kms:GetKeyPolicy", "kms:ListGrants", "servicequotas:GetServiceQuota",
+      "ssm:DescribeInstanceInformation", "ssm:DescribeParameters", "ssm:GetCommandInvocation", "ssm:ResumeSession",
+      "ssm:TerminateSession", "ssmmessages:OpenDataChannel",
+    ]
+    return actions + (features.contains(.groups) ? ["autoscaling:Describe*"] : [])
+      + (features.contains(.alarms) ? ["cloudwatch:DescribeAlarms"] : [])
+  }
+
+  /// Allows looking up the latest AMI.
+  private var images: Node {
+    // A deployed launch template or stack may still refer to the public parameter of another operating system.
+    let own = Set(cluster.launches.compactMap(\.imageParameter)).filter { !$0.begins(with: "/aws/service/") }
+    return allow(
+      "Images",
+      ["ssm:GetParameter*"],
+      on: (["/aws/service/*"] + own.sorted()).map { arn("ssm", "parameter\($0)") }
+    )
+  }
+
+  /// Allows launching instances with the profile's `instance.profile`, whose role can have any name.
+  private var ownRole: [Node] {
+    if cluster.instanceProfile == nil { return [] }
+    let toEC2: Node = ["StringLike": ["iam:PassedToService": "ec2.amazonaws.com*"]]
+    return [allow("PassRole", ["iam:PassRole"], on: [iam("role/*")], if: toEC2)]
+  }
+
+  func allow(_ name: String, _ actions: [String], on resources: [String], if condition: Node? = nil) -> Node {
+    var statement: Mapping = [
+      "Sid": .string(name), "Effect": "Allow", "Action": list(actions), "Resource": list(resources),
+    ]
+    statement["Condition"] = condition
+    return Node(.mapping(statement))
+  }
+
+  func list(_ texts: [String]) -> Node { texts.count == 1 ? .string(texts[0]) : .sequence(texts.map(Node.string)) }
+
+  var partition: String { AccessPolicy.partition(of: cluster.region ?? "") }
+
+  /// An ARN in the cluster's region, for any account; that includes AWS's own documents, parameters and AMIs, which have none.
+  func arn(_ service: String, _ resource: String) -> String {
+    "arn:\(partition):\(service):\(cluster.region ?? "*"):*:\(resource)"
+  }
+
+  func iam(_ resource: String) -> String { "arn:\(partition):iam::*:\(resource)" }
+}
