@@ -32,6 +32,9 @@ static const struct part commands[] = {
     {"checks", (const char[]){
 #embed "../Operations/Commands/checks.sh" suffix(, 0)
     }},
+    {"cli", (const char[]){
+#embed "../Operations/Commands/cli.sh" suffix(, 0)
+    }},
     {"cloudformation", (const char[]){
 #embed "../Operations/Commands/cloudformation.sh" suffix(, 0)
     }},

@@ -72,7 +72,7 @@ package enum ClusterScript {
   /// The shell files in `Commands` that a cluster needs, in the order in which they appear in `cluster.sh`.
   private static func parts(of cluster: Cluster) -> [String] {
     let hasUI = cluster.services.contains { $0.facts.service.isUserInterface }
-    var parts = ["head", "lock", "account", "resources", "checks", "set-aside", "launch", "lost-volumes"]
+    var parts = ["head", "lock", "cli", "account", "resources", "checks", "set-aside", "launch", "lost-volumes"]
     parts +=
       ["before-launch", "vpc", "untagged"] + (cluster.claimsVolumes && cluster.keepsState ? ["earlier-volumes"] : [])
     parts += partsOfForm(of: cluster) + (cluster.hostNamesFollowInstances ? [] : ["dns"])

@@ -3,35 +3,23 @@ set -euo pipefail
 self=$0
 if [[ $self != */* ]]; then self=./$self; fi
 cd "$(dirname "$0")"
-export AWS_DEFAULT_OUTPUT=text AWS_PAGER='' AWS_RETRY_MODE=standard AWS_MAX_ATTEMPTS=${AWS_MAX_ATTEMPTS:-8}
 # PATIENCE is how long to wait for the brokers, and CALM how long they must then stay healthy. Both are in seconds.
 PATIENCE=${PATIENCE:-2400}
 CALM=${CALM:-30}
 
-log() { echo "$*" >&2; }
-log_once() { grep -qsxF -e "$*" "$scratch/logged" || echo "$*" | tee -a "$scratch/logged" >&2; }
+# Once a call has found the credentials expired, subshells that are still running must not give advice, ask or wait.
+exit_if_signed_out() { [ ! -e "$scratch/signed-out" ] || exit 1; }
+log() { exit_if_signed_out; echo "$*" >&2; }
+log_once() { exit_if_signed_out; grep -qsxF -e "$*" "$scratch/logged" || echo "$*" | tee -a "$scratch/logged" >&2; }
 fail() { log "cluster.sh: $*"; exit 1; }
 first() { sed -n 1p; }
 has_option() { [[ "$options " = *" $1 "* ]]; }
 at_most() { echo $((PATIENCE < $1 ? PATIENCE : $1)); }
 
-# Use `env`, not `command`: with `command`, bash 3.2 (macOS) exits even on errors that the caller handles.
-aws() {
-  if [ "$verbose" ]; then log "+ aws $*"; fi
-  env aws "$@"
-}
-
-# or_empty PATTERN COMMAND...: prints the output, or nothing if the error matches PATTERN. Any other error is fatal.
-or_empty() {
-  local error
-  error=$(mktemp "$scratch/error.XXXXXX")
-  "${@:2}" 2> "$error" || grep -qE "$1" "$error" || fail "$(grep . "$error")"
-}
-ignore_error() { or_empty "$@" > /dev/null; }
-
 # confirm QUESTION [OPTION]: exits unless the user answers yes or gave OPTION (default: --yes).
 confirm() {
   local answer=''
+  exit_if_signed_out
   if has_option "${2:---yes}"; then return; fi
   printf '%s [y/N] ' "$1" >&2
   read -r answer || log
@@ -42,6 +30,7 @@ confirm() {
 wait_until() {
   local end=$((SECONDS + PATIENCE)) reason='' reported=''
   until "$@"; do
+    exit_if_signed_out
     if [ "$reason" ]; then
       ((SECONDS < end)) || fail "timed out: $reason. ${advice:-Check $self status, then run this command again.}"
       [ "$reason" = "$reported" ] || log "Waiting: $reason${hint:+. $hint}"

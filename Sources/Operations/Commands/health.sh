@@ -32,7 +32,7 @@ is_healthy() {
   for instance in $(instances id state=running "broker!=$1"); do
     if reason=$(call_node "$instance" check_cluster "$1" "$(node "$1" host)" "$2" 2> "$scratch/error"); then break; fi
     reason="$instance is unreachable: $(tail -n 1 "$scratch/error")"
-    [[ $reason != *AccessDenied* && $reason != *ExpiredToken* ]] || fail "$reason"
+    [[ $reason != *AccessDenied* ]] || fail "$reason"
   done
   if [ -z "$reason" ]; then
     healthy_since=${healthy_since:-$SECONDS}

@@ -5,9 +5,13 @@ lock=/kafka-cloud-init/$CLUSTER/lock
 lock_owner=''
 machine=$(echo "$(hostname) $(readlink /proc/self/ns/pid || true)" | xargs)
 scratch=$(mktemp -d "${TMPDIR:-/tmp}/kafka-cluster.XXXXXX")
+# The script can exit while standard error is redirected, so keep a copy for clean_up.
+exec 8>&2
 trap clean_up EXIT
 # Exit on Ctrl-C. Otherwise ssh's exit status 255 would look like an unreachable node.
 trap 'exit 130' HUP INT TERM
+# The function `aws` sends this signal when the credentials have expired.
+trap 'exit 1' USR1
 
 take_lock() {
   log "Cluster $CLUSTER in account $ACCOUNT, $REGION"
@@ -40,14 +44,22 @@ is_abandoned() {
 }
 
 clean_up() {
-  trap '' HUP INT TERM
+  local status=$? is_locked=''
+  trap '' HUP INT TERM USR1
+  exec 2>&8
   kill $(jobs -pr) 2> /dev/null || true
-  if [ -z "$lock_owner" ] || (release_lock); then
-    rm -rf "$scratch"
-  else
-    rm -rf "${scratch:?}"/*
-    log "Could not release the lock. The next command on this machine will take it over."
-  fi
+  [ -z "$lock_owner" ] || (release_lock) || is_locked=yes
+  if [ "$is_locked" ]; then echo "Could not release the lock. The next command on this machine will take it over." >&2; fi
+  if [ -e "$scratch/signed-out" ]; then report_signed_out $status; fi
+  if [ "$is_locked" ]; then rm -rf "${scratch:?}"/*; else rm -rf "$scratch"; fi
+}
+
+# report_signed_out STATUS: `resume` replaces the advice where running the command again would be wrong.
+report_signed_out() {
+  local next="To resume, sign in again, then ${resume:-run this command again}."
+  if [ "$1" = 0 ]; then next="The command has finished; sign in again before the next one."; fi
+  grep . "$scratch/signed-out" >&2 || true
+  echo "cluster.sh: your AWS credentials are expired, invalid or missing. $next" >&2
 }
 
 release_lock() {

@@ -12,7 +12,7 @@ usage_error() {
   exit 64
 }
 
-verbose='' name='' usage='' options='' operands='' new_image=''
+verbose='' name='' usage='' options='' operands='' new_image='' resume='' backup_error=''
 while (($#)); do
   case $1 in
     --verbose) verbose=yes ;;
@@ -39,3 +39,6 @@ fi
 type openssl &> /dev/null || fail "openssl is required but was not found."
 check_account
 "run_$name" $operands "$@"
+#if backup
+[ -z "$backup_error" ] || fail "the backup policy could not be set up. Fix this error, then run $self launch: $backup_error"
+#endif

@@ -43,8 +43,10 @@ replace() {
     if [ "$status" = 254 ]; then confirm "AWS refused the request to stop Kafka. Terminate the instance anyway?"; fi
     [ "$status" = 0 ] || log "Could not stop Kafka. Terminating the instance without a controlled shutdown."
     aws ec2 terminate-instances --instance-ids "$old" > /dev/null
-    wait_terminated "$old"
   fi
+  # From here on, running `replace` again would terminate the new instance.
+  if [ "$name" = replace ]; then resume="run $self launch"; fi
+  if [ "$old" ]; then wait_terminated "$old"; fi
 #if instances
   # If the old instance was in an Auto Scaling group, even one that the user created, that group launches the replacement.
   [ "$group" ] || make_instances

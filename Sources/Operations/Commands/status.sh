@@ -43,8 +43,8 @@ print_broker() {
     stopped) advice="Run $self start" ;;
     'no answer')
       advice="Neither Systems Manager nor SSH can reach it: $(tail -n 1 "$scratch/$instance.error")"
-      # Do not suggest `replace` after a credentials or throttling error, which says nothing about the broker.
-      [[ $advice =~ AccessDenied|ExpiredToken|Throttling|RequestLimit ]] || advice="$advice. Unless it is still booting, run $self replace $1"
+      # Do not suggest `replace` after a permission or throttling error, which says nothing about the broker.
+      [[ $advice =~ AccessDenied|Throttling|RequestLimit ]] || advice="$advice. Unless it is still booting, run $self replace $1"
       ;;
     'not up, '*)
       advice="Run $self shell $1 sudo kafka-node status"
