@@ -21,10 +21,11 @@ import Testing
     let file = try rendered(withKey(Self.key, "launch-template")).data("output/a/iam/policy-broker-1.json")
     let policy = try JSONSerialization.jsonObject(with: file)
     let statements = try #require((policy as? [String: Any])?["Statement"] as? [[String: Any]])
-    let statement = try #require(statements.first { $0["Resource"] as? String == Self.key })
-    #expect((statement["Action"] as? [String])?.contains("kms:CreateGrant") == true)
+    let conditions = statements.filter { $0["Resource"] as? String == Self.key }.map { $0["Condition"] }
     #expect(
-      statement["Condition"] as? [String: [String: String]] == ["StringLike": ["kms:ViaService": "ec2.*.amazonaws.com"]]
+      conditions as? [[String: [String: String]]] == [
+        ["StringLike": ["kms:ViaService": "ec2.*.amazonaws.com"]], ["Bool": ["kms:GrantIsForAWSResource": "true"]],
+      ]
     )
   }
 

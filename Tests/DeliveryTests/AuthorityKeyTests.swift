@@ -46,7 +46,7 @@ import Testing
       encryption
       authority | openssl x509 -noout -subject
       aws kms get-key-policy --policy-name default --key-id "$(parameter KeyId)" --query Policy --output text |
-        grep -oE 'kms:[A-Za-z*]+|:root|Broker[1-3]Role'
+        grep -oE 'kms:[A-Za-z*]+|:root|Broker[1-3]Role|parameter/[a-z/-]+'
       """,
       "key-stack",
       "cloudformation"
@@ -61,6 +61,8 @@ import Testing
         Broker2Role
         Broker3Role
         kms:Decrypt
+        kms:EncryptionContext
+        parameter/kafka-cloud-init/key-stack
 
         """
     )

@@ -268,12 +268,16 @@ extension ClusterScriptTests {
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `the backup policy follows the profile, and a cluster without backups needs no dlm permissions`() throws {
+  func `the backup policy follows the profile or fails launch, and a cluster without backups needs no dlm permissions`()
+    throws
+  {
     let outcome = try run(
       """
       marked() { tagged describe-volumes Name=tag:kafka-backup,Values=run-backed-up --query 'Volumes[].[VolumeId]' | wc -l; }
       fault 'dlm *' 'An error occurred (AccessDeniedException): not authorized'
       cluster launch --no-wait
+      draw --set backup.days=7
+      failed cluster launch --no-wait
       rm lab/fail
       for days in 7 30; do
         draw --set backup.days=$days
@@ -294,6 +298,8 @@ extension ClusterScriptTests {
     )
     #expect(
       outcome.output == """
+        cluster.sh: the backup policy could not be set up. Fix this error, then run SELF launch: \
+        An error occurred (AccessDeniedException): not authorized
         dlm create-lifecycle-policy
         "Interval": 7
         dlm update-lifecycle-policy

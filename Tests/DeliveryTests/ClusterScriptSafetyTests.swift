@@ -57,7 +57,7 @@ extension ClusterScriptTests {
       count() { tagged describe-$1 "${@:2}" --query '*[][].[VolumeId]' | wc -l; }
       terraform() {
         case $2 in apply | destroy | import) cut-off "terraform $2" ;; state) [ $3 != rm ] || cut-off "terraform state rm" ;; esac
-        TF_REATTACH_PROVIDERS=$PROVIDER flock "$LOCAL_AWS/lock" terraform "$@"
+        resident_terraform "$@"
       }
       rm -r output
       echo 1 > lab/brokers

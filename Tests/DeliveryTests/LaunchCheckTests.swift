@@ -12,6 +12,9 @@ import Testing
     #!/bin/bash
     if [[ " ${DENIED-} " = *" $2 "* ]]; then echo "An error occurred (AccessDenied) when calling $2" >&2 && exit 254; fi
     case $2 in
+      get-account-* | get-service-quota | get-ebs-*) AWS_SESSION_TOKEN=ask-$AWS_SESSION_TOKEN "$LOCAL_AWS/aws" "$@" 2> /dev/null ;;
+    esac
+    case $2 in
       get-account-plan-state) echo "${PLAN-PAID}" ;;
       get-service-quota) echo "${QUOTA-9999.0}" ;;
       get-ebs-default-kms-key-id) echo "${DEFAULT_KEY-alias/aws/ebs}" ;;

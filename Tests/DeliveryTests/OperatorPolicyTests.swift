@@ -2,50 +2,157 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The operator's IAM policy in docs/iam.md.
-@Suite struct OperatorPolicyTests {
-  /// CLI commands whose IAM actions have other names (AWS CLI command reference).
-  private static let aliases = [
-    "cloudformation deploy": ["cloudformation:CreateChangeSet", "cloudformation:ExecuteChangeSet", "s3:PutObject"],
-    "cloudformation wait": ["cloudformation:DescribeStacks"],
-    "dlm create-default-role": ["iam:CreateRole", "iam:AttachRolePolicy"],
-    "ec2 wait": ["ec2:DescribeInstances", "ec2:DescribeVolumes", "ec2:DescribeSnapshots"],
-    "s3 mb": ["s3:CreateBucket"],
-    "s3api head-bucket": ["s3:ListBucket"],
-    "service-quotas get-service-quota": ["servicequotas:GetServiceQuota"],
-    "configure get": [],
-  ]
+/// The operator's IAM policy, against the permissions that the templates need and against requests that it must deny.
+///
+/// `LocalAWS` evaluates the calls of `cluster.sh` and Terraform in every test that runs them.
+@Suite(.waiting, .enabled(if: hasAWS, missingAWS)) struct OperatorPolicyTests {
+  private static let key = "arn:aws:kms:ap-southeast-2:123456789012:key/1234abcd-12ab-34cd-56ef-1234567890ab"
+  private static let features = """
+    security: {}
+    metrics: {}
+    backup: {days: 7}
+    data: {volume: {kms_key: '\(key)'}}
+    """
 
-  private func policy() throws -> Substring {
-    let page = try String(contentsOf: Scratch.checkout.appending(path: "docs/iam.md"), encoding: .utf8)
-    return try #require(page.firstMatch(of: #/```json\n(.*?)```/#.dotMatchesNewlines())).1
-  }
-
-  /// The commands that any part of `cluster.sh` runs.
-  ///
-  /// The script exports its region, so a command with `--region` is advice that it only prints.
-  private func commands() throws -> Set<String> {
-    let outcome = try Scratch().shell("grep -hvE '^ *#' \(Scratch.checkout.path)/Sources/*/Commands/*.sh")
-    let calls = outcome.output.matches(of: /\baws ([a-z][a-z0-9-]+ [a-z][a-z0-9-]+)( --region)?/)
-    return Set(calls.filter { $0.2 == nil || $0.1 == "freetier get-account-plan-state" }.map { String($0.1) })
-  }
-
-  @Test func `the policy allows every AWS call of the script`() throws {
-    let document = try JSONSerialization.jsonObject(with: Data(policy().utf8)) as? [String: Any]
-    let allowed = try #require(document?["Statement"] as? [[String: Any]]).flatMap { $0["Action"] as? [String] ?? [] }
-    let commands = try commands()
-    #expect(commands.count > 80)
-    for command in commands {
-      // IAM compares actions without regard to case.
-      let words = command.split(separator: " ")
-      for action in Self.aliases[command] ?? ["\(words[0]):\(words[1].replacing("-", with: ""))"] {
-        let isAllowed = allowed.contains { unsafe fnmatch($0.lowercased(), action.lowercased(), 0) == 0 }
-        #expect(isAllowed, "docs/iam.md lacks \(action), for aws \(command)")
+  /// Runs a script in which `draw NAME OPTION...` renders a cluster, and `check NAME...` prints what is wrong with its policy.
+  private func run(_ script: String, _ more: String = "") throws -> String {
+    let scratch = try Scratch()
+    try scratch.write("release: 8.3.0\ncluster_id: KW5G_gHGGG2lmAZFYR_8Ww\n\(more)\n", to: "cluster.yaml")
+    let outcome = try #require(LocalAWS.shared).shell(
+      """
+      draw() {
+        "$PROGRAM" render cluster.yaml --set cluster=$1 --set "nodes={count: 3, host: 'kafka-{id}.$1.internal', zones: [ap-southeast-2a]}" \
+          "${@:2}" > log 2>&1 || cat log
       }
-    }
+      check() { (cd output && python3 -B \(Scratch.checkout.path)/Tests/LocalAWS/check_policy.py "$@"); }
+      \(script)
+      """,
+      in: scratch
+    )
+    #expect(outcome.status == 0, "\(outcome.errors)")
+    return outcome.output
   }
 
-  @Test func `the policy fits the size limit of a managed policy`() throws {
-    #expect(try policy().count { !$0.isWhitespace } <= 6_144)
+  @Test func `the policy allows what each template needs, and fits a managed policy`() throws {
+    let long = String(repeating: "long-", count: 7)
+    let problems = try run(
+      """
+      draw \(long)stack --delivery cloudformation --set alarms.email=ops@example.com
+      draw \(long)hcl-1 --delivery terraform --set alarms.email=ops@example.com
+      draw \(long)hands --delivery launch-template
+      draw group --delivery cloudformation --set identity=volume
+      draw own-role --delivery cloudformation --set instance.profile=mine --set security.kms_key=\(Self.key.suffix(36))
+      "$PROGRAM" init plain --zones us-east-1a > /dev/null
+      "$PROGRAM" render plain > /dev/null 2>&1
+      "$PROGRAM" render cluster.yaml --set cluster=addresses --delivery cloudformation > /dev/null 2>&1 \
+        --set 'nodes=[{id: 1, host: k1.example, zone: ap-southeast-2a, address: 172.31.0.11}]'
+      check $(ls output)
+      """,
+      Self.features
+    )
+    #expect(problems == "")
+  }
+
+  @Test func `the check reports a permission that a template needs and the policy lacks`() throws {
+    let problems = try run(
+      """
+      draw shop --delivery cloudformation
+      sed -i 's/ec2:UpdateSecurityGroupRule[*]/ec2:UpdateSecurityGroupRuleDescriptionsEgress/; s/ec2:StopInstances/ec2:Halt/' output/shop/iam/operator.json
+      check shop | cut -d ' ' -f 2-3 | uniq
+      """
+    )
+    #expect(problems == "denies ec2:UpdateSecurityGroupRuleDescriptionsIngress\nhas the\n")
+  }
+
+  @Test func `the policy denies access to the resources of other clusters`() throws {
+    let (region, account) = ("ap-southeast-2:123456789012", "123456789012")
+    let requests = """
+      allowed ec2:TerminateInstances arn:aws:ec2:\(region):instance/i-1 aws:ResourceTag/kafka-cluster=shop
+      denied ec2:TerminateInstances arn:aws:ec2:eu-west-1:\(account):instance/i-1 aws:ResourceTag/kafka-cluster=shop
+      denied ec2:CreateTags arn:aws:ec2:\(region):instance/i-1
+      denied ec2:DeleteVolume arn:aws:ec2:\(region):volume/vol-1 aws:ResourceTag/kafka-cluster=shop-eu
+      denied ec2:DeleteSnapshot arn:aws:ec2:ap-southeast-2::snapshot/snap-1
+      allowed iam:PutRolePolicy arn:aws:iam::\(account):role/kafka-shop-Broker1Role-A
+      denied iam:PutRolePolicy arn:aws:iam::\(account):role/kafka-shop-eu-Broker1Role-A
+      denied cloudwatch:DeleteAlarms arn:aws:cloudwatch:\(region):alarm:kafka-shop-eu-broker-1-down
+      denied sns:DeleteTopic arn:aws:sns:\(region):kafka-shop-eu-AlarmTopic-A
+      denied ssm:GetParameter arn:aws:ssm:\(region):parameter/kafka-cloud-init/shop-eu
+      allowed s3:PutObject arn:aws:s3:::kafka-templates-ap-southeast-2-\(account)/a
+      denied s3:PutObject arn:aws:s3:::kafka-templates-ap-southeast-2-210987654321/a
+      denied kms:PutKeyPolicy \(Self.key) kms:ResourceAliases=alias/payments
+      denied kms:ScheduleKeyDeletion \(Self.key) kms:ResourceAliases=alias/kafka-shop-eu
+      denied kms:Decrypt \(Self.key)
+      denied route53:ChangeResourceRecordSets arn:aws:route53:::hostedzone/Z1 \
+      route53:ChangeResourceRecordSetsNormalizedRecordNames=www.example.com
+
+      """
+    let decisions = try run(
+      "draw shop --delivery cloudformation --set alarms.email=ops@example.com\ncut -d ' ' -f 2- << END | check shop\n\(requests)END",
+      Self.features
+    )
+    #expect(decisions == requests)
+  }
+
+  @Test func `the policy has statements only for features that the launched cluster has had`() throws {
+    let names = try run(
+      """
+      names() { grep -oE '"Sid": "(Stack|AutoScaling|Roles|Alarms|Backup|CAKey)"' output/$1/iam/operator.json | cut -d '"' -f 4 | xargs; }
+      draw bare --delivery launch-template
+      echo bare: $(names bare)
+      with_features() { draw shop --delivery cloudformation --set backup.days=7 --set alarms.email=ops@example.com; }
+      with_features
+      draw shop --delivery cloudformation
+      echo never launched: $(names shop)
+      echo 123456789012 ap-southeast-2 > output/shop/launched-in
+      with_features
+      # An earlier version wrote no policy.
+      rm output/shop/iam/operator.json
+      for _ in 1 2; do
+        draw shop --delivery cloudformation
+        echo removed: $(names shop)
+      done
+      rm output/shop/iam/operator.json
+      draw shop --delivery cloudformation
+      echo written again: $(names shop)
+      """
+    )
+    #expect(
+      names == """
+        bare:
+        never launched: Stack AutoScaling Roles
+        removed: Stack AutoScaling Roles Alarms Backup
+        removed: Stack AutoScaling Roles Alarms Backup
+        written again: Stack AutoScaling Roles
+
+        """
+    )
+  }
+
+  @Test func `the backup role may use the customer managed key of the data volumes`() throws {
+    let counts = try run(
+      """
+      for form in cloudformation terraform launch-template; do draw $form --delivery $form; done
+      grep -c 'PolicyName: volume-key' output/cloudformation/cloudformation.yaml
+      grep -c '"name": "volume-key"' output/terraform/terraform/kafka/main.tf.json
+      grep -c '^BACKUP_KEY_POLICY=.*\(Self.key)' output/launch-template/cluster.sh
+      """,
+      Self.features
+    )
+    #expect(counts == "1\n1\n1\n")
+  }
+
+  @Test func `a denied call fails the test, even if the script ignores the error`() throws {
+    let denied = #expect(throws: LocalAWS.Denied.self) {
+      try run(
+        """
+        draw shop --delivery cloudformation
+        as_operator "$PWD"
+        aws cloudformation list-stacks &> /dev/null || true
+        """
+      )
+    }
+    #expect(
+      denied?.description == "operator is not authorized to perform cloudformation:ListStacks on *, for ListStacks"
+    )
   }
 }

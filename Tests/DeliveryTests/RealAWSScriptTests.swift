@@ -17,6 +17,7 @@ import Testing
   }
 
   private static let pasted = """
+    passed create the operator's roles
     passed launch kraft-dev from its user-data
     passed wait for its broker
     passed write and read 1000 records
@@ -25,12 +26,15 @@ import Testing
     """
   private static let deleted = "passed delete everything that is left\n"
 
-  @Test func `a full run passes every step and leaves the account as it was`() throws {
+  @Test func `a full run passes every step as the operator, and leaves the account as it was`() throws {
     let outcome = try run(
       """
       aws ec2 create-volume --availability-zone ap-northeast-2a --size 1 > /dev/null \
         --tag-specifications 'ResourceType=volume,Tags=[{Key=kafka-cluster,Value=kraft-dev}]'
+      # Only cluster.sh takes the lock. The access keys of an assumed role start with ASIA.
+      inject '[[ $* != *put-parameter*/lock* ]] || echo ${AWS_ACCESS_KEY_ID:0:4} >> "$LABS/keys"'
       aws_test yes
+      sort -u labs/keys
       grep -c 'costs about 0[.][0-9][0-9] USD per hour' printed
       """,
       account: 1
@@ -43,7 +47,7 @@ import Testing
       passed delete the cluster
 
       """
-    #expect(outcome.output == "status 0\n\(Self.pasted)\(cluster)\(Self.deleted)1\n", "\(outcome.errors)")
+    #expect(outcome.output == "status 0\n\(Self.pasted)\(cluster)\(Self.deleted)ASIA\n1\n", "\(outcome.errors)")
   }
 
   @Test func `lost records fail the test, the report has the evidence, and everything is deleted`() throws {
@@ -58,6 +62,7 @@ import Testing
     #expect(
       outcome.output == """
         status 1
+        passed create the operator's roles
         passed launch kraft-dev from its user-data
         passed wait for its broker
         FAILED write and read 1000 records
@@ -98,6 +103,7 @@ import Testing
     #expect(
       outcome.output == """
         status 1
+        passed create the operator's roles
         FAILED launch kraft-dev from its user-data
         FAILED delete everything that is left
         > volume

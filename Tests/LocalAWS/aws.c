@@ -1,11 +1,12 @@
 // The `aws` command of the tests. It passes its arguments, directory, environment and standard streams to the AWS CLI
-// that local_aws.py keeps running, and exits with the CLI's status. Written in C because even a bare Python takes longer
+// that cli.py keeps running, and exits with the CLI's status. Written in C because even a bare Python takes longer
 // to start than the CLI takes to answer.
 //
-// SOCKET is the server's path, defined on the compiler's command line. The request is a list of NUL-terminated strings:
-// directory, argument count, arguments, environment.
+// SOCKET is the server's path, defined on the compiler's command line; the variable CLI_SOCKET overrides it. The request
+// is a list of NUL-terminated strings: directory, argument count, arguments, environment.
 #include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/un.h>
@@ -33,6 +34,7 @@ static int send_streams(int server) {
 int main(int count, char **arguments) {
   char directory[PATH_MAX];
   struct sockaddr_un address = {.sun_family = AF_UNIX, .sun_path = SOCKET};
+  if (getenv("CLI_SOCKET")) snprintf(address.sun_path, sizeof address.sun_path, "%s", getenv("CLI_SOCKET"));
   int server = socket(AF_UNIX, SOCK_STREAM, 0);
   if (!getcwd(directory, sizeof directory) || connect(server, (struct sockaddr *)&address, sizeof address)) return fail();
   FILE *request = fdopen(server, "w");

@@ -2,8 +2,15 @@ import Foundation
 
 /// A local AWS API (moto) for the AWS CLI and Terraform, which exits with the tests.
 ///
+/// The calls of `cluster.sh`, Terraform and the nodes are evaluated against their IAM policies; see Tests/LocalAWS/gate.py.
+///
 /// Tests share account 123456789012. For an empty account, export an `AWS_ACCESS_KEY_ID` of twelve digits: its number.
 package final class LocalAWS: Sendable {
+  /// The calls that IAM would have denied.
+  package struct Denied: Error, CustomStringConvertible {
+    package let description: String
+  }
+
   /// Where Scripts/install-python-tools installs commands.
   private static let tools = Scratch.checkout.appending(path: ".build/python/bin").path
 
@@ -37,7 +44,7 @@ package final class LocalAWS: Sendable {
   package static let shared = try? LocalAWS()
 
   private let port: String
-  /// Holds the fast `aws` command of local_aws.py, if that could load the AWS CLI.
+  /// Holds the commands of local_aws.py.
   private let directory: String
   /// The server exits when this is closed.
   private let input: Pipe
@@ -106,7 +113,9 @@ package final class LocalAWS: Sendable {
       kill -KILL $provider
       """,
       // The provider rebuilds its whole schema for every command, so garbage collection is expensive.
-      environment: environment.merging(shared.endpoint) { $1 }.merging(["GOGC": "off", "GOMEMLIMIT": "3GiB"]) { $1 }
+      environment: environment.merging(shared.endpoint) { $1 }.merging([
+        "GOGC": "off", "GOMEMLIMIT": "3GiB", "AWS_SESSION_TOKEN": "file|\(shared.directory)/terraform-caller",
+      ]) { $1 }
     ) { $0.contains("TF_REATTACH_PROVIDERS='") }
     guard let started, let start = started.line.firstIndex(of: "'") else { return nil }
     return (String(started.line[start...].dropFirst().dropLast()), started.input)
@@ -114,23 +123,39 @@ package final class LocalAWS: Sendable {
 
   /// Runs a bash script in which the AWS CLI and Terraform call this API.
   ///
-  /// `terraform` uses the resident provider and needs no `init`. `terraform_alone` starts its own, as it does for a user.
+  /// `terraform` uses the resident provider and needs no `init`. `terraform_alone` starts its own, as it does for a user. Both run as
+  /// the operator of `cluster.sh`, or else of all clusters in the scratch directory.
+  /// - Throws: `Denied` if IAM would have denied a call, even if the script ignored the error.
   package func shell(_ script: String, in scratch: Scratch, withTerraform: Bool = false) throws -> Outcome {
     let terraform = """
       echo "provider_installation { filesystem_mirror { path = \\"$PROVIDERS\\" } }" > terraformrc
       export TF_CLI_CONFIG_FILE=$PWD/terraformrc
-      terraform() { TF_REATTACH_PROVIDERS=$PROVIDER flock "$LOCAL_AWS/lock" terraform "$@"; }
-      terraform_alone() { command terraform "$@"; }
+      terraform_alone() (
+        [ "${AWS_SESSION_TOKEN-}" ] || as_operator "${DENIED_CALLS%/*}"
+        env terraform "$@"
+      )
+      resident_terraform() (
+        [ "${AWS_SESSION_TOKEN-}" ] || as_operator "${DENIED_CALLS%/*}"
+        flock 9
+        echo "$AWS_SESSION_TOKEN" > "$LOCAL_AWS/terraform-caller"
+        TF_REATTACH_PROVIDERS=$PROVIDER env terraform "$@"
+      ) 9> "$LOCAL_AWS/lock"
+      terraform() { resident_terraform "$@"; }
+      export -f resident_terraform
       """
-    return try scratch.shell(
+    let outcome = try scratch.shell(
       "set -eo pipefail\n\(withTerraform ? terraform : "")\n\(script)",
       environment: Self.environment.merging(endpoint) { $1 }.merging([
         "PATH": "\(directory):\(Self.path)", "LOCAL_AWS": directory,
+        "BASH_ENV": Scratch.checkout.appending(path: "Tests/LocalAWS/callers.sh").path,
+        "DENIED_CALLS": scratch.url.appending(path: "denied-calls").path,
         "CHECKPOINT_DISABLE": "1", "TF_IN_AUTOMATION": "1", "TF_INPUT": "0", "PROVIDERS": Self.providers ?? "",
         "PROVIDER": withTerraform ? Self.provider?.attachment ?? "" : "", "GOGC": "off",
         // Terraform uses less CPU time with one thread.
         "GOMAXPROCS": "1",
       ]) { $1 }
     )
+    guard let denied = try? scratch.read("denied-calls") else { return outcome }
+    throw Denied(description: Set(denied.split(separator: "\n")).sorted().joined(separator: "\n"))
   }
 }

@@ -1,42 +1,50 @@
 """A local AWS API (moto) and a resident AWS CLI that calls it: local_aws.py DIRECTORY
 
-Prints the API's port and serves until standard input closes. Until then DIRECTORY holds an `aws` command
-(../LocalAWS/aws.c) that passes each call to the resident CLI, which answers without the second that a new one needs to start.
+Prints the API's port and serves until standard input closes. ../LocalAWS/gate.py evaluates each call against its caller's IAM policy.
+DIRECTORY holds these commands:
+
+    aws                 passes its call to the newest installed CLI, which is resident (../LocalAWS/aws.c)
+    aws-alone           starts that CLI, which then reads the user's configuration
+    serve-cli-VERSION   makes another installed CLI resident, on the socket that is its argument
 
 An AWS_ACCESS_KEY_ID of twelve digits selects the account with that number, which starts empty but for its default VPC.
 Any other key selects account 123456789012.
 """
 import functools
 import gc
+import gzip
+import importlib.util
 import json
-import logging
 import os
 import pathlib
 import re
 import shutil
-import signal
-import socket
 import subprocess
 import sys
+import threading
+import time
 import types
 
 directory = sys.argv[1]
+checkout = pathlib.Path(__file__).parents[2]
+parts = checkout / "Tests/LocalAWS"
+sys.path.insert(0, str(parts))
+sys.dont_write_bytecode = True
 # Most objects are service models that live until exit; a full collection would scan them all.
 gc.set_threshold(50_000, 1_000, 1_000)
 
 
 def serve_api():
-    """Runs in its own process, because a process with threads cannot fork safely."""
     # moto would otherwise load thousands of images and list them all for each query.
     os.environ["MOTO_AMIS_PATH"] = f"{directory}/images.json"
     os.environ["MOTO_DISABLE_GLOBAL_CORS"] = "true"
     with open(os.environ["MOTO_AMIS_PATH"], "w") as images:
         json.dump([{"ami_id": "ami-0123456789abcdef0", "architecture": "x86_64", "root_device_type": "ebs"}], images)
-    from moto.server import ThreadedMotoServer
-    from werkzeug.serving import WSGIRequestHandler
+    from gate import guarded
+    from moto.server import DomainDispatcherApplication, create_backend_app
+    from werkzeug.serving import WSGIRequestHandler, make_server
 
     WSGIRequestHandler.log_request = lambda *_: None
-    select_account_by_key()
     cache_routing()
     look_up_tags_by_id()
     keep_user_data()
@@ -44,23 +52,13 @@ def serve_api():
     ignore_new_dependencies()
     keep_retained()
     keep_policies()
+    keep_zones_private()
+    tag_volumes()
     reject_removed_role()
-    server = ThreadedMotoServer(ip_address="127.0.0.1", port=0, verbose=False)
-    server.start()
-    print(server.get_host_and_port()[1], flush=True)
+    server = make_server("127.0.0.1", 0, guarded(DomainDispatcherApplication(create_backend_app)), threaded=True)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    print(server.port, flush=True)
     sys.stdin.read()
-
-
-def select_account_by_key():
-    from moto.core.responses import BaseResponse
-
-    default = BaseResponse.get_current_account
-
-    def account(self):
-        key = re.search(r"Credential=(\d{12})/", self.headers.get("Authorization", ""))
-        return key[1] if key else default(self)
-
-    BaseResponse.get_current_account = account
 
 
 def cache_routing():
@@ -172,158 +170,78 @@ def keep_policies():
     Key.create_from_cloudformation_json = classmethod(made)
 
 
-def command_line():
-    """The AWS CLI, changed to reuse what it builds for a call; None if this Python lacks it."""
-    try:
-        import botocore.waiter
-        from awscli import clidriver
-    except ImportError:
-        return None
-    sys.argv[0] = "aws"
-    driver = clidriver.create_clidriver()
-    # The local API changes state at once, so a waiter that has to wait will fail however long it sleeps.
-    botocore.waiter.time = types.SimpleNamespace(sleep=lambda _: None)
-    reuse_parsers(driver, clidriver)
-    reuse_arguments(driver.session._events, clidriver.ServiceOperation)
-    reuse_clients(driver.session)
-    return driver
+def keep_zones_private():
+    """A stack's hosted zone with a VPC is private, and its name ends with a dot; moto omits both."""
+    from moto.route53.models import FakeZone
+
+    create = FakeZone.create_from_cloudformation_json.__func__
+
+    def created(cls, name, resource, *rest, **more):
+        zone = create(cls, name, resource, *rest, **more)
+        zone.name, zone.private_zone = resource["Properties"]["Name"].rstrip(".") + ".", "VPCs" in resource["Properties"]
+        return zone
+
+    FakeZone.create_from_cloudformation_json = classmethod(created)
 
 
-def reuse_parsers(driver, clidriver):
-    parser = driver._create_parser(driver._get_command_table())
-    driver._create_parser = lambda _: parser
-    clidriver.ServiceCommand._create_parser = functools.cache(clidriver.ServiceCommand._create_parser)
-    # This event registers the handler of file:// arguments, which must run only once for each.
-    initialize = driver._emit_session_event
+def tag_volumes():
+    """moto ignores the tags of a stack's volumes."""
+    from moto.ec2.models.elastic_block_store import Volume
 
-    def initialize_once(arguments):
-        initialize(arguments)
-        driver._emit_session_event = lambda _: None
+    create = Volume.create_from_cloudformation_json.__func__
 
-    driver._emit_session_event = initialize_once
+    def created(cls, name, resource, *rest, **more):
+        volume = create(cls, name, resource, *rest, **more)
+        volume.add_tags({tag["Key"]: tag["Value"] for tag in resource["Properties"]["Tags"]})
+        return volume
 
-
-def reuse_arguments(events, operation):
-    call, create, running = operation.__call__, operation._create_argument_table, None
-
-    def create_scoped(self):
-        """Building a table registers handlers for all operations, which is harmless only if the CLI exits after this one."""
-        register = events.register
-
-        def register_scoped(name, handler, *rest, **options):
-            register(name, lambda **event: handler(**event) if running is self else None, *rest, **options)
-
-        events.register = register_scoped
-        try:
-            return create(self)
-        finally:
-            del events.register
-
-    def call_and_restore(self, *rest):
-        """Options such as --cli-input-json and --no-paginate change the operation's argument table."""
-        nonlocal running
-        running = self
-        table = [(name, argument, argument.required) for name, argument in self.arg_table.items()]
-        try:
-            return call(self, *rest)
-        finally:
-            running = None
-            for name, argument, required in table:
-                self.arg_table[name] = argument
-                if argument.required != required:
-                    argument.required = required
-
-    operation.__call__, operation._create_argument_table = call_and_restore, create_scoped
+    Volume.create_from_cloudformation_json = classmethod(created)
 
 
-def reuse_clients(session):
-    create, clients = session.create_client, {}
-
-    def client(*arguments, **options):
-        settings = sorted(item for item in os.environ.items() if item[0].startswith("AWS_"))
-        key = repr((arguments, options, settings, session.get_config_variable("region")))
-        if key not in clients:
-            session._credentials = None
-            clients[key] = create(*arguments, **options)
-        return clients[key]
-
-    session.create_client = client
+def installed_clis() -> dict[tuple[int, ...], str]:
+    """The Python of each AWS CLI, by the CLI's version."""
+    pythons = [f"{checkout}/.build/aws-cli/bin/python", "/usr/bin/python3", f"{checkout}/.build/python/bin/python", sys.executable]
+    question = "import awscli; print(awscli.__version__)"
+    answers = {python: subprocess.run([python, "-c", question], capture_output=True, text=True).stdout for python in pythons if os.path.exists(python)}
+    return {tuple(map(int, answer.split("."))): python for python, answer in answers.items() if answer}
 
 
-def answer(connection, driver):
-    _, descriptors, _, _ = socket.recv_fds(connection, 1, 3)
-    for number, descriptor in enumerate(descriptors):
-        os.dup2(descriptor, number)
-        os.close(descriptor)
-    with connection.makefile("rb") as request:
-        cwd, count, *texts = os.fsdecode(request.read()).split("\0")[:-1]
-    arguments, environment = texts[: int(count)], dict(text.split("=", 1) for text in texts[int(count) :])
-    sys.stdout, sys.stderr = (open(number, "w", closefd=False) for number in (1, 2))
-    os.chdir(cwd)
-    for name in os.environ.keys() - environment.keys():
-        del os.environ[name]
-    os.environ.update(environment)
-    try:
-        status = driver.main(arguments)
-    except SystemExit as exit:
-        status = exit.code or 0
-    sys.stdout.flush()
-    sys.stderr.flush()
-    return int(status) & 255
+def write_command(name: str, line: str) -> None:
+    path = pathlib.Path(directory, name)
+    path.write_text(f"#!/bin/sh\n{line}\n")
+    path.chmod(0o755)
 
 
-def listener():
-    path = f"{directory}/aws.socket"
-    server = socket.socket(socket.AF_UNIX)
-    server.bind(path)
-    server.listen(64)
-    source = pathlib.Path(__file__).parents[1] / "LocalAWS/aws.c"
-    compiler = shutil.which("cc") or "clang"
-    subprocess.run([compiler, f"-DSOCKET={json.dumps(path)}", "-o", f"{directory}/aws", source], check=True)
-    return server
+def newer_models() -> str:
+    """A directory with the Auto Scaling model of moto's botocore: Debian 12's CLI predates AvailabilityZoneDistribution."""
+    package = pathlib.Path(importlib.util.find_spec("botocore").origin).parent
+    model = next(package.glob("data/autoscaling/*/service-2.json*"))
+    copy = pathlib.Path(directory, "models/autoscaling", model.parent.name, "service-2.json")
+    copy.parent.mkdir(parents=True)
+    copy.write_bytes(gzip.decompress(model.read_bytes()) if model.suffix == ".gz" else model.read_bytes())
+    return f"{directory}/models"
 
 
-def bypass_version_manager():
-    """A pyenv shim takes ten times as long to start as the Python behind it."""
-    python = pathlib.Path(directory, "python3")
-    python.write_text(f'#!/bin/sh\nexec "{sys.executable}" "$@"\n')
-    python.chmod(0o755)
+def start_cli() -> subprocess.Popen[bytes]:
+    """Writes the commands of the directory, and starts the newest CLI."""
+    clis, path = installed_clis(), f"{directory}/aws.socket"
+    for version, python in clis.items():
+        models = f"AWS_DATA_PATH={newer_models()} " if (2,) < version < (2, 22) else ""
+        write_command(f"serve-cli-{'.'.join(map(str, version))}", f'{models}exec "{python}" "{parts}/cli.py" "$1"')
+    write_command("aws-alone", f'exec "{clis[max(clis)]}" -m awscli --endpoint-url "$AWS_ENDPOINT_URL" "$@"')
+    # A pyenv shim takes ten times as long to start as the Python behind it.
+    write_command("python3", f'exec "{sys.executable}" "$@"')
+    cli = subprocess.Popen([f"{directory}/serve-cli-{'.'.join(map(str, max(clis)))}", path], stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL)
+    subprocess.run([shutil.which("cc") or "clang", f"-DSOCKET={json.dumps(path)}", "-o", f"{directory}/aws", parts / "aws.c"], check=True)
+    while not os.path.exists(path) and cli.poll() is None:
+        time.sleep(0.05)
+    return cli
 
 
-def serve_command_line(server, driver):
-    nothing = os.open(os.devnull, os.O_RDWR)
-    variables = driver.session._session_instance_vars
-    initial = dict(variables)
-    while True:
-        connection, _ = server.accept()
-        # --region applies to one call only.
-        variables.clear()
-        variables.update(initial)
-        logging.getLogger("awscli").handlers.clear()
-        with connection:
-            try:
-                connection.sendall(bytes([answer(connection, driver)]))
-            except (EOFError, OSError, ValueError):
-                pass  # The caller was killed, perhaps in the middle of its request.
-        for number in range(3):
-            os.dup2(nothing, number)
-        # Flush what is left to /dev/null, not into the next answer.
-        sys.stdout = sys.stderr = None
-
-
-if len(sys.argv) == 3:
-    serve_api()
-    sys.exit()
-child = None
 os.mkdir(directory)
-bypass_version_manager()
-if driver := command_line():
-    server = listener()
-    child = os.fork()
-    if child == 0:
-        serve_command_line(server, driver)
-    server.close()
-subprocess.run([sys.executable, __file__, directory, "api"], stdin=sys.stdin)
-if child:
-    os.kill(child, signal.SIGKILL)
-shutil.rmtree(directory)
+cli = start_cli()
+try:
+    serve_api()
+finally:
+    cli.kill()
+    shutil.rmtree(directory)

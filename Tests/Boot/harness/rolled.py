@@ -46,6 +46,8 @@ class Amazon:
         for name in ("no-agent", "no-claim"):
             (self.folder / name).touch()
         self.environment = os.environ | account | {"LAB": str(self.folder), "CLUSTER": lab.profile.name,
+                                                   "LOCAL_AWS": str(self.folder / "api"), "DENIED_CALLS": str(self.folder / "denied-calls"),
+                                                   "BASH_ENV": str(checkout / "Tests/LocalAWS/callers.sh"),
                                                    "PATH": f"{self.folder}:{COMMANDS}:{self.folder}/api:{path}"}
         sh("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", self.folder / "key")
         for machine in machines:
@@ -94,6 +96,8 @@ class Amazon:
         with open(progress, "a") as errors:
             done = subprocess.run([self.lab.profile.folder / name / "cluster.sh", *words], env=self.environment,
                                   stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors, text=True)
+        if (self.folder / "denied-calls").exists():
+            raise Failed((self.folder / "denied-calls").read_text())
         if until not in progress.read_text() if until else done.returncode:
             raise Failed(f"cluster.sh {' '.join(words)}: exit {done.returncode}: {progress.read_text()[-1500:]}")
         self.lab.note(f"cluster.sh {' '.join(words)} took {time.monotonic() - started:.0f} s: {done.stdout.strip()}")
