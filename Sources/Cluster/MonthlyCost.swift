@@ -37,6 +37,12 @@ extension Cluster {
     return regional.first { $0.total != nil } ?? cost(at: .standard)
   }
 
+  /// The words that must follow an amount of `monthlyCost` if it isn't at the prices of the cluster's region; otherwise empty.
+  package var priceCaveat: String {
+    let priced = monthlyCost.prices.region
+    return region == priced ? "" : " at \(priced) prices\(region.map { " (those of \($0) are unknown)" } ?? "")"
+  }
+
   /// Whether the instances get public IPv4 addresses.
   ///
   /// Instances get a public address if they run in a default subnet, or if a listener advertises a public address.

@@ -110,7 +110,7 @@ package struct AccessPolicy {
       } ?? [])
       + (cluster.hasLifecycleHook ? [hook] : []) + authority + bundle
       + (cluster.alarmReceiver == nil ? [] : [metrics]) + images
-      + (cluster.operatingSystem.hasSystemsManagerAgent ? [sessions] : [])
+      + (cluster.operatingSystem.hasSystemsManagerAgent ? [Self.sessions] : [])
   }
 
   /// The actions that the SSM Agent needs for Session Manager.
@@ -118,7 +118,7 @@ package struct AccessPolicy {
   /// Don't use the managed policy AmazonSSMManagedInstanceCore instead: it allows reading every parameter in the account.
   ///
   /// `Resource` is `*` because none of these actions supports resource-level permissions.
-  private var sessions: Node {
+  private static var sessions: Node {
     [
       "Effect": "Allow",
       "Action": [
@@ -128,6 +128,9 @@ package struct AccessPolicy {
       "Resource": "*",
     ]
   }
+
+  /// The policy of a node that needs no permissions to boot.
+  package static var sessionsDocument: Node { document([sessions]) }
 
   /// Allows finding the data volume, and checking whether the instance is terminating before its DNS record is deleted.
   private var descriptions: [Node] {

@@ -33,7 +33,7 @@ package enum AutoScaling {
 }
 
 extension LifecycleHook {
-  var specification: Node {
+  package var specification: Node {
     [
       "LifecycleHookName": .string(Self.name), "LifecycleTransition": .string(transition),
       "HeartbeatTimeout": .integer(timeout), "DefaultResult": .string(result),

@@ -133,7 +133,7 @@ package struct LifecycleHook: Sendable {
   /// `CONTINUE` keeps an instance that failed to start, so that the operator can inspect it.
   let result = "CONTINUE"
 
-  init?(of cluster: Cluster) {
+  package init?(of cluster: Cluster) {
     if !cluster.hasLifecycleHook { return nil }
   }
 }

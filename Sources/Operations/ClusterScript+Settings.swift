@@ -50,6 +50,7 @@ extension ClusterScript {
       ("CLAIMS", cluster.claimsVolumes ? "yes" : ""),
       ("RELEASE", cluster.release.version),
       ("COST", cluster.monthlyCost.total.map(String.init) ?? ""),
+      ("PRICE_CAVEAT", cluster.priceCaveat),
       ("BOOTSTRAP_SERVERS", cluster.bootstrapServers(cluster.listenerOfClients, most: 3)),
       ("STOPPED_COST", cluster.monthlyCost.whileStopped.map(String.init) ?? ""),
       ("ALARMS", Alarm.all(of: cluster).map { "\(cluster.stackName)-\($0.name)" }.joined(separator: " ")),
@@ -165,14 +166,15 @@ extension ClusterScript {
   /// Empty if the profile specifies an existing security group.
   private static func rules(of cluster: Cluster) -> [String] {
     if !cluster.makesSecurityGroup { return [] }
-    let openings = cluster.network.clients.isEmpty ? cluster.openings.filter(\.forClients) : []
-    let rules =
-      SecurityGroupRule.all(of: cluster).map { ($0.range ?? "nodes", $0.port) } + openings.map { ("vpc", $0.port) }
-      + (needsSSH(cluster) ? [("here", 22)] : [])
-    var sources: [String] = []
-    for (source, _) in rules where !sources.contains(source) { sources.append(source) }
-    return sources.map { source in
-      ([source] + rules.filter { $0.0 == source }.map { "\($0.1)" }).joined(separator: " ")
+    let rules = Ingress.all(of: cluster).map { rule in
+      let source =
+        switch rule.source {
+        case .nodes: "nodes"
+        case .vpc: "vpc"
+        case .range(let range): range
+        }
+      return ([source] + rule.ports.map(String.init)).joined(separator: " ")
     }
+    return rules + (needsSSH(cluster) ? ["here 22"] : [])
   }
 }

@@ -137,6 +137,7 @@ package enum ClusterScript {
       "kafka-2.3": cluster.release.version.begins(with: "5.3."),
       "latest-image": cluster.launches.contains { $0.imageParameter != nil },
       "migrating": cluster.migration.map { $0.stage >= .brokers } ?? false,
+      "own-group": cluster.needsOwnGroup,
       "restarts-only-broker": cluster.stage?.restartsOnlyBroker == true,
       "secured": cluster.isSecured,
       "several-brokers": cluster.nodes.count > 1,

@@ -19,13 +19,14 @@ extension ClusterReadme {
         `\(AccessPolicy.account)` replaced by your AWS account id. Without them, no node starts.
         """
     }
-    let isShared = cluster.hasVolumeIdentity
+    let isShared = cluster.hasVolumeIdentity && !isSingle(cluster)
     let actions = [
       cluster.claimsVolumes
         ? isShared ? "attach any free data volume of this cluster" : "attach its own data volume" : nil,
       cluster.hostedZone == nil ? nil : isShared ? "update the DNS record of any broker" : "update its own DNS record",
       cluster.hasLifecycleHook
         ? "complete the lifecycle hook for \(isShared ? "any instance of the group" : "its own group")" : nil,
+      cluster.signalsStack ? "signal the stack" : nil,
       cluster.security?.parameter == nil ? nil : "read the cluster's certificate authority",
       cluster.bundle == nil ? nil : "read the cluster's bundle from Parameter Store",
       cluster.privateImages.isEmpty ? nil : "pull the cluster's images from Amazon ECR",
@@ -61,7 +62,9 @@ extension ClusterReadme {
         source = "./\(cluster.name)/terraform/\(Terraform.moduleName)"
       }
       ```
-      \(cluster.security?.parameter == nil ? "" : "\nRun `./cluster.sh authority` during the apply, because the nodes wait for the certificate authority.")
+
+      \(cluster.security?.parameter == nil ? "" : "Run `./cluster.sh authority` during the apply, because the nodes wait for the certificate authority. ")\
+      \(PasteRecipe.endOfDraft)
       """
   }
 }

@@ -16,9 +16,12 @@ extension ClusterReadme {
     if cluster.hostNamesFollowInstances {
       return "\(records) The addresses never change, so create the DNS records once."
     }
+    let updates =
+      cluster.commonDomain.map {
+        "writes the DNS record if the VPC has a private hosted zone for `\($0)`. Otherwise it offers to create one, or prints"
+      } ?? "prints"
     return """
-      \(records) If the VPC has a private hosted zone for `\(cluster.commonDomain ?? "")`, `./cluster.sh launch` writes the DNS records there. \
-      Otherwise it offers to create one, or prints the records for your own DNS. With `route53` in the profile, the nodes update their own records.
+      \(records) When `cluster.sh` launches or replaces an instance, it \(updates) the record for your own DNS. With `route53` in the profile, the nodes update their own records.
       """
   }
 }

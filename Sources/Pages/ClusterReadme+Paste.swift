@@ -6,10 +6,10 @@ import Findings
 import Services
 import Text
 
-/// The steps to launch a cluster in the AWS console, without `cluster.sh launch`.
+/// How to launch a cluster in the AWS console, or from a launch template that the user already has.
 extension ClusterReadme {
   /// The title of the README section where the HTML page shows its buttons for copying user-data.
-  static let pasteTitle = "Show the steps"
+  static let pasteTitle = "Paste into the console, or into your own launch template"
 
   /// The path of each node's user-data file.
   static func userDataPaths(_ cluster: Cluster, _ encodings: [Encoding]) -> [String] {
@@ -31,58 +31,12 @@ extension ClusterReadme {
       "Open CloudFormation › Create stack › Upload a template file, and choose `DIRECTORY/cloudformation.yaml`.",
       "Name the stack `\(cluster.stackName)`, choose the VPC and subnets, and acknowledge that it creates IAM resources.",
       authorityStep(cluster), bundleStep(cluster), "Wait for `CREATE_COMPLETE`.",
+      PasteRecipe.endOfDraft,
     ])
-  }
-
-  static func pasteSteps(_ cluster: Cluster, _ encodings: [Encoding]) -> String {
-    let steps = numbered([
-      securityGroupStep(cluster), roleStep(cluster), authorityStep(cluster), bundleStep(cluster),
-      cluster.hostedZone.map {
-        "**DNS.** Associate hosted zone `\($0)` with the VPC. Each node updates its DNS record there at boot."
-      },
-      cluster.claimsVolumes ? volumesStep(cluster) : nil, templateStep(cluster),
-      cluster.claimsVolumes ? nil : attachedVolumeStep(cluster), tagsStep(cluster), userDataStep(cluster, encodings),
-      launchStep(cluster), cluster.hostedZone == nil ? recordsStep(cluster) : nil,
-    ])
-    let backups = cluster.backupDays == nil ? "" : " These steps don't set up the snapshots of `backup`."
-    return """
-      \(steps)
-
-      The `launch-template.json` next to each user-data file describes the same launch template, as input for `aws ec2 create-launch-template`.\(backups)
-      """
   }
 
   private static func numbered(_ steps: [String?]) -> String {
     steps.compactMap(\.self).enumerated().map { "\($0 + 1). \($1)" }.joined(separator: "\n")
-  }
-
-  private static func securityGroupStep(_ cluster: Cluster) -> String {
-    let rules = [
-      (cluster.openings.filter(\.forNodes), "the group itself"),
-      (cluster.openings.filter { $0.forClients && !cluster.isOfBrokers($0) }, "your clients"),
-    ].filter { !$0.0.isEmpty }.map { "TCP \(listed($0.map { String($0.port) })) from \($1)" }
-    let groups = listed(cluster.securityGroups.map { "`\($0)`" })
-    let action = cluster.makesSecurityGroup ? "Create one that allows" : "In \(groups), allow"
-    return "**Security group.** \(action) inbound \(rules.joined(separator: "; ")). "
-      + "The nodes need outbound access to \(outboundHosts(of: cluster))."
-  }
-
-  private static func roleStep(_ cluster: Cluster) -> String {
-    guard cluster.needsPermissions else {
-      return
-        "**IAM.** The nodes need no role. `cluster.sh` reaches them over SSH, or through Systems Manager if their role allows that."
-    }
-    let first = cluster.launches[0]
-    let isShared = cluster.launches.count == 1
-    let policy = isShared ? AccessPolicy.path(of: first, in: cluster) : "iam/policy-broker-ID.json"
-    let name = first.instanceProfile?.markdownCode ?? ""
-    let action =
-      !cluster.makesRoles
-      ? "Add \(isShared ? "" : "each broker's ")`\(policy)` to the role of instance profile \(name)"
-      : isShared
-        ? "Create an EC2 role and instance profile named \(name), with the inline policy `\(policy)`"
-        : "For each broker, create an EC2 role and instance profile (\(name) and so on) with the inline policy `\(policy)`"
-    return "**IAM.** \(action). In the policy, replace `\(AccessPolicy.account)` with your AWS account id."
   }
 
   private static func authorityStep(_ cluster: Cluster) -> String? {
@@ -97,102 +51,89 @@ extension ClusterReadme {
     }
   }
 
+  /// The settings of launch-template.json and of the recipe's Auto Scaling groups, as tables.
+  static func ownTemplate(_ recipe: PasteRecipe, _ encodings: [Encoding]) -> String {
+    let cluster = recipe.cluster
+    let first = cluster.launches[0]
+    let isShared = cluster.launches.count == 1
+    let types = Set(cluster.nodes.map(\.instanceType.value))
+    let profile = (first.instanceProfile ?? recipe.sessionRole)?.markdownCode
+    let dataVolume =
+      "\(describe(cluster.data.volume)), with device name `\(cluster.data.device)` and **Delete on termination: No**"
+    let broker = isSingle(cluster) ? "`\(cluster.nodes[0].id)`" : "the broker id"
+    let tags =
+      Tag.identity(of: cluster).map { "`\($0.key)` = `\($0.value)`" }
+      + (cluster.hasVolumeIdentity ? [] : ["`\(Tag.brokerKey)` = \(broker)"])
+    let template = table(
+      "In the launch template",
+      [
+        ("Advanced details › User data", userData(cluster, encodings)),
+        (
+          "AMI",
+          first.imageParameter == nil
+            ? "`\(first.image)`" : "\(cluster.operatingSystem.rawValue) for \(architectures(of: cluster))"
+        ),
+        ("Instance type", types.count == 1 ? cluster.nodes[0].instanceType.value : "as listed under Nodes"),
+        ("Key pair", cluster.keyName?.markdownCode), ("Root volume", describe(cluster.rootVolume)),
+        ("Data volume", cluster.claimsVolumes ? "none: the node attaches its own" : dataVolume),
+        (
+          "Security groups",
+          listed((cluster.makesSecurityGroup ? [cluster.stackName] : cluster.securityGroups).map(\.markdownCode))
+        ),
+        ("Instance profile", profile.map { cluster.makesRoles && !isShared ? "\($0) and so on" : $0 }),
+        ("Metadata", "IMDSv2 required, hop limit \(cluster.launches.map(\.metadataHopLimit).max() ?? 1)"),
+        // A root volume with the broker id tag would look like a data volume to a node that claims one.
+        (cluster.claimsVolumes ? "Tags of instances" : "Tags of instances and volumes", listed(tags)),
+      ]
+    )
+    let zones = first.nodes.zones
+    let group = table(
+      isShared ? "In the Auto Scaling group" : "In each broker's Auto Scaling group",
+      [
+        ("Launch template version", "Latest"),
+        ("Subnets", isShared ? "one in each zone: \(listed(zones))" : "one in the broker's zone"),
+        ("Availability Zone distribution", zones.count > 1 ? "Balanced only" : nil),
+        ("Suspended processes", "`\(AutoScalingGroup.suspendedProcess)`"),
+        ("Launch lifecycle hook", cluster.hasLifecycleHook ? "`\(LifecycleHook.name)`" : nil),
+        ("Health checks", "EC2 only. A load balancer check could terminate a broker that is still starting"),
+        ("Turn off", "Spot, scaling policies, warm pools, instance refresh and maximum instance lifetime"),
+        (
+          "Minimum, desired and maximum capacity",
+          "\(first.nodes.count). Scale an existing group to zero first, and set this last"
+        ),
+      ]
+    )
+    return """
+      Use these settings instead of the commands for the launch \(isShared ? "template" : "templates")\
+      \(recipe.usesGroups ? " and Auto Scaling" : ""), and follow the other steps. `cluster.sh` updates only the launch \
+      \(isShared ? "template `\(first.name)`" : "templates `\(first.name)` and so on"). If yours has another name, add a version to it after each render.
+
+      \(template)\(recipe.usesGroups ? "\n\n\(group)" : "")
+      """
+  }
+
+  /// A table of the settings that have a value.
+  private static func table(_ title: String, _ rows: [(setting: String, value: String?)]) -> String {
+    "| \(title) | Value |\n| --- | --- |"
+      + rows.compactMap { row in row.value.map { "\n| \(row.setting) | \($0) |" } }.joined()
+  }
+
   private static func describe(_ volume: Volume) -> String {
     [
       "\(volume.size.value) GiB", volume.type.value.rawValue, volume.iops.map { "\($0.value) IOPS" },
       volume.throughput.map { "\($0.value) MiB/s" }, volume.encrypted.value ? "encrypted" : nil,
+      volume.kmsKey.map { "KMS key `\($0.value)`" },
     ].compactMap(\.self).joined(separator: ", ")
   }
 
-  private static func tags(_ cluster: Cluster, withBrokerID: Bool) -> String {
-    let id = isSingle(cluster) ? "`\(cluster.nodes[0].id)`" : "the broker id"
-    return listed(
-      Tag.identity(of: cluster).map { "`\($0.key)` = `\($0.value)`" }
-        + (withBrokerID ? ["`\(Tag.brokerKey)` = \(id)"] : [])
-    )
-  }
-
-  private static func volumesStep(_ cluster: Cluster) -> String {
-    "**Data volumes.** Create one EBS volume per broker (\(describe(cluster.data.volume))) in the zone listed under Nodes. "
-      + "Tag it \(tags(cluster, withBrokerID: true))."
-  }
-
-  private static func templateStep(_ cluster: Cluster) -> String {
-    let types = Set(cluster.nodes.map(\.instanceType.value))
-    let type =
-      types.count == 1 ? "instance type \(cluster.nodes[0].instanceType.value)" : "the instance type listed under Nodes"
-    let count = isSingle(cluster) ? "one" : cluster.hasVolumeIdentity ? "one for all brokers" : "one per broker"
-    let hops = cluster.launches.map(\.metadataHopLimit).max() ?? 1
-    let settings = [
-      "an AMI of \(cluster.operatingSystem.rawValue) for \(architectures(of: cluster))", type,
-      "a root volume of \(cluster.rootVolume.size.value) GiB", "the security group",
-      cluster.needsPermissions ? "the instance profile" : nil, "a metadata hop limit of \(hops)",
-    ]
-    return "**Launch template.** Create \(count), with \(listed(settings.compactMap(\.self)))."
-      + (cluster.claimsVolumes ? " Don't add a data volume: the node attaches its own." : "")
-  }
-
-  private static func attachedVolumeStep(_ cluster: Cluster) -> String {
-    "**Data volume.** Add a second volume to the launch template (\(describe(cluster.data.volume))), with device name "
-      + "`\(cluster.data.device)` and **Delete on termination: No**."
-  }
-
-  /// The instruction for setting tags in the launch template.
-  ///
-  /// If nodes find their data volumes by tag, the launch template must not tag volumes. The root volume would get the
-  /// same tags and look like a data volume.
-  private static func tagsStep(_ cluster: Cluster) -> String {
-    "**Tags.** In the launch template, tag \(cluster.claimsVolumes ? "instances only (not volumes)" : "instances and volumes") "
-      + "with \(tags(cluster, withBrokerID: !cluster.hasVolumeIdentity))."
-  }
-
-  private static func userDataStep(_ cluster: Cluster, _ encodings: [Encoding]) -> String {
+  private static func userData(_ cluster: Cluster, _ encodings: [Encoding]) -> String {
     let files = filesToPaste(cluster, encodings)
-    if encodings.contains(.gzip) { return "**User-data.** Upload \(files) under Advanced details › User data." }
+    if encodings.contains(.gzip) { return "Upload \(files)" }
     let checkbox = "\"User data has already been base64 encoded\""
     let hint =
       !encodings.contains(.plain)
-      ? " Select \(checkbox)." : Set(encodings).count > 1 ? " For a `.base64` file, select \(checkbox)." : ""
-    return "**User-data.** Paste \(files) into Advanced details › User data.\(hint)"
-  }
-
-  private static func launchStep(_ cluster: Cluster) -> String {
-    let hasAddresses = cluster.nodes[0].address != nil
-    let emptyReplacement =
-      cluster.claimsVolumes
-      ? ""
-      : " **In an Auto Scaling group, a replacement starts with an empty data volume.** "
-        + "To keep the data, set `data: {claim: true}` and `route53` in the profile."
-    guard cluster.delivers(.autoscaling) || cluster.claimsVolumes && !hasAddresses else {
-      let zone = cluster.nodes[0].zone == nil ? "" : ", in its broker's zone"
-      let address = hasAddresses ? ", with its broker's address as the primary IP" : ""
-      return "**Instances.** Launch one instance from \(isSingle(cluster) ? "the" : "each") template\(zone)\(address)."
-        + emptyReplacement
-    }
-    let launch = cluster.launches[0]
-    let size = "minimum, desired and maximum capacity \(launch.nodes.count)"
-    let groups =
-      cluster.launches.count == 1
-      ? "Create the group `\(launch.name)` with \(size), and one subnet per zone (\(launch.nodes.zones.joined(separator: ", ")))"
-      : "Create one group per broker (`\(launch.name)` and so on) with \(size), and a subnet in that broker's zone"
-    let sentences = [
-      "**Auto Scaling.** \(groups).",
-      launch.nodes.zones.count > 1
-        ? "Set the Availability Zone distribution to \"Balanced only\", and suspend the process `\(AutoScalingGroup.suspendedProcess)`."
-        : nil,
-      cluster.hasLifecycleHook ? "Add a launch lifecycle hook named `\(LifecycleHook.name)`." : nil,
-      cluster.delivers(.autoscaling)
-        ? "The files in `autoscaling/` are the input for `aws autoscaling create-auto-scaling-group`." : nil,
-    ]
-    return sentences.compactMap(\.self).joined(separator: " ") + emptyReplacement
-  }
-
-  private static func recordsStep(_ cluster: Cluster) -> String {
-    let hosts = isSingle(cluster) ? "`\(cluster.nodes[0].host)`" : "each host name listed under Nodes"
-    let record = "**DNS.** Create an A record for \(hosts), with its instance's private IP address."
-    if cluster.hostNamesFollowInstances { return "\(record) Only clients need it; the nodes use `/etc/hosts`." }
-    return
-      "\(record) Update it whenever the instance is replaced, or set `route53` in the profile so that each node updates its own DNS record."
+      ? ". Select \(checkbox)" : Set(encodings).count > 1 ? ". For a `.base64` file, select \(checkbox)" : ""
+    return "Paste \(files)\(hint)"
   }
 
   /// The nodes' CPU architectures.

@@ -27,16 +27,13 @@ extension ClusterReadme {
       """
   }
 
-  /// Describes the CA that `cluster.sh launch` creates for a cluster of several nodes.
+  /// Describes the CA that the nodes share, as the object of "creates".
   static func sharedAuthority(of cluster: Cluster) -> String {
-    guard let parameter = cluster.security?.parameter else { return "" }
     let key = cluster.authorityAlias == nil ? "" : ", encrypted with a dedicated KMS key"
     return """
-
-      It also creates the certificate authority (CA) that signs all nodes' certificates, in the Systems Manager parameter \
-      `\(parameter)`\(key). Anyone who can read that parameter can impersonate any user or node. That includes the nodes, and every \
-      principal in your account that has `kms:Decrypt` on all KMS keys.
-
+      the certificate authority (CA) that signs all nodes' certificates, in the Systems Manager parameter \
+      `\(cluster.security?.parameter ?? "")`\(key). Anyone who can read that parameter can impersonate any user or node. That includes the \
+      nodes, and every principal in your account that has `kms:Decrypt` on all KMS keys.
       """
   }
 

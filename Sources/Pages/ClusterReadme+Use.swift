@@ -13,13 +13,21 @@ extension ClusterReadme {
     let listener = cluster.listenerOfClients
     let isOpen = !listener.securityProtocol.value.hasKeys
     let condition = isOpen ? ", without TLS or a password" : ""
+    let place = cluster.network.clients.isEmpty ? "the VPC" : "`network.clients`"
+    let createsTopics = cluster.brokerProperties.contains {
+      $0.name.value == "auto.create.topics.enable" && $0.value.value.lowercased() == "true"
+    }
+    let creation =
+      createsTopics
+      ? "Brokers create a topic when a client first uses it. To choose its settings, list it"
+      : "By default, brokers don't create topics automatically. List yours"
     let servers =
       listener.isPublic
       ? "Applications connect to the public address of any broker, on port \(listener.port.value)\(condition)."
       : listener.advertises("local-")
-        ? "Applications in the VPC connect to the private IP address of any broker, on port \(listener.port.value)\(condition)."
+        ? "Applications in \(place) connect to the private IP address of any broker, on port \(listener.port.value)\(condition)."
         : """
-        Applications in the VPC use these bootstrap servers\(condition):
+        Applications \(listener.isLocal ? "on the instance itself" : "in \(place)") use these bootstrap servers\(condition):
 
             \(cluster.bootstrapServers(listener, most: 3))
         """
@@ -30,7 +38,7 @@ extension ClusterReadme {
 
       This writes a test record on a broker, reads it back, and prints example client code.\(isOpen ? "" : " \(settings(for: cluster))") \(servers)
 
-      By default, brokers don't create topics automatically. List yours in the profile, such as `topics: {events: {partitions: 6}}`, \
+      \(creation) in the profile, such as `topics: {events: {partitions: 6}}`, \
       and render. A new cluster creates them at boot. In a running cluster, `./cluster.sh roll` applies them without a restart. \
       These commands list the topics, and create one by hand:
 

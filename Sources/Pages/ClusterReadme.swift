@@ -25,6 +25,7 @@ package enum ClusterReadme {
     otherPorts: [OtherPort],
     upstream: String?
   ) -> String {
+    let recipe = PasteRecipe(cluster: cluster, directory: directory)
     let reference = [
       details("Nodes", nodes(of: cluster, encodings)),
       details("Ports", ports(of: cluster, otherPorts)),
@@ -35,13 +36,13 @@ package enum ClusterReadme {
       details("IAM permissions", permissions(cluster)),
       details("Terraform", cluster.delivers(.terraform) ? terraform(cluster) : ""),
     ]
-    let text = """
+    let title = """
       # Cluster \(cluster.name)
 
       \(isSingle(cluster) ? "One broker" : "\(cluster.nodes.count) brokers") of Kafka \(cluster.release.kafkaVersion) (Confluent Platform \
       \(cluster.release.version))\(upstream.map { ", based on \($0.markdownCode)" } ?? "")\(regionAndCost(of: cluster)).
-
-      \(launch(cluster, encodings))
+      """
+    let rest = """
       \(connect(cluster))
       ## 3. Check
 
@@ -50,81 +51,37 @@ package enum ClusterReadme {
       If a broker is down or a disk is full, this prints the cause and what to do.
 
       \(userInterface(of: cluster))
-      ## 4. Operate
-
-      | Task | How |
-      | --- | --- |
-      | Change a setting | Edit the profile, run `kafka-cloud-init render` again, and follow the steps that it prints |
-      | Replace the instance of broker \(cluster.nodes[0].id) | `./cluster.sh replace \(cluster.nodes[0].id)` keeps its data |
-      \(cluster.backupDays == nil ? "" : "| Restore a backup | `./cluster.sh restore` lists the backups |\n")\
-      | Delete the cluster | `./cluster.sh delete --and-data` deletes everything, including all records. Without `--and-data` the data volumes \
-      remain and are billed, and the next `launch` reuses them |
-
-      `./cluster.sh --help` lists all commands.
+      \(operate(recipe))
 
       ![Diagram of the nodes, their services and their ports](topology.svg)
 
       \(reference.joined(separator: "\n\n"))
       """
-    var whole = text + "\n\n"
+    var whole = "\(title)\n\n\(launch(recipe, encodings))\n\n\(withPaths(rest, in: directory))\n\n"
     while whole.includes("\n\n\n") { whole = whole.putting("\n\n", for: "\n\n\n") }
-    return String(Substring(whole.utf8.dropLast())).putting("\(directory)/cluster.sh".command, for: "./cluster.sh")
-      .putting(directory.shellWordIfNeeded, for: "DIRECTORY")
+    return String(Substring(whole.utf8.dropLast()))
+  }
+
+  /// Replaces `./cluster.sh` and `DIRECTORY` with paths in the output directory.
+  static func withPaths(_ text: String, in directory: String) -> String {
+    text.putting("\(directory)/cluster.sh".command, for: "./cluster.sh").putting(
+      directory.shellWordIfNeeded,
+      for: "DIRECTORY"
+    )
   }
 
   /// A collapsed section; empty if it has no content.
-  private static func details(_ title: String, _ content: String) -> String {
+  static func details(_ title: String, _ content: String) -> String {
     content.isEmpty ? "" : "<details><summary>\(title)</summary>\n\n\(content)\n\n</details>"
   }
 
   private static func regionAndCost(of cluster: Cluster) -> String {
     let disk = cluster.data.volume.size.value
-    return [
-      cluster.region.map { ", in \($0)" },
-      cluster.monthlyCost.total.map { ", for about \($0) USD a month with \(disk) GiB of disk per broker" },
-    ].compactMap(\.self).joined()
-  }
-
-  private static func launch(_ cluster: Cluster, _ encodings: [Encoding]) -> String {
-    let effect =
-      switch cluster.launchForm {
-      case .cloudformation: "`launch` creates the whole cluster as one CloudFormation stack"
-      case .terraform: "`launch` shows the plan of the Terraform module, applies it"
-      case .autoscaling: "`launch` creates the Auto Scaling groups and the resources that they need"
-      case .launchTemplate:
-        "`launch` creates no Auto Scaling group, only launch templates, instances and their resources"
-      }
-    let isInDefaultVPC = cluster.network.vpc == nil && cluster.network.subnets.isEmpty
-    let pasting = """
-      Paste \(filesToPaste(cluster, encodings)) into a launch template of your own:
-
-      \(details(pasteTitle, pasteSteps(cluster, encodings)))
-
-      Or launch with one command:
-      """
-    let notForPasting = """
-      This cluster's user-data depends on the resources created with it. For user-data to paste into your own launch template, \
-      use `delivery: [launch-template]`.
-      """
-    return """
-      ## 1. Launch
-
-      \(authority(of: cluster))
-      \(cluster.isMadeByHand ? pasting : "")
-
-          ./cluster.sh launch
-
-      Run all commands in the directory where you ran `render`, with the AWS CLI signed in.
-
-      \(effect)\(isInDefaultVPC ? " in your default VPC" : ""), and waits until every broker is up, which takes about ten minutes. To \
-      follow the progress, run `./cluster.sh status` in a second terminal. If the launch fails, fix the error shown and run it again.
-      \(sharedAuthority(of: cluster))
-
-      \(cluster.isMadeByHand ? "" : notForPasting)
-
-      \(details("Create the stack in the AWS console instead", cluster.delivers(.cloudformation) ? stackSteps(cluster) : ""))
-
-      """
+    let backups = cluster.backupDays == nil ? "" : " and backups"
+    let cost = cluster.monthlyCost.total.map {
+      ". With \(disk) GiB of disk per broker\(backups), the cost is about \($0) USD a month\(cluster.priceCaveat)"
+    }
+    return (cluster.region.map { ", in \($0)" } ?? "") + (cost ?? "")
   }
 
   private static let plugin =
@@ -139,7 +96,7 @@ package enum ClusterReadme {
 
           ./cluster.sh ui
 
-      This prints the address, user name and password.\(others.isEmpty ? "" : " Use \(listed(others)).")
+      This prints the address\(first.login == nil ? "" : " and the login"), and forwards it until you press Ctrl-C.\(others.isEmpty ? "" : " Use \(listed(others)).")
 
       """
   }
@@ -183,7 +140,7 @@ package enum ClusterReadme {
       cluster.network.clients.isEmpty ? "the nodes and clients in the VPC" : "the nodes and `network.clients`"
     let access =
       cluster.makesSecurityGroup
-      ? "The security group that `./cluster.sh launch` creates allows \(allowed). To allow others, add their CIDR blocks under `network` in the profile"
+      ? "The cluster's security group allows \(allowed). To allow others, add their CIDR blocks under `network` in the profile"
       : "Your security groups must allow these connections"
     return """
       | Port | Service | Used by |
@@ -205,7 +162,7 @@ package enum ClusterReadme {
       return isHost ? String(first) : "Docker Hub"
     }
     let repository = (cluster.checkout.repository.rest(after: "https://") ?? "").before("/")
-    let aws = cluster.callsAWS ? ["the AWS APIs"] : []
+    let aws = cluster.needsPermissions || cluster.isMadeByHand ? ["the AWS APIs"] : []
     return listed(["package mirrors", String(repository)] + Set(registries).sorted() + aws)
   }
 
@@ -219,9 +176,16 @@ package enum ClusterReadme {
         ? "The data volume is created with the instance. A replacement starts with an empty volume and replicates from the other brokers; "
           + "topics with one replica lose their data. The old volume remains and is billed."
         : "The data volume is created with the first instance, and `./cluster.sh replace` moves it to the new instance."
+    let formatting =
+      switch cluster.data.format {
+      case .ifUnused:
+        "An unused volume is formatted as XFS. If the disk has another file system or other recognizable data, the boot stops and the disk "
+          + "is left untouched. Encrypted or compressed data without a header looks unused; `data: {format: never}` protects it."
+      case .never:
+        "A new volume is formatted only when you run `sudo kafka-node format` on its node; until then, the boot waits."
+      }
     return """
-      An unused volume at `\(cluster.data.device)` is formatted as XFS and mounted at `\(cluster.data.mount.value)`. This broker's existing volume \
-      is mounted without formatting. If the disk contains anything else, the boot stops and the disk is left untouched.
+      The broker's volume at `\(cluster.data.device)` is mounted at `\(cluster.data.mount.value)`. \(formatting)
 
       \(volumes)
       """

@@ -111,10 +111,11 @@ private func brokerNames(_ context: ServiceContext) -> HostNames {
 }
 
 private func brokerComments(_ context: ServiceContext) -> [String: String] {
-  let between = context.cluster.interBrokerListener.name.value
-  let others = context.cluster.listeners.map(\.name.value).filter { $0 != between }
+  let cluster = context.cluster
+  let remote = cluster.listeners.filter { !$0.isLocal && !cluster.isForNodes($0) }.map(\.name.value)
+  let clients = remote.count > 1 ? remote.filter { $0 != cluster.interBrokerListener.name.value } : remote
   return [
-    "KAFKA_LISTENERS": others.isEmpty ? nil : "Clients use \(listed(others)).",
+    "KAFKA_LISTENERS": cluster.listeners.count == 1 || clients.isEmpty ? nil : "Clients use \(listed(clients)).",
     "extra_hosts": context.resolvesNodeToInstance ? "Lets the broker reach its controller." : nil,
   ].compactMapValues(\.self)
 }

@@ -42,7 +42,7 @@ import Testing
 
   @Test(.enabled(if: LocalAWS.shared != nil, "needs the AWS CLI and moto"), arguments: pages(with: "sh"))
   func `every command runs`(path: String) throws {
-    // PasteRecipeTests runs the other sections of that page without stand-ins.
+    // PasteRecipeTests runs that page without stand-ins.
     let commands = try MarkdownPage(path).blocks
       .filter { $0.language == "sh" && (path != "docs/paste.md" || $0.section == "Check the cluster") }
       .map(\.text).joined()

@@ -22,8 +22,10 @@ struct MarkdownPage {
   let text: String
   private(set) var blocks: [Block] = []
 
-  init(_ path: String) throws {
-    text = try Self.read(path)
+  init(_ path: String) throws { self.init(text: try Self.read(path)) }
+
+  init(text: String) {
+    self.text = text
     var lines = text.split(separator: "\n", omittingEmptySubsequences: false)[...]
     var (section, followsBlankLine) = ("", true)
     while let line = lines.popFirst() {

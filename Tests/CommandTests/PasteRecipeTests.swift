@@ -2,78 +2,196 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Follows each recipe of docs/paste.md against the local AWS API, and checks what a booting node would find there.
+/// Runs the commands of a cluster's README against the local AWS API, up to a `cluster.sh status` that reaches stand-ins for the nodes.
 @Suite(.waiting, .enabled(if: LocalAWS.shared != nil, "needs the AWS CLI and moto")) struct PasteRecipeTests {
-  private static let recipes = ["One broker", "Three brokers", "An Auto Scaling group", "Your own Terraform"]
-
+  private static let zones = "--zones us-east-1a,us-east-1b,us-east-1c"
+  private static let volumes = "volumes: 1 us-east-1a 2 us-east-1b 3 us-east-1c"
+  private static let three = "instances: 3\n\(volumes)\nrecords: instance instance instance\nhealthy\n"
   private static let group =
-    String(repeating: "instance without broker id\n", count: 3) + """
-      free volume 1 us-east-1a
-      free volume 2 us-east-1b
-      free volume 3 us-east-1c
-      group 3 3 3 AZRebalance
-      role matches
+    "instances: 3\n\(volumes)\nrecords: 192.0.2.1 192.0.2.1 192.0.2.1\ngroup: 3 3 3 AZRebalance\nhealthy\n"
 
-      """
+  /// The commands of a section of docs/paste.md.
+  private func documented(_ section: String) throws -> String {
+    try MarkdownPage("docs/paste.md").blocks.filter { $0.section == section }.map(\.text).joined()
+  }
 
-  /// Runs a recipe under its own cluster name, because all tests share one API, and returns the inspection's output.
-  private func follow(_ recipe: String, as name: String, after: String = "") throws -> String {
+  /// Follows the README of the cluster `orders` in an empty account.
+  /// - Parameters:
+  ///   - setup: commands that render the cluster.
+  ///   - withTerraform: whether to use the README's Terraform configuration instead of the steps that it replaces.
+  ///   - after: commands to run after the recipe.
+  /// - Returns: the output of the inspection, the last line of the recipe's check, and the output of `after`.
+  private func follow(_ setup: String, withTerraform: Bool = false, after: String = "") throws -> String {
     let scratch = try Scratch()
-    let blocks = try MarkdownPage("docs/paste.md").blocks.filter {
-      ["Prepare the network", recipe].contains($0.section)
-    }
-    var configuration = blocks.filter { $0.language == "hcl" }.map(\.text)
-    if let settings = configuration.firstIndex(where: { $0.hasPrefix("image_id") }) {
-      let text = configuration.remove(at: settings)
-      try scratch.write(
-        configuration.joined().replacing("  # … your settings\n", with: text).replacing("orders", with: name),
-        to: "main.tf"
+    try scratch.write("MOUNT=$LAB/node BOOTSTRAP=localhost:29092\n", to: "lab/node/node.env")
+    let account = Int.random(in: 200_000_000_000..<300_000_000_000)
+    func run(_ script: String) throws -> String {
+      let outcome = try #require(LocalAWS.shared).shell(
+        """
+        export AWS_ACCESS_KEY_ID=\(account) AWS_REGION=us-east-1 AWS_DEFAULT_REGION=us-east-1 AWS_MAX_ATTEMPTS=1
+        export LAB=$PWD/lab CLUSTER=orders PATIENCE=0 CALM=0 PATH=\(Scratch.checkout.path)/Tests/DeliveryTests/ClusterCommands:$PATH
+        kafka-cloud-init() { "$PROGRAM" "$@"; }
+        curl() { echo 198.51.100.7; }
+        export -f curl
+        \(script)
+        """,
+        in: scratch,
+        withTerraform: withTerraform
       )
+      let log = (try? scratch.read("log")) ?? ""
+      try #require(outcome.status == 0, "\(log.suffix(600))\(outcome.output)\(outcome.errors.suffix(1_500))")
+      return outcome.output
     }
-    let script = """
-      kafka-cloud-init() { "$PROGRAM" "$@"; }
-      \(configuration.isEmpty ? "" : "export TF_CLI_ARGS_apply=-auto-approve; terraform() { terraform_alone \"$@\"; }")
-      {
-      \(blocks.filter { $0.language == "sh" }.map(\.text).joined())
-      } > log
-      \(after)
-      \(try MarkdownPage.read("Tests/Documentation/inspect-recipe.sh"))
+    _ = try run(setup)
+    let readme = try scratch.read("output/orders/README.md")
+    let replaced = withTerraform ? ["IAM", "Data volumes", "Launch template", "Auto Scaling group"] : []
+    let launch = try #require(readme.firstMatch(of: #/\*\*Step 1: .*?\*\*Step \d+: Profile/#.dotMatchesNewlines()))
+    let steps = launch.0.split(separator: "**Step ").filter { step in !replaced.contains { step.contains(": \($0).**") }
+    }
+    var blocks = MarkdownPage(text: steps.joined()).blocks.map(\.text)
+    let check = blocks.removeLast()
+    if withTerraform {
+      let all = MarkdownPage(text: readme).blocks
+      let index = try #require(all.firstIndex { $0.language == "hcl" })
+      try scratch.write(all[index].text, to: "main.tf")
+      blocks += [
+        "export TF_CLI_ARGS_apply=-auto-approve; terraform() { terraform_alone \"$@\"; }\n", all[index + 1].text,
+        "TEMPLATE=$(aws ec2 describe-launch-templates --query 'LaunchTemplates[].LaunchTemplateName' --output text)\n",
+      ]
+    }
+    return try run(
       """
-    // Route 53's hosted zone ids start with Z, which a profile requires; moto's don't.
-    let adapted = script.replacing(#"--hosted-zone "$ZONE""#, with: "--hosted-zone Z$ZONE")
-    let outcome = try #require(LocalAWS.shared)
-      .shell(adapted.replacing("orders", with: name), in: scratch, withTerraform: !configuration.isEmpty)
-    #expect(outcome.status == 0, "\(outcome.errors.suffix(2_000))")
-    return outcome.output
+      ls output/orders | sed -n 's/^broker-//p' > lab/brokers
+      [ -d output/orders/iam ] || touch lab/no-claim
+      {
+      \(blocks.joined())
+      } > log
+      inspect() { (. '\(Scratch.checkout.path)/Tests/Documentation/inspect-recipe.sh'); }
+      inspect
+      # The check must pass without a retry.
+      (sleep() { exit 1; }; \(check)) > log
+      tail -n 1 log
+      \(after)
+      """
+    )
   }
 
-  @Test func `every recipe has a test`() throws {
-    let sections = Set(try MarkdownPage("docs/paste.md").blocks.map(\.section))
-    #expect(sections.subtracting(["Prepare the network", "Check the cluster"]) == Set(Self.recipes))
+  @Test func `one broker is reachable and backed up, and stays reachable from a new template version`() throws {
+    let after = """
+      grep -c 'not being backed up' log || true
+      cat lab/policy
+      kafka-cloud-init render orders --set broker.log.retention.hours=24 &> log
+      output/orders/cluster.sh launch --no-wait &> log
+      inspect > log
+      ls lab | grep -c no-agent || true
+      """
+    let found = try follow(documented("One broker"), after: after)
+    #expect(found == "instances: 1\nvolumes: 1 us-east-1a\nrecords: instance\nhealthy\n0\npolicy-1\n0\n")
   }
 
-  @Test func `one broker gets its user-data, a data volume that is kept, and a DNS record`() throws {
-    let found = try follow(Self.recipes[0], as: "paste-one")
-    #expect(found == "instance 1 us-east-1a kafka.paste-one.internal. deletes volume: False\n")
+  @Test func `three brokers get their own user-data, zone and DNS record, and the printed command opens a new port`()
+    throws
+  {
+    let after = """
+      kafka-cloud-init render orders --set 'services=[controller, broker, connect]' 2> log | sed -n 's/.*: open port 8083: //p' > command
+      (unset GROUP VPC; . ./command) > log
+      aws ec2 describe-security-groups --group-ids "$GROUP" --output text \
+        --query 'SecurityGroups[].IpPermissions[?FromPort==`8083`][].[IpRanges[].CidrIp, UserIdGroupPairs[].GroupId][][]' |
+        sed "s/$GROUP/nodes/" | xargs -n 1 | sort | xargs
+      """
+    #expect(try follow(documented("Three brokers"), after: after) == Self.three + "172.31.0.0/16 nodes\n")
   }
 
-  @Test func `three brokers each get their own user-data, zone and DNS record`() throws {
-    let expected = zip(1...3, ["a", "b", "c"]).map {
-      "instance \($0) us-east-1\($1) kafka-\($0).paste-three.internal. deletes volume: False\n"
-    }
-    #expect(try follow(Self.recipes[1], as: "paste-three") == expected.joined())
+  @Test func `a group's instances find their volumes, and cluster.sh leaves launching to the group`() throws {
+    let setup = """
+      \(try documented("An Auto Scaling group"))
+      cat >> profiles/orders.yaml << 'EOF'
+      instance: {tags: {'cost center': 'a, "b" \\ it''s $DIRECTORY'}}
+      services: {controller: {on: [1, 2, 3]}, broker: }
+      EOF
+      rm -r output
+      kafka-cloud-init render orders
+      """
+    let after = """
+      aws ec2 describe-volumes --filters Name=tag:kafka-broker-id,Values=1 --query "Volumes[].Tags[?Key=='cost center'][].Value" --output text
+      kafka-cloud-init render orders --set nodes.count=6 &> log
+      output/orders/cluster.sh launch --no-wait &> log
+      inspect > log
+      head -n 1 log
+      """
+    #expect(try follow(setup, after: after) == Self.group + "a, \"b\" \\ it's $DIRECTORY\ninstances: 3\n")
   }
 
-  @Test func `the Auto Scaling group's instances find a tagged volume in each zone, and may attach it`() throws {
-    #expect(try follow(Self.recipes[2], as: "paste-group") == Self.group)
+  @Test func `status shows a group's instances that have no volume yet`() throws {
+    let after = """
+      touch lab/no-claim
+      aws ec2 describe-volumes --filters Name=tag:kafka-broker-id,Values=1 --query 'Volumes[].[VolumeId, Attachments[0].InstanceId]' \
+        --output text | { read -r volume instance; aws ec2 detach-volume --volume-id $volume --instance-id $instance --device /dev/sdf > log; }
+      { output/orders/cluster.sh status || true; } | grep -oE 'booting|no instance|not attached a data volume|cluster.sh launch'
+      """
+    let setup = try documented("An Auto Scaling group")
+    #expect(try follow(setup, after: after) == Self.group + "booting\nnot attached a data volume\n")
+  }
+
+  @Test func `a secured cluster with a bundle gets its roles, CA and bundle`() throws {
+    let setup = """
+      kafka-cloud-init init orders --secure \(Self.zones) --delivery launch-template
+      kafka-cloud-init render orders --set metrics={} --set 'services=[controller, broker, prometheus, grafana]'
+      test -e output/orders/bundle.sh
+      """
+    let after = "aws ssm describe-parameters --query 'Parameters[].[Type]' --output text | sort -u | xargs"
+    #expect(try follow(setup, after: after) == Self.three + "SecureString String\n")
+  }
+
+  @Test func `a broker runs in a private subnet of its security group's VPC, also after replace`() throws {
+    let setup = """
+      VPC=$(aws ec2 create-vpc --cidr-block 10.0.0.0/16 --query Vpc.VpcId --output text)
+      subnet() { aws ec2 create-subnet --vpc-id $VPC --availability-zone us-east-1a --cidr-block $1 --query Subnet.SubnetId --output text; }
+      aws ec2 modify-subnet-attribute --subnet-id "$(subnet 10.0.1.0/24)" --map-public-ip-on-launch
+      subnet 10.0.2.0/24 > private
+      kafka-cloud-init init orders --brokers 1 --zones us-east-1a --delivery launch-template --security-groups \
+        "$(aws ec2 create-security-group --group-name own --description own --vpc-id $VPC --query GroupId --output text)"
+      sed -i '/^cluster_id/d' profiles/orders.yaml
+      kafka-cloud-init render orders
+      """
+    let after = """
+      output/orders/cluster.sh replace 1 &> log < /dev/null
+      aws ec2 describe-instances --filters Name=instance-state-name,Values=running --output text \
+        --query 'Reservations[].Instances[].[SubnetId]' | cmp - private
+      """
+    #expect(try follow(setup, after: after) == "instances: 1\nvolumes: 1 us-east-1a\nrecords: instance\nhealthy\n")
+  }
+
+  @Test(arguments: [
+    "instance.operating_system=debian-13 --set instance.key_name=ops", "instance.profile=own",
+    "nodes='[{id: 1, host: kafka.internal, zone: us-east-1a, address: 172.31.0.9}]'",
+    "nodes='[{id: 1, host: kafka.internal}]'",
+  ])
+  func `a broker with SSH, its own role, a fixed address or no zone is reachable`(setting: String) throws {
+    let setup = """
+      aws iam create-role --role-name own --assume-role-policy-document '{}'
+      aws iam create-instance-profile --instance-profile-name own
+      aws iam add-role-to-instance-profile --instance-profile-name own --role-name own
+      printf '%s\\n' 'cluster: orders' 'release: 8.3.0' 'nodes: {count: 1, host: kafka.internal, zones: [us-east-1a]}' > orders.yaml
+      kafka-cloud-init render orders.yaml --delivery launch-template --set \(setting)
+      """
+    let found = try follow(setup)
+    #expect(found.hasPrefix("instances: 1\n") && found.hasSuffix("healthy\n"), "\(found)")
+  }
+
+  @Test func `each broker gets its own group from the files of delivery autoscaling`() throws {
+    let setup = """
+      kafka-cloud-init init orders --brokers 1 --zones us-east-1a --delivery autoscaling \
+        --subnets "$(aws ec2 describe-subnets --filters Name=availability-zone,Values=us-east-1a --query 'Subnets[0].SubnetId' --output text)" \
+        --security-groups "$(aws ec2 create-security-group --group-name own --description own --query GroupId --output text)"
+      kafka-cloud-init render orders
+      """
+    let expected = "instances: 1\nvolumes: 1 us-east-1a\nrecords: instance\ngroup: 1 1 1 AZRebalance\nhealthy\n"
+    #expect(try follow(setup) == expected)
   }
 
   @Test(.enabled(if: LocalAWS.has("terraform") && LocalAWS.providers != nil, "needs terraform and its AWS provider"))
-  func `the Terraform recipe creates the same resources as the Auto Scaling recipe`() throws {
-    let template = """
-      TEMPLATE=$(aws autoscaling describe-auto-scaling-groups --auto-scaling-group-names orders-brokers \
-        --query 'AutoScalingGroups[0].LaunchTemplate.LaunchTemplateName' --output text)
-      """
-    #expect(try follow(Self.recipes[3], as: "paste-terraform", after: template) == Self.group)
+  func `the Terraform configuration creates the same resources as the commands`() throws {
+    #expect(try follow(documented("An Auto Scaling group"), withTerraform: true) == Self.group)
   }
 }

@@ -88,7 +88,7 @@ import Text
     throws
   {
     let scratch = try Scratch()
-    #expect(try scratch.run(["render", "prod"]).status == 0)
+    #expect(try scratch.run(["render", "prod", "--delivery", "cloudformation"]).status == 0)
     let script = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "page.py").path
     let result = try scratch.shell("/usr/bin/python3 '\(script)' output/prod \(size)")
     #expect(result.status == 0, "\(result.errors)")

@@ -55,13 +55,13 @@ import Testing
     let text = try readme(Self.three + "delivery: [launch-template]\ncluster_id: 4L6g3nShT-eMCtK--X86sw\n")
     #expect(
       text.contains(
-        "with `kafka-cluster` = `shop`, `kafka-cluster-id` = `4L6g3nShT-eMCtK--X86sw` and `kafka-broker-id` = the broker id"
+        "| `kafka-cluster` = `shop`, `kafka-cluster-id` = `4L6g3nShT-eMCtK--X86sw` and `kafka-broker-id` = the broker id"
       )
     )
   }
 
   /// The bold title of each numbered step.
-  private func steps(in text: String) -> [Substring] { text.matches(of: #/\n\d+\. \*\*(.+?)\.\*\*/#).map(\.1) }
+  private func steps(in text: String) -> [Substring] { text.matches(of: #/\n\*\*Step \d+: (.+?)\.\*\*/#).map(\.1) }
 
   @Test func `the steps for an Auto Scaling group create it, and keep the tags off the root volume`() throws {
     let text = try readme(
@@ -69,25 +69,35 @@ import Testing
     )
     #expect(
       steps(in: text) == [
-        "Security group", "IAM", "DNS", "Data volumes", "Launch template", "Tags", "User-data", "Auto Scaling",
+        "Network", "Security group", "IAM", "Hosted zone", "Data volumes", "Launch template", "Auto Scaling group",
+        "Check",
+        "Profile",
       ]
     )
-    #expect(text.contains("Create the group `shop-brokers` with minimum, desired and maximum capacity 3"))
-    #expect(text.contains("tag instances only (not volumes) with `kafka-cluster` = `shop`."))
-    #expect(text.contains("replace `ACCOUNT` with your AWS account id") && !text.contains("empty data volume"))
-    let perBroker = try readme(Self.three + "delivery: [launch-template]\ndata: {claim: true}\n")
+    #expect(text.contains("| Tags of instances | `kafka-cluster` = `shop` |") && !text.contains("empty data volume"))
+  }
+
+  @Test(arguments: ["launch-template", "cloudformation", "terraform"])
+  func `every way to launch by hand ends the draft`(delivery: String) throws {
     #expect(
-      perBroker.contains(
-        "one group per broker (`shop-broker-1` and so on) with minimum, desired and maximum capacity 1"
-      )
+      try readme(Self.three + "delivery: [\(delivery)]\n").contains("delete the line `draft: true` from the profile")
     )
+  }
+
+  @Test func `the README says what delete keeps`() throws {
+    let text = try readme(Self.three + "security: {}\nbackup: {days: 7}\n")
+    #expect(
+      text.contains("delete --and-data` | a final snapshot of each data volume, which never expires, and the CA |")
+    )
+    #expect(text.contains("All three keep the daily snapshots"))
   }
 
   @Test func `the steps for plain instances include DNS, and warn that a replacement starts empty`() throws {
     let text = try readme(Self.three + "delivery: [launch-template]\n")
     #expect(
       steps(in: text) == [
-        "Security group", "IAM", "Launch template", "Data volume", "Tags", "User-data", "Instances", "DNS",
+        "Network", "Security group", "IAM", "Hosted zone", "Launch templates", "Instances", "DNS records", "Check",
+        "Profile",
       ]
     )
     #expect(
@@ -134,7 +144,8 @@ import Testing
 
   @Test(arguments: ["bash", "zsh"]) func `every command is valid in bash and zsh`(_ shell: String) throws {
     let scratch = try Scratch()
-    for profile in [Self.one, Self.three, Self.three + "security: {}\n"] {
+    let pasted = "delivery: [launch-template]\ndata: {claim: true}\nbackup: {days: 7}\n"
+    for profile in [Self.one, Self.three, Self.three + "security: {}\n", Self.three + pasted] {
       let commands = try readme(profile).split(separator: "\n").filter { $0.hasPrefix("    ") }
       try scratch.write(commands.map { $0.dropFirst(4) }.joined(separator: "\n") + "\n", to: "commands")
       let outcome = try scratch.shell("\(shell) -n commands")

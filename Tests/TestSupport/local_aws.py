@@ -55,6 +55,8 @@ def serve_api():
     keep_zones_private()
     tag_volumes()
     reject_removed_role()
+    prefix_zone_ids()
+    balance_groups()
     server = make_server("127.0.0.1", 0, guarded(DomainDispatcherApplication(create_backend_app)), threaded=True)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     print(server.port, flush=True)
@@ -155,6 +157,36 @@ def reject_removed_role():
             raise NotFoundException(f"The role with name {role_name} cannot be found.") from None
 
     IAMBackend.remove_role_from_instance_profile = removed
+
+
+def prefix_zone_ids() -> None:
+    """Start hosted zone ids with Z, as in Route 53's API reference (CreateHostedZone); moto's start with any character."""
+    from moto.route53 import models
+
+    create = models.create_route53_zone_id
+    models.create_route53_zone_id = lambda **options: f"Z{create(**options)}"
+
+
+def balance_groups() -> None:
+    """Launch each instance in the group's zone with the fewest (Auto Scaling user guide, "Availability Zone distribution"); moto uses one."""
+    from moto.autoscaling.models import FakeAutoScalingGroup
+
+    launch = FakeAutoScalingGroup.replace_autoscaling_group_instances
+
+    def balanced(self: FakeAutoScalingGroup, count_needed: int, propagated_tags: dict[str, str]) -> None:
+        subnets, zones = self.vpc_zone_identifier, self.availability_zones
+        if "," not in (subnets or ""):
+            return launch(self, count_needed, propagated_tags)
+        try:
+            for _ in range(count_needed):
+                used = [state.instance.subnet_id for state in self.instance_states]
+                self.vpc_zone_identifier = min(subnets.split(","), key=used.count)
+                self.availability_zones = [self.autoscaling_backend.ec2_backend.get_subnet(self.vpc_zone_identifier).availability_zone]
+                launch(self, 1, propagated_tags)
+        finally:
+            self.vpc_zone_identifier, self.availability_zones = subnets, zones
+
+    FakeAutoScalingGroup.replace_autoscaling_group_instances = balanced
 
 
 def keep_policies():

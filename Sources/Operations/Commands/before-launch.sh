@@ -24,7 +24,7 @@ before_launch() {
     https://docs.aws.amazon.com/systems-manager/latest/userguide/session-manager-working-with-install-plugin.html
   types=$(nodes type "broker=$missing" | sort | uniq -c | awk '{printf "%s%s × %s", separator, $1, $2; separator = " and "}')
   if [ "$COST" ]; then
-    log "Launching $types. The cluster costs about $COST USD a month."
+    log "Launching $types. The cluster costs about $COST USD a month$PRICE_CAVEAT."
   else
     log "Launching $types. The monthly cost is unknown; run kafka-cloud-init plan to see which prices are missing."
   fi

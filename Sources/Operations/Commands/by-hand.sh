@@ -67,7 +67,7 @@ destroy() {
 
 # Creates or updates the launch templates. The version description holds the JSON file's checksum and the AMI's source.
 make_templates() {
-  local directory file source image deployed_image description expected pinned=''
+  local directory file source image deployed_image description expected added pinned=''
   for directory in $(nodes directory | uniq); do
     file=$directory/launch-template.json
     source=$(nodes image "directory=$directory" | first)
@@ -83,8 +83,23 @@ make_templates() {
 #endif
     expected="$(cksum < "$file") $source"
     if [ "$deployed_image $description" = "$image $expected" ]; then continue; fi
-    sed "s|\"$source\"|\"$image\"|" "$file" > "$scratch/template.json"
+    added=$(added_settings "$directory")
+    sed "1s|{|{$added|; s|\"$source\"|\"$image\"|" "$file" > "$scratch/template.json"
     set -- --launch-template-name "$CLUSTER-$directory" --version-description "$expected" --launch-template-data "file://$scratch/template.json"
     if [ "$deployed_image" ]; then aws ec2 create-launch-template-version "$@"; else aws ec2 create-launch-template "$@"; fi > /dev/null
   done
+}
+
+# added_settings DIRECTORY: prints the JSON members that the README's commands add to launch-template.json, if the launch template has
+# them. A new version must keep them, or the next instance would be unreachable.
+added_settings() {
+  local row profile groups
+  row=$(latest_template "$1" 'LaunchTemplateData.[IamInstanceProfile.Name, to_string(SecurityGroupIds)]') || exit
+  read -r profile groups <<< "$row"
+  if [ "$profile" = "kafka-$CLUSTER" ] && ! grep -q '"IamInstanceProfile"' "$1/launch-template.json"; then
+    printf '"IamInstanceProfile": {"Name": "%s"},' "$profile"
+  fi
+  if [[ $groups = *sg-* ]] && ! grep -qE '"(SecurityGroupIds|NetworkInterfaces)"' "$1/launch-template.json"; then
+    printf '"SecurityGroupIds": %s,' "$groups"
+  fi
 }

@@ -15,6 +15,12 @@ make_instances() {
     # An instance that has not claimed a volume yet can become any broker in its zone.
     instance=${instance:-$(instances id broker=None "zone=$(node "$broker" zone)" "id!=$assigned" | first)}
 #endif
+#if volume-identity
+    if [ -z "$instance" ] && [ "$(instances id group!=None)" ]; then
+      log_once "Waiting for the Auto Scaling group $(instances group group!=None | first). Set its capacity to $(nodes broker | grep -c .)."
+      continue
+    fi
+#endif
     if [ -z "$instance" ]; then
       log "Broker $broker: launching an instance"
       instance=$(launch_instance "$broker")
@@ -49,6 +55,7 @@ launch_instance() {
 #endif
   zone=${zone:-$(node "$1" zone)}
   subnet=$(node "$1" subnet)
+  if [[ -z $subnet && $1 = "${replaced_broker-}" ]]; then subnet=$previous_subnet; fi
   network="--security-group-ids ${SECURITY_GROUPS//,/ } ${subnet:+--subnet-id $subnet}"
 #if fixed-addresses
   address=$(node "$1" address)

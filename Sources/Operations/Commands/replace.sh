@@ -36,6 +36,11 @@ replace() {
 #endif
     apply
   fi
+#if instances
+  # Pasted user-data may run in a subnet that the profile does not list.
+  local replaced_broker=$1 previous_subnet
+  previous_subnet=$(instances subnet "broker=$1" "zone=$(volumes zone "broker=$1")" subnet!=None)
+#endif
   if [ "$old" ]; then
     hint="If broker $1 is also down, terminate $old in the EC2 console and run $self launch. Its data volume is kept." wait_healthy "$1"
     log "Broker $1: stopping Kafka and terminating $old"

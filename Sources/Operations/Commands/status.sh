@@ -15,6 +15,12 @@ run_status() {
   done
   wait
   for broker in $BROKERS; do print_broker "$broker" || problems=yes; done
+#if volume-identity
+  if [ "$(instances id broker=None)" ]; then
+    instances id,zone,state broker=None | print_rows '%s in %s is %s, and has not attached a data volume yet'
+    report_boot_errors
+  fi
+#endif
   check_no_pending_restore
 #if client-users
   print_expiry $(cut -d ' ' -f 1 <<< "$CLIENT_USERS")
@@ -36,15 +42,27 @@ print_broker() {
   local instance state zone report advice='' line
   read -r instance state zone <<< "$(instances id,state,zone "broker=$1" | first)"
   report=${state:-no instance}
+#if volume-identity
+  if [ -z "$state" ] && [ "$(instances id broker=None "zone=$(node "$1" zone)")" ]; then report=booting; fi
+#endif
   if [ "$state" = running ]; then report=$(grep -v '^cluster: ' "$scratch/$instance.status"); fi
   echo "$1 $(node "$1" host) $instance $(first <<< "$report")"
   case $(first <<< "$report") in
-    'no instance') advice="Run $self launch" ;;
+    'no instance')
+#if own-group
+      advice="Check the activity history of your Auto Scaling group. To create the group, see ${self%/*}/README.md"
+#else
+      advice="Run $self launch"
+#endif
+      ;;
+#if volume-identity
+    booting) advice="Wait until an instance in its zone attaches the data volume" ;;
+#endif
     stopped) advice="Run $self start" ;;
     'no answer')
       advice="Neither Systems Manager nor SSH can reach it: $(tail -n 1 "$scratch/$instance.error")"
       # Do not suggest `replace` after a permission or throttling error, which says nothing about the broker.
-      [[ $advice =~ AccessDenied|Throttling|RequestLimit ]] || advice="$advice. Unless it is still booting, run $self replace $1"
+      [[ $advice =~ AccessDenied|Throttling|RequestLimit ]] || advice="$advice. $(unreachable_advice "$1" "$instance")"
       ;;
     'not up, '*)
       advice="Run $self shell $1 sudo kafka-node status"
@@ -63,6 +81,15 @@ print_broker() {
   line=$(stuck_volume_advice "$1")
   if [ "$line$advice" ]; then echo "  ${line:-$advice}"; fi
   [ -z "$report$advice" ]
+}
+
+# unreachable_advice BROKER INSTANCE: an instance without a role may be healthy, and a replacement would be just as unreachable.
+unreachable_advice() {
+  if [ "$(aws ec2 describe-instances --instance-ids "$2" --query 'Reservations[].Instances[].[IamInstanceProfile.Arn]')" = None ]; then
+    echo "It has no IAM role: attach one that allows Systems Manager, or open port 22. If it was reachable before, run $self replace $1"
+  else
+    echo "Unless it is still booting, run $self replace $1"
+  fi
 }
 #if has-backup
 

@@ -19,7 +19,7 @@ run_stop() {
   stop_brokers "broker=$VOTERS"
   aws ec2 stop-instances --instance-ids $ids > /dev/null
   aws ec2 wait instance-stopped --instance-ids $ids
-  echo "Stopped $CLUSTER. Its volumes and other resources are still billed${STOPPED_COST:+: about $STOPPED_COST USD a month}."
+  echo "Stopped $CLUSTER. Its volumes and other resources are still billed${STOPPED_COST:+: about $STOPPED_COST USD a month$PRICE_CAVEAT}."
   echo "To start it again, run $self start."
 }
 

@@ -42,10 +42,16 @@ enum InitCommand {
     var questions = InitQuestions(invocation)
     guard let name = questions.name() else {
       if questions.isUnanswered { return refuseUnanswered(color) }
-      report(
-        [Diagnostic(.error, .usage, "missing argument NAME", at: nil, help: "name the cluster: `init orders`")],
-        color: color
+      // Check the options too, so that one run lists everything that is missing.
+      _ = questions.profile(of: "orders")
+      let missing = Diagnostic(
+        .error,
+        .usage,
+        "missing argument NAME",
+        at: nil,
+        help: "name the cluster: `init orders`"
       )
+      report([missing] + questions.findings, color: color)
       return .usage
     }
     let isPath = name.includes("/") || name.ends(with: ".yaml") || name.ends(with: ".yml")
@@ -88,7 +94,8 @@ enum InitCommand {
     let resolved = pipeline.clusters.first
     let brokers = "\(profile.brokers) \(profile.brokers == 1 ? "broker" : "brokers")"
     let kafka = "Kafka \(resolved?.release.kafkaVersion ?? "") (Confluent Platform \(profile.release))"
-    let cost = resolved?.monthlyCost.total.map { ", about \($0) USD a month" } ?? ", monthly cost unknown"
+    let caveat = resolved?.priceCaveat ?? ""
+    let cost = resolved?.monthlyCost.total.map { ", about \($0) USD a month\(caveat)" } ?? ", monthly cost unknown"
     try printOutput("\(path): \(brokers) of \(kafka)\(cost)\n  next: kafka-cloud-init render \(operand)\n")
     return .success
   }

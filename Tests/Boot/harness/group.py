@@ -1,6 +1,6 @@
-"""The Auto Scaling recipe of docs/paste.md, followed against a local AWS API whose instance is a virtual machine.
+"""The Auto Scaling recipe of a cluster's README, followed against a local AWS API whose instance is a virtual machine.
 
-The recipe is scaled down to one broker, because three emulated machines need more than two cores.
+The cluster has one broker, because three emulated machines need more than two cores.
 """
 import base64
 import os
@@ -17,25 +17,21 @@ from .profile import Node
 from .runner import Skipped, scenario
 from .scenarios import need_client
 
-SCALED_DOWN = {
-    "--zones us-east-1a,us-east-1b,us-east-1c": "--brokers 1 --zones us-east-1a",
-    " 2:us-east-1b 3:us-east-1c": "",
-    ",$(subnet us-east-1b),$(subnet us-east-1c)": "",
-    "--min-size 3 --max-size 3": "--min-size 1 --max-size 1",
-    "us-east-1": "eu-west-1",
-    # moto's zone ids lack the leading Z of real ones.
-    '--hosted-zone "$ZONE"': '--hosted-zone "Z$ZONE"',
-}
+
+def commands(page: str) -> str:
+    """The indented lines of a Markdown text."""
+    return "".join(re.findall(r"^    (.*\n)", page, re.M))
 
 
-def recipe() -> str:
-    """The page's commands that prepare the network and create the group."""
-    page = (checkout / "docs/paste.md").read_text()
-    sections = re.findall(r"^## (?:Prepare the network|An Auto Scaling group)\n(.*?)^(?:## |Then )", page, re.S | re.M)
-    commands = "".join(re.findall(r"```sh\n(.*?) *```", "".join(sections), re.S))
-    for text, replacement in SCALED_DOWN.items():
-        commands = commands.replace(text, replacement)
-    return commands
+def profile() -> str:
+    """The commands of docs/paste.md that create the hosted zone and render the profile."""
+    section = (checkout / "docs/paste.md").read_text().partition("## An Auto Scaling group\n")[2].partition("\n## ")[0]
+    return commands(section).replace("us-east-1a,us-east-1b,us-east-1c", "us-east-1a --brokers 1").replace("us-east-1", "eu-west-1")
+
+
+def recipe(readme: str) -> str:
+    """The README's steps up to the check, which needs the booted machine."""
+    return commands(re.split(r"\*\*Step \d+: (?:Network|Check)\.", readme)[1])
 
 
 class Account:
@@ -56,7 +52,8 @@ class Account:
         lab.internet.aws_port = int(self.server.stdout.readline())
         self.environment["AWS_ENDPOINT_URL"] = f"http://127.0.0.1:{lab.internet.aws_port}"
         options = shlex.join([*lab.profile.arguments[1:], "--set", "instance.image=ami-0123456789abcdef0"])
-        self.shell(f'kafka-cloud-init() {{ if [ "$1" = render ]; then set -- "$@" {options}; fi; {program} "$@"; }}\n{recipe()}')
+        self.shell(f'kafka-cloud-init() {{ if [ "$1" = render ]; then set -- "$@" {options}; fi; {program} "$@"; }}\n{profile()}')
+        self.shell(recipe((self.directory / "output/orders/README.md").read_text()))
         self.node = Node(self.directory / "output/orders/broker-1")
         self.volume = lab.volume(id=self.query("ec2 describe-volumes --filters Name=tag:kafka-broker-id,Values=1", "Volumes[].VolumeId"))
 

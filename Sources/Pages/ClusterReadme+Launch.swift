@@ -1,0 +1,133 @@
+import Bootstrap
+import Catalog
+import Cluster
+import Findings
+import Services
+import Text
+
+/// The sections on launching and operating the cluster.
+extension ClusterReadme {
+  /// The section on launching, with the real paths.
+  ///
+  /// The recipe quotes the user's own text, such as tags, so it must not pass through `withPaths`.
+  static func launch(_ recipe: PasteRecipe, _ encodings: [Encoding]) -> String {
+    let cluster = recipe.cluster
+    func paths(_ text: String) -> String { withPaths(text, in: recipe.directory) }
+    let place =
+      "Run all commands in one shell with the AWS CLI signed in, from where this page is `\(recipe.directory)/README.md`."
+    let files = filesToPaste(cluster, encodings)
+    let pasting = [
+      details(pasteTitle, cluster.isMadeByHand ? ownTemplate(recipe, encodings) : ""),
+      cluster.isMadeByHand ? recipe.text : "",
+      details("The same in your own Terraform configuration", recipe.terraform),
+    ]
+    let stack = details(
+      "Create the stack in the AWS console instead",
+      cluster.delivers(.cloudformation) ? paths(stackSteps(cluster)) : ""
+    )
+    var parts = ["## 1. Launch", place, paths(authority(of: cluster))]
+    if cluster.launchForm == .launchTemplate {
+      let shortcut =
+        "To skip the steps, run `./cluster.sh launch`. It creates no Auto Scaling group, only launch templates, instances and "
+        + "their resources\(inDefaultVPC(cluster)), and waits until every broker is up."
+      parts += [
+        "The user-data is \(files). These steps create all that it needs.",
+        cluster.isLaunchedOnlyByHand ? "" : paths(shortcut),
+      ]
+      parts += pasting
+    } else if cluster.isMadeByHand {
+      parts += [paths(launchCommand(cluster)), details("Launch with the AWS CLI instead", pasting[1]), pasting[0]]
+    } else {
+      parts += [
+        paths(launchCommand(cluster)),
+        "This cluster's user-data depends on the resources created with it. For user-data to paste into your own launch template, "
+          + "use `delivery: [launch-template]`.",
+      ]
+    }
+    return (parts + [stack]).joined(separator: "\n\n")
+  }
+
+  private static func inDefaultVPC(_ cluster: Cluster) -> String {
+    cluster.network.vpc == nil && cluster.network.subnets.isEmpty ? " in your default VPC" : ""
+  }
+
+  private static func launchCommand(_ cluster: Cluster) -> String {
+    let effect =
+      switch cluster.launchForm {
+      case .cloudformation: "creates the whole cluster as one CloudFormation stack"
+      case .terraform: "shows the plan of the Terraform module, applies it"
+      case .autoscaling, .launchTemplate: "creates the Auto Scaling groups and the resources that they need"
+      }
+    let network =
+      "Unless `\(cluster.securityGroups.first ?? "")` is in your default VPC, first set `network.vpc` and `network.subnets` in "
+      + "the profile, and render again."
+    return """
+      \(cluster.mayLaunchInWrongVPC ? network : "")
+
+          ./cluster.sh launch
+
+      `launch` \(effect)\(inDefaultVPC(cluster)), and waits until every broker is up, which takes about ten minutes. To \
+      follow the progress, run `./cluster.sh status` in a second terminal. If the launch fails, fix the error shown and run it again.
+
+      \(cluster.security?.parameter == nil ? "" : "It also creates \(sharedAuthority(of: cluster))")
+      """
+  }
+
+  static func operate(_ recipe: PasteRecipe) -> String {
+    let cluster = recipe.cluster
+    let id = cluster.nodes[0].id
+    let replacement =
+      cluster.hasGroups && !cluster.claimsVolumes
+      ? "The Auto Scaling group gives a new instance an empty data volume. `./cluster.sh replace \(id)` prints what to do"
+      : "`./cluster.sh replace \(id)` keeps its data"
+    let rows = [
+      "Change a setting | Edit the profile, run `kafka-cloud-init render` again, and follow the steps that it prints",
+      "Show consumer lag or logs | `./cluster.sh lag`, `./cluster.sh logs \(id)`",
+      "Pause the cluster | `./cluster.sh stop`, and later `./cluster.sh start`",
+      "Replace the instance of broker \(id) | \(replacement)",
+      cluster.backupDays == nil ? nil : "Restore a backup | `./cluster.sh restore` lists the backups",
+    ]
+    return """
+      ## 4. Operate
+
+      | Task | How |
+      | --- | --- |
+      \(rows.compactMap { $0.map { "| \($0) |" } }.joined(separator: "\n"))
+
+      `./cluster.sh --help` lists all commands.
+
+      \(details("Delete the cluster", deletion(recipe)))
+      """
+  }
+
+  private static func deletion(_ recipe: PasteRecipe) -> String {
+    let cluster = recipe.cluster
+    let isPasted = cluster.launchForm == .launchTemplate
+    let groups = cluster.launches.map {
+      "    aws autoscaling delete-auto-scaling-group\(cluster.region.map { " --region \($0)" } ?? "") "
+        + "--auto-scaling-group-name \($0.name) --force-delete"
+    }
+    let ownGroups = """
+      First delete the Auto Scaling \(groups.count == 1 ? "group" : "groups") that you created. Otherwise, new instances replace the terminated ones:
+
+      \(groups.joined(separator: "\n"))
+      """
+    let hasCA = cluster.security?.parameter != nil
+    let remaining = [
+      cluster.backupDays == nil ? nil : "the daily snapshots",
+      cluster.madeZone == nil ? "the DNS records with their hosted zone" : nil,
+      isPasted ? recipe.sessionRole.map { "the IAM role `\($0)`, if you created it" } : nil,
+    ].compactMap(\.self)
+    return """
+      \(isPasted && recipe.usesGroups ? ownGroups : "")
+
+      | Command | Keeps, and AWS bills for |
+      | --- | --- |
+      | `./cluster.sh delete` | the data volumes\(hasCA ? " and the CA" : ""), for the next launch |
+      | `./cluster.sh delete --and-data` | a final snapshot of each data volume, which never expires\(hasCA ? ", and the CA" : "") |
+      | `./cluster.sh delete --and-data --no-snapshot` | no data volume and no final snapshot |
+
+      \(remaining.isEmpty ? "" : "All three keep \(listed(remaining)). ")If snapshots remain, `delete` prints the command that deletes them.
+      """
+  }
+}

@@ -1,0 +1,239 @@
+import Catalog
+import Cluster
+import Delivery
+import Findings
+import Services
+import Text
+import YAML
+
+/// The steps for IAM roles, volumes, launch templates, instances and backups.
+extension PasteRecipe {
+  /// The IAM role that the recipe adds only so that `cluster.sh` can reach the nodes; nil if it adds none.
+  ///
+  /// by-hand.sh relies on this name.
+  var sessionRole: String? {
+    cluster.launches[0].instanceProfile == nil && cluster.operatingSystem.hasSystemsManagerAgent
+      ? cluster.stackName : nil
+  }
+
+  /// Seconds until other services know a new IAM role (IAM user guide, "Changes that I make are not always immediately visible").
+  private static let waitForIAM = "sleep 15"
+
+  var role: Step {
+    let access =
+      cluster.operatingSystem.hasSystemsManagerAgent
+      ? "`cluster.sh` reaches the nodes through Systems Manager."
+      : "This operating system has no Systems Manager agent, so `cluster.sh` reaches the nodes over SSH, "
+        + (cluster.keyName.map { "with the key pair \($0.markdownCode) in your SSH agent." }
+          ?? "with a key in your SSH agent. Set `instance.key_name` in the profile first, and render again.")
+    let sessions = Self.line(AccessPolicy.sessionsDocument).shellWord
+    func policy(in file: String) -> String {
+      "\"$(sed \"s/:\(AccessPolicy.account):/:${ACCOUNT}:/\" \(path("iam"))/\(file))\""
+    }
+    func file(of launch: Launch) -> String {
+      String(AccessPolicy.path(of: launch, in: cluster).rest(after: "iam/") ?? "")
+    }
+    var commands =
+      cluster.needsPermissions ? ["ACCOUNT=$(aws sts get-caller-identity --query Account --output text)"] : []
+    if let profile = cluster.instanceProfile?.value {
+      guard cluster.needsPermissions || cluster.operatingSystem.hasSystemsManagerAgent else {
+        return Step(title: "IAM", text: "The nodes need no permissions. \(access)")
+      }
+      commands.append(
+        """
+        ROLE=$(aws iam get-instance-profile --instance-profile-name \(profile.shellWordIfNeeded) \\
+          --query 'InstanceProfile.Roles[0].RoleName' --output text)
+        """
+      )
+      let policies =
+        cluster.needsPermissions
+        ? cluster.launches.map { ("kafka-\($0.name)", policy(in: file(of: $0))) } : [(cluster.stackName, sessions)]
+      commands += policies.map {
+        "aws iam put-role-policy --role-name $ROLE --policy-name \($0) \\\n  --policy-document \($1)"
+      }
+      let text = "This adds the nodes' permissions to the role of instance profile \(profile.markdownCode). \(access)"
+      return Step(title: "IAM", text: text, commands: commands)
+    }
+    if let sessionRole {
+      let trust = Self.line(AccessPolicy.trust(of: cluster)).shellWord
+      return Step(
+        title: "IAM",
+        text: "\(access) The role allows nothing else.",
+        commands: [creating(role: sessionRole, trust: trust, policy: sessions), Self.waitForIAM]
+      )
+    }
+    guard cluster.makesRoles else { return Step(title: "IAM", text: "The nodes need no role. \(access)") }
+    commands += repeating("create_role", for: cluster.launches.map { [$0.instanceProfile ?? "", file(of: $0)] }) {
+      row in
+      creating(role: row[0], trust: "file://\(path("iam/trust.json"))", policy: policy(in: row[1]))
+    }
+    return Step(
+      title: "IAM",
+      text: "The section IAM permissions lists what the nodes may do. \(access)",
+      commands: commands + [Self.waitForIAM]
+    )
+  }
+
+  /// roles.sh reads the description, to tell the roles of clusters in different regions apart.
+  private func creating(role: String, trust: String, policy: String) -> String {
+    """
+    aws iam create-role --role-name \(role) --description "For \(cluster.name) in $AWS_REGION" --query Role.Arn \\
+      --assume-role-policy-document \(trust)
+    aws iam put-role-policy --role-name \(role) --policy-name boot \\
+      --policy-document \(policy)
+    aws iam create-instance-profile --instance-profile-name \(role) --query InstanceProfile.Arn
+    aws iam add-role-to-instance-profile --instance-profile-name \(role) --role-name \(role)
+    """
+  }
+
+  /// The node as JSON on one line.
+  private static func line(_ node: Node) -> String {
+    var bytes: [UInt8] = []
+    node.inFlow.appendJSON(to: &bytes, keepsFlow: true)
+    return String(decoding: bytes.dropLast(), as: UTF8.self)
+  }
+
+  /// The tags that all data volumes have.
+  var volumeTags: [Tag] {
+    Tag.all(name: "", cluster).filter { $0.key != Tag.nameKey }
+      + (cluster.backupDays == nil ? [] : [.backup(of: cluster)])
+  }
+
+  var volumes: Step? {
+    guard cluster.claimsVolumes else { return nil }
+    let volume = cluster.data.volume
+    let options = [
+      "--volume-type \(volume.type.value.rawValue)", "--size \(volume.size.value)",
+      volume.iops.map { "--iops \($0.value)" }, volume.throughput.map { "--throughput \($0.value)" },
+      volume.encrypted.value ? "--encrypted" : "--no-encrypted", volume.kmsKey.map { "--kms-key-id \($0.value)" },
+    ].compactMap(\.self).joined(separator: " ")
+    let tags = volumeTags.map { "{Key=\($0.key.shorthandValue),Value=\($0.value.shorthandValue)}" }.joined(
+      separator: ","
+    )
+    let rows = cluster.nodes.map { [String($0.id), $0.zone?.value ?? "", $0.host] }
+    let commands = repeating("create_volume", for: rows) { row in
+      """
+      aws ec2 create-volume --availability-zone \(row[1]) \(options) --query VolumeId \\
+        --tag-specifications "ResourceType=volume,Tags=[$TAGS,{Key=\(Tag.brokerKey),Value=\(row[0])},{Key=\(Tag.nameKey),Value=\(row[2])}]"
+      """
+    }
+    return Step(
+      title: "Data volumes",
+      text:
+        "At boot, a node finds its volume by these tags. Run this only once: a broker with two data volumes doesn't boot.",
+      commands: ["TAGS=\(tags.shellWord)"] + commands
+    )
+  }
+
+  var templates: Step {
+    // A template with a network interface takes its security groups there, which `instances` does at launch.
+    let addsGroup = cluster.makesSecurityGroup && cluster.nodes.allSatisfy { $0.address == nil }
+    let members = [
+      addsGroup ? #"\"SecurityGroupIds\": [\"$GROUP\"],"# : nil,
+      sessionRole.map { #"\"IamInstanceProfile\": {\"Name\": \"\#($0)\"},"# },
+    ].compactMap(\.self).joined(separator: " ")
+    let commands = repeating("create_template", for: cluster.launches.map { [$0.folder] }) { row in
+      let file = "\(directory.shellWordIfNeeded)/\(row[0])/launch-template.json"
+      return """
+        aws ec2 create-launch-template --launch-template-name \(cluster.name)-\(row[0]) --query LaunchTemplate.LaunchTemplateId \\
+          --launch-template-data \(members.isEmpty ? "file://\(file)" : "\"$(sed \"1s/{/{\(members)/\" \(file))\"")
+        """
+    }
+    let volumes = cluster.claimsVolumes ? "root volume" : "root and data volumes"
+    let added = [addsGroup ? "the security group" : nil, sessionRole.map { _ in "the role" }].compactMap(\.self)
+    return Step(
+      title: cluster.launches.count == 1 ? "Launch template" : "Launch templates",
+      text: "`launch-template.json` has the user-data, AMI, instance type, \(volumes), and tags."
+        + (added.isEmpty ? "" : " `sed` adds \(listed(added))."),
+      commands: commands
+    )
+  }
+
+  var instances: Step {
+    let hasAddresses = cluster.nodes.contains { $0.address != nil }
+    let groups = cluster.makesSecurityGroup ? ["$GROUP"] : cluster.securityGroups
+    let commands = cluster.launches.map { launch in
+      let subnet = subnet(of: launch.nodes[0])
+      let network =
+        launch.nodes[0].address.map {
+          "--network-interfaces \"DeviceIndex=0,PrivateIpAddress=\($0),SubnetId=\(subnet),Groups=[\(groups.joined(separator: ","))]\""
+        } ?? "--subnet-id \(subnet)\(hasAddresses ? " --security-group-ids \(groups.joined(separator: " "))" : "")"
+      return
+        "aws ec2 run-instances --launch-template LaunchTemplateName=\(launch.name) \(network) --query 'Instances[0].InstanceId'"
+    }
+    let warning =
+      " **In an Auto Scaling group, a replacement starts with an empty data volume.** "
+      + "To keep the data, set `data: {claim: true}` and `route53` in the profile."
+    return Step(
+      title: cluster.nodes.count == 1 ? "Instance" : "Instances",
+      text:
+        "Launch one instance from \(cluster.nodes.count == 1 ? "the" : "each") template.\(cluster.claimsVolumes ? "" : warning)",
+      commands: commands
+    )
+  }
+
+  var groups: Step {
+    let first = cluster.launches[0]
+    let spansZones = first.nodes.zones.count > 1
+    let hasFiles = cluster.delivers(.autoscaling)
+    let rows = cluster.launches.map { [$0.name] + (hasFiles ? [] : [subnets(of: $0.nodes).joined(separator: ",")]) }
+    let commands = repeating("create_group", for: rows) { row in
+      let options: [String?] =
+        hasFiles
+        ? ["--cli-input-json file://\(path("autoscaling"))/\(row[0]).json"]
+        : [
+          "--auto-scaling-group-name \(row[0]) --min-size \(first.nodes.count) --max-size \(first.nodes.count)",
+          "--launch-template \"LaunchTemplateName=\(row[0]),Version=\\$Latest\" --vpc-zone-identifier \(row[1])",
+          spansZones ? "--availability-zone-distribution CapacityDistributionStrategy=balanced-only" : nil,
+          LifecycleHook(of: cluster).map {
+            "--lifecycle-hook-specification-list \(Self.line([$0.specification]).shellWord)"
+          },
+        ]
+      return """
+        aws autoscaling create-auto-scaling-group \(options.compactMap(\.self).joined(separator: " \\\n  "))
+        aws autoscaling suspend-processes --auto-scaling-group-name \(row[0]) --scaling-processes \(AutoScalingGroup.suspendedProcess)
+        """
+    }
+    let replacement =
+      cluster.claimsVolumes
+      ? "A replacement instance starts in the zone that lost one, and attaches the data volume there."
+      : "**A replacement instance starts with an empty data volume.**"
+    return Step(
+      title: cluster.launches.count == 1 ? "Auto Scaling group" : "Auto Scaling groups",
+      text:
+        "\(replacement) Don't add scaling policies, and don't use an instance refresh: it doesn't wait until replicas are in sync.",
+      commands: commands
+    )
+  }
+
+  var backups: Step? {
+    guard let backup = Backup(of: cluster), let days = cluster.backupDays else { return nil }
+    let tag = Tag.backup(of: cluster)
+    let tagging = """
+      aws ec2 wait instance-running --filters \(filters) \(Self.running)
+      aws ec2 create-tags --tags Key=\(tag.key),Value=\(tag.value) --resources $(
+        aws ec2 describe-instances --filters \(filters) \(Self.running) \\
+          --query "Reservations[].Instances[].BlockDeviceMappings[?DeviceName=='\(cluster.data.device)'][].Ebs.VolumeId" --output text)
+      """
+    let policy = """
+      aws dlm create-default-role --resource-type snapshot
+      \(Self.waitForIAM)
+      aws dlm create-lifecycle-policy --description \(backup.description.shellWord) --state ENABLED \\
+        --execution-role-arn "$(aws iam get-role --role-name AWSDataLifecycleManagerDefaultRole --query Role.Arn --output text)" \\
+        --policy-details \(backup.line.shellWord)
+      """
+    return Step(
+      title: "Backups",
+      text:
+        "Data Lifecycle Manager takes a daily snapshot of each data volume, and keeps it for \(duration(seconds: days * 86_400)).",
+      commands: (cluster.claimsVolumes ? [] : [tagging]) + [policy]
+    )
+  }
+}
+
+extension String {
+  /// The string as a value in the AWS CLI's shorthand syntax (awscli/shorthand.py of github.com/aws/aws-cli).
+  fileprivate var shorthandValue: String {
+    shellWordIfNeeded == self ? self : "\"\(putting(#"\\"#, for: #"\"#).putting(#"\""#, for: "\""))\""
+  }
+}

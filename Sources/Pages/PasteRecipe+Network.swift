@@ -1,0 +1,181 @@
+import Catalog
+import Cluster
+import Findings
+import Services
+import Text
+
+/// The steps for the VPC, the security group and DNS.
+extension PasteRecipe {
+  /// The node's subnet id, or the shell variable that holds it.
+  func subnet(of node: ClusterNode) -> String { cluster.subnet(of: node) ?? "$\(subnetVariable(of: node))" }
+
+  /// A name such as SUBNET_A for us-east-1a.
+  private func subnetVariable(of node: ClusterNode) -> String {
+    let suffix = node.zone?.value.rest(after: cluster.region ?? "") ?? ""
+    return (["SUBNET"] + suffix.split(at: "-").map { $0.uppercased() }).joined(separator: "_")
+  }
+
+  /// The distinct subnets of the nodes.
+  func subnets(of nodes: [ClusterNode]) -> [String] {
+    var seen: Set<String> = []
+    return nodes.map(subnet).filter { seen.insert($0).inserted }
+  }
+
+  var network: Step {
+    let region = cluster.region ?? "${AWS_REGION:-${AWS_DEFAULT_REGION:-$(aws configure get region)}}"
+    let (place, vpc) = self.vpc
+    var seen: Set<String> = []
+    let unplaced = cluster.nodes.filter { cluster.subnet(of: $0) == nil && seen.insert(subnet(of: $0)).inserted }
+    var text = "The cluster runs in \(place)\(cluster.account.map { " of account \($0)" } ?? "")."
+    var commands = ["export AWS_REGION=\(region)", "export AWS_DEFAULT_REGION=$AWS_REGION AWS_PAGER=", "VPC=\(vpc)"]
+    if !unplaced.isEmpty {
+      let isPublic = cluster.instanceMetadataPaths.contains { $0.begins(with: "public-") }
+      let preferred = "Subnets[?DefaultForAz] || Subnets[?\(isPublic ? "" : "!")MapPublicIpOnLaunch] || Subnets"
+      text +=
+        " These commands choose default subnets, or else \(isPublic ? "public" : "private") ones. To choose your own, set "
+        + "\(unplaced.contains { $0.zone == nil } ? "`nodes.zones` and " : "")`network.subnets` in the profile, and render again."
+      commands.append(
+        """
+        find_subnet() {
+          aws ec2 describe-subnets --filters "Name=vpc-id,Values=$VPC" "$@" --output text \\
+            --query '(\(preferred))[0].SubnetId'
+        }
+        """
+      )
+      commands += unplaced.map { node in
+        "\(subnetVariable(of: node))=$(find_subnet\(node.zone.map { " Name=availability-zone,Values=\($0.value)" } ?? ""))"
+      }
+      commands.append("echo $VPC \(subnets(of: unplaced).joined(separator: " "))")
+    }
+    text += " The subnets need outbound access to \(ClusterReadme.outboundHosts(of: cluster))."
+    return Step(title: "Network", text: text, commands: commands)
+  }
+
+  /// A description of the VPC, and the shell word for its id.
+  private var vpc: (place: String, id: String) {
+    func lookup(_ call: String, _ list: String) -> String {
+      "$(aws ec2 \(call) --query '\(list)[0].VpcId' --output text)"
+    }
+    if let vpc = cluster.network.vpc?.value { return ("`\(vpc)`", vpc) }
+    if let subnet = cluster.network.subnets.first?.subnet {
+      return ("the VPC of `\(subnet)`", lookup("describe-subnets --subnet-ids \(subnet)", "Subnets"))
+    }
+    if let group = cluster.securityGroups.first {
+      return ("the VPC of `\(group)`", lookup("describe-security-groups --group-ids \(group)", "SecurityGroups"))
+    }
+    return ("your default VPC", lookup("describe-vpcs --filters Name=is-default,Values=true", "Vpcs"))
+  }
+
+  var securityGroup: Step {
+    var rules = Ingress.all(of: cluster)
+    let needsSSH = !cluster.operatingSystem.hasSystemsManagerAgent && cluster.network.administrators.isEmpty
+    let sources = rules.map { rule in
+      switch rule.source {
+      case .nodes: "the nodes"
+      case .vpc: "clients in the VPC"
+      case .range(let range): range
+      }
+    }
+    if needsSSH { rules.append(Ingress(from: .range("$(curl -sS https://checkip.amazonaws.com)/32"), ports: [22])) }
+    let allowed = listed(sources + (needsSSH ? ["SSH from this machine"] : []))
+    let opening = rules.flatMap { $0.commands() }
+    if let group = cluster.securityGroups.first {
+      return Step(
+        title: "Security group",
+        text:
+          "This adds rules for \(allowed) to `\(group)`. Skip the loops if your security groups already allow these ports.",
+        commands: ["GROUP=\(group)"] + opening
+      )
+    }
+    let creation = """
+      GROUP=$(aws ec2 create-security-group --group-name \(cluster.stackName) --description 'Kafka cluster \(cluster.name)' \\
+        --vpc-id $VPC --query GroupId --output text)
+      """
+    return Step(title: "Security group", text: "It allows \(allowed).", commands: [creation] + opening)
+  }
+
+  // MARK: DNS
+
+  /// Whether the recipe writes the nodes' addresses to a hosted zone.
+  var writesRecords: Bool { !cluster.hostNamesFollowInstances && cluster.commonDomain != nil }
+
+  /// Prepares the hosted zone, with a placeholder for each host name.
+  ///
+  /// 192.0.2.1 is reserved for documentation (RFC 5737). Route 53's default SOA record lets resolvers cache a missing name for 900 s.
+  var hostedZone: Step? {
+    let zones = "aws route53 list-hosted-zones-by-vpc --vpc-id $VPC --vpc-region $AWS_REGION --output text"
+    let vpc = "--vpc VPCRegion=$AWS_REGION,VPCId=$VPC"
+    let (text, commands): (String, String)
+    if let zone = cluster.hostedZone {
+      text =
+        "Each node updates its DNS record in hosted zone `\(zone)` at boot. If that zone is public, skip the association."
+      commands = """
+        ZONE=\(zone)
+        \(zones) | grep $ZONE ||
+          aws route53 associate-vpc-with-hosted-zone --hosted-zone-id $ZONE \(vpc)
+        """
+    } else if writesRecords, let domain = cluster.commonDomain {
+      text =
+        "This uses the VPC's private hosted zone for `\(domain)`, or creates one, which hides that domain's public DNS records "
+        + "inside the VPC. The VPC must have DNS resolution and DNS hostnames enabled."
+      commands = """
+        ZONE=$(\(zones) \\
+          --query "HostedZoneSummaries[?Name=='\(domain).'].HostedZoneId") &&
+          ZONE=${ZONE:-$(aws route53 create-hosted-zone --name \(domain) \(vpc) \\
+            --hosted-zone-config PrivateZone=true --caller-reference "\(cluster.name)-$(date +%s)" --query HostedZone.Id --output text)}
+        """
+    } else {
+      return nil
+    }
+    let function = """
+      set_record() {
+        aws route53 change-resource-record-sets --hosted-zone-id $ZONE --query ChangeInfo.Status --change-batch \\
+          "Changes=[{Action=$1,ResourceRecordSet={Name=$2,Type=A,TTL=$3,ResourceRecords=[{Value=$4}]}}]"
+      }
+      """
+    return Step(
+      title: "Hosted zone",
+      text:
+        "\(text) Each host name gets a placeholder address, because resolvers cache a missing name for up to 15 minutes. "
+        + "If a DNS record already exists, make sure that no other cluster uses it.",
+      commands: [commands, function] + cluster.nodes.map { "set_record CREATE \($0.host) 5 192.0.2.1" }
+    )
+  }
+
+  /// Points the host names at the instances, unless the nodes do that themselves.
+  var records: Step? {
+    if cluster.hostedZone != nil { return nil }
+    let manual = "In your own DNS, resolve each host name under Nodes to its instance's private IP address."
+    if cluster.hostNamesFollowInstances {
+      return Step(title: "DNS records", text: "\(manual) Only clients need this; the nodes use `/etc/hosts`.")
+    }
+    let advice =
+      "A new instance has a new address. With `route53` in the profile, each node updates its own DNS record."
+    guard writesRecords else { return Step(title: "DNS records", text: "\(manual) \(advice)") }
+    let commands = repeating("update_record", for: cluster.nodes.map { [String($0.id), $0.host] }) { row in
+      let own = "--filters \(filters) \(Tag.filter(Tag.brokerKey, [row[0]]))"
+      // An instance that shares its launch template has no broker id tag, so find it by its data volume.
+      let lookup =
+        cluster.hasVolumeIdentity
+        ? """
+        aws ec2 wait volume-in-use \(own)
+        INSTANCE=$(aws ec2 describe-volumes \(own) \\
+          --query 'Volumes[0].Attachments[0].InstanceId' --output text)
+        ADDRESS=$(aws ec2 describe-instances --instance-ids $INSTANCE \\
+        """
+        : """
+        aws ec2 wait instance-running \(own) \(Self.running)
+        ADDRESS=$(aws ec2 describe-instances \(own) \(Self.running) \\
+        """
+      return """
+        \(lookup)
+          --query 'Reservations[0].Instances[0].PrivateIpAddress' --output text)
+        set_record UPSERT \(row[1]) 60 $ADDRESS
+        """
+    }
+    return Step(title: "DNS records", text: "This points each host name at its instance. \(advice)", commands: commands)
+  }
+
+  /// The filter that leaves out terminated instances, which EC2 still lists for a while.
+  static let running = "Name=instance-state-name,Values=pending,running"
+}
