@@ -2,8 +2,24 @@ import Catalog
 import Findings
 import Services
 
-/// What `cluster.sh launch` can't do for a profile, so that the user must do it.
+/// How a cluster is launched with the commands in its README, and when `cluster.sh launch` is no alternative.
 extension Cluster {
+  /// Whether the README's commands create Auto Scaling groups.
+  ///
+  /// Unless the profile asks for groups, they do so only if a replacement instance keeps both the data and the host name.
+  package var isPastedIntoGroups: Bool {
+    isMadeByHand
+      && (delivers(.autoscaling) || hasVolumeIdentity
+        || claimsVolumes && hostedZone != nil && nodes.allSatisfy { $0.address == nil })
+  }
+
+  /// The IAM role that the README's commands add only so that `cluster.sh` can reach the nodes; nil if they add none.
+  ///
+  /// by-hand.sh relies on this name.
+  package var sessionRole: String? {
+    isMadeByHand && launches[0].instanceProfile == nil && operatingSystem.hasSystemsManagerAgent ? stackName : nil
+  }
+
   /// Whether the profile describes one Auto Scaling group that nothing creates for the user.
   package var needsOwnGroup: Bool { launchForm == .launchTemplate && hasVolumeIdentity }
 

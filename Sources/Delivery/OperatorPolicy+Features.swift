@@ -21,7 +21,7 @@ extension OperatorPolicy {
     func isUsed(by cluster: Cluster) -> Bool {
       switch self {
       case .stack: cluster.delivers(.cloudformation)
-      case .groups: cluster.hasGroups
+      case .groups: cluster.hasGroups || cluster.isPastedIntoGroups
       case .securityGroup: cluster.makesSecurityGroup
       case .interfaces: cluster.keepsState && cluster.nodes.contains { $0.address != nil }
       case .roles: cluster.makesRoles

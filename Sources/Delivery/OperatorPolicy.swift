@@ -100,11 +100,11 @@ package struct OperatorPolicy {
     )
   }
 
-  /// Allows launching instances with the profile's `instance.profile`, whose role can have any name.
+  /// Allows launching instances with the profile's `instance.profile`, whose role can have any name, or with the README's role.
   private var ownRole: [Node] {
-    if cluster.instanceProfile == nil { return [] }
+    guard let role = cluster.instanceProfile == nil ? cluster.sessionRole : "*" else { return [] }
     let toEC2: Node = ["StringLike": ["iam:PassedToService": "ec2.amazonaws.com*"]]
-    return [allow("PassRole", ["iam:PassRole"], on: [iam("role/*")], if: toEC2)]
+    return [allow("PassRole", ["iam:PassRole"], on: [iam("role/\(role)")], if: toEC2)]
   }
 
   func allow(_ name: String, _ actions: [String], on resources: [String], if condition: Node? = nil) -> Node {

@@ -17,7 +17,7 @@ extension ClusterReadme {
       "Run all commands in one shell with the AWS CLI signed in, from where this page is `\(recipe.directory)/README.md`."
     let files = filesToPaste(cluster, encodings)
     let pasting = [
-      details(pasteTitle, cluster.isMadeByHand ? ownTemplate(recipe, encodings) : ""),
+      details(pasteTitle, cluster.isMadeByHand ? ownTemplate(cluster, encodings) : ""),
       cluster.isMadeByHand ? recipe.text : "",
       details("The same in your own Terraform configuration", recipe.terraform),
     ]
@@ -73,8 +73,7 @@ extension ClusterReadme {
       """
   }
 
-  static func operate(_ recipe: PasteRecipe) -> String {
-    let cluster = recipe.cluster
+  static func operate(_ cluster: Cluster) -> String {
     let id = cluster.nodes[0].id
     let replacement =
       cluster.hasGroups && !cluster.claimsVolumes
@@ -94,14 +93,13 @@ extension ClusterReadme {
       | --- | --- |
       \(rows.compactMap { $0.map { "| \($0) |" } }.joined(separator: "\n"))
 
-      `./cluster.sh --help` lists all commands.
+      `./cluster.sh --help` lists all commands. `iam/operator.json` has the permissions that they need.
 
-      \(details("Delete the cluster", deletion(recipe)))
+      \(details("Delete the cluster", deletion(cluster)))
       """
   }
 
-  private static func deletion(_ recipe: PasteRecipe) -> String {
-    let cluster = recipe.cluster
+  private static func deletion(_ cluster: Cluster) -> String {
     let isPasted = cluster.launchForm == .launchTemplate
     let groups = cluster.launches.map {
       "    aws autoscaling delete-auto-scaling-group\(cluster.region.map { " --region \($0)" } ?? "") "
@@ -116,10 +114,10 @@ extension ClusterReadme {
     let remaining = [
       cluster.backupDays == nil ? nil : "the daily snapshots",
       cluster.madeZone == nil ? "the DNS records with their hosted zone" : nil,
-      isPasted ? recipe.sessionRole.map { "the IAM role `\($0)`, if you created it" } : nil,
+      isPasted ? cluster.sessionRole.map { "the IAM role `\($0)`, if you created it" } : nil,
     ].compactMap(\.self)
     return """
-      \(isPasted && recipe.usesGroups ? ownGroups : "")
+      \(isPasted && cluster.isPastedIntoGroups ? ownGroups : "")
 
       | Command | Keeps, and AWS bills for |
       | --- | --- |

@@ -52,12 +52,11 @@ extension ClusterReadme {
   }
 
   /// The settings of launch-template.json and of the recipe's Auto Scaling groups, as tables.
-  static func ownTemplate(_ recipe: PasteRecipe, _ encodings: [Encoding]) -> String {
-    let cluster = recipe.cluster
+  static func ownTemplate(_ cluster: Cluster, _ encodings: [Encoding]) -> String {
     let first = cluster.launches[0]
     let isShared = cluster.launches.count == 1
     let types = Set(cluster.nodes.map(\.instanceType.value))
-    let profile = (first.instanceProfile ?? recipe.sessionRole)?.markdownCode
+    let profile = (first.instanceProfile ?? cluster.sessionRole)?.markdownCode
     let dataVolume =
       "\(describe(cluster.data.volume)), with device name `\(cluster.data.device)` and **Delete on termination: No**"
     let broker = isSingle(cluster) ? "`\(cluster.nodes[0].id)`" : "the broker id"
@@ -105,10 +104,10 @@ extension ClusterReadme {
     )
     return """
       Use these settings instead of the commands for the launch \(isShared ? "template" : "templates")\
-      \(recipe.usesGroups ? " and Auto Scaling" : ""), and follow the other steps. `cluster.sh` updates only the launch \
+      \(cluster.isPastedIntoGroups ? " and Auto Scaling" : ""), and follow the other steps. `cluster.sh` updates only the launch \
       \(isShared ? "template `\(first.name)`" : "templates `\(first.name)` and so on"). If yours has another name, add a version to it after each render.
 
-      \(template)\(recipe.usesGroups ? "\n\n\(group)" : "")
+      \(template)\(cluster.isPastedIntoGroups ? "\n\n\(group)" : "")
       """
   }
 

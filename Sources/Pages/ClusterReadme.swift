@@ -51,7 +51,7 @@ package enum ClusterReadme {
       If a broker is down or a disk is full, this prints the cause and what to do.
 
       \(userInterface(of: cluster))
-      \(operate(recipe))
+      \(operate(cluster))
 
       ![Diagram of the nodes, their services and their ports](topology.svg)
 

@@ -8,14 +8,6 @@ import YAML
 
 /// The steps for IAM roles, volumes, launch templates, instances and backups.
 extension PasteRecipe {
-  /// The IAM role that the recipe adds only so that `cluster.sh` can reach the nodes; nil if it adds none.
-  ///
-  /// by-hand.sh relies on this name.
-  var sessionRole: String? {
-    cluster.launches[0].instanceProfile == nil && cluster.operatingSystem.hasSystemsManagerAgent
-      ? cluster.stackName : nil
-  }
-
   /// Seconds until other services know a new IAM role (IAM user guide, "Changes that I make are not always immediately visible").
   private static let waitForIAM = "sleep 15"
 
@@ -54,7 +46,7 @@ extension PasteRecipe {
       let text = "This adds the nodes' permissions to the role of instance profile \(profile.markdownCode). \(access)"
       return Step(title: "IAM", text: text, commands: commands)
     }
-    if let sessionRole {
+    if let sessionRole = cluster.sessionRole {
       let trust = Self.line(AccessPolicy.trust(of: cluster)).shellWord
       return Step(
         title: "IAM",
@@ -130,7 +122,7 @@ extension PasteRecipe {
     let addsGroup = cluster.makesSecurityGroup && cluster.nodes.allSatisfy { $0.address == nil }
     let members = [
       addsGroup ? #"\"SecurityGroupIds\": [\"$GROUP\"],"# : nil,
-      sessionRole.map { #"\"IamInstanceProfile\": {\"Name\": \"\#($0)\"},"# },
+      cluster.sessionRole.map { #"\"IamInstanceProfile\": {\"Name\": \"\#($0)\"},"# },
     ].compactMap(\.self).joined(separator: " ")
     let commands = repeating("create_template", for: cluster.launches.map { [$0.folder] }) { row in
       let file = "\(directory.shellWordIfNeeded)/\(row[0])/launch-template.json"
@@ -140,7 +132,7 @@ extension PasteRecipe {
         """
     }
     let volumes = cluster.claimsVolumes ? "root volume" : "root and data volumes"
-    let added = [addsGroup ? "the security group" : nil, sessionRole.map { _ in "the role" }].compactMap(\.self)
+    let added = [addsGroup ? "the security group" : nil, cluster.sessionRole.map { _ in "the role" }].compactMap(\.self)
     return Step(
       title: cluster.launches.count == 1 ? "Launch template" : "Launch templates",
       text: "`launch-template.json` has the user-data, AMI, instance type, \(volumes), and tags."
@@ -215,11 +207,17 @@ extension PasteRecipe {
         aws ec2 describe-instances --filters \(filters) \(Self.running) \\
           --query "Reservations[].Instances[].BlockDeviceMappings[?DeviceName=='\(cluster.data.device)'][].Ebs.VolumeId" --output text)
       """
+    // The names are those of backup.sh, which removes the key policy with the cluster.
+    let role = "--role-name AWSDataLifecycleManagerDefaultRole"
+    let key = Backup.keyPolicyLine(of: cluster).map {
+      "aws iam put-role-policy \(role) --policy-name \(cluster.stackName)-$AWS_REGION \\\n  --policy-document \($0.shellWord)"
+    }
     let policy = """
       aws dlm create-default-role --resource-type snapshot
+      \(key ?? "")
       \(Self.waitForIAM)
       aws dlm create-lifecycle-policy --description \(backup.description.shellWord) --state ENABLED \\
-        --execution-role-arn "$(aws iam get-role --role-name AWSDataLifecycleManagerDefaultRole --query Role.Arn --output text)" \\
+        --execution-role-arn "$(aws iam get-role \(role) --query Role.Arn --output text)" \\
         --policy-details \(backup.line.shellWord)
       """
     return Step(

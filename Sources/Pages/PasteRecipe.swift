@@ -34,18 +34,11 @@ struct PasteRecipe {
 
   private var steps: [Step] {
     let steps: [Step?] = [
-      network, securityGroup, role, hostedZone, authority, bundle, volumes, templates, usesGroups ? groups : instances,
+      network, securityGroup, role, hostedZone, authority, bundle, volumes, templates,
+      cluster.isPastedIntoGroups ? groups : instances,
       records, authorityFile, backups, check, Step(title: "Profile", text: Self.endOfDraft),
     ]
     return steps.compactMap(\.self)
-  }
-
-  /// Whether the recipe creates Auto Scaling groups.
-  ///
-  /// Unless the profile asks for groups, it does so only if a replacement instance keeps both the data and the host name.
-  var usesGroups: Bool {
-    cluster.delivers(.autoscaling) || cluster.hasVolumeIdentity
-      || cluster.claimsVolumes && cluster.hostedZone != nil && cluster.nodes.allSatisfy { $0.address == nil }
   }
 
   private var script: String { "\(directory)/cluster.sh".command }

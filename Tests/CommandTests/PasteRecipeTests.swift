@@ -62,7 +62,7 @@ import Testing
     return try run(
       """
       ls output/orders | sed -n 's/^broker-//p' > lab/brokers
-      [ -d output/orders/iam ] || touch lab/no-claim
+      grep -qs AttachVolume output/orders/iam/policy* || touch lab/no-claim
       {
       \(blocks.joined())
       } > log
