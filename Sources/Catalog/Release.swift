@@ -60,6 +60,10 @@ package struct Release: Sendable {
   /// The end of Confluent's longest support period, as YYYY-MM-DD or YYYY-MM.
   package var endOfSupport: String { line.endOfSupport }
   package var knownFaults: [KnownFault] { KnownFault.of(number) }
+  /// The oldest librdkafka that can authenticate with SCRAM, or nil if all versions can.
+  ///
+  /// Older versions send the client nonce twice (confluentinc/librdkafka#4895). Kafka 4 rejects that as invalid credentials.
+  package var oldestLibrdkafkaForSCRAM: Version? { kafka.major >= 4 ? Version(2, 6, 1) : nil }
 }
 
 /// A processor architecture, as printed by `uname -m`.

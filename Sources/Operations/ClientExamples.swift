@@ -61,8 +61,26 @@ enum ClientExamples {
         ]
       ),
     ]
-    return examples.map { example in
-      "\n\(example.title):\n" + example.lines.compactMap(\.self).map { "\n    \($0)" }.joined()
-    }.joined(separator: "\n")
+    return librdkafkaNote(for: cluster)
+      + examples.map { example in
+        "\n\(example.title):\n" + example.lines.compactMap(\.self).map { "\n    \($0)" }.joined()
+      }.joined(separator: "\n")
+  }
+
+  /// A paragraph about the clients that would reject a correct password, or an empty string if there are none.
+  ///
+  /// `connect` can't check the version, because the clients run on other machines.
+  private static func librdkafkaNote(for cluster: Cluster) -> String {
+    guard cluster.security?.mechanism == .scramSHA512, let oldest = cluster.release.oldestLibrdkafkaForSCRAM else {
+      return ""
+    }
+    return """
+
+      kcat and the Python and Node.js clients need librdkafka \(oldest.text) or later for SCRAM with Kafka \(cluster.release.kafka). \
+      Older versions, as in
+      Debian 12 and Ubuntu 24.04, report "invalid credentials" for a correct password. Check with kcat -V. To upgrade, install
+      librdkafka1 from the Confluent APT repository, or get the client from Homebrew, PyPI or npm. See docs/connect.md.
+
+      """
   }
 }

@@ -84,7 +84,8 @@ extension Service {
       // Kafka 4.0 removed old protocol versions (KIP-896, and the upgrade notes of Kafka 4.0).
       UpgradeNote(
         version: Version(8, 0, 0),
-        text: "clients older than Kafka 2.1 can no longer connect: upgrade those clients before the brokers"
+        text:
+          "clients older than Kafka 2.1 can no longer connect, and SCRAM needs librdkafka 2.6.1 or later: upgrade those clients before the brokers"
       ),
       // Kafka 4.1 raised the minimum `segment.bytes` to 1 MiB (LogConfig.java of github.com/apache/kafka). The
       // resulting startup failure was reproduced with 4.1.2 and 4.3.1.

@@ -1,9 +1,12 @@
+import Catalog
 import Text
 import YAML
 
 /// The reason for a failed metadata request, as reported by librdkafka.
 package struct MetadataError: Error, Sendable {
   let reason: String
+  /// The version of librdkafka that kcat uses, if it was logged.
+  let librdkafka: Version?
 }
 
 /// A broker's response to a metadata request.
@@ -36,7 +39,7 @@ struct ClusterMetadata: Sendable {
   static func read(_ reply: Reply) -> Result<ClusterMetadata, MetadataError> {
     let log = String(decoding: reply.errors, as: UTF8.self).split(at: "\n")
     guard reply.status == 0, let answer = Node.answer(reply.output[...]) else {
-      return .failure(MetadataError(reason: reason(in: log)))
+      return .failure(MetadataError(reason: reason(in: log), librdkafka: librdkafka(in: log)))
     }
     let brokers = (answer["brokers"]?.sequence ?? []).compactMap { broker -> (Int, Endpoint)? in
       guard let id = broker["id"]?.integer, let name = broker["name"]?.string, let endpoint = Endpoint(name)
@@ -71,6 +74,13 @@ struct ClusterMetadata: Sendable {
         )
       }
     )
+  }
+
+  /// Extracts the version from librdkafka's debug line `…|INIT|CLIENT| librdkafka v2.0.2 (0x20002ff) …`.
+  private static func librdkafka(in log: [Substring]) -> Version? {
+    let line = log.first { $0.includes("|INIT|") }?.split(at: " librdkafka v").last
+    let numbers = line?.before(" ").before("-").split(at: ".").compactMap { Int($0) } ?? []
+    return numbers.count == 3 ? Version(numbers[0], numbers[1], numbers[2]) : nil
   }
 
   /// Extracts librdkafka's connection error (`…|FAIL|CLIENT| BROKER: REASON (after …)`), or else kcat's own error.

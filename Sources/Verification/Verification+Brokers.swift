@@ -21,6 +21,25 @@ extension Verification {
   /// The expected cluster ID, or nil in ZooKeeper mode, where Kafka generates it.
   private var plannedID: String? { cluster.metadata.id }
 
+  /// Why no listener can be queried from this machine, whatever the cluster's state; nil if one can.
+  func obstacle(_ answers: Answers) -> String? {
+    guard listeners.contains(where: canQuery) else { return "pass client credentials with `--client-properties FILE`" }
+    guard view(answers) == nil else { return nil }
+    for case .failure(let error) in answers.metadata.values {
+      if let outdated = outdatedClient(error) { return outdated }
+    }
+    return nil
+  }
+
+  /// The real cause of a SCRAM error, if kcat's librdkafka is too old to authenticate with any password.
+  private func outdatedClient(_ error: MetadataError) -> String? {
+    guard error.reason.includes("invalid credentials with SASL mechanism SCRAM"), let used = error.librdkafka,
+      let oldest = cluster.release.oldestLibrdkafkaForSCRAM, used < oldest
+    else { return nil }
+    return
+      "kcat uses librdkafka \(used.text), but SCRAM with Kafka \(cluster.release.kafka) needs \(oldest.text) or later"
+  }
+
   /// Checks listeners, broker IDs, advertised addresses, racks and the controller.
   func brokers(_ answers: Answers) -> [Check] {
     // Report skipped listeners so that nobody assumes they were checked.
@@ -36,7 +55,7 @@ extension Verification {
     }
     let answering = closed + listening(answers)
     guard let view = view(answers) else {
-      if closed.count == listeners.count { return answering }
+      if obstacle(answers) != nil { return answering }
       return answering + [
         Check(
           "Kafka",
@@ -63,6 +82,19 @@ extension Verification {
         switch answers.metadata[endpoint(of: listener, on: node)] {
         case nil: return nil
         case .failure(let refusal):
+          if let outdated = outdatedClient(refusal) {
+            let help =
+              "\(outdated). Upgrade the package `librdkafka1` from Confluent's APT repository, or run "
+              + "`brew install kcat`; see docs/connect.md"
+            return Check(
+              what,
+              of: named(node),
+              .untold,
+              planned: planned,
+              seen: "not checked: kcat is too old",
+              help: help
+            )
+          }
           return Check(
             what,
             of: named(node),

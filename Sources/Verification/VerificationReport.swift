@@ -8,14 +8,17 @@ package struct VerificationReport: Sendable {
   /// The cluster's name.
   let cluster: String
   package let checks: [Check]
-  /// Whether any listener could be queried; if not, the cluster's state is unknown and waiting won't help.
-  package let couldQuery: Bool
+  /// Why no listener could be queried, or nil if one could.
+  private let obstacle: String?
 
   package init(_ verification: Verification, _ answers: Answers) {
     cluster = verification.cluster.name
     checks = verification.checks(of: answers)
-    couldQuery = verification.listeners.contains(where: verification.canQuery)
+    obstacle = verification.obstacle(answers)
   }
+
+  /// Whether any listener could be queried; if not, the cluster's state is unknown and waiting won't help.
+  package var couldQuery: Bool { obstacle == nil }
 
   /// Whether the cluster could be queried and no check failed.
   package var holds: Bool { couldQuery && !checks.contains { $0.state == .fails } }
@@ -73,9 +76,7 @@ package struct VerificationReport: Sendable {
 
   private var summary: String {
     let (failing, untold) = (checks.count { $0.state == .fails }, checks.count { $0.state == .untold })
-    if !couldQuery {
-      return "can't query any broker in \(cluster): pass client credentials with `--client-properties FILE`"
-    }
+    if let obstacle { return "can't query any broker in \(cluster): \(obstacle)" }
     let head =
       failing == 0
       ? "\(cluster) matches its profile"

@@ -65,6 +65,14 @@ import Testing
     #expect(outcome.output == "last\n" && outcome.errors.contains("Older lines are left out"))
   }
 
+  @Test(arguments: [
+    ("8.3.0", "security: {}", true), ("7.9.2", "security: {}", false), ("8.3.0", "security: {mechanism: PLAIN}", false),
+  ])
+  func `the examples state the librdkafka that SCRAM needs`(release: String, security: String, isStated: Bool) throws {
+    let script = try node(security + "\n", release: release).scratch.read("output/shop/cluster.sh")
+    #expect(script.contains("need librdkafka 2.6.1 or later") == isStated)
+  }
+
   /// Creates a node's certificate files.
   private static let files = """
     mkdir -p data/.certificates/broker data/.user-certificates

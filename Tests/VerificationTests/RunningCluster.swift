@@ -28,6 +28,8 @@ struct RunningCluster {
   var clusterIDs: [String: String] = [:]
   /// The librdkafka error for each listener that doesn't respond.
   var refusals: [String: String] = [:]
+  /// The version of librdkafka that kcat uses.
+  var librdkafka = "2.0.2"
   /// Topics as kcat prints them.
   var topics: [String] = []
   /// The settings of every topic.
@@ -70,7 +72,8 @@ struct RunningCluster {
     let address = endpoint.text
     if let refusal = refusals[address] {
       let log =
-        "%3|1797517038.886|FAIL|rdkafka#producer-1| \(address)/bootstrap: \(refusal) (after 0ms in state CONNECT)\n"
+        "%7|1797517038.885|INIT|rdkafka#producer-1| librdkafka v\(librdkafka) (0x20002ff) rdkafka#producer-1 initialized\n"
+        + "%3|1797517038.886|FAIL|rdkafka#producer-1| \(address)/bootstrap: \(refusal) (after 0ms in state CONNECT)\n"
       let error =
         "% ERROR: Failed to acquire metadata: Local: Broker transport failure (Are the brokers reachable? …)\n"
       return reply(1, "", log + error)

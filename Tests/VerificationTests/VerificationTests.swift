@@ -1,3 +1,6 @@
+import Cluster
+import Findings
+import Services
 import TestSupport
 import Testing
 import Verification
@@ -192,6 +195,29 @@ struct VerificationTests {
     )
     running.clientProperties = "sasl.username=client"
     #expect(running.report().couldQuery)
+  }
+
+  @Test(arguments: [
+    ("8.3.0", "2.0.2", true), ("8.0.0", "2.6.0-RC1", true), ("8.3.0", "2.6.1", false), ("8.3.0", "2.12.0", false),
+    ("7.9.2", "2.0.2", false),
+  ])
+  func `a SCRAM error is blamed on librdkafka if it is too old`(release: String, librdkafka: String, isOld: Bool) throws
+  {
+    var running = try RunningCluster(
+      RunningCluster.three.replacing("rest-proxy]", with: "kafka-ui]\nsecurity: {}").replacing("8.3.0", with: release)
+    )
+    running.clientProperties = "sasl.username=client"
+    running.librdkafka = librdkafka
+    for node in running.cluster.nodes {
+      running.refusals[node.host + ":\(running.cluster.listenerOfClients.port.value)"] =
+        "SASL authentication error: Authentication failed during authentication due to invalid credentials with SASL "
+        + "mechanism SCRAM-SHA-512"
+    }
+    let report = running.report()
+    #expect(!report.holds && report.canImprove == !isOld)
+    #expect(report.text.hasPrefix("can't query any broker in shop: kcat uses librdkafka 2.") == isOld, "\(report.text)")
+    #expect(report.text.contains("needs 2.6.1 or later. Upgrade the package") == isOld)
+    #expect(report.text.contains("invalid credentials") == !isOld)
   }
 
   @Test func `the in-sync check is inconclusive for a user who can't see all topics`() throws {
