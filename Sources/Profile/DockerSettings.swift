@@ -1,3 +1,4 @@
+import Catalog
 import Findings
 import Text
 import YAML
@@ -13,6 +14,7 @@ extension Reader {
     "data-root": "the boot steps expect images in Docker's default directory",
     "exec-root": "the boot steps expect Docker's runtime state in its default directory",
     "hosts": "Docker's systemd unit already sets the listening socket, and Docker won't start if it is set twice",
+    "containerd": "Docker's systemd unit already sets containerd's socket, and Docker won't start if it is set twice",
     "iptables": "containers could not reach each other or other nodes",
     "ip-forward": "containers could not reach other nodes",
     "bridge": "containers would have no network",
@@ -22,22 +24,23 @@ extension Reader {
 
   /// All daemon.json settings, grouped by JSON type.
   ///
-  /// Source: the types `Config` (daemon/config) and `ServiceOptions` (registry) in github.com/moby/moby.
+  /// Source: the types `Config` (daemon/config) and `ServiceOptions` (registry) in github.com/moby/moby. Docker
+  /// rejects fields of these types that have no matching flag in cmd/dockerd, so those are not listed.
   private static let types: [(type: String, names: [String])] = [
     (
       "a string",
       """
       api-cors-header bip bip6 bridge bridge-accept-fwmark cgroup-parent cluster-advertise cluster-store containerd \
-      containerd-namespace containerd-plugin-namespace data-root default-cgroupns-mode default-gateway default-gateway-v6 \
-      default-init default-ipc-mode default-runtime default-shm-size exec-root firewall-backend fixed-cidr fixed-cidr-v6 graph group host-gateway-ip \
-      init-path ip log-driver log-format log-level metrics-addr min-api-version pidfile resolv-conf seccomp-profile storage-driver \
+      containerd-namespace data-root default-cgroupns-mode default-gateway default-gateway-v6 \
+      default-ipc-mode default-runtime default-shm-size exec-root firewall-backend fixed-cidr fixed-cidr-v6 graph group host-gateway-ip \
+      init-path ip log-driver log-format log-level metrics-addr min-api-version pidfile seccomp-profile storage-driver \
       swarm-default-advertise-addr tlscacert tlscert tlskey userland-proxy-path userns-remap
       """
     ),
     (
       "true or false",
       """
-      allow-direct-routing cri-containerd debug disable-legacy-registry experimental icc init ip-forward ip-forward-no-drop ip-masq \
+      allow-direct-routing cri-containerd debug experimental icc init ip-forward ip-forward-no-drop ip-masq \
       ip6tables iptables ipv6 live-restore no-new-privileges raw-logs rootless selinux-enabled tls tlsverify userland-proxy
       """
     ),
@@ -45,7 +48,7 @@ extension Reader {
       "a number",
       """
       cpu-rt-period cpu-rt-runtime max-concurrent-downloads max-concurrent-uploads max-download-attempts mtu \
-      network-control-plane-mtu network-diagnostic-port shutdown-timeout swarm-raft-election-tick swarm-raft-heartbeat-tick
+      network-control-plane-mtu network-diagnostic-port shutdown-timeout
       """
     ),
     (
@@ -61,6 +64,16 @@ extension Reader {
     ),
   ].map { ($0.0, $0.1.split(at: " ").map(String.init)) }
 
+  /// The settings that only some major versions of Docker accept (the flags in each release branch of moby).
+  private static let versions: [(range: Range<Int>, names: [String])] = [
+    (0..<23, ["cluster-advertise", "cluster-store", "cluster-store-opts", "graph"]),
+    (23..<Int.max, ["proxies"]),
+    (24..<Int.max, ["default-network-opts"]),
+    (25..<Int.max, ["log-format"]),
+    (28..<Int.max, ["allow-direct-routing", "bip6", "host-gateway-ips", "ip-forward-no-drop"]),
+    (29..<Int.max, ["bridge-accept-fwmark", "firewall-backend", "min-api-version"]),
+  ]
+
   /// The settings in the generated daemon.json.
   ///
   /// Each value describes what goes wrong if a user-supplied daemon.json omits that setting.
@@ -74,7 +87,7 @@ extension Reader {
     #""live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "#
     + #""default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]"#
 
-  mutating func checkDockerSettings(_ file: Node, path: String, on system: Node?) {
+  mutating func checkDockerSettings(_ file: Node, path: String, on instance: Mapping?) {
     guard let file = file.mapping else { return }
     if let append = file["append"], append.scalar?.type == .boolean(true) {
       diagnostics.error(
@@ -100,12 +113,16 @@ extension Reader {
       return
     }
     let count = diagnostics.count
-    for entry in settings.entries { check(entry, path: path, at: content.mark) }
+    let system =
+      instance?["operating_system"]?.scalar.flatMap { OperatingSystem(rawValue: $0.text) } ?? .amazonLinux2023
+    for entry in settings.entries {
+      check(entry, path: path, at: content.mark)
+      checkVersion(of: entry.key, on: system, hasOwnImage: instance?["image"] != nil, path: path, at: content.mark)
+    }
     // Reject `default-ulimits` on Amazon Linux, whose docker.service passes the `--default-ulimit` flag. Docker refuses
     // to start if the same option is set both on its command line and in daemon.json (`findConfigurationConflicts` in
     // Docker's source).
-    let isAmazonLinux = system?.scalar.map { $0.text.begins(with: "amazon-") } ?? true
-    if isAmazonLinux, settings["default-ulimits"] != nil {
+    if [.amazonLinux2023, .amazonLinux2].contains(system), settings["default-ulimits"] != nil {
       diagnostics.error(
         .dockerSettings,
         "`default-ulimits` in `\(path).content` conflicts with the `--default-ulimit` flag that Amazon Linux "
@@ -124,6 +141,26 @@ extension Reader {
       at: content.mark,
       help: "add the missing settings from this list: \(Self.settings)"
     )
+  }
+
+  /// Reports a setting that the operating system's Docker doesn't know.
+  private mutating func checkVersion(
+    of setting: String,
+    on system: OperatingSystem,
+    hasOwnImage: Bool,
+    path: String,
+    at mark: SourceMark?
+  ) {
+    let version = system.dockerVersion
+    guard Self.versions.contains(where: { $0.names.contains(setting) && !$0.range.contains(version) }) else { return }
+    let message =
+      "Docker \(version), which `\(system.rawValue)` installs, won't start with `\(setting)` in `\(path).content`"
+    if hasOwnImage {
+      let help = "remove the setting, unless your AMI includes a version of Docker that supports it"
+      diagnostics.warning(.dockerSettings, message, at: mark, help: help)
+    } else {
+      diagnostics.error(.dockerSettings, message, at: mark, help: "remove the setting")
+    }
   }
 
   private mutating func check(_ entry: Mapping.Entry, path: String, at mark: SourceMark?) {

@@ -35,7 +35,7 @@ extension Reader {
     for file in list("write_files", in: object) ?? [] {
       checkFile(file.node, path: file.path, mount)
       if file.node.mapping?["path"]?.scalar?.text == Self.dockerSettings {
-        checkDockerSettings(file.node, path: file.path, on: top.mapping["instance"]?.mapping?["operating_system"])
+        checkDockerSettings(file.node, path: file.path, on: top.mapping["instance"]?.mapping)
       }
     }
     checkParentDirectories(of: object.mapping)

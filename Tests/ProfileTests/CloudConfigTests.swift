@@ -161,6 +161,31 @@ struct CloudConfigTests {
     }
   }
 
+  @Test(arguments: [
+    (#""firewall-backend": "nftables""#, "amazon-linux-2023", "ubuntu-24.04"),
+    (#""bip6": "fd00::1/64""#, "debian-13", "ubuntu-22.04"),
+    (#""graph": "/docker""#, "amazon-linux-2023", "debian-12"), (#""proxies": {}"#, "debian-12", "amazon-linux-2023"),
+  ])
+  func `a Docker setting must exist in the operating system's Docker`(_ setting: String, _ bad: String, _ good: String)
+  {
+    let file =
+      "cloud_config: {write_files: [{path: /etc/docker/daemon.json, content: «'{\(setting), \(Self.all)}'»}]}\n"
+    expect(minimal + file + "instance: {operating_system: \(bad)}\n", gives: .error("docker-settings"))
+    expect(minimal + MarkedText(file).text + "instance: {operating_system: \(good)}\n")
+    expect(
+      minimal + file + "instance: {operating_system: \(bad), image: ami-0123456789abcdef0}\n",
+      gives: .warning("docker-settings")
+    )
+  }
+
+  @Test func `containerd's socket can't be set, because Docker's unit sets it`() {
+    expect(
+      minimal
+        + "cloud_config: {write_files: [{path: /etc/docker/daemon.json, content: «'{\"containerd\": \"/a\"}'»}]}\n",
+      gives: .error("refused-key")
+    )
+  }
+
   @Test(arguments: ["{'a': 1}", #"{"debug": true,}"#, #"{debug: true}"#, "{} # none"])
   func `YAML-only syntax is rejected as JSON`(_ text: String) {
     let file = "{path: /etc/docker/daemon.json, content: \"\(text.replacing("\"", with: "\\\""))\"}"

@@ -25,6 +25,18 @@ package enum OperatingSystem: String, Sendable, CaseIterable {
     }
   }
 
+  /// The major version of Docker in the operating system's packages.
+  ///
+  /// Ubuntu's updates follow Docker's releases.
+  package var dockerVersion: Int {
+    switch self {
+    case .debian12: 20
+    case .amazonLinux2023, .amazonLinux2: 25
+    case .debian13: 26
+    case .ubuntu24_04, .ubuntu22_04: 29
+    }
+  }
+
   /// The end-of-support date if support ended before November 2026; otherwise nil.
   ///
   /// Source: Amazon Linux 2 FAQ.
