@@ -30,7 +30,38 @@ struct PackageTests {
     let run = try Machine().run(
       "\(Self.noDocker); rm /commands/apt-get /usr/bin/apt-get; kafka-node packages; cat /calls"
     )
-    #expect(run.output.contains("yum -qy install diffutils docker git nvme-cli xfsprogs\n"), "\(run.output)")
+    let options = "-qy --setopt=timeout=10 --setopt=amazonlinux.skip_if_unavailable=0"
+    #expect(run.output.contains("yum \(options) install diffutils docker git nvme-cli xfsprogs\n"), "\(run.output)")
+  }
+
+  @Test func `Docker's client is installed if the daemon's package lacks it`() throws {
+    let run = try Machine().run("rm -f /commands/docker /usr/bin/docker; kafka-node packages; cat /calls")
+    #expect(run.output.hasSuffix("apt-get -qy install docker-cli\n"), "\(run.output)")
+  }
+
+  @Test func `a package that an installed package provides is skipped`() throws {
+    let machine = try Machine(profile: Machine.plain + "\ncloud_config: {packages: [curl, jq]}\n")
+    let run = try machine.run("rm /commands/apt-get /usr/bin/apt-get; kafka-node extra-packages && cat /calls")
+    #expect(run.status == 0 && run.output.hasSuffix(" install jq\n"), "\(run.output)")
+  }
+
+  @Test func `the AWS CLI's snap is called without snap run`() throws {
+    let machine = try Machine(profile: Machine.delivered)
+    try machine.connect()
+    try machine.write("eu-west-1", to: "/metadata/placement/region")
+    let run = try machine.run(
+      """
+      mkdir -p /snap/bin /snap/aws-cli/current/bin; cp /commands/aws /snap/bin; mv /commands/aws /snap/aws-cli/current/bin
+      . \(supportPath); use_aws; type -p aws
+      """
+    )
+    #expect(run.output == "/snap/aws-cli/current/bin/aws\n")
+  }
+
+  @Test func `Compose builds images without Buildx`() throws {
+    let machine = try Machine()
+    try machine.replace("docker", by: "echo $COMPOSE_BAKE")
+    #expect(try machine.run("kafka-node compose build").output == "false\n")
   }
 
   @Test func `an image's own Docker is not replaced`() throws {

@@ -44,6 +44,8 @@ struct TroubleshootingPageTests {
     // `count_under_replicated` prints its message after the awk variable `all`.
     let said = try texts(after: "fail|echo|all")
     #expect(phrases.count > 15)
-    #expect(phrases.filter { phrase in !phrase[0].hasPrefix("mount:") && !said.contains { has($0, phrase) } } == [])
+    // These messages come from mount and dnf.
+    let ours = phrases.filter { !$0[0].hasPrefix("mount:") && !$0[0].hasPrefix("Failed to download metadata") }
+    #expect(ours.filter { phrase in !said.contains { has($0, phrase) } } == [])
   }
 }

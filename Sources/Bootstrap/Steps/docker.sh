@@ -13,7 +13,8 @@ start_docker() {
   fi
 }
 
-compose() { docker_runs && docker compose -f "$COMPOSE_FILE" "$@"; }
+# Since Compose 2.40.2, building with Bake needs Buildx 0.17, which Amazon Linux 2023 and Debian 13 lack (amazon-linux-2023#1032).
+compose() { docker_runs && COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"; }
 
 # Runs when kafka-node.service stops. EC2 gives an instance about three minutes to shut down (awslabs/amazon-eks-ami#2390). During a
 # shutdown, the broker stops first and gets 120 seconds. The remaining time is for stopping the other containers and flushing the

@@ -6,7 +6,8 @@ step_extra-packages() {
     if type apt-get &> /dev/null; then
       apt-get -qy --no-upgrade install "$name" || missing+=" $name"
     else
-      yum -qy install "$name" || missing+=" $name"
+      # Skip a name that an installed package provides. For example, curl conflicts with curl-minimal (amazon-linux-2023#416).
+      rpm -q --whatprovides "$name" || yum_install "$name" || missing+=" $name"
     fi
   done
   [ -z "$missing" ] || fail "could not install these packages:$missing"

@@ -4,7 +4,7 @@
 step_keys() {
   local name
   if ! type openssl &> /dev/null; then
-    { timeout 5m apt-get -qq update && apt-get -qy install openssl; } || yum -qy install openssl
+    { timeout 5m apt-get -qq update && apt-get -qy install openssl; } || yum_install openssl
   fi
   for name in $DATA_DIRECTORIES; do
     case $name in kafka-data | controller-data | zk-data | zk-txn-logs) chmod 700 "$MOUNT/$name" ;; esac

@@ -4,8 +4,6 @@
 step_leave() {
   local address marker=/etc/kafka-node/route53
   if [[ $(systemctl list-jobs) != *poweroff.target* ]] || [ ! -e $marker ]; then return; fi
-  # `snap run` fails during a shutdown (canonical/eks-snap#47), so call the AWS CLI inside the snap directly.
-  PATH=/snap/aws-cli/current/bin:$PATH
   use_aws
   [ "$(aws ec2 describe-instances --instance-ids "$(instance_metadata instance-id)" --output text \
     --query 'Reservations[].Instances[].State.Name')" = shutting-down ] || return 0

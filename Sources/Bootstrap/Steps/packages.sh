@@ -4,11 +4,17 @@ step_packages() {
   if type apt-get &> /dev/null; then
     # Completes an installation that a power loss interrupted.
     dpkg --configure -a || true
-    if type dockerd git mkfs.xfs nvme &> /dev/null && [ -z "$(dpkg --audit docker.io)" ]; then return; fi
+    if type docker dockerd git mkfs.xfs nvme &> /dev/null && [ -z "$(dpkg --audit docker.io)" ]; then return; fi
     timeout 5m apt-get -qq update
     apt-get -qyf install curl git nvme-cli xfsprogs
     type dockerd &> /dev/null || apt-get -qy install docker.io
+    # Since Debian 13 the client is a separate package, which docker.io only recommends.
+    type docker &> /dev/null || apt-get -qy install docker-cli
   elif ! type cmp dockerd git mkfs.xfs nvme &> /dev/null; then
-    yum -qy install diffutils docker git nvme-cli xfsprogs
+    yum_install diffutils docker git nvme-cli xfsprogs
   fi
 }
+
+# By default, Amazon Linux 2023 waits 12 minutes for an unreachable repository, skips it, and reports the packages as unknown. With
+# these options, dnf reports the repository's URL and the network error after about two minutes.
+yum_install() { yum -qy --setopt={timeout=10,amazonlinux.skip_if_unavailable=0} install "$@"; }

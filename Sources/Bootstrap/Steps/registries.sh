@@ -7,7 +7,7 @@ step_registries() {
       timeout 5m apt-get -qq update
       apt-get -qy install amazon-ecr-credential-helper
     else
-      yum -qy install amazon-ecr-credential-helper
+      yum_install amazon-ecr-credential-helper
     fi
   fi
   # Keep an existing file, because the operator wrote it.
