@@ -75,7 +75,8 @@ enum SystemFiles {
 
   /// The systemd unit that runs and retries the boot steps.
   ///
-  /// Restarting this unit leaves the containers running.
+  /// Restarting this unit leaves the containers running. systemd restarts it if it is killed, for example for lack of
+  /// memory.
   ///
   /// The unit enables SIGPIPE, which systemd ignores by default. The disk check `is_unused` relies on that signal to
   /// stop reading as soon as it finds a sector with data.
@@ -86,6 +87,7 @@ enum SystemFiles {
     [Service]
     ExecStart=/usr/sbin/kafka-node service
     RemainAfterExit=yes
+    Restart=on-failure
     IgnoreSIGPIPE=no
     StandardOutput=journal+console
 
