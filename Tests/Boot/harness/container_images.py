@@ -10,6 +10,7 @@ import json
 import lzma
 import pathlib
 import re
+import shutil
 import subprocess
 import sys
 import tarfile
@@ -120,12 +121,25 @@ def compose_program():
     return program
 
 
+# The closest to the nodes' Compose version that conda-forge has.
+CURRENT_COMPOSE = "2.40.1"
+
+
+def current_compose() -> pathlib.Path | None:
+    """Returns the path of conda-forge's Compose, installing it unless it is cached. Returns None without micromamba."""
+    prefix = cache / f"compose-{CURRENT_COMPOSE}"
+    program = prefix / "bin" / "docker-compose"
+    if not program.exists() and shutil.which("micromamba"):
+        sh("micromamba", "create", "-qy", "-p", prefix, "-c", "conda-forge", f"docker-compose={CURRENT_COMPOSE}")
+    return program if program.exists() else None
+
+
 @functools.cache
-def compose_image():
-    """The registry content for the Compose image, which contains only the binary."""
+def compose_image(program: pathlib.Path | None = None) -> dict[str, Blob]:
+    """The registry content for the Compose image, which contains only the binary: `program`, or else Debian's."""
     buffer, content = io.BytesIO(), {}
     with tarfile.open(fileobj=buffer, mode="w") as archive:
-        put(archive, "docker-compose", compose_program().read_bytes(), 0o755)
+        put(archive, "docker-compose", (program or compose_program()).read_bytes(), 0o755)
     config = {"architecture": "amd64", "os": "linux", "config": {}, "rootfs": {"type": "layers", "diff_ids": [Blob(buffer.getvalue()).digest]}}
     add(content, COMPOSE, json.dumps(config).encode(), [buffer.getvalue()])
     return content

@@ -3,6 +3,7 @@
 An image is what Debian's own cloud image is to a node: cloud-init, systemd, a GPT root disk that grows. The kernel is
 loaded by QEMU, so there is no boot loader. `bare` images lack what kafka-node installs by itself; `aws` ones have the AWS
 CLI, as Amazon's own, since an emulated machine takes ten minutes to install it. Docker has Compose on Debian 13 alone.
+The `yum` image differs from Debian in some of the ways that Amazon Linux 2023 does; see `replace_apt_with_yum`.
 """
 import hashlib
 import json
@@ -19,7 +20,15 @@ PACKAGES = """apparmor ca-certificates cloud-guest-utils cloud-init curl dbus e2
     libnss-resolve linux-image-cloud-amd64 netbase netplan.io openssh-server procps python3 qemu-guest-agent sudo
     systemd systemd-resolved systemd-sysv tzdata udev""".split()
 NODE_PACKAGES = "docker.io git iptables nvme-cli xfsprogs".split()
-KINDS = {"": NODE_PACKAGES, "aws": [*NODE_PACKAGES, "awscli"], "bare": []}
+KINDS = {"": NODE_PACKAGES, "aws": [*NODE_PACKAGES, "awscli"], "bare": [], "yum": [*NODE_PACKAGES, "gawk"]}
+# The files that the `yum` image lacks until guest/yum installs them, by RPM package name.
+WITHHELD = {
+    "diffutils": ["usr/bin/cmp"],
+    "docker": ["usr/bin/docker", "usr/sbin/dockerd", "usr/lib/systemd/system/docker.service", "usr/lib/systemd/system/docker.socket"],
+    "git": ["usr/bin/git"],
+    "nvme-cli": ["usr/sbin/nvme", "usr/local/sbin/nvme"],
+    "xfsprogs": ["usr/sbin/mkfs.xfs"],
+}
 SUITES = {"bookworm": ["isc-dhcp-client"], "trixie": []}
 
 # As Debian's cloud images have it; the mirror is the one that this machine uses.
@@ -51,7 +60,7 @@ def image(name):
 
 def folder(name):
     """Where the cache has an image of this recipe, or would have it."""
-    recipe = pathlib.Path(__file__).read_bytes() + authority().read_bytes() + (guest / "nvme").read_bytes()
+    recipe = pathlib.Path(__file__).read_bytes() + authority().read_bytes() + (guest / "nvme").read_bytes() + (guest / "yum").read_bytes()
     return cache / "images" / f"{name}-{hashlib.sha256(recipe).hexdigest()[:12]}"
 
 
@@ -75,6 +84,8 @@ def build(name, folder):
        "--dpkgopt=path-exclude=/usr/share/doc/*", suite, tree, f"deb {main} {suite} main", f"deb {main} {suite}-updates main",
        f"deb {security} {suite}-security main")
     furnish(tree)
+    if kind == "yum":
+        replace_apt_with_yum(tree)
     kernel = max(tree.glob("boot/vmlinuz-*"))
     shutil.copy(kernel, folder / "vmlinuz")
     partition = str(uuid.uuid4())
@@ -107,6 +118,27 @@ def furnish(tree):
         leftover.unlink()
     shutil.rmtree(tree / "var/lib/cloud", ignore_errors=True)
     (tree / "var/log/journal").mkdir(exist_ok=True)
+
+
+def replace_apt_with_yum(tree: pathlib.Path) -> None:
+    """Removes apt, and makes Docker a package that `yum` installs without enabling or starting it.
+
+    As on Amazon Linux, Docker also gets `--default-ulimit`, resolv.conf lists the DNS server instead of systemd's stub resolver, and
+    `runcmd` does not wait for multi-user.target.
+    """
+    sh("systemctl", f"--root={tree}", "disable", "docker.service", "docker.socket", "containerd.service")
+    for path in ("usr/bin/apt", "usr/bin/apt-get", "etc/init.d/docker", "etc/resolv.conf"):
+        (tree / path).unlink()
+    shutil.copy(guest / "yum", tree / "usr/bin")
+    for package, paths in WITHHELD.items():
+        for path in paths:
+            target = tree / "srv/packages" / package / path
+            target.parent.mkdir(parents=True, exist_ok=True)
+            (tree / path).rename(target)
+    (tree / "etc/default/docker").write_text('DOCKER_OPTS="--default-ulimit nofile=32768:65536"\n')
+    (tree / "etc/resolv.conf").symlink_to("../run/systemd/resolve/resolv.conf")
+    unit = tree / "usr/lib/systemd/system/cloud-final.service"
+    unit.write_text(unit.read_text().replace("After=multi-user.target\n", ""))
 
 
 def write_disk(tree, disk, partition):

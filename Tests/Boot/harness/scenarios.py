@@ -7,10 +7,11 @@ import re
 import threading
 import time
 
-from . import checks, internet, kafka, volume
+from . import checks, container_images, internet, kafka, volume
 from .checks import expect, expect_match
 from .kafka import Client
-from .machine import Failed
+from .lab import Lab
+from .machine import PATIENCE, Failed, Machine
 from .runner import Skipped, scenario
 
 
@@ -189,6 +190,34 @@ def bare_image(lab):
     lab.internet.down = set()
     machine.wait_for_boot()
     checks.is_up(lab, machine)
+    return machine
+
+
+@scenario("yum", "without apt, yum installs Docker at the second attempt; Docker first starts after the mount, with a current Compose; "
+          "the retry loop survives being killed", image="bookworm-yum")
+def yum(lab: Lab) -> Machine:
+    need_client()
+    compose = container_images.current_compose()
+    if not compose or not lab.internet.images:
+        raise Skipped("needs micromamba, which installs Compose, and kafka-runtime")
+    images = [container_images.compose_image(), container_images.compose_image(compose)]
+    lab.internet.images |= images[1]
+    usual, current = (image[container_images.COMPOSE].digest.encode() for image in images)
+    machine = one_machine(lab, user_data=lab.profile.nodes[0].user_data.replace(usual, current), cpus=1)
+    machine.attach(lab.volume())
+    machine.power_on()
+    machine.wait_for_console("step packages failed: Error: Could not run transaction", 3600)
+    machine.wait_for_agent()
+    machine.out("systemctl kill --kill-whom=main -s KILL kafka-node-boot")
+    checks.wait_until(lambda: machine.out("systemctl show -P NRestarts kafka-node-boot") == "1", PATIENCE, "a restart of the retry loop")
+    machine.wait_for_boot()
+    checks.is_up(lab, machine)
+    expect(machine.out("docker compose version --short"), container_images.CURRENT_COMPOSE, "Compose's version")
+    expect_match(machine.out("ps -ww -o args= -C dockerd"), "--default-ulimit", "Docker's arguments")
+    mounted, started = (int(machine.out(f"systemctl show -P InactiveExitTimestampMonotonic {unit}")) for unit in ("data.mount", "containerd"))
+    expect(0 < mounted < started, True, "whether the mount preceded Docker's start")
+    expect(machine.out("systemctl is-enabled docker"), "enabled", "docker.service, which must start at the next boot")
+    checks.records_are_there(lab, machine, checks.write_records(lab, machine))
     return machine
 
 
