@@ -187,8 +187,9 @@ extension OperatorPolicy {
     allow(
       name,
       [
-        "kms:*Alias*", "kms:*KeyDeletion", "kms:CreateKey", "kms:EnableKey*", "kms:GetKeyRotationStatus",
-        "kms:ListResourceTags", "kms:PutKeyPolicy", "kms:TagResource", "kms:UpdateKeyDescription",
+        "kms:*Alias*", "kms:CancelKeyDeletion", "kms:CreateKey", "kms:EnableKey*", "kms:GetKeyRotationStatus",
+        "kms:ListResourceTags", "kms:PutKeyPolicy", "kms:ScheduleKeyDeletion", "kms:TagResource",
+        "kms:UpdateKeyDescription",
       ],
       on: ["*"],
       if: ["ForAllValues:StringEquals": ["kms:ResourceAliases": .string("alias/\(cluster.stackName)")]]

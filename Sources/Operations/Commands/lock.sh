@@ -10,8 +10,8 @@ exec 8>&2
 trap clean_up EXIT
 # Exit on Ctrl-C. Otherwise ssh's exit status 255 would look like an unreachable node.
 trap 'exit 130' HUP INT TERM
-# The function `aws` sends this signal when the credentials have expired.
-trap 'exit 1' USR1
+# The function `aws` sends this signal when the credentials have expired. A second signal must not interrupt clean_up.
+trap 'trap "" USR1; exit 1' USR1
 
 take_lock() {
   log "Cluster $CLUSTER in account $ACCOUNT, $REGION"
