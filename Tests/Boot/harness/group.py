@@ -66,6 +66,8 @@ class Account:
     def boot(self, machine) -> None:
         """Starts the machine as the group's running instance, and waits until its steps have succeeded."""
         machine.new_instance(self.query("ec2 describe-instances --filters Name=instance-state-name,Values=running", "Reservations[].Instances[].InstanceId"))
+        denied = self.directory / "denied-calls"
+        self.lab.internet.aws_caller = f"node|{denied}|{machine.instance_id}"
         encoded = self.query(f"ec2 describe-instance-attribute --instance-id {machine.instance_id} --attribute userData", "UserData.Value")
         machine.user_data = self.node.for_lab(base64.b64decode(encoded))
         self.lab.network.resolve({})
@@ -78,6 +80,8 @@ class Account:
         finally:
             booted.set()
             follower.join()
+            if denied.exists():
+                raise Failed(denied.read_text())
 
     def follow(self, machine, booted: threading.Event) -> None:
         zone = self.query("route53 list-hosted-zones", "HostedZones[0].Id")

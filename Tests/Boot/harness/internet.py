@@ -36,7 +36,7 @@ class Internet:
         # Without locally built images, use the real registries and git repositories.
         self.stand_ins = {GIT: Git} | dict.fromkeys(REGISTRIES, Registry) if images else {}
         self.stand_ins |= {SYSTEMS_MANAGER: SystemsManager} | dict.fromkeys(AWS, LocalAWS)
-        self.aws_port = None
+        self.aws_port, self.aws_caller = None, ""
         self.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         if certificate:
             self.tls.load_cert_chain(certificate)
@@ -187,12 +187,12 @@ class Registry(StandIn):
 
 
 class LocalAWS(StandIn):
-    """Forwards requests to the local AWS API on `aws_port`."""
+    """Forwards requests to the local AWS API on `aws_port`, which evaluates them against the IAM policy of `aws_caller`."""
 
     def do_POST(self):
         api = http.client.HTTPConnection("127.0.0.1", self.server.aws_port)
         body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
-        api.request(self.command, self.path.replace("/hostedzone/Z", "/hostedzone/"), body, dict(self.headers))
+        api.request(self.command, self.path, body, dict(self.headers) | {"X-Amz-Security-Token": self.server.aws_caller})
         response = api.getresponse()
         self.send(response.status, response.read(), [("Content-Type", response.getheader("Content-Type", "text/xml"))])
 
