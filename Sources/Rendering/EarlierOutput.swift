@@ -68,13 +68,18 @@ package struct EarlierOutput: Sendable {
     }
 
     acls = bytes("acls") ?? []
+    // Don't call `bytes` in an operand of `&&`. It captures the variable `findings`, and the optimizer of Swift 6.3.1
+    // frees that variable's box on the path that skips the operand.
+    var isOlderThanCommands = false
+    if ReleasedFolder.hasCluster(names), !names.contains(where: { $0.isSame(as: ClusterScript.placeOfLaunch) }) {
+      let script = bytes(ClusterScript.path)
+      isOlderThanCommands = script.map(ClusterScript.followsOlder) ?? true
+    }
     var files = DeployedFiles(
       terraform: Terraform.kept.map(\.path).compactMap(document),
       terraformVariables: document(Terraform.File.rootVariables.path),
       cloudFormation: document(Self.cloudFormationPath),
-      isOlderThanCommands: ReleasedFolder.hasCluster(names)
-        && !names.contains { $0.isSame(as: ClusterScript.placeOfLaunch) }
-        && bytes(ClusterScript.path).map(ClusterScript.followsOlder) ?? true
+      isOlderThanCommands: isOlderThanCommands
     )
     if names.contains(where: { $0.isSame(as: ClusterScript.placeOfLaunch) }) {
       files.features = OperatorPolicy.Feature.all(
