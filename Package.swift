@@ -12,11 +12,6 @@ let settings: [SwiftSetting] = [
   .enableUpcomingFeature("ImmutableWeakCaptures"),  // SE-0481
   .strictMemorySafety(),  // SE-0458
   .treatAllWarnings(as: .error),  // SE-0443
-  // Looking types up by mangled name costs about 7% of the instructions of a short run.
-  .unsafeFlags(
-    ["-Xfrontend", "-disable-concrete-type-metadata-mangled-name-accessors"],
-    .when(configuration: .release)
-  ),
 ]
 
 /// The stages in order, each of which may import only earlier ones.
