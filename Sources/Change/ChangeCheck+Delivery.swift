@@ -166,41 +166,57 @@ extension ChangeCheck {
       .rangesChanged,
       "the security group's rules no longer match `network` in the profile",
       at: cluster.mark,
-      help: "run these commands, with the security group's ID in place of GROUP",
+      help: "run the commands below",
       notes: notes(of: added + gone)
     )
   }
 
-  /// Builds one AWS CLI command per CIDR block, to authorize or revoke ingress rules.
+  /// The command that authorizes or revokes ingress rules; empty if there are none.
   ///
   /// Each element of `openings` is a port and a CIDR block, such as `9092 10.0.0.0/16`.
   private func commands(_ verb: String, _ openings: Set<String>) -> [String] {
     let pairs = openings.map { $0.split(at: " ").map(String.init) }.filter { $0.count == 2 }
-    return Dictionary(grouping: pairs) { $0[1] }.sorted { $0.key < $1.key }.map { range, pairs in
-      let ports = pairs.compactMap { Int($0[0]) }.sorted().map(String.init).joined(separator: " ")
-      return
-        "for PORT in \(ports); do aws ec2 \(verb)-security-group-ingress\(regionOption) --group-id GROUP --protocol tcp --port $PORT --cidr "
-        + "\(range); done"
+    let rules = Dictionary(grouping: pairs) { $0[1] }.sorted { $0.key < $1.key }.map { range, pairs in
+      Ingress(from: .range(range), ports: pairs.compactMap { Int($0[0]) }.sorted())
     }
+    return rules.isEmpty ? [] : [command(verb, rules)]
+  }
+
+  /// One line of shell that changes the rules of the running instances' security group.
+  private func command(_ verb: String, _ rules: [Ingress]) -> String {
+    func lookup(_ call: String, _ query: String) -> String {
+      "$(aws ec2 \(call)\(regionOption) --query '\(query)' --output text)"
+    }
+    let filters = "--filters \(Tag.cluster(cluster).filter) Name=instance-state-name,Values=running,stopped"
+    let group =
+      cluster.securityGroups.first
+      ?? lookup("describe-instances \(filters)", "Reservations[0].Instances[0].SecurityGroups[0].GroupId")
+    var lines = ["GROUP=\(group)"]
+    if rules.contains(where: { $0.source == .vpc }) {
+      lines.append("VPC=\(lookup("describe-security-groups --group-ids $GROUP", "SecurityGroups[0].VpcId"))")
+    }
+    lines += rules.flatMap { $0.commands(verb, options: regionOption) }.map { $0.split(at: " ").joined(separator: " ") }
+    return lines.joined(separator: "; ").putting("; do ", for: "; do; ")
   }
 
   /// Warns that the user must open new ports in the security group.
   ///
   /// Not needed with Terraform or CloudFormation, which open the ports automatically.
   private mutating func checkOpenings() {
-    let closed = cluster.openings.filter { opening in !before.nodes.contains { $0.publishes(opening.port) } }
+    var rules = Ingress.all(of: cluster)
+    let closed = cluster.openings.filter { opening in
+      !before.nodes.contains { $0.publishes(opening.port) } && rules.contains { $0.ports.contains(opening.port) }
+    }
     if closed.isEmpty { return }
-    order.preparations.append(
-      "open port \(listed(closed.map { "\($0.port)" })) to the sources that \(before.folder)/README.md lists"
-    )
+    for index in rules.indices { rules[index].ports.removeAll { port in !closed.contains { $0.port == port } } }
+    let command = command("authorize", rules.filter { !$0.ports.isEmpty })
+    order.preparations.append("open port \(listed(closed.map { "\($0.port)" })): \(command)")
     diagnostics.warning(
       .closedPort,
       "\(closed.count == 1 ? "port" : "ports") \(listed(closed.map { "\($0.port) (\($0.what))" })) may be closed in the security "
         + "group of the instances",
       at: cluster.mark,
-      help:
-        "before you update a node, open \(closed.count == 1 ? "the port" : "the ports") to the sources that the cluster's README lists: "
-        + "aws ec2 authorize-security-group-ingress\(regionOption)"
+      help: "before you update a node, run: \(command)"
     )
   }
 
@@ -233,7 +249,7 @@ extension ChangeCheck {
         + (isOfBroker ? "a separate instance profile for each broker, such as `\(new)`" : "`\(new)`"),
       at: cluster.instanceProfile?.mark ?? cluster.mark,
       help:
-        "replace the instances one at a time, or run `aws ec2 replace-iam-instance-profile-association\(regionOption)`. Afterwards, delete the old instance profile and its role"
+        "replace the instances one at a time with `\(before.script) replace ID`. Afterwards, delete the old instance profile and its role"
     )
   }
 }

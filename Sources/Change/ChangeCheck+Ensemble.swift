@@ -91,7 +91,7 @@ extension ChangeCheck {
       .ensembleChanged,
       "the ZooKeeper ensemble changes from \(servers(change.old)) to \(servers(change.new))",
       at: serviceMark(.zookeeper),
-      help: "follow these steps in order to avoid splitting the ensemble"
+      help: "follow the steps below in order to avoid splitting the ensemble"
         + (cluster.hasVolumeIdentity ? "; do not use an instance refresh, which chooses its own order" : ""),
       notes: notes(of: steps)
     )

@@ -177,7 +177,7 @@ extension ChangeCheck {
       id,
       message,
       at: nodesMark,
-      help: "follow these steps in order so that the nodes can always reach each other",
+      help: "follow the steps below in order so that the nodes can always reach each other",
       notes: notes(of: steps)
     )
   }

@@ -41,15 +41,20 @@ extension ChangeCheck {
       }
       let texts = texts(of: steps, from: release, first)
       let first = texts.firstIndex { $0.begins(with: Self.setRelease) } ?? 0
-      // The user has already set the new release in the profile, so drop that half of the step and keep only the instance replacement.
-      let replacing = texts[first].split(at: Self.rendering, maxSplits: 1).last.map(String.init) ?? texts[first]
-      take([replacing] + texts[(first + 1)...], after: Array(texts[..<first]), for: Stage.Change.upgrade.name)
-      if release.kafka < target.kafka { beginning = beginning ?? .upgradeRelease }
+      // The user has already set the new release, and the plan has the `roll` that applies it.
+      addOrderedChange(Stage.Change.upgrade.name)
+      order.preparations += texts[..<first]
+      if release.kafka < target.kafka && beginning == nil {
+        // The stage has the step that follows `roll`.
+        beginning = .upgradeRelease
+      } else {
+        order.ends += texts[(first + 1)...]
+      }
       diagnostics.warning(
         .releaseChange,
         "this upgrades \(before.folder) from release \(release.version) to \(target.version)",
         at: releaseMark,
-        help: "follow these steps, one broker at a time; see docs/upgrade.md for the commands",
+        help: "follow the steps below; docs/upgrade.md explains them",
         notes: [note] + notes(of: texts)
       )
     }
@@ -140,10 +145,6 @@ extension ChangeCheck {
   ///
   /// Any steps before the first such step are preparations.
   private static let setRelease = "set `release:"
-  /// The text that separates the two halves of a `setRelease` step.
-  ///
-  /// The first half describes the profile change, and the second half describes the deployment.
-  private static let rendering = ", render, and "
 
   /// The instructions for each step of an upgrade.
   private func texts(of steps: [UpgradeStep], from release: Release, _ first: NodeFacts) -> [String] {
@@ -170,11 +171,8 @@ extension ChangeCheck {
       }
       texts += current.notes(to: next, running: first.running)
       texts.append(
-        "\(Self.setRelease) \(next.version)`\(additions.isEmpty ? "" : " with \(listed(additions))"), render, and replace "
-          + (isRolled ? "the instances one at a time" : "the instance")
-          + (current.owner == next.owner
-            ? ""
-            : ". A restart is not enough, because the data directories must get the new owner \(next.owner.uid):\(next.owner.gid)")
+        "\(Self.setRelease) \(next.version)`\(additions.isEmpty ? "" : " with \(listed(additions))"), render, and run "
+          + "`\(before.script) roll`"
       )
       if isPinned && isLast {
         texts.append(

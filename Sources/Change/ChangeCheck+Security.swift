@@ -66,7 +66,10 @@ extension ChangeCheck {
     )
     // Tell the user to add the ZooKeeper ACLs by hand. `roll` adds them only in a staged rollout, and a single node is
     // secured in one step.
-    if cluster.mode == .zookeeper, !first.isSecured { take([replacing, addZooKeeperACLs], for: Self.security) }
+    if cluster.mode == .zookeeper, !first.isSecured {
+      addOrderedChange(Self.security)
+      order.ends.append(addZooKeeperACLs)
+    }
   }
 
   private func securingStage(from first: NodeFacts, to next: NodeFacts) -> StageKind? {
@@ -151,7 +154,8 @@ extension ChangeCheck {
       return true
     }
     if first.variable("KAFKA_ZOOKEEPER_SET_ACL")?.text != "true" {
-      take([replacing], after: removeZooKeeperACLs, for: Self.security)
+      addOrderedChange(Self.security)
+      order.preparations += removeZooKeeperACLs
       return true
     }
     diagnostics.error(
@@ -193,7 +197,6 @@ extension ChangeCheck {
 
   private static let newFiles = "deploy that change to every broker"
   private static let security = Stage.Change.security.name
-  private var replacing: String { "replace the instances one at a time with `\(before.script) roll`" }
 
   /// The steps that secure a running cluster without disconnecting brokers or clients.
   private var securingStages: [String] {

@@ -135,7 +135,7 @@ package struct ChangeCheck: DiagnosticReporter {
     // Don't add a launch step for new ZooKeeper nodes: the steps of the ensemble change already launch them.
     let servers = ordered.contains(Self.ensemble) ? cluster.metadata.nodes.map(\.id) : []
     let new = newNodes.filter { !servers.contains($0) }
-    if !order.steps.isEmpty, !new.isEmpty { order.ends.append(ChangePlan.launching(new, before.script)) }
+    if !order.steps.isEmpty, !new.isEmpty { order.ends.append(ChangePlan.launching(new, in: before.folder, cluster)) }
     if !newNodes.isEmpty {
       let ids = after.map { String($0.id) }.joined(separator: ",")
       order.ends.append("`\(before.script) move \(ids)` rebalances the partitions across all brokers")
@@ -169,7 +169,7 @@ package struct ChangeCheck: DiagnosticReporter {
 
   /// Converts steps into numbered notes for a diagnostic.
   func notes(of steps: [String]) -> [Diagnostic.Note] {
-    steps.enumerated().map { Diagnostic.Note("step \($0 + 1): \($1)", at: nil) }
+    steps.enumerated().map { Diagnostic.Note("\(ChangePlan.stepLabel)\($0 + 1): \($1)", at: nil) }
   }
 
   /// The nodes that exist both before and after the change.

@@ -71,6 +71,9 @@ package struct ChangePlan: Sendable {
   package let groups: [Group]
   /// The steps in order; empty if there is nothing to do.
   package let steps: [String]
+  /// What the user must see to before the steps, in resources that `cluster.sh` doesn't manage.
+  let prerequisites: [String]
+  let cluster: Cluster
   /// Whether the change was rejected as destructive, in which case there are no steps.
   package let isRefused: Bool
   let files: [(path: String, change: String)]
@@ -116,6 +119,7 @@ package struct ChangePlan: Sendable {
     }
     self.folder = folder
     self.groups = groups
+    self.cluster = cluster
     self.isRefused = isRefused
     topics = isRefused ? [] : order.topics
     self.files = files.map { file in
@@ -129,7 +133,7 @@ package struct ChangePlan: Sendable {
     func help(for groups: [Group]) -> [String] {
       var steps: [(help: String, group: Group)] = []
       for group in groups {
-        guard let help = group.help(folder, isOrdered: !order.steps.isEmpty) else { continue }
+        guard let help = group.help(folder, cluster, isOrdered: !order.steps.isEmpty) else { continue }
         if let place = steps.firstIndex(where: { $0.help == help }) {
           steps[place].group.brokers = (steps[place].group.brokers + group.brokers).sorted()
         } else {
@@ -162,6 +166,7 @@ package struct ChangePlan: Sendable {
       order.steps.isEmpty
       && (stage?.change.altersQuorum == true || !order.topics.isEmpty
         || groups.contains { [.users, .restart, .replacement].contains($0.action) })
+    prerequisites = isNew ? [] : Self.prerequisites(of: groups, files, in: folder, cluster)
     steps =
       isRefused
       ? []
@@ -175,9 +180,13 @@ package struct ChangePlan: Sendable {
   private static func merging(repeatedCommandsIn steps: [String]) -> [String] {
     var all: [String] = []
     for step in steps {
-      let command = step.begins(with: "`") ? "`\(step.split(at: "`")[0])` " : nil
-      if let command, let last = all.last, last.begins(with: command), let effect = step.rest(after: command) {
-        all[all.count - 1] = "\(last), and \(effect)"
+      let parts = step.split(at: "`", maxSplits: 2, omittingEmptySubsequences: false)
+      // A step is a command and its effect, perhaps after the brokers that it applies to.
+      if parts.count == 3, parts[0].isEmpty || parts[0].begins(with: "broker"), parts[1].includes("/cluster.sh"),
+        let last = all.last, last.begins(with: "`\(parts[1])` ") || last.includes(": `\(parts[1])` ")
+      {
+        let brokers = parts[0].isEmpty ? "" : " (\(parts[0].before(":")))"
+        all[all.count - 1] = "\(last)\(last.begins(with: "`") ? ", and" : ". It also")\(parts[2])\(brokers)"
       } else {
         all.append(step)
       }
@@ -199,7 +208,12 @@ package struct ChangePlan: Sendable {
       guard case .other = content else { return false }
       return path.ends(with: "/launch-template.json") || !paths.allSatisfy { !path.begins(with: $0) }
     }
-    return isForAWS ? ["`\(script(in: folder)) launch` deploys the new files to AWS"] : []
+    return isForAWS ? ["`\(launchCommand(in: folder, cluster))` deploys the new files to AWS"] : []
+  }
+
+  /// If the user must resize their own Auto Scaling group next, `launch` must not wait for its instances.
+  private static func launchCommand(in folder: String, _ cluster: Cluster) -> String {
+    "\(script(in: folder)) launch\(cluster.needsOwnGroup ? " --no-wait" : "")"
   }
 
   static func applyingTopics(in folder: String) -> String {
@@ -207,8 +221,15 @@ package struct ChangePlan: Sendable {
   }
 
   /// The step that adds nodes to a running cluster.
-  static func launching(_ brokers: [Int], _ script: String) -> String {
-    "`\(script) launch` launches \(Group.name(of: brokers))"
+  static func launching(_ brokers: [Int], in folder: String, _ cluster: Cluster) -> String {
+    let (launch, who) = (launchCommand(in: folder, cluster), Group.name(of: brokers))
+    if cluster.needsOwnGroup {
+      return "`\(launch)` creates blank data volumes for \(who). Then set the minimum, desired and maximum "
+        + "capacity of your Auto Scaling group to \(cluster.nodes.count)"
+    }
+    return cluster.isLaunchedOnlyByHand
+      ? "launch \(who) with the commands in \(folder)/README.md, leaving out those for resources that exist"
+      : "`\(launch)` launches \(who)"
   }
 
   /// The shell command that runs the `cluster.sh` in an output directory.
@@ -240,11 +261,11 @@ extension ChangePlan.Group {
   /// The instruction that tells the user how to update these nodes.
   ///
   /// If `isOrdered` is true, the instruction describes a manual update, because `roll` would not follow the required order.
-  func help(_ folder: String, isOrdered: Bool = false) -> String? {
+  func help(_ folder: String, _ cluster: Cluster, isOrdered: Bool = false) -> String? {
     let script = ChangePlan.script(in: folder)
     return switch action {
     case .nothing: nil
-    case .launch: ChangePlan.launching(brokers, script)
+    case .launch: ChangePlan.launching(brokers, in: folder, cluster)
     case .users:
       "`\(script) roll` applies the users and ACLs, and lists any that are no longer in the profile; "
         + "they stay active until you delete them"

@@ -30,7 +30,7 @@ package struct Diagnostic: Error, Sendable {
   package let help: String?
   /// Suggested lines of YAML, printed below the help.
   package let example: [String]
-  package let notes: [Note]
+  package fileprivate(set) var notes: [Note]
 
   package init(
     _ severity: Severity,
@@ -138,6 +138,11 @@ package struct Diagnostics: Sendable {
     var ordered = self
     ordered.kept = ranks.sorted(by: <).map { kept[$0.3] }
     return ordered
+  }
+
+  /// Removes the notes that satisfy a predicate from every diagnostic.
+  package mutating func removeNotes(where isRemoved: (Diagnostic.Note) -> Bool) {
+    for index in kept.indices { kept[index].notes.removeAll(where: isRemoved) }
   }
 
   /// The diagnostics that satisfy a predicate.

@@ -87,11 +87,11 @@ import Testing
     )
     let output = try scratch.run(["render", "shop.yaml"]).output
     func command(_ verb: String, _ range: String) -> String {
-      "for PORT in 8081 8082 9092 29092; do aws ec2 \(verb)-security-group-ingress --region us-east-1 --group-id GROUP --protocol tcp --port $PORT "
+      "; for PORT in 8081 8082 9092 29092; do aws ec2 \(verb)-security-group-ingress --region us-east-1 --group-id $GROUP --protocol tcp --port $PORT "
         + "--cidr \(range); done\n"
     }
-    #expect(output.contains("  step 1: \(command("authorize", "10.1.0.0/16"))"), "\(output)")
-    #expect(output.contains("  step 2: \(command("revoke", "10.0.0.0/8"))"), "\(output)")
+    #expect(output.contains("\(command("authorize", "10.1.0.0/16"))  step 2: GROUP=$(aws "), "\(output)")
+    #expect(output.hasSuffix(command("revoke", "10.0.0.0/8")), "\(output)")
     #expect(try rendered(then: Self.three).run(["check", "shop.yaml"]).errors.contains("ranges-changed") == false)
   }
 
@@ -142,7 +142,6 @@ import Testing
     #expect(
       outcome.output.contains(
         """
-          brokers 1, 2 and 3: the change to /etc/kafka-node/acls needs no restart, but must be applied
           next: brokers 1, 2 and 3: `./output/shop/cluster.sh roll` applies the users and ACLs, and lists any that are no longer in \
         the profile; they stay active until you delete them
 

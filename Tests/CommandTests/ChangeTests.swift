@@ -52,32 +52,33 @@ import Testing
     }
   }
 
-  @Test func `an upgrade is rendered, with its steps on standard error`() throws {
+  @Test func `check lists the steps of an upgrade as notes, and render as its plan`() throws {
     let scratch = try rendered()
     let change = ["prod", "--set", "release=7.9.8", "--set", "broker.inter.broker.protocol.version=3.1"]
-    for command in ["check", "render"] {
-      let outcome = try scratch.run([command] + change)
-      #expect(outcome.status == 0)
-      #expect(
-        outcome.errors.contains(
-          """
-          --set:1:9: warning: this upgrades output/prod from release 7.1.0 to 7.9.8 [release-change]
-            release=7.9.8
-                    ^~~~~
-            help: follow these steps, one broker at a time; see docs/upgrade.md for the commands
-          output/prod/broker-1/docker-compose.yml:19:12: note: the previous render set the release here
-                image: confluentinc/cp-kafka:7.1.0
-                       ^~~~~~~~~~~~~~~~~~~~~~~~~~~
-          kafka-cloud-init: note: step 1: set `release: 7.9.8` with `inter.broker.protocol.version: 3.1` under `broker`, \
-          render, and replace the instances one at a time
-          kafka-cloud-init: note: step 2: remove `inter.broker.protocol.version`, run `render`, and follow the steps that it \
-          prints. After this step, you can't downgrade
+    let outcome = try scratch.run(["check"] + change)
+    #expect(outcome.status == 0)
+    #expect(
+      outcome.errors.contains(
+        """
+        --set:1:9: warning: this upgrades output/prod from release 7.1.0 to 7.9.8 [release-change]
+          release=7.9.8
+                  ^~~~~
+          help: follow the steps below; docs/upgrade.md explains them
+        output/prod/broker-1/docker-compose.yml:19:12: note: the previous render set the release here
+              image: confluentinc/cp-kafka:7.1.0
+                     ^~~~~~~~~~~~~~~~~~~~~~~~~~~
+        kafka-cloud-init: note: step 1: set `release: 7.9.8` with `inter.broker.protocol.version: 3.1` under `broker`, \
+        render, and run `./output/prod/cluster.sh roll`
+        kafka-cloud-init: note: step 2: remove `inter.broker.protocol.version`, run `render`, and follow the steps that it \
+        prints. After this step, you can't downgrade
 
-          """
-        ),
-        "\(outcome.errors)"
-      )
-    }
+        """
+      ),
+      "\(outcome.errors)"
+    )
+    let written = try scratch.run(["render"] + change)
+    #expect(written.errors.contains("[release-change]") && !written.errors.contains("step 1"))
+    #expect(written.output.contains("  step 2: when you no longer need to downgrade, remove "), "\(written.output)")
     let again = try scratch.run(["check"] + change)
     #expect(again.status == 0 && !again.errors.contains("step 1"))
   }

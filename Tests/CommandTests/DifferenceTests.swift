@@ -49,6 +49,8 @@ import Testing
 
         output/kraft-prod
           brokers 1, 2 and 3: the change to `controller` and `broker` needs a restart
+          first: if you use a launch template other than `kraft-prod-broker-ID`, add a version to it with the user-data \
+        output/kraft-prod/broker-ID/user-data.yaml
           next: brokers 1, 2 and 3: `./output/kraft-prod/cluster.sh roll` restarts the brokers one at a time
 
         """

@@ -18,7 +18,7 @@ import Testing
     let outcome = try scratch.run(["init", "orders", "--cluster-id", Self.id])
     #expect(
       outcome.output == """
-        profiles/orders.yaml: 3 brokers of Kafka 4.3 (Confluent Platform 8.3.0), about 282 USD a month
+        profiles/orders.yaml: 3 brokers of Kafka 4.3 (Confluent Platform 8.3.0), about 282 USD a month at us-east-1 prices
           next: kafka-cloud-init render orders
 
         """
@@ -150,11 +150,8 @@ import Testing
     #expect(try scratch.read("profiles/new.yaml").split(separator: "\n").filter { !$0.contains("# ") }.count <= 25)
     let rendered = try scratch.run(["render", "new"])
     #expect(rendered.status == 0, "\(rendered.errors)")
-    #expect(
-      rendered.output.hasSuffix(
-        " ./output/new/cluster.sh launch; output/new/README.md has the steps\n"
-      )
-    )
+    let next = form == "launch-template" ? "paste output/new/" : "./output/new/cluster.sh launch; "
+    #expect(rendered.output.contains("  next: \(next)"))
     #expect(try scratch.run(["render", "new"]).output.hasSuffix("  nothing changes\n"))
   }
 
@@ -171,6 +168,14 @@ import Testing
     #expect(rendered.status == 0 && !rendered.errors.contains("note:"), "\(rendered.errors)")
     #expect(rendered.output.contains("next: paste output/orders/brokers/user-data."))
     #expect(try scratch.tree("output").keys.filter { $0.hasSuffix("launch-template.json") }.count == 1)
+  }
+
+  @Test func `--asg reports all missing arguments at once`() throws {
+    let outcome = try scratch.run(["init", "--asg"])
+    #expect(outcome.status == 64)
+    for missing in ["NAME", "--zones", "--hosted-zone"] {
+      #expect(outcome.errors.contains(missing), "\(outcome.errors)")
+    }
   }
 
   @Test func `--asg with a stack needs no hosted zone, because the stack creates one`() throws {

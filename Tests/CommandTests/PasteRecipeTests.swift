@@ -21,6 +21,7 @@ import Testing
   ///   - withTerraform: whether to use the README's Terraform configuration instead of the steps that it replaces.
   ///   - after: commands to run after the recipe.
   /// - Returns: the output of the inspection, the last line of the recipe's check, and the output of `after`.
+  /// - Throws: if a command fails.
   private func follow(_ setup: String, withTerraform: Bool = false, after: String = "") throws -> String {
     let scratch = try Scratch()
     try scratch.write("MOUNT=$LAB/node BOOTSTRAP=localhost:29092\n", to: "lab/node/node.env")
@@ -63,6 +64,8 @@ import Testing
       """
       ls output/orders | sed -n 's/^broker-//p' > lab/brokers
       grep -qs AttachVolume output/orders/iam/policy* || touch lab/no-claim
+      # The stand-in's nodes claim their volumes when these are listed, which a waiter doesn't do through it.
+      aws() { if [ "$2" = wait ]; then command aws ec2 describe-volumes > /dev/null; fi; command aws "$@"; }
       {
       \(blocks.joined())
       } > log
@@ -115,22 +118,28 @@ import Testing
     let after = """
       aws ec2 describe-volumes --filters Name=tag:kafka-broker-id,Values=1 --query "Volumes[].Tags[?Key=='cost center'][].Value" --output text
       kafka-cloud-init render orders --set nodes.count=6 &> log
-      output/orders/cluster.sh launch --no-wait &> log
+      output/orders/cluster.sh launch --no-wait --blank-volumes &> log
       inspect > log
       head -n 1 log
       """
     #expect(try follow(setup, after: after) == Self.group + "a, \"b\" \\ it's $DIRECTORY\ninstances: 3\n")
   }
 
-  @Test func `status shows a group's instances that have no volume yet`() throws {
+  @Test func `without route53, a group gets its DNS records, and status shows its instances that have no volume yet`()
+    throws
+  {
     let after = """
       touch lab/no-claim
       aws ec2 describe-volumes --filters Name=tag:kafka-broker-id,Values=1 --query 'Volumes[].[VolumeId, Attachments[0].InstanceId]' \
         --output text | { read -r volume instance; aws ec2 detach-volume --volume-id $volume --instance-id $instance --device /dev/sdf > log; }
       { output/orders/cluster.sh status || true; } | grep -oE 'booting|no instance|not attached a data volume|cluster.sh launch'
       """
-    let setup = try documented("An Auto Scaling group")
-    #expect(try follow(setup, after: after) == Self.group + "booting\nnot attached a data volume\n")
+    let setup = """
+      kafka-cloud-init init orders \(Self.zones) --delivery launch-template
+      kafka-cloud-init render orders --set identity=volume
+      """
+    let expected = Self.group.replacing("192.0.2.1", with: "instance") + "booting\nnot attached a data volume\n"
+    #expect(try follow(setup, after: after) == expected)
   }
 
   @Test func `a secured cluster with a bundle gets its roles, CA and bundle`() throws {
@@ -163,11 +172,11 @@ import Testing
   }
 
   @Test(arguments: [
-    "instance.operating_system=debian-13 --set instance.key_name=ops", "instance.profile=own",
+    "instance.profile=own",
     "nodes='[{id: 1, host: kafka.internal, zone: us-east-1a, address: 172.31.0.9}]'",
     "nodes='[{id: 1, host: kafka.internal}]'",
   ])
-  func `a broker with SSH, its own role, a fixed address or no zone is reachable`(setting: String) throws {
+  func `a broker with its own role, a fixed address or no zone is reachable`(setting: String) throws {
     let setup = """
       aws iam create-role --role-name own --assume-role-policy-document '{}'
       aws iam create-instance-profile --instance-profile-name own
@@ -177,6 +186,15 @@ import Testing
       """
     let found = try follow(setup)
     #expect(found.hasPrefix("instances: 1\n") && found.hasSuffix("healthy\n"), "\(found)")
+  }
+
+  @Test func `a broker on Debian is reachable over SSH, and status gives the cause when it is not`() throws {
+    let setup = """
+      kafka-cloud-init init orders --brokers 1 --zones us-east-1a --delivery launch-template
+      kafka-cloud-init render orders --set instance.operating_system=debian-13
+      """
+    let after = "touch lab/shut; { output/orders/cluster.sh status || true; } | grep -o 'It has no IAM role'"
+    #expect(try follow(setup, after: after).hasSuffix("healthy\nIt has no IAM role\n"))
   }
 
   @Test func `each broker gets its own group from the files of delivery autoscaling`() throws {

@@ -72,6 +72,66 @@ import Testing
     #expect(errors.firstMatch(of: /so it defaults to `delivery: \[(.*)\]`/).map { String($0.1) } == format)
   }
 
+  @Test(arguments: [
+    ["asg"], ["kraft-prod", "--set", "instance.security_groups=[sg-01234567]"],
+    ["kraft-prod", "--set", "network.vpc=vpc-01234567"],
+  ])
+  func `launch is not suggested if it would ignore the profile's group or VPC`(arguments: [String]) throws {
+    let outcome = try scratch.run(["render"] + arguments)
+    #expect(outcome.output.contains("next: paste ") && !outcome.output.contains("cluster.sh launch"))
+    for page in ["README.md", "index.html"] {
+      #expect(try !scratch.read("output/\(arguments[0])/\(page)").contains("cluster.sh launch"))
+    }
+  }
+
+  @Test func `a stack with a security group but no VPC starts with choosing the VPC`() throws {
+    let output = try scratch.run(["render", "shop", "--set", "instance.security_groups=[sg-01234567]"]).output
+    #expect(output.contains("choosing the VPC") && !output.contains("cluster.sh launch"), "\(output)")
+    #expect(try scratch.read("output/shop/README.md").contains("Unless `sg-01234567` is in your default VPC"))
+  }
+
+  /// Renders a cluster that is pasted, and returns what `render` prints for a change.
+  private func change(_ more: String, to setting: String) throws -> String {
+    try scratch.write(Self.three + "delivery: [launch-template]\n" + more, to: "profiles/shop.yaml")
+    #expect(try scratch.run(["render", "shop"]).status == 0)
+    return try scratch.run(["render", "shop", "--set", setting]).output
+  }
+
+  private static let group =
+    "identity: volume\nroute53: {zone_id: Z0123456789}\nservices: {controller: {on: [1, 2, 3]}, broker: }\n"
+
+  @Test func `a new instance type must go into the user's own launch template before roll`() throws {
+    let output = try change(Self.group, to: "instance.type=m5.xlarge")
+    let template =
+      /first: if you use a launch template other than `shop-brokers`.* InstanceType .*\n  next: .*cluster.sh roll`/
+    #expect(output.contains(template) && !output.contains("DNS"), "\(output)")
+  }
+
+  @Test func `without route53, a replacement comes with a reminder of the DNS records`() throws {
+    #expect(try change("", to: "instance.type=m5.xlarge").contains("first: be ready to update the DNS record"))
+  }
+
+  @Test func `new brokers join the user's own Auto Scaling group`() throws {
+    let output = try change(Self.group, to: "nodes.count=6")
+    #expect(output.contains("capacity of your Auto Scaling group to 6") && !output.contains("launches"), "\(output)")
+  }
+
+  @Test func `the compose file points clients to a listener that they can reach`() throws {
+    #expect(try scratch.run(["render", "dev"]).status == 0)
+    #expect(try scratch.read("output/dev/broker-1/docker-compose.yml").contains("# Clients use PLAINTEXT.\n"))
+  }
+
+  @Test(arguments: [("eu-west-1a", true), ("us-east-1a", false), ("ap-northeast-2a", false)])
+  func `a price from another region is marked as such`(zone: String, isMarked: Bool) throws {
+    let created = try scratch.run(["init", "orders", "--zones", zone]).output
+    #expect(try scratch.run(["render", "orders"]).status == 0)
+    for text in try [created]
+      + ["README.md", "index.html", "cluster.sh"].map({ try scratch.read("output/orders/\($0)") })
+    {
+      #expect(text.contains(" at us-east-1 prices (those of eu-west-1 are unknown)") == isMarked)
+    }
+  }
+
   @Test func `clients of kraft-dev are given port 9092, which advertises the host name`() throws {
     #expect(try scratch.run(["render", "kraft-dev"]).status == 0)
     #expect(try scratch.read("output/kraft-dev/README.md").contains("\n    kafka.example.com:9092\n"))

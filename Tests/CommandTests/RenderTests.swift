@@ -50,8 +50,8 @@ import Testing
     #expect(lines[0] == "output/dev: 1 node")
     #expect(
       lines[1]
-        == "  next: paste output/dev/broker-1/user-data.yaml into a launch template, or run ./output/dev/cluster.sh launch; "
-        + "output/dev/README.md has the steps"
+        == "  next: paste output/dev/broker-1/user-data.yaml into a launch template; "
+        + "output/dev/README.md (or index.html) has every command"
     )
     #expect(lines[2] == "output/prod: 3 nodes")
   }

@@ -83,10 +83,12 @@ import Testing
     #expect(steps.firstIndex { $0.contains("replace") } ?? 0 > 2)
   }
 
-  @Test func `a new release is deployed to AWS before the instances are replaced`() throws {
-    let output = try outcome(profile(release: "8.2.0"), then: profile(), "render").output
-    #expect(output.contains("step 1: `./output/shop/cluster.sh launch` deploys the new files to AWS"), "\(output)")
-    #expect(output.contains("step 2: replace the instances one at a time\n"), "\(output)")
+  @Test func `an upgrade has one list of steps, which starts with roll`() throws {
+    let outcome = try outcome(profile(release: "8.2.0"), then: profile(), "render")
+    let steps = (outcome.errors + outcome.output).matches(of: /step \d: .*/).map(\.0)
+    try #require(steps.count == 2, "\(outcome.errors)\(outcome.output)")
+    #expect(steps[0].contains("`./output/shop/cluster.sh roll`") && steps[1].contains("finalize the upgrade"))
+    #expect(!outcome.output.contains("cluster.sh launch") && !outcome.output.contains("copy broker-ID"))
   }
 
   @Test func `changing PLAIN users needs a restart, because Kafka reads them at startup`() throws {

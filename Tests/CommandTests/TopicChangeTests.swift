@@ -45,7 +45,8 @@ import Testing
     let changes = "partitions from 1 to 2; retention.ms from the default to 9; segment.ms from 5 to the default"
     let plan = try scratch.run(["diff", "./shop.yaml"]).output
     #expect(
-      plan.contains("\n  topic a: \(before.isEmpty ? "new" : changes)\n  next: `./output/shop/cluster.sh roll` applies")
+      plan.contains("\n  topic a: \(before.isEmpty ? "new" : changes)\n")
+        && plan.contains("\n  next: `./output/shop/cluster.sh roll` applies")
     )
     #expect(try scratch.run(["render", "./shop.yaml"]).status == 0)
     #expect(try hashes() == accepted && !accepted.isEmpty)

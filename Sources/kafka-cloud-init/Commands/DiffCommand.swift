@@ -1,5 +1,6 @@
 import Arguments
 import Change
+import Findings
 import Rendering
 import YAML
 
@@ -37,6 +38,7 @@ enum DiffCommand {
       let difference = DirectoryDifference(of: files, in: plan.folder).text(colour: colour.isOnOutput)
       text += difference + (summary.isEmpty || difference.isEmpty ? "" : "\n") + summary
     }
+    run.diagnostics.removeSteps()
     let status = run.finish()
     if invocation.has(.json) {
       try writeOutput(Node(.sequence(documents)).jsonBytes)

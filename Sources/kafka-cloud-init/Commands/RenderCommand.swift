@@ -75,6 +75,7 @@ enum RenderCommand {
     }
     for replacement in replacements { try replacement.commit() }
     withExtendedLifetime(output) {}
+    run.diagnostics.removeSteps()
     let status = run.finish()
     if status == .success && invocation.has(.json) {
       try writeOutput(Node(.sequence(plans.map(\.json))).jsonBytes)
@@ -97,14 +98,15 @@ enum RenderCommand {
   }
 
   private static func nextStep(for rendering: Rendering, in directory: String) -> String {
-    let launch = "\("\(directory)/\(ClusterScript.path)".command) launch"
-    let steps = "\(directory)/README.md has the steps"
-    guard rendering.cluster.forms.first?.value == .launchTemplate, let first = rendering.launches.first else {
-      return "\(launch); \(steps)"
+    let cluster = rendering.cluster
+    let pages = "\(directory)/README.md (or index.html)"
+    guard cluster.launchForm == .launchTemplate, let first = rendering.launches.first else {
+      if cluster.mayLaunchInWrongVPC { return "follow \(pages), which starts with choosing the VPC" }
+      return "\("\(directory)/\(ClusterScript.path)".command) launch; \(pages) has the steps"
     }
     let file = "\(directory)/\(first.launch.folder)/user-data.\(first.form.fileExtension)"
     let others = rendering.launches.count > 1 ? " (one for each broker)" : ""
-    return "paste \(file) into a launch template\(others), or run \(launch); \(steps)"
+    return "paste \(file) into a launch template\(others); \(pages) has every command"
   }
 
   private static func renderOne(_ invocation: Invocation) throws(FileError) -> ExitStatus {

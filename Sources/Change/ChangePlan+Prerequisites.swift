@@ -1,0 +1,47 @@
+import Catalog
+import Cluster
+import Findings
+import Text
+
+/// The changes that only the user can make, because `cluster.sh` doesn't know their launch templates or their DNS.
+extension ChangePlan {
+  static func prerequisites(of groups: [Group], _ files: [FileChange], in folder: String, _ cluster: Cluster)
+    -> [String]
+  {
+    [ownTemplate(groups, files, folder, cluster), ownRecords(groups, cluster)].compactMap(\.self)
+  }
+
+  /// Any change of the user-data counts.
+  ///
+  /// Even if a restart applies it now, a later instance would boot the old configuration.
+  private static func ownTemplate(_ groups: [Group], _ files: [FileChange], _ folder: String, _ cluster: Cluster)
+    -> String?
+  {
+    let changed = files.filter { if case .gone = $0.content { false } else { true } }.map(\.path)
+    let launches = cluster.launches.filter { launch in
+      changed.contains { $0.isSame(as: "\(launch.folder)/launch-template.json") }
+    }
+    guard cluster.launchForm == .launchTemplate, let first = launches.first else { return nil }
+    let directory = launches.count == 1 ? first.folder : "broker-ID"
+    // If the user-data is also written in another encoding, that file is the one to paste.
+    let userData = changed.compactMap { $0.rest(after: "\(first.folder)/user-data.") }
+    let file = (userData.first { $0 != "yaml" } ?? userData.first).map {
+      "the user-data \(folder)/\(directory)/user-data.\($0)"
+    }
+    let settings = Set(
+      groups.flatMap(\.parts).compactMap { if case .launchTemplate(let name) = $0 { name } else { nil } }
+    )
+    let template = "\(folder)/\(directory)/launch-template.json"
+    let content = [file, settings.isEmpty ? nil : "the \(listed(settings.sorted())) of \(template)"].compactMap(\.self)
+    return "if you use a launch template other than `\(cluster.name)-\(directory)`, add a version to it with "
+      + (content.isEmpty ? "the settings of \(template)" : listed(content))
+  }
+
+  private static func ownRecords(_ groups: [Group], _ cluster: Cluster) -> String? {
+    guard !cluster.hostNamesFollowInstances, groups.contains(where: { [.launch, .replacement].contains($0.action) })
+    else { return nil }
+    let exception = cluster.commonDomain.map { ", unless the VPC has a private hosted zone for `\($0)`" } ?? ""
+    return
+      "be ready to update the DNS record of each new instance as soon as `cluster.sh` prints its address\(exception)"
+  }
+}
