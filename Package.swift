@@ -21,10 +21,10 @@ let text: [Target.Dependency] = ["Text", "Findings"]
 let facts: [Target.Dependency] = text + ["YAML", "Catalog"]
 let cluster: [Target.Dependency] = facts + ["Services", "Cluster"]
 let compose: [Target.Dependency] = cluster + ["Compose"]
-let change: [Target.Dependency] = compose + ["Change"]
-let bootstrap: [Target.Dependency] = change + ["Bootstrap"]
+let bootstrap: [Target.Dependency] = compose + ["Bootstrap"]
 let delivery: [Target.Dependency] = bootstrap + ["Delivery"]
-let rendering: [Target.Dependency] = delivery + ["Operations", "Pages", "Rendering"]
+let state: [Target.Dependency] = delivery + ["Operations", "State"]
+let rendering: [Target.Dependency] = state + ["Change", "Pages", "Rendering"]
 
 let package = Package(
   name: "kafka-cloud-init",
@@ -47,12 +47,13 @@ let package = Package(
     .target(name: "Profile", dependencies: facts + ["CTexts"]),
     .target(name: "Cluster", dependencies: facts + ["Profile", "Services"]),
     .target(name: "Compose", dependencies: cluster),
-    .target(name: "Change", dependencies: compose),
     .target(name: "Bootstrap", dependencies: compose + ["CZlib", "CSteps"], exclude: ["Steps"]),
     .target(name: "Delivery", dependencies: bootstrap),
     .target(name: "Operations", dependencies: delivery + ["CSteps"], exclude: ["Commands"]),
     .target(name: "Pages", dependencies: delivery),
-    .target(name: "Rendering", dependencies: delivery + ["Operations", "Pages"]),
+    .target(name: "State", dependencies: delivery + ["Operations"]),
+    .target(name: "Change", dependencies: state),
+    .target(name: "Rendering", dependencies: state + ["Change", "Pages"]),
     .target(name: "Verification", dependencies: cluster),
     .target(name: "Arguments", dependencies: text),
     .executableTarget(

@@ -1,8 +1,9 @@
-import Findings
-import Text
 import Catalog
 import Cluster
+import Findings
 import Services
+import State
+import Text
 
 /// Checks changes to where the cluster's CA is stored and to the KMS key that encrypts it.
 extension ChangeCheck {

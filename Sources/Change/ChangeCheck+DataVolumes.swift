@@ -1,8 +1,9 @@
-import Findings
-import Text
 import Catalog
 import Cluster
+import Findings
 import Services
+import State
+import Text
 
 extension ChangeCheck {
   /// Checks changes to existing data volumes.

@@ -1,6 +1,7 @@
 import Catalog
 import Cluster
 import Findings
+import State
 import Text
 
 /// Warns if an upgrade makes one of Kafka's defaults stricter.

@@ -1,8 +1,9 @@
-import Services
-import Text
 import Catalog
-import Findings
 import Cluster
+import Findings
+import Services
+import State
+import Text
 
 /// Checks what a change would make EC2, Terraform or CloudFormation do to running instances and their data volumes.
 extension ChangeCheck {
@@ -251,12 +252,5 @@ extension ChangeCheck {
       help:
         "replace the instances one at a time with `\(before.script) replace ID`. Afterwards, delete the old instance profile and its role"
     )
-  }
-}
-
-extension Cluster {
-  /// Whether new brokers launch automatically when a change is deployed.
-  var launchesByItself: Bool {
-    keepsState || hasGroups && hasVolumeIdentity
   }
 }

@@ -1,7 +1,8 @@
-import Findings
-import Text
 import Cluster
+import Findings
 import Services
+import State
+import Text
 
 /// A change to the servers in the ZooKeeper ensemble.
 ///

@@ -1,7 +1,8 @@
 import Catalog
-import Findings
 import Cluster
+import Findings
 import Services
+import State
 import Text
 
 /// Checks changes to host names and addresses.

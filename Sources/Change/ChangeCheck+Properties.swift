@@ -1,7 +1,8 @@
-import Findings
-import Text
 import Catalog
 import Cluster
+import Findings
+import State
+import Text
 
 /// Checks how changed broker properties affect topics and writes.
 extension ChangeCheck {

@@ -1,6 +1,7 @@
 import Cluster
 import Findings
 import Services
+import State
 import Text
 
 /// Checks changes to the KRaft quorum.

@@ -1,6 +1,7 @@
 import Catalog
 import Cluster
 import Findings
+import State
 import Text
 
 /// Warns about retention changes that delete existing records.

@@ -1,8 +1,9 @@
-import Findings
-import Text
 import Catalog
 import Cluster
+import Findings
 import Services
+import State
+import Text
 
 /// Checks changes between a plaintext and a secured cluster, in either direction.
 extension ChangeCheck {

@@ -1,8 +1,9 @@
-import Findings
-import Text
 import Catalog
 import Cluster
+import Findings
 import Services
+import State
+import Text
 
 /// Warns about services that would be removed from the nodes, perhaps unintentionally.
 extension ChangeCheck {

@@ -2,6 +2,7 @@ import Catalog
 import Cluster
 import Findings
 import Services
+import State
 import Text
 
 /// The gates and one-off commands of each stage, which are functions in Operations/Commands/stage*.sh.

@@ -2,6 +2,7 @@ import Catalog
 import Cluster
 import Findings
 import Services
+import State
 import Text
 import YAML
 

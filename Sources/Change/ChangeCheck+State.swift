@@ -1,7 +1,8 @@
-import Findings
 import Catalog
 import Cluster
+import Findings
 import Services
+import State
 
 extension ChangeCheck {
   /// The first node that runs the service both before and after the change.

@@ -1,5 +1,6 @@
 import Cluster
 import Findings
+import State
 import Text
 
 /// Compares the topics in the profile with the topics of the previous render.

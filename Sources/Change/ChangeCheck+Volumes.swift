@@ -1,6 +1,7 @@
-import Findings
 import Cluster
+import Findings
 import Services
+import State
 
 /// Checks that containers keep their data directories.
 extension ChangeCheck {

@@ -1,8 +1,9 @@
-package import Findings
-import Text
 import Catalog
 package import Cluster
+package import Findings
 import Services
+package import State
+import Text
 
 /// Compares a profile with the deployed cluster, reports destructive changes, and lists the steps that apply the other changes.
 package struct ChangeCheck: DiagnosticReporter {

@@ -1,3 +1,4 @@
+import State
 import Text
 
 /// A file in a cluster's output directory that a render would change.
@@ -31,32 +32,7 @@ package struct FileChange: Sendable {
       // Ignore the lines that list hashes for `roll`. A hash changes only when something else does, and that other change is reported.
       (old, new) = (AcceptedHashes.removed(from: old), AcceptedHashes.removed(from: new))
     }
-    if old == new || Self.text(old) == Self.text(new) { return nil }
+    if old == new || old.normalizedText == new.normalizedText { return nil }
     content = .other(old: old, new: new)
-  }
-
-  /// Normalizes the byte order mark, line endings and trailing whitespace, which editors, Windows and git may change.
-  package static func text(_ bytes: [UInt8]) -> [UInt8] {
-    let hasMark = bytes.starts(with: [0xEF, 0xBB, 0xBF] as [UInt8])
-    var text: [UInt8] = []
-    text.reserveCapacity(bytes.count + 1)
-    /// The index after the line's last non-blank byte.
-    var end = 0
-    for byte in hasMark ? bytes.dropFirst(3) : bytes[...] {
-      switch byte {
-      case UInt8(ascii: "\n"):
-        text.removeSubrange(end...)
-        text.append(byte)
-        end = text.count
-      case UInt8(ascii: " "), UInt8(ascii: "\t"), UInt8(ascii: "\r"): text.append(byte)
-      default:
-        text.append(byte)
-        end = text.count
-      }
-    }
-    text.removeSubrange(end...)
-    while text.last == UInt8(ascii: "\n") { text.removeLast() }
-    text.append(UInt8(ascii: "\n"))
-    return text
   }
 }

@@ -1,6 +1,7 @@
 import Catalog
 import Cluster
 import Services
+import State
 import Text
 package import YAML
 
@@ -61,7 +62,7 @@ package struct NodeChange: Hashable, Sendable {
 
   private mutating func addComposeFile(from old: Node, to new: Node) {
     if old.isSame(as: new) { return }
-    let (before, after) = (Self.withoutOwn(old), Self.withoutOwn(new, since: old))
+    let (before, after) = (LegacyComposeFile.normalizedForComparison(old), LegacyComposeFile.normalizedForComparison(new, since: old))
     let services = Self.changedKeys(before["services"]?.mapping, after["services"]?.mapping)
     // Count `networks` as changed only if both files have that key. Upgrading this program can add or remove the key
     // without changing the address range.
@@ -81,29 +82,10 @@ package struct NodeChange: Hashable, Sendable {
 
   // MARK: Settings that require a new instance
 
-  /// The variables in node.env that the user controls through the profile; all others are internal.
-  package static let settings: Set = [
-    "CLUSTER", "CLUSTER_ID", "DEVICE", "FORMAT", "MOUNT", "FSTAB_OPTIONS", "OWNER", "REPOSITORY", "DIRECTORY",
-    "INSTANCE_METADATA",
-    "HOST", "HOSTED_ZONE", "NAMESPACE", "HOSTS", "AUTHORITY_PARAMETER", "AUTHORITY_FILE", "CLIENT_MECHANISM",
-    "SECURITY_PROTOCOL",
-    "ZOOKEEPER_ACL",
-  ]
-
-  /// The JSON key under which the render manifest stores a hash of the profile's users and ACLs.
-  package static let rightsKey = "rights"
-
-  /// The variables in node.env whose values are lists.
-  ///
-  /// Removing an item needs no action, because a leftover item on a running node does no harm.
-  package static let lists: Set = [
-    "DATA_DIRECTORIES", "PACKAGES", "SECRETS", "CERTIFICATES", "CERTIFICATE_NAMES", "JAAS", "TLS_LISTENERS", "STEPS",
-  ]
-
   /// Whether changing this render manifest entry requires a new instance.
   static func isOfInstance(_ key: String) -> Bool {
     ["node.env.", "launch_template.", "user_data.", "write_files."].contains { key.begins(with: $0) }
-      && key != "write_files.\(Security.aclsPath)" || key == stepsKey
+      && key != "write_files.\(Security.aclsPath)" || key == NodeEntry.stepsKey
   }
 
   private mutating func addFacts(from old: Mapping, to new: Mapping) {
@@ -112,7 +94,7 @@ package struct NodeChange: Hashable, Sendable {
       if let name = key.rest(after: "node.env.").map(String.init) {
         // Ignore a removed setting: it does no harm on a running node.
         guard let value = new[key] else { continue }
-        if !Self.lists.contains(name) || !Self.words(value, of: name).isSubset(of: Self.words(old[key], of: name)) {
+        if !NodeEntry.lists.contains(name) || !Self.words(value, of: name).isSubset(of: Self.words(old[key], of: name)) {
           variables.append(name)
         }
       } else if let name = key.rest(after: "launch_template.") {
@@ -120,7 +102,7 @@ package struct NodeChange: Hashable, Sendable {
       } else if let name = key.rest(after: "user_data.") {
         add(.replacement, .userData(String(name)))
       } else if let path = key.rest(after: "write_files.") {
-        if path.isSame(as: Security.aclsPath), let rights = old[Self.rightsKey], rights.isSame(as: new[Self.rightsKey])
+        if path.isSame(as: Security.aclsPath), let rights = old[NodeEntry.rightsKey], rights.isSame(as: new[NodeEntry.rightsKey])
         {
           continue
         }

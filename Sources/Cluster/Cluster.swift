@@ -26,8 +26,6 @@ package struct Cluster: Sendable {
   package let kafkaClusterID: Sourced<String>?
   package let migration: Migration?
   package let hasDynamicQuorum: Bool
-  /// The next stage that `cluster.sh roll` applies, if a multi-stage change is in progress.
-  package var stage: Stage?
   package let listeners: [Listener]
   /// The security settings; nil for a cluster without authentication.
   package let security: Security?
@@ -92,7 +90,7 @@ package struct Cluster: Sendable {
   /// The hosted zone in which each node writes its DNS record.
   ///
   /// For an existing zone, the value is the zone id. For a zone that is created with the cluster, it is the domain name.
-  package var hostedZone: String?
+  package let hostedZone: String?
   /// Whether the Auto Scaling groups wait until a new broker is in sync.
   package let hasLifecycleHook: Bool
   package let alarmReceiver: AlarmReceiver?

@@ -14,8 +14,6 @@ package struct Security: Sendable {
 
   /// The file on each node that lists the users and ACLs.
   package static let aclsPath = "/etc/kafka-node/acls"
-  /// The file on each node that holds the users' passwords; only root can read it.
-  package static let passwordsPath = "/etc/kafka-node/keys/passwords"
 
   /// The source location of `security` in the profile.
   package let mark: SourceMark?

@@ -9,7 +9,7 @@ extension CloudFormation {
   /// The logical id prefix for the ingress rules between nodes.
   ///
   /// The full logical id is this prefix followed by the port number.
-  static let keyOfPort = "NodesPort"
+  package static let keyOfPort = "NodesPort"
 
   static let zoneKey = "Zone"
 

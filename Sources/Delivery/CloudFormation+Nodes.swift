@@ -1,28 +1,11 @@
-import Services
-import Findings
-import Cluster
 import Catalog
-import Change
+import Cluster
+import Findings
+import Services
 import Text
 import YAML
 
 extension CloudFormation {
-  static func volumes(in template: Node) -> [DeployedVolume] {
-    (template.mapping?["Resources"]?.mapping?.entries ?? []).compactMap { entry in
-      guard let id = entry.key.rest(after: "Broker").flatMap({ Int($0.before("Volume")) }), entry.key == volumeKey(id),
-        let properties = entry.value.mapping?["Properties"]?.mapping
-      else { return nil }
-      var volume = DeployedVolume(
-        brokerID: id,
-        zone: properties["AvailabilityZone"],
-        size: properties["Size"],
-        encrypted: properties["Encrypted"]
-      )
-      volume.kmsKey = properties["KmsKeyId"]?.scalar?.text
-      return volume
-    }
-  }
-
   package static func volumeKey(_ brokerID: Int) -> String { "Broker\(brokerID)Volume" }
 
   /// The ids of an Auto Scaling group's data volumes.

@@ -113,10 +113,9 @@ extension CloudFormation {
   /// Keeps IAM roles from the previous CloudFormation template that would otherwise be deleted.
   ///
   /// A running instance needs its old role until the instance is replaced.
-  static func addRoles(of before: Node?, _ cluster: Cluster, to resources: inout Mapping) {
+  static func keepRoles(_ before: [Mapping.Entry]?, of cluster: Cluster, to resources: inout Mapping) {
     let keys = ([""] + cluster.launches.map(key)).flatMap { ["\($0)Role", "\($0)Profile"] }
-    for entry in before?.mapping?["Resources"]?.mapping?.entries ?? []
-    where keys.contains(entry.key) && resources[entry.key] == nil {
+    for entry in before ?? [] where keys.contains(entry.key) && resources[entry.key] == nil {
       resources[entry.key] = entry.value
     }
     // kafka-cloud-init 0.1 created one IAM role for all nodes, and running instances may still use it. Without the

@@ -9,6 +9,9 @@ package import YAML
 ///
 /// Types and properties follow the AWS CloudFormation template reference.
 package enum CloudFormation {
+  /// The template's path in the output directory.
+  package static let path = "cloudformation.yaml"
+
   /// A CloudFormation template that is built once and can then be written with different `Metadata` sections.
   package struct Template {
     /// Parameters, conditions, mappings, resources and outputs.
@@ -22,11 +25,11 @@ package enum CloudFormation {
 
     /// Builds the template for a stack.
     ///
-    /// `userData` has one document per Auto Scaling group, in order. `before` is the previous render's template, if any.
-    package init(of stack: Stack, userData: [[UInt8]], asGzip: Bool, before: Node?) {
+    /// `userData` has one document per Auto Scaling group, in order.
+    package init(of stack: Stack, userData: [[UInt8]], asGzip: Bool) {
       let cluster = stack.cluster
       let documents = documents(userData, asGzip: asGzip)
-      let resources = resources(of: stack, userData: documents.ofLaunches, before: before)
+      let resources = resources(of: stack, userData: documents.ofLaunches)
       let head: Mapping = [
         "AWSTemplateFormatVersion": "2010-09-09",
         "Description": .string("Kafka cluster \(cluster.name), Confluent Platform \(cluster.release.version)"),
@@ -74,7 +77,7 @@ package enum CloudFormation {
     }
   }
 
-  private static func resources(of stack: Stack, userData: [Node], before: Node?) -> Mapping {
+  private static func resources(of stack: Stack, userData: [Node]) -> Mapping {
     var resources = Mapping()
     let cluster = stack.cluster
     if let group = stack.securityGroup { add(group, openings: stack.openings, of: cluster, to: &resources) }
@@ -85,7 +88,7 @@ package enum CloudFormation {
       add(group, of: cluster, userData, hasCommonPolicy: hasCommonPolicy, to: &resources)
     }
     addAlarms(of: stack, to: &resources)
-    addRoles(of: before, cluster, to: &resources)
+    keepRoles(stack.carryover.cloudFormationRoles, of: cluster, to: &resources)
     if let alias = cluster.authorityAlias { addAuthorityKey(alias, of: cluster, to: &resources) }
     if let backup = Backup(of: cluster) { add(backup, to: &resources) }
     return resources

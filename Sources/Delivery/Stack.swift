@@ -10,14 +10,12 @@ package struct Stack: Sendable {
   let cluster: Cluster
   /// The Auto Scaling groups, in the order of the cluster's launch templates.
   let groups: [AutoScalingGroup]
-  private let earlier: DeployedFiles
+  let carryover: Carryover
 
   /// Lists the AWS resources that a cluster needs.
-  ///
-  /// `earlier` has the Terraform and CloudFormation files of the previous render.
-  package init(of cluster: Cluster, templates: [LaunchTemplate], earlier: DeployedFiles) {
+  package init(of cluster: Cluster, templates: [LaunchTemplate], carryover: Carryover) {
     self.cluster = cluster
-    self.earlier = earlier
+    self.carryover = carryover
     groups = templates.map { AutoScalingGroup(of: $0, in: cluster) }
   }
 
@@ -25,7 +23,7 @@ package struct Stack: Sendable {
 
   /// The generated security group; nil if the profile specifies existing security groups.
   var securityGroup: SecurityGroup? {
-    cluster.makesSecurityGroup ? SecurityGroup(of: cluster, earlierPorts: earlier.portsAmongNodes) : nil
+    cluster.makesSecurityGroup ? SecurityGroup(of: cluster, earlierPorts: carryover.peerPorts) : nil
   }
 
   /// The Auto Scaling groups that must be up before an alarm is created.
@@ -40,7 +38,7 @@ package struct Stack: Sendable {
   /// The clients' CIDR block is then an input at deployment, and defaults to the VPC's block. These rules are never
   /// added to a cluster that was deployed without them.
   var openings: [SecurityGroupRule] {
-    guard cluster.makesSecurityGroup, cluster.network.clients.isEmpty, earlier.makers.isEmpty || earlier.asksForClients
+    guard cluster.makesSecurityGroup, cluster.network.clients.isEmpty, !carryover.lacksClientInput
     else { return [] }
     return cluster.openings.filter(\.forClients).map { SecurityGroupRule(port: $0.port, what: $0.what, range: nil) }
   }

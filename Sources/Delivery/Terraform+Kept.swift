@@ -1,9 +1,8 @@
-import Services
-import Findings
-import Text
 import Catalog
-import Change
 package import Cluster
+import Findings
+import Services
+import Text
 package import YAML
 
 /// Stops Terraform from destroying important resources when they are removed from the module.
@@ -11,19 +10,19 @@ package import YAML
 /// Terraform destroys every resource that is in the state but not in the configuration. `prevent_destroy` doesn't help, because it is
 /// removed together with the resource (Terraform, "The lifecycle Meta-Argument").
 extension Terraform {
-  static let volumeType = "aws_ebs_volume"
+  package static let volumeType = "aws_ebs_volume"
 
   /// The address of the KMS key that encrypts the CA.
   static let authorityKey = "aws_kms_key.authority"
 
-  static func volumeKey(_ brokerID: Int) -> String { "broker_\(brokerID)" }
+  package static func volumeKey(_ brokerID: Int) -> String { "broker_\(brokerID)" }
 
   package static func volumeAddress(_ brokerID: Int) -> String { "\(volumeType).\(volumeKey(brokerID))" }
 
   /// The Terraform addresses of resources that must survive being removed from the module.
   ///
   /// These are the data volumes, the KMS key that encrypts the CA, and the roles that instances still use.
-  static func forgotten(by cluster: Cluster, before: [Node]) -> [String] {
+  static func forgotten(by cluster: Cluster, before: Carryover.TerraformModule?) -> [String] {
     let roleKeys = [sharedRoleKey] + (cluster.hasVolumeIdentity ? [] : cluster.launches.map(key))
     let roles = ["aws_iam_role", "aws_iam_role_policy", "aws_iam_instance_profile"].flatMap { type in
       roleKeys.map { "\(type).\($0)" }
@@ -32,8 +31,8 @@ extension Terraform {
     let had =
       (cluster.claimsVolumes ? [] : cluster.nodes.map { volumeAddress($0.id) })
       + (cluster.security?.kmsKey == nil ? [] : [authorityKey])
-      + (before.isEmpty && cluster.makesRoles && !cluster.hasIDOfInit ? roles : [])
-    let kept = addresses(in: before).filter { isKept($0) || roles.contains($0) }
+      + (before == nil && cluster.makesRoles && !cluster.hasIDOfInit ? roles : [])
+    let kept = (before?.addresses ?? []).filter { isKept($0) || roles.contains($0) }
     return had + kept.filter { !had.contains($0) }
   }
 
@@ -46,10 +45,10 @@ extension Terraform {
   /// The root module to write after the user removes `terraform` from `delivery`.
   ///
   /// Applying this module leaves the data volumes and the CA's KMS key in place. Returns nil if the previous render had no such resources.
-  package static func remainder(of before: [Node], _ cluster: Cluster) -> Node? {
+  package static func remainder(of before: Carryover.TerraformModule?, _ cluster: Cluster) -> Node? {
     // List each resource twice, with its module address and with its root address. The Terraform state may still use
     // the root address from kafka-cloud-init 0.1.
-    let kept = addresses(in: before).filter(isKept).flatMap { [inModule($0), $0] }
+    let kept = (before?.addresses ?? []).filter(isKept).flatMap { [inModule($0), $0] }
     guard let removed = removed(kept) else { return nil }
     var root = Mapping()
     root["terraform"] = requirements(forgets: true)
@@ -68,39 +67,5 @@ extension Terraform {
 
   private static func isKept(_ address: String) -> Bool {
     address.begins(with: "\(volumeType).") || address == authorityKey
-  }
-
-  /// The addresses of all resources that the modules declare or list in `removed` blocks, without duplicates.
-  private static func addresses(in modules: [Node]) -> [String] {
-    let resources = modules.flatMap { module in
-      (module.mapping?["resource"]?.mapping?.entries ?? []).flatMap { type in
-        (type.value.mapping?.entries ?? []).map { "\(type.key).\($0.key)" }
-      }
-    }
-    let removed = modules.flatMap { module in
-      (module.mapping?["removed"]?.sequence ?? []).compactMap { $0.mapping?["from"]?.scalar?.text }
-    }
-    var seen: Set<String> = []
-    return (resources + removed).map { $0.rest(after: inModule("")).map(String.init) ?? $0 }.filter {
-      seen.insert($0).inserted
-    }
-  }
-
-  static func volumes(in modules: [Node]) -> [DeployedVolume] { modules.flatMap(volumes) }
-
-  private static func volumes(in module: Node) -> [DeployedVolume] {
-    (module.mapping?["resource"]?.mapping?[volumeType]?.mapping?.entries ?? []).compactMap { entry in
-      guard let arguments = entry.value.mapping, let id = entry.key.rest(after: "broker_").flatMap({ Int($0) }),
-        entry.key == volumeKey(id)
-      else { return nil }
-      var volume = DeployedVolume(
-        brokerID: id,
-        zone: arguments["availability_zone"],
-        size: arguments["size"],
-        encrypted: arguments["encrypted"]
-      )
-      volume.kmsKey = arguments["kms_key_id"]?.scalar.map { $0.text == managedKeyARN ? Volume.managedKey : $0.text }
-      return volume
-    }
   }
 }

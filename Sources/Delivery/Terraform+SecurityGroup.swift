@@ -61,14 +61,14 @@ extension Terraform {
     )
   }
 
-  static let ruleType = "aws_vpc_security_group_ingress_rule"
+  package static let ruleType = "aws_vpc_security_group_ingress_rule"
 
   static func name(of rule: SecurityGroupRule) -> String {
     "port_\(rule.port)_from_\(rule.range ?? "nodes")".putting("_", for: ".").putting("_", for: "/")
   }
 
   /// The port of a node-to-node rule; nil for any other rule.
-  static func portAmongNodes(ofRule name: String) -> Int? {
+  package static func portAmongNodes(ofRule name: String) -> Int? {
     name.rest(after: "port_").flatMap { $0.ends(with: "_from_nodes") ? Int($0.before("_")) : nil }
   }
 }

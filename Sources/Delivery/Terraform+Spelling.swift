@@ -8,7 +8,7 @@ extension Terraform {
   static func literal(_ text: String) -> Node { .string(text.terraformText) }
 
   /// The ARN of the AWS managed KMS key for EBS.
-  static let managedKeyARN = "${data.aws_kms_key.ebs.arn}"
+  package static let managedKeyARN = "${data.aws_kms_key.ebs.arn}"
 
   func subnet(in zone: String) -> Node {
     .string("${\(asksForSubnets ? "local" : "var").subnets[\"\(zone)\"]}")

@@ -27,11 +27,6 @@ package struct Terraform: Sendable {
     package var path: String { "terraform/\(rawValue)" }
   }
 
-  /// The files from the previous render that may declare resources to protect from deletion.
-  ///
-  /// The root module is included because kafka-cloud-init 0.1 declared all resources there.
-  package static let kept: [File] = [.root, .main, .moved]
-
   package static let folder = "terraform/\(moduleName)"
 
   /// A file with the exact user-data that EC2 gets.
@@ -54,15 +49,13 @@ package struct Terraform: Sendable {
   let userData: [UserDataFile]
   private(set) var resources = Resources()
   private(set) var outputs = Node.null
-  private let before: [Node]
 
   /// Builds the Terraform module for a stack.
   ///
-  /// `userData` has one file per Auto Scaling group, in order. `before` has the previous render's versions of the files in `kept`.
-  package init(of stack: Stack, userData: [UserDataFile], before: [Node]) {
+  /// `userData` has one file per Auto Scaling group, in order.
+  package init(of stack: Stack, userData: [UserDataFile]) {
     self.stack = stack
     self.userData = userData
-    self.before = before
     resources = makeResources()
     outputs = makeOutputs()
   }
@@ -168,7 +161,7 @@ package struct Terraform: Sendable {
   /// The addresses of resources that were removed from the module and must not be destroyed.
   private var forgotten: [String] {
     let addresses = Set(resources.addresses)
-    return Self.forgotten(by: stack.cluster, before: before).filter { !addresses.contains($0) }
+    return Self.forgotten(by: stack.cluster, before: stack.carryover.terraform).filter { !addresses.contains($0) }
   }
 
   static func requirements(forgets: Bool, keepsImages: Bool = false, hasDistribution: Bool = false) -> Node {
@@ -266,12 +259,9 @@ package struct Terraform: Sendable {
   /// Without these blocks, Terraform would destroy and recreate the resources.
   private var moved: Node {
     var moved = Mapping()
-    let wasInRoot = before.contains { file in
-      file.mapping?["moved"] != nil || file.mapping?["terraform"] != nil && file.mapping?["resource"] != nil
-    }
     // Skip the `moved` blocks if `init` generated the cluster id. kafka-cloud-init 0.1 had no `init` command, so it
     // can't have created such a cluster.
-    if wasInRoot || !stack.cluster.hasIDOfInit {
+    if stack.carryover.terraform?.wasInRootModule == true || !stack.cluster.hasIDOfInit {
       moved["//"] =
         "Version 0.1 created these resources in the root module, and these blocks move them. They have no effect on newer clusters."
       let addresses = resources.addresses.filter { !$0.ends(with: "_from_more_clients") }

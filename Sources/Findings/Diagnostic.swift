@@ -20,7 +20,7 @@ package struct Diagnostic: Error, Sendable {
     }
   }
 
-  package let severity: Severity
+  package fileprivate(set) var severity: Severity
   package let id: ID
   /// One sentence with no final period, with keys and values in backticks.
   package let message: String
@@ -150,6 +150,16 @@ package struct Diagnostics: Sendable {
     var rest = Diagnostics()
     for diagnostic in kept where holds(diagnostic) { rest.append(diagnostic) }
     return rest
+  }
+
+  /// The diagnostics with every error lowered to a warning.
+  package var asWarnings: Diagnostics {
+    var lowered = Diagnostics()
+    for var diagnostic in all {
+      if diagnostic.severity == .error { diagnostic.severity = .warning }
+      lowered.append(diagnostic)
+    }
+    return lowered
   }
 
   /// Adds a diagnostic, unless it is a duplicate.

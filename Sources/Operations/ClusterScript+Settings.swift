@@ -12,18 +12,6 @@ extension ClusterScript {
 
   static let acceptedHashesName = "ACCEPTED_HASHES"
 
-  /// The hashes that `cluster.sh roll` accepts as up to date, each written as `BROKER:PART:HASH`.
-  static func acceptedHashes(of nodes: [Int: Mapping]) -> String {
-    var words: [String] = []
-    for (id, facts) in nodes.sorted(by: { $0.key < $1.key }) {
-      for entry in facts.entries {
-        guard let part = entry.key.rest(after: "fits."), let hashes = entry.value.scalar?.text else { continue }
-        words += hashes.split(at: " ").map { "\(id):\(part):\($0)" }
-      }
-    }
-    return words.joined(separator: " ")
-  }
-
   static func settings(of cluster: Cluster) -> [Setting] {
     let network = cluster.network
     let nodes = cluster.launches.flatMap { launch in

@@ -4,8 +4,8 @@ import Services
 
 extension ClusterScript {
   /// The shell files that carry out the current stage of a multi-stage change, such as an upgrade.
-  static func partsOfStage(of cluster: Cluster) -> (commands: [String], onNode: [String]) {
-    switch cluster.stage?.change {
+  static func partsOfStage(_ stage: Stage?) -> (commands: [String], onNode: [String]) {
+    switch stage?.change {
     case nil: ([], [])
     case .growth: (["stage"], ["stage-growth"])
     case .migration: (["stage"], ["stage-settings", "stage-migration"])
@@ -14,8 +14,8 @@ extension ClusterScript {
     }
   }
 
-  static func settingsOfStage(of cluster: Cluster) -> [Setting] {
-    guard let stage = cluster.stage else { return [] }
+  static func settings(of stage: Stage?) -> [Setting] {
+    guard let stage else { return [] }
     let rows = stage.steps.map { step in
       let brokers = step.brokers.isEmpty ? "local" : step.brokers.map(String.init).joined(separator: ",")
       return "\(step.phase.rawValue) \(brokers) \(step.command)"

@@ -5,7 +5,7 @@ import Delivery
 import Findings
 import Services
 import Text
-package import YAML
+import YAML
 
 /// Assembles `cluster.sh` from a header of settings and the shell files in `Commands`.
 ///
@@ -17,32 +17,31 @@ package enum ClusterScript {
   /// The file in which the script records the account and region of the first launch.
   package static let placeOfLaunch = "launched-in"
 
-  /// Whether an existing `cluster.sh` marks its cluster as possibly launched by hand.
-  package static func followsOlder(_ script: [UInt8]) -> Bool {
-    String(decoding: script, as: UTF8.self).includes("\nPASTED='yes'\n")
-  }
+  /// A hash that `cluster.sh roll` accepts as up to date for one part of a node.
+  package typealias AcceptedHash = (broker: Int, part: String, hash: String)
 
   /// Generates `cluster.sh`.
   /// - Parameters:
   ///   - cluster: the cluster.
-  ///   - isOlder: whether the cluster may have been launched without `cluster.sh`.
-  ///   - nodes: each node's entries in the render manifest.
+  ///   - stage: the stage that `roll` applies, if any.
+  ///   - acceptedHashes: the hashes that `roll` accepts.
+  ///   - carryover: the values from the previous render.
   /// - Returns: the script's text.
-  package static func text(of cluster: Cluster, isOlder: Bool, nodes: [Int: Mapping]) -> String {
-    let parts = parts(of: cluster)
-    let hashes = acceptedHashes(of: nodes)
+  package static func text(of cluster: Cluster, stage: Stage?, acceptedHashes: [AcceptedHash], carryover: Carryover) -> String {
+    let parts = parts(of: cluster, stage: stage)
+    let hashes = acceptedHashes.map { "\($0.broker):\($0.part):\($0.hash)" }.joined(separator: " ")
     let all =
-      settings(of: cluster) + settingsOfStage(of: cluster) + [
-        ("PASTED", isOlder ? "yes" : ""), (acceptedHashesName, hashes),
+      settings(of: cluster) + settings(of: stage) + [
+        ("PASTED", carryover.mayBeLaunchedManually ? "yes" : ""), (acceptedHashesName, hashes),
       ]
     let hasOldHashes = hashes.includes(":launch:none") || hashes.includes(":launch:old-")
     let features = Set(
-      parts + features(of: cluster) + all.filter { !$0.1.isEmpty }.map(\.0) + (hasOldHashes ? ["old-hashes"] : [])
+      parts + features(of: cluster, stage: stage) + all.filter { !$0.1.isEmpty }.map(\.0) + (hasOldHashes ? ["old-hashes"] : [])
     )
     let commands = parts.map { select(text(ofPart: $0), for: features) }.joined(separator: "\n")
     let variables = variables(in: commands)
-    // Write only the variables that the script uses. Keep `PASTED=yes` even if it is unused, because the next render reads it.
-    let settings = all.filter { variables.contains(Array($0.0.utf8)[...]) || $0 == ("PASTED", "yes") }
+    // Write only the variables that the script uses.
+    let settings = all.filter { variables.contains(Array($0.0.utf8)[...]) }
     return """
       #!/bin/bash
       # Operates the Kafka cluster \(cluster.name). For the commands, run ./cluster.sh --help
@@ -70,7 +69,7 @@ package enum ClusterScript {
   }
 
   /// The shell files in `Commands` that a cluster needs, in the order in which they appear in `cluster.sh`.
-  private static func parts(of cluster: Cluster) -> [String] {
+  private static func parts(of cluster: Cluster, stage: Stage?) -> [String] {
     let hasUI = cluster.services.contains { $0.facts.service.isUserInterface }
     var parts = ["head", "lock", "cli", "account", "resources", "checks", "set-aside", "launch", "lost-volumes"]
     parts +=
@@ -80,13 +79,13 @@ package enum ClusterScript {
     parts += ["replace", "backups", "restore", "roll", "move", "delete"] + (cluster.isSecured ? ["renew"] : [])
     if cluster.security?.parameter != nil { parts.append("shared-authority") }
     if cluster.bundlePath != nil { parts.append("bundle") }
-    let topics = partsOfTopics(of: cluster)
-    let stage = partsOfStage(of: cluster)
-    parts += topics.commands + stage.commands
+    let topics = partsOfTopics(of: cluster, stage: stage)
+    let staged = partsOfStage(stage)
+    parts += topics.commands + staged.commands
     // The order matters: the functions that run on the nodes must come between on-node.sh and health.sh.
     let watchesZooKeeper = cluster.mode == .zookeeper || cluster.hasMigratingControllers
     parts += ["on-node", "node-changes", "kafka", watchesZooKeeper ? "zookeeper" : "controllers"]
-    parts += (cluster.hasZooKeeper ? ["zookeeper-tools"] : []) + topics.onNode + stage.onNode
+    parts += (cluster.hasZooKeeper ? ["zookeeper-tools"] : []) + topics.onNode + staged.onNode
     return parts + ["first-record", "daily-on-node"] + (cluster.isSecured ? ["authority", "access"] : []) + [
       "health", "main",
     ]
@@ -110,7 +109,7 @@ package enum ClusterScript {
   /// The feature names that `#if` lines in the shell files can test.
   ///
   /// An `#if` line can also test whether a file is included, or whether a setting has a value.
-  private static func features(of cluster: Cluster) -> [String] {
+  private static func features(of cluster: Cluster, stage: Stage?) -> [String] {
     // Whether deploying would replace a lost volume with a blank volume while other brokers are still down.
     let cannotHold =
       cluster.launchForm == .terraform
@@ -121,7 +120,7 @@ package enum ClusterScript {
       "advertises-addresses": ClientExamples.listenerWithAddresses(of: cluster) != nil,
       "alarms": cluster.alarmReceiver != nil,
       "all-zones": cluster.nodes.allSatisfy { $0.zone != nil },
-      "alters-quorum": cluster.stage?.change.altersQuorum == true,
+      "alters-quorum": stage?.change.altersQuorum == true,
       "cannot-hold": cannotHold,
       "claims": cluster.claimsVolumes,
       "client-users": !clientUsers(of: cluster).isEmpty,
@@ -138,7 +137,7 @@ package enum ClusterScript {
       "latest-image": cluster.launches.contains { $0.imageParameter != nil },
       "migrating": cluster.migration.map { $0.stage >= .brokers } ?? false,
       "own-group": cluster.needsOwnGroup,
-      "restarts-only-broker": cluster.stage?.restartsOnlyBroker == true,
+      "restarts-only-broker": stage?.restartsOnlyBroker == true,
       "secured": cluster.isSecured,
       "several-brokers": cluster.nodes.count > 1,
       "ssh-from-here": needsSSH(cluster),

@@ -1,4 +1,3 @@
-import Change
 import Text
 
 /// A run of changed lines with their context, as in a unified diff.
@@ -56,7 +55,7 @@ private typealias Line = (mark: Hunk.Mark, text: ArraySlice<UInt8>)
 
 /// Splits text into lines, ignoring the final line feed.
 private func split(_ bytes: [UInt8]) -> [ArraySlice<UInt8>] {
-  FileChange.text(bytes).lines.dropLast()
+  bytes.normalizedText.lines.dropLast()
 }
 
 /// The edit script: every line of both versions, marked as kept, removed or added.

@@ -1,4 +1,5 @@
 package import Change
+import State
 import Text
 
 /// The changes to a cluster's output directory, with each change shown only once.

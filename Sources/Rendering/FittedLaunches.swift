@@ -6,6 +6,7 @@ import Compose
 import Delivery
 import Findings
 import Services
+import State
 import Text
 import YAML
 
@@ -79,6 +80,16 @@ struct FittedLaunches {
         return
       }
       launches.append(RenderedLaunch(template: template, nodes: nodes, userData: userData, encoding: encoding))
+    }
+  }
+
+  /// The nodes whose user-data was built.
+  var nodes: [Rollout.NewNode] {
+    zip(launches, marks).flatMap { launch, mark in
+      launch.nodes.map { node in
+        let id = node.node.id
+        return Rollout.NewNode(id: id, composeFile: node.composeFile, launchHash: mark, manifestEntry: given[id] ?? Mapping())
+      }
     }
   }
 

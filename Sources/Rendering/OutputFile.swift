@@ -1,14 +1,15 @@
-import Text
-import Services
-import Catalog
 import Bootstrap
+import Catalog
 import Change
 import Cluster
 import Compose
 import Delivery
 package import Findings
-import Pages
 import Operations
+import Pages
+import Services
+import State
+import Text
 import YAML
 
 /// A file in a cluster's output directory.
@@ -73,7 +74,7 @@ extension Rendering {
     if cluster.isSecured { files.append(OutputFile("acls") { Array(cluster.aclsFile.utf8) }) }
     if !cluster.topics.isEmpty { files.append(OutputFile(Topic.fileName) { Array(cluster.topicsFile.utf8) }) }
     if cluster.delivers(.autoscaling) { files += AutoScaling.files(of: stack).map(OutputFile.json) }
-    files.append(.json(path: OperatorPolicy.path) { OperatorPolicy.document(of: cluster, deployed: earlier.features) })
+    files.append(.json(path: OperatorPolicy.path) { OperatorPolicy.document(of: cluster, deployed: Set(carryover.policyFeatures.compactMap(OperatorPolicy.Feature.init))) })
     // Skip the nodes' IAM policy files if only Terraform or CloudFormation creates the roles. Their own files contain the policies.
     if cluster.needsPermissions, !cluster.makesRoles || cluster.isMadeByHand {
       files += launches.map(\.launch).map { launch in
@@ -89,13 +90,13 @@ extension Rendering {
         }
       }
       files += terraform.files.map(OutputFile.json)
-    } else if let rest = Terraform.remainder(of: earlier.terraform, cluster) {
+    } else if let rest = Terraform.remainder(of: carryover.terraform, cluster) {
       // The profile no longer uses Terraform. Write a root module that stops `terraform apply` from destroying the data
       // volumes and the CA's KMS key.
       files.append(.json(path: Terraform.File.root.path) { rest })
     }
     if cluster.delivers(.cloudformation) {
-      files.append(OutputFile(EarlierOutput.cloudFormationPath) { cloudFormation })
+      files.append(OutputFile(CloudFormation.path) { cloudFormation })
     }
     return files
   }
@@ -117,7 +118,7 @@ extension Rendering {
     let readme = readme
     return [
       OutputFile(ClusterScript.path, isExecutable: true) {
-        Array(ClusterScript.text(of: cluster, isOlder: earlier.isOlderThanCommands, nodes: given).utf8)
+        Array(script.utf8)
       },
       OutputFile("topology.svg") { picture.bytes },
       OutputFile("index.html") { page(picture, readme: readme) },
@@ -127,13 +128,21 @@ extension Rendering {
 }
 
 extension Rendering {
+  /// The text of `cluster.sh`.
+  fileprivate var script: String {
+    let hashes = rollout.acceptedHashes.sorted { $0.key < $1.key }.flatMap { id, hashes in
+      AcceptedHashes.Kind.allCases.flatMap { kind in hashes[kind].map { (id, kind.rawValue, $0) } }
+    }
+    return ClusterScript.text(of: cluster, stage: rollout.order.stage, acceptedHashes: hashes, carryover: carryover)
+  }
+
   /// The AWS resources that the cluster needs.
   fileprivate var stack: Stack {
-    Stack(of: cluster, templates: launches.map(\.template), earlier: earlier)
+    Stack(of: cluster, templates: launches.map(\.template), carryover: carryover)
   }
 
   fileprivate var terraform: Terraform {
-    Terraform(of: stack, userData: launches.map(\.terraformFile), before: earlier.terraform)
+    Terraform(of: stack, userData: launches.map(\.terraformFile))
   }
 
   /// Reports conflicts between the generated Terraform module and a user's own file in the same directory.
@@ -169,8 +178,7 @@ extension Rendering {
     CloudFormation.Template(
       of: stack,
       userData: launches.map(\.document),
-      asGzip: asGzip,
-      before: earlier.cloudFormation
+      asGzip: asGzip
     )
   }
 

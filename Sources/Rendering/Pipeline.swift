@@ -1,119 +1,69 @@
 package import Bootstrap
+import Change
 package import Cluster
 package import Findings
-import Services
-package import YAML
+package import State
+import YAML
 
-/// Runs every stage from profiles to rendered files.
-///
-/// All commands and tests use this pipeline. Each runs only the stages that it needs.
-package struct Pipeline: Sendable {
-  /// A parsed document with the diagnostics from parsing it.
-  package struct Document: Sendable {
-    /// The parsed YAML; nil if the document can't be parsed.
-    let tree: Node?
-    let findings: Diagnostics
-
-    /// Wraps a document that is already parsed.
-    package init(_ tree: Node?, findings: Diagnostics) {
-      self.tree = tree
-      self.findings = findings
-    }
-
-    /// Parses a source file.
-    package init(_ source: Source) {
-      var findings = Diagnostics()
-      tree = Node.parse(source, into: &findings)
-      self.findings = findings
-    }
+/// Runs every stage from profiles to rendered files. All commands and tests use it.
+package struct Pipeline {
+  /// What the user will do with the result.
+  package enum Purpose {
+    /// Write the output directory, or see what writing it would do. A destructive change is an error.
+    case write
+    /// Look at the cluster or at one file. A change that `render` would reject is only a warning.
+    case inspect
+    /// Like `inspect`, but the user-data of a new cluster will be pasted, so `delivery` doesn't default to CloudFormation.
+    case paste
   }
 
-  /// One cluster for each profile that has no errors.
-  package let clusters: [Cluster]
+  package var profiles: [Document]
   /// The compose file passed with `--upstream`, which replaces the built-in compose file.
-  private let upstream: Node?
-  /// Whether `--upstream` named a file that can't be parsed.
-  private let lacksUpstream: Bool
+  package var upstream: Document?
+  package var purpose = Purpose.write
+  package var encoding = Encoding.plain
+  /// Reads a cluster's output directory, given the cluster's name; nil skips the comparison with the previous render.
+  package var loadState: (String) -> PreviousState? = { _ in nil }
 
-  /// Resolves profiles into clusters, and reports any problems in the profiles or the upstream compose file.
+  package init(profiles: [Document]) { self.profiles = profiles }
+
+  /// The clusters whose profiles have no errors.
+  package func clusters(into diagnostics: inout Diagnostics) -> [Cluster] { resolve(into: &diagnostics).map(\.cluster) }
+
+  /// Renders the clusters, as version `program` of this program.
   ///
-  /// `precedent` looks up a cluster's previous render by name.
-  package init(
-    profiles: [Document],
-    upstream: Document? = nil,
-    precedent: (String) -> PreviousRender? = { _ in nil },
-    into diagnostics: inout Diagnostics
-  ) {
-    var clusters: [Cluster] = []
-    for profile in profiles {
-      // Keep each profile's errors separate, so that one run reports the errors of all profiles.
-      var found = profile.findings
-      clusters += [profile.tree.flatMap { Cluster.resolve($0, precedent: precedent, into: &found) }].compactMap(\.self)
-      diagnostics.append(contentsOf: found.inReadingOrder)
-    }
+  /// Returns nil if a profile has errors, or if a cluster can't be rendered. A rejected change is an error, but its files
+  /// can still be generated.
+  package func renderings(by program: String, into diagnostics: inout Diagnostics) -> [Rendering]? {
+    let clusters = resolve(into: &diagnostics)
+    if diagnostics.hasErrors { return nil }
+    let renderings = clusters.compactMap { render($0, by: program, into: &diagnostics) }
+    return renderings.count == clusters.count ? renderings : nil
+  }
+
+  private func resolve(into diagnostics: inout Diagnostics) -> [ResolvedProfile] {
+    let resolved = profiles.compactMap { ResolvedProfile($0, for: purpose, loadState: loadState, into: &diagnostics) }
     if let upstream { diagnostics.append(contentsOf: upstream.findings) }
-    // Reject duplicate cluster names, because the clusters would overwrite each other's output.
-    var names: Set<String> = []
-    for cluster in clusters where !names.insert(cluster.name).inserted {
-      diagnostics.error(
-        .duplicateCluster,
-        "two profiles have the cluster name `\(cluster.name)`",
-        at: cluster.mark,
-        help: "set a different `cluster` in each profile"
-      )
-    }
-    Self.checkRecords(of: clusters, into: &diagnostics)
-    self.clusters = clusters
-    self.upstream = upstream?.tree
-    lacksUpstream = upstream != nil && upstream?.tree == nil
+    Self.checkConflicts(among: resolved.map(\.cluster), into: &diagnostics)
+    return resolved
   }
 
-  /// Rejects host names that two clusters share, because their nodes would overwrite each other's DNS records.
-  private static func checkRecords(of clusters: [Cluster], into diagnostics: inout Diagnostics) {
-    var owners: [String: Cluster] = [:]
-    for cluster in clusters {
-      guard let zone = cluster.hostedZone else { continue }
-      for node in cluster.nodes {
-        guard let owner = owners.updateValue(cluster, forKey: "\(zone) \(node.host.lowercased())"),
-          owner.name != cluster.name
-        else { continue }
-        diagnostics.error(
-          .sharedHosts,
-          "clusters `\(owner.name)` and `\(cluster.name)` both use the host name `\(node.host)` in hosted zone \(zone)",
-          at: node.mark ?? cluster.nodesMark ?? cluster.mark,
-          help: "give each cluster its own host names"
-        )
-        break
-      }
-    }
-  }
+  private func render(_ profile: ResolvedProfile, by program: String, into diagnostics: inout Diagnostics) -> Rendering? {
+    let (cluster, state, upstream) = (profile.cluster, profile.state, upstream?.tree)
+    guard let compose = ComposeFiles(of: cluster, upstream: upstream, carryover: profile.carryover, into: &diagnostics)
+    else { return nil }
+    let userData = FittedLaunches.first(of: compose.completing(cluster), nodes: compose.nodes, composeFiles: compose.trees, encoding: encoding)
 
-  /// Renders the clusters.
-  /// - Parameters:
-  ///   - program: the version of this program.
-  ///   - encoding: the encoding of the user-data.
-  ///   - earlier: reads a cluster's previous output; nil skips the comparison.
-  ///   - diagnostics: collects errors, warnings and notes.
-  /// - Returns: the renderings of the clusters that could be rendered.
-  package func renderings(
-    by program: String,
-    encoding: Encoding = .plain,
-    earlier: (Cluster) -> EarlierOutput? = { _ in nil },
-    into diagnostics: inout Diagnostics
-  ) -> [Rendering] {
-    if lacksUpstream { return [] }
-    return clusters.compactMap { cluster in
-      // An error in one cluster must not stop the next from rendering.
-      var found = Diagnostics()
-      defer { diagnostics.append(contentsOf: found) }
-      return Rendering(
-        of: cluster,
-        by: program,
-        upstream: upstream,
-        encoding: encoding,
-        earlier: earlier(cluster),
-        into: &found
-      )
-    }
+    if purpose == .write { profile.checkName(into: &diagnostics) }
+    var ofChange = Diagnostics()
+    let rollout = Rollout(from: state, to: userData.cluster, composeFiles: compose.trees, nodes: userData.nodes, into: &ofChange)
+    diagnostics.append(contentsOf: purpose == .write ? ofChange : ofChange.asWarnings)
+    diagnostics.append(contentsOf: userData.errors)
+    if userData.errors.hasErrors || purpose == .write && state?.isDamaged == true { return nil }
+    if upstream == nil { profile.checkDroppedUpstream(into: &diagnostics) }
+
+    let rendering = Rendering(profile, userData: userData, rollout: rollout, program: program, upstream: upstream?.mark?.source)
+    rendering.checkLimits(into: &diagnostics)
+    return rendering
   }
 }

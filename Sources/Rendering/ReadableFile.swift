@@ -24,7 +24,7 @@ struct ReadableFile {
     isJSON = path.ends(with: ".json")
     let isTemplate =
       path.ends(with: "/launch-template.json") || path.ends(with: ".tf.json")
-      || path == EarlierOutput.cloudFormationPath
+      || path == CloudFormation.path
     if text.starts(with: userDataHeader) {
       others = partsOfUserData(text)
     } else if isTemplate, let tree = tree(text) {

@@ -6,6 +6,7 @@ import Compose
 import Delivery
 import Findings
 import Services
+import State
 import Text
 import YAML
 
@@ -26,7 +27,8 @@ extension Rendering {
     facts["cluster_id"] = (cluster.metadata.id ?? cluster.givenID?.value).map(Node.string)
     facts["kafka_cluster_id"] = cluster.kafkaClusterID.map { .string($0.value) }
     facts["migration"] = cluster.migration.map { .string($0.stage.rawValue) }
-    facts[StageRecord.key] = cluster.stage.map { ["name": .string($0.name), "number": .integer($0.number)] }
+    facts[StageRecord.key] = rollout.order.stage.map { ["name": .string($0.name), "number": .integer($0.number)] }
+    if carryover.mayBeLaunchedManually { facts[RenderManifest.launchedManuallyKey] = true }
     facts["region"] = cluster.region.map(Node.string)
     if cluster.hasGroups { facts["groups"] = list(names) }
     if cluster.makesRoles { facts["roles"] = list(launches.compactMap(\.launch.instanceProfile)) }
@@ -36,7 +38,7 @@ extension Rendering {
       let text = String(decoding: upstream.bytes, as: UTF8.self)
       facts["upstream"] = ["name": .string(Self.fileName(of: upstream)), "sha256": .string(text.sha256)]
     }
-    return RenderManifest(facts: facts, nodes: given)
+    return RenderManifest(facts: facts, nodes: rollout.manifestEntries)
   }
 
   /// Builds one node's entry in the render manifest.
@@ -50,7 +52,7 @@ extension Rendering {
   ) -> Mapping {
     let node = rendered.node
     var facts: Mapping = [
-      "host": .string(node.host), NodeChange.stepsKey: .integer(NodeChange.steps),
+      "host": .string(node.host), NodeEntry.stepsKey: .integer(NodeEntry.steps),
     ]
     facts["zone"] = node.zone.map { .string($0.value) }
     facts["address"] = node.address.map(Node.string)
@@ -66,71 +68,5 @@ extension Rendering {
     facts.add(files: files + (cluster.cloudConfig["write_files"]?.sequence ?? []))
     facts.add(userData: cluster.cloudConfig)
     return facts
-  }
-}
-
-/// Helpers that build a node's entry in the render manifest.
-///
-/// Their input may come from this version of the program or from an earlier version.
-extension Mapping {
-  /// Adds the data of a launch template.
-  mutating func add(template: Node, isProfileGiven: Bool) {
-    for entry in template.mapping?.entries ?? [] {
-      let value: Node?
-      switch entry.key {
-      case "UserData", "TagSpecifications": continue
-      // Record the instance profile only if the user chose it. A generated name is not a setting, so it must not count as a change.
-      case "IamInstanceProfile": value = isProfileGiven ? entry.value : nil
-      case "MetadataOptions":
-        value = entry.value.mapping?["HttpPutResponseHopLimit"].map { ["HttpPutResponseHopLimit": $0] }
-      case "BlockDeviceMappings":
-        // For the data volume, record only the device name. Changing its other settings in the launch template has no
-        // effect, because a replacement instance reuses the existing volume.
-        let devices = entry.value.sequence ?? []
-        value = Node(
-          .sequence(devices.prefix(1) + devices.dropFirst().map { ["DeviceName": $0.mapping?["DeviceName"] ?? .null] })
-        )
-      default: value = entry.value
-      }
-      self["launch_template.\(entry.key)"] = value
-    }
-  }
-
-  /// Adds the boot step settings that come from the profile.
-  mutating func add(settings: [(name: String, value: String)], createsUsers: Bool) {
-    // Record `HOST` only if the node writes its own DNS record. Otherwise no boot step reads it.
-    let unread = settings.contains { $0.name == "HOSTED_ZONE" && !$0.value.isEmpty } ? ["STEPS"] : ["STEPS", "HOST"]
-    for (name, value) in settings
-    where !unread.contains(name) && !value.isEmpty
-      && (NodeChange.settings.contains(name) || NodeChange.lists.contains(name))
-    {
-      // Strip the `# kafka-node` comment, so that it doesn't count as a change. kafka-cloud-init has added that comment
-      // to its /etc/hosts lines since version 0.3.
-      self["node.env.\(name)"] = .string(value.putting("", for: " # kafka-node"))
-    }
-    if createsUsers { self["node.env.STEPS"] = "users" }
-  }
-
-  /// Adds the profile's files, given as `write_files` entries.
-  mutating func add(files: [Node]) {
-    for file in files {
-      guard let path = file.mapping?["path"]?.scalar?.text else { continue }
-      self["write_files.\(path)"] = file.digest
-      if path.isSame(as: Security.aclsPath), let list = file.mapping?["content"]?.scalar?.text {
-        // The ACLs of built-in services are not user settings, so leave them out of the digest.
-        let own = list.split(at: "\n").filter { line in
-          !line.begins(with: "--deny-principal ")
-            && line.rest(after: "--allow-principal User:CN=").flatMap { Service.named(String($0.before(" "))) } == nil
-        }
-        self[NodeChange.rightsKey] = Node.string(own.joined(separator: "\n")).digest
-      }
-    }
-  }
-
-  /// Adds everything in the profile's `cloud_config` except `write_files`.
-  mutating func add(userData: Mapping) {
-    for entry in userData.entries where entry.key != "write_files" && entry.value.sequence?.isEmpty != true {
-      self["user_data.\(entry.key)"] = entry.value.digest
-    }
   }
 }

@@ -1,5 +1,4 @@
-import Change
-import Rendering
+import State
 import Text
 
 #if os(Linux)
@@ -17,13 +16,23 @@ import Text
 /// Other runs wait for the lock. The kernel releases it when the process exits.
 struct OutputDirectory: ~Copyable {
   let path: String
-  private let created: [String]
-  private let descriptor: Int32
+  private var created: [String] = []
+  private var descriptor: Int32 = -1
 
-  /// Creates the directory if it does not exist.
-  init(_ path: String) throws(FileError) {
+  /// Locks the directory if it exists.
+  init(_ path: String) {
     self.path = path
+    lock()
+  }
+
+  /// Creates and locks the directory if it did not exist.
+  mutating func create() throws(FileError) {
+    if descriptor >= 0 { return }
     created = try makeDirectory(path)
+    lock()
+  }
+
+  private mutating func lock() {
     descriptor = unsafe open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
     // Some network file systems can't lock directories; continue without the lock there.
     _ = flock(descriptor, LOCK_EX)
@@ -44,7 +53,7 @@ final class DirectoryReplacement {
   private let directory: String
   private let staging: String
   /// The generated files in the old version.
-  private let written: WrittenFiles
+  private let written: GeneratedFileSet
   private var paths: Set<String> = []
   private var isBegun = false
   private var isChanged = false
@@ -55,7 +64,7 @@ final class DirectoryReplacement {
     let slash =
       directory.utf8.lastIndex(of: UInt8(ascii: "/")).map { directory.utf8.index(after: $0) } ?? directory.startIndex
     staging = "\(directory[..<slash]).\(directory[slash...]).new"
-    written = try WrittenFiles(in: directory)
+    written = try GeneratedFileSet(in: directory)
   }
 
   deinit { if isBegun { clear() } }
@@ -73,7 +82,7 @@ final class DirectoryReplacement {
 
   /// Recovers from an earlier crash, and creates the staging directory.
   func begin() throws(FileError) {
-    if kind(at: directory) != nil { try restoreUserFiles(except: try WrittenFiles(in: staging), replacing: false) }
+    if kind(at: directory) != nil { try restoreUserFiles(except: try GeneratedFileSet(in: staging), replacing: false) }
     clear()
     if unsafe mkdir(staging, 0o777) != 0 { throw FileError("create directory", staging) }
     isBegun = true
@@ -138,7 +147,7 @@ final class DirectoryReplacement {
   /// After the two directories are swapped, the user's original files are in the staging directory, and the output
   /// directory has hard links to them. If `replacing` is true, the originals are moved back over those links. This
   /// preserves owners, modes and recent edits.
-  private func restoreUserFiles(except written: WrittenFiles, in parent: String = "", replacing: Bool) throws(FileError)
+  private func restoreUserFiles(except written: GeneratedFileSet, in parent: String = "", replacing: Bool) throws(FileError)
   {
     for name in try names(in: "\(staging)/\(parent)") where !written.contains(parent + name) {
       let path = parent + name

@@ -1,4 +1,3 @@
-import Services
 import Arguments
 import Bootstrap
 import Change
@@ -6,6 +5,8 @@ import Cluster
 import Compose
 import Findings
 import Rendering
+import Services
+import State
 import Text
 import YAML
 
@@ -14,9 +15,6 @@ struct Run {
   let invocation: Invocation
   var diagnostics: Diagnostics
   private var pipeline: Pipeline
-  private var earlier: EarlierOutputs
-  /// Resolves the profiles against the output directory as it is now.
-  private let resolve: () -> (Pipeline, EarlierOutputs, Diagnostics)
   /// The exit status, if reading the input has already failed.
   private let failure: ExitStatus?
 
@@ -24,59 +22,41 @@ struct Run {
   init(_ invocation: Invocation) {
     self.invocation = invocation
     var input = Input(overrides: invocation.values(of: .set), delivery: invocation.values(of: .delivery))
-    let ofArguments = input.diagnostics
-    let profiles = invocation.operands.map { input.profile($0) }
-    let upstream = invocation.value(of: .upstream).map { input.composeFile($0) }
-    failure = ofArguments.hasErrors ? .usage : input.isUnreadable ? .inputOrOutput : nil
-    resolve = {
-      let earlier = EarlierOutputs(in: invocation.value(of: .output) ?? "output")
-      var diagnostics = ofArguments
-      let pipeline = Pipeline(
-        profiles: profiles,
-        upstream: upstream,
-        precedent: { name in
-          let output = earlier[name]
-          // With `--stdout` and no previous render, don't apply the default `delivery`. Assume that the user will paste
-          // the user-data into their own launch template.
-          return invocation.has(.stdout) && output.deployment == nil ? nil : output.precedent
-        },
-        into: &diagnostics
-      )
-      return (pipeline, earlier, diagnostics)
-    }
-    (pipeline, earlier, diagnostics) = resolve()
+    diagnostics = input.diagnostics
+    pipeline = Pipeline(profiles: invocation.operands.map { input.profile($0) })
+    pipeline.upstream = invocation.value(of: .upstream).map { input.composeFile($0) }
+    pipeline.encoding = invocation.value(of: .encoding) ?? .plain
+    pipeline.loadState = { PreviousState(directory: invocation.directory(ofCluster: $0)) }
+    failure = diagnostics.hasErrors ? .usage : input.isUnreadable ? .inputOrOutput : nil
   }
-
-  /// Reads the output directory again, because another run may have replaced it before this run took the lock.
-  mutating func reload() { (pipeline, earlier, diagnostics) = resolve() }
-
-  /// The clusters whose profiles have no errors.
-  var clusters: [Cluster] { pipeline.clusters }
 
   var hasErrors: Bool { diagnostics.hasErrors }
 
-  var encoding: Encoding { invocation.value(of: .encoding) ?? .plain }
+  func directory(of cluster: Cluster) -> String { invocation.directory(ofCluster: cluster.name) }
 
-  var outputPath: String { earlier.path }
+  /// The clusters whose profiles have no errors.
+  mutating func clusters() -> [Cluster] { pipeline.clusters(into: &diagnostics) }
 
-  func directory(of cluster: Cluster) -> String { earlier.directory(of: cluster.name) }
+  /// Renders each cluster, and compares it with its previous output; nil if any cluster can't be rendered.
+  mutating func renderings(for purpose: Pipeline.Purpose) -> [Rendering]? {
+    pipeline.purpose = purpose
+    let renderings = pipeline.renderings(by: Version.number, into: &diagnostics)
+    for rendering in renderings ?? [] where purpose == .write { checkForeignFiles(rendering) }
+    return renderings
+  }
 
   /// Renders the node that `--node` selects, exactly as `render` would write it.
   ///
   /// If the cluster has only one node, `--node` is optional.
-  mutating func renderedNode() -> (launch: RenderedLaunch, node: RenderedNode)? {
-    guard let id = chosenNode()?.id, let fresh = rendering() else { return nil }
-    // Read the previous output, because it can affect the generated files. Ignore its diagnostics, because checking
-    // whether a change is safe is the job of `render` and `diff`.
-    var ignored = Diagnostics()
-    let rendering = hasEarlierOutput(fresh.cluster) ? renderings(into: &ignored).first ?? fresh : fresh
-    for launch in rendering.launches {
-      if let node = launch.nodes.first(where: { $0.node.id == id }) { return (launch, node) }
+  mutating func renderedNode(for purpose: Pipeline.Purpose) -> (cluster: Cluster, launch: RenderedLaunch, node: RenderedNode)? {
+    guard let renderings = renderings(for: purpose), let id = chosenNode(in: renderings.map(\.cluster))?.id else { return nil }
+    for launch in renderings[0].launches {
+      if let node = launch.nodes.first(where: { $0.node.id == id }) { return (renderings[0].cluster, launch, node) }
     }
     return nil
   }
 
-  private mutating func chosenNode() -> ClusterNode? {
+  private mutating func chosenNode(in clusters: [Cluster]) -> ClusterNode? {
     guard clusters.count == 1 else {
       diagnostics.error(
         .whichNode,
@@ -104,23 +84,6 @@ struct Run {
     return nil
   }
 
-  /// Renders each cluster, and compares it with its previous output.
-  ///
-  /// Omits clusters that can't be rendered.
-  mutating func renderings() -> [Rendering] {
-    var found = diagnostics
-    let renderings = renderings(into: &found)
-    diagnostics = found
-    for rendering in renderings { checkForeignFiles(rendering) }
-    return renderings
-  }
-
-  private func renderings(into diagnostics: inout Diagnostics) -> [Rendering] {
-    pipeline.renderings(by: Version.number, encoding: encoding, earlier: { earlier[$0.name] }, into: &diagnostics)
-  }
-
-  private func hasEarlierOutput(_ cluster: Cluster) -> Bool { earlier[cluster.name].deployment != nil }
-
   /// Reports conflicts between the generated files and the user's own files.
   ///
   /// There is a conflict if `render` would overwrite a user's file, or if a user's Terraform file clashes with the generated module.
@@ -132,7 +95,7 @@ struct Run {
       guard let bytes = try? readFile(path, .regular) else { continue }
       rendering.checkTerraform(Source(name: path, bytes: bytes), into: &diagnostics)
     }
-    for file in rendering.files where !rendering.written.contains(file.path) {
+    for file in rendering.files where rendering.previousFiles?.contains(file.path) == false {
       let path = "\(directory)/\(file.path)"
       guard kind(at: path) == .other, let old = try? readFile(path, .regular), old != file.bytes else { continue }
       diagnostics.error(
@@ -142,11 +105,6 @@ struct Run {
         help: "rename your file, or move it to another directory"
       )
     }
-  }
-
-  /// Renders the first cluster without comparing it with earlier output.
-  mutating func rendering() -> Rendering? {
-    pipeline.renderings(by: Version.number, encoding: encoding, into: &diagnostics).first
   }
 
   /// The files that `render` would add, change or remove.
@@ -169,7 +127,7 @@ struct Run {
     for file in files { try compare(file.path, with: file.bytes) }
     let paths = Set(files.map(\.path))
     for path in try kafka_cloud_init.files(below: directory)
-    where !paths.contains(path) && rendering.written.contains(path) {
+    where !paths.contains(path) && rendering.previousFiles?.contains(path) == true {
       try compare(path, with: nil)
     }
     return changes
@@ -181,8 +139,8 @@ struct Run {
       of: changes,
       in: directory(of: rendering.cluster),
       rendering.cluster,
-      nodes: rendering.changes,
-      order: rendering.order,
+      nodes: rendering.rollout.changes,
+      order: rendering.rollout.order,
       isRefused: hasErrors
     )
   }
@@ -198,47 +156,11 @@ struct Run {
   }
 }
 
-extension WrittenFiles {
-  /// Reads the previous output in a directory.
-  ///
-  /// Throws if the directory can't be read. Without its contents, there is no way to tell generated files from the user's files.
-  init(in directory: String) throws(FileError) {
-    let record = "\(directory)/\(RenderManifest.path)"
-    let names = kind(at: directory) == nil ? [] : try kafka_cloud_init.names(in: directory)
-    self.init(record: kind(at: record) == nil ? nil : try readFile(record, .regular), names: names) { path in
-      try? readFile("\(directory)/\(path)", .regular)
-    }
-  }
-}
+extension Invocation {
+  /// The directory that holds the output directories of all clusters; it may end with a slash.
+  var outputPath: String { value(of: .output) ?? "output" }
 
-/// Reads each cluster's earlier output on first use, and caches it.
-private final class EarlierOutputs {
-  /// The output path, which may end with a slash.
-  let path: String
-  private var known: [String: EarlierOutput] = [:]
-
-  init(in path: String) { self.path = path }
-
-  func directory(of cluster: String) -> String { path.ends(with: "/") ? path + cluster : "\(path)/\(cluster)" }
-
-  subscript(cluster: String) -> EarlierOutput {
-    if let output = known[cluster] { return output }
-    let output = EarlierOutput(directory: directory(of: cluster))
-    known[cluster] = output
-    return output
-  }
-}
-
-extension EarlierOutput {
-  init(directory: String) {
-    self.init(folder: directory, names: (try? kafka_cloud_init.names(in: directory)) ?? []) { path in
-      let path = "\(directory)/\(path)"
-      if kind(at: path) == nil { return nil }
-      do throws(FileError) {
-        return .success(try readFile(path, .regular))
-      } catch {
-        return .failure(Diagnostic(error, at: nil))
-      }
-    }
+  fileprivate func directory(ofCluster name: String) -> String {
+    outputPath.ends(with: "/") ? outputPath + name : "\(outputPath)/\(name)"
   }
 }

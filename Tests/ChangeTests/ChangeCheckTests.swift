@@ -1,9 +1,10 @@
-import Services
-import Findings
-import Cluster
 import Catalog
 import Change
+import Cluster
+import Findings
 import Profile
+import Services
+import State
 import TestSupport
 import Testing
 import YAML

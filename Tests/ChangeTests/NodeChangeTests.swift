@@ -1,4 +1,7 @@
 import Change
+import Cluster
+import Compose
+import State
 import TestSupport
 import Testing
 import YAML
@@ -16,7 +19,7 @@ import YAML
     to file: Node = file,
     from old: Mapping = [:],
     logging: Bool = false,
-    steps: Int = NodeChange.steps
+    steps: Int = NodeEntry.steps
   ) -> NodeChange {
     var before = Self.file
     if logging {
@@ -29,7 +32,7 @@ import YAML
         ]
       ]
     }
-    let given = Mapping(old.entries + ([NodeChange.stepsKey: .integer(steps)] as Mapping).entries)
+    let given = Mapping(old.entries + ([NodeEntry.stepsKey: .integer(steps)] as Mapping).entries)
     return NodeChange(composeFile: (before, file), facts: (given, facts))
   }
 
@@ -52,7 +55,7 @@ import YAML
   @Test func `nodes with older boot steps get a compatible compose file, applied by a restart`() throws {
     let other: Node = ["services": ["broker": ["image": "confluentinc/cp-kafka:8.3.1"]]]
     let old: Node = ["networks": ["default": ["ipam": "range"]]]
-    let fitting = NodeChange.fitting(other, to: old, given: [NodeChange.stepsKey: 1])
+    let fitting = try #require(LegacyComposeFile.settings(in: old, entry: [NodeEntry.stepsKey: 1])).added(to: other)
     #expect(
       String(decoding: fitting.yamlBytes, as: UTF8.self)
         == """
@@ -68,7 +71,7 @@ import YAML
     )
     #expect(change(to: fitting, steps: 1).action == .restart)
     #expect(change(to: fitting, steps: 1).parts == [.service("broker")])
-    let same = NodeChange.fitting(other, to: old, given: [NodeChange.stepsKey: .integer(NodeChange.steps)])
+    let same = LegacyComposeFile.settings(in: old, entry: [NodeEntry.stepsKey: .integer(NodeEntry.steps)])?.added(to: other) ?? other
     #expect(same.yamlBytes == other.yamlBytes)
   }
 

@@ -1,6 +1,7 @@
-import Cluster
 import Change
+import Cluster
 import Findings
+import State
 import TestSupport
 import Testing
 import YAML

@@ -1,8 +1,9 @@
 import Catalog
-import Services
 import Change
 import Cluster
 import Findings
+import Services
+import State
 import TestSupport
 import Testing
 import YAML

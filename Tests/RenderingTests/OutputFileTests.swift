@@ -1,6 +1,7 @@
 import Bootstrap
 import Findings
 import Rendering
+import State
 import TestSupport
 import Testing
 
@@ -45,7 +46,7 @@ import Testing
     for encoding in Encoding.allCases {
       let files = try rendering(profile(head, delivery), encoding: encoding).files
       let paths = files.map(\.path)
-      let written = WrittenFiles(record: files[0].bytes, names: [])
+      let written = GeneratedFileSet(manifest: files[0].bytes, names: [])
       #expect(paths.filter { !written.contains($0) } == [])
       #expect(Set(paths).count == paths.count)
     }
@@ -58,7 +59,7 @@ import Testing
     "autoscaling/a-broker-1.json.bak", "autoscaling/a/b-brokers.json", "iam/policy-broker-1x.json", "readme.md", "",
   ])
   func `a file with an unknown name is not treated as generated`(path: String) {
-    #expect(!WrittenFiles(record: nil, names: ["kafka-node.sh"]).contains(path))
+    #expect(!GeneratedFileSet(manifest: nil, names: ["kafka-node.sh"]).contains(path))
   }
 
   @Test(arguments: [
@@ -68,11 +69,11 @@ import Testing
     "autoscaling/a-brokers-broker-12.json", "iam/policy.json", "iam/policy-broker-1.json", "iam/trust.json",
   ])
   func `a file written by an earlier release is treated as generated`(path: String) {
-    #expect(WrittenFiles(record: nil, names: ["kafka-node.sh"]).contains(path))
+    #expect(GeneratedFileSet(manifest: nil, names: ["kafka-node.sh"]).contains(path))
   }
 
   @Test func `an HTML page in the first release's output is treated as the user's file`() {
-    #expect(!WrittenFiles(record: nil, names: []).contains("index.html"))
+    #expect(!GeneratedFileSet(manifest: nil, names: []).contains("index.html"))
   }
 
   @Test func `files are grouped by node, followed by the cluster-wide files`() throws {

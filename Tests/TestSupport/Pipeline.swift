@@ -1,10 +1,11 @@
-package import Services
 package import Bootstrap
 package import Cluster
 import Compose
 package import Findings
 package import Profile
 package import Rendering
+package import Services
+package import State
 package import YAML
 
 /// Parses and reads a profile.
@@ -39,14 +40,12 @@ package func render(
   _ source: Source,
   upstream: Source? = nil,
   encoding: Encoding = .plain,
-  earlier: EarlierOutput? = nil
+  earlier: PreviousState? = nil
 ) -> (rendering: Rendering?, diagnostics: Diagnostics) {
   var diagnostics = Diagnostics()
-  let pipeline = Pipeline(
-    profiles: [Pipeline.Document(source)],
-    upstream: upstream.map(Pipeline.Document.init),
-    into: &diagnostics
-  )
-  let renderings = pipeline.renderings(by: "0.0.0", encoding: encoding, earlier: { _ in earlier }, into: &diagnostics)
-  return (renderings.first, diagnostics)
+  var pipeline = Pipeline(profiles: [Pipeline.Document(source)])
+  pipeline.upstream = upstream.map(Pipeline.Document.init)
+  pipeline.encoding = encoding
+  pipeline.loadState = { _ in earlier }
+  return (pipeline.renderings(by: "0.0.0", into: &diagnostics)?.first, diagnostics)
 }

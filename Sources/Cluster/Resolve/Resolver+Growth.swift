@@ -11,17 +11,17 @@ extension Resolver {
   /// The quorum from the previous render, if it can be expanded.
   ///
   /// A quorum can be expanded if it has a single controller or is already dynamic.
-  var quorumThatMayGrow: PreviousRender.Quorum? {
-    previous?.quorum.flatMap { $0.voters.count == 1 || $0.isDynamic ? $0 : nil }
+  var quorumThatMayGrow: Carryover.Quorum? {
+    carryover.quorum.flatMap { $0.voters.count == 1 || $0.isDynamic ? $0 : nil }
   }
 
   var hasDynamicQuorum: Bool {
-    !hasZooKeeper && (previous?.quorum?.isDynamic == true || quorumOfStage != nil || addsControllers)
+    !hasZooKeeper && (carryover.quorum?.isDynamic == true || quorumOfStage != nil || addsControllers)
   }
 
   /// Whether the profile adds controllers to a single-controller cluster without removing any node.
   private var addsControllers: Bool {
-    guard let before = previous?.quorum, before.voters.count == 1, UpgradeStage.firstGrowth <= release.number else {
+    guard let before = carryover.quorum, before.voters.count == 1, UpgradeStage.firstGrowth <= release.number else {
       return false
     }
     return quorum.count > 1 && quorum.contains(before.voters[0])
@@ -47,7 +47,7 @@ extension Resolver {
   ///
   /// This cluster has only the existing nodes.
   func clusterBeforeGrowth() -> Cluster? {
-    guard hasDynamicQuorum, addsControllers, let previous, let before = previous.quorum, !before.acceptsVoters else {
+    guard hasDynamicQuorum, addsControllers, let before = carryover.quorum, !before.acceptsVoters else {
       return nil
     }
     var resolver = self
@@ -59,7 +59,7 @@ extension Resolver {
         && Int(property.value.value) ?? 0 > before.hosts.count
     }
     var cluster = resolver.cluster()
-    cluster.topics = previous.topics
+    cluster.topics = carryover.topics
     return cluster
   }
 }

@@ -32,8 +32,8 @@ extension Resolver {
 
   /// Diagnostic notes that list the steps for upgrading the running ZooKeeper cluster to the profile's release.
   var pathToKRaft: [Diagnostic.Note] {
-    guard let previous, previous.quorum == nil else { return [] }
-    let steps = previous.release?.steps(in: .zookeeper, to: release, .kraft) ?? []
+    guard carryover.quorum == nil else { return [] }
+    let steps = carryover.release?.steps(in: .zookeeper, to: release, .kraft) ?? []
     return zip(1..., steps).map { number, step in
       let text =
         switch step {

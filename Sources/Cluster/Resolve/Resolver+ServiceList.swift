@@ -28,8 +28,8 @@ extension Resolver {
   /// If the profile uses `services` only to change settings, the cluster keeps the services from its previously
   /// generated files. Otherwise it gets the release's default services.
   private var unlistedServices: [Service] {
-    if profile.leavesServices, var running = previous?.services {
-      if let stage = previous?.migration {
+    if profile.leavesServices, var running = carryover.services {
+      if let stage = carryover.migration {
         // During a migration, the cluster runs both ZooKeeper and controllers. Keep the controllers once the migration
         // is finalized and `migration` is removed from the profile. Until then, keep ZooKeeper.
         running.removeAll { $0 == (stage == .finalized && profile.migration == nil ? .zookeeper : .controller) }
@@ -43,6 +43,6 @@ extension Resolver {
     )
     // When a cluster is expanded, don't switch between combined and separate controllers: their storage can't be moved.
     guard quorumThatMayGrow != nil else { return defaults }
-    return defaults.filter { $0 != .controller } + (previous?.services ?? []).filter { $0 == .controller }
+    return defaults.filter { $0 != .controller } + (carryover.services ?? []).filter { $0 == .controller }
   }
 }

@@ -8,27 +8,18 @@ package import YAML
 extension Cluster {
   /// Reads a profile, fills in its defaults, and checks it as a whole.
   ///
-  /// Returns nil if there are errors. `precedent` looks up the previous render by cluster name; it returns nil if the
-  /// previous render should be ignored.
+  /// Returns nil if there are errors. `carryover` looks up the values from the previous render by cluster name.
   package static func resolve(
     _ document: Node,
-    precedent: (String) -> PreviousRender? = { _ in nil },
+    carryover: (String) -> Carryover = { _ in .forPasting },
     into diagnostics: inout Diagnostics
   ) -> Cluster? {
     guard let profile = Profile.read(document, into: &diagnostics) else { return nil }
-    let previous = profile.doubts.isDisjoint(with: ["cluster"]) ? precedent(profile.cluster.value) : nil
-    return resolve(profile, previous, into: &diagnostics)
-  }
-
-  private static func resolve(
-    _ profile: Profile,
-    _ precedent: PreviousRender?,
-    into diagnostics: inout Diagnostics
-  ) -> Cluster? {
+    let carryover = profile.doubts.isDisjoint(with: ["cluster"]) ? carryover(profile.cluster.value) : .forPasting
     var doubts = profile.doubts
     let release = Release.named(profile.release.value) ?? unknownRelease(profile.release, &doubts, into: &diagnostics)
-    var resolver = Resolver(profile: profile, release: release, previous: precedent)
-    if let precedent, profile.delivery.isOpen, !diagnostics.hasErrors { resolver.deliver(by: precedent.forms) }
+    var resolver = Resolver(profile: profile, release: release, carryover: carryover)
+    if profile.delivery.isOpen, !diagnostics.hasErrors { resolver.deliver(by: carryover.deliveryMethods) }
     let cluster = resolver.cluster()
     if !diagnostics.hasErrors {
       diagnostics.lend(to: &resolver) { $0.check(cluster) }
@@ -45,8 +36,7 @@ extension Cluster {
 struct Resolver: DiagnosticReporter {
   var profile: Profile
   let release: Release
-  /// The cluster's previously generated files; nil if they are ignored.
-  let previous: PreviousRender?
+  let carryover: Carryover
   var patterns: [NodePattern]
   /// The services to run, with their settings.
   lazy var wantedServices = findServices()
@@ -54,10 +44,10 @@ struct Resolver: DiagnosticReporter {
   var quorumOfStage: [Int]?
   var diagnostics = Diagnostics()
 
-  init(profile: Profile, release: Release, previous: PreviousRender? = nil) {
+  init(profile: Profile, release: Release, carryover: Carryover) {
     self.profile = profile
     self.release = release
-    self.previous = previous
+    self.carryover = carryover
     patterns = profile.patterns
     nameAddedNodes()
   }
@@ -217,7 +207,7 @@ struct Resolver: DiagnosticReporter {
   private func ownDomain(of nodes: [ClusterNode]) -> String? {
     let domain = "\(profile.cluster.value).internal"
     let delivery = profile.delivery
-    guard delivery.forms.allSatisfy(\.value.keepsState), profile.instance.securityGroups.isEmpty,
+    guard !carryover.lacksHostedZone, delivery.forms.allSatisfy(\.value.keepsState), profile.instance.securityGroups.isEmpty,
       profile.instance.instanceProfile == nil, dataVolume.isClaimed.value,
       nodes.allSatisfy({ $0.address == nil && $0.host.ends(with: ".\(domain)") })
     else { return nil }

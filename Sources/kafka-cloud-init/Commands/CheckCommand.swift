@@ -22,14 +22,12 @@ enum CheckCommand {
 
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {
     var run = Run(invocation)
-    if !run.hasErrors {
-      let renderings = run.renderings()
-      for rendering in run.hasErrors ? [] : renderings {
-        let changes = try run.changes(of: rendering, ignoringUnreadable: true)
-        run.plan(of: changes, rendering).report(into: &run.diagnostics)
-      }
-      if let rendering = renderings.first(where: \.spreadsGroups) { checkTool(of: rendering, into: &run.diagnostics) }
+    let renderings = run.renderings(for: .write) ?? []
+    for rendering in run.hasErrors ? [] : renderings {
+      let changes = try run.changes(of: rendering, ignoringUnreadable: true)
+      run.plan(of: changes, rendering).report(into: &run.diagnostics)
     }
+    if let rendering = renderings.first(where: \.spreadsGroups) { checkTool(of: rendering, into: &run.diagnostics) }
     if invocation.has(.json) {
       var bytes: [UInt8] = []
       run.diagnostics.appendJSON(to: &bytes)
@@ -37,9 +35,9 @@ enum CheckCommand {
       return run.status
     }
     // Suggest a `cluster_id` only in text output. Scripts may expect the JSON output to be an empty list for a valid profile.
-    for cluster in run.hasErrors ? [] : run.clusters { cluster.suggestID(into: &run.diagnostics) }
+    for rendering in run.hasErrors ? [] : renderings { rendering.cluster.suggestID(into: &run.diagnostics) }
     let status = run.finish()
-    if status == .success { try printOutput("\(listed(run.clusters.map(\.name))): no errors\n") }
+    if status == .success { try printOutput("\(listed(renderings.map(\.cluster.name))): no errors\n") }
     return status
   }
 

@@ -74,7 +74,7 @@ enum CompletionCommand {
       guard let profile = completion.operands.first else { return [] }
       var input = Input()
       var ignored = Diagnostics()
-      let clusters = Pipeline(profiles: [input.profile(profile)], into: &ignored).clusters
+      let clusters = Pipeline(profiles: [input.profile(profile)]).clusters(into: &ignored)
       return clusters.flatMap(\.nodes).map { "\($0.id)" }
     }
   }

@@ -1,5 +1,6 @@
 import Arguments
 import Compose
+import Rendering
 
 enum ComposeCommand {
   static let command = Command(
@@ -13,7 +14,7 @@ enum ComposeCommand {
 
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {
     var run = Run(invocation)
-    guard !run.hasErrors, let (_, node) = run.renderedNode() else { return run.finish() }
+    guard let (_, _, node) = run.renderedNode(for: .inspect) else { return run.finish() }
     try writeOutput(node.composeFile)
     return run.finish()
   }

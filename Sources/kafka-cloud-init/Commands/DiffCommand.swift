@@ -18,9 +18,7 @@ enum DiffCommand {
 
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {
     var run = Run(invocation)
-    if run.hasErrors { return run.finish() }
-    let renderings = run.renderings()
-    if renderings.count < run.clusters.count { return run.finish() }
+    guard let renderings = run.renderings(for: .write) else { return run.finish() }
     let colour = invocation.value(of: .color) ?? .auto
     var documents: [Node] = []
     var text = ""

@@ -80,7 +80,7 @@ enum InitCommand {
     }
     let bytes = profile.yamlBytes
     var found = Diagnostics()
-    let pipeline = Pipeline(profiles: [Pipeline.Document(Source(name: path, bytes: bytes))], into: &found)
+    let resolved = Pipeline(profiles: [Pipeline.Document(Source(name: path, bytes: bytes))]).clusters(into: &found).first
     report(found.all, color: color)
     if found.hasErrors {
       writeErrors("\(path) was not written. It would have contained:\n\n\(String(decoding: bytes, as: UTF8.self))")
@@ -91,7 +91,6 @@ enum InitCommand {
     }
     try writeFile(bytes, to: path)
     let operand = isPath ? path.shellWordIfNeeded : name
-    let resolved = pipeline.clusters.first
     let brokers = "\(profile.brokers) \(profile.brokers == 1 ? "broker" : "brokers")"
     let kafka = "Kafka \(resolved?.release.kafkaVersion ?? "") (Confluent Platform \(profile.release))"
     let caveat = resolved?.priceCaveat ?? ""

@@ -20,7 +20,7 @@ enum PlanCommand {
 
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {
     var run = Run(invocation)
-    guard !run.hasErrors, let rendering = run.rendering() else { return run.finish() }
+    guard let rendering = run.renderings(for: .inspect)?.first else { return run.finish() }
     if invocation.has(.svg) {
       try writeOutput(rendering.picture)
       return run.finish()

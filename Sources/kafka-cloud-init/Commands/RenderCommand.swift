@@ -37,11 +37,9 @@ enum RenderCommand {
     if invocation.has(.check) { return try DiffCommand.run(invocation) }
     if invocation.has(.stdout) { return try renderOne(invocation) }
     var run = Run(invocation)
-    if run.hasErrors { return run.finish() }
-    let output = try OutputDirectory(run.outputPath)
-    run.reload()
-    let renderings = run.renderings()
-    if run.hasErrors { return run.finish() }
+    var output = OutputDirectory(invocation.outputPath)
+    guard let renderings = run.renderings(for: .write), !run.hasErrors else { return run.finish() }
+    try output.create()
     // Write every cluster to a staging directory before replacing any output. If a write fails, all output directories stay unchanged.
     var replacements: [DirectoryReplacement] = []
     var summary = ""
@@ -111,8 +109,8 @@ enum RenderCommand {
 
   private static func renderOne(_ invocation: Invocation) throws(FileError) -> ExitStatus {
     var run = Run(invocation)
-    guard !run.hasErrors, let (launch, _) = run.renderedNode() else { return run.finish() }
-    if let cluster = run.clusters.first { run.diagnostics.addDeliveryNotes(for: cluster) }
+    guard let (cluster, launch, _) = run.renderedNode(for: .paste) else { return run.finish() }
+    run.diagnostics.addDeliveryNotes(for: cluster)
     let requested: Encoding? = invocation.value(of: .encoding)
     let encoding = requested ?? launch.form
     let excess = "the user-data is \(launch.document.count) bytes, and EC2's limit is \(UserData.limit)"

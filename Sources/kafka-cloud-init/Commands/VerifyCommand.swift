@@ -24,8 +24,8 @@ enum VerifyCommand {
   private static let interval = 5_000
 
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {
-    let run = Run(invocation)
-    guard !run.hasErrors, let cluster = run.clusters.first else { return run.finish() }
+    var run = Run(invocation)
+    guard let cluster = run.clusters().first, !run.hasErrors else { return run.finish() }
     let properties = invocation.value(of: .clientProperties)
     var text: String?
     // Read the file now, so that a missing file gets a clear error. If kcat found it missing, the error would look the

@@ -1,4 +1,4 @@
-import Findings
+package import Findings
 package import YAML
 
 /// A broker's data volume according to the previous render.
@@ -6,12 +6,12 @@ package struct DeployedVolume: Sendable {
   /// The broker id in the volume's tag.
   package let brokerID: Int
   /// The Availability Zone, with its source location.
-  let zone: (text: String, mark: SourceMark?)?
+  package let zone: (text: String, mark: SourceMark?)?
   /// The size in GiB.
-  let size: (value: Int, mark: SourceMark?)?
-  let isEncrypted: (value: Bool, mark: SourceMark?)?
+  package let size: (value: Int, mark: SourceMark?)?
+  package let isEncrypted: (value: Bool, mark: SourceMark?)?
   /// The volume type, IOPS and throughput; nil if Terraform or CloudFormation manages them.
-  let performance: [String?]?
+  package let performance: [String?]?
   /// The KMS key from the profile; nil if the volume uses the account's default KMS key.
   package var kmsKey: String?
 

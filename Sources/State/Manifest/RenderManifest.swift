@@ -12,6 +12,8 @@ package struct RenderManifest: Sendable {
   ///
   /// A file with a higher format version may contain entries that this program doesn't understand.
   package static let format = 1
+  /// The key that is present if the cluster may have been launched by hand before `cluster.sh` existed.
+  package static let launchedManuallyKey = "may_be_launched_manually"
 
   /// The cluster-wide settings.
   package var facts: Mapping
@@ -81,7 +83,7 @@ extension Node {
   }
 
   /// Whether two YAML trees have the same content, ignoring style and key order.
-  func isSame(as other: Node?) -> Bool {
+  package func isSame(as other: Node?) -> Bool {
     switch (content, other?.content) {
     case (.scalar(let one), .scalar(let other)): one.text.isSame(as: other.text)
     case (.sequence(let one), .sequence(let other)):

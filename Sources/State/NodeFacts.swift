@@ -1,23 +1,23 @@
-import Findings
-import Text
-import Catalog
+package import Catalog
 import Compose
+package import Findings
 package import Services
+import Text
 package import YAML
 
 /// The settings in a node's compose file, from either the previous render or the new render.
 package struct NodeFacts: Sendable {
   /// A variable's value, with its location in the compose file or the profile.
-  struct Variable {
-    let text: String
-    let mark: SourceMark?
+  package struct Variable {
+    package let text: String
+    package let mark: SourceMark?
   }
 
   /// A host directory in which a container stores data.
-  struct Volume {
-    let place: String
-    let path: String
-    let mark: SourceMark?
+  package struct Volume {
+    package let place: String
+    package let path: String
+    package let mark: SourceMark?
   }
 
   /// The broker id, which is also in the name of the node's output directory.
@@ -38,12 +38,12 @@ package struct NodeFacts: Sendable {
   private func mapping(of service: Service) -> Mapping? { services[service.name]?.mapping }
 
   /// The node's host name, which is the broker's first network alias.
-  var host: String? {
+  package var host: String? {
     mapping(of: .broker)?["networks"]?.mapping?.entries.first?.value.mapping?["aliases"]?.sequence?.first?.scalar?.text
   }
 
   /// The other nodes' fixed IP addresses, which the broker uses instead of DNS lookups.
-  var addresses: [(host: String, address: String)] {
+  package var addresses: [(host: String, address: String)] {
     (mapping(of: .broker)?["extra_hosts"]?.sequence ?? []).compactMap { item in
       guard let text = item.scalar?.text, !text.ends(with: ":host-gateway") else { return nil }
       let host = text.before(":")
@@ -52,13 +52,13 @@ package struct NodeFacts: Sendable {
   }
 
   /// Whether any service exposes this host port to other hosts.
-  func publishes(_ port: Int) -> Bool {
+  package func publishes(_ port: Int) -> Bool {
     services.entries.contains { service in
       service.value.mapping?["ports"]?.sequence?.contains { $0.publishedPorts?.contains(port) == true } == true
     }
   }
 
-  var serviceNames: [String] { services.entries.map(\.key) }
+  package var serviceNames: [String] { services.entries.map(\.key) }
 
   /// The built-in services that the node runs, in file order.
   package var running: [Service] { services.entries.compactMap { Service.named($0.key) } }
@@ -66,7 +66,7 @@ package struct NodeFacts: Sendable {
   /// The Confluent Platform release, read from the tag of the broker's image.
   ///
   /// If that tag is not a release number, as with some mirrors, falls back on another service's image tag.
-  var release: (release: Release, mark: SourceMark?)? {
+  package var release: (release: Release, mark: SourceMark?)? {
     for service in [.broker] + Service.all.filter(\.hasReleaseInTag) {
       guard let image = mapping(of: service)?["image"], let text = image.scalar?.text,
         let tag = text.split(at: "/").last?.split(at: ":").dropFirst().last,
@@ -77,29 +77,29 @@ package struct NodeFacts: Sendable {
     return nil
   }
 
-  func image(of service: Service) -> String? { mapping(of: service)?["image"]?.scalar?.text }
+  package func image(of service: Service) -> String? { mapping(of: service)?["image"]?.scalar?.text }
 
   /// Whether the service's start command checks for internal topics under the names that kafka-cloud-init 0.1 used.
   ///
   /// Always false for a custom image, which has its own start command.
-  func looksForEarlierNames(of service: Service) -> Bool {
+  package func looksForEarlierNames(of service: Service) -> Bool {
     service.state?.earlierNames.allSatisfy { command(of: service, has: $0) } ?? false
   }
 
-  func command(of service: Service, has text: String) -> Bool {
+  package func command(of service: Service, has text: String) -> Bool {
     mapping(of: service)?["command"]?.sequence?.contains { $0.scalar?.text.includes(text) == true } ?? false
   }
 
-  func variable(_ name: String, of service: Service = .broker) -> Variable? {
+  package func variable(_ name: String, of service: Service = .broker) -> Variable? {
     guard let entry = mapping(of: service)?["environment"]?.mapping?.entry(name), let text = entry.value.scalar?.text
     else { return nil }
     return Variable(text: text, mark: entry.value.mark)
   }
 
-  var brokerVariableNames: [String] { mapping(of: .broker)?["environment"]?.mapping?.entries.map(\.key) ?? [] }
+  package var brokerVariableNames: [String] { mapping(of: .broker)?["environment"]?.mapping?.entries.map(\.key) ?? [] }
 
   /// A service's writable bind mounts.
-  func volumes(ofService name: String) -> [Volume] {
+  package func volumes(ofService name: String) -> [Volume] {
     (services[name]?.mapping?["volumes"]?.sequence ?? []).compactMap { item in
       guard let place = item.hostPath, place.begins(with: "/"), let path = item.containerPath,
         // A read-only mount doesn't hold the service's data.
@@ -109,15 +109,15 @@ package struct NodeFacts: Sendable {
     }
   }
 
-  var mode: Release.Mode { variable("KAFKA_PROCESS_ROLES") == nil ? .zookeeper : .kraft }
+  package var mode: Release.Mode { variable("KAFKA_PROCESS_ROLES") == nil ? .zookeeper : .kraft }
 
   /// The cluster id with which the node formats its storage.
-  var clusterID: Variable? { variable("CLUSTER_ID") ?? variable("CLUSTER_ID", of: .controller) }
+  package var clusterID: Variable? { variable("CLUSTER_ID") ?? variable("CLUSTER_ID", of: .controller) }
 
-  var hasDynamicQuorum: Bool { variable(KRaft.bootstrapServers) != nil }
+  package var hasDynamicQuorum: Bool { variable(KRaft.bootstrapServers) != nil }
 
   /// Whether the node runs a controller, in its own container or in the broker's process.
-  var isController: Bool {
+  package var isController: Bool {
     running.contains(.controller) || variable("KAFKA_PROCESS_ROLES")?.text.includes("controller") == true
   }
 
@@ -129,18 +129,18 @@ package struct NodeFacts: Sendable {
   /// The server id in the ZooKeeper ensemble.
   ///
   /// A standalone server has no id setting and counts as server 1.
-  var zooKeeperServer: Int? {
+  package var zooKeeperServer: Int? {
     if !running.contains(.zookeeper) { return nil }
     return variable("ZOOKEEPER_SERVER_ID", of: .zookeeper).map { Int($0.text) ?? 0 } ?? 1
   }
 
   /// The number of servers in the node's ZooKeeper ensemble.
-  var ensembleSize: Int {
+  package var ensembleSize: Int {
     variable("ZOOKEEPER_SERVERS", of: .zookeeper)?.text.split(at: ";").count ?? (zooKeeperServer == nil ? 0 : 1)
   }
 
   /// The inter-broker protocol version.
-  func protocolVersion(at release: Release) -> KafkaVersion? {
+  package func protocolVersion(at release: Release) -> KafkaVersion? {
     KafkaVersion(
       variable("KAFKA_INTER_BROKER_PROTOCOL_VERSION")?.text.before("-") ?? release.kafkaVersion[...]
     )

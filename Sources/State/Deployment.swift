@@ -43,14 +43,18 @@ package struct Deployment: Sendable {
   /// The value of `migration` in the previous profile.
   package private(set) var migration: MigrationStage?
   /// Whether the profile had `kafka_cluster_id`.
-  private(set) var hasKafkaClusterID = false
+  package private(set) var hasKafkaClusterID = false
   package var stage = StageRecord()
+  /// The render manifest, which is reconstructed if kafka-cloud-init 0.1 or 0.2 wrote the directory.
+  package private(set) var manifest = RenderManifest()
+  /// The list of users and ACLs; empty if there is none.
+  package var acls: [UInt8] = []
 
   /// The KRaft quorum; nil if the cluster has ZooKeeper.
-  package var quorum: PreviousRender.Quorum? {
+  var quorum: Carryover.Quorum? {
     guard let first = nodes.first, first.mode == .kraft, migration == nil else { return nil }
     let isBecomingDynamic = stage.pending == .dynamicQuorum
-    return PreviousRender.Quorum(
+    return Carryover.Quorum(
       hosts: Dictionary(nodes.map { ($0.id, $0.host ?? "") }) { first, _ in first },
       voters: nodes.filter(\.isController).map(\.id),
       isDynamic: first.hasDynamicQuorum && (!isBecomingDynamic || stage.isStarted),
@@ -59,7 +63,7 @@ package struct Deployment: Sendable {
   }
 
   /// The shell command that runs the cluster's `cluster.sh`.
-  var script: String { "\(folder)/cluster.sh".command }
+  package var script: String { "\(folder)/cluster.sh".command }
 
   /// Creates a deployment from the nodes alone, without a render manifest.
   package init(folder: String, nodes: [NodeFacts]) {
@@ -68,21 +72,22 @@ package struct Deployment: Sendable {
   }
 
   /// Creates a deployment from the compose files and the render manifest.
-  package init(folder: String, nodes: [NodeFacts], record: RenderManifest) {
+  init(folder: String, nodes: [NodeFacts], manifest: RenderManifest) {
     self.init(folder: folder, nodes: nodes)
-    let given = nodes.first.flatMap { record.nodes[$0.id] } ?? Mapping()
-    gone = Set(record.nodes.keys).subtracting(nodes.map(\.id)).sorted()
-    hasVolumeIdentity = record.text("identity") == "volume"
-    claimsVolumes = record.text("claims_volumes").map { $0 == "true" }
+    self.manifest = manifest
+    let given = nodes.first.flatMap { manifest.nodes[$0.id] } ?? Mapping()
+    gone = Set(manifest.nodes.keys).subtracting(nodes.map(\.id)).sorted()
+    hasVolumeIdentity = manifest.text("identity") == "volume"
+    claimsVolumes = manifest.text("claims_volumes").map { $0 == "true" }
     givenID = given["node.env.CLUSTER_ID"]?.scalar?.text
     authority = nodes.first?.isSecured == true ? CALocation(given: given) : nil
-    kmsKey = record.text("kms_key")
-    migration = record.text("migration").flatMap(MigrationStage.init)
-    hasKafkaClusterID = record.text("kafka_cluster_id") != nil
+    kmsKey = manifest.text("kms_key")
+    migration = manifest.text("migration").flatMap(MigrationStage.init)
+    hasKafkaClusterID = manifest.text("kafka_cluster_id") != nil
     hostedZone = given["node.env.HOSTED_ZONE"]?.scalar?.text
     instanceProfile = given["instance_profile"]?.scalar?.text
-    volumes = record.nodes.sorted { $0.key < $1.key }.compactMap { DeployedVolume(ofBroker: $0.key, given: $0.value) }
-    openings = record.texts("openings").map(Set.init)
+    volumes = manifest.nodes.sorted { $0.key < $1.key }.compactMap { DeployedVolume(ofBroker: $0.key, given: $0.value) }
+    openings = manifest.texts("openings").map(Set.init)
     let groups =
       given["launch_template.SecurityGroupIds"]
       ?? given["launch_template.NetworkInterfaces"]?.sequence?.first?.mapping?["Groups"]
@@ -90,5 +95,17 @@ package struct Deployment: Sendable {
     if given["launch_template.ImageId"] != nil {
       securityGroups = groups?.sequence?.compactMap { $0.scalar?.text } ?? []
     }
+  }
+
+  /// Adds what the Terraform and CloudFormation files say, which takes precedence over the manifest.
+  mutating func add(_ files: DeliveryFiles) {
+    let hasOwnGroups = manifest.texts("delivery")?.contains { $0.isSame(as: "autoscaling") } == true
+    makers = files.makers + (hasOwnGroups ? [.autoscaling] : [])
+    if !files.volumes.isEmpty {
+      volumes = files.volumes
+      claimsVolumes = claimsVolumes ?? true
+    }
+    vpc = files.vpc
+    makesSecurityGroup = files.makesSecurityGroup
   }
 }

@@ -1,17 +1,17 @@
 import Text
 
 /// A path in which `{id}` matches a broker id and `{name}` a cluster name.
-struct PathPattern: ExpressibleByStringLiteral, Sendable {
+package struct PathPattern: ExpressibleByStringLiteral, Sendable {
   private let text: [UInt8]
 
-  init(_ text: String) { self.text = Array(text.utf8) }
+  package init(_ text: String) { self.text = Array(text.utf8) }
 
-  init(stringLiteral text: String) { self.init(text) }
+  package init(stringLiteral text: String) { self.init(text) }
 
-  func matches(_ path: String) -> Bool { id(in: path) != nil }
+  package func matches(_ path: String) -> Bool { id(in: path) != nil }
 
   /// The broker id in a matching path, or 0 if the pattern has no `{id}`; nil if the path does not match.
-  func id(in path: String) -> Int? { Self.match(text[...], Array(path.utf8)[...], id: 0) }
+  package func id(in path: String) -> Int? { Self.match(text[...], Array(path.utf8)[...], id: 0) }
 
   private static func match(_ pattern: ArraySlice<UInt8>, _ path: ArraySlice<UInt8>, id: Int) -> Int? {
     if let rest = pattern.rest(after: "{id}") {

@@ -6,8 +6,13 @@ import Services
 import Text
 import YAML
 
-/// Generates the nodes' compose files, with a total size limit that bounds memory use.
-extension Rendering {
+/// The nodes' compose files, with a total size limit that bounds memory use.
+struct ComposeFiles {
+  /// The nodes, grouped by launch template.
+  private(set) var nodes: [[RenderedNode]] = []
+  /// The compose files by broker id.
+  private(set) var trees: [Int: Node] = [:]
+
   /// The size limit for all of a cluster's compose files; a typical cluster of 1,000 nodes needs 4 MiB.
   private static let mostComposeBytes = 8 << 20
 
@@ -29,48 +34,50 @@ extension Rendering {
     }
   }
 
-  /// Returns the rendered nodes grouped by launch template, or nil if there are errors.
-  static func nodes(
-    of cluster: Cluster,
-    upstream: Node?,
-    into diagnostics: inout Diagnostics,
-    look: (ClusterNode, inout Node) -> Void
-  ) -> [[RenderedNode]]? {
+  /// Generates the files, or returns nil if there are errors.
+  init?(of cluster: Cluster, upstream: Node?, carryover: Carryover, into diagnostics: inout Diagnostics) {
     // Start with an empty list of diagnostics, so that an unrelated earlier error does not stop these checks.
     var found = Diagnostics()
     defer { diagnostics.append(contentsOf: found) }
     func reportSize() {
       found.error(
         .tooMuchOutput,
-        "the compose files of \(cluster.nodes.count) nodes total more than \(mostComposeBytes) bytes",
+        "the compose files of \(cluster.nodes.count) nodes total more than \(Self.mostComposeBytes) bytes",
         at: cluster.nodes.first { $0.address != nil }?.mark ?? cluster.mark,
         help: cluster.nodes.contains { $0.address != nil }
           ? "remove the addresses and use DNS or `route53` instead; each node's compose file lists every node's address"
           : "shorten or remove long values in the profile"
       )
     }
-    if leastComposeBytes(of: cluster) > mostComposeBytes {
+    if Self.leastComposeBytes(of: cluster) > Self.mostComposeBytes {
       reportSize()
       return nil
     }
     var size = 0
-    var all: [[RenderedNode]] = []
     for launch in cluster.launches {
       var nodes: [RenderedNode] = []
       for node in launch.nodes {
         guard var file = ComposeFile.edited(upstream, for: node, in: cluster, into: &found) else {
           return nil
         }
-        look(node, &file)
+        if let settings = carryover.legacyComposeSettings[node.id] { file = settings.added(to: file) }
+        trees[node.id] = file
         nodes.append(RenderedNode(node, composeFile: file, in: cluster))
         size += nodes[nodes.count - 1].composeFile.count
-        if size > mostComposeBytes {
+        if size > Self.mostComposeBytes {
           reportSize()
           return nil
         }
       }
-      all.append(nodes)
+      self.nodes.append(nodes)
     }
-    return all
+  }
+
+  /// Adds what only the compose files can tell about a cluster: its private images and its number of networks.
+  func completing(_ cluster: Cluster) -> Cluster {
+    var cluster = cluster
+    cluster.pull(nodes.joined().flatMap(\.images))
+    cluster.networkCount = nodes.joined().map(\.networkCount).max() ?? 1
+    return cluster
   }
 }

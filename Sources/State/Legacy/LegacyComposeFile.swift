@@ -1,43 +1,19 @@
 import Catalog
+package import Cluster
 import Services
 import Text
 package import YAML
 
-/// Handles output from earlier versions of this program, so that upgrading the program needs no action on running nodes.
-extension NodeChange {
-  /// The version number of the boot steps.
+/// Reads compose files from earlier versions of this program, so that upgrading the program needs no action on running nodes.
+package enum LegacyComposeFile {
+  /// The settings that a node with older boot steps needs in its compose file; nil if it needs none.
   ///
-  /// Increase this number when a setting moves from the compose file into the boot steps, because existing nodes still
-  /// need it in the compose file. For example, version 2 of the boot steps moved the log driver and the network range
-  /// to the Docker daemon's configuration.
-  package static let steps = 2
-  /// The JSON key under which the render manifest stores a node's boot steps version.
-  package static let stepsKey = "boot_steps"
-
-  /// Makes a new compose file work on a node that has older boot steps, by adding the settings that those steps don't provide.
-  ///
-  /// The node can then apply the file with a restart, and doesn't need a new instance.
-  /// - Parameters:
-  ///   - new: the compose file for new instances. The added settings do no harm there.
-  ///   - old: the node's current compose file.
-  ///   - given: the node's entry in the render manifest.
-  /// - Returns: a compose file that works on both old and new instances.
-  package static func fitting(_ new: Node, to old: Node, given: Mapping) -> Node {
+  /// `entry` is the node's entry in the render manifest.
+  package static func settings(in file: Node, entry: Mapping) -> Carryover.LegacyComposeSettings? {
     // If the previous compose file sets the log driver, keep that setting. Otherwise the next render would remove it and report a change.
-    let logging = old.mapping?["services"]?.mapping?["broker"]?.mapping?["logging"]?.mapping?["driver"]?.scalar?.text
-    guard given[stepsKey]?.scalar?.text == "1" || logging == "local", var file = new.mapping,
-      var services = file["services"]?.mapping
-    else {
-      return new
-    }
-    for index in services.entries.indices {
-      guard var service = services.entries[index].value.mapping, service["logging"] == nil else { continue }
-      service["logging"] = (["driver": "local"] as Node).inFlow
-      services.entries[index].value = services.entries[index].value.holding(.mapping(service))
-    }
-    file["services"] = file["services"]?.holding(.mapping(services))
-    if file["networks"] == nil { file["networks"] = old.mapping?["networks"] }
-    return new.holding(.mapping(file))
+    let logging = file.mapping?["services"]?.mapping?["broker"]?.mapping?["logging"]?.mapping?["driver"]?.scalar?.text
+    guard entry[NodeEntry.stepsKey]?.scalar?.text == "1" || logging == "local" else { return nil }
+    return Carryover.LegacyComposeSettings(networks: file.mapping?["networks"])
   }
 
   private static let ownVariables = [
@@ -48,7 +24,7 @@ extension NodeChange {
   /// Removes the settings that should not count as a change when two compose files are compared.
   ///
   /// These are settings that a profile can't control, and settings that differ only between versions of this program.
-  static func withoutOwn(_ file: Node, since earlier: Node? = nil) -> Mapping {
+  package static func normalizedForComparison(_ file: Node, since earlier: Node? = nil) -> Mapping {
     guard var file = file.mapping, var services = file["services"]?.mapping else { return Mapping() }
     let before = earlier?.mapping?["services"]?.mapping
     for index in services.entries.indices {

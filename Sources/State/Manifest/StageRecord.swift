@@ -1,9 +1,9 @@
-import Cluster
+package import Cluster
 import Text
 import YAML
 
 /// The stages that change a running cluster, by their names in the render manifest.
-enum StageKind: String, Sendable {
+package enum StageKind: String, Sendable {
   case dynamicQuorum = "dynamic-quorum"
   case addNodes = "add-nodes"
 
@@ -24,7 +24,7 @@ enum StageKind: String, Sendable {
   case upgradeRelease = "upgrade-release"
   case upgradeProtocol = "upgrade-protocol"
 
-  var change: Stage.Change {
+  package var change: Stage.Change {
     switch self {
     case .dynamicQuorum, .addNodes: .growth
     case .addControllers, .migrateMetadata, .migrateBrokers, .finalizeMigration, .removeZooKeeper, .revertBrokers,
@@ -38,7 +38,7 @@ enum StageKind: String, Sendable {
   /// The stage that leads back to the state before this one.
   ///
   /// `checkMigration` allows that for the finalization only if it has not started.
-  var reverse: StageKind? {
+  package var reverse: StageKind? {
     let pairs: [(StageKind, StageKind)] = [
       (.addControllers, .removeControllers), (.migrateMetadata, .revertMetadata), (.migrateBrokers, .revertBrokers),
     ]
@@ -50,20 +50,20 @@ enum StageKind: String, Sendable {
 /// The stage of the previous render, and how far `cluster.sh roll` has applied it.
 package struct StageRecord: Sendable {
   /// The stage; nil if the previous render had none.
-  private(set) var kind: StageKind?
-  private(set) var number = 0
+  package private(set) var kind: StageKind?
+  package private(set) var number = 0
   /// A number that no stage has had, even if the manifest was restored from an earlier commit.
-  private(set) var nextNumber = 1
-  private(set) var isStarted = false
-  private(set) var isDone = false
+  package private(set) var nextNumber = 1
+  package private(set) var isStarted = false
+  package private(set) var isDone = false
   /// Whether the nodes are as the last complete stage left them.
-  private(set) var isUntouched = false
+  package private(set) var isUntouched = false
 
   init() {}
 
   /// Reads the manifest, and the lines `stage NUMBER started` and `stage NUMBER done` that `roll` adds to `history`.
-  package init(manifest: RenderManifest, history: [UInt8]) {
-    let events = String(decoding: FileChange.text(history), as: UTF8.self).split(at: "\n")
+  init(manifest: RenderManifest, history: [UInt8]) {
+    let events = String(decoding: history.normalizedText, as: UTF8.self).split(at: "\n")
       .compactMap { $0.rest(after: "stage ") }
     let stage = manifest.facts[Self.key]?.mapping
     kind = stage?["name"]?.scalar.flatMap { StageKind(rawValue: $0.text) }
@@ -76,7 +76,7 @@ package struct StageRecord: Sendable {
   }
 
   /// The stage, unless it is complete.
-  var pending: StageKind? { isDone ? nil : kind }
+  package var pending: StageKind? { isDone ? nil : kind }
 
   /// The key in the render manifest.
   package static let key = "stage"

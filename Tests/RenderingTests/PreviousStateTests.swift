@@ -2,11 +2,12 @@ import Change
 import Compose
 import Findings
 import Rendering
+import State
 import TestSupport
 import Testing
 
 /// Comparison with a previous render, using in-memory files.
-@Suite struct EarlierOutputTests {
+@Suite struct PreviousStateTests {
   private static let profile = """
     cluster: a
     release: 7.9.8
@@ -23,9 +24,9 @@ import Testing
     return Dictionary(uniqueKeysWithValues: files.map { ($0.path, $0.bytes) })
   }
 
-  private func earlier(_ files: [String: [UInt8]]) -> EarlierOutput {
+  private func earlier(_ files: [String: [UInt8]]) -> PreviousState {
     let names = Set(files.keys.map { String($0.prefix { $0 != "/" }) }).sorted()
-    return EarlierOutput(folder: "output/a", names: names) { path in files[path].map { .success($0) } }
+    return StateLoader.load("output/a", list: { $0.isEmpty ? names : [] }, read: { path in files[path].map { .success($0) } })
   }
 
   /// The diagnostic ids caused by rendering over `files`, excluding those that the profile produces on its own.
@@ -118,6 +119,6 @@ import Testing
     #expect(findings(after: files) == [])
     let rendering = render(Source(name: "t.yaml", text: Self.profile), earlier: earlier(files)).rendering
     #expect(rendering?.files.compactMap { FileChange($0.path, from: files[$0.path], to: $0.bytes) }.isEmpty == true)
-    #expect(rendering?.changes.values.allSatisfy { $0.parts.isEmpty } == true)
+    #expect(rendering?.rollout.changes.values.allSatisfy { $0.parts.isEmpty } == true)
   }
 }

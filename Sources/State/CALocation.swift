@@ -1,4 +1,4 @@
-import Cluster
+package import Cluster
 import YAML
 
 /// Where a secured cluster's certificate authority (CA) is stored.
@@ -19,7 +19,7 @@ package enum CALocation: Equatable, Sendable {
   }
 
   /// The location that the profile sets.
-  init(_ security: Security) {
+  package init(_ security: Security) {
     self = security.parameter.map(Self.parameter) ?? security.file.map(Self.file) ?? .volume
   }
 }

@@ -1,0 +1,69 @@
+package import Cluster
+package import Findings
+import Services
+package import State
+package import YAML
+
+/// How running nodes get from the previous render to the new one.
+package struct Rollout: Sendable {
+  /// What the new render gives to a node.
+  package struct NewNode {
+    let id: Int
+    let composeFile: [UInt8]
+    let launchHash: String
+    let manifestEntry: Mapping
+
+    package init(id: Int, composeFile: [UInt8], launchHash: String, manifestEntry: Mapping) {
+      self.id = id
+      self.composeFile = composeFile
+      self.launchHash = launchHash
+      self.manifestEntry = manifestEntry
+    }
+  }
+
+  /// The cluster-wide steps, and the stage.
+  package private(set) var order = ChangeOrder()
+  /// The change to each previously rendered node, by broker id.
+  package private(set) var changes: [Int: NodeChange] = [:]
+  /// The hashes that count as up to date, by broker id.
+  package private(set) var acceptedHashes: [Int: AcceptedHashes] = [:]
+  /// Each node's entry in the render manifest, by broker id.
+  package private(set) var manifestEntries: [Int: Mapping] = [:]
+
+  /// Checks a change, and plans it.
+  /// - Parameters:
+  ///   - state: the previous render; nil skips the comparison.
+  ///   - cluster: the new cluster.
+  ///   - composeFiles: the new compose files, by broker id.
+  ///   - nodes: the nodes whose user-data could be built.
+  ///   - diagnostics: receives the errors, warnings and notes about the change.
+  package init(
+    from state: PreviousState?,
+    to cluster: Cluster,
+    composeFiles: [Int: Node],
+    nodes: [NewNode],
+    into diagnostics: inout Diagnostics
+  ) {
+    if let state { order = ChangeCheck.check(from: state, to: composeFiles, of: cluster, into: &diagnostics) }
+    let deployment = state?.deployment
+    let oldFiles = Dictionary((deployment?.nodes ?? []).map { ($0.id, $0.composeFile) }) { first, _ in first }
+    let acls = cluster.aclsFile
+    for node in nodes {
+      var entry = node.manifestEntry
+      var hashes = AcceptedHashes(launch: node.launchHash, composeFile: node.composeFile, acls: acls)
+      if let deployment, let oldFile = oldFiles[node.id], let oldEntry = deployment.manifest.nodes[node.id],
+        let newFile = composeFiles[node.id]
+      {
+        let change = NodeChange(composeFile: (oldFile, newFile), facts: (oldEntry, entry))
+        changes[node.id] = change
+        // A node keeps running its current boot steps until its instance is replaced.
+        if change.action != .replacement { entry[NodeEntry.stepsKey] = oldEntry[NodeEntry.stepsKey] }
+        let oldHashes = AcceptedHashes(given: oldEntry, composeFile: oldFile.mark?.source.bytes ?? [], acls: deployment.acls)
+        hashes.add(oldHashes, except: change.needsNew)
+      }
+      for (key, value) in hashes.entries { entry[key] = value }
+      acceptedHashes[node.id] = hashes
+      manifestEntries[node.id] = entry
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package import Catalog
+package import Services
+package import YAML
+
+/// Everything that the generators take from the previous render.
+///
+/// The same profile, carryover and rollout always produce the same bytes.
+package struct Carryover: Sendable {
+  /// The values for a cluster that has never been rendered.
+  package static let none = Carryover()
+  /// The values for a new cluster whose user-data is pasted, unless the profile sets `delivery`.
+  package static let forPasting = Carryover(deliveryMethods: [.launchTemplate])
+
+  // MARK: Defaults for the profile
+
+  /// The default of `delivery`; nil for a new cluster, which gets CloudFormation where possible.
+  package var deliveryMethods: [DeliveryForm]?
+  /// The services that ran on at least one node; nil for a new cluster.
+  package var services: [Service]?
+  package var release: Release?
+  package var migration: MigrationStage?
+  /// Whether the cluster runs without a hosted zone, in which case its host names already resolve some other way.
+  package var lacksHostedZone = false
+
+  // MARK: Growing
+
+  /// The KRaft quorum; nil in ZooKeeper mode.
+  package var quorum: Quorum?
+  /// The declared topics.
+  package var topics: [Topic] = []
+
+  // MARK: What running nodes and deployed resources still need
+
+  /// The settings that nodes with older boot steps need in their compose files, by broker id.
+  package var legacyComposeSettings: [Int: LegacyComposeSettings] = [:]
+  /// The previous Terraform module, if any.
+  package var terraform: TerraformModule?
+  /// The IAM roles and instance profiles of the previous CloudFormation template; nil if there was no template.
+  package var cloudFormationRoles: [Mapping.Entry]?
+  /// The ports that the generated security group opened between nodes.
+  package var peerPorts: [Int] = []
+  /// Whether the deployed security group has no rules for a CIDR block of clients that is given at deployment.
+  package var lacksClientInput = false
+  /// The names of the features of the operator's policy that a launched cluster has had, even if the profile dropped them.
+  package var policyFeatures: [String] = []
+  /// Whether the cluster may have been launched by hand before `cluster.sh` existed, so that its resources have no tags.
+  package var mayBeLaunchedManually = false
+
+  package init(deliveryMethods: [DeliveryForm]? = nil) { self.deliveryMethods = deliveryMethods }
+}
+
+extension Carryover {
+  /// The state of a KRaft quorum, used to decide whether and how nodes can be added.
+  package struct Quorum: Sendable {
+    /// The host name of each node, by broker id.
+    let hosts: [Int: String]
+    /// The broker ids of the nodes that run a controller.
+    let voters: [Int]
+    /// Whether the quorum is dynamic, or `cluster.sh roll` has started to make it dynamic.
+    let isDynamic: Bool
+    /// Whether the quorum is ready to accept more controllers.
+    let acceptsVoters: Bool
+
+    package init(hosts: [Int: String], voters: [Int], isDynamic: Bool, acceptsVoters: Bool) {
+      self.hosts = hosts
+      self.voters = voters
+      self.isDynamic = isDynamic
+      self.acceptsVoters = acceptsVoters
+    }
+  }
+
+  /// Settings that newer boot steps give to the Docker daemon: the `local` log driver, and the containers' address range.
+  package struct LegacyComposeSettings: Sendable {
+    /// The `networks` section of the node's previous compose file.
+    package let networks: Node?
+
+    package init(networks: Node?) { self.networks = networks }
+  }
+
+  package struct TerraformModule: Sendable {
+    /// The addresses, within the module, of all resources that it declared or listed in `removed` blocks.
+    package let addresses: [String]
+    /// Whether the Terraform state may still have resources in the root module.
+    package let wasInRootModule: Bool
+
+    package init(addresses: [String], wasInRootModule: Bool) {
+      self.addresses = addresses
+      self.wasInRootModule = wasInRootModule
+    }
+  }
+}

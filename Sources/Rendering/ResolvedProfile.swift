@@ -1,0 +1,62 @@
+import Cluster
+import Findings
+import State
+import YAML
+
+/// A cluster with the previous state that it was resolved against.
+struct ResolvedProfile {
+  let cluster: Cluster
+  /// The previous render; nil if it is not compared.
+  let state: PreviousState?
+  let carryover: Carryover
+
+  /// Resolves a profile, or returns nil if it has errors. The state is loaded as soon as the cluster's name is known.
+  init?(
+    _ profile: Pipeline.Document,
+    for purpose: Pipeline.Purpose,
+    loadState: (String) -> PreviousState?,
+    into diagnostics: inout Diagnostics
+  ) {
+    // Keep each profile's errors separate, so that one run reports the errors of all profiles.
+    var found = profile.findings
+    defer { diagnostics.append(contentsOf: found.inReadingOrder) }
+    var state: PreviousState?
+    var carryover = Carryover.forPasting
+    let load = { (name: String) in
+      state = loadState(name)
+      if let state, purpose != .paste || state.deployment != nil { carryover = state.carryover }
+      return carryover
+    }
+    guard let tree = profile.tree, let cluster = Cluster.resolve(tree, carryover: load, into: &found) else { return nil }
+    self.cluster = cluster
+    self.state = state
+    self.carryover = carryover
+  }
+
+  /// Warns if the cluster uses the name of a built-in profile.
+  ///
+  /// The warning appears only on the first render, because a running cluster cannot be renamed.
+  func checkName(into diagnostics: inout Diagnostics) {
+    guard case .absent = state?.content, cluster.givenID == nil, Cluster.shippedNames.contains(cluster.name) else { return }
+    diagnostics.warning(
+      .sharedName,
+      "`\(cluster.name)` is the name of an example profile; two clusters with the same name in one AWS account can "
+        + "claim each other's volumes",
+      at: cluster.mark,
+      help: "choose another name"
+    )
+  }
+
+  /// Warns if the previous render used `--upstream`, for a render that doesn't.
+  ///
+  /// The nodes would lose the settings from the upstream compose file, such as retention.
+  func checkDroppedUpstream(into diagnostics: inout Diagnostics) {
+    guard let name = state?.deployment?.manifest.facts["upstream"]?.mapping?["name"]?.scalar?.text else { return }
+    diagnostics.warning(
+      .upstreamGone,
+      "the previous render used `\(name)`; without `--upstream`, the nodes lose that file's settings",
+      at: cluster.mark,
+      help: "pass the file again with `--upstream FILE`"
+    )
+  }
+}

@@ -1,0 +1,115 @@
+import Catalog
+import Cluster
+import Delivery
+import Findings
+import Text
+import YAML
+
+/// Reads the Terraform and CloudFormation files of the previous render.
+///
+/// Terraform and CloudFormation delete any resource that is in these files but missing from the next render.
+struct DeliveryFiles {
+  /// The Terraform files that may declare resources; kafka-cloud-init 0.1 declared all of them in the root module.
+  static let terraformFiles: [Terraform.File] = [.root, .main, .moved]
+
+  let terraform: [Node]
+  let terraformVariables: Node?
+  let cloudFormation: Node?
+
+  /// The `delivery` methods that may have created resources from these files.
+  var makers: [DeliveryForm] {
+    (terraform.contains { $0.mapping?["resource"] != nil } ? [.terraform] : [])
+      + (cloudFormation == nil ? [] : [.cloudformation])
+  }
+
+  /// Whether the files create the security group; nil if they create no resources.
+  var makesSecurityGroup: Bool? {
+    if makers.isEmpty { return nil }
+    return terraform.contains { $0.mapping?["resource"]?.mapping?["aws_security_group"] != nil }
+      || cloudFormation?.mapping?["Resources"]?.mapping?["Nodes"] != nil
+  }
+
+  /// Whether the files take the clients' CIDR block as an input.
+  var asksForClients: Bool {
+    terraformVariables?.mapping?["variable"]?.mapping?["clients"] != nil
+      || cloudFormation?.mapping?["Parameters"]?.mapping?["Clients"] != nil
+  }
+
+  /// The security group's VPC, if the Terraform or CloudFormation files specify one.
+  var vpc: Sourced<String>? {
+    let variable = terraformVariables?.mapping?["variable"]?.mapping?["vpc"]?.mapping?["default"]
+    let vpc = variable ?? cloudFormation?.mapping?["Parameters"]?.mapping?["Vpc"]?.mapping?["Default"]
+    return vpc.flatMap { vpc in vpc.scalar.map { Sourced($0.text, at: vpc.mark) } }
+  }
+
+  var volumes: [DeployedVolume] {
+    let volumes = terraform.flatMap(Self.volumes(inModule:))
+    return volumes.isEmpty ? cloudFormation.map(Self.volumes(inTemplate:)) ?? [] : volumes
+  }
+
+  /// The ports that the generated security group opens between nodes.
+  var peerPorts: [Int] {
+    let rules = terraform.flatMap { $0.mapping?["resource"]?.mapping?[Terraform.ruleType]?.mapping?.entries ?? [] }
+    let resources = cloudFormation?.mapping?["Resources"]?.mapping?.entries ?? []
+    let ports =
+      rules.compactMap { Terraform.portAmongNodes(ofRule: $0.key) }
+      + resources.compactMap { $0.key.rest(after: CloudFormation.keyOfPort).flatMap { Int($0) } }
+    return Set(ports).sorted()
+  }
+
+  var terraformModule: Carryover.TerraformModule? {
+    if terraform.isEmpty { return nil }
+    let resources = terraform.flatMap { module in
+      (module.mapping?["resource"]?.mapping?.entries ?? []).flatMap { type in
+        (type.value.mapping?.entries ?? []).map { "\(type.key).\($0.key)" }
+      }
+    }
+    let removed = terraform.flatMap { module in
+      (module.mapping?["removed"]?.sequence ?? []).compactMap { $0.mapping?["from"]?.scalar?.text }
+    }
+    let addresses = (resources + removed).map { $0.rest(after: Terraform.inModule("")).map(String.init) ?? $0 }
+    var seen: Set<String> = []
+    return Carryover.TerraformModule(
+      addresses: addresses.filter { seen.insert($0).inserted },
+      wasInRootModule: terraform.contains(where: LegacyOutputReader.hasRootResources)
+    )
+  }
+
+  var cloudFormationRoles: [Mapping.Entry]? {
+    cloudFormation.map { template in
+      (template.mapping?["Resources"]?.mapping?.entries ?? []).filter { $0.key.ends(with: "Role") || $0.key.ends(with: "Profile") }
+    }
+  }
+
+  private static func volumes(inModule module: Node) -> [DeployedVolume] {
+    (module.mapping?["resource"]?.mapping?[Terraform.volumeType]?.mapping?.entries ?? []).compactMap { entry in
+      guard let arguments = entry.value.mapping, let id = entry.key.rest(after: "broker_").flatMap({ Int($0) }),
+        entry.key == Terraform.volumeKey(id)
+      else { return nil }
+      var volume = DeployedVolume(
+        brokerID: id,
+        zone: arguments["availability_zone"],
+        size: arguments["size"],
+        encrypted: arguments["encrypted"]
+      )
+      volume.kmsKey = arguments["kms_key_id"]?.scalar.map { $0.text == Terraform.managedKeyARN ? Volume.managedKey : $0.text }
+      return volume
+    }
+  }
+
+  private static func volumes(inTemplate template: Node) -> [DeployedVolume] {
+    (template.mapping?["Resources"]?.mapping?.entries ?? []).compactMap { entry in
+      guard let id = entry.key.rest(after: "Broker").flatMap({ Int($0.before("Volume")) }), entry.key == CloudFormation.volumeKey(id),
+        let properties = entry.value.mapping?["Properties"]?.mapping
+      else { return nil }
+      var volume = DeployedVolume(
+        brokerID: id,
+        zone: properties["AvailabilityZone"],
+        size: properties["Size"],
+        encrypted: properties["Encrypted"]
+      )
+      volume.kmsKey = properties["KmsKeyId"]?.scalar?.text
+      return volume
+    }
+  }
+}

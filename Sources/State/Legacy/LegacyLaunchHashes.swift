@@ -1,0 +1,38 @@
+import Text
+import YAML
+
+extension AcceptedHashes {
+  /// Adds launch template hashes to a render manifest that has none because an earlier version of this program wrote it.
+  ///
+  /// Without the hashes, `roll` could not tell which instances still need to be replaced. The hash covers the instance
+  /// type and the user-data, except the files that a restart can update. `is_instance_current` in roll.sh computes the
+  /// same hash from a running instance.
+  /// - Parameters:
+  ///   - manifest: the earlier render's manifest.
+  ///   - read: reads a file of the earlier output directory.
+  /// - Returns: the manifest with a launch hash for each node whose user-data could be read.
+  static func addingLaunchHashes(to manifest: RenderManifest, read: (String) -> [UInt8]?) -> RenderManifest {
+    let key = prefix + Kind.launch.rawValue
+    var manifest = manifest
+    for (id, facts) in manifest.nodes where facts[key] == nil {
+      guard let type = facts["launch_template.InstanceType"]?.scalar?.text,
+        let userData = read("broker-\(id)/user-data.yaml") ?? read("brokers/user-data.yaml")
+      else { continue }
+      var text = "\(type)\n"
+      var isSkipped = false
+      let document = String(decoding: userData, as: UTF8.self).putting("\n", for: "\r\n")
+      for line in document.split(at: "\n", omittingEmptySubsequences: false).dropLast() {
+        if let path = line.rest(after: "- path: ") {
+          isSkipped =
+            path.ends(with: "docker-compose.yml") || path.ends(with: "acls")
+            || path.ends(with: ".yml") && path.begins(with: "/etc/kafka-node/broker-")
+        } else if let first = line.utf8.first, first.isLetter, !first.isCapital {
+          isSkipped = false
+        }
+        if !isSkipped { text += "\(line)\n" }
+      }
+      manifest.nodes[id]?[key] = .string("old-\(text.sha256.prefix(8))")
+    }
+    return manifest
+  }
+}

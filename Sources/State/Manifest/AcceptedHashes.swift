@@ -1,0 +1,78 @@
+import Text
+package import YAML
+
+/// The hashes that count as up to date for a node's launch template and files.
+///
+/// `cluster.sh roll` skips a node whose current hashes are in this list. If a change needs no action on a node,
+/// `render` keeps the old hash in the list. That is why upgrading this program doesn't restart or replace any node.
+package struct AcceptedHashes: Sendable {
+  /// The parts of a node that are hashed separately.
+  ///
+  /// The raw value is the suffix of the JSON key in the render manifest, such as `launch` in `fits.launch`.
+  package enum Kind: String, CaseIterable, Sendable {
+    /// The launch template, identified by the hash in the user-data's header.
+    case launch
+    /// The compose file, identified by the start of its SHA-256.
+    case composeFile = "docker-compose.yml"
+    /// The list of users and ACLs, identified by the start of its SHA-256.
+    case acls
+  }
+
+  /// Removes the lines that list accepted hashes from the text of a render manifest or `cluster.sh`.
+  package static func removed(from record: [UInt8]) -> [UInt8] {
+    let others = record.lines.filter { line in
+      !line.starts(with: "ACCEPTED_HASHES=".utf8) && !String(decoding: line, as: UTF8.self).includes("\"\(prefix)")
+    }
+    return Array(others.joined(separator: [UInt8(ascii: "\n")]))
+  }
+
+  /// The prefix of the JSON keys that hold accepted hashes in the render manifest.
+  static let prefix = "fits."
+  /// The placeholder for an instance whose user-data contains no hash.
+  ///
+  /// Earlier versions of this program didn't write one.
+  private static let unmarked = "none"
+
+  private var parts: [Kind: [String]]
+
+  /// Computes the hashes that a node would have if it were launched from the current files.
+  package init(launch mark: String, composeFile: [UInt8], acls: String) {
+    parts = [.launch: [mark], .composeFile: [Self.mark(of: composeFile)], .acls: [Self.mark(of: Array(acls.utf8))]]
+  }
+
+  /// Reads the hashes from a node's entry in the render manifest.
+  ///
+  /// Earlier versions of this program stored no hashes. For their output, computes the hashes of `composeFile` and
+  /// `acls`, and uses a placeholder for the launch template.
+  package init(given: Mapping, composeFile: [UInt8], acls: [UInt8]) {
+    parts = [
+      .launch: [Self.unmarked], .composeFile: [Self.mark(of: composeFile)], .acls: [Self.mark(of: acls)],
+    ]
+    for kind in Kind.allCases {
+      guard let marks = given[Self.prefix + kind.rawValue]?.scalar?.text else { continue }
+      parts[kind] = marks.split(at: " ").map(String.init)
+    }
+  }
+
+  /// Adds the previous render's hashes, so that they still count as up to date.
+  ///
+  /// Leaves out the old hashes of any part that the node must update.
+  package mutating func add(_ earlier: AcceptedHashes, except isOutdated: (Kind) -> Bool) {
+    for (kind, marks) in earlier.parts where !isOutdated(kind) {
+      let own = parts[kind] ?? []
+      parts[kind] = marks.filter { !own.contains($0) } + own
+    }
+  }
+
+  package subscript(kind: Kind) -> [String] { parts[kind] ?? [] }
+
+  /// The node's entries in the render manifest.
+  package var entries: [(key: String, value: Node)] {
+    Kind.allCases.map { (Self.prefix + $0.rawValue, .string(self[$0].joined(separator: " "))) }
+  }
+
+  /// The start of the SHA-256.
+  package static func mark(of bytes: [UInt8]) -> String {
+    String(String(decoding: bytes, as: UTF8.self).sha256.prefix(8))
+  }
+}

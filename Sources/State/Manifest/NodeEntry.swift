@@ -1,0 +1,101 @@
+import Cluster
+import Services
+import Text
+package import YAML
+
+/// The keys and values of a node's entry in the render manifest.
+package enum NodeEntry {
+  /// The version number of the boot steps.
+  ///
+  /// Increase this number when a setting moves from the compose file into the boot steps, because existing nodes still
+  /// need it in the compose file. For example, version 2 of the boot steps moved the log driver and the network range
+  /// to the Docker daemon's configuration.
+  package static let steps = 2
+  /// The JSON key under which the render manifest stores a node's boot steps version.
+  package static let stepsKey = "boot_steps"
+
+  /// The variables in node.env that the user controls through the profile; all others are internal.
+  package static let settings: Set = [
+    "CLUSTER", "CLUSTER_ID", "DEVICE", "FORMAT", "MOUNT", "FSTAB_OPTIONS", "OWNER", "REPOSITORY", "DIRECTORY",
+    "INSTANCE_METADATA",
+    "HOST", "HOSTED_ZONE", "NAMESPACE", "HOSTS", "AUTHORITY_PARAMETER", "AUTHORITY_FILE", "CLIENT_MECHANISM",
+    "SECURITY_PROTOCOL",
+    "ZOOKEEPER_ACL",
+  ]
+
+  /// The JSON key under which the render manifest stores a hash of the profile's users and ACLs.
+  package static let rightsKey = "rights"
+
+  /// The variables in node.env whose values are lists.
+  ///
+  /// Removing an item needs no action, because a leftover item on a running node does no harm.
+  package static let lists: Set = [
+    "DATA_DIRECTORIES", "PACKAGES", "SECRETS", "CERTIFICATES", "CERTIFICATE_NAMES", "JAAS", "TLS_LISTENERS", "STEPS",
+  ]
+}
+
+/// Helpers that build a node's entry in the render manifest.
+///
+/// Their input may come from this version of the program or from an earlier version.
+extension Mapping {
+  /// Adds the data of a launch template.
+  package mutating func add(template: Node, isProfileGiven: Bool) {
+    for entry in template.mapping?.entries ?? [] {
+      let value: Node?
+      switch entry.key {
+      case "UserData", "TagSpecifications": continue
+      // Record the instance profile only if the user chose it. A generated name is not a setting, so it must not count as a change.
+      case "IamInstanceProfile": value = isProfileGiven ? entry.value : nil
+      case "MetadataOptions":
+        value = entry.value.mapping?["HttpPutResponseHopLimit"].map { ["HttpPutResponseHopLimit": $0] }
+      case "BlockDeviceMappings":
+        // For the data volume, record only the device name. Changing its other settings in the launch template has no
+        // effect, because a replacement instance reuses the existing volume.
+        let devices = entry.value.sequence ?? []
+        value = Node(
+          .sequence(devices.prefix(1) + devices.dropFirst().map { ["DeviceName": $0.mapping?["DeviceName"] ?? .null] })
+        )
+      default: value = entry.value
+      }
+      self["launch_template.\(entry.key)"] = value
+    }
+  }
+
+  /// Adds the boot step settings that come from the profile.
+  package mutating func add(settings: [(name: String, value: String)], createsUsers: Bool) {
+    // Record `HOST` only if the node writes its own DNS record. Otherwise no boot step reads it.
+    let unread = settings.contains { $0.name == "HOSTED_ZONE" && !$0.value.isEmpty } ? ["STEPS"] : ["STEPS", "HOST"]
+    for (name, value) in settings
+    where !unread.contains(name) && !value.isEmpty
+      && (NodeEntry.settings.contains(name) || NodeEntry.lists.contains(name))
+    {
+      // Strip the `# kafka-node` comment, so that it doesn't count as a change. kafka-cloud-init has added that comment
+      // to its /etc/hosts lines since version 0.3.
+      self["node.env.\(name)"] = .string(value.putting("", for: " # kafka-node"))
+    }
+    if createsUsers { self["node.env.STEPS"] = "users" }
+  }
+
+  /// Adds the profile's files, given as `write_files` entries.
+  package mutating func add(files: [Node]) {
+    for file in files {
+      guard let path = file.mapping?["path"]?.scalar?.text else { continue }
+      self["write_files.\(path)"] = file.digest
+      if path.isSame(as: Security.aclsPath), let list = file.mapping?["content"]?.scalar?.text {
+        // The ACLs of built-in services are not user settings, so leave them out of the digest.
+        let own = list.split(at: "\n").filter { line in
+          !line.begins(with: "--deny-principal ")
+            && line.rest(after: "--allow-principal User:CN=").flatMap { Service.named(String($0.before(" "))) } == nil
+        }
+        self[NodeEntry.rightsKey] = Node.string(own.joined(separator: "\n")).digest
+      }
+    }
+  }
+
+  /// Adds everything in the profile's `cloud_config` except `write_files`.
+  package mutating func add(userData: Mapping) {
+    for entry in userData.entries where entry.key != "write_files" && entry.value.sequence?.isEmpty != true {
+      self["user_data.\(entry.key)"] = entry.value.digest
+    }
+  }
+}

@@ -1,0 +1,162 @@
+import Catalog
+import Cluster
+import Delivery
+package import Findings
+import Operations
+import Services
+import Text
+import YAML
+
+/// Reads a cluster's output directory. No other code parses it.
+package struct StateLoader {
+  /// Returns a file's bytes or a read error; nil if the file does not exist.
+  package typealias Read = (_ path: String) -> Result<[UInt8], Diagnostic>?
+
+  private let directory: String
+  private let names: [String]
+  private let read: Read
+  /// An error for each damaged file.
+  private var damage = Diagnostics()
+
+  /// Reads an output directory.
+  /// - Parameters:
+  ///   - directory: the directory's path, for messages.
+  ///   - list: returns the entries of a directory within it; the empty path is the directory itself.
+  ///   - read: reads a file within it.
+  /// - Returns: what the directory records.
+  package static func load(_ directory: String, list: (_ path: String) -> [String], read: @escaping Read) -> PreviousState {
+    var loader = StateLoader(directory: directory, names: list(""), read: read)
+    return loader.state()
+  }
+
+  private mutating func state() -> PreviousState {
+    let acls = bytes(at: "acls") ?? []
+    let delivery = DeliveryFiles(
+      terraform: DeliveryFiles.terraformFiles.compactMap { document(at: $0.path) },
+      terraformVariables: document(at: Terraform.File.rootVariables.path),
+      cloudFormation: document(at: CloudFormation.path)
+    )
+    let (manifest, generatedFiles) = manifest()
+    let nodes = (manifest?.nodes.keys.sorted() ?? []).compactMap { node(withID: $0) }
+    // An empty list of topics is not damaged, because the user may delete lines from it.
+    let topics = String(decoding: bytes(at: Topic.fileName)?.normalizedText ?? [], as: UTF8.self)
+    let history = bytes(at: ClusterScript.placeOfLaunch) ?? []
+
+    var carryover = Carryover(delivery)
+    carryover.mayBeLaunchedManually = mayBeLaunchedManually(manifest)
+    if has(ClusterScript.placeOfLaunch) {
+      let policy = document(at: OperatorPolicy.path)
+      let features = OperatorPolicy.Feature.all(inPolicy: policy, cloudFormation: delivery.cloudFormation, terraform: delivery.terraform)
+      carryover.policyFeatures = features.map(\.rawValue)
+    }
+    var content = PreviousState.Content.absent
+    if damage.hasErrors {
+      content = .damaged(damage)
+      carryover = .forPasting
+    } else if let manifest, !manifest.nodes.isEmpty {
+      var deployment = Deployment(folder: directory, nodes: nodes, manifest: manifest)
+      deployment.add(delivery)
+      deployment.acls = acls
+      deployment.topics = topics.split(at: "\n").compactMap(Topic.init)
+      deployment.stage = StageRecord(manifest: manifest, history: history)
+      content = .present(deployment)
+      carryover.add(deployment)
+    }
+    return PreviousState(directory: directory, content: content, carryover: carryover, generatedFiles: generatedFiles)
+  }
+
+  /// Whether an entry of the output directory holds the files of one or more nodes.
+  static func isNodeDirectory(_ name: String) -> Bool {
+    name.isSame(as: "brokers") || PathPattern("broker-{id}").matches(name)
+  }
+
+  private var hasNodes: Bool { names.contains(where: Self.isNodeDirectory) }
+
+  private func has(_ name: String) -> Bool { names.contains { $0.isSame(as: name) } }
+
+  /// Whether the cluster was first rendered before `cluster.sh` existed, and that script has not launched it.
+  private mutating func mayBeLaunchedManually(_ manifest: RenderManifest?) -> Bool {
+    if !hasNodes || has(ClusterScript.placeOfLaunch) { return false }
+    if manifest?.text(RenderManifest.launchedManuallyKey) != nil { return true }
+    // Don't read a file in an operand of `&&` or `||` through a local function that captures a variable. The optimizer of
+    // Swift 6.3.1 frees the variable's box on the path that skips the operand.
+    guard let script = bytes(at: ClusterScript.path) else { return true }
+    return LegacyOutputReader.isMarkedAsPasted(script)
+  }
+
+  // MARK: The manifest and the nodes
+
+  private mutating func manifest() -> (RenderManifest?, GeneratedFileSet) {
+    let readIfPossible = { [read] (path: String) in try? read(path)?.get() }
+    let isLegacyOutput = LegacyOutputReader.isLast(names, read: readIfPossible)
+    let tree = document(at: RenderManifest.path)
+    let stored = tree.flatMap(RenderManifest.init)
+    let generatedFiles = GeneratedFileSet(stored, names: names, isLegacyOutput: isLegacyOutput)
+    guard let tree, !isLegacyOutput else {
+      if damage.hasErrors || !hasNodes { return (nil, generatedFiles) }
+      let manifest = LegacyOutputReader.manifest(names: names, text: { text(at: $0)?.bytes }, document: { document(at: $0) })
+      return (manifest, generatedFiles)
+    }
+    let format = tree.mapping?["format"]
+    if stored == nil || format?.scalar.flatMap({ Int($0.text) }) ?? .max > RenderManifest.format {
+      damage.error(
+        .unreadableEarlierOutput,
+        "this version of the program doesn't support the format of this render manifest",
+        at: format?.mark ?? tree.mark,
+        help:
+          "use the version that wrote the file, or a later version; if the file was edited by hand, \(Damage.restoring("\(directory)/\(RenderManifest.path)"))"
+      )
+    }
+    guard let stored, has(ClusterScript.path) else { return (stored, generatedFiles) }
+    return (AcceptedHashes.addingLaunchHashes(to: stored, read: readIfPossible), generatedFiles)
+  }
+
+  private mutating func node(withID id: Int) -> NodeFacts? {
+    let path = "broker-\(id)/docker-compose.yml"
+    guard let file = document(at: path) else { return nil }
+    let node = NodeFacts(id: id, composeFile: file)
+    if node == nil && file.mapping != nil {
+      damage.error(
+        .unreadableEarlierOutput,
+        "this is not a broker's compose file, so changes to node \(id) can't be checked",
+        at: file.mark?.firstCharacter,
+        help: Damage.restoring("\(directory)/\(path)")
+      )
+    }
+    return node
+  }
+
+  // MARK: Files
+
+  /// A file's contents. A file that can't be read is damaged: treating it as missing would silently change the next render.
+  private mutating func bytes(at path: String) -> [UInt8]? {
+    let result = read(path)
+    if case .failure(let error) = result { damage.append(error) }
+    return try? result?.get()
+  }
+
+  private mutating func text(at path: String) -> Source? {
+    guard let bytes = bytes(at: path) else { return nil }
+    let source = Source(name: "\(directory)/\(path)", bytes: bytes.normalizedText)
+    guard let found = Damage(of: source) else { return source }
+    damage.error(.unreadableEarlierOutput, found.message, at: found.mark, help: found.help)
+    return nil
+  }
+
+  /// Parses a YAML or JSON file.
+  private mutating func document(at path: String) -> Node? {
+    guard let source = text(at: path) else { return nil }
+    var found = Diagnostics()
+    let document = Node.parse(source, limit: .answer, into: &found)
+    if document?.mapping == nil {
+      damage.error(
+        .unreadableEarlierOutput,
+        "this file is not in the generated format, so changes to the running cluster can't be checked",
+        at: found.all.first?.mark ?? SourceMark(source: source, line: 1, column: 1),
+        help: Damage.restoring(source.name),
+        notes: found.all.map { Diagnostic.Note($0.message, at: $0.mark) }
+      )
+    }
+    return document
+  }
+}
