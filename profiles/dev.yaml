@@ -2,9 +2,10 @@
 # One broker on one instance, for development.
 cluster: dev
 release: 5.3.1
+draft: true # allows any change. If you paste the user-data, delete this line once the brokers run
 nodes:
   count: 1
-  host: kafka.example.com # clients must resolve this name
+  host: kafka-{id}.example.com # clients must resolve this name; {id} is the broker id
 services:
   zookeeper:
   broker:

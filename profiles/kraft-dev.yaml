@@ -2,9 +2,10 @@
 # One broker on one instance in KRaft mode (no ZooKeeper), for development.
 cluster: kraft-dev
 release: 8.3.0
+draft: true # allows any change. If you paste the user-data, delete this line once the brokers run
 nodes:
   count: 1
-  host: kafka.example.com # clients must resolve this name
+  host: kafka-{id}.example.com # clients must resolve this name; {id} is the broker id
 listeners:
   - {name: PLAINTEXT, port: 29092} # for the services on the node
   - {name: PLAINTEXT_HOST, port: 9092} # for clients

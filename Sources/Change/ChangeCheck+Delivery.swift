@@ -80,7 +80,7 @@ extension ChangeCheck {
           + "that was already launched from \(before.folder)",
         at: form.mark ?? cluster.mark,
         help:
-          "remove `\(form.value.rawValue)` from `delivery`. If you never launched the cluster, rename the directory \(before.folder) instead"
+          "remove `\(form.value.rawValue)` from `delivery`"
       )
     }
     for maker in gone {

@@ -2,6 +2,7 @@ import Cluster
 import Findings
 import Services
 import State
+import Text
 import YAML
 
 /// The checks for each kind of previous state.
@@ -16,15 +17,36 @@ extension ChangeCheck {
     case .damaged(let errors):
       diagnostics.append(contentsOf: errors)
     case .absent:
-      checkMigration(ofNew: cluster, in: state.directory, into: &diagnostics)
+      checkMigration(
+        ofNew: cluster,
+        "\(state.directory) does not contain the output of an existing cluster",
+        help: "restore that directory from git or a backup",
+        into: &diagnostics
+      )
+    case .draft(let deployment):
+      checkMigration(
+        ofNew: cluster,
+        "the profile is a draft",
+        help: "if the cluster is running, delete `draft: true`",
+        into: &diagnostics
+      )
+      if let deployment { checkDraft(cluster, composeFiles, over: deployment, into: &diagnostics) }
     case .present(let deployment):
       var found = Diagnostics()
-      let order = check(from: deployment, to: nodes(of: cluster, composeFiles), of: cluster, into: &found)
+      var order = check(from: deployment, to: nodes(of: cluster, composeFiles), of: cluster, into: &found)
+      // Without `cluster.sh`, nothing records that a stage of securing or upgrading is complete.
+      if !order.isStagePending && (!state.isLaunched || deployment.stage.isDone) { order.stagePosition = nil }
       // A `missingEarlierOutput` error includes its own advice.
-      if found.all.contains(where: { $0.severity == .error && $0.id != .missingEarlierOutput }) {
-        found.note(.neverLaunched, "if this cluster was never launched, remove \(deployment.folder) and render again", at: nil)
+      if !state.isLaunched, found.all.contains(where: { $0.severity == .error && $0.id != .missingEarlierOutput }) {
+        diagnostics.note(
+          .neverLaunched,
+          "if cluster `\(cluster.name)` isn't running, add `draft: true` to its profile, which allows any change",
+          at: nil,
+          help: "the profile is compared with the files in \(state.directory), which are taken to be running"
+        )
       }
       diagnostics.append(contentsOf: found)
+      if !found.hasErrors { reportStage(of: order, cluster, state, into: &diagnostics) }
       return order
     }
     return ChangeOrder()
@@ -36,13 +58,62 @@ extension ChangeCheck {
     }
   }
 
-  private static func checkMigration(ofNew cluster: Cluster, in directory: String, into diagnostics: inout Diagnostics) {
+  private static func checkMigration(
+    ofNew cluster: Cluster,
+    _ reason: String,
+    help: String,
+    into diagnostics: inout Diagnostics
+  ) {
     guard let migration = cluster.migration else { return }
     diagnostics.error(
       .stageOrder,
-      "`migration` is set, but \(directory) does not contain the output of an existing cluster",
+      "`migration` is set, but \(reason)",
       at: migration.mark,
-      help: "restore that directory from git or a backup. For a new cluster, remove `migration` and `zookeeper`"
+      help: "\(help). For a new cluster, remove `migration` and `zookeeper`"
+    )
+  }
+
+  /// Warns once if the new files could not simply be rolled out, in case the user pasted the old ones and forgot the key.
+  private static func checkDraft(
+    _ cluster: Cluster,
+    _ composeFiles: [Int: Node],
+    over deployment: Deployment,
+    into diagnostics: inout Diagnostics
+  ) {
+    var found = Diagnostics()
+    let order = check(from: deployment, to: nodes(of: cluster, composeFiles), of: cluster, into: &found)
+    let error = found.all.first { $0.severity == .error }
+    guard error != nil || order.isStagePending || !order.steps.isEmpty else { return }
+    diagnostics.warning(
+      .draftChange,
+      "`draft: true` allows this change, which a running cluster would \(error == nil ? "need in stages" : "not accept")",
+      at: error?.mark ?? cluster.mark,
+      help:
+        "if brokers already run from the previous files in \(deployment.folder), don't use the new ones: restore the "
+        + "previous files, delete `draft: true`, and render again",
+      notes: error.map { [Diagnostic.Note("for a running cluster: \($0.message)", at: nil)] } ?? []
+    )
+  }
+
+  /// Says which stage the files are, and what they leave out of the profile.
+  private static func reportStage(
+    of order: ChangeOrder,
+    _ cluster: Cluster,
+    _ state: PreviousState,
+    into diagnostics: inout Diagnostics
+  ) {
+    guard let stage = order.stage, let position = order.stagePosition else { return }
+    let difference =
+      cluster.postponed.isEmpty
+      ? "They match the profile" : "They leave out \(listed(cluster.postponed)), which the next stage adds"
+    let script = ChangePlan.script(in: state.directory)
+    diagnostics.note(
+      .stage,
+      "these files are \(position): they \(stage.purpose). \(difference)",
+      at: cluster.migration?.mark ?? (stage.change == .growth ? cluster.nodesMark : nil) ?? cluster.mark,
+      help: "apply the stage with `\(script) roll`\(stage.next.isEmpty ? "" : ", which then prints the next step")"
+        + (state.isLaunched
+          ? "" : ". If the cluster isn't running, add `draft: true` to the profile to get the final files at once")
     )
   }
 }

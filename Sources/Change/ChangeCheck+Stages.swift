@@ -13,7 +13,7 @@ extension ChangeCheck {
     let record = before.stage
     guard let kind = beginning else {
       guard let kind = record.kind, continues(kind, from: first) else { return }
-      order.stage = stage(kind, number: record.number)
+      select(kind, number: record.number)
       order.isStagePending = !record.isDone && kind.change.altersQuorum
       if order.isStagePending { addOrderedChange(kind.change.name) }
       return
@@ -31,18 +31,17 @@ extension ChangeCheck {
       )
       return
     }
-    let stage = stage(kind, number: record.nextNumber)
-    order.stage = stage
+    select(kind, number: record.nextNumber)
     order.isStagePending = true
     addOrderedChange(kind.change.name)
-    guard kind.change.altersQuorum else { return }
-    diagnostics.note(
-      .stage,
-      "this change needs several stages. The new files \(stage.purpose)",
-      at: cluster.migration?.mark ?? nodesMark,
-      help: "apply the stage with `\(before.script) roll`, which then prints the next step. If the cluster was never "
-        + "launched, remove \(before.folder) and render again"
-    )
+  }
+
+  private mutating func select(_ kind: StageKind, number: Int) {
+    let stage = stage(kind, number: number)
+    order.stage = stage
+    let (name, kinds) = kind.sequence
+    guard let index = kinds.firstIndex(of: kind), index > 0 || !stage.next.isEmpty else { return }
+    order.stagePosition = "stage \(index + 1) of \(kinds.count) of \(name)"
   }
 
   /// Whether the stage of the previous render still applies.
@@ -155,6 +154,25 @@ extension ChangeCheck {
     }
     return "remove `migration`\(cluster.hasZooKeeperTLS ? " and `security.zookeeper`" : ""), keep `kafka_cluster_id`, "
       + "and under `services` replace \(listed(["`zookeeper` with `controller`"] + successors))"
+  }
+}
+
+extension StageKind {
+  /// The change that the stage belongs to, with all its stages in order.
+  fileprivate var sequence: (name: String, kinds: [StageKind]) {
+    switch self {
+    case .dynamicQuorum, .addNodes: ("growing the cluster", [.dynamicQuorum, .addNodes])
+    case .addControllers, .migrateMetadata, .migrateBrokers, .finalizeMigration, .removeZooKeeper:
+      (
+        "the migration to KRaft",
+        [.addControllers, .migrateMetadata, .migrateBrokers, .finalizeMigration, .removeZooKeeper]
+      )
+    case .revertBrokers, .revertMetadata, .removeControllers:
+      ("the rollback to ZooKeeper", [.revertBrokers, .revertMetadata, .removeControllers])
+    case .addTLS, .useTLS, .closePlaintext: ("securing the cluster", [.addTLS, .useTLS, .closePlaintext])
+    case .openPlaintext: ("the return to plaintext", [.openPlaintext])
+    case .upgradeRelease, .upgradeProtocol: ("the upgrade", [.upgradeRelease, .upgradeProtocol])
+    }
   }
 }
 

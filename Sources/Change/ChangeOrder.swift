@@ -12,6 +12,8 @@ package struct ChangeOrder: Sendable {
   package internal(set) var ends: [String] = []
   /// The stage that `cluster.sh roll` applies next, if the change is rolled out in several stages.
   package internal(set) var stage: Stage?
+  /// Where the files are in an unfinished change of several stages, such as `stage 1 of 2 of growing the cluster`.
+  package internal(set) var stagePosition: String?
   /// Whether the plan must mention `stage`.
   var isStagePending = false
   /// The topics that are new or changed.

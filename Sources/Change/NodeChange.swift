@@ -62,7 +62,9 @@ package struct NodeChange: Hashable, Sendable {
 
   private mutating func addComposeFile(from old: Node, to new: Node) {
     if old.isSame(as: new) { return }
-    let (before, after) = (LegacyComposeFile.normalizedForComparison(old), LegacyComposeFile.normalizedForComparison(new, since: old))
+    let (before, after) = (
+      LegacyComposeFile.normalizedForComparison(old), LegacyComposeFile.normalizedForComparison(new, since: old)
+    )
     let services = Self.changedKeys(before["services"]?.mapping, after["services"]?.mapping)
     // Count `networks` as changed only if both files have that key. Upgrading this program can add or remove the key
     // without changing the address range.
@@ -94,7 +96,8 @@ package struct NodeChange: Hashable, Sendable {
       if let name = key.rest(after: "node.env.").map(String.init) {
         // Ignore a removed setting: it does no harm on a running node.
         guard let value = new[key] else { continue }
-        if !NodeEntry.lists.contains(name) || !Self.words(value, of: name).isSubset(of: Self.words(old[key], of: name)) {
+        if !NodeEntry.lists.contains(name) || !Self.words(value, of: name).isSubset(of: Self.words(old[key], of: name))
+        {
           variables.append(name)
         }
       } else if let name = key.rest(after: "launch_template.") {
@@ -102,7 +105,8 @@ package struct NodeChange: Hashable, Sendable {
       } else if let name = key.rest(after: "user_data.") {
         add(.replacement, .userData(String(name)))
       } else if let path = key.rest(after: "write_files.") {
-        if path.isSame(as: Security.aclsPath), let rights = old[NodeEntry.rightsKey], rights.isSame(as: new[NodeEntry.rightsKey])
+        if path.isSame(as: Security.aclsPath), let rights = old[NodeEntry.rightsKey],
+          rights.isSame(as: new[NodeEntry.rightsKey])
         {
           continue
         }

@@ -58,7 +58,11 @@ package struct Rollout: Sendable {
         changes[node.id] = change
         // A node keeps running its current boot steps until its instance is replaced.
         if change.action != .replacement { entry[NodeEntry.stepsKey] = oldEntry[NodeEntry.stepsKey] }
-        let oldHashes = AcceptedHashes(given: oldEntry, composeFile: oldFile.mark?.source.bytes ?? [], acls: deployment.acls)
+        let oldHashes = AcceptedHashes(
+          given: oldEntry,
+          composeFile: oldFile.mark?.source.bytes ?? [],
+          acls: deployment.acls
+        )
         hashes.add(oldHashes, except: change.needsNew)
       }
       for (key, value) in hashes.entries { entry[key] = value }

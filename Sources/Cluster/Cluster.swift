@@ -26,6 +26,8 @@ package struct Cluster: Sendable {
   package let kafkaClusterID: Sourced<String>?
   package let migration: Migration?
   package let hasDynamicQuorum: Bool
+  /// The parts of the profile that are left out until a later stage, as phrases for a message.
+  package internal(set) var postponed: [String] = []
   package let listeners: [Listener]
   /// The security settings; nil for a cluster without authentication.
   package let security: Security?

@@ -162,6 +162,10 @@ package struct Diagnostics: Sendable {
     return lowered
   }
 
+  package mutating func moveToFront(_ id: Diagnostic.ID) {
+    kept = kept.filter { $0.id == id } + kept.filter { $0.id != id }
+  }
+
   /// Adds a diagnostic, unless it is a duplicate.
   ///
   /// Duplicates occur because some checks run once for each node of the cluster.

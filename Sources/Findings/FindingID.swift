@@ -100,6 +100,7 @@ extension Diagnostic {
     case doubtfulLicence = "doubtful-licence"
     case downgrade
     case droppedVariable = "dropped-variable"
+    case draftChange = "draft-change"
     case duplicateAddress = "duplicate-address"
     case duplicateCluster = "duplicate-cluster"
     case duplicateHost = "duplicate-host"

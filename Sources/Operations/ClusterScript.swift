@@ -27,7 +27,9 @@ package enum ClusterScript {
   ///   - acceptedHashes: the hashes that `roll` accepts.
   ///   - carryover: the values from the previous render.
   /// - Returns: the script's text.
-  package static func text(of cluster: Cluster, stage: Stage?, acceptedHashes: [AcceptedHash], carryover: Carryover) -> String {
+  package static func text(of cluster: Cluster, stage: Stage?, acceptedHashes: [AcceptedHash], carryover: Carryover)
+    -> String
+  {
     let parts = parts(of: cluster, stage: stage)
     let hashes = acceptedHashes.map { "\($0.broker):\($0.part):\($0.hash)" }.joined(separator: " ")
     let all =
@@ -36,7 +38,8 @@ package enum ClusterScript {
       ]
     let hasOldHashes = hashes.includes(":launch:none") || hashes.includes(":launch:old-")
     let features = Set(
-      parts + features(of: cluster, stage: stage) + all.filter { !$0.1.isEmpty }.map(\.0) + (hasOldHashes ? ["old-hashes"] : [])
+      parts + features(of: cluster, stage: stage) + all.filter { !$0.1.isEmpty }.map(\.0)
+        + (hasOldHashes ? ["old-hashes"] : [])
     )
     let commands = parts.map { select(text(ofPart: $0), for: features) }.joined(separator: "\n")
     let variables = variables(in: commands)

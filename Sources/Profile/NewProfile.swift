@@ -91,6 +91,10 @@ package struct NewProfile: Sendable {
       ),
       (nil, .init(key: "release", value: .plain(release))),
       (
+        "Any change is allowed until `cluster.sh launch`. If you launch another way, delete this line once the brokers run.",
+        .init(key: "draft", value: true)
+      ),
+      (
         (createsHostedZone
           ? "`cluster.sh launch` creates these host names in your VPC"
           : "Clients and brokers must resolve these host names")

@@ -35,6 +35,7 @@ extension Reader {
     return Profile(
       cluster: cluster ?? Sourced("cluster"),
       release: release ?? Sourced(""),
+      isDraft: noting("draft") { $0.booleanOrDefault("draft", in: top) },
       clusterID: noting("cluster_id") { $0.text("cluster_id", in: top) },
       kafkaClusterID: noting("kafka_cluster_id") { $0.text("kafka_cluster_id", in: top) },
       migration: noting("migration") { $0.choice("migration", in: top, as: MigrationStage.self) },

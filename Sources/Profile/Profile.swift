@@ -7,6 +7,8 @@ package import Findings
 package struct Profile: Sendable {
   package let cluster: Sourced<String>
   package let release: Sourced<String>
+  /// Whether the cluster has not been launched yet, so that any change is allowed.
+  package let isDraft: Sourced<Bool>
   /// The profile's `cluster_id`, if any.
   package let clusterID: Sourced<String>?
   /// The cluster ID that Kafka generated, for a cluster that was created in ZooKeeper mode.

@@ -22,6 +22,7 @@ package enum Schema {
     Key("extends", .text(nil)),
     Key("cluster", .text(.cluster), needed: "add a name, such as `cluster: prod`", example: "prod"),
     Key("release", .text(nil), needed: "add a Confluent Platform version, such as `release: 8.3.0`", example: "8.3.0"),
+    Key("draft", .boolean, default: "false", example: "true"),
     Key("cluster_id", .text(.clusterID), example: "q1Sh-9_ISia_zwGINzRvyQ"),
     Key("kafka_cluster_id", .text(.kafkaClusterID), example: "3krrlqdPQh65fYAN99UInQ"),
     Key("migration", .choice(of: MigrationStage.self), example: "controllers"),

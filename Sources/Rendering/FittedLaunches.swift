@@ -88,7 +88,12 @@ struct FittedLaunches {
     zip(launches, marks).flatMap { launch, mark in
       launch.nodes.map { node in
         let id = node.node.id
-        return Rollout.NewNode(id: id, composeFile: node.composeFile, launchHash: mark, manifestEntry: given[id] ?? Mapping())
+        return Rollout.NewNode(
+          id: id,
+          composeFile: node.composeFile,
+          launchHash: mark,
+          manifestEntry: given[id] ?? Mapping()
+        )
       }
     }
   }

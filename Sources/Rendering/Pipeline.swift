@@ -38,6 +38,8 @@ package struct Pipeline {
     let clusters = resolve(into: &diagnostics)
     if diagnostics.hasErrors { return nil }
     let renderings = clusters.compactMap { render($0, by: program, into: &diagnostics) }
+    // The advice for a cluster that isn't running makes the errors about it irrelevant, so it comes first.
+    diagnostics.moveToFront(.neverLaunched)
     return renderings.count == clusters.count ? renderings : nil
   }
 
@@ -48,21 +50,39 @@ package struct Pipeline {
     return resolved
   }
 
-  private func render(_ profile: ResolvedProfile, by program: String, into diagnostics: inout Diagnostics) -> Rendering? {
+  private func render(_ profile: ResolvedProfile, by program: String, into diagnostics: inout Diagnostics) -> Rendering?
+  {
     let (cluster, state, upstream) = (profile.cluster, profile.state, upstream?.tree)
     guard let compose = ComposeFiles(of: cluster, upstream: upstream, carryover: profile.carryover, into: &diagnostics)
     else { return nil }
-    let userData = FittedLaunches.first(of: compose.completing(cluster), nodes: compose.nodes, composeFiles: compose.trees, encoding: encoding)
+    let userData = FittedLaunches.first(
+      of: compose.completing(cluster),
+      nodes: compose.nodes,
+      composeFiles: compose.trees,
+      encoding: encoding
+    )
 
     if purpose == .write { profile.checkName(into: &diagnostics) }
     var ofChange = Diagnostics()
-    let rollout = Rollout(from: state, to: userData.cluster, composeFiles: compose.trees, nodes: userData.nodes, into: &ofChange)
+    let rollout = Rollout(
+      from: state,
+      to: userData.cluster,
+      composeFiles: compose.trees,
+      nodes: userData.nodes,
+      into: &ofChange
+    )
     diagnostics.append(contentsOf: purpose == .write ? ofChange : ofChange.asWarnings)
     diagnostics.append(contentsOf: userData.errors)
     if userData.errors.hasErrors || purpose == .write && state?.isDamaged == true { return nil }
     if upstream == nil { profile.checkDroppedUpstream(into: &diagnostics) }
 
-    let rendering = Rendering(profile, userData: userData, rollout: rollout, program: program, upstream: upstream?.mark?.source)
+    let rendering = Rendering(
+      profile,
+      userData: userData,
+      rollout: rollout,
+      program: program,
+      upstream: upstream?.mark?.source
+    )
     rendering.checkLimits(into: &diagnostics)
     return rendering
   }

@@ -22,12 +22,14 @@ struct ResolvedProfile {
     defer { diagnostics.append(contentsOf: found.inReadingOrder) }
     var state: PreviousState?
     var carryover = Carryover.forPasting
-    let load = { (name: String) in
-      state = loadState(name)
+    let load = { (name: String, isDraft: Bool) in
+      state = loadState(name).map { isDraft ? $0.forDraft : $0 }
       if let state, purpose != .paste || state.deployment != nil { carryover = state.carryover }
       return carryover
     }
-    guard let tree = profile.tree, let cluster = Cluster.resolve(tree, carryover: load, into: &found) else { return nil }
+    guard let tree = profile.tree, let cluster = Cluster.resolve(tree, carryover: load, into: &found) else {
+      return nil
+    }
     self.cluster = cluster
     self.state = state
     self.carryover = carryover
@@ -37,7 +39,9 @@ struct ResolvedProfile {
   ///
   /// The warning appears only on the first render, because a running cluster cannot be renamed.
   func checkName(into diagnostics: inout Diagnostics) {
-    guard case .absent = state?.content, cluster.givenID == nil, Cluster.shippedNames.contains(cluster.name) else { return }
+    guard case .absent = state?.content, cluster.givenID == nil, Cluster.shippedNames.contains(cluster.name) else {
+      return
+    }
     diagnostics.warning(
       .sharedName,
       "`\(cluster.name)` is the name of an example profile; two clusters with the same name in one AWS account can "

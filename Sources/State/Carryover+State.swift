@@ -19,7 +19,8 @@ extension Carryover {
     let recorded = (manifest.texts("delivery") ?? []).compactMap(DeliveryForm.init)
     let methods = DeliveryForm.allCases.filter { (recorded + deployment.makers).contains($0) }
     // If a `delivery` method creates Auto Scaling groups, list it first. That method probably launched the running instances.
-    deliveryMethods = methods.isEmpty ? [.launchTemplate] : methods.filter(\.hasGroups) + methods.filter { !$0.hasGroups }
+    deliveryMethods =
+      methods.isEmpty ? [.launchTemplate] : methods.filter(\.hasGroups) + methods.filter { !$0.hasGroups }
     services = Service.all.filter(deployment.nodes.flatMap(\.running).contains)
     release = manifest.text("release").flatMap(Release.named)
     migration = deployment.migration
@@ -27,7 +28,10 @@ extension Carryover {
     quorum = deployment.quorum
     topics = deployment.topics
     for node in deployment.nodes {
-      legacyComposeSettings[node.id] = LegacyComposeFile.settings(in: node.composeFile, entry: manifest.nodes[node.id] ?? Mapping())
+      legacyComposeSettings[node.id] = LegacyComposeFile.settings(
+        in: node.composeFile,
+        entry: manifest.nodes[node.id] ?? Mapping()
+      )
     }
   }
 }

@@ -77,7 +77,9 @@ struct DeliveryFiles {
 
   var cloudFormationRoles: [Mapping.Entry]? {
     cloudFormation.map { template in
-      (template.mapping?["Resources"]?.mapping?.entries ?? []).filter { $0.key.ends(with: "Role") || $0.key.ends(with: "Profile") }
+      (template.mapping?["Resources"]?.mapping?.entries ?? []).filter {
+        $0.key.ends(with: "Role") || $0.key.ends(with: "Profile")
+      }
     }
   }
 
@@ -92,14 +94,17 @@ struct DeliveryFiles {
         size: arguments["size"],
         encrypted: arguments["encrypted"]
       )
-      volume.kmsKey = arguments["kms_key_id"]?.scalar.map { $0.text == Terraform.managedKeyARN ? Volume.managedKey : $0.text }
+      volume.kmsKey = arguments["kms_key_id"]?.scalar.map {
+        $0.text == Terraform.managedKeyARN ? Volume.managedKey : $0.text
+      }
       return volume
     }
   }
 
   private static func volumes(inTemplate template: Node) -> [DeployedVolume] {
     (template.mapping?["Resources"]?.mapping?.entries ?? []).compactMap { entry in
-      guard let id = entry.key.rest(after: "Broker").flatMap({ Int($0.before("Volume")) }), entry.key == CloudFormation.volumeKey(id),
+      guard let id = entry.key.rest(after: "Broker").flatMap({ Int($0.before("Volume")) }),
+        entry.key == CloudFormation.volumeKey(id),
         let properties = entry.value.mapping?["Properties"]?.mapping
       else { return nil }
       var volume = DeployedVolume(

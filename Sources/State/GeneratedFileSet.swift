@@ -5,6 +5,8 @@ import YAML
 package struct GeneratedFileSet: Sendable {
   private let listed: Set<String>
   private let patterns: [PathPattern]
+  /// False if the render manifest is damaged, so that a file outside the set may be generated too.
+  package internal(set) var isComplete = true
 
   /// Takes the list of generated files from the render manifest.
   ///

@@ -9,13 +9,27 @@ package struct PreviousState: Sendable {
     /// Some files can't be read, so changes can't be checked. There is an error for each file.
     case damaged(Diagnostics)
     case present(Deployment)
+    /// The profile is a draft, so the files are replaced whatever they say. The value is nil if they can't be read.
+    case draft(Deployment?)
   }
 
   /// The directory's path, as shown to the user.
   package let directory: String
-  package let content: Content
-  package let carryover: Carryover
+  package private(set) var content: Content
+  package var carryover: Carryover
   package let generatedFiles: GeneratedFileSet
+  /// Whether `cluster.sh` has recorded a launch, or Terraform has been initialized in the directory.
+  package let isLaunched: Bool
+
+  /// The state that a profile with `draft: true` is rendered over. A launch ends the draft.
+  package var forDraft: PreviousState {
+    if isLaunched { return self }
+    var state = self
+    state.carryover = .none
+    if case .absent = content { return state }
+    state.content = .draft(deployment)
+    return state
+  }
 
   package var isDamaged: Bool {
     if case .damaged = content { true } else { false }

@@ -24,12 +24,18 @@ package struct StateLoader {
   ///   - list: returns the entries of a directory within it; the empty path is the directory itself.
   ///   - read: reads a file within it.
   /// - Returns: what the directory records.
-  package static func load(_ directory: String, list: (_ path: String) -> [String], read: @escaping Read) -> PreviousState {
+  package static func load(_ directory: String, list: (_ path: String) -> [String], read: @escaping Read)
+    -> PreviousState
+  {
     var loader = StateLoader(directory: directory, names: list(""), read: read)
-    return loader.state()
+    // `terraform init` creates .terraform and .terraform.lock.hcl, and local state is in files named *.tfstate.
+    let isInitialized = ["terraform", Terraform.folder].flatMap(list).contains {
+      $0.begins(with: ".terraform") || $0.includes(".tfstate")
+    }
+    return loader.state(isLaunched: isInitialized || loader.has(ClusterScript.placeOfLaunch))
   }
 
-  private mutating func state() -> PreviousState {
+  private mutating func state(isLaunched: Bool) -> PreviousState {
     let acls = bytes(at: "acls") ?? []
     let delivery = DeliveryFiles(
       terraform: DeliveryFiles.terraformFiles.compactMap { document(at: $0.path) },
@@ -62,7 +68,13 @@ package struct StateLoader {
       content = .present(deployment)
       carryover.add(deployment)
     }
-    return PreviousState(directory: directory, content: content, carryover: carryover, generatedFiles: generatedFiles)
+    return PreviousState(
+      directory: directory,
+      content: content,
+      carryover: carryover,
+      generatedFiles: generatedFiles,
+      isLaunched: isLaunched
+    )
   }
 
   /// Whether an entry of the output directory holds the files of one or more nodes.
@@ -91,10 +103,15 @@ package struct StateLoader {
     let isLegacyOutput = LegacyOutputReader.isLast(names, read: readIfPossible)
     let tree = document(at: RenderManifest.path)
     let stored = tree.flatMap(RenderManifest.init)
-    let generatedFiles = GeneratedFileSet(stored, names: names, isLegacyOutput: isLegacyOutput)
+    var generatedFiles = GeneratedFileSet(stored, names: names, isLegacyOutput: isLegacyOutput)
+    generatedFiles.isComplete = stored != nil || !has(RenderManifest.path)
     guard let tree, !isLegacyOutput else {
       if damage.hasErrors || !hasNodes { return (nil, generatedFiles) }
-      let manifest = LegacyOutputReader.manifest(names: names, text: { text(at: $0)?.bytes }, document: { document(at: $0) })
+      let manifest = LegacyOutputReader.manifest(
+        names: names,
+        text: { text(at: $0)?.bytes },
+        document: { document(at: $0) }
+      )
       return (manifest, generatedFiles)
     }
     let format = tree.mapping?["format"]

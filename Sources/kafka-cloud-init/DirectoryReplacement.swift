@@ -147,7 +147,8 @@ final class DirectoryReplacement {
   /// After the two directories are swapped, the user's original files are in the staging directory, and the output
   /// directory has hard links to them. If `replacing` is true, the originals are moved back over those links. This
   /// preserves owners, modes and recent edits.
-  private func restoreUserFiles(except written: GeneratedFileSet, in parent: String = "", replacing: Bool) throws(FileError)
+  private func restoreUserFiles(except written: GeneratedFileSet, in parent: String = "", replacing: Bool)
+    throws(FileError)
   {
     for name in try names(in: "\(staging)/\(parent)") where !written.contains(parent + name) {
       let path = parent + name

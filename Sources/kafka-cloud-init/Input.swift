@@ -192,9 +192,16 @@ struct Input {
       )
       return nil
     }
-    let base = self.document(lowerPath, extendedBy: upper + [path], at: lower.mark, into: &diagnostics)
-    if let base { bases.append((base, lower.mark)) }
-    return base?.extended(by: Node(.mapping(mapping), mark: document.mark))
+    guard var base = self.document(lowerPath, extendedBy: upper + [path], at: lower.mark, into: &diagnostics) else {
+      return nil
+    }
+    // `draft` is not inherited: the base profile can't know whether this cluster runs.
+    if var settings = base.mapping {
+      settings["draft"] = nil
+      base = base.holding(.mapping(settings))
+    }
+    bases.append((base, lower.mark))
+    return base.extended(by: Node(.mapping(mapping), mark: document.mark))
   }
 }
 

@@ -48,8 +48,12 @@ struct Run {
   /// Renders the node that `--node` selects, exactly as `render` would write it.
   ///
   /// If the cluster has only one node, `--node` is optional.
-  mutating func renderedNode(for purpose: Pipeline.Purpose) -> (cluster: Cluster, launch: RenderedLaunch, node: RenderedNode)? {
-    guard let renderings = renderings(for: purpose), let id = chosenNode(in: renderings.map(\.cluster))?.id else { return nil }
+  mutating func renderedNode(for purpose: Pipeline.Purpose) -> (
+    cluster: Cluster, launch: RenderedLaunch, node: RenderedNode
+  )? {
+    guard let renderings = renderings(for: purpose), let id = chosenNode(in: renderings.map(\.cluster))?.id else {
+      return nil
+    }
     for launch in renderings[0].launches {
       if let node = launch.nodes.first(where: { $0.node.id == id }) { return (renderings[0].cluster, launch, node) }
     }
@@ -95,7 +99,8 @@ struct Run {
       guard let bytes = try? readFile(path, .regular) else { continue }
       rendering.checkTerraform(Source(name: path, bytes: bytes), into: &diagnostics)
     }
-    for file in rendering.files where rendering.previousFiles?.contains(file.path) == false {
+    guard let generated = rendering.previousFiles, generated.isComplete else { return }
+    for file in rendering.files where !generated.contains(file.path) {
       let path = "\(directory)/\(file.path)"
       guard kind(at: path) == .other, let old = try? readFile(path, .regular), old != file.bytes else { continue }
       diagnostics.error(

@@ -71,7 +71,9 @@ import YAML
     )
     #expect(change(to: fitting, steps: 1).action == .restart)
     #expect(change(to: fitting, steps: 1).parts == [.service("broker")])
-    let same = LegacyComposeFile.settings(in: old, entry: [NodeEntry.stepsKey: .integer(NodeEntry.steps)])?.added(to: other) ?? other
+    let same =
+      LegacyComposeFile.settings(in: old, entry: [NodeEntry.stepsKey: .integer(NodeEntry.steps)])?.added(to: other)
+      ?? other
     #expect(same.yamlBytes == other.yamlBytes)
   }
 

@@ -30,6 +30,28 @@ import Testing
     #expect(cluster.scratch.exists("output/shop/broker-3"))
   }
 
+  @Test func `every command says which stage the files are, before and after they are written`() throws {
+    let cluster = try single()
+    let edit = Self.three.merging(["broker": "{min.insync.replicas: 2}"]) { $1 }
+    func expectNote(_ outcome: Outcome) {
+      #expect(outcome.errors.contains("these files are stage 1 of 2 of growing the cluster"), "\(outcome.errors)")
+      #expect(outcome.errors.contains("They leave out brokers 2 and 3 and `min.insync.replicas`"))
+    }
+    for command in ["plan", "diff", "check", "render", "render"] { expectNote(try cluster.run(command, edit)) }
+    expectNote(try cluster.run("render", edit, "--check"))
+    expectNote(try cluster.run("render", edit, "--stdout"))
+    expectNote(try cluster.run("compose", edit, "--node", "2"))
+    try cluster.roll()
+    #expect(try cluster.run("render").errors.contains(/stage 2 of 2 .* They match the profile/))
+    try cluster.roll()
+    #expect(try !cluster.run("plan").errors.contains("[stage]"))
+  }
+
+  @Test func `a command that writes nothing warns about a change that render rejects`() throws {
+    let outcome = try single().run("plan", ["data": "{mount: /srv/kafka}"])
+    #expect(outcome.status == 0 && outcome.errors.contains(/warning: .*\[data-moved\]/))
+  }
+
   @Test(arguments: [nil, "[controller, broker]"])
   func `no node can form a quorum, and the first keeps its name, id and roles`(services: String?) throws {
     let cluster = try grown(["services": services])

@@ -41,10 +41,7 @@ import Testing
     #expect(try scratch.run(["render", profile]).status == 0)
     let committed = Scratch.checkout.appending(path: "output/\(profile)").path
     let difference = try scratch.execute([
-      // The committed manifest also lists the earlier launches that are still valid.
-      "/usr/bin/env", "diff", "--recursive", "--unified", "--ignore-matching-lines=\"fits[.]",
-      "--ignore-matching-lines=^ACCEPTED_HASHES=", committed,
-      "output/\(profile)",
+      "/usr/bin/env", "diff", "--recursive", "--unified", committed, "output/\(profile)",
     ])
     #expect(difference.status == 0, "\(difference.output)\(difference.errors)")
   }
@@ -71,9 +68,9 @@ import Testing
 
   /// All modules are built into one directory, so the compiler accepts imports that Package.swift does not declare.
   @Test func `a stage imports only earlier stages, and none after Cluster imports Profile`() throws {
-    let table = try String(contentsOf: Scratch.checkout.appending(path: "ARCHITECTURE.md"), encoding: .utf8)
-    let rows = table.matches(of: #/(?m)^\| ([A-Za-z][A-Za-z-]*) \|.*\|.*\|$/#)
-    let stages = rows.map { String($0.1) }.filter { $0 != "stage" }
+    let package = try String(contentsOf: Scratch.checkout.appending(path: "Package.swift"), encoding: .utf8)
+    let stages = package.matches(of: #/\.(?:target|executableTarget)\(\s*name: "(.+?)"/#).map { String($0.1) }
+      .drop { $0 != "Text" }.map(\.self)
     #expect(stages.first == "Text" && stages.last == "kafka-cloud-init")
     for (path, text) in try Self.sources() {
       let parts = path.split(separator: "/")

@@ -26,7 +26,11 @@ import Testing
 
   private func earlier(_ files: [String: [UInt8]]) -> PreviousState {
     let names = Set(files.keys.map { String($0.prefix { $0 != "/" }) }).sorted()
-    return StateLoader.load("output/a", list: { $0.isEmpty ? names : [] }, read: { path in files[path].map { .success($0) } })
+    return StateLoader.load(
+      "output/a",
+      list: { $0.isEmpty ? names : [] },
+      read: { path in files[path].map { .success($0) } }
+    )
   }
 
   /// The diagnostic ids caused by rendering over `files`, excluding those that the profile produces on its own.
@@ -50,7 +54,7 @@ import Testing
   @Test func `changes are checked against the new compose files`() throws {
     #expect(
       findings(Self.profile + "data: {mount: /srv/kafka}\n", after: try files())
-        == Array(repeating: "data-moved", count: 3) + ["never-launched"]
+        == ["never-launched"] + Array(repeating: "data-moved", count: 3)
     )
   }
 

@@ -10,8 +10,9 @@ package final class Scratch {
   package static let checkout = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
     .deletingLastPathComponent()
 
-  /// The program, which the build puts beside the tests.
+  /// The program under test: `$KAFKA_CLOUD_INIT`, or else the debug build beside the tests.
   package static var program: String {
+    if let path = ProcessInfo.processInfo.environment["KAFKA_CLOUD_INIT"] { return path }
     #if os(macOS)
       let tests = Bundle.allBundles.first { $0.bundlePath.hasSuffix(".xctest") } ?? .main
       return tests.bundleURL.deletingLastPathComponent().appending(path: "kafka-cloud-init").path
@@ -20,13 +21,23 @@ package final class Scratch {
     #endif
   }
 
-  package init() throws {
+  /// Copies the shipped profiles.
+  ///
+  /// Most tests are about running clusters, so `draft` is deleted, as users do after a launch, unless `keepsDrafts` is set.
+  package init(keepsDrafts: Bool = false) throws {
     url = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString, directoryHint: .isDirectory)
     try FileManager.default.createDirectory(at: url, withIntermediateDirectories: true)
     try FileManager.default.copyItem(
       at: Self.checkout.appending(path: "profiles"),
       to: url.appending(path: "profiles")
     )
+    for name in try names("profiles") where !keepsDrafts { try endDraft(of: "profiles/\(name)") }
+  }
+
+  /// Deletes the line with `draft` from a profile.
+  package func endDraft(of path: String) throws {
+    let lines = try read(path).components(separatedBy: "\n")
+    try write(lines.filter { !$0.hasPrefix("draft:") }.joined(separator: "\n"), to: path)
   }
 
   deinit {

@@ -59,6 +59,12 @@ extension Resolver {
         && Int(property.value.value) ?? 0 > before.hosts.count
     }
     var cluster = resolver.cluster()
+    let added = patterns.map(\.id.value).filter { before.hosts[$0] == nil }.map(String.init)
+    let kept = resolver.profile.broker.map(\.name.value)
+    cluster.postponed =
+      (added.isEmpty ? ["the new controllers"] : ["\(added.count == 1 ? "broker" : "brokers") \(listed(added))"])
+      + profile.broker.map(\.name.value).filter { !kept.contains($0) }.map { "`\($0)`" }
+      + (cluster.topics.map(\.line) == carryover.topics.map(\.line) ? [] : ["the changes to `topics`"])
     cluster.topics = carryover.topics
     return cluster
   }

@@ -8,14 +8,16 @@ package import YAML
 extension Cluster {
   /// Reads a profile, fills in its defaults, and checks it as a whole.
   ///
-  /// Returns nil if there are errors. `carryover` looks up the values from the previous render by cluster name.
+  /// Returns nil if there are errors. `carryover` looks up the values from the previous render.
   package static func resolve(
     _ document: Node,
-    carryover: (String) -> Carryover = { _ in .forPasting },
+    carryover: (_ name: String, _ isDraft: Bool) -> Carryover = { _, _ in .forPasting },
     into diagnostics: inout Diagnostics
   ) -> Cluster? {
     guard let profile = Profile.read(document, into: &diagnostics) else { return nil }
-    let carryover = profile.doubts.isDisjoint(with: ["cluster"]) ? carryover(profile.cluster.value) : .forPasting
+    let carryover =
+      profile.doubts.isDisjoint(with: ["cluster"])
+      ? carryover(profile.cluster.value, profile.isDraft.value) : .forPasting
     var doubts = profile.doubts
     let release = Release.named(profile.release.value) ?? unknownRelease(profile.release, &doubts, into: &diagnostics)
     var resolver = Resolver(profile: profile, release: release, carryover: carryover)
@@ -207,7 +209,8 @@ struct Resolver: DiagnosticReporter {
   private func ownDomain(of nodes: [ClusterNode]) -> String? {
     let domain = "\(profile.cluster.value).internal"
     let delivery = profile.delivery
-    guard !carryover.lacksHostedZone, delivery.forms.allSatisfy(\.value.keepsState), profile.instance.securityGroups.isEmpty,
+    guard !carryover.lacksHostedZone, delivery.forms.allSatisfy(\.value.keepsState),
+      profile.instance.securityGroups.isEmpty,
       profile.instance.instanceProfile == nil, dataVolume.isClaimed.value,
       nodes.allSatisfy({ $0.address == nil && $0.host.ends(with: ".\(domain)") })
     else { return nil }

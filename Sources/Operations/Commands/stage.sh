@@ -51,7 +51,7 @@ run_stage_step() {
 # The new files break a cluster that is not prepared for them, so no other command may deploy them first.
 check_stage_prepared() {
   is_stage prepared || fail "the rendered files are a stage that only $self roll can start: $STAGE_PURPOSE. To repair the cluster" \
-    "first, check out the previous profile and output directory. If the cluster was never launched, remove this directory and render again."
+    "first, check out the previous profile and output directory. If the cluster was never launched, add draft: true to the profile and render again."
 }
 #endif
 #if stage-growth

@@ -80,7 +80,8 @@ enum InitCommand {
     }
     let bytes = profile.yamlBytes
     var found = Diagnostics()
-    let resolved = Pipeline(profiles: [Pipeline.Document(Source(name: path, bytes: bytes))]).clusters(into: &found).first
+    let resolved = Pipeline(profiles: [Pipeline.Document(Source(name: path, bytes: bytes))]).clusters(into: &found)
+      .first
     report(found.all, color: color)
     if found.hasErrors {
       writeErrors("\(path) was not written. It would have contained:\n\n\(String(decoding: bytes, as: UTF8.self))")

@@ -19,9 +19,12 @@ enum RenderCommand {
     "Write the user-data and other files of every node",
     details: """
       Writes each node's user-data (to paste into an EC2 launch template), compose file and launch template to \
-      `DIR/CLUSTER/`. The same profile always produces the same bytes. If that directory contains earlier output, \
-      `render` lists the action that each node needs, and rejects a change that would destroy the cluster. To start a new \
-      cluster instead, move or rename that directory.
+      `DIR/CLUSTER/`.
+
+      With `draft: true`, the files depend on the profile alone, until a launch is recorded. Otherwise they also depend on \
+      the files already in that directory, which are taken to be running: `render` keeps the defaults and resources that \
+      they had, lists the action that each node needs, rejects a change that would destroy the cluster, and writes a change \
+      that needs several rollouts one stage at a time.
       """,
     options: [.output, .node, .stdout, .encoding, .delivery, .upstream, .set, .check, .json],
     rules: [.needs(.node, .stdout), .excludes(.stdout, .check), .excludes(.stdout, .json)],
@@ -92,6 +95,7 @@ enum RenderCommand {
     let size = sizes.max() ?? 0
     let isTight = size > UserData.limit - sizeMargin
     return "\(directory): \(nodes) \(nodes == 1 ? "node" : "nodes")"
+      + (rendering.rollout.order.stagePosition.map { ", in \($0)" } ?? "")
       + "\(isTight ? "; user-data up to \(size) of the \(UserData.limit) bytes that EC2 allows" : "")\n"
   }
 
