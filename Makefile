@@ -8,6 +8,8 @@ SHELL := /bin/bash
 plain := .build/debug/kafka-cloud-init
 # The release build takes three times as long.
 program := .build/release/kafka-cloud-init
+# The executable that users get: the release build, stripped, and unpacked from the archive of `make dist`.
+unpacked := .build/unpacked/bin/kafka-cloud-init
 # A static executable runs on any Linux distribution of the same architecture.
 static := $(if $(filter Linux,$(shell uname -s)),-Xswiftc -static-executable)
 
@@ -16,7 +18,7 @@ profiles := $(basename $(notdir $(wildcard profiles/*.yaml)))
 PREFIX ?= /usr/local
 share = $(DESTDIR)$(PREFIX)/share
 
-.PHONY: render test test-all boot-test release-test metrics-test aws-test plain test-build build install dist lint format schema \
+.PHONY: render test test-all dist-test boot-test release-test metrics-test aws-test plain test-build build install dist lint format schema \
   goldens tables bench clean
 
 render: plain ## render the shipped profiles into output/
@@ -32,6 +34,16 @@ test: ## run the linters and all tests except those in Tests/slow-suites.txt
 
 test-all: test ## run `make test`, then the slow suites
 	Scripts/run-tests --skip-build --slow
+
+dist-test: dist test-build ## compare the executable that `make dist` packs with the debug build, and run the command-line tests on it
+	Scripts/install-packages test
+	Scripts/install-prometheus
+	Scripts/install-python-tools
+	rm -rf .build/unpacked
+	mkdir .build/unpacked
+	tar --extract --file dist/*.tar.gz --directory .build/unpacked --strip-components 1
+	Tests/Distribution/compare $(plain) $(unpacked)
+	PROGRAM=$(abspath $(unpacked)) LOG=.build/test-dist.log Scripts/run-tests --skip-build --fast --filter '^CommandTests\.'
 
 # SCENARIOS: scenario names, or `fast` for those that CI runs. The default is all of them.
 boot-test: plain ## boot the profiles in virtual machines (needs root; SCENARIOS="reboot power-cut" or fast)
