@@ -5,9 +5,12 @@ RUN apt-get update -q \
     && apt-get install -q -y --no-install-recommends binutils git libyaml-dev make pkg-config zlib1g-dev
 WORKDIR /source
 COPY . .
-RUN make build && strip -o /kafka-cloud-init .build/release/kafka-cloud-init
+ARG TARGETARCH
+RUN make build && mkdir -p "/$TARGETARCH/" && strip -o "/$TARGETARCH/kafka-cloud-init" .build/release/kafka-cloud-init
 
 FROM scratch
-COPY --from=build /kafka-cloud-init /kafka-cloud-init
+# A release replaces the build stage with a directory that has the tested executable of each architecture.
+ARG TARGETARCH
+COPY --from=build /${TARGETARCH}/kafka-cloud-init /kafka-cloud-init
 WORKDIR /work
 ENTRYPOINT ["/kafka-cloud-init"]

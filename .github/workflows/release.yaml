@@ -15,21 +15,50 @@ jobs:
             architecture: aarch64
     runs-on: ${{ matrix.runner }}
     container: swift:6.3-bookworm
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - run: apt-get update -q && apt-get install -q -y --no-install-recommends git make
       - uses: actions/checkout@v4
       # In the container the workspace belongs to another user, which git rejects by default.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: make dist
+      # Nothing is published unless the executable in the archive passes the tests.
+      - run: make dist-test
       - run: mv dist/SHA256SUMS dist/SHA256SUMS-${{ matrix.architecture }}
       - uses: actions/upload-artifact@v4
         with:
           name: dist-${{ matrix.architecture }}
           path: dist/
           if-no-files-found: error
-  publish:
+  image:
     needs: dist
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: read
+      packages: write
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/download-artifact@v4
+        with:
+          pattern: dist-*
+          path: dist
+          merge-multiple: true
+      # The image gets the executables that were tested, in place of the Dockerfile's build stage.
+      - run: |
+          for pair in x86_64:amd64 aarch64:arm64; do
+            mkdir -p "tested/${pair#*:}"
+            tar --extract --file dist/*-"${pair%:*}".tar.gz --directory "tested/${pair#*:}" --strip-components 2 --wildcards '*/bin/*'
+          done
+      - uses: docker/setup-buildx-action@v3
+      - run: docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$TOKEN"
+        env:
+          TOKEN: ${{ github.token }}
+      - run: |
+          image=ghcr.io/${GITHUB_REPOSITORY,,}
+          docker buildx build --push --platform linux/amd64,linux/arm64 --build-context build=tested \
+            --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" \
+            --tag "$image:$GITHUB_REF_NAME" --tag "$image:latest" .
+  publish:
+    needs: [dist, image]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

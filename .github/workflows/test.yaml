@@ -15,8 +15,8 @@ jobs:
       - uses: actions/checkout@v4
       # In the container the workspace belongs to another user, which git rejects by default.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: make test-all
-      - run: Scripts/check-skips --allow .github/allowed-skips.txt .build/lint.log .build/test.log .build/test-slow.log
+      - run: make test-all dist-test
+      - run: Scripts/check-skips --allow .github/allowed-skips.txt .build/lint.log .build/test.log .build/test-slow.log .build/test-dist.log
   boot:
     runs-on: ubuntu-24.04
     container:
