@@ -121,7 +121,9 @@ import Testing
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `the security group that the script creates admits clients from every CIDR block`() throws {
+  func `the security group that the script creates admits every CIDR block, and an existing one no further block`()
+    throws
+  {
     let outcome = try #require(LocalAWS.shared).shell(
       """
       \(Self.twoBlocks("blocks-cli", "launch-template"))
@@ -129,10 +131,15 @@ import Testing
       mkdir lab
       output/blocks-cli/cluster.sh launch --no-wait < /dev/null > log 2>&1 || cat log
       sources
+      aws ec2 associate-vpc-cidr-block --vpc-id $vpc --cidr-block 10.82.0.0/16 > /dev/null
+      sed -i /^clients/d output/blocks-cli/launched-in
+      output/blocks-cli/cluster.sh launch --no-wait < /dev/null > log 2>&1 || cat log
+      sources | wc -l
+      grep -o '[0-9./]* cannot connect' log
       """,
       in: Scratch()
     )
-    #expect(outcome.output == "10.80.0.0/16\n10.81.0.0/16\n", "\(outcome.errors)")
+    #expect(outcome.output == "10.80.0.0/16\n10.81.0.0/16\n2\n10.82.0.0/16 cannot connect\n", "\(outcome.errors)")
   }
 
   @Test(.enabled(if: hasAWS && LocalAWS.has("cfn-lint"), missingAWS))

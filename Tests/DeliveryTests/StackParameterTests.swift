@@ -11,7 +11,11 @@ import Testing
     let outcome = try Scratch().shell(
       """
       set -euo pipefail
-      . \(Scratch.checkout.path)/Sources/Operations/Commands/parameters.sh
+      for part in parameters vpc; do . \(Scratch.checkout.path)/Sources/Operations/Commands/$part.sh; done
+      INSTANCES='' DATA_VOLUMES=''
+      first() { sed -n 1p; }
+      log_once() { echo "$*" >> said; }
+      remember() { echo "$1" >> launched-in; }
       STACK=kafka-a IMAGES='Image \(Self.path) address' state='UPDATE_COMPLETE \(parameters)'
       aws() { if [ "$1" = ssm ]; then echo ami-newest; else echo ami-current; fi; }
       vpc_cidr_blocks() { printf '10.%s.0.0/16\\n' 1 2 3; }
@@ -22,16 +26,23 @@ import Testing
     return outcome.output.split(separator: "\n").map(String.init)
   }
 
-  @Test(arguments: [
-    ("Clients=10.1.0.0/16", ["Clients2=10.2.0.0/16", "Clients3=10.3.0.0/16"]),
-    ("Clients=10.1.0.0/16 Clients2=10.3.0.0/16 Clients3=", ["Clients3=10.2.0.0/16"]),
-    ("Clients=10.1.0.0/16 Clients2=10.2.0.0/16 Clients3=10.3.0.0/16", []),
-    ("Clients=10.1.5.0/24", []),
-  ])
-  func `missing CIDR blocks are added, unless the operator has narrowed Clients`(current: String, added: [String])
-    throws
-  {
-    #expect(try run("choose_clients vpc-1", parameters: current) == added)
+  @Test(arguments: ["Clients=10.1.0.0/16", "Clients=10.1.0.0/16 Clients2=10.3.0.0/16 Clients3=", "Clients=10.1.5.0/24"])
+  func `an existing stack admits no further CIDR block`(current: String) throws {
+    #expect(try run("choose_clients vpc-1", parameters: current) == [])
+  }
+
+  @Test func `a block that is not admitted is reported, with the key that admits it`() throws {
+    let said = try run("choose_clients vpc-1; cat said", parameters: "Clients=10.1.0.0/16 Clients2=10.3.0.0/16")
+    #expect(said.count == 1 && said[0].contains("10.2.0.0/16") && said[0].contains("network.clients"))
+  }
+
+  @Test func `a stack on kept volumes admits the blocks that the deleted stack did`() throws {
+    let again = "DATA_VOLUMES=vol-1 choose_clients vpc-1"
+    #expect(try run(again, parameters: "") == ["Clients=10.1.0.0/16"])
+    #expect(
+      try run("choose_clients vpc-1 > /dev/null; \(again)", parameters: "")
+        == ["Clients=10.1.0.0/16", "Clients2=10.2.0.0/16", "Clients3=10.3.0.0/16"]
+    )
   }
 
   @Test(arguments: [

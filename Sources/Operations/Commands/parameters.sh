@@ -41,7 +41,7 @@ choose_parameters() {
 stack_parameter() { tr ' ' '\n' <<< "$state" | sed -n "s/^$1=//p"; }
 #if finds-clients
 
-# choose_clients VPC: allows clients from each CIDR block of the VPC, unless the operator has set Clients to something else.
+# choose_clients VPC: sets the parameters for the clients' CIDR blocks, unless the operator has set Clients to something else.
 choose_clients() {
   local blocks primary clients block number free=''
   blocks=$(vpc_cidr_blocks "$1") || exit
@@ -52,6 +52,7 @@ choose_clients() {
     block=$(stack_parameter Clients$number)
     if [ "$block" ]; then clients="$clients $block"; else free="$free $number"; fi
   done
+  blocks=$(client_blocks "$1" "$clients") || exit
   set -- $free
   for block in $blocks; do
     if [[ " $primary $clients " = *" $block "* ]]; then continue; fi

@@ -11,7 +11,9 @@ make_security_group() {
     case $source in
       nodes) option=--source-group source=$security_group ;;
 #if finds-clients
-      vpc) source=$(vpc_cidr_blocks "$vpc") ;;
+      vpc)
+        source=$(admitted_blocks "$security_group" "$ports")
+        source=$(client_blocks "$vpc" "$source") ;;
 #endif
 #if ssh-from-here
       here)
@@ -27,6 +29,15 @@ make_security_group() {
     done
   done <<< "$RULES"
 }
+#if finds-clients
+
+# admitted_blocks SECURITY_GROUP PORTS: prints the CIDR blocks that may reach all of those PORTS that are open.
+admitted_blocks() {
+  aws ec2 describe-security-groups --group-ids "$1" \
+    --query "SecurityGroups[].IpPermissions[?contains(\`[${2// /, }]\`, FromPort)][].IpRanges[].[CidrIp]" |
+    awk '++ports[$1] > most { most++ } END { for (block in ports) if (ports[block] == most) printf "%s ", block }'
+}
+#endif
 
 find_security_group() {
   local vpc

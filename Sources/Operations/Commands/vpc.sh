@@ -26,4 +26,21 @@ vpc_cidr_blocks() {
   aws ec2 describe-vpcs --vpc-ids "$1" \
     --query "Vpcs[].[CidrBlock, CidrBlockAssociationSet[?CidrBlockState.State == 'associated'].CidrBlock][][].[@]" | awk '!seen[$0]++'
 }
+
+# client_blocks VPC ADMITTED: prints the VPC's CIDR blocks that clients may connect from, the primary one first. ADMITTED lists the blocks
+# that AWS admits now. Only a new cluster gets every block: an existing one never admits more addresses unless the profile says so.
+client_blocks() {
+  local blocks block
+  blocks=$(vpc_cidr_blocks "$1") || exit
+  first <<< "$blocks"
+  for block in $(sed 1d <<< "$blocks"); do
+    if [ -z "$2$INSTANCES$DATA_VOLUMES" ] || [[ " $2 " = *" $block "* ]] || grep -qsxF "clients $block" launched-in; then
+      # Record the block, so that it is admitted again after an interrupted launch or a delete.
+      remember "clients $block"
+      echo "$block"
+    else
+      log_once "Note: clients in the VPC's block $block cannot connect. To admit them, list all client blocks in network.clients."
+    fi
+  done
+}
 #endif
