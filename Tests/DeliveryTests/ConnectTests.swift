@@ -53,18 +53,6 @@ import Testing
     #expect(try scratch.read("tools").contains("kafka-console-producer --broker-list broker:29094"))
   }
 
-  @Test func `a large log is cut to the limit of Systems Manager, and keeps its last line`() throws {
-    let (scratch, functions) = try node("")
-    let outcome = try scratch.shell(
-      functions + """
-        timeout() { openssl rand -base64 300000; echo last; }
-        print_log broker > log
-        (($(gzip < log | base64 -w 0 | wc -c) < 22000)) && tail -n 1 log
-        """
-    )
-    #expect(outcome.output == "last\n" && outcome.errors.contains("Older lines are left out"))
-  }
-
   @Test(arguments: [
     ("8.3.0", "security: {}", true), ("7.9.2", "security: {}", false), ("8.3.0", "security: {mechanism: PLAIN}", false),
   ])

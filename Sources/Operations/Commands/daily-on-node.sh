@@ -23,16 +23,11 @@ print_lag() {
 
 consumer_groups() { tool timeout 100 kafka-consumer-groups --bootstrap-server $BOOTSTRAP --timeout 60000 "$@"; }
 
-# print_log SERVICE: drops the oldest lines until the encoded log fits Systems Manager's output limit of 24,000 characters.
+# print_log SERVICE
 print_log() {
-  local text size=400000
-  if [ "$1" = boot ]; then
-    text=$(journalctl -t kafka-node -n 200 --no-pager)
-  else
-    text=$(timeout 60 docker logs --tail 200 -- "$1" 2>&1) ||
-      fail "$text"$'\n'"The services are: boot" $(timeout 20 docker ps -a --format '{{.Names}}')
-  fi
-  while (($(tail -c $size <<< "$text" | gzip | wc -c) > 16000)); do size=$((size * 3 / 4)); done
-  if (($(wc -c <<< "$text") > size)); then echo "Older lines are left out, because the log is too large." >&2; fi
-  tail -c $size <<< "$text"
+  local text
+  if [ "$1" = boot ]; then journalctl -t kafka-node -n 200 --no-pager; return; fi
+  text=$(timeout 60 docker logs --tail 200 -- "$1" 2>&1) ||
+    fail "$text"$'\n'"The services are: boot" $(timeout 20 docker ps -a --format '{{.Names}}')
+  echo "$text"
 }

@@ -3,12 +3,23 @@
 
 # call_node INSTANCE FUNCTION ARGUMENT...: runs FUNCTION on the instance, for up to `time_limit` seconds.
 call_node() {
-  local script time_limit=${time_limit:-$(at_most 120)}
-  script="set -o pipefail; BROKERS='$BROKERS' RELEASE=$RELEASE; . /etc/kafka-node/node.env
-    fail() { echo \"\$*\" >&2; exit 1; }
-    $(sed -n '/^# BEGIN node/,/^# END node/p' "${0##*/}")
-    $(printf '%q ' "${@:2}")"
-  run_on_instance "$1" "sudo $(quoted_command "$script")"
+  local functions call start file=/run/kafka-node.call.$$.$RANDOM time_limit=${time_limit:-$(at_most 120)}
+  # Only the functions are compressed and encoded, so that the history of Systems Manager shows which one was called.
+  functions=$({
+    echo "set -o pipefail; BROKERS='$BROKERS' RELEASE=$RELEASE; . /etc/kafka-node/node.env"
+    echo 'fail() { echo "$*" >&2; exit 1; }'
+    sed -n '/^# BEGIN node/,/^# END node/p' "${0##*/}"
+  } | gzip | encode)
+  call=$(printf '%q ' "${@:2}")
+  if ((${#call} > PIECE_LENGTH)); then
+    # Give the pieces' names equal lengths, so that the shell lists them in order.
+    for ((start = 0; start < ${#call}; start += PIECE_LENGTH)); do
+      run_on_instance "$1" "printf %s $(quote "${call:start:PIECE_LENGTH}") | sudo bash -c 'umask 077; cat > $file.$(printf %09d $start)'" || return
+    done
+    call="call=\$(cat $file.*) && rm $file.* && eval \"\$call\""
+  fi
+  run_on_instance "$1" "sudo bash -c \"\$(echo $functions | base64 --decode | gzip -d)
+    \"$(quote "$call")"
 }
 
 # wait_healthy [BROKER [elect_leaders]]: waits until the cluster, apart from BROKER, has been healthy for CALM seconds.

@@ -1,12 +1,24 @@
 #!/bin/bash
-# Prints the hashes of the compose file and the ACL file, then the lines that define the quorum.
+# Prints the hashes of the compose file and the ACL file, then the lines that define the quorum and the users.
 describe_files() {
   local file
   for file in docker-compose.yml acls; do sha256sum < <(cat /etc/kafka-node/$file 2> /dev/null) | cut -c -8; done
   grep -E 'SERVERS|VOTERS' /etc/kafka-node/docker-compose.yml || true
+  grep -s '^user ' /etc/kafka-node/acls || true
 }
 
 roll_rank() { if ! is_registered "$1"; then echo 0; elif is_quorum_leader "$1"; then echo 2; else echo 1; fi; }
+
+# Prints the certificate of a new key, with which receive_file decrypts one file.
+create_file_key() { umask 077 && openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=node -keyout /run/kafka-node.seal 2> /dev/null; }
+
+# receive_file NAME DATA: see send_file.
+receive_file() {
+  local file=/etc/kafka-node/$1
+  umask 077
+  base64 -d <<< "$2" | openssl smime -decrypt -inform DER -inkey /run/kafka-node.seal | gzip -d > "$file.part" &&
+    mv "$file.part" "$file.new" && rm /run/kafka-node.seal
+}
 
 # install_files FUNCTION ARGUMENT...: installs the *.new files, then calls FUNCTION to apply them. If that fails, restores the old files and
 # calls FUNCTION again. Continues even if the connection is lost.

@@ -107,7 +107,8 @@ plan_broker() {
 #if secured
   if [ -z "$action" ] && ! is_accepted "$1" acls "$(sed -n 2p <<< "$files")"; then
     # Restart for SASL/PLAIN, because brokers read PLAIN users only at startup.
-    if [ "$CLIENT_MECHANISM" = PLAIN ]; then action=restart; else action=grant; fi
+    action=grant
+    if [[ $CLIENT_MECHANISM = PLAIN && $(grep '^user ' <<< "$files") != "$(grep '^user ' acls)" ]]; then action=restart; fi
   fi
 #endif
   if [ -z "$action" ]; then return; fi
@@ -172,13 +173,12 @@ grant() {
 }
 #endif
 
-# update_files BROKER FUNCTION ARGUMENT...: see install_files.
+# update_files BROKER FUNCTION ARGUMENT...: see install_files. Only a restart gets the compose file.
 update_files() {
-  local instance file
+  local instance
   instance=$(require_instance "$1")
-  for file in "broker-$1/docker-compose.yml" acls; do
-    if [ -e "$file" ]; then send_file "$instance" "$file" "/etc/kafka-node/${file##*/}.new"; fi
-  done
+  if [ "$2" = restart_kafka ]; then send_file "$instance" "broker-$1/docker-compose.yml"; fi
+  if [ -e acls ]; then send_file "$instance" acls; fi
   time_limit=3600 call_node "$instance" install_files "${@:2}" ||
     fail "the update of broker $1 failed, so the roll stopped. Fix the error shown above, render, and run $self roll again."
 }

@@ -30,25 +30,61 @@ run_on_instance() {
   local status=0
   if has_agent "$1"; then run_by_agent "$@"; return; fi
   run_ssh "$1" "if grep -sqvx $1 /var/lib/cloud/data/instance-id; then echo 'another instance now has this address' >&2; exit 255; fi
-    ${time_limit:+timeout $time_limit} $(quoted_command "$2")" < /dev/null || status=$?
+    ${time_limit:+timeout $time_limit} bash -c $(quote "$2")" < /dev/null || status=$?
   if [ $status != 255 ] || [ ! -s "$scratch/$1.denied" ]; then return $status; fi
   grep . "$scratch/$1.denied" >&2
   return 254
 }
 
-# Runs a command through Systems Manager. AWS stores the output (up to 24,000 characters) for 30 days, so the node encrypts it. The reply is
-# OUTPUT:STATUS:ERRORS on standard output, because the agent adds its own text to standard error.
+# Systems Manager returns the first 24,000 characters of the output (API reference, GetCommandInvocation), and accepts about 100,000 bytes
+# of parameters. Longer replies and calls travel in pieces of this length.
+PIECE_LENGTH=23000
+MOST_REPLY_PIECES=200
+
+# Runs on the node, with a command, a certificate and PIECE_LENGTH as its arguments. AWS stores the output for 30 days, so the node encrypts
+# it. The reply is OUTPUT:STATUS:ERRORS on standard output, because the agent adds its own text to standard error. A long reply is saved
+# instead, and the script prints "saved FILE LENGTH".
+AGENT_SCRIPT='set -o pipefail
+encrypt() { gzip | openssl smime -encrypt -aes256 -binary -outform DER <(echo "$1") | base64 -w 0; }
+reply=$(
+  { errors=$({ bash -c "$1" 3>&- | encrypt "$2" >&3; } 2>&1); status=$?; } 3>&1
+  echo ":$status:$(printf %s "$errors" | tail -c 4000 | base64 -w 0)"
+)
+if ((${#reply} <= $3)); then echo "$reply"; else file=$(mktemp) && echo "$reply" > "$file" && echo "saved $file ${#reply}"; fi'
+
+# run_by_agent INSTANCE COMMAND
 run_by_agent() {
-  local limit=${time_limit:-3600} id script reply output status errors end
-  end=$((SECONDS + limit))
+  local reply output status errors
   create_reply_key
-  script="set -o pipefail
-    encrypt() { gzip | openssl smime -encrypt -aes256 -binary -outform DER <(echo '$(cat "$scratch/reply.pem")') | base64 -w 0; }
-    { errors=\$({ $(quoted_command "$2") 3>&- | encrypt >&3; } 2>&1); status=\$?; } 3>&1
-    echo \":\$status:\$(printf %s \"\$errors\" | tail -c 4000 | base64 -w 0)\""
+  reply=$(send_command "$1" "bash -c $(quote "$AGENT_SCRIPT") cluster.sh $(quote "$2") '$(cat "$scratch/reply.pem")' $PIECE_LENGTH") || return
+  if [[ $reply = 'saved '* ]]; then reply=$(fetch_reply "$1" ${reply#saved }) || return; fi
+  IFS=: read -r output status errors <<< "$reply"
+  [ "$status" ] || { log "the node's reply is incomplete" && return 255; }
+  if [ "$errors" ]; then log "$(base64 --decode <<< "$errors")"; fi
+  base64 --decode <<< "$output" | openssl smime -decrypt -inform DER -inkey "$scratch/reply.key" | gzip -dc || return 255
+  return "$status"
+}
+
+# fetch_reply INSTANCE FILE LENGTH: prints a reply that AGENT_SCRIPT has saved, and deletes the file.
+fetch_reply() {
+  local start piece
+  if (($3 > MOST_REPLY_PIECES * PIECE_LENGTH)); then
+    send_command "$1" "rm $2" > /dev/null
+    fail "the output is too large to fetch through Systems Manager. Run $self shell without a command."
+  fi
+  for ((start = 1; start <= $3; start += PIECE_LENGTH)); do
+    piece=$(send_command "$1" "cut -c $start-$((start + PIECE_LENGTH - 1)) $2") || return
+    printf %s "$piece"
+  done
+  send_command "$1" "rm $2" > /dev/null
+}
+
+# send_command INSTANCE SCRIPT: runs the script through Systems Manager, and prints its output.
+send_command() {
+  local limit=${time_limit:-3600} id reply end
+  end=$((SECONDS + limit))
   id=$(aws ssm send-command --instance-ids "$1" --document-name AWS-RunShellScript --query Command.CommandId --timeout-seconds 60 \
-    --parameters "{\"executionTimeout\": [\"$((limit > 30 ? limit : 30))\"],
-      \"commands\": [\"$(quoted_command "$script" | sed 's/"/\\"/g')\"]}") || return 254
+    --parameters "{\"executionTimeout\": [\"$((limit > 30 ? limit : 30))\"], \"commands\": [\"$(escape_json <<< "$2")\"]}") || return 254
   while
     reply=$(or_empty InvocationDoesNotExist aws ssm get-command-invocation --instance-id "$1" --command-id "$id" \
       --query '[Status, StandardOutputContent]') || return 254
@@ -57,12 +93,8 @@ run_by_agent() {
     ((SECONDS < end)) || { log "no answer within $limit seconds" && return 255; }
     sleep 2
   done
-  IFS=: read -r output status errors <<< "${reply#*$'\t'}"
-  if ((${#reply} >= 24000)); then fail "the output exceeds the limit of Systems Manager. Run $self shell without a command."; fi
-  [ "$status" ] || { log "the command did not finish: ${reply%%$'\t'*}" && return 255; }
-  if [ "$errors" ]; then log "$(base64 --decode <<< "$errors")"; fi
-  base64 --decode <<< "$output" | openssl smime -decrypt -inform DER -inkey "$scratch/reply.key" | gzip -dc || return 255
-  return "$status"
+  [[ $reply = Success* ]] || { log "the command did not finish: ${reply%%$'\t'*}" && return 255; }
+  echo "${reply:8}"
 }
 
 create_reply_key() {
@@ -71,18 +103,26 @@ create_reply_key() {
     fail "openssl could not create a temporary key pair."
 }
 
-# send_file INSTANCE FILE PATH: Systems Manager stores commands, so encrypt the file with a one-time public key from the node.
+# send_file INSTANCE FILE: stores FILE as /etc/kafka-node/NAME.new. Systems Manager stores commands, so encrypt the file with a one-time
+# public key from the node.
 send_file() {
-  local key=/run/kafka-node.seal
-  run_on_instance "$1" "sudo bash -c 'umask 077; openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=node -keyout $key 2> /dev/null'" \
-    > "$scratch/node.pem" || fail "could not create a temporary key pair on $1. Check that it is reachable and has openssl."
-  run_on_instance "$1" "echo $(openssl smime -encrypt -aes256 -binary -outform DER "$scratch/node.pem" < "$2" | encode) |
-    base64 --decode | sudo bash -c 'umask 077; openssl smime -decrypt -inform DER -inkey $key -out $3 && rm $key'"
+  call_node "$1" create_file_key > "$scratch/node.pem" ||
+    fail "could not create a temporary key pair on $1. Check that it is reachable and has openssl."
+  call_node "$1" receive_file "${2##*/}" "$(gzip < "$2" | openssl smime -encrypt -aes256 -binary -outform DER "$scratch/node.pem" | encode)"
 }
 
 encode() { base64 | tr -d '\n'; }
-# quoted_command SCRIPT: prints a one-line command that runs the script.
-quoted_command() { echo "bash -c \"\$(echo $(encode <<< "$1") | base64 --decode)\""; }
+
+# quote TEXT: prints TEXT as one shell word. It splits {{, with which Systems Manager's references to parameters begin.
+quote() { printf "'%s'" "$(LC_ALL=C sed -e "s/'/'\\\\''/g" -e "s/{{/{''{''/g" <<< "$1")"; }
+
+# Prints standard input as the content of a JSON string.
+escape_json() {
+  LC_ALL=C sed 's/[\\"]/\\&/g' | LC_ALL=C awk '{
+    for (code = 1; code < 32 && /[[:cntrl:]]/; code++) gsub(sprintf("%c", code), sprintf("\\u%04x", code))
+    printf "%s\\n", $0
+  }'
+}
 
 # run_ssh INSTANCE [ARGUMENT...]: tries EC2 Instance Connect and the user's own SSH keys. Stores the host key under the instance ID, because
 # IP addresses are reused.
