@@ -43,9 +43,14 @@ extension ClusterReadme {
       These commands list the topics, and create one by hand:
 
           ./cluster.sh topics
-          ./cluster.sh shell \(cluster.nodes[0].id) sudo kafka-node tool kafka-topics --create --topic events
+          ./cluster.sh shell \(cluster.nodes[0].id) sudo kafka-node tool kafka-topics --create --topic events \(creationOptions(cluster))
 
       """
+  }
+
+  /// `kafka-node tool` adds no address on nodes that an earlier release launched, and Kafka 2.3 has no default sizes (KIP-464).
+  private static func creationOptions(_ cluster: Cluster) -> String {
+    "--partitions 6 --replication-factor \(cluster.replicationFactor) --bootstrap-server \(cluster.bootstrapOfTools)"
   }
 
   private static func settings(for cluster: Cluster) -> String {
