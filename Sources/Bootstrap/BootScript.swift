@@ -10,16 +10,12 @@ import Text
 ///
 /// The code is assembled from the files in `Steps`, leaving out those that the cluster doesn't need.
 struct BootScript {
-  /// Where a script from `Steps` is installed on the node.
+  /// Where a script from `Steps` is installed on the node, unless it moves to the bundle.
   private enum Destination {
     /// The script is written to /usr/sbin/kafka-node as plain text, with its comments.
     case main
     /// The script is written to /etc/kafka-node/support.sh, without its comments.
     case support
-    /// The script is downloaded from Parameter Store if `cluster.bundle` is `.full`.
-    ///
-    /// Otherwise the script is written to /etc/kafka-node/support.sh.
-    case bundle
   }
 
   /// A shell file in the `Steps` directory, which defines a boot step or helper functions.
@@ -78,7 +74,8 @@ struct BootScript {
     .functions("aws") { $1.callsAWS },
     .functions("guard") { $1.isSecured },
     .step("packages"),
-    .step("bundle") { $1.bundle == .full },
+    .functions("before-bundle") { $1.waitsForBundle },
+    .step("bundle") { $1.waitsForBundle },
     .step("registries") { !$1.privateImages.isEmpty },
     .step("hosts") { !$1.namedPeers(of: $0.node).isEmpty },
     .step("claim") { $1.claimsVolumes },
@@ -91,15 +88,15 @@ struct BootScript {
     .step("checkout", .main) { node, _ in node.needsCheckout },
     .step("secrets") { hasVariables($0.node, $1) },
     .step("metadata") { !$1.instanceMetadataPaths.isEmpty },
-    .step("keys", .bundle) { $1.isSecured },
-    .functions("stores", .bundle) { $1.isSecured },
-    .functions("renewal", .bundle) { $1.isSecured },
-    .functions("ca-parameter", .bundle) { $1.security?.parameter != nil },
-    .functions("ca-file", .bundle) { $1.security?.file != nil },
-    .functions("ca-own", .bundle) { $1.isSecured && !$1.sharesAuthority },
-    .functions("scram-logins", .bundle) { $1.isSecured && $1.security?.mechanism != .plain },
-    .functions("plain-logins", .bundle) { $1.security?.mechanism == .plain },
-    .functions("zookeeper-logins", .bundle) { $1.isSecured && $1.hasZooKeeper },
+    .step("keys") { $1.isSecured },
+    .functions("stores") { $1.isSecured },
+    .functions("renewal") { $1.isSecured },
+    .functions("ca-parameter") { $1.security?.parameter != nil },
+    .functions("ca-file") { $1.security?.file != nil },
+    .functions("ca-own") { $1.isSecured && !$1.sharesAuthority },
+    .functions("scram-logins") { $1.isSecured && $1.security?.mechanism != .plain },
+    .functions("plain-logins") { $1.security?.mechanism == .plain },
+    .functions("zookeeper-logins") { $1.isSecured && $1.hasZooKeeper },
     .step("metrics-agent") { $1.hasMetrics && !$1.release.hasMetricsAgent },
     // Register the DNS record before the broker starts, because other nodes look up the broker's host name as soon as it joins.
     .step("route53") { $1.hostedZone != nil },
@@ -111,21 +108,21 @@ struct BootScript {
     .step("signal", isOptional: true) { $1.signalsStack && !$1.isSecured },
     .functions("create-topic") { $0.firstTopic != nil || $1.createsTopics(on: $0.node) },
     .step("schemas") { node, _ in node.firstTopic != nil },
-    .step("passwords", .bundle) { $1.isSecured && $1.security?.mechanism != .certificates },
-    .step("user-certificates", .bundle) { $1.hasUserCertificates },
-    .step("zookeeper", .bundle) { $1.createsUsers(on: $0.node) && $1.mode == .zookeeper },
-    .step("new-users", .bundle) { $1.createsUsers(on: $0.node) },
+    .step("passwords") { $1.isSecured && $1.security?.mechanism != .certificates },
+    .step("user-certificates") { $1.hasUserCertificates },
+    .step("zookeeper") { $1.createsUsers(on: $0.node) && $1.mode == .zookeeper },
+    .step("new-users") { $1.createsUsers(on: $0.node) },
     // In a secured cluster, signal CloudFormation only after the users and ACLs exist, because clients need them.
     .step("signal", isOptional: true) { $1.signalsStack && $1.isSecured },
-    .functions("acls", .bundle) { $1.canCreateUsers(on: $0.node) },
-    .functions("scram-users", .bundle) {
+    .functions("acls") { $1.canCreateUsers(on: $0.node) },
+    .functions("scram-users") {
       $1.canCreateUsers(on: $0.node) && $1.security?.mechanism == .scramSHA512 && !$1.keepsUsersInZooKeeper
     },
-    .functions("zookeeper-users", .bundle) { $1.canCreateUsers(on: $0.node) && $1.keepsUsersInZooKeeper },
-    .step("pem", .bundle) { $1.isSecured && $1.hasMetrics },
+    .functions("zookeeper-users") { $1.canCreateUsers(on: $0.node) && $1.keepsUsersInZooKeeper },
+    .step("pem") { $1.isSecured && $1.hasMetrics },
     .step("services") { node, _ in node.hasOtherServices },
     .step("lifecycle-hook") { $1.hasLifecycleHook },
-    .step("topics", .bundle, isOptional: true) { $1.createsTopics(on: $0.node) },
+    .step("topics", isOptional: true) { $1.createsTopics(on: $0.node) },
     .step("bundle", isOptional: true) {
       $1.bundle == .monitoring && $1.files(on: [$0.node]).contains(where: $1.isBundled)
     },
@@ -137,6 +134,13 @@ struct BootScript {
     .functions("room"),
     .functions("status"),
     .functions("tool"),
+  ]
+
+  /// The files that stay in the user-data when all others move to the bundle.
+  ///
+  /// They download the bundle. `guard` runs when `packages` first starts Docker.
+  private static let loader: Set = [
+    "head", "common", "main", "runner", "imds", "aws", "guard", "packages", "before-bundle", "bundle",
   ]
 
   /// Whether the node's compose file uses values that are known only at boot: generated passwords or instance metadata.
@@ -167,29 +171,37 @@ struct BootScript {
 
   /// The text of /usr/sbin/kafka-node.
   let main: String
-  /// The source of support.sh, including its comments.
+  /// The text of support.sh as installed on the nodes.
   let support: String
-  /// The shell functions that nodes download from Parameter Store; empty if all functions fit in the user-data.
+  /// The shell code that nodes download from Parameter Store; empty if all of it fits in the user-data.
   let bundled: String
+  /// The source of `support` and then `bundled`, including the comments.
+  let source: String
 
   /// Assembles a single script that serves all nodes.
   ///
   /// Because the nodes share the script, a CloudFormation template has to contain it only once.
   init(for nodes: [RenderedNode], in cluster: Cluster) {
     let parts = Self.parts(of: nodes, in: cluster)
-    func text(_ destinations: Destination...) -> String {
-      parts.filter { destinations.contains($0.destination) }.map(\.text).joined(separator: "\n")
+    func isBundled(_ part: Part) -> Bool {
+      if Self.loader.contains(part.name) { return false }
+      return part.destination == .main || part.name == "status"
+        ? cluster.bundle == .fullWithMainSteps : cluster.waitsForBundle
     }
-    main = "\(Self.shebang)\(text(.main))\nmain \"$@\"\n"
-    support = Self.shebang + (cluster.bundle == .full ? text(.support) : text(.support, .bundle))
-    bundled = cluster.bundle == .full ? text(.bundle) : ""
+    func text(where isIncluded: (Part) -> Bool) -> String {
+      parts.filter(isIncluded).map(\.text).joined(separator: "\n")
+    }
+    main = "\(Self.shebang)\(text { $0.destination == .main && !isBundled($0) })\nmain \"$@\"\n"
+    let kept = text { $0.destination == .support && !isBundled($0) }
+    let moved = text(where: isBundled)
+    support = Self.stripped(kept)
+    bundled = Self.stripped(moved)
+    source = Self.shebang + kept + (moved.isEmpty ? "" : "\n# Nodes get the rest from \(NodeBundle.path).\n\n\(moved)")
   }
 
-  /// The text of support.sh as installed on the nodes, without comments or blank lines.
-  ///
-  /// The result is the same as filtering the source with `grep -Ev '^ *(#|$)'`.
-  var strippedSupport: String {
-    let lines = Array(support.utf8).lines.filter { line in
+  /// Removes comments and blank lines, as `grep -Ev '^ *(#|$)'` does.
+  private static func stripped(_ source: String) -> String {
+    let lines = Array(source.utf8).lines.filter { line in
       line.first { $0 != UInt8(ascii: " ") }.map { $0 != UInt8(ascii: "#") } ?? false
     }
     return String(decoding: lines.flatMap { $0 + [UInt8(ascii: "\n")] }, as: UTF8.self)

@@ -2,18 +2,26 @@ import Text
 
 /// A shell file with the content that doesn't fit in the user-data.
 ///
-/// The `bundle` step downloads the file from Parameter Store.
+/// The `bundle` step downloads the file from Parameter Store. CloudFormation can't create an encrypted parameter (AWS
+/// CloudFormation template reference, AWS::SSM::Parameter), so the bundle must hold nothing that may be secret.
 package struct NodeBundle: Sendable {
   /// The bundle's file name in the output directory.
   package static let path = "bundle.sh"
 
+  /// The length of each parameter's value; a standard parameter holds 4 KB (Systems Manager user guide, "Managing parameter tiers").
+  private static let partLength = 4_000
+
   /// The file's text.
   package let text: String
+  /// The bundle's name in Parameter Store.
+  ///
+  /// The name ends in the bundle's hash, so user-data only ever installs the bundle that it was rendered with.
+  let name: String
 
   /// Creates a bundle with the given shell functions and files.
   ///
   /// The function `install_bundle` writes the files.
-  init(functions: String, files: [NodeFile]) {
+  init(functions: String, files: [NodeFile], below directory: String) {
     var paths: Set<String> = []
     // Overwrite each file in place instead of replacing it, because a running container may have the file mounted.
     let commands = files.filter { paths.insert($0.path).inserted }.map { file in
@@ -29,11 +37,14 @@ package struct NodeBundle: Sendable {
       \(commands.joined())}
 
       """
+    name = "\(directory)/\(text.sha256)"
   }
 
-  /// The line of node.env that gives the bundle's path in Parameter Store.
-  ///
-  /// The path includes the bundle's hash. An instance launched from an older version of the launch template therefore
-  /// downloads the matching older bundle.
-  func setting(below path: String) -> String { "BUNDLE=\("\(path)/\(text.sha256)".shellWord)\n" }
+  /// The parameters that hold the bundle, as gzip in base64.
+  package var parameters: [(name: String, value: String)] {
+    let encoded = Array(base64(gzip(Array(text.utf8))).utf8)
+    return stride(from: 0, to: encoded.count, by: Self.partLength).enumerated().map { index, start in
+      ("\(name)-\(index + 1)", String(decoding: encoded[start...].prefix(Self.partLength), as: UTF8.self))
+    }
+  }
 }

@@ -8,6 +8,8 @@ struct NodeFile {
   let path: String
   let content: String
   /// Whether the cluster's bundle installs the file.
+  ///
+  /// Set this only for files that hold nothing but our own text, names and numbers; see `NodeBundle`.
   var isBundled = false
 
   /// The file as an entry in cloud-init's `write_files`, with the default mode of 0644.
@@ -21,7 +23,7 @@ struct NodeFile {
       NodeFile(path: $0.path, content: $0.content, isBundled: cluster.isBundled($0))
     }
     if nodes.contains(where: { cluster.createsTopics(on: $0.node) }) {
-      others.append(NodeFile(path: Topic.path, content: cluster.topicsFile, isBundled: cluster.bundle == .full))
+      others.append(NodeFile(path: Topic.path, content: cluster.topicsFile, isBundled: cluster.waitsForBundle))
     }
     func composeFile(of node: RenderedNode) -> String { String(decoding: node.composeFile, as: UTF8.self) }
     guard cluster.hasVolumeIdentity else {
@@ -32,9 +34,10 @@ struct NodeFile {
     }
     let settings = NodeEnvironment.shared(by: nodes, in: cluster)
     let brokers = zip(nodes, settings.own).flatMap { node, own in
-      [("env", own), ("yml", composeFile(of: node))].map {
-        NodeFile(path: "/etc/kafka-node/broker-\(node.node.id).\($0)", content: $1, isBundled: cluster.bundle == .full)
-      }
+      [
+        NodeFile(path: "/etc/kafka-node/broker-\(node.node.id).env", content: own, isBundled: cluster.waitsForBundle),
+        NodeFile(path: "/etc/kafka-node/broker-\(node.node.id).yml", content: composeFile(of: node)),
+      ]
     }
     return [
       NodeFile(path: settingsPath, content: settings.all),
@@ -50,6 +53,6 @@ struct NodeFile {
   /// The array is empty if the cluster is not secured.
   static func acls(of cluster: Cluster) -> [NodeFile] {
     cluster.isSecured
-      ? [NodeFile(path: Security.aclsPath, content: cluster.aclsFile, isBundled: cluster.bundle == .full)] : []
+      ? [NodeFile(path: Security.aclsPath, content: cluster.aclsFile, isBundled: cluster.waitsForBundle)] : []
   }
 }

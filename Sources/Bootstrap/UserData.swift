@@ -12,7 +12,7 @@ package struct UserData: Sendable {
 
   /// The document, as cloud-init reads it.
   package let document: [UInt8]
-  /// The document as gzip if it is too large as text; otherwise nil.
+  /// The document as gzip if any node's document is too large as text; otherwise nil.
   package let gzip: [UInt8]?
   private let tree: Mapping
 
@@ -50,56 +50,49 @@ package struct UserDataBuilder: Sendable {
   package let bundle: NodeBundle?
   private let cluster: Cluster
   private let script: BootScript
-  private let bundleSetting: String
-  /// The files that are the same on all nodes, except support.sh.
+  private let isCompressed: Bool
+  /// The files that are the same on all nodes.
   private let commonFiles: [Node]
-  private let support: (text: Node, packed: Node)
 
   /// The source of support.sh, including its comments.
-  package var supportSource: String { script.support }
+  package var supportSource: String { script.source }
 
   /// Prepares the parts of the user-data that all launch templates share.
   ///
-  /// `launches` has one list of nodes for each launch template.
-  package init(for launches: [[RenderedNode]], in cluster: Cluster) {
+  /// `launches` has one list of nodes for each launch template. `isCompressed` selects gzip for all of them.
+  package init(for launches: [[RenderedNode]], in cluster: Cluster, isCompressed: Bool) {
     self.cluster = cluster
+    self.isCompressed = isCompressed
     let script = BootScript(for: launches.flatMap(\.self), in: cluster)
     self.script = script
     let acls = NodeFile.acls(of: cluster)
     bundle = cluster.bundle.map { _ in
       let files = launches.flatMap { NodeFile.all(of: $0, in: cluster) } + acls
-      return NodeBundle(functions: script.bundled, files: files.filter(\.isBundled))
+      return NodeBundle(functions: script.bundled, files: files.filter(\.isBundled), below: cluster.bundlePath ?? "")
     }
-    bundleSetting = bundle?.setting(below: cluster.bundlePath ?? "") ?? ""
     // cloud-init's schema requires the permissions as a string.
     let main: Node = ["path": "/usr/sbin/kafka-node", "permissions": .string("0755"), "content": .literal(script.main)]
-    commonFiles = acls.filter { !$0.isBundled }.map(\.item) + [main] + SystemFiles.all(of: cluster).map(\.item)
-    let file = NodeFile(path: "/etc/kafka-node/\(Self.supportName)", content: script.strippedSupport)
-    let packed = base64(gzip(Array(file.content.utf8)))
-    support = (file.item, ["path": .string(file.path), "encoding": "gz+b64", "content": .string(packed)])
+    let file = NodeFile(path: "/etc/kafka-node/\(Self.supportName)", content: script.support)
+    // If the whole document is gzipped, embed support.sh as plain text. Text compresses better than base64.
+    let support: Node =
+      isCompressed
+      ? file.item
+      : ["path": .string(file.path), "encoding": "gz+b64", "content": .string(base64(gzip(Array(file.content.utf8))))]
+    commonFiles =
+      acls.filter { !$0.isBundled }.map(\.item) + [main] + SystemFiles.all(of: cluster).map(\.item) + [support]
   }
 
-  /// The user-data of a launch template: plain text if it is within EC2's size limit, otherwise gzip.
-  /// - Parameters:
-  ///   - launch: the launch template.
-  ///   - nodes: its nodes.
-  ///   - mark: the hash by which `cluster.sh` recognises instances of this launch template.
-  ///   - mayBePlain: false to use gzip in any case.
-  /// - Returns: the user-data, which may still be too large.
-  package func userData(of launch: Launch, _ nodes: [RenderedNode], mark: String, mayBePlain: Bool) -> UserData {
-    let header = header(of: launch, mark: mark)
+  /// The user-data of a launch template, which may be too large for EC2.
+  ///
+  /// `mark` is the hash by which `cluster.sh` recognises instances of this launch template.
+  package func userData(of launch: Launch, _ nodes: [RenderedNode], mark: String) -> UserData {
     let files = NodeFile.all(of: nodes, in: cluster).compactMap(item) + commonFiles
-    if mayBePlain {
-      let plain = UserData(header: header, tree: tree(files + [support.packed]), isCompressed: false)
-      if plain.fits { return plain }
-    }
-    // The whole document is gzipped here, so embed support.sh as plain text. Text compresses better than base64.
-    return UserData(header: header, tree: tree(files + [support.text]), isCompressed: true)
+    return UserData(header: header(of: launch, mark: mark), tree: tree(files), isCompressed: isCompressed)
   }
 
   private func item(_ file: NodeFile) -> Node? {
-    if file.path == NodeFile.settingsPath {
-      return NodeFile(path: file.path, content: bundleSetting + file.content).item
+    if let bundle, file.path == NodeFile.settingsPath {
+      return NodeFile(path: file.path, content: "BUNDLE=\(bundle.name.shellWord)\n\(file.content)").item
     }
     guard file.isBundled else { return file.item }
     // The monitoring files are downloaded after the containers have started, so write a placeholder for each file.
@@ -139,7 +132,9 @@ package struct UserDataBuilder: Sendable {
       cluster.needsPermissions
         ? launch.instanceProfile.map { "Requires the IAM role of instance profile \($0)." } : nil,
       cluster.hostedZone.map { "Requires the Route 53 hosted zone \($0)." },
-      bundle.map { _ in "Requires the bundle in Parameter Store: ./cluster.sh upload-bundle" },
+      bundle.map { _ in
+        "Requires the bundle in Parameter Store\(cluster.isMadeByHand ? ": ./cluster.sh upload-bundle" : ".")"
+      },
     ].compactMap(\.self)
   }
 }

@@ -11,6 +11,9 @@ static const struct part steps[] = {
     {"aws", (const char[]){
 #embed "../Bootstrap/Steps/aws.sh" suffix(, 0)
     }},
+    {"before-bundle", (const char[]){
+#embed "../Bootstrap/Steps/before-bundle.sh" suffix(, 0)
+    }},
     {"bundle", (const char[]){
 #embed "../Bootstrap/Steps/bundle.sh" suffix(, 0)
     }},

@@ -10,7 +10,7 @@ package import YAML
 /// A running instance never picks up a change automatically. cloud-init writes files only once per instance (cloud-init
 /// documentation, Write Files module), and deploying a new launch template doesn't replace the instance.
 ///
-/// Only the user's own changes require an action. Upgrading this program doesn't, because a node keeps working with its older boot steps.
+/// Only the user's own changes require a restart. Upgrading this program doesn't, because a node keeps working with its older boot steps.
 package struct NodeChange: Hashable, Sendable {
   package private(set) var action = ChangePlan.Action.nothing
   /// The parts that the user changed.
@@ -19,6 +19,8 @@ package struct NodeChange: Hashable, Sendable {
   package var parts: [ChangePlan.Part] { chosen.isEmpty ? waiting : chosen }
   private var chosen: [ChangePlan.Part] = []
   private var waiting: [ChangePlan.Part] = []
+  /// Whether the node's containers predate the restrictions of kafka-cloud-init 0.3, and keep running without them.
+  private(set) var lacksRestrictions = false
 
   /// Compares a node's previous and new configuration.
   /// - Parameters:
@@ -27,6 +29,9 @@ package struct NodeChange: Hashable, Sendable {
   package init(composeFile: (old: Node, new: Node), facts: (old: Mapping, new: Mapping)?) {
     addComposeFile(from: composeFile.old, to: composeFile.new)
     if let facts { addFacts(from: facts.old, to: facts.new) }
+    lacksRestrictions =
+      action != .replacement && LegacyComposeFile.isRestricted(composeFile.new)
+      && !LegacyComposeFile.isRestricted(composeFile.old)
   }
 
   /// The actions from least to most disruptive; each action also applies the changes of the actions before it.
@@ -116,6 +121,17 @@ package struct NodeChange: Hashable, Sendable {
       }
     }
     if !variables.isEmpty { add(.replacement, .variables(variables, file: "node.env")) }
+    // A deny ACL closes a hole, so it is applied even if only this program has changed.
+    if Self.lacksDenials(old, of: new), !needsNew(.acls) { add(.users, .file(Security.aclsPath)) }
+  }
+
+  /// Whether a node that is up to date with the entry `old` may lack a deny ACL of the entry `new`.
+  private static func lacksDenials(_ old: Mapping, of new: Mapping) -> Bool {
+    let file = "write_files.\(Security.aclsPath)"
+    guard let denials = new[NodeEntry.denialsKey], let acls = old[file] else { return false }
+    if let before = old[NodeEntry.denialsKey] { return !denials.isSame(as: before) }
+    // Earlier manifests have no such key, and may accept older ACL files as well.
+    return !acls.isSame(as: new[file]) || AcceptedHashes(given: old, composeFile: [], acls: [])[.acls].count > 1
   }
 
   private static func words(_ value: Node?, of name: String) -> Set<Substring> {

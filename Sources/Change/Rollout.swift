@@ -69,5 +69,19 @@ package struct Rollout: Sendable {
       acceptedHashes[node.id] = hashes
       manifestEntries[node.id] = entry
     }
+    if let state { reportSecurityFixes(in: state.directory, into: &diagnostics) }
+  }
+
+  /// Reports the security fixes that `roll` doesn't bring to running nodes, because they would need a restart or a new instance.
+  private func reportSecurityFixes(in directory: String, into diagnostics: inout Diagnostics) {
+    let brokers = changes.filter(\.value.lacksRestrictions).keys.sorted()
+    if brokers.isEmpty { return }
+    diagnostics.note(
+      .securityFixPending,
+      "\(directory), \(ChangePlan.Group.name(of: brokers)): `roll` does not apply the security fixes since version 0.2, such as "
+        + "containers without privileges and a read-only Kafka UI",
+      at: nil,
+      help: "to get them, run `\(ChangePlan.script(in: directory)) launch`, then `replace ID` for one broker at a time"
+    )
   }
 }

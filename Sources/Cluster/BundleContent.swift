@@ -6,13 +6,16 @@ package import Services
 package enum BundleContent: Sendable, CaseIterable {
   /// The dashboard, alerts and scrape targets, downloaded after the broker has started.
   case monitoring
-  /// The monitoring files, users, ACLs, security boot steps and per-broker files.
-  ///
-  /// Nodes download all of these before the broker starts.
+  /// The monitoring files, most boot steps, users, ACLs, topics, and the per-broker settings of `identity: volume`.
   case full
+  /// The same, and also `kafka-node status` and the steps that format, mount, chown, check out and start, which are otherwise readable in the user-data.
+  case fullWithMainSteps
 }
 
 extension Cluster {
+  /// Whether a new instance needs the bundle before it can start Kafka.
+  package var waitsForBundle: Bool { bundle != nil && bundle != .monitoring }
+
   /// The Parameter Store path for files that don't fit in the user-data; nil if no path is needed.
   ///
   /// A cluster with `security` and `metrics` may need the path even if everything fits. Nodes launched by
@@ -25,6 +28,6 @@ extension Cluster {
   ///
   /// Files that the user wrote in the profile always stay in the user-data.
   package func isBundled(_ file: ServiceFile) -> Bool {
-    bundle == .full ? file.choice != file.content : bundle == .monitoring && file.copy != nil
+    waitsForBundle ? file.choice != file.content : bundle == .monitoring && file.copy != nil
   }
 }

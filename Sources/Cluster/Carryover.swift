@@ -41,6 +41,8 @@ package struct Carryover: Sendable {
   package var peerPorts: [Int] = []
   /// Whether the deployed security group has no rules for a CIDR block of clients that is given at deployment.
   package var lacksClientInput = false
+  /// Whether Terraform admits clients only from the VPC's primary CIDR block.
+  package var admitsOnlyPrimaryBlock = false
   /// The names of the features of the operator's policy that a launched cluster has had, even if the profile dropped them.
   package var policyFeatures: [String] = []
   /// Whether the cluster may have been launched by hand before `cluster.sh` existed, so that its resources have no tags.

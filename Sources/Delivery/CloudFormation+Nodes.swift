@@ -82,10 +82,12 @@ extension CloudFormation {
       // (Auto Scaling API, CreateAutoScalingGroup).
       network["AvailabilityZones"] = Node(.sequence(launch.nodes.zones.map(Node.string)))
     }
-    resources["\(key)Template"] = [
-      "Type": "AWS::EC2::LaunchTemplate",
-      "Properties": ["LaunchTemplateName": .string(launch.name), "LaunchTemplateData": Node(.mapping(data))],
-    ]
+    var template: Mapping = ["Type": "AWS::EC2::LaunchTemplate"]
+    // Store a new bundle before any instance can launch with the user-data that needs it.
+    let bundle = resources.entries.map(\.key).filter { $0.begins(with: bundleKey) }
+    if !bundle.isEmpty { template["DependsOn"] = .sequence(bundle.map(Node.string)) }
+    template["Properties"] = ["LaunchTemplateName": .string(launch.name), "LaunchTemplateData": Node(.mapping(data))]
+    resources["\(key)Template"] = Node(.mapping(template))
 
     var resource = Mapping()
     resource["Type"] = "AWS::AutoScaling::AutoScalingGroup"

@@ -61,6 +61,13 @@ extension CloudFormation {
     )
   }
 
+  /// Whether a template can hold the text that the documents share only once, in gzip.
+  ///
+  /// Compressing a document in two parts costs up to 1 KB, which may exceed EC2's limit.
+  package static func canShareText(of documents: [[UInt8]]) -> Bool {
+    commonEnd(of: documents).isEmpty || packed(documents, asGzip: true).mapping != nil
+  }
+
   /// The longest suffix that all documents share, starting at an unindented line.
   ///
   /// The result is empty if the suffix is too short to save space.

@@ -77,12 +77,21 @@ package enum CloudFormation {
     }
   }
 
+  /// The logical id prefix for the parameters that hold the bundle.
+  static let bundleKey = "Bundle"
+
   private static func resources(of stack: Stack, userData: [Node]) -> Mapping {
     var resources = Mapping()
     let cluster = stack.cluster
     if let group = stack.securityGroup { add(group, openings: stack.openings, of: cluster, to: &resources) }
     if let zone = cluster.madeZone { addZone(zone, of: cluster, to: &resources) }
     let hasCommonPolicy = cluster.makesRoles && addRoles(of: stack, to: &resources)
+    for (index, parameter) in stack.bundleParameters.enumerated() {
+      resources["\(bundleKey)\(index + 1)"] = [
+        "Type": Node(.scalar(Scalar("AWS::SSM::Parameter", style: .singleQuoted))),
+        "Properties": ["Name": .string(parameter.name), "Type": "String", "Value": .string(parameter.value)],
+      ]
+    }
     for (group, userData) in zip(stack.groups, userData) {
       for volume in group.volumes { add(volume, of: group, to: &resources) }
       add(group, of: cluster, userData, hasCommonPolicy: hasCommonPolicy, to: &resources)

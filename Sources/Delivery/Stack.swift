@@ -1,3 +1,4 @@
+package import Bootstrap
 import Services
 import Findings
 import Catalog
@@ -10,12 +11,15 @@ package struct Stack: Sendable {
   let cluster: Cluster
   /// The Auto Scaling groups, in the order of the cluster's launch templates.
   let groups: [AutoScalingGroup]
+  /// The Systems Manager parameters that hold the bundle; empty if there is no bundle.
+  let bundleParameters: [(name: String, value: String)]
   let carryover: Carryover
 
   /// Lists the AWS resources that a cluster needs.
-  package init(of cluster: Cluster, templates: [LaunchTemplate], carryover: Carryover) {
+  package init(of cluster: Cluster, templates: [LaunchTemplate], bundle: NodeBundle?, carryover: Carryover) {
     self.cluster = cluster
     self.carryover = carryover
+    bundleParameters = bundle?.parameters ?? []
     groups = templates.map { AutoScalingGroup(of: $0, in: cluster) }
   }
 
@@ -32,6 +36,9 @@ package struct Stack: Sendable {
   func groups(before alarm: Alarm) -> [AutoScalingGroup] {
     groups.filter { group in alarm.brokerID.map { id in group.launch.nodes.contains { $0.id == id } } ?? true }
   }
+
+  /// Whether Terraform admits clients from the VPC's secondary CIDR blocks; never true for a cluster that was rendered without them.
+  var admitsSecondaryBlocks: Bool { !openings.isEmpty && !carryover.admitsOnlyPrimaryBlock }
 
   /// The security group rules that open the client ports if the profile doesn't set `network.clients`.
   ///

@@ -62,6 +62,17 @@ extension Terraform {
       if system != .amazonLinux2023 { pin["triggers_replace"] = .string(system.rawValue) }
       resources.add(Self.imageType, image.key, Node(.mapping(pin)))
     }
+    for (index, parameter) in stack.bundleParameters.enumerated() {
+      resources.add(
+        Self.bundleType,
+        "bundle_\(index + 1)",
+        [
+          "name": .string(parameter.name), "type": "String", "insecure_value": .string(parameter.value),
+          // Keep the old bundle until the launch templates refer to the new one.
+          "lifecycle": ["create_before_destroy": true],
+        ]
+      )
+    }
     for (group, userData) in zip(stack.groups, userData) {
       if stack.cluster.makesRoles { addRole(of: group.launch, to: &resources) }
       add(group, userData, to: &resources)
@@ -72,6 +83,8 @@ extension Terraform {
     addAlarms(to: &resources)
     return resources
   }
+
+  private static let bundleType = "aws_ssm_parameter"
 
   static func key(_ launch: Launch) -> String { launch.folder.putting("_", for: "-") }
 
@@ -181,6 +194,9 @@ extension Terraform {
     } else {
       network["vpc_zone_identifier"] = Node(.sequence(group.launch.nodes.zones.map(subnet)))
     }
+    // Store a new bundle before any instance can launch with the user-data that needs it.
+    let bundle = resources.addresses.filter { $0.begins(with: "\(Self.bundleType).") }
+    if !bundle.isEmpty { template["depends_on"] = .sequence(bundle.map(Node.string)) }
     resources.add("aws_launch_template", key, Node(.mapping(template)))
     resources.add("aws_autoscaling_group", key, arguments(of: group, network: network))
     guard let hook = group.hook else { return }

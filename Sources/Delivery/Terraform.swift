@@ -202,8 +202,10 @@ package struct Terraform: Sendable {
     }
     if !stack.openings.isEmpty {
       variables["clients"] = [
-        "description":
-          "CIDR block that clients connect from; defaults to all blocks of the VPC. For several, set network.clients in the profile",
+        "description": .string(
+          "CIDR block that clients connect from; defaults to \(stack.admitsSecondaryBlocks ? "all blocks" : "the primary block") of the VPC. "
+            + "For several, set network.clients in the profile"
+        ),
         "type": "string", "default": .null,
       ]
     }
@@ -235,7 +237,7 @@ package struct Terraform: Sendable {
     }
     call["source"] = .string("./\(Self.moduleName)")
     for variable in variables.mapping?.entries ?? [] { call[variable.key] = .string("${var.\(variable.key)}") }
-    if !stack.openings.isEmpty {
+    if stack.admitsSecondaryBlocks {
       call["more_clients"] = .string("${var.clients == null ? module.\(Self.moduleName).secondary_cidr_blocks : []}")
     }
     var root = Mapping()

@@ -54,7 +54,7 @@ extension ClusterScript {
         [("AUTHORITY_PARAMETER", $0.parameter ?? ""), ("CLIENT_MECHANISM", $0.mechanism.rawValue)]
           + ($0.parameter == nil ? [] : [("AUTHORITY_KEY", cluster.authorityKey ?? "alias/aws/ssm")])
       } ?? [])
-      + (cluster.bundlePath.map { [("BUNDLE_PATH", $0)] } ?? [])
+      + (cluster.bundlePath.map { [("BUNDLE_PATH", $0), ("UPLOADS_BUNDLE", cluster.isMadeByHand ? "yes" : "")] } ?? [])
       + (cluster.launchForm == .cloudformation ? [("PARAMETERS", parameters(of: cluster))] : [])
       + settingsByHand(of: cluster) + AccountSettings.all(of: cluster)
   }

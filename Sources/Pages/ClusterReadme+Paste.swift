@@ -30,8 +30,7 @@ extension ClusterReadme {
     numbered([
       "Open CloudFormation › Create stack › Upload a template file, and choose `DIRECTORY/cloudformation.yaml`.",
       "Name the stack `\(cluster.stackName)`, choose the VPC and subnets, and acknowledge that it creates IAM resources.",
-      authorityStep(cluster), bundleStep(cluster), "Wait for `CREATE_COMPLETE`.",
-      PasteRecipe.endOfDraft,
+      authorityStep(cluster), "Wait for `CREATE_COMPLETE`.", PasteRecipe.endOfDraft,
     ])
   }
 
@@ -42,12 +41,6 @@ extension ClusterReadme {
   private static func authorityStep(_ cluster: Cluster) -> String? {
     cluster.security?.parameter.map { _ in
       "**Certificates.** Run `./cluster.sh authority` to create the certificate authority. The nodes wait for it."
-    }
-  }
-
-  private static func bundleStep(_ cluster: Cluster) -> String? {
-    cluster.bundle.map { _ in
-      "**Bundle.** Run `./cluster.sh upload-bundle` to upload the files that don't fit in the user-data."
     }
   }
 

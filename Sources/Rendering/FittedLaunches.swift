@@ -36,29 +36,51 @@ struct FittedLaunches {
 
   /// Builds user-data that fits EC2's size limit.
   ///
-  /// If the user-data is too large, each new attempt moves more files into a bundle that nodes download at boot. If no
-  /// attempt fits, the result contains the error from the last attempt.
+  /// Takes the first form that fits for every node: plain, gzip, then gzip with more and more files in a bundle. If none
+  /// fits, the result contains the error from the last attempt.
   static func first(
     of cluster: Cluster,
     nodes: [[RenderedNode]],
     composeFiles: [Int: Node],
     encoding: Encoding
   ) -> FittedLaunches {
-    var fitted = FittedLaunches(of: cluster, nodes: nodes, composeFiles: composeFiles, encoding: encoding)
-    for content in BundleContent.allCases where fitted.errors.all.first?.id == .userDataTooLarge {
-      if content == .monitoring && !cluster.hasMetrics { continue }
+    func attempt(_ cluster: Cluster, isCompressed: Bool) -> FittedLaunches {
+      FittedLaunches(
+        of: cluster,
+        nodes: nodes,
+        composeFiles: composeFiles,
+        encoding: encoding,
+        isCompressed: isCompressed
+      )
+    }
+    var fitted = attempt(cluster, isCompressed: false)
+    let bundles: [BundleContent?] = [nil] + BundleContent.allCases.filter { $0 != .monitoring || cluster.hasMetrics }
+    for content in bundles where fitted.needsSmallerForm {
       var cluster = cluster
       cluster.bundle = content
       // Update the instance profiles, because nodes need an IAM role to download the bundle.
       cluster.pull(nodes.joined().flatMap(\.images))
-      fitted = FittedLaunches(of: cluster, nodes: nodes, composeFiles: composeFiles, encoding: encoding)
+      fitted = attempt(cluster, isCompressed: true)
     }
     return fitted
   }
 
-  private init(of cluster: Cluster, nodes: [[RenderedNode]], composeFiles: [Int: Node], encoding: Encoding) {
+  private var needsSmallerForm: Bool {
+    if errors.hasErrors { return errors.all.first?.id == .userDataTooLarge }
+    // A template that repeats the user-data for each node needs an S3 bucket. Prefer a bundle if it asks nothing of the user.
+    return cluster.delivers(.cloudformation) && !cluster.isMadeByHand && cluster.instanceProfile == nil
+      && launches.first?.userData.gzip != nil && !CloudFormation.canShareText(of: launches.map(\.document))
+  }
+
+  private init(
+    of cluster: Cluster,
+    nodes: [[RenderedNode]],
+    composeFiles: [Int: Node],
+    encoding: Encoding,
+    isCompressed: Bool
+  ) {
     self.cluster = cluster
-    builder = UserDataBuilder(for: nodes, in: cluster)
+    builder = UserDataBuilder(for: nodes, in: cluster, isCompressed: isCompressed)
     var total = 0
     for (launch, nodes) in zip(cluster.launches, nodes) {
       let template = LaunchTemplate(of: launch, in: cluster)
@@ -66,10 +88,7 @@ struct FittedLaunches {
       for (node, facts) in zip(nodes, facts) { given[node.node.id] = facts }
       let mark = AcceptedHashes.mark(ofLaunch: zip(nodes, facts).map { ($1, composeFiles[$0.node.id]) })
       marks.append(mark)
-      // With CloudFormation or Terraform, compress either all user-data or none, as decided by the first node.
-      // CloudFormation can share common text between nodes only if their user-data has the same encoding.
-      let needsGzip = cluster.keepsState && launches.first?.userData.gzip != nil
-      let userData = builder.userData(of: launch, nodes, mark: mark, mayBePlain: !needsGzip)
+      let userData = builder.userData(of: launch, nodes, mark: mark)
       total += userData.document.count
       if total * cluster.launches.count > Self.mostDocumentBytes * marks.count {
         reportTotal()

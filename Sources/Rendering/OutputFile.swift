@@ -74,7 +74,14 @@ extension Rendering {
     if cluster.isSecured { files.append(OutputFile("acls") { Array(cluster.aclsFile.utf8) }) }
     if !cluster.topics.isEmpty { files.append(OutputFile(Topic.fileName) { Array(cluster.topicsFile.utf8) }) }
     if cluster.delivers(.autoscaling) { files += AutoScaling.files(of: stack).map(OutputFile.json) }
-    files.append(.json(path: OperatorPolicy.path) { OperatorPolicy.document(of: cluster, deployed: Set(carryover.policyFeatures.compactMap(OperatorPolicy.Feature.init))) })
+    files.append(
+      .json(path: OperatorPolicy.path) {
+        OperatorPolicy.document(
+          of: cluster,
+          deployed: Set(carryover.policyFeatures.compactMap(OperatorPolicy.Feature.init))
+        )
+      }
+    )
     // Skip the nodes' IAM policy files if only Terraform or CloudFormation creates the roles. Their own files contain the policies.
     if cluster.needsPermissions, !cluster.makesRoles || cluster.isMadeByHand {
       files += launches.map(\.launch).map { launch in
@@ -138,7 +145,7 @@ extension Rendering {
 
   /// The AWS resources that the cluster needs.
   fileprivate var stack: Stack {
-    Stack(of: cluster, templates: launches.map(\.template), carryover: carryover)
+    Stack(of: cluster, templates: launches.map(\.template), bundle: builder.bundle, carryover: carryover)
   }
 
   fileprivate var terraform: Terraform {

@@ -153,6 +153,10 @@ extension Node {
       parts += partsOfUserData(text)
       return .string("user-data")
     }
+    // The diff of bundle.sh shows what the parameters hold.
+    if (mapping?["Name"] ?? mapping?["name"])?.scalar?.text.includes("/board/") == true {
+      return .string("part of \(NodeBundle.path)")
+    }
     switch content {
     case .scalar: return self
     case .sequence(let items): return Node(.sequence(items.map { $0.withoutUserData(in: template, &parts) }))

@@ -54,24 +54,14 @@ package struct Rendering: Sendable {
   /// The last component of the source's path.
   static func fileName(of source: Source) -> String { String(source.name.split(at: "/").last ?? "") }
 
-  private func reportBundle(into diagnostics: inout Diagnostics) {
-    let what = cluster.bundle == .full ? "part of their configuration" : "the dashboard and alerts"
-    diagnostics.note(
-      .bundleNeeded,
-      "the user-data is too large even as gzip, so the nodes download \(what) from Parameter Store. Their instance role "
-        + "needs read access. Before they boot, upload \(NodeBundle.path) with `cluster.sh launch` or `cluster.sh upload-bundle`",
-      at: cluster.mark
-    )
-  }
-
   /// CloudFormation's size limit in bytes for a template stored in S3 (AWS CloudFormation user guide, "Quotas").
   private static let largestStoredTemplate = 1 << 20
   /// The maximum number of entries that CloudFormation allows in each section of a template.
   private static let mostEntries = [("Resources", 500), ("Parameters", 200), ("Outputs", 200)]
 
   private func checkTemplate(into diagnostics: inout Diagnostics) {
-    // Check only clusters with more than 16 launch templates. Smaller clusters never reach CloudFormation's limits.
-    guard cluster.delivers(.cloudformation), launches.count > 16 else { return }
+    // Check only clusters with more than 16 launch templates, or with a bundle. Others never reach CloudFormation's limits.
+    guard cluster.delivers(.cloudformation), launches.count > 16 || cluster.bundle != nil else { return }
     let template = template(asGzip: true)
     let excess = Self.mostEntries.compactMap { section, most -> (what: String, most: Int)? in
       let count = template.sections[section]?.mapping?.entries.count ?? 0

@@ -12,6 +12,7 @@ extension Carryover {
     cloudFormationRoles = files.cloudFormationRoles
     peerPorts = files.peerPorts
     lacksClientInput = !files.makers.isEmpty && !files.asksForClients
+    admitsOnlyPrimaryBlock = files.makers.contains(.terraform) && !files.passesSecondaryBlocks
   }
 
   mutating func add(_ deployment: Deployment) {

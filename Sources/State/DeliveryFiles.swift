@@ -35,6 +35,11 @@ struct DeliveryFiles {
       || cloudFormation?.mapping?["Parameters"]?.mapping?["Clients"] != nil
   }
 
+  /// Whether the Terraform root module passes the VPC's secondary CIDR blocks to the cluster's module.
+  var passesSecondaryBlocks: Bool {
+    terraform.contains { $0.mapping?["module"]?.mapping?[Terraform.moduleName]?.mapping?["more_clients"] != nil }
+  }
+
   /// The security group's VPC, if the Terraform or CloudFormation files specify one.
   var vpc: Sourced<String>? {
     let variable = terraformVariables?.mapping?["variable"]?.mapping?["vpc"]?.mapping?["default"]

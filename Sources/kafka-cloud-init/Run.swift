@@ -41,7 +41,11 @@ struct Run {
   mutating func renderings(for purpose: Pipeline.Purpose) -> [Rendering]? {
     pipeline.purpose = purpose
     let renderings = pipeline.renderings(by: Version.number, into: &diagnostics)
-    for rendering in renderings ?? [] where purpose == .write { checkForeignFiles(rendering) }
+    for rendering in renderings ?? [] where purpose == .write {
+      checkForeignFiles(rendering)
+      let directory = directory(of: rendering.cluster)
+      rendering.reportFormChange(in: directory, exists: { kind(at: "\(directory)/\($0)") != nil }, into: &diagnostics)
+    }
     return renderings
   }
 

@@ -20,6 +20,12 @@ struct BundleStepTests {
     with: "security: {users: {\((1...300).map { "app\($0): [{topic: \"t\($0 * 7919)\"}]" }.joined(separator: ", "))}}"
   )
 
+  /// Leaves space for nothing but the code that downloads the bundle.
+  private static let crowded = {
+    let content = Data((0..<10_500).map { _ in UInt8.random(in: 0...255) }).base64EncodedString()
+    return Machine.plain + "\ncloud_config: {write_files: [{path: /etc/large, content: '\(content)'}]}"
+  }()
+
   /// A machine whose bundle is in Parameter Store, uploaded by the function of `cluster.sh`.
   private func machine(_ profile: String) throws -> Machine {
     let machine = try Machine(profile: profile)
@@ -32,7 +38,7 @@ struct BundleStepTests {
     // Each machine has its own cluster name, which changes the bundle's hash.
     let run = try machine.run(
       """
-      mkdir -p /ec2/parameters /broker-1; cd /; BUNDLE_PATH=/path; . /upload.sh
+      mkdir -p /ec2/parameters /broker-1; cd /; BUNDLE_PATH=/path UPLOADS_BUNDLE=yes; . /upload.sh
       echo "BUNDLE='/path/$(sha256sum < bundle.sh | cut -c -64)'" | tee -a /etc/kafka-node/node.env > broker-1/user-data.yaml
       aws() { printf %s "$9" > "/ec2/parameters/${5##*/}"; }
       upload_bundle
@@ -62,6 +68,45 @@ struct BundleStepTests {
       """
     )
     #expect(run.output == "status 64\n1\n300\nuser later\n")
+  }
+
+  @Test func `a node reports a missing bundle, and boots once it has the bundle with all its steps`() throws {
+    let machine = try machine(Self.crowded)
+    try machine.attach(Machine.makeOurs)
+    try machine.makeRepository()
+    let waiting = try machine.run(
+      """
+      grep -c step_disk /usr/sbin/kafka-node
+      mkdir /later; mv /ec2/parameters/* /later; kafka-node boot &> /dev/null; mv /later/* /ec2/parameters
+      kafka-node check_volume && kafka-node status --json 2> /dev/null | jq .up
+      kafka-node status 2>&1 | cut -d : -f 1,2
+      """
+    )
+    #expect(waiting.output == "0\nfalse\npackages:done\nbundle:failed\nkafka-node: the bundle is not installed yet.\n")
+    let booted = try machine.run("kafka-node boot > /dev/null; echo $?; ls /data; grep -c ' up .* broker' /calls")
+    #expect(booted.output == "0\nkafka-data\nzk-data\nzk-txn-logs\n1\n")
+  }
+
+  @Test func `Docker can start before the bundle is installed`() throws {
+    let run = try Machine(profile: Machine.delivered + Self.crowded.dropFirst(Machine.plain.count)).run(
+      """
+      test -e /bundle.sh && sed -n 's/^ExecStartPre=//p' /etc/systemd/system/docker.service.d/kafka-node.conf > /before
+      grep -c kafka-node /before; bash -e /before > /dev/null; echo $?
+      """
+    )
+    #expect(run.output == "2\n0\n")
+  }
+
+  @Test func `the code that runs before the download calls no function of the bundle`() throws {
+    let files = try userDataFiles(profile: "cluster: prod\n" + Self.full)
+    let loader = try #require(files[supportPath])
+    let names = try #require(files["/bundle.sh"]).matches(of: #/\n([a-z_]+)\(\) /#).map(\.output.1)
+    let words = Set(loader.matches(of: #/[a-z_]+/#).map(\.output))
+    let missing = names.filter {
+      words.contains($0) && !loader.contains("\($0)() {") && !loader.contains("is_defined \($0)")
+    }
+    // `status` calls the first two only if the broker is up.
+    #expect(Set(missing) == ["topics", "count_under_replicated", "install_bundle"])
   }
 
   @Test(

@@ -40,14 +40,12 @@ import Testing
 
   /// All shell code of a profile's nodes as one script, with its comments.
   private func script(of profile: String) throws -> String {
-    let files = try rendering(profile: "cluster: prod\n" + profile).files.filter {
-      ["support.sh", "bundle.sh"].contains($0.path)
-    }
+    let support = try #require(
+      try rendering(profile: "cluster: prod\n" + profile).files.first { $0.path == "support.sh" }
+    )
     let main = try #require(try userDataFiles(profile: "cluster: prod\n" + profile)["/usr/sbin/kafka-node"])
-    let functions = files.map {
-      String(decoding: $0.bytes, as: UTF8.self).components(separatedBy: "\ninstall_bundle() {")[0]
-    }
-    return main.replacing(". \(supportPath)\n", with: functions.joined().replacing("#!/bin/bash\n", with: ""))
+    let functions = String(decoding: support.bytes, as: UTF8.self).replacing("#!/bin/bash\n", with: "")
+    return main.replacing(". \(supportPath)\n", with: functions)
   }
 
   @Test("every script is clean", .enabled(if: hasShellcheck, "shellcheck is missing"), arguments: profiles)
@@ -90,7 +88,7 @@ import Testing
     }
   }
 
-  @Test(arguments: [Machine.plain, Machine.secured])
+  @Test(arguments: [Machine.plain, Machine.secured, BundleStepTests.full])
   func `the steps that format, mount, chown, check out and start are commented plain text in every form`(
     profile: String
   ) throws {

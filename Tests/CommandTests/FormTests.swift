@@ -1,3 +1,4 @@
+import Foundation
 import TestSupport
 import Testing
 
@@ -28,7 +29,7 @@ import Testing
     )
     let outcome = try scratch.run(["render", "./orders.yaml"])
     #expect(outcome.status == 0, "\(outcome.errors)")
-    #expect(outcome.errors.contains("`cluster.sh upload-bundle`") == scratch.exists("output/orders/bundle.sh"))
+    #expect(outcome.errors.contains("so the nodes download") == scratch.exists("output/orders/bundle.sh"))
     return scratch
   }
 
@@ -41,7 +42,7 @@ import Testing
     guard scratch.exists("output/orders/bundle.sh") else {
       return try scratch.shell("ls output/orders/broker*/user-data.gz.base64").status == 0 ? "gzip" : "plain"
     }
-    return try scratch.read("output/orders/bundle.sh").contains("step_keys()") ? "full bundle" : "monitoring bundle"
+    return try scratch.read("output/orders/bundle.sh").contains("step_verify()") ? "full bundle" : "monitoring bundle"
   }
 
   @Test(arguments: [
@@ -72,6 +73,45 @@ import Testing
     )
   }
 
+  /// A file of `count` random bytes in base64, which gzip shrinks to little more than `count` bytes.
+  private static func ownFile(_ count: Int) -> String {
+    var generator = SeededGenerator(seed: 1)
+    let content = Data((0..<count).map { _ in UInt8.random(in: 0...255, using: &generator) }).base64EncodedString()
+    return "cloud_config: {write_files: [{path: /etc/own, content: '\(content)'}]}"
+  }
+
+  /// Each size is a few hundred bytes more than version 0.3 accepted.
+  @Test(arguments: [
+    ([three, pasted], 10_300), ([one, pasted], 9_950), ([three, stack], 7_600), ([three, stack, watched], 2_900),
+    ([three, stack, "identity: volume"], 7_150), ([three, stack, users(1)], 3_150),
+  ])
+  func `the profile's own files have more space than in version 0.3`(lines: [String], size: Int) throws {
+    #expect(try form(in: render("8.3.0", lines + [Self.ownFile(size)])).hasSuffix("bundle"))
+  }
+
+  @Test func `all nodes use gzip if one of them needs it`() throws {
+    let topics = "topics: {\((1...40).map { "events-\($0): " }.joined(separator: ", "))}"
+    let scratch = try render("8.3.0", [Self.three, Self.pasted, topics])
+    for id in 1...3 { #expect(scratch.exists("output/orders/broker-\(id)/user-data.gz.base64")) }
+  }
+
+  @Test(arguments: ["identity: volume", "identity: fixed"])
+  func `no value that may be secret is in the bundle`(identity: String) throws {
+    let secrets = """
+      broker: {sasl.oauthbearer.expected.issuer: hidden-1}
+      checkout: {repository: 'https://git.example.com/hidden-2.git', ref: main}
+      cloud_config: {runcmd: [echo hidden-3], write_files: [{path: /etc/own, content: hidden-4}]}
+      services:
+        broker:
+        connect: {environment: {DB_PASSWORD: hidden-5}}
+        own: {image: 'own:1', command: [run, hidden-6], files: {/etc/own.conf: hidden-7}}
+      """
+    let scratch = try render("8.3.0", [Self.three, Self.stack, identity, Self.watched, Self.users(100), secrets])
+    #expect(try !scratch.read("output/orders/bundle.sh").contains("hidden-"))
+    let kept = try scratch.shell("cat output/orders/broker*/user-data.yaml | grep -o 'hidden-.' | sort -u | wc -l")
+    #expect(kept.output == "7\n")
+  }
+
   @Test func `sixty brokers fit into one launch template`() throws {
     let nodes = Self.three.replacing("count: 3", with: "count: 60")
     let scratch = try render(
@@ -81,7 +121,9 @@ import Testing
     #expect(try form(in: scratch) == "full bundle")
   }
 
-  @Test(arguments: [("7.3.15", "metrics: {}"), ("8.3.0", "\(id)\n\(users(1))")])
+  @Test(arguments: [
+    ("7.3.15", "metrics: {}"), ("8.3.0", "\(id)\n\(users(1))"), ("8.3.0", "\(users(1))\n\(ownFile(400))"),
+  ])
   func `a template that needed no S3 bucket still needs none`(release: String, more: String) throws {
     let scratch = try render(release, [Self.three, Self.stack, more])
     #expect(try scratch.data("output/orders/cloudformation.yaml").count <= 51_200)

@@ -22,7 +22,9 @@ import Testing
   private func findings(_ outcome: Outcome) -> [Substring] {
     outcome.errors.split(separator: "\n").filter { line in
       line.contains(#/: (note|warning|error): /#)
-        && !line.contains(#/out of support|resolve to the old address|has no `cluster_id`/#)
+        && !line.contains(
+          #/out of support|resolve to the old address|has no `cluster_id`|the security fixes since|user-data of .* changes from/#
+        )
     }
   }
 
@@ -40,6 +42,10 @@ import Testing
     for line in findings(outcome) {
       #expect(line.hasPrefix("kafka-cloud-init: note: output/\(profile), \(brokers): nothing to do"), "\(line)")
     }
+  }
+
+  @Test func `security fixes that need a new instance are reported`() throws {
+    #expect(try check("secured", by: "a0ca915").errors.contains("`roll` does not apply the security fixes"))
   }
 
   /// Version 0.1 ran Connect from a sample image, possibly of a different release, and had no plugin directory.

@@ -99,7 +99,7 @@ def resources(call: Call, account: Account) -> dict[str, list[str]]:
             return {"topic": [":".join(name.split(":")[:6]) for name in values("Name|(Topic|Resource|Subscription)Arn")]}
         case "ssm":
             # Without a document, a session uses the account's default one.
-            documents = values("DocumentName") or ["SSM-SessionManagerRunShell"]
+            documents = values("DocumentName") or (["SSM-SessionManagerRunShell"] if values("Target") else [])
             return names | {"parameter": [name.lstrip("/") for name in values(r"Names?(\.\d+)?|Path|ResourceId")], "document": documents}
     return names
 

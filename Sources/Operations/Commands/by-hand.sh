@@ -24,6 +24,9 @@ prepare() {
 #if roles
   make_roles
 #endif
+#if bundle
+  upload_bundle
+#endif
   make_templates
 #if security-group
   make_security_group

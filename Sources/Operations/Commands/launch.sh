@@ -58,9 +58,6 @@ apply() {
   tag_cluster_id
   remember "id $CLUSTER_ID"
 #endif
-#if bundle
-  upload_bundle
-#endif
   deploy
   remember "up $BROKERS"
   load_resources

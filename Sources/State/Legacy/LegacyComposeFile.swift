@@ -16,6 +16,11 @@ package enum LegacyComposeFile {
     return Carryover.LegacyComposeSettings(networks: file.mapping?["networks"])
   }
 
+  /// Whether a compose file drops the privileges of any container, as every version since 0.3 does.
+  package static func isRestricted(_ file: Node) -> Bool {
+    (file.mapping?["services"]?.mapping?.entries ?? []).contains { $0.value.mapping?["security_opt"] != nil }
+  }
+
   private static let ownVariables = [
     ("KAFKA_CLUSTERS_0_READONLY", "true"), ("SCHEMA_REGISTRY_INTER_INSTANCE_PROTOCOL", "https"),
   ]

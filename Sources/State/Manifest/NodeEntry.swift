@@ -26,6 +26,9 @@ package enum NodeEntry {
   /// The JSON key under which the render manifest stores a hash of the profile's users and ACLs.
   package static let rightsKey = "rights"
 
+  /// The JSON key of a hash of the deny ACLs, which this program adds.
+  package static let denialsKey = "denials"
+
   /// The variables in node.env whose values are lists.
   ///
   /// Removing an item needs no action, because a leftover item on a running node does no harm.
@@ -88,6 +91,8 @@ extension Mapping {
             && line.rest(after: "--allow-principal User:CN=").flatMap { Service.named(String($0.before(" "))) } == nil
         }
         self[NodeEntry.rightsKey] = Node.string(own.joined(separator: "\n")).digest
+        let denials = list.split(at: "\n").filter { $0.begins(with: "--deny-principal ") }
+        self[NodeEntry.denialsKey] = denials.isEmpty ? nil : Node.string(denials.joined(separator: "\n")).digest
       }
     }
   }
