@@ -10,9 +10,9 @@ package final class Scratch {
   package static let checkout = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
     .deletingLastPathComponent()
 
-  /// The program under test: `$KAFKA_CLOUD_INIT`, or else the debug build beside the tests.
+  /// The program under test: `$PROGRAM`, or else the debug build beside the tests.
   package static var program: String {
-    if let path = ProcessInfo.processInfo.environment["KAFKA_CLOUD_INIT"] { return path }
+    if let path = ProcessInfo.processInfo.environment["PROGRAM"] { return path }
     #if os(macOS)
       let tests = Bundle.allBundles.first { $0.bundlePath.hasSuffix(".xctest") } ?? .main
       return tests.bundleURL.deletingLastPathComponent().appending(path: "kafka-cloud-init").path
