@@ -95,9 +95,6 @@ enum SystemFiles {
 
   /// The systemd drop-in that makes Docker depend on the data volume.
   ///
-  /// Docker restarts containers before any boot step runs, so `check-claim` must keep it from starting on a copy of a
-  /// broker's instance.
-  ///
   /// In a secured cluster, the drop-in also runs `kafka-node guard`, which blocks non-root access to the instance
   /// metadata service. If the AMI's firewall can't block that access, the broker starts anyway.
   private static func dockerDropIn(of cluster: Cluster) -> String {
@@ -106,7 +103,6 @@ enum SystemFiles {
     RequiresMountsFor=\(cluster.data.mount.value)
     [Service]
     ExecStartPre=/usr/sbin/kafka-node check_volume
-    \(cluster.claimsVolumes ? "ExecStartPre=/usr/sbin/kafka-node check-claim\n" : "")\
     \(cluster.isSecured ? "ExecStartPre=-/usr/sbin/kafka-node guard\n" : "")
     """
   }

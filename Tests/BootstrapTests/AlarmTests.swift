@@ -12,7 +12,6 @@ struct AlarmTests {
     let machine = try Machine(profile: Machine.delivered + "\nalarms: {email: ops@example.com}\n")
     try machine.connect()
     try machine.write("eu-west-1", to: "/metadata/placement/region")
-    try machine.write("i-1", to: "/metadata/instance-id")
     try machine.write("", to: "/ec2/volumes")
     return machine
   }
@@ -59,11 +58,6 @@ struct AlarmTests {
         """,
       "\(run.output)"
     )
-  }
-
-  @Test func `a copy of a broker's instance reports nothing`() throws {
-    let run = try machine().run("echo i-0 > /etc/kafka-node/claimed-by; kafka-node report; ls /ec2/calls")
-    #expect(run.output.hasPrefix("kafka-node: this instance is a copy of i-0.\nls: "), "\(run.output)")
   }
 
   @Test func `a broker that does not respond is reported as down, without partition counts`() throws {

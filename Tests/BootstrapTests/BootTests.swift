@@ -45,9 +45,7 @@ struct BootTests {
         kafka-node: checkout
         0
         \(compose) zookeeper broker
-        \(compose) zookeeper
-        \(compose) broker
-        \(compose) kafka-manager
+        \(compose)
 
         """
     )

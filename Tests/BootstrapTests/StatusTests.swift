@@ -50,7 +50,7 @@ struct StatusTests {
     arguments: [
       (
         "mount -o remount,size=1m /data; head -c 1000k /dev/zero > /data/topic",
-        "/data is full. Enlarge the volume."
+        "/ or /data is full. Enlarge the volume."
       ),
       (
         "printf 'broker Up 2 minutes\\nzookeeper Exited (1) 2 minutes ago\\nown Up 1 minute\\n' > /containers",
@@ -107,11 +107,6 @@ struct StatusTests {
         "Java cannot allocate a heap of 16384 MB"
       ),
       (
-        "Out of memory: Killed process 2201 (java) total-vm:5210340kB", "Linux killed a Java process for lack of memory"
-      ),
-      ("java.lang.OutOfMemoryError: Java heap space", "A Java process ran out of heap"),
-      ("could not start rest-proxy (Error response from daemon: manifest unknown)", "An image does not exist"),
-      (
         "toomanyrequests: You have reached your pull rate limit.",
         "The registry's pull rate limit"
       ),
@@ -123,27 +118,6 @@ struct StatusTests {
     try machine.write(functions, to: "/on-node.sh")
     let run = try machine.run("echo; echo 'x \(example.message)' > /logs; echo > /journal; . /on-node.sh; find_causes")
     #expect(run.output.hasPrefix("\n\(example.says)") && run.output.split(separator: "\n").count == 1, "\(run.output)")
-  }
-
-  @Test(
-    "cluster.sh advises on a full disk while the broker is down",
-    arguments: [
-      ("not up, volume 100%, kafka-node: verify", "The data volume is nearly full. Increase data.volume.size"),
-      ("not up, volume 95%, kafka-node: verify", "The data volume is nearly full. Increase data.volume.size"),
-      ("not up, volume 9%, kafka-node: verify", "Run cluster.sh shell 1 sudo kafka-node status"),
-      ("not up, volume 9%, kafka-node: verify\n/ is full. Enlarge the volume.", "The root volume is nearly full."),
-    ]
-  )
-  func fullDisk(report: String, advice: String) throws {
-    let outcome = try Scratch().shell(
-      """
-      . \(steps)/../../Operations/Commands/status.sh; self=cluster.sh scratch=.
-      instances() { echo i-1 running a; }; volumes() { [ $1 != id ] || echo vol-1; }; first() { head -n 1; }
-      node() { :; }; log_once() { :; }; stuck_volume_advice() { :; }
-      echo '\(report)' > i-1.status; print_broker 1 | tail -n 1
-      """
-    )
-    #expect(outcome.output.hasPrefix("  \(advice)"), "\(outcome)")
   }
 
   @Test(
@@ -162,19 +136,6 @@ struct StatusTests {
     #expect(run.status == 1)
     #expect(run.output.contains("sees brokers: none\n"), "\(run.output)")
     #expect(run.output.contains("no volume is attached") || fault.contains("journalctl"), "\(run.output)")
-  }
-
-  @Test("status before a claim reports only what the node waits for", arguments: ["touch /docker-waits", ":"])
-  func unclaimed(docker: String) throws {
-    let run = try Machine(profile: Machine.delivered + "\nidentity: volume\n").run(
-      """
-      \(docker); rm /brokers; mkdir -p /run/kafka-node/steps; echo 'failed: no volume' > /run/kafka-node/steps/claim
-      kafka-node status
-      """
-    )
-    #expect(run.output.hasPrefix("broker (no id yet) of "), "\(run.output)")
-    #expect(run.output.contains("none\nstep claim failed: no volume\n/data is not mounted yet.\n"), "\(run.output)")
-    #expect(run.status == 1 && !run.output.contains(/unbound|Docker is not running/), "\(run.output)")
   }
 
   @Test func `a broker that does not respond is not listed`() throws {

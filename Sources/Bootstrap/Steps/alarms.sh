@@ -5,8 +5,6 @@ step_alarms() { systemctl enable --now kafka-alarms.timer; }
 # Sends the metrics. A broker that does not respond is reported as down, without partition counts.
 step_report() {
   local partitions used up=1 broker="Dimensions=[{Name=Broker,Value=$BROKER_ID}]"
-  # A copy of a broker's instance must not report that broker as down.
-  if is_defined step_check-claim; then step_check-claim; fi
   use_aws
   partitions=$(count_partitions) || { partitions='' up=0; }
   if is_defined certificate_metric; then partitions+=$(certificate_metric); fi

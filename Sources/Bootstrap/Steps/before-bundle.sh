@@ -3,7 +3,6 @@
 # mounted and no container exists.
 if [ ! -e /etc/kafka-node/bundle.sh ]; then
   check_volume() { :; }
-  step_check-claim() { :; }
   stop_containers() { :; }
   list_brokers() { false; }
   docker_runs() { fail "the bundle is not installed yet."; }

@@ -90,17 +90,12 @@ find_causes() {
   messages=$(
     for container in $(docker ps -a --format '{{.Names}}'); do docker logs --since 5m -n 500 "$container" 2>&1; done
     journalctl -b -t kafka-node -n 20 -o cat
-    # Docker resets OOMKilled when it restarts a container, but the kernel's message stays (mm/oom_kill.c).
-    journalctl -k --since -10min -o cat
   )
   sed -nE "
     s/.*UnknownHostException: ([^ :]+).*/\1 does not resolve. Create its DNS record./p
     s/.*Recovering unflushed.*/Kafka is recovering its logs after an unclean shutdown. Wait, and do not restart other brokers./p
     s/.*No space left on device.*/No space left on a volume. Enlarge it./p
     s/.*toomanyrequests.*/The registry's pull rate limit was reached. Wait, or run sudo docker login on the node./p
-    s/.*(manifest unknown|pull access denied).*/An image does not exist or is private. Correct it in the profile, render, and run roll./p
-    s/.*Killed process [0-9]+ \(java\).*/Linux killed a Java process for lack of memory. Use a smaller heap or a larger instance.type./p
-    s/.*OutOfMemoryError: (Java heap|GC overhead).*/A Java process ran out of heap. Use a larger heap, and a larger instance.type if needed./p
   " <<< "$messages" | sort -u
   heap=$(sed -n 's/.*failed to map \([0-9]*\) bytes.*/\1/p' <<< "$messages" | tail -n 1)
   if [ "$heap" ]; then

@@ -64,19 +64,17 @@ print_broker() {
       # Do not suggest `replace` after a permission or throttling error, which says nothing about the broker.
       [[ $advice =~ AccessDenied|Throttling|RequestLimit ]] || advice="$advice. $(unreachable_advice "$1" "$instance")"
       ;;
-    *' volume 9'?% | *' volume 100%' | 'not up, volume 9'?%* | 'not up, volume 100%'*)
-      advice="The data volume is nearly full. Increase data.volume.size, render, and run $self launch" ;;
     'not up, '*)
       advice="Run $self shell $1 sudo kafka-node status"
       [ "$(volumes id "broker=$1")" ] || advice="No data volume found. Run $self replace $1"
       line=$(volumes zone "broker=$1" "zone!=$zone" | first)
       if [ "$line" ]; then advice="The instance is in $zone, but its data volume is in $line. Run $self replace $1"; fi
       ;;
+    *' volume 9'?% | *' volume 100%') advice="The data volume is nearly full. Increase data.volume.size, render, and run $self launch" ;;
     *'not renewed, '*) advice="Run $self shell $1 sudo kafka-node status" ;;
     up,*) ;;
     *) advice="Wait for the instance to change its state" ;;
   esac
-  if [[ $report = *$'\n/ is full'* ]]; then advice="The root volume is nearly full. Run $self shell $1 sudo docker image prune -af"; fi
   report=$(sed 1d <<< "$report")
   # A problem that all brokers report is printed once.
   grep . <<< "$report" | while read -r line; do log_once "  $line" 2>&1; done
