@@ -150,7 +150,8 @@ final class DirectoryReplacement {
   private func restoreUserFiles(except written: GeneratedFileSet, in parent: String = "", replacing: Bool)
     throws(FileError)
   {
-    for name in try names(in: "\(staging)/\(parent)") where !written.contains(parent + name) {
+    for name in try names(in: "\(staging)/\(parent)")
+    where !written.contains(parent + name) && !paths.contains(parent + name) {
       let path = parent + name
       let inside = kind(at: "\(staging)/\(path)") == .directory ? try files(below: "\(staging)/\(path)") : nil
       // Don't move a directory back as a whole if either version has generated files in it.
