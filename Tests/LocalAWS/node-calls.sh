@@ -18,7 +18,8 @@ foreign=$(aws ec2 create-volume --availability-zone ap-northeast-2a --size 1 --q
 # The steps run to their end whatever the API answers: only its evaluation of each call counts.
 (
   set +e
-  sed "s:/etc/kafka-node:$PWD/etc:g" etc/node.env "$steps"/{aws,claim,route53,leave,signal,alarms,lifecycle-hook,bundle,ca-parameter}.sh > steps.sh
+  # The bundle is downloaded but not installed, because it would write to this machine's /etc.
+  sed "s:/etc/kafka-node:$PWD/etc:g; /install_bundle/d" etc/node.env "$steps"/{aws,claim,route53,leave,signal,alarms,lifecycle-hook,bundle,ca-parameter}.sh > steps.sh
   . ./steps.sh
   MOUNT=$PWD BROKER_ID=${BROKER_ID:-1} HOST=${HOST:-kafka-1.$CLUSTER.internal}
   aws() {
@@ -41,7 +42,7 @@ foreign=$(aws ec2 create-volume --availability-zone ap-northeast-2a --size 1 --q
   fail() { echo "$*" >&2 && exit 1; }
   systemctl() { echo poweroff.target; }
   # No disk appears, so `claim` detaches its volume again.
-  for name in find_by_uuid find_by_name lsblk tee sleep topics count_under_replicated is_signed install_bundle; do eval "$name() { :; }"; done
+  for name in find_by_uuid find_by_name lsblk tee sleep topics count_under_replicated is_signed docker; do eval "$name() { :; }"; done
   is_defined() { false; }
   for step in step_{claim,route53,leave,signal,report,lifecycle-hook,bundle} print_ca; do (as_node "$node" "$step") > /dev/null; done
 )
