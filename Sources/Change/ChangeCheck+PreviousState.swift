@@ -86,7 +86,7 @@ extension ChangeCheck {
     guard error != nil || order.isStagePending || !order.steps.isEmpty else { return }
     diagnostics.warning(
       .draftChange,
-      "`draft: true` allows this change, which a running cluster would \(error == nil ? "need in stages" : "not accept")",
+      "`draft: true` allows this change, which would \(error == nil ? "need several rollouts" : "be rejected") for a running cluster",
       at: error?.mark ?? cluster.mark,
       help:
         "if brokers already run from the previous files in \(deployment.folder), don't use the new ones: restore the "

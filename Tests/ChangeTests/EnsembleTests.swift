@@ -79,7 +79,7 @@ import Testing
     #expect(found.map(\.id) == [.ensembleChanged] && found[0].severity == .warning)
     #expect(found[0].message == "the ZooKeeper ensemble changes from 3 servers to 4 servers")
     #expect(found[0].mark?.line == 4)
-    #expect(found[0].help == "follow these steps in order to avoid splitting the ensemble")
+    #expect(found[0].help == "follow the steps below in order to avoid splitting the ensemble")
     #expect(steps(found) == [Self.first, bring(4), roll("1, 2 and 3"), Self.last])
     #expect(
       try steps(check("1, 2, 3, 4", to: "1, 2, 3, 4, 5")) == [Self.first, bring(5), roll("1, 2, 3 and 4"), Self.last]

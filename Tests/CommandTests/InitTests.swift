@@ -29,6 +29,8 @@ import Testing
         # Distinguishes this cluster from others with the same name. Never change it.
         cluster_id: \(Self.id)
         release: 8.3.0
+        # Any change is allowed until `cluster.sh launch`. If you launch another way, delete this line once the brokers run.
+        draft: true
         # Clients and brokers must resolve these host names; {id} is the broker id.
         nodes:
           count: 3

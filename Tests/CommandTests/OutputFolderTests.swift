@@ -111,7 +111,7 @@ import Testing
         "topology.svg",
       ]
     )
-    #expect(try scratch.names("elsewhere").count == (path == "output" ? 1 : 8))
+    #expect(try scratch.names("elsewhere").count == (path == "output" ? 1 : 9))
   }
 
   // MARK: Conflicting paths

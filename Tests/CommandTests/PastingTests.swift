@@ -134,7 +134,7 @@ import Testing
 
   @Test func `clients of kraft-dev are given port 9092, which advertises the host name`() throws {
     #expect(try scratch.run(["render", "kraft-dev"]).status == 0)
-    #expect(try scratch.read("output/kraft-dev/README.md").contains("\n    kafka.example.com:9092\n"))
-    #expect(try scratch.read("output/kraft-dev/broker-1/docker-compose.yml").contains("://kafka.example.com:9092"))
+    #expect(try scratch.read("output/kraft-dev/README.md").contains("\n    kafka-1.example.com:9092\n"))
+    #expect(try scratch.read("output/kraft-dev/broker-1/docker-compose.yml").contains("://kafka-1.example.com:9092"))
   }
 }

@@ -62,7 +62,10 @@ import YAML
 
   @Test func `retained resources change only their own tool's files`() throws {
     let terraform = try changed { $0.terraform = .init(addresses: ["aws_ebs_volume.broker_9"], wasInRootModule: true) }
-    #expect(terraform.contains("terraform/moved.tf.json") && terraform.allSatisfy { $0.hasPrefix("terraform/") })
+    #expect(
+      terraform.contains("terraform/moved.tf.json")
+        && terraform.allSatisfy { $0.hasPrefix("terraform/") || $0 == "cluster.json" }
+    )
     let role = Mapping.Entry(key: "Role", value: ["Type": "AWS::IAM::Role"])
     #expect(try changed { $0.cloudFormationRoles = [role] } == ["cloudformation.yaml"])
   }

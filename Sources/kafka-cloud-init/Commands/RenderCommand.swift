@@ -87,7 +87,7 @@ enum RenderCommand {
   }
 
   /// The summary shows the user-data size only if it is within this many bytes of EC2's limit.
-  private static let sizeMargin = 500
+  private static let sizeMargin = 400
 
   private static func line(_ rendering: Rendering, directory: String) -> String {
     let nodes = rendering.cluster.nodes.count

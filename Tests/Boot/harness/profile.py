@@ -143,8 +143,13 @@ class Profile:
 
     def released_user_data(self, folder):
         """The first broker's user-data as the released program renders it."""
-        # That release accepts an unnamed disk of the volume's size if no other disk appears within a few minutes.
-        sh(released_program(), "render", *self.arguments, "--set", "data.volume.size=1", "--output", folder, cwd=checkout)
+        # That release doesn't know the key `draft`.
+        lines = (checkout / "profiles" / f"{self.name}.yaml").read_text().splitlines(keepends=True)
+        source = folder / f"{self.name}.yaml"
+        folder.mkdir(parents=True, exist_ok=True)
+        source.write_text("".join(line for line in lines if not line.startswith("draft:")))
+        # It accepts an unnamed disk of the volume's size if no other disk appears within a few minutes.
+        sh(released_program(), "render", source, *self.arguments[1:], "--set", "data.volume.size=1", "--output", folder, cwd=checkout)
         text = (folder / self.name / "broker-1" / "user-data.yaml").read_text()
         return text.replace("    VOLUME_SIZE='1'\n", "    VOLUME_SIZE='1'\n    WAIT='20'\n").encode()
 
