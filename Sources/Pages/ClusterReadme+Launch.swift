@@ -14,7 +14,7 @@ extension ClusterReadme {
     let cluster = recipe.cluster
     func paths(_ text: String) -> String { withPaths(text, in: recipe.directory) }
     let place =
-      "Run all commands in one shell with the AWS CLI signed in, from where this page is `\(recipe.directory)/README.md`."
+      "Run all commands in one shell with the AWS CLI signed in, in the directory that contains `\(recipe.directory)`. Stop at the first error."
     let files = filesToPaste(cluster, encodings)
     let pasting = [
       details(pasteTitle, cluster.isMadeByHand ? ownTemplate(cluster, encodings) : ""),

@@ -67,12 +67,14 @@ extension PasteRecipe {
   }
 
   /// roles.sh reads the description, to tell the roles of clusters in different regions apart.
+  ///
+  /// If the role exists, it may belong to such a cluster, so its policy must not be replaced.
   private func creating(role: String, trust: String, policy: String) -> String {
     """
     aws iam create-role --role-name \(role) --description "For \(cluster.name) in $AWS_REGION" --query Role.Arn \\
-      --assume-role-policy-document \(trust)
-    aws iam put-role-policy --role-name \(role) --policy-name boot \\
-      --policy-document \(policy)
+      --assume-role-policy-document \(trust) &&
+      aws iam put-role-policy --role-name \(role) --policy-name boot \\
+        --policy-document \(policy)
     aws iam create-instance-profile --instance-profile-name \(role) --query InstanceProfile.Arn
     aws iam add-role-to-instance-profile --instance-profile-name \(role) --role-name \(role)
     """
@@ -112,7 +114,7 @@ extension PasteRecipe {
     return Step(
       title: "Data volumes",
       text:
-        "At boot, a node finds its volume by these tags. Run this only once: a broker with two data volumes doesn't boot.",
+        "At boot, a node finds its volume by these tags. Skip this step if the volumes exist, such as after `cluster.sh delete`: a broker with two data volumes doesn't boot.",
       commands: ["TAGS=\(tags.shellWord)"] + commands
     )
   }
@@ -155,7 +157,8 @@ extension PasteRecipe {
     }
     let warning =
       " **In an Auto Scaling group, a replacement starts with an empty data volume.** "
-      + "To keep the data, set `data: {claim: true}` and `route53` in the profile."
+      + "To keep the data, set `data: {claim: true}` and `route53` in the profile. These commands also create empty volumes, "
+      + "so after `cluster.sh delete`, run `cluster.sh launch` instead."
     return Step(
       title: cluster.nodes.count == 1 ? "Instance" : "Instances",
       text:

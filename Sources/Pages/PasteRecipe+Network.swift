@@ -108,7 +108,7 @@ extension PasteRecipe {
     let (text, commands): (String, String)
     if let zone = cluster.hostedZone {
       text =
-        "Each node updates its DNS record in hosted zone `\(zone)` at boot. If that zone is public, skip the association."
+        "Each node updates its DNS record in hosted zone `\(zone)` at boot. If that zone is public, skip the command with `associate-vpc-with-hosted-zone`."
       commands = """
         ZONE=\(zone)
         \(zones) | grep $ZONE ||
@@ -137,7 +137,7 @@ extension PasteRecipe {
       title: "Hosted zone",
       text:
         "\(text) Each host name gets a placeholder address, because resolvers cache a missing name for up to 15 minutes. "
-        + "If a DNS record already exists, make sure that no other cluster uses it.",
+        + "**If a DNS record already exists, stop unless it belongs to this cluster**, because it would be overwritten later.",
       commands: [commands, function] + cluster.nodes.map { "set_record CREATE \($0.host) 5 192.0.2.1" }
     )
   }

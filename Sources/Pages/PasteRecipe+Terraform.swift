@@ -24,7 +24,7 @@ extension PasteRecipe {
     let tags = volumeTags.map { "\(literal($0.key)) = \(literal($0.value))" } + ["\"\(Tag.brokerKey)\" = each.key"]
     let zones = cluster.nodes.map { "\($0.id) = \"\($0.zone?.value ?? "")\"" }
     return """
-      This configuration replaces the steps IAM, Data volumes, Launch template and Auto Scaling group. For a complete module \
+      **Use this instead of the steps IAM, Data volumes, Launch template and Auto Scaling group, not after them.** For a complete module \
       instead, use `delivery: [terraform]`.
 
       ```hcl
