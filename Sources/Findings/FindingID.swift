@@ -99,8 +99,8 @@ extension Diagnostic {
     case dockerSettings = "docker-settings"
     case doubtfulLicence = "doubtful-licence"
     case downgrade
-    case droppedVariable = "dropped-variable"
     case draftChange = "draft-change"
+    case droppedVariable = "dropped-variable"
     case duplicateAddress = "duplicate-address"
     case duplicateCluster = "duplicate-cluster"
     case duplicateHost = "duplicate-host"
