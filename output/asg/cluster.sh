@@ -13,6 +13,7 @@ CLUSTER_ID=''
 REGION='ap-northeast-2'
 RELEASE='8.3.0'
 COST='305'
+PRICE_CAVEAT=''
 BOOTSTRAP_SERVERS='kafka-1.example.internal:9092,kafka-2.example.internal:9092,kafka-3.example.internal:9092'
 STOPPED_COST='36'
 CLIENT_EXAMPLES='
@@ -52,40 +53,28 @@ ENCRYPTED='--encrypted'
 TAGS='{"Key": "kafka-cluster", "Value": "asg"}'
 EBS_KEYS='default'
 IMAGE_NAMES='al2023-ami-2023.*-x86_64'
-ACCEPTED_HASHES='1:launch:8bee3156 1:docker-compose.yml:e32ba90a 1:docker-compose.yml:703c6cf6 1:docker-compose.yml:43609379 1:acls:e3b0c442 2:launch:8bee3156 2:docker-compose.yml:f60d8c99 2:docker-compose.yml:fde6d794 2:docker-compose.yml:ed501367 2:acls:e3b0c442 3:launch:8bee3156 3:docker-compose.yml:0fdff3bb 3:docker-compose.yml:42d4cca4 3:docker-compose.yml:85e5806d 3:acls:e3b0c442'
+ACCEPTED_HASHES='1:launch:8bee3156 1:docker-compose.yml:43609379 1:acls:e3b0c442 2:launch:8bee3156 2:docker-compose.yml:ed501367 2:acls:e3b0c442 3:launch:8bee3156 3:docker-compose.yml:85e5806d 3:acls:e3b0c442'
 set -euo pipefail
 self=$0
 if [[ $self != */* ]]; then self=./$self; fi
 cd "$(dirname "$0")"
-export AWS_DEFAULT_OUTPUT=text AWS_PAGER='' AWS_RETRY_MODE=standard AWS_MAX_ATTEMPTS=${AWS_MAX_ATTEMPTS:-8}
 # PATIENCE is how long to wait for the brokers, and CALM how long they must then stay healthy. Both are in seconds.
 PATIENCE=${PATIENCE:-2400}
 CALM=${CALM:-30}
 
-log() { echo "$*" >&2; }
-log_once() { grep -qsxF -e "$*" "$scratch/logged" || echo "$*" | tee -a "$scratch/logged" >&2; }
+# Once a call has found the credentials expired, subshells that are still running must not give advice, ask or wait.
+exit_if_signed_out() { [ ! -e "$scratch/signed-out" ] || exit 1; }
+log() { exit_if_signed_out; echo "$*" >&2; }
+log_once() { exit_if_signed_out; grep -qsxF -e "$*" "$scratch/logged" || echo "$*" | tee -a "$scratch/logged" >&2; }
 fail() { log "cluster.sh: $*"; exit 1; }
 first() { sed -n 1p; }
 has_option() { [[ "$options " = *" $1 "* ]]; }
 at_most() { echo $((PATIENCE < $1 ? PATIENCE : $1)); }
 
-# Use `env`, not `command`: with `command`, bash 3.2 (macOS) exits even on errors that the caller handles.
-aws() {
-  if [ "$verbose" ]; then log "+ aws $*"; fi
-  env aws "$@"
-}
-
-# or_empty PATTERN COMMAND...: prints the output, or nothing if the error matches PATTERN. Any other error is fatal.
-or_empty() {
-  local error
-  error=$(mktemp "$scratch/error.XXXXXX")
-  "${@:2}" 2> "$error" || grep -qE "$1" "$error" || fail "$(grep . "$error")"
-}
-ignore_error() { or_empty "$@" > /dev/null; }
-
 # confirm QUESTION [OPTION]: exits unless the user answers yes or gave OPTION (default: --yes).
 confirm() {
   local answer=''
+  exit_if_signed_out
   if has_option "${2:---yes}"; then return; fi
   printf '%s [y/N] ' "$1" >&2
   read -r answer || log
@@ -96,6 +85,7 @@ confirm() {
 wait_until() {
   local end=$((SECONDS + PATIENCE)) reason='' reported=''
   until "$@"; do
+    exit_if_signed_out
     if [ "$reason" ]; then
       ((SECONDS < end)) || fail "timed out: $reason. ${advice:-Check $self status, then run this command again.}"
       [ "$reason" = "$reported" ] || log "Waiting: $reason${hint:+. $hint}"
@@ -144,9 +134,13 @@ lock=/kafka-cloud-init/$CLUSTER/lock
 lock_owner=''
 machine=$(echo "$(hostname) $(readlink /proc/self/ns/pid || true)" | xargs)
 scratch=$(mktemp -d "${TMPDIR:-/tmp}/kafka-cluster.XXXXXX")
+# The script can exit while standard error is redirected, so keep a copy for clean_up.
+exec 8>&2
 trap clean_up EXIT
 # Exit on Ctrl-C. Otherwise ssh's exit status 255 would look like an unreachable node.
 trap 'exit 130' HUP INT TERM
+# The function `aws` sends this signal when the credentials have expired. A second signal must not interrupt clean_up.
+trap 'trap "" USR1; exit 1' USR1
 
 take_lock() {
   log "Cluster $CLUSTER in account $ACCOUNT, $REGION"
@@ -179,14 +173,22 @@ is_abandoned() {
 }
 
 clean_up() {
-  trap '' HUP INT TERM
+  local status=$? is_locked=''
+  trap '' HUP INT TERM USR1
+  exec 2>&8
   kill $(jobs -pr) 2> /dev/null || true
-  if [ -z "$lock_owner" ] || (release_lock); then
-    rm -rf "$scratch"
-  else
-    rm -rf "${scratch:?}"/*
-    log "Could not release the lock. The next command on this machine will take it over."
-  fi
+  [ -z "$lock_owner" ] || (release_lock) || is_locked=yes
+  if [ "$is_locked" ]; then echo "Could not release the lock. The next command on this machine will take it over." >&2; fi
+  if [ -e "$scratch/signed-out" ]; then report_signed_out $status; fi
+  if [ "$is_locked" ]; then rm -rf "${scratch:?}"/*; else rm -rf "$scratch"; fi
+}
+
+# report_signed_out STATUS: `resume` replaces the advice where running the command again would be wrong.
+report_signed_out() {
+  local next="To resume, sign in again, then ${resume:-run this command again}."
+  if [ "$1" = 0 ]; then next="The command has finished; sign in again before the next one."; fi
+  grep . "$scratch/signed-out" >&2 || true
+  echo "cluster.sh: your AWS credentials are expired, invalid or missing. $next" >&2
 }
 
 release_lock() {
@@ -194,6 +196,52 @@ release_lock() {
   owner=$(or_empty ParameterNotFound aws ssm get-parameter --name "$lock" --query Parameter.Value) || exit
   [ "${owner:-$lock_owner}" != "$lock_owner" ] || ignore_error ParameterNotFound aws ssm delete-parameter --name "$lock"
 }
+
+# These variables override the user's AWS CLI settings, which would change the text that this script reads or make it wait for input. The
+# history would keep the CA's private key.
+export AWS_DEFAULT_OUTPUT=text AWS_PAGER='' AWS_CLI_ERROR_FORMAT=legacy AWS_CLI_AUTO_PROMPT=off AWS_CLI_HISTORY_FILE=$scratch/history \
+  AWS_RETRY_MODE=standard AWS_MAX_ATTEMPTS=${AWS_MAX_ATTEMPTS:-8}
+
+# An alias can redefine any command, and no variable turns aliases off. Give the CLI a home directory that links to all other files.
+cli_home=${HOME-}
+if [ -s "$cli_home/.aws/cli/alias" ]; then
+  cli_home=$scratch/home
+  mkdir -p "$cli_home/.aws/cli"
+  for file in "$HOME"/* "$HOME"/.[!.]* "$HOME"/.aws/* "$HOME/.aws/cli/cache"; do
+    if [ -e "$file" ] && [ ! -e "$cli_home/${file#"$HOME"/}" ]; then ln -s "$file" "$cli_home/${file#"$HOME"/}"; fi
+  done
+fi
+
+# The errors for expired credentials, from AWS and from the CLI itself (exceptions.py and credentials.py in botocore).
+EXPIRED='ExpiredToken|RequestExpired|Request has expired|[Tt]oken has expired|(is|still) expired|session .*has expired|aws login'
+EXPIRED+='|Error (when retrieving|loading) (SSO|login|token|credentials)|Unable to locate credentials|Cannot refresh credentials'
+# The errors for credentials that AWS does not know, such as revoked ones.
+UNKNOWN='InvalidClientTokenId|UnrecognizedClient|InvalidAccessKeyId|\(InvalidToken\)|validate the provided access credentials'
+
+# Runs the AWS CLI. If the credentials have expired, the whole script exits, even from a subshell or where errors are ignored.
+aws() {
+  local error status=0
+  exit_if_signed_out
+  if [ "$verbose" ]; then log "+ aws $*"; fi
+  # Use `env`, not `command`: with `command`, bash 3.2 (macOS) exits even on errors that the caller handles.
+  { error=$(env ${cli_home:+"HOME=$cli_home"} aws "$@" 2>&1 >&3 3>&-) || status=$?; } 3>&1
+  # The Free Tier API is called in us-east-1, which does not know the valid credentials of other partitions.
+  if ((status)) && [[ $error =~ $EXPIRED || ($error =~ $UNKNOWN && $1 != freetier) ]]; then
+    echo "$error" > "$scratch/signed-out"
+    kill -USR1 $$ 2> /dev/null || true
+    exit 1
+  fi
+  if [ "$error" ]; then echo "$error" >&2; fi
+  return $status
+}
+
+# or_empty PATTERN COMMAND...: prints the output, or nothing if the error matches PATTERN. Any other error is fatal.
+or_empty() {
+  local error
+  error=$(mktemp "$scratch/error.XXXXXX")
+  "${@:2}" 2> "$error" || grep -qE "$1" "$error" || fail "$(grep . "$error")"
+}
+ignore_error() { or_empty "$@" > /dev/null; }
 
 # Sets ACCOUNT and REGION, and checks them against the profile and the file launched-in. The first launch writes that file.
 check_account() {
@@ -525,7 +573,7 @@ before_launch() {
     https://docs.aws.amazon.com/systems-manager/latest/userguide/session-manager-working-with-install-plugin.html
   types=$(nodes type "broker=$missing" | sort | uniq -c | awk '{printf "%s%s × %s", separator, $1, $2; separator = " and "}')
   if [ "$COST" ]; then
-    log "Launching $types. The cluster costs about $COST USD a month."
+    log "Launching $types. The cluster costs about $COST USD a month$PRICE_CAVEAT."
   else
     log "Launching $types. The monthly cost is unknown; run kafka-cloud-init plan to see which prices are missing."
   fi
@@ -654,6 +702,23 @@ vpc_cidr_blocks() {
     --query "Vpcs[].[CidrBlock, CidrBlockAssociationSet[?CidrBlockState.State == 'associated'].CidrBlock][][].[@]" | awk '!seen[$0]++'
 }
 
+# client_blocks VPC ADMITTED: prints the VPC's CIDR blocks that clients may connect from, the primary one first. ADMITTED lists the blocks
+# that AWS admits now. Only a new cluster gets every block: an existing one never admits more addresses unless the profile says so.
+client_blocks() {
+  local blocks block
+  blocks=$(vpc_cidr_blocks "$1") || exit
+  first <<< "$blocks"
+  for block in $(sed 1d <<< "$blocks"); do
+    if [ -z "$2$INSTANCES$DATA_VOLUMES" ] || [[ " $2 " = *" $block "* ]] || grep -qsxF "clients $block" launched-in; then
+      # Record the block, so that it is admitted again after an interrupted launch or a delete.
+      remember "clients $block"
+      echo "$block"
+    else
+      log_once "Note: clients in the VPC's block $block cannot connect. To admit them, list all client blocks in network.clients."
+    fi
+  done
+}
+
 # Looks for the cluster's name in the user-data of untagged instances. A cluster launched from pasted user-data may have no tags, and
 # `launch` would then create a second, empty cluster with the same host names.
 check_untagged() {
@@ -734,7 +799,7 @@ destroy() {
 
 # Creates or updates the launch templates. The version description holds the JSON file's checksum and the AMI's source.
 make_templates() {
-  local directory file source image deployed_image description expected pinned=''
+  local directory file source image deployed_image description expected added pinned=''
   for directory in $(nodes directory | uniq); do
     file=$directory/launch-template.json
     source=$(nodes image "directory=$directory" | first)
@@ -748,10 +813,25 @@ make_templates() {
     pinned="$pinned$source $image"$'\n'
     expected="$(cksum < "$file") $source"
     if [ "$deployed_image $description" = "$image $expected" ]; then continue; fi
-    sed "s|\"$source\"|\"$image\"|" "$file" > "$scratch/template.json"
+    added=$(added_settings "$directory")
+    sed "1s|{|{$added|; s|\"$source\"|\"$image\"|" "$file" > "$scratch/template.json"
     set -- --launch-template-name "$CLUSTER-$directory" --version-description "$expected" --launch-template-data "file://$scratch/template.json"
     if [ "$deployed_image" ]; then aws ec2 create-launch-template-version "$@"; else aws ec2 create-launch-template "$@"; fi > /dev/null
   done
+}
+
+# added_settings DIRECTORY: prints the JSON members that the README's commands add to launch-template.json, if the launch template has
+# them. A new version must keep them, or the next instance would be unreachable.
+added_settings() {
+  local row profile groups
+  row=$(latest_template "$1" 'LaunchTemplateData.[IamInstanceProfile.Name, to_string(SecurityGroupIds)]') || exit
+  read -r profile groups <<< "$row"
+  if [ "$profile" = "kafka-$CLUSTER" ] && ! grep -q '"IamInstanceProfile"' "$1/launch-template.json"; then
+    printf '"IamInstanceProfile": {"Name": "%s"},' "$profile"
+  fi
+  if [[ $groups = *sg-* ]] && ! grep -qE '"(SecurityGroupIds|NetworkInterfaces)"' "$1/launch-template.json"; then
+    printf '"SecurityGroupIds": %s,' "$groups"
+  fi
 }
 
 # Each line of RULES has a source and its ports. A source is `nodes`, `vpc`, `here` (this machine's public IP address) or a CIDR block.
@@ -765,7 +845,9 @@ make_security_group() {
     option=--cidr
     case $source in
       nodes) option=--source-group source=$security_group ;;
-      vpc) source=$(vpc_cidr_blocks "$vpc") ;;
+      vpc)
+        source=$(admitted_blocks "$security_group" "$ports")
+        source=$(client_blocks "$vpc" "$source") ;;
     esac
     for port in $ports; do
       for address in $source; do
@@ -774,6 +856,13 @@ make_security_group() {
       done
     done
   done <<< "$RULES"
+}
+
+# admitted_blocks SECURITY_GROUP PORTS: prints the CIDR blocks that may reach all of those PORTS that are open.
+admitted_blocks() {
+  aws ec2 describe-security-groups --group-ids "$1" \
+    --query "SecurityGroups[].IpPermissions[?contains(\`[${2// /, }]\`, FromPort)][].IpRanges[].[CidrIp]" |
+    awk '++ports[$1] > most { most++ } END { for (block in ports) if (ports[block] == most) printf "%s ", block }'
 }
 
 find_security_group() {
@@ -895,6 +984,10 @@ make_instances() {
     instance=$(instances id "broker=$broker" | first)
     # An instance that has not claimed a volume yet can become any broker in its zone.
     instance=${instance:-$(instances id broker=None "zone=$(node "$broker" zone)" "id!=$assigned" | first)}
+    if [ -z "$instance" ] && [ "$(instances id group!=None)" ]; then
+      log_once "Waiting for the Auto Scaling group $(instances group group!=None | first). Set its capacity to $(nodes broker | grep -c .)."
+      continue
+    fi
     if [ -z "$instance" ]; then
       log "Broker $broker: launching an instance"
       instance=$(launch_instance "$broker")
@@ -913,6 +1006,7 @@ launch_instance() {
   zone=$(volumes zone "broker=$1" | first)
   zone=${zone:-$(node "$1" zone)}
   subnet=$(node "$1" subnet)
+  if [[ -z $subnet && $1 = "${replaced_broker-}" ]]; then subnet=$previous_subnet; fi
   network="--security-group-ids ${SECURITY_GROUPS//,/ } ${subnet:+--subnet-id $subnet}"
   instance=$(aws ec2 run-instances --launch-template "LaunchTemplateName=$CLUSTER-$(node "$1" directory),Version=\$Latest" $disk $network \
     ${zone:+--placement "AvailabilityZone=$zone"} --query 'Instances[].[InstanceId]') || exit
@@ -921,7 +1015,11 @@ launch_instance() {
   echo "$instance"
 }
 
-# Makes the Data Lifecycle Manager policy match the profile. A failure does not stop the launch.
+# All clusters of the account share this role.
+BACKUP_ROLE=AWSDataLifecycleManagerDefaultRole
+
+# Makes the Data Lifecycle Manager policy match the profile. A failure sets `backup_error`, which fails the command only at its
+# end, so that the brokers still come up.
 make_backup() {
   # Skip the dlm calls if no volume is tagged for backup, so that no dlm permissions are needed.
   if [ -z "$(volumes id backup!=None)" ]; then return; fi
@@ -977,6 +1075,10 @@ run_status() {
   done
   wait
   for broker in $BROKERS; do print_broker "$broker" || problems=yes; done
+  if [ "$(instances id broker=None)" ]; then
+    instances id,zone,state broker=None | print_rows '%s in %s is %s, and has not attached a data volume yet'
+    report_boot_errors
+  fi
   check_no_pending_restore
   print_image_age
   if [ "$problems" ]; then return 1; fi
@@ -990,15 +1092,19 @@ print_broker() {
   local instance state zone report advice='' line
   read -r instance state zone <<< "$(instances id,state,zone "broker=$1" | first)"
   report=${state:-no instance}
+  if [ -z "$state" ] && [ "$(instances id broker=None "zone=$(node "$1" zone)")" ]; then report=booting; fi
   if [ "$state" = running ]; then report=$(grep -v '^cluster: ' "$scratch/$instance.status"); fi
   echo "$1 $(node "$1" host) $instance $(first <<< "$report")"
   case $(first <<< "$report") in
-    'no instance') advice="Run $self launch" ;;
+    'no instance')
+      advice="Check the activity history of your Auto Scaling group. To create the group, see ${self%/*}/README.md"
+      ;;
+    booting) advice="Wait until an instance in its zone attaches the data volume" ;;
     stopped) advice="Run $self start" ;;
     'no answer')
       advice="Neither Systems Manager nor SSH can reach it: $(tail -n 1 "$scratch/$instance.error")"
-      # Do not suggest `replace` after a credentials or throttling error, which says nothing about the broker.
-      [[ $advice =~ AccessDenied|ExpiredToken|Throttling|RequestLimit ]] || advice="$advice. Unless it is still booting, run $self replace $1"
+      # Do not suggest `replace` after a permission or throttling error, which says nothing about the broker.
+      [[ $advice =~ AccessDenied|Throttling|RequestLimit ]] || advice="$advice. $(unreachable_advice "$1" "$instance")"
       ;;
     'not up, '*)
       advice="Run $self shell $1 sudo kafka-node status"
@@ -1017,6 +1123,15 @@ print_broker() {
   line=$(stuck_volume_advice "$1")
   if [ "$line$advice" ]; then echo "  ${line:-$advice}"; fi
   [ -z "$report$advice" ]
+}
+
+# unreachable_advice BROKER INSTANCE: an instance without a role may be healthy, and a replacement would be just as unreachable.
+unreachable_advice() {
+  if [ "$(aws ec2 describe-instances --instance-ids "$2" --query 'Reservations[].Instances[].[IamInstanceProfile.Arn]')" = None ]; then
+    echo "It has no IAM role: attach one that allows Systems Manager, or open port 22. If it was reachable before, run $self replace $1"
+  else
+    echo "Unless it is still booting, run $self replace $1"
+  fi
 }
 
 # Reports if a newer AMI has been available for at least 30 days. AMIs published on the same day count as one version.
@@ -1086,7 +1201,7 @@ run_stop() {
   stop_brokers "broker=$VOTERS"
   aws ec2 stop-instances --instance-ids $ids > /dev/null
   aws ec2 wait instance-stopped --instance-ids $ids
-  echo "Stopped $CLUSTER. Its volumes and other resources are still billed${STOPPED_COST:+: about $STOPPED_COST USD a month}."
+  echo "Stopped $CLUSTER. Its volumes and other resources are still billed${STOPPED_COST:+: about $STOPPED_COST USD a month$PRICE_CAVEAT}."
   echo "To start it again, run $self start."
 }
 
@@ -1170,25 +1285,61 @@ run_on_instance() {
   local status=0
   if has_agent "$1"; then run_by_agent "$@"; return; fi
   run_ssh "$1" "if grep -sqvx $1 /var/lib/cloud/data/instance-id; then echo 'another instance now has this address' >&2; exit 255; fi
-    ${time_limit:+timeout $time_limit} $(quoted_command "$2")" < /dev/null || status=$?
+    ${time_limit:+timeout $time_limit} bash -c $(quote "$2")" < /dev/null || status=$?
   if [ $status != 255 ] || [ ! -s "$scratch/$1.denied" ]; then return $status; fi
   grep . "$scratch/$1.denied" >&2
   return 254
 }
 
-# Runs a command through Systems Manager. AWS stores the output (up to 24,000 characters) for 30 days, so the node encrypts it. The reply is
-# OUTPUT:STATUS:ERRORS on standard output, because the agent adds its own text to standard error.
+# Systems Manager returns the first 24,000 characters of the output (API reference, GetCommandInvocation), and accepts about 100,000 bytes
+# of parameters. Longer replies and calls travel in pieces of this length.
+PIECE_LENGTH=23000
+MOST_REPLY_PIECES=200
+
+# Runs on the node, with a command, a certificate and PIECE_LENGTH as its arguments. AWS stores the output for 30 days, so the node encrypts
+# it. The reply is OUTPUT:STATUS:ERRORS on standard output, because the agent adds its own text to standard error. A long reply is saved
+# instead, and the script prints "saved FILE LENGTH".
+AGENT_SCRIPT='set -o pipefail
+encrypt() { gzip | openssl smime -encrypt -aes256 -binary -outform DER <(echo "$1") | base64 -w 0; }
+reply=$(
+  { errors=$({ bash -c "$1" 3>&- | encrypt "$2" >&3; } 2>&1); status=$?; } 3>&1
+  echo ":$status:$(printf %s "$errors" | tail -c 4000 | base64 -w 0)"
+)
+if ((${#reply} <= $3)); then echo "$reply"; else file=$(mktemp) && echo "$reply" > "$file" && echo "saved $file ${#reply}"; fi'
+
+# run_by_agent INSTANCE COMMAND
 run_by_agent() {
-  local limit=${time_limit:-3600} id script reply output status errors end
-  end=$((SECONDS + limit))
+  local reply output status errors
   create_reply_key
-  script="set -o pipefail
-    encrypt() { gzip | openssl smime -encrypt -aes256 -binary -outform DER <(echo '$(cat "$scratch/reply.pem")') | base64 -w 0; }
-    { errors=\$({ $(quoted_command "$2") 3>&- | encrypt >&3; } 2>&1); status=\$?; } 3>&1
-    echo \":\$status:\$(printf %s \"\$errors\" | tail -c 4000 | base64 -w 0)\""
+  reply=$(send_command "$1" "bash -c $(quote "$AGENT_SCRIPT") cluster.sh $(quote "$2") '$(cat "$scratch/reply.pem")' $PIECE_LENGTH") || return
+  if [[ $reply = 'saved '* ]]; then reply=$(fetch_reply "$1" ${reply#saved }) || return; fi
+  IFS=: read -r output status errors <<< "$reply"
+  [ "$status" ] || { log "the node's reply is incomplete" && return 255; }
+  if [ "$errors" ]; then log "$(base64 --decode <<< "$errors")"; fi
+  base64 --decode <<< "$output" | openssl smime -decrypt -inform DER -inkey "$scratch/reply.key" | gzip -dc || return 255
+  return "$status"
+}
+
+# fetch_reply INSTANCE FILE LENGTH: prints a reply that AGENT_SCRIPT has saved, and deletes the file.
+fetch_reply() {
+  local start piece
+  if (($3 > MOST_REPLY_PIECES * PIECE_LENGTH)); then
+    send_command "$1" "rm $2" > /dev/null
+    fail "the output is too large to fetch through Systems Manager. Run $self shell without a command."
+  fi
+  for ((start = 1; start <= $3; start += PIECE_LENGTH)); do
+    piece=$(send_command "$1" "cut -c $start-$((start + PIECE_LENGTH - 1)) $2") || return
+    printf %s "$piece"
+  done
+  send_command "$1" "rm $2" > /dev/null
+}
+
+# send_command INSTANCE SCRIPT: runs the script through Systems Manager, and prints its output.
+send_command() {
+  local limit=${time_limit:-3600} id reply end
+  end=$((SECONDS + limit))
   id=$(aws ssm send-command --instance-ids "$1" --document-name AWS-RunShellScript --query Command.CommandId --timeout-seconds 60 \
-    --parameters "{\"executionTimeout\": [\"$((limit > 30 ? limit : 30))\"],
-      \"commands\": [\"$(quoted_command "$script" | sed 's/"/\\"/g')\"]}") || return 254
+    --parameters "{\"executionTimeout\": [\"$((limit > 30 ? limit : 30))\"], \"commands\": [\"$(escape_json <<< "$2")\"]}") || return 254
   while
     reply=$(or_empty InvocationDoesNotExist aws ssm get-command-invocation --instance-id "$1" --command-id "$id" \
       --query '[Status, StandardOutputContent]') || return 254
@@ -1197,12 +1348,8 @@ run_by_agent() {
     ((SECONDS < end)) || { log "no answer within $limit seconds" && return 255; }
     sleep 2
   done
-  IFS=: read -r output status errors <<< "${reply#*$'\t'}"
-  if ((${#reply} >= 24000)); then fail "the output exceeds the limit of Systems Manager. Run $self shell without a command."; fi
-  [ "$status" ] || { log "the command did not finish: ${reply%%$'\t'*}" && return 255; }
-  if [ "$errors" ]; then log "$(base64 --decode <<< "$errors")"; fi
-  base64 --decode <<< "$output" | openssl smime -decrypt -inform DER -inkey "$scratch/reply.key" | gzip -dc || return 255
-  return "$status"
+  [[ $reply = Success* ]] || { log "the command did not finish: ${reply%%$'\t'*}" && return 255; }
+  echo "${reply:8}"
 }
 
 create_reply_key() {
@@ -1211,18 +1358,26 @@ create_reply_key() {
     fail "openssl could not create a temporary key pair."
 }
 
-# send_file INSTANCE FILE PATH: Systems Manager stores commands, so encrypt the file with a one-time public key from the node.
+# send_file INSTANCE FILE: stores FILE as /etc/kafka-node/NAME.new. Systems Manager stores commands, so encrypt the file with a one-time
+# public key from the node.
 send_file() {
-  local key=/run/kafka-node.seal
-  run_on_instance "$1" "sudo bash -c 'umask 077; openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=node -keyout $key 2> /dev/null'" \
-    > "$scratch/node.pem" || fail "could not create a temporary key pair on $1. Check that it is reachable and has openssl."
-  run_on_instance "$1" "echo $(openssl smime -encrypt -aes256 -binary -outform DER "$scratch/node.pem" < "$2" | encode) |
-    base64 --decode | sudo bash -c 'umask 077; openssl smime -decrypt -inform DER -inkey $key -out $3 && rm $key'"
+  call_node "$1" create_file_key > "$scratch/node.pem" ||
+    fail "could not create a temporary key pair on $1. Check that it is reachable and has openssl."
+  call_node "$1" receive_file "${2##*/}" "$(gzip < "$2" | openssl smime -encrypt -aes256 -binary -outform DER "$scratch/node.pem" | encode)"
 }
 
 encode() { base64 | tr -d '\n'; }
-# quoted_command SCRIPT: prints a one-line command that runs the script.
-quoted_command() { echo "bash -c \"\$(echo $(encode <<< "$1") | base64 --decode)\""; }
+
+# quote TEXT: prints TEXT as one shell word. It splits {{, with which Systems Manager's references to parameters begin.
+quote() { printf "'%s'" "$(LC_ALL=C sed -e "s/'/'\\\\''/g" -e "s/{{/{''{''/g" <<< "$1")"; }
+
+# Prints standard input as the content of a JSON string.
+escape_json() {
+  LC_ALL=C sed 's/[\\"]/\\&/g' | LC_ALL=C awk '{
+    for (code = 1; code < 32 && /[[:cntrl:]]/; code++) gsub(sprintf("%c", code), sprintf("\\u%04x", code))
+    printf "%s\\n", $0
+  }'
+}
 
 # run_ssh INSTANCE [ARGUMENT...]: tries EC2 Instance Connect and the user's own SSH keys. Stores the host key under the instance ID, because
 # IP addresses are reused.
@@ -1287,6 +1442,9 @@ replace() {
     create_volumes "$1"
     apply
   fi
+  # Pasted user-data may run in a subnet that the profile does not list.
+  local replaced_broker=$1 previous_subnet
+  previous_subnet=$(instances subnet "broker=$1" "zone=$(volumes zone "broker=$1")" subnet!=None)
   if [ "$old" ]; then
     hint="If broker $1 is also down, terminate $old in the EC2 console and run $self launch. Its data volume is kept." wait_healthy "$1"
     log "Broker $1: stopping Kafka and terminating $old"
@@ -1294,8 +1452,10 @@ replace() {
     if [ "$status" = 254 ]; then confirm "AWS refused the request to stop Kafka. Terminate the instance anyway?"; fi
     [ "$status" = 0 ] || log "Could not stop Kafka. Terminating the instance without a controlled shutdown."
     aws ec2 terminate-instances --instance-ids "$old" > /dev/null
-    wait_terminated "$old"
   fi
+  # From here on, running `replace` again would terminate the new instance.
+  if [ "$name" = replace ]; then resume="run $self launch"; fi
+  if [ "$old" ]; then wait_terminated "$old"; fi
   # If the old instance was in an Auto Scaling group, even one that the user created, that group launches the replacement.
   [ "$group" ] || make_instances
   log "Broker $1: waiting for the new instance. This takes several minutes."
@@ -1564,13 +1724,12 @@ restart() {
   wait_healthy
 }
 
-# update_files BROKER FUNCTION ARGUMENT...: see install_files.
+# update_files BROKER FUNCTION ARGUMENT...: see install_files. Only a restart gets the compose file.
 update_files() {
-  local instance file
+  local instance
   instance=$(require_instance "$1")
-  for file in "broker-$1/docker-compose.yml" acls; do
-    if [ -e "$file" ]; then send_file "$instance" "$file" "/etc/kafka-node/${file##*/}.new"; fi
-  done
+  if [ "$2" = restart_kafka ]; then send_file "$instance" "broker-$1/docker-compose.yml"; fi
+  if [ -e acls ]; then send_file "$instance" acls; fi
   time_limit=3600 call_node "$instance" install_files "${@:2}" ||
     fail "the update of broker $1 failed, so the roll stopped. Fix the error shown above, render, and run $self roll again."
 }
@@ -1781,14 +1940,26 @@ find_causes() {
   fi
 }
 
-# Prints the hashes of the compose file and the ACL file, then the lines that define the quorum.
+# Prints the hashes of the compose file and the ACL file, then the lines that define the quorum and the users.
 describe_files() {
   local file
   for file in docker-compose.yml acls; do sha256sum < <(cat /etc/kafka-node/$file 2> /dev/null) | cut -c -8; done
   grep -E 'SERVERS|VOTERS' /etc/kafka-node/docker-compose.yml || true
+  grep -s '^user ' /etc/kafka-node/acls || true
 }
 
 roll_rank() { if ! is_registered "$1"; then echo 0; elif is_quorum_leader "$1"; then echo 2; else echo 1; fi; }
+
+# Prints the certificate of a new key, with which receive_file decrypts one file.
+create_file_key() { umask 077 && openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=node -keyout /run/kafka-node.seal 2> /dev/null; }
+
+# receive_file NAME DATA: see send_file.
+receive_file() {
+  local file=/etc/kafka-node/$1
+  umask 077
+  base64 -d <<< "$2" | openssl smime -decrypt -inform DER -inkey /run/kafka-node.seal | gzip -d > "$file.part" &&
+    mv "$file.part" "$file.new" && rm /run/kafka-node.seal
+}
 
 # install_files FUNCTION ARGUMENT...: installs the *.new files, then calls FUNCTION to apply them. If that fails, restores the old files and
 # calls FUNCTION again. Continues even if the connection is lost.
@@ -1933,30 +2104,36 @@ print_lag() {
 
 consumer_groups() { tool timeout 100 kafka-consumer-groups --bootstrap-server $BOOTSTRAP --timeout 60000 "$@"; }
 
-# print_log SERVICE: drops the oldest lines until the encoded log fits Systems Manager's output limit of 24,000 characters.
+# print_log SERVICE
 print_log() {
-  local text size=400000
-  if [ "$1" = boot ]; then
-    text=$(journalctl -t kafka-node -n 200 --no-pager)
-  else
-    text=$(timeout 60 docker logs --tail 200 -- "$1" 2>&1) ||
-      fail "$text"$'\n'"The services are: boot" $(timeout 20 docker ps -a --format '{{.Names}}')
-  fi
-  while (($(tail -c $size <<< "$text" | gzip | wc -c) > 16000)); do size=$((size * 3 / 4)); done
-  if (($(wc -c <<< "$text") > size)); then echo "Older lines are left out, because the log is too large." >&2; fi
-  tail -c $size <<< "$text"
+  local text
+  if [ "$1" = boot ]; then journalctl -t kafka-node -n 200 --no-pager; return; fi
+  text=$(timeout 60 docker logs --tail 200 -- "$1" 2>&1) ||
+    fail "$text"$'\n'"The services are: boot" $(timeout 20 docker ps -a --format '{{.Names}}')
+  echo "$text"
 }
 
 # END node functions
 
 # call_node INSTANCE FUNCTION ARGUMENT...: runs FUNCTION on the instance, for up to `time_limit` seconds.
 call_node() {
-  local script time_limit=${time_limit:-$(at_most 120)}
-  script="set -o pipefail; BROKERS='$BROKERS' RELEASE=$RELEASE; . /etc/kafka-node/node.env
-    fail() { echo \"\$*\" >&2; exit 1; }
-    $(sed -n '/^# BEGIN node/,/^# END node/p' "${0##*/}")
-    $(printf '%q ' "${@:2}")"
-  run_on_instance "$1" "sudo $(quoted_command "$script")"
+  local functions call start file=/run/kafka-node.call.$$.$RANDOM time_limit=${time_limit:-$(at_most 120)}
+  # Only the functions are compressed and encoded, so that the history of Systems Manager shows which one was called.
+  functions=$({
+    echo "set -o pipefail; BROKERS='$BROKERS' RELEASE=$RELEASE; . /etc/kafka-node/node.env"
+    echo 'fail() { echo "$*" >&2; exit 1; }'
+    sed -n '/^# BEGIN node/,/^# END node/p' "${0##*/}"
+  } | gzip | encode)
+  call=$(printf '%q ' "${@:2}")
+  if ((${#call} > PIECE_LENGTH)); then
+    # Give the pieces' names equal lengths, so that the shell lists them in order.
+    for ((start = 0; start < ${#call}; start += PIECE_LENGTH)); do
+      run_on_instance "$1" "printf %s $(quote "${call:start:PIECE_LENGTH}") | sudo bash -c 'umask 077; cat > $file.$(printf %09d $start)'" || return
+    done
+    call="call=\$(cat $file.*) && rm $file.* && eval \"\$call\""
+  fi
+  run_on_instance "$1" "sudo bash -c \"\$(echo $functions | base64 --decode | gzip -d)
+    \"$(quote "$call")"
 }
 
 # wait_healthy [BROKER [elect_leaders]]: waits until the cluster, apart from BROKER, has been healthy for CALM seconds.
@@ -1977,7 +2154,7 @@ is_healthy() {
   for instance in $(instances id state=running "broker!=$1"); do
     if reason=$(call_node "$instance" check_cluster "$1" "$(node "$1" host)" "$2" 2> "$scratch/error"); then break; fi
     reason="$instance is unreachable: $(tail -n 1 "$scratch/error")"
-    [[ $reason != *AccessDenied* && $reason != *ExpiredToken* ]] || fail "$reason"
+    [[ $reason != *AccessDenied* ]] || fail "$reason"
   done
   if [ -z "$reason" ]; then
     healthy_since=${healthy_since:-$SECONDS}
@@ -2024,7 +2201,7 @@ usage_error() {
   exit 64
 }
 
-verbose='' name='' usage='' options='' operands='' new_image=''
+verbose='' name='' usage='' options='' operands='' new_image='' resume='' backup_error=''
 while (($#)); do
   case $1 in
     --verbose) verbose=yes ;;
@@ -2051,3 +2228,4 @@ fi
 type openssl &> /dev/null || fail "openssl is required but was not found."
 check_account
 "run_$name" $operands "$@"
+[ -z "$backup_error" ] || fail "the backup policy could not be set up. Fix this error, then run $self launch: $backup_error"

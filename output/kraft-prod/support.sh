@@ -167,7 +167,8 @@ start_docker() {
   fi
 }
 
-compose() { docker_runs && docker compose -f "$COMPOSE_FILE" "$@"; }
+# Since Compose 2.40.2, building with Bake needs Buildx 0.17, which Amazon Linux 2023 and Debian 13 lack (amazon-linux-2023#1032).
+compose() { docker_runs && COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"; }
 
 # Runs when kafka-node.service stops. EC2 gives an instance about three minutes to shut down (awslabs/amazon-eks-ami#2390). During a
 # shutdown, the broker stops first and gets 120 seconds. The remaining time is for stopping the other containers and flushing the
@@ -187,14 +188,20 @@ step_packages() {
   if type apt-get &> /dev/null; then
     # Completes an installation that a power loss interrupted.
     dpkg --configure -a || true
-    if type dockerd git mkfs.xfs nvme &> /dev/null && [ -z "$(dpkg --audit docker.io)" ]; then return; fi
+    if type docker dockerd git mkfs.xfs nvme &> /dev/null && [ -z "$(dpkg --audit docker.io)" ]; then return; fi
     timeout 5m apt-get -qq update
     apt-get -qyf install curl git nvme-cli xfsprogs
     type dockerd &> /dev/null || apt-get -qy install docker.io
+    # Since Debian 13 the client is a separate package, which docker.io only recommends.
+    type docker &> /dev/null || apt-get -qy install docker-cli
   elif ! type cmp dockerd git mkfs.xfs nvme &> /dev/null; then
-    yum -qy install diffutils docker git nvme-cli xfsprogs
+    yum_install diffutils docker git nvme-cli xfsprogs
   fi
 }
+
+# By default, Amazon Linux 2023 waits 12 minutes for an unreachable repository, skips it, and reports the packages as unknown. With
+# these options, dnf reports the repository's URL and the network error after about two minutes.
+yum_install() { yum -qy --setopt={timeout=10,amazonlinux.skip_if_unavailable=0} install "$@"; }
 
 # Generates passwords once and keeps them on the volume, readable only by root. Compose reads them from .env.
 step_secrets() {

@@ -99,7 +99,9 @@ Resources:
               StringEquals: {'aws:ResourceTag/kafka-cluster': every-step, 'aws:ResourceTag/kafka-cluster-id': Zm9vYmFyYmF6cXV4cXV1eA}
               ArnEquals:
                 ec2:SourceInstanceARN: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/${!ec2:InstanceID}'}
-          - {Effect: Allow, Action: 'cloudformation:SignalResource', Resource: {'Fn::Sub': '${AWS::StackId}'}}
+          - Effect: Allow
+            Action: cloudformation:SignalResource
+            Resource: {'Fn::Sub': 'arn:${AWS::Partition}:cloudformation:${AWS::Region}:${AWS::AccountId}:stack/${AWS::StackName}/*'}
           - Effect: Allow
             Action: route53:ChangeResourceRecordSets
             Resource: {'Fn::Sub': 'arn:${AWS::Partition}:route53:::hostedzone/Z0123456789ABC'}

@@ -167,7 +167,8 @@ start_docker() {
   fi
 }
 
-compose() { docker_runs && docker compose -f "$COMPOSE_FILE" "$@"; }
+# Since Compose 2.40.2, building with Bake needs Buildx 0.17, which Amazon Linux 2023 and Debian 13 lack (amazon-linux-2023#1032).
+compose() { docker_runs && COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"; }
 
 # Runs when kafka-node.service stops. EC2 gives an instance about three minutes to shut down (awslabs/amazon-eks-ami#2390). During a
 # shutdown, the broker stops first and gets 120 seconds. The remaining time is for stopping the other containers and flushing the
@@ -192,8 +193,9 @@ instance_metadata() {
 
 # Sets up the AWS CLI, which uses the instance role.
 use_aws() {
-  # Ubuntu 24.04 provides the AWS CLI only as a snap.
-  PATH=$PATH:/snap/bin
+  # Ubuntu 24.04 provides the AWS CLI only as a snap. Call the program inside the snap directly: `snap run` fails during a shutdown
+  # (canonical/eks-snap#47), and can't write to a file that another snap, such as the SSM Agent, has opened (LP: #1849753).
+  PATH=/snap/aws-cli/current/bin:$PATH:/snap/bin
   if ! type aws &> /dev/null; then apt-get -qy install awscli || snap install aws-cli --classic; fi
   AWS_DEFAULT_REGION=$(instance_metadata placement/region)
   export AWS_DEFAULT_REGION AWS_PAGER=
@@ -210,14 +212,20 @@ step_packages() {
   if type apt-get &> /dev/null; then
     # Completes an installation that a power loss interrupted.
     dpkg --configure -a || true
-    if type dockerd git mkfs.xfs nvme &> /dev/null && [ -z "$(dpkg --audit docker.io)" ]; then return; fi
+    if type docker dockerd git mkfs.xfs nvme &> /dev/null && [ -z "$(dpkg --audit docker.io)" ]; then return; fi
     timeout 5m apt-get -qq update
     apt-get -qyf install curl git nvme-cli xfsprogs
     type dockerd &> /dev/null || apt-get -qy install docker.io
+    # Since Debian 13 the client is a separate package, which docker.io only recommends.
+    type docker &> /dev/null || apt-get -qy install docker-cli
   elif ! type cmp dockerd git mkfs.xfs nvme &> /dev/null; then
-    yum -qy install diffutils docker git nvme-cli xfsprogs
+    yum_install diffutils docker git nvme-cli xfsprogs
   fi
 }
+
+# By default, Amazon Linux 2023 waits 12 minutes for an unreachable repository, skips it, and reports the packages as unknown. With
+# these options, dnf reports the repository's URL and the network error after about two minutes.
+yum_install() { yum -qy --setopt={timeout=10,amazonlinux.skip_if_unavailable=0} install "$@"; }
 
 # Attaches the data volume that is tagged for this broker, and waits for its device. Two instances cannot claim the same volume,
 # because EC2 rejects the second attachment.
@@ -479,7 +487,8 @@ step_extra-packages() {
     if type apt-get &> /dev/null; then
       apt-get -qy --no-upgrade install "$name" || missing+=" $name"
     else
-      yum -qy install "$name" || missing+=" $name"
+      # Skip a name that an installed package provides. For example, curl conflicts with curl-minimal (amazon-linux-2023#416).
+      rpm -q --whatprovides "$name" || yum_install "$name" || missing+=" $name"
     fi
   done
   [ -z "$missing" ] || fail "could not install these packages:$missing"

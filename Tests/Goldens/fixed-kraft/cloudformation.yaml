@@ -166,7 +166,9 @@ Resources:
           Action: ['ec2:DescribeTags', 'ec2:DescribeVolumes']
           Resource: '*'
           Condition: {StringEquals: {'aws:RequestedRegion': {'Fn::Sub': '${AWS::Region}'}}}
-        - {Effect: Allow, Action: 'cloudformation:SignalResource', Resource: {'Fn::Sub': '${AWS::StackId}'}}
+        - Effect: Allow
+          Action: cloudformation:SignalResource
+          Resource: {'Fn::Sub': 'arn:${AWS::Partition}:cloudformation:${AWS::Region}:${AWS::AccountId}:stack/${AWS::StackName}/*'}
         - Effect: Allow
           Action:
           - ssm:UpdateInstanceInformation
@@ -368,7 +370,9 @@ Resources:
               StringEquals: {'aws:ResourceTag/kafka-cluster': fixed-kraft}
               ArnEquals:
                 ec2:SourceInstanceARN: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/${!ec2:InstanceID}'}
-          - {Effect: Allow, Action: 'cloudformation:SignalResource', Resource: {'Fn::Sub': '${AWS::StackId}'}}
+          - Effect: Allow
+            Action: cloudformation:SignalResource
+            Resource: {'Fn::Sub': 'arn:${AWS::Partition}:cloudformation:${AWS::Region}:${AWS::AccountId}:stack/${AWS::StackName}/*'}
           - Effect: Allow
             Action: ['autoscaling:CompleteLifecycleAction', 'autoscaling:RecordLifecycleActionHeartbeat']
             Resource:

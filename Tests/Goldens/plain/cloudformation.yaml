@@ -52,7 +52,9 @@ Resources:
               StringEquals: {'aws:ResourceTag/kafka-cluster': plain, 'aws:ResourceTag/kafka-broker-id': '1'}
               ArnEquals:
                 ec2:SourceInstanceARN: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/${!ec2:InstanceID}'}
-          - {Effect: Allow, Action: 'cloudformation:SignalResource', Resource: {'Fn::Sub': '${AWS::StackId}'}}
+          - Effect: Allow
+            Action: cloudformation:SignalResource
+            Resource: {'Fn::Sub': 'arn:${AWS::Partition}:cloudformation:${AWS::Region}:${AWS::AccountId}:stack/${AWS::StackName}/*'}
           - Effect: Allow
             Action: ['autoscaling:CompleteLifecycleAction', 'autoscaling:RecordLifecycleActionHeartbeat']
             Resource:
@@ -146,7 +148,9 @@ Resources:
               StringEquals: {'aws:ResourceTag/kafka-cluster': plain, 'aws:ResourceTag/kafka-broker-id': '1'}
               ArnEquals:
                 ec2:SourceInstanceARN: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/${!ec2:InstanceID}'}
-          - {Effect: Allow, Action: 'cloudformation:SignalResource', Resource: {'Fn::Sub': '${AWS::StackId}'}}
+          - Effect: Allow
+            Action: cloudformation:SignalResource
+            Resource: {'Fn::Sub': 'arn:${AWS::Partition}:cloudformation:${AWS::Region}:${AWS::AccountId}:stack/${AWS::StackName}/*'}
           - Effect: Allow
             Action: ['autoscaling:CompleteLifecycleAction', 'autoscaling:RecordLifecycleActionHeartbeat']
             Resource:

@@ -70,7 +70,9 @@ Resources:
               StringEquals: {'aws:ResourceTag/kafka-cluster': route53, 'aws:ResourceTag/kafka-broker-id': '1'}
               ArnEquals:
                 ec2:SourceInstanceARN: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/${!ec2:InstanceID}'}
-          - {Effect: Allow, Action: 'cloudformation:SignalResource', Resource: {'Fn::Sub': '${AWS::StackId}'}}
+          - Effect: Allow
+            Action: cloudformation:SignalResource
+            Resource: {'Fn::Sub': 'arn:${AWS::Partition}:cloudformation:${AWS::Region}:${AWS::AccountId}:stack/${AWS::StackName}/*'}
           - Effect: Allow
             Action: route53:ChangeResourceRecordSets
             Resource: {'Fn::Sub': 'arn:${AWS::Partition}:route53:::hostedzone/Z0123456789ABC'}
@@ -176,7 +178,9 @@ Resources:
               StringEquals: {'aws:ResourceTag/kafka-cluster': route53, 'aws:ResourceTag/kafka-broker-id': '1'}
               ArnEquals:
                 ec2:SourceInstanceARN: {'Fn::Sub': 'arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/${!ec2:InstanceID}'}
-          - {Effect: Allow, Action: 'cloudformation:SignalResource', Resource: {'Fn::Sub': '${AWS::StackId}'}}
+          - Effect: Allow
+            Action: cloudformation:SignalResource
+            Resource: {'Fn::Sub': 'arn:${AWS::Partition}:cloudformation:${AWS::Region}:${AWS::AccountId}:stack/${AWS::StackName}/*'}
           - Effect: Allow
             Action: route53:ChangeResourceRecordSets
             Resource: {'Fn::Sub': 'arn:${AWS::Partition}:route53:::hostedzone/Z0123456789ABC'}

@@ -226,7 +226,9 @@ Resources:
           Action: ['ec2:DescribeTags', 'ec2:DescribeVolumes']
           Resource: '*'
           Condition: {StringEquals: {'aws:RequestedRegion': {'Fn::Sub': '${AWS::Region}'}}}
-        - {Effect: Allow, Action: 'cloudformation:SignalResource', Resource: {'Fn::Sub': '${AWS::StackId}'}}
+        - Effect: Allow
+          Action: cloudformation:SignalResource
+          Resource: {'Fn::Sub': 'arn:${AWS::Partition}:cloudformation:${AWS::Region}:${AWS::AccountId}:stack/${AWS::StackName}/*'}
         - Effect: Allow
           Action: ssm:GetParameter
           Resource: {'Fn::Sub': 'arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/kafka-cloud-init/secured-kraft'}
@@ -441,6 +443,9 @@ Resources:
           Principal: {AWS: [{'Fn::GetAtt': [Broker1Role, Arn]}, {'Fn::GetAtt': [Broker2Role, Arn]}, {'Fn::GetAtt': [Broker3Role, Arn]}]}
           Action: kms:Decrypt
           Resource: '*'
+          Condition:
+            StringLike:
+              kms:EncryptionContext:PARAMETER_ARN: {'Fn::Sub': 'arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/kafka-cloud-init/secured-kraft'}
   AuthorityAlias:
     Type: AWS::KMS::Alias
     Properties:

@@ -14,9 +14,14 @@ REGION='eu-west-1'
 DOMAIN='example.internal'
 RELEASE='8.3.0'
 COST='253'
+PRICE_CAVEAT=' at us-east-1 prices (those of eu-west-1 are unknown)'
 BOOTSTRAP_SERVERS='kafka-1.example.internal:9094,kafka-2.example.internal:9094,kafka-3.example.internal:9094'
 STOPPED_COST='32'
 CLIENT_EXAMPLES='
+kcat and the Python and Node.js clients need librdkafka 2.6.1 or later for SCRAM with Kafka 4.3. Older versions, as in
+Debian 12 and Ubuntu 24.04, report "invalid credentials" for a correct password. Check with kcat -V. To upgrade, install
+librdkafka1 from the Confluent APT repository, or get the client from Homebrew, PyPI or npm. See docs/connect.md.
+
 Java (kafka-clients):
 
     var config = new Properties();

@@ -420,6 +420,7 @@ write_files:
     [Service]
     ExecStart=/usr/sbin/kafka-node service
     RemainAfterExit=yes
+    Restart=on-failure
     IgnoreSIGPIPE=no
     StandardOutput=journal+console
 - path: /etc/systemd/system/docker.service.d/kafka-node.conf
@@ -549,7 +550,7 @@ write_files:
         docker rm "$container"
       fi
     }
-    compose() { docker_runs && docker compose -f "$COMPOSE_FILE" "$@"; }
+    compose() { docker_runs && COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"; }
     stop_containers() {
       docker_runs
       [ "$(systemctl is-system-running)" != stopping ] || docker stop -t 120 broker || true
@@ -563,7 +564,7 @@ write_files:
         fail "the instance metadata service did not return $1."
     }
     use_aws() {
-      PATH=$PATH:/snap/bin
+      PATH=/snap/aws-cli/current/bin:$PATH:/snap/bin
       if ! type aws &> /dev/null; then apt-get -qy install awscli || snap install aws-cli --classic; fi
       AWS_DEFAULT_REGION=$(instance_metadata placement/region)
       export AWS_DEFAULT_REGION AWS_PAGER=
@@ -575,14 +576,16 @@ write_files:
     step_packages() {
       if type apt-get &> /dev/null; then
         dpkg --configure -a || true
-        if type dockerd git mkfs.xfs nvme &> /dev/null && [ -z "$(dpkg --audit docker.io)" ]; then return; fi
+        if type docker dockerd git mkfs.xfs nvme &> /dev/null && [ -z "$(dpkg --audit docker.io)" ]; then return; fi
         timeout 5m apt-get -qq update
         apt-get -qyf install curl git nvme-cli xfsprogs
         type dockerd &> /dev/null || apt-get -qy install docker.io
+        type docker &> /dev/null || apt-get -qy install docker-cli
       elif ! type cmp dockerd git mkfs.xfs nvme &> /dev/null; then
-        yum -qy install diffutils docker git nvme-cli xfsprogs
+        yum_install diffutils docker git nvme-cli xfsprogs
       fi
     }
+    yum_install() { yum -qy --setopt={timeout=10,amazonlinux.skip_if_unavailable=0} install "$@"; }
     step_claim() {
       local instance zone all volumes own broker volume others disk
       disk=$(find_by_uuid)

@@ -20,9 +20,9 @@ services:
     environment:
       KAFKA_BROKER_ID: 1
       KAFKA_ZOOKEEPER_CONNECT: zookeeper:2181
-      # Clients use PLAINTEXT_HOST.
+      # Clients use PLAINTEXT.
       KAFKA_LISTENERS: PLAINTEXT://0.0.0.0:29092,PLAINTEXT_HOST://0.0.0.0:9092
-      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka.example.com:29092,PLAINTEXT_HOST://localhost:9092
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-1.example.com:29092,PLAINTEXT_HOST://localhost:9092
       KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,PLAINTEXT_HOST:PLAINTEXT
       KAFKA_AUTO_CREATE_TOPICS_ENABLE: 'false'
       KAFKA_DEFAULT_REPLICATION_FACTOR: 1
@@ -37,7 +37,7 @@ services:
       KAFKA_REPLICA_LAG_TIME_MAX_MS: 30000
       KAFKA_ZOOKEEPER_SESSION_TIMEOUT_MS: 18000
       KAFKA_HEAP_OPTS: -Xms1024m -Xmx1024m -XX:+ExitOnOutOfMemoryError
-    networks: {default: {aliases: [kafka.example.com]}}
+    networks: {default: {aliases: [kafka-1.example.com]}}
     user: '12345:0'
     ports: ['29092:29092', '127.0.0.1:9092:9092']
     volumes:
@@ -60,7 +60,7 @@ services:
     container_name: rest-proxy
     depends_on: [broker]
     environment:
-      KAFKA_REST_HOST_NAME: kafka.example.com
+      KAFKA_REST_HOST_NAME: kafka-1.example.com
       KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
       KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
       KAFKAREST_HEAP_OPTS: -Xmx256m -XX:+ExitOnOutOfMemoryError

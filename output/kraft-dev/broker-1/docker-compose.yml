@@ -2,16 +2,16 @@ services:
   broker:
     image: confluentinc/cp-kafka:8.3.0
     container_name: broker
-    networks: {default: {aliases: [kafka.example.com]}}
+    networks: {default: {aliases: [kafka-1.example.com]}}
     environment:
       KAFKA_NODE_ID: 1
       KAFKA_PROCESS_ROLES: broker,controller
       CLUSTER_ID: EyWR5AdOMeRACsMnCcRI7w
-      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka.example.com:9093
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka-1.example.com:9093
       KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
       # Clients use PLAINTEXT_HOST.
       KAFKA_LISTENERS: PLAINTEXT://0.0.0.0:29092,PLAINTEXT_HOST://0.0.0.0:9092,CONTROLLER://:9093
-      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka.example.com:29092,PLAINTEXT_HOST://kafka.example.com:9092
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-1.example.com:29092,PLAINTEXT_HOST://kafka-1.example.com:9092
       KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,PLAINTEXT_HOST:PLAINTEXT,CONTROLLER:PLAINTEXT
       KAFKA_AUTO_CREATE_TOPICS_ENABLE: 'false'
       KAFKA_DEFAULT_REPLICATION_FACTOR: 1
@@ -46,7 +46,7 @@ services:
     container_name: rest-proxy
     depends_on: [broker]
     environment:
-      KAFKA_REST_HOST_NAME: kafka.example.com
+      KAFKA_REST_HOST_NAME: kafka-1.example.com
       KAFKA_REST_BOOTSTRAP_SERVERS: broker:29092
       KAFKA_REST_SCHEMA_REGISTRY_URL: http://schema-registry:8081
       KAFKAREST_HEAP_OPTS: -Xmx256m -XX:+ExitOnOutOfMemoryError

@@ -3,6 +3,7 @@
 # Troubleshooting: sudo kafka-node status
 # Requires an existing data volume with the tags kafka-cluster=fixed-kraft kafka-broker-id=1
 # Requires the IAM role of instance profile kafka-fixed-kraft-broker-1.
+# Too large for EC2 as text: paste user-data.gz.base64 instead.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
@@ -53,6 +54,7 @@ write_files:
     [Service]
     ExecStart=/usr/sbin/kafka-node service
     RemainAfterExit=yes
+    Restart=on-failure
     IgnoreSIGPIPE=no
     StandardOutput=journal+console
 - path: /etc/systemd/system/docker.service.d/kafka-node.conf

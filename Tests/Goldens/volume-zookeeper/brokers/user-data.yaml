@@ -81,6 +81,7 @@ write_files:
     [Service]
     ExecStart=/usr/sbin/kafka-node service
     RemainAfterExit=yes
+    Restart=on-failure
     IgnoreSIGPIPE=no
     StandardOutput=journal+console
 - path: /etc/systemd/system/docker.service.d/kafka-node.conf
