@@ -5,7 +5,9 @@ package import Findings
 package import State
 import YAML
 
-/// Runs every stage from profiles to rendered files. All commands and tests use it.
+/// Runs every stage from profiles to rendered files.
+///
+/// All commands and tests use it.
 package struct Pipeline {
   /// What the user will do with the result.
   package enum Purpose {

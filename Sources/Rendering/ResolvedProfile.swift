@@ -10,7 +10,9 @@ struct ResolvedProfile {
   let state: PreviousState?
   let carryover: Carryover
 
-  /// Resolves a profile, or returns nil if it has errors. The state is loaded as soon as the cluster's name is known.
+  /// Resolves a profile, or returns nil if it has errors.
+  ///
+  /// The state is loaded as soon as the cluster's name is known.
   init?(
     _ profile: Pipeline.Document,
     for purpose: Pipeline.Purpose,

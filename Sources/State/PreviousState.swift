@@ -21,7 +21,9 @@ package struct PreviousState: Sendable {
   /// Whether `cluster.sh` has recorded a launch, or Terraform has been initialized in the directory.
   package let isLaunched: Bool
 
-  /// The state that a profile with `draft: true` is rendered over. A launch ends the draft.
+  /// The state that a profile with `draft: true` is rendered over.
+  ///
+  /// A launch ends the draft.
   package var forDraft: PreviousState {
     if isLaunched { return self }
     var state = self

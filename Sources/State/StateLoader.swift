@@ -7,7 +7,9 @@ import Services
 import Text
 import YAML
 
-/// Reads a cluster's output directory. No other code parses it.
+/// Reads a cluster's output directory.
+///
+/// No other code parses it.
 package struct StateLoader {
   /// Returns a file's bytes or a read error; nil if the file does not exist.
   package typealias Read = (_ path: String) -> Result<[UInt8], Diagnostic>?
@@ -52,7 +54,11 @@ package struct StateLoader {
     carryover.mayBeLaunchedManually = mayBeLaunchedManually(manifest)
     if has(ClusterScript.placeOfLaunch) {
       let policy = document(at: OperatorPolicy.path)
-      let features = OperatorPolicy.Feature.all(inPolicy: policy, cloudFormation: delivery.cloudFormation, terraform: delivery.terraform)
+      let features = OperatorPolicy.Feature.all(
+        inPolicy: policy,
+        cloudFormation: delivery.cloudFormation,
+        terraform: delivery.terraform
+      )
       carryover.policyFeatures = features.map(\.rawValue)
     }
     var content = PreviousState.Content.absent
@@ -145,7 +151,9 @@ package struct StateLoader {
 
   // MARK: Files
 
-  /// A file's contents. A file that can't be read is damaged: treating it as missing would silently change the next render.
+  /// A file's contents.
+  ///
+  /// A file that can't be read is damaged: treating it as missing would silently change the next render.
   private mutating func bytes(at path: String) -> [UInt8]? {
     let result = read(path)
     if case .failure(let error) = result { damage.append(error) }
