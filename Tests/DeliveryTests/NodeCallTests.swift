@@ -4,7 +4,9 @@ import Testing
 
 /// How `cluster.sh` sends commands through Systems Manager, and fetches their output.
 @Suite(.waiting) struct NodeCallTests {
-  /// Runs a script with the functions of `cluster.sh`. Commands run on this machine, and are recorded in `sent`.
+  /// Runs a script with the functions of `cluster.sh`.
+  ///
+  /// Commands run on this machine, and are recorded in `sent`.
   private func run(_ script: String) throws -> Outcome {
     let scratch = try Scratch()
     try scratch.write(
