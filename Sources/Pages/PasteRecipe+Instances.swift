@@ -158,7 +158,7 @@ extension PasteRecipe {
     let warning =
       " **In an Auto Scaling group, a replacement starts with an empty data volume.** "
       + "To keep the data, set `data: {claim: true}` and `route53` in the profile. These commands also create empty volumes, "
-      + "so after `cluster.sh delete`, run `cluster.sh launch` instead."
+      + "and don't reuse those that `cluster.sh delete` has kept."
     return Step(
       title: cluster.nodes.count == 1 ? "Instance" : "Instances",
       text:

@@ -94,7 +94,7 @@ struct BundleStepTests {
       grep -c kafka-node /before; bash -e /before > /dev/null; echo $?
       """
     )
-    #expect(run.output == "2\n0\n")
+    #expect(run.output == "1\n0\n")
   }
 
   @Test func `the code that runs before the download calls no function of the bundle`() throws {

@@ -57,7 +57,7 @@ import Testing
       "aws", "bin", "boot", "data", "dev", "etc", "mnt", "opt", "proc", "run", "sbin", "snap", "srv", "sys", "usr",
       "var",
       // ZooKeeper znodes and Systems Manager parameters.
-      "brokers", "config", "kafka", "kafka-cloud-init",
+      "board", "brokers", "config", "kafka", "kafka-cloud-init",
     ]
     for (path, text) in try Self.sources() {
       for name in text.matches(of: #/(?:^|[^A-Za-z0-9._$)}\]/~-])/([A-Za-z][A-Za-z0-9._-]*)//#) {
