@@ -98,6 +98,9 @@ def reuse_clients(session):
         key = repr((arguments, options, retries, session.get_config_variable("region")))
         if key not in clients:
             clients[key] = create(*arguments, **options)
+            # Version 2 lets all clients share a list of the events whose plugins are loaded, but loads them into only one client.
+            events = clients[key].meta.events
+            getattr(events, "_emitter", events)._init_cache = {}
         return clients[key]
 
     session.create_client = client
