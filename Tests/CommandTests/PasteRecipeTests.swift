@@ -73,6 +73,7 @@ import Testing
       inspect
       # The check must pass without a retry.
       (sleep() { exit 1; }; \(check)) > log
+      sed -i /^draft:/d profiles/*.yaml
       tail -n 1 log
       \(after)
       """
