@@ -1,6 +1,7 @@
 #!/bin/bash
 # Docker's unit and the commands of kafka-node call these functions before the bundle defines them. At that time no volume is
 # mounted and no container exists.
+# shellcheck disable=SC2317  # the bundle defines these functions again
 if [ ! -e /etc/kafka-node/bundle.sh ]; then
   check_volume() { :; }
   stop_containers() { :; }
