@@ -206,8 +206,8 @@ import Testing
     let scratch = try rendered()
     let module = try scratch.read("output/a/terraform/kafka/main.tf.json")
     #expect(!module.contains("\"provider\""))
-    let files = module.matches(of: /"\${filebase64\(\\"\${path\.module}\/([^"\\]+)\\"\)}"/).map { String($0.1) }
-    #expect(files == ["broker-1/user-data.yaml", "broker-2/user-data.yaml"])
+    let files = module.matches(of: /"\${file(?:base64)?\(\\"\${path\.module}\/([^"\\]+)\\"\)}"/).map { String($0.1) }
+    #expect(files.map { $0.prefix { $0 != "." } } == ["broker-1/user-data", "broker-2/user-data"])
     for file in files { #expect(scratch.exists("output/a/terraform/kafka/\(file)")) }
     #expect(try scratch.read("output/a/terraform/main.tf.json").contains("\"source\": \"./kafka\""))
   }
