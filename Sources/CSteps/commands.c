@@ -50,6 +50,9 @@ static const struct part commands[] = {
     {"delete", (const char[]){
 #embed "../Operations/Commands/delete.sh" suffix(, 0)
     }},
+    {"destructive", (const char[]){
+#embed "../Operations/Commands/destructive.sh" suffix(, 0)
+    }},
     {"dns", (const char[]){
 #embed "../Operations/Commands/dns.sh" suffix(, 0)
     }},
@@ -97,6 +100,9 @@ static const struct part commands[] = {
     }},
     {"parameters", (const char[]){
 #embed "../Operations/Commands/parameters.sh" suffix(, 0)
+    }},
+    {"plan", (const char[]){
+#embed "../Operations/Commands/plan.sh" suffix(, 0)
     }},
     {"renew", (const char[]){
 #embed "../Operations/Commands/renew.sh" suffix(, 0)

@@ -85,8 +85,7 @@ package struct OperatorPolicy {
       "ssm:DescribeInstanceInformation", "ssm:DescribeParameters", "ssm:GetCommandInvocation", "ssm:ResumeSession",
       "ssm:TerminateSession", "ssmmessages:OpenDataChannel",
     ]
-    return actions + (features.contains(.groups) ? ["autoscaling:Describe*"] : [])
-      + (features.contains(.alarms) ? ["cloudwatch:DescribeAlarms"] : [])
+    return ["autoscaling:Describe*"] + actions + (features.contains(.alarms) ? ["cloudwatch:DescribeAlarms"] : [])
   }
 
   /// Allows looking up the latest AMI.

@@ -36,10 +36,8 @@ package enum ClusterScript {
       settings(of: cluster) + settings(of: stage) + [
         ("PASTED", carryover.mayBeLaunchedManually ? "yes" : ""), (acceptedHashesName, hashes),
       ]
-    let hasOldHashes = hashes.includes(":launch:none") || hashes.includes(":launch:old-")
     let features = Set(
-      parts + features(of: cluster, stage: stage) + all.filter { !$0.1.isEmpty }.map(\.0)
-        + (hasOldHashes ? ["old-hashes"] : [])
+      ScriptFeature.allCases.filter { $0.holds(for: cluster, stage: stage, parts: parts, settings: all) }
     )
     let commands = parts.map { select(text(ofPart: $0), for: features) }.joined(separator: "\n")
     let variables = variables(in: commands)
@@ -74,7 +72,8 @@ package enum ClusterScript {
   /// The shell files in `Commands` that a cluster needs, in the order in which they appear in `cluster.sh`.
   private static func parts(of cluster: Cluster, stage: Stage?) -> [String] {
     let hasUI = cluster.services.contains { $0.facts.service.isUserInterface }
-    var parts = ["head", "lock", "cli", "account", "resources", "checks", "set-aside", "launch", "lost-volumes"]
+    var parts = ["head", "lock", "cli", "plan", "destructive", "account", "resources", "checks", "set-aside"]
+    parts += ["launch", "lost-volumes"]
     parts +=
       ["before-launch", "vpc", "untagged"] + (cluster.claimsVolumes && cluster.keepsState ? ["earlier-volumes"] : [])
     parts += partsOfForm(of: cluster) + (cluster.hostNamesFollowInstances ? [] : ["dns"])
@@ -109,57 +108,19 @@ package enum ClusterScript {
       + ["volumes", hasGroups ? "groups" : "instances", "backup"]
   }
 
-  /// The feature names that `#if` lines in the shell files can test.
-  ///
-  /// An `#if` line can also test whether a file is included, or whether a setting has a value.
-  private static func features(of cluster: Cluster, stage: Stage?) -> [String] {
-    // Whether deploying would replace a lost volume with a blank volume while other brokers are still down.
-    let cannotHold =
-      cluster.launchForm == .terraform
-      ? cluster.hasVolumeIdentity
-      : cluster.launchForm == .cloudformation && cluster.claimsVolumes && !cluster.launches.allSatisfy(\.canNameVolumes)
-    let createsGroup = cluster.makesSecurityGroup && [.cloudformation, .launchTemplate].contains(cluster.launchForm)
-    let features: [String: Bool] = [
-      "advertises-addresses": ClientExamples.listenerWithAddresses(of: cluster) != nil,
-      "alarms": cluster.alarmReceiver != nil,
-      "all-zones": cluster.nodes.allSatisfy { $0.zone != nil },
-      "alters-quorum": stage?.change.altersQuorum == true,
-      "cannot-hold": cannotHold,
-      "claims": cluster.claimsVolumes,
-      "client-users": !clientUsers(of: cluster).isEmpty,
-      "cluster-id": cluster.givenID != nil,
-      "creates-volumes": cluster.claimsVolumes && cluster.launchForm != .terraform,
-      "dynamic-quorum": cluster.hasDynamicQuorum,
-      "dynamic-addresses": cluster.nodes.contains { $0.address == nil },
-      "finds-clients": createsGroup && cluster.network.clients.isEmpty,
-      "fixed-addresses": cluster.nodes.contains { $0.address != nil },
-      "given-network": cluster.network.vpc != nil || cluster.nodes.contains { cluster.subnet(of: $0) != nil },
-      "has-backup": cluster.backupDays != nil,
-      "has-groups": cluster.launchForm != .launchTemplate,
-      "kafka-2.3": cluster.release.version.begins(with: "5.3."),
-      "latest-image": cluster.launches.contains { $0.imageParameter != nil },
-      "migrating": cluster.migration.map { $0.stage >= .brokers } ?? false,
-      "own-group": cluster.needsOwnGroup,
-      "restarts-only-broker": stage?.restartsOnlyBroker == true,
-      "secured": cluster.isSecured,
-      "several-brokers": cluster.nodes.count > 1,
-      "ssh-from-here": needsSSH(cluster),
-      "volume-identity": cluster.hasVolumeIdentity,
-    ]
-    return features.filter(\.value).map(\.key)
-  }
-
   /// Evaluates the directives `#if FEATURE`, `#if !FEATURE`, `#else` and `#endif` in a shell file.
   ///
   /// The shell itself treats these lines as comments.
-  private static func select(_ text: Substring, for features: Set<String>) -> String {
+  private static func select(_ text: Substring, for features: Set<ScriptFeature>) -> String {
     var conditions: [Bool] = []
     var lines: [Substring] = []
     for line in text.split(at: "\n", omittingEmptySubsequences: false) {
-      if let feature = line.rest(after: "#if !") {
-        conditions.append(!features.contains(String(feature)))
-      } else if let feature = line.rest(after: "#if ") {
-        conditions.append(features.contains(String(feature)))
+      if let condition = line.rest(after: "#if ") {
+        let negated = condition.rest(after: "!")
+        guard let feature = ScriptFeature(rawValue: String(negated ?? condition)) else {
+          preconditionFailure("ScriptFeature has no case for `\(line)`")
+        }
+        conditions.append(features.contains(feature) == (negated == nil))
       } else if line.isSame(as: "#else") {
         conditions[conditions.count - 1].toggle()
       } else if line.isSame(as: "#endif") {

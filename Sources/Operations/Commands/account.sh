@@ -26,6 +26,7 @@ check_account() {
 # remember LINE: adds LINE to the file launched-in, which holds the cluster's history.
 remember() {
   local line
+  if is_dry_run; then return; fi
   for line in "$ACCOUNT $REGION" "$1"; do grep -qsx "$line" launched-in || echo "$line" >> launched-in; done
 }
 

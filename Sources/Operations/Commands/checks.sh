@@ -15,6 +15,54 @@ check_zones() {
   done <<< "$1"
 }
 
+# check_successors BROKERS: exits unless their instances can be terminated, and new ones can be launched.
+check_successors() {
+  local suspended
+  suspended=$(suspended_groups "broker=$1") || exit
+  [ -z "$suspended" ] || fail "the Auto Scaling group ${suspended%%$'\n'*} is suspended, so it would not replace a terminated instance." \
+    "To resume it, run $self start."
+  check_can_terminate "$(instances id "broker=$1")"
+  check_can_launch "$1"
+}
+
+# suspended_groups [CONDITION]: prints the Auto Scaling groups of these instances that would not replace a terminated instance (Auto Scaling
+# user guide, "Considerations for suspending processes").
+suspended_groups() {
+  local group processes
+  for group in $(instances group group!=None "$@" | sort -u); do
+    processes=$(describe_group "$group" 'SuspendedProcesses[].[ProcessName]') || exit
+    if grep -qxE 'Launch|Terminate|HealthCheck|ReplaceUnhealthy' <<< "$processes"; then echo "$group"; fi
+  done
+}
+
+# describe_group GROUP QUERY: prints nothing if the Auto Scaling group does not exist.
+describe_group() { aws autoscaling describe-auto-scaling-groups --auto-scaling-group-names "$1" --query "AutoScalingGroups[].$2"; }
+
+# check_templates BROKERS: exits unless the launch template version of each broker's Auto Scaling group has the rendered files. The group or
+# its template may be the user's own, which a deployment does not update.
+check_templates() {
+  local broker group row template version image type data expected difference
+  for broker in $1; do
+    group=$(instances group "broker=$broker" group!=None | first)
+    if [ -z "$group" ]; then continue; fi
+    row=$(describe_group "$group" \
+      '[LaunchTemplate || MixedInstancesPolicy.LaunchTemplate.LaunchTemplateSpecification][].[LaunchTemplateId, Version]') || exit
+    read -r template version <<< "$row"
+    [[ $template = lt-* ]] || fail "found no launch template for the Auto Scaling group $group, so no instance was terminated. Give the" \
+      "group a launch template with the rendered files, then run this command again."
+    row=$(aws ec2 describe-launch-template-versions --launch-template-id "$template" --versions "${version/None/\$Default}" \
+      --query 'LaunchTemplateVersions[].LaunchTemplateData.[ImageId, InstanceType, UserData]') || exit
+    read -r image type data <<< "$row"
+    expected=$(node "$broker" image)
+    # A group can set the instance type itself, and a template can name a parameter instead of an AMI. Those are verified after the launch.
+    if [ "$type" = None ]; then type=$(node "$broker" type); fi
+    if [[ $image != ami-* ]]; then image=$expected; fi
+    difference=$(decode_user_data <<< "$data" | launch_difference "$broker" "$type" "$image" "$expected")
+    [ -z "$difference" ] || fail "version $version of the launch template $template $difference, so broker $broker was not terminated." \
+      "Update that launch template, point the Auto Scaling group $group at the new version, and run this command again."
+  done
+}
+
 # check_can_terminate INSTANCES: fails if any has termination protection. Otherwise EC2 would terminate only some of them (EC2 API
 # reference, TerminateInstances).
 check_can_terminate() {

@@ -14,17 +14,8 @@ log_once() { exit_if_signed_out; grep -qsxF -e "$*" "$scratch/logged" || echo "$
 fail() { log "cluster.sh: $*"; exit 1; }
 first() { sed -n 1p; }
 has_option() { [[ "$options " = *" $1 "* ]]; }
+is_dry_run() { has_option --dry-run; }
 at_most() { echo $((PATIENCE < $1 ? PATIENCE : $1)); }
-
-# confirm QUESTION [OPTION]: exits unless the user answers yes or gave OPTION (default: --yes).
-confirm() {
-  local answer=''
-  exit_if_signed_out
-  if has_option "${2:---yes}"; then return; fi
-  printf '%s [y/N] ' "$1" >&2
-  read -r answer || log
-  [[ $answer = [yY]* ]] || fail "cancelled. To confirm without a prompt, pass ${2:---yes}."
-}
 
 # wait_until COMMAND...: retries COMMAND, which sets `reason` when it fails. On a timeout, prints `advice` if it is set.
 wait_until() {

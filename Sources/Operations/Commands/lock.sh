@@ -13,9 +13,10 @@ trap 'exit 130' HUP INT TERM
 # The function `aws` sends this signal when the credentials have expired. A second signal must not interrupt clean_up.
 trap 'trap "" USR1; exit 1' USR1
 
+# A dry run takes no lock, so that it can run beside another command.
 take_lock() {
   log "Cluster $CLUSTER in account $ACCOUNT, $REGION"
-  wait_until try_lock
+  is_dry_run || wait_until try_lock
   load_cluster
 }
 
@@ -65,5 +66,5 @@ report_signed_out() {
 release_lock() {
   local owner
   owner=$(or_empty ParameterNotFound aws ssm get-parameter --name "$lock" --query Parameter.Value) || exit
-  [ "${owner:-$lock_owner}" != "$lock_owner" ] || ignore_error ParameterNotFound aws ssm delete-parameter --name "$lock"
+  [ "${owner:-$lock_owner}" != "$lock_owner" ] || ignore_error ParameterNotFound delete_lock
 }

@@ -69,6 +69,12 @@ only_one() {
   echo "$ids"
 }
 
+# Exits if a broker has two data volumes, as when AWS Backup has copied a volume with its tags.
+check_unambiguous() {
+  local broker
+  for broker in $(volumes broker | uniq -d); do volume "$broker" > /dev/null; done
+}
+
 require_instance() { instance "$1" | grep . || fail "broker $1 has no usable instance. Run $self launch."; }
 
 # are_listed TABLE IDS [CONDITION...]: whether EC2 lists all these volumes yet. New volumes and tags appear with a delay (EC2 API reference,

@@ -51,7 +51,7 @@ run_roll() {
   while (($#)); do
     load_resources
     advice=$(rollback_advice "$1" "$2") "$2" "$1"
-    [ "$2" != replace ] || is_instance_current "$1" "$(instance "$1")" ||
+    [ "$2" != replace ] || runs_rendered_files "$1" ||
       fail "the new instance of broker $1 does not have the rendered user-data or AMI. Update your launch template, and point your" \
         "Auto Scaling group at the new version."
     shift 2
@@ -90,10 +90,11 @@ plan_roll() {
 
 # Prints "RANK BROKER ACTION". The action is replace, restart or grant.
 plan_broker() {
-  local instance action='' files rank
+  local instance difference action='' files rank
   instance=$(instance "$1") || exit
   if [ -z "$instance" ]; then echo "0 $1 replace" && return; fi
-  is_instance_current "$1" "$instance" || action=replace
+  difference=$(instance_difference "$1" "$instance") || exit
+  if [ "$difference" ]; then action=replace; fi
   wait_until read_node_files "$1" "$instance" "$action"
   # Put an unreachable instance first in the roll: after a failed roll, it may never respond.
   if [ -z "$files" ]; then echo "0 $1 replace" && return; fi
@@ -119,28 +120,44 @@ plan_broker() {
 # is_accepted BROKER PART HASH: whether HASH counts as up to date. PART is `launch` or a file name.
 is_accepted() { [[ " $ACCEPTED_HASHES " = *" $1:$2:$3 "* ]]; }
 
-# is_instance_current BROKER INSTANCE
-is_instance_current() {
-  local data hash
+# instance_difference BROKER INSTANCE: prints how the instance differs from the rendered files, or nothing.
+instance_difference() {
+  local data image
+  image=$(node "$1" image)
 #if latest-image
-  if [ "$new_image" ]; then
-    data=$(resolve_image "$(node "$1" image)") || exit
-    [ "$(instances image "id=$2")" = "$data" ] || return
-  fi
+  if [ "$new_image" ]; then image=$(resolve_image "$image") || exit; fi
 #endif
   data=$(user_data "$2") || exit
+  launch_difference "$1" "$(instances type "id=$2")" "$(instances image "id=$2")" "$image" <<< "$data"
+}
+
+# launch_difference BROKER TYPE IMAGE RENDERED_IMAGE: reads the user-data from standard input. Any AMI matches a parameter's latest one.
+launch_difference() {
+  if [ "$2" != "$(node "$1" type)" ]; then
+    echo "has the instance type $2, not $(node "$1" type)"
+  elif [[ $4 = ami-* && $3 != "$4" ]]; then
+    echo "has the AMI $3, not $4"
+  elif ! is_user_data_current "$1" "$2"; then
+    echo "does not have the rendered user-data"
+  fi
+}
+
+# is_user_data_current BROKER TYPE: reads the user-data from standard input.
+is_user_data_current() {
+  local data hash
+  data=$(cat)
   hash=$(sed -n '2s/.*, launch \([0-9a-f]*\)$/\1/p' <<< "$data")
 #if old-hashes
-  if [ "$hash" ]; then is_accepted "$1" launch "$hash"; return; fi
-  # Older user-data has no hash. Hash the instance type and the user-data, excluding the files that a restart can update.
-  hash=$({
-    instances type "id=$2"
-    awk '/^- path: / {skip = $3 ~ /(docker-compose.yml|broker-[0-9]+.yml|acls)$/} /^[a-z]/ {skip = 0} !skip' <<< "$data"
-  } | openssl sha256 -r | cut -c -8)
-  is_accepted "$1" launch none || is_accepted "$1" launch "old-$hash"
-#else
-  is_accepted "$1" launch "$hash"
+  if [ -z "$hash" ]; then
+    # Older user-data has no hash. Hash the instance type and the user-data, excluding the files that a restart can update.
+    hash=old-$({
+      echo "$2"
+      awk '/^- path: / {skip = $3 ~ /(docker-compose.yml|broker-[0-9]+.yml|acls)$/} /^[a-z]/ {skip = 0} !skip' <<< "$data"
+    } | openssl sha256 -r | cut -c -8)
+    if is_accepted "$1" launch none; then return; fi
+  fi
 #endif
+  is_accepted "$1" launch "$hash"
 }
 
 # read_node_files BROKER INSTANCE ACTION: sets `files` to the output of describe_files. Waits for an unreachable node, unless it will be

@@ -28,5 +28,7 @@ check_untagged() {
 user_data() {
   local data
   data=$(aws ec2 describe-instance-attribute --instance-id "$1" --attribute userData --query UserData.Value) || return
-  base64 --decode <<< "$data" 2> /dev/null | gzip -dcf 2> /dev/null | tr -d '\0' || true
+  decode_user_data <<< "$data"
 }
+
+decode_user_data() { base64 --decode 2> /dev/null | gzip -dcf 2> /dev/null | tr -d '\0' || true; }

@@ -1,0 +1,147 @@
+#!/bin/bash
+# Every command that changes AWS has four phases, under the lock:
+#   plan     lists the resources, runs the checks, and calls plan_action, plan_step and plan_question. It changes nothing.
+#   confirm  review_plan prints the plan and asks. --dry-run ends here.
+#   apply    performs the plan. The destructive calls refuse any resource that the plan did not show.
+#   verify   lists the resources again, and compares them with what the command promised.
+# The plan is kept in files, so that subshells can add to it.
+mkdir "$scratch/plan"
+: > "$scratch/plan/actions"
+: > "$scratch/plan/sentences"
+: > "$scratch/plan/questions"
+
+is_approved() { [ -e "$scratch/plan/approved" ]; }
+
+# plan_step SENTENCE...: adds a change that destroys nothing, or a consequence of one. After the plan was approved, it is printed at once.
+plan_step() {
+  if is_approved; then
+    log "Added to the plan: $*"
+  elif ! grep -qxF -e "  $*" "$scratch/plan/sentences"; then
+    echo "  $*" >> "$scratch/plan/sentences"
+  fi
+}
+
+# plan_action ACTION IDS SENTENCE...: allows the destructive ACTION on these resources. The sentence must show every ID.
+plan_action() {
+  if is_approved; then fail "internal error: the plan was already approved, and lacks this action: ${*:3}"; fi
+  join_plan "$@"
+}
+
+# join_plan ACTION IDS SENTENCE...: like plan_action, for resources that the command itself has created since the plan was approved.
+join_plan() {
+  local action=$1 id ids sentence=${*:3} is_new=''
+  read -r -d '' -a ids <<< "$2" || true
+  for id in ${ids[@]+"${ids[@]}"}; do
+    [[ $sentence = *"$id"* ]] || fail "internal error: the plan does not show $id: $sentence"
+    if is_planned "$action" "$id"; then continue; fi
+    echo "$action $id" >> "$scratch/plan/actions"
+    is_new=yes
+  done
+  if [ "$is_new" ]; then plan_step "${sentence//$'\n'/ }"; fi
+}
+
+# is_planned ACTION ID
+is_planned() { grep -qxF -e "$1 $2" "$scratch/plan/actions"; }
+
+# planned_ids ACTION PREFIX: prints the IDs that begin with PREFIX, so that a command applies the plan instead of a new listing.
+planned_ids() { awk -v action="$1" -v prefix="$2" '$1 == action && index($2, prefix) == 1 {print $2}' "$scratch/plan/actions"; }
+
+# require_planned ACTION IDS: exits unless the approved plan allows ACTION on each of these resources.
+require_planned() {
+  local id ids
+  read -r -d '' -a ids <<< "$2" || true
+  [ "${ids[0]-}" ] || fail "internal error: refusing to $1 a resource without an ID."
+  for id in "${ids[@]}"; do
+    if is_approved && is_planned "$1" "$id"; then continue; fi
+    fail "refusing to $1 $id, because the plan did not show that. Run this command again for a new plan."
+  done
+}
+
+# plan_question QUESTION [OPTION]: review_plan asks the question, unless the user gave OPTION (default: --yes). With `none`, it always asks.
+plan_question() { echo "${2:---yes} $1" >> "$scratch/plan/questions"; }
+
+# review_plan [COMMAND...]: prints the plan, and returns once it is approved and still current. COMMAND asks a question of its own.
+review_plan() {
+  local listed option question
+  exit_if_signed_out
+  listed=$(resource_ids)
+  if is_dry_run; then
+    print_plan
+    exit 0
+  fi
+  print_plan >&2
+  while read -r -u 3 option question; do
+    confirm "$question" "$option"
+  done 3< "$scratch/plan/questions"
+  "$@"
+  load_resources
+  [ "$(resource_ids)" = "$listed" ] || fail "the cluster's resources differ from those in the plan, so nothing was changed." \
+    "Check $(echo "$listed"$'\n'"$(resource_ids)" | sort | uniq -u | cut -d ' ' -f 1 | uniq | xargs), then run this command again."
+  : > "$scratch/plan/approved"
+}
+
+print_plan() {
+  echo 'Plan:'
+  grep . "$scratch/plan/sentences" || echo '  Nothing to change.'
+}
+
+# Prints what a plan depends on. States and attachments are left out, because they change while an instance boots.
+resource_ids() { { instances id && volumes id,broker && restore_volumes id,role; } | sort; }
+
+# confirm QUESTION [OPTION]: exits unless the user answers yes or gave OPTION (default: --yes).
+confirm() {
+  local option=${2:---yes} answer=''
+  exit_if_signed_out
+  if has_option "$option"; then return; fi
+  printf '%s [y/N] ' "$1" >&2
+  read -r answer || log
+  if [[ $answer = [yY]* ]]; then return; fi
+  if [ "$option" = none ]; then fail "cancelled. No option answers this question; to confirm, type y."; fi
+  fail "cancelled. To confirm without a prompt, pass $option."
+}
+
+# confirm_exception QUESTION: asks about something that the plan did not foresee, so --yes does not answer it.
+confirm_exception() { confirm "$1" none; }
+
+# verify CHECK ARGUMENT...: lists the resources again, and exits unless CHECK succeeds. CHECK sets `reason` when it fails. It gets several
+# tries, because changes appear with a delay (EC2 API reference, "Eventual consistency").
+verify() {
+  local try reason=''
+  for try in 1 2 3 4 5 6; do
+    load_resources
+    if "$@"; then return; fi
+    if ((try < 6)); then sleep 5; fi
+  done
+  fail "$name did not reach the planned state: $reason. ${advice:-Check $self status, then run this command again.}"
+}
+
+# verify_brokers [BROKERS]: every broker must have a running instance with its data volume. BROKERS must also run the rendered files.
+verify_brokers() {
+  local broker
+  verify have_volumes_attached
+  for broker in ${1-}; do verify runs_rendered_files "$broker"; done
+}
+
+have_volumes_attached() {
+  local broker instance
+  for broker in $BROKERS; do
+    instance=$(instances id "broker=$broker" state=running | xargs)
+    reason="broker $broker should have one running instance, but has ${instance:-none}"
+    [[ $instance && $instance != *' '* ]] || return
+    reason="$instance of broker $broker has no data volume attached"
+    [ "$(volumes id "broker=$broker" "instance=$instance")$(instances id "id=$instance" disk!=None)" ] || return
+#if has-backup
+    reason="the data volume of broker $broker is not tagged for backup"
+    [ -z "$(volumes id "broker=$broker" "backup!=$BACKUP_TAG")" ] || return
+#endif
+  done
+}
+
+runs_rendered_files() {
+  local instance
+  instance=$(require_instance "$1") || exit
+  reason=$(instance_difference "$1" "$instance") || exit
+  [ "$reason" ] || return 0
+  reason="$instance of broker $1 $reason"
+  return 1
+}

@@ -1,0 +1,121 @@
+import Catalog
+import Cluster
+import Delivery
+import Services
+import Text
+
+/// A condition that an `#if` line in the shell files of `cluster.sh` can test.
+package enum ScriptFeature: String, CaseIterable, Sendable {
+  // Facts about the cluster.
+  case advertisesAddresses = "advertises-addresses"
+  case alarms
+  case allZones = "all-zones"
+  case altersQuorum = "alters-quorum"
+  case cannotHold = "cannot-hold"
+  case claims
+  case clientUsers = "client-users"
+  case clusterID = "cluster-id"
+  case createsVolumes = "creates-volumes"
+  case deletesParameters = "deletes-parameters"
+  case dynamicAddresses = "dynamic-addresses"
+  case dynamicQuorum = "dynamic-quorum"
+  case findsClients = "finds-clients"
+  case fixedAddresses = "fixed-addresses"
+  case givenNetwork = "given-network"
+  case hasBackup = "has-backup"
+  case hasGroups = "has-groups"
+  case kafka23 = "kafka-2.3"
+  case latestImage = "latest-image"
+  case migrating
+  case oldHashes = "old-hashes"
+  case ownGroup = "own-group"
+  case restartsOnlyBroker = "restarts-only-broker"
+  case secured
+  case severalBrokers = "several-brokers"
+  case sshFromHere = "ssh-from-here"
+  case volumeIdentity = "volume-identity"
+
+  // The script includes the shell file of this name.
+  case backup
+  case bundle
+  case byHand = "by-hand"
+  case cloudformation
+  case dns
+  case earlierVolumes = "earlier-volumes"
+  case groups
+  case instances
+  case replicas
+  case roles
+  case securityGroup = "security-group"
+  case sharedAuthority = "shared-authority"
+  case stage
+  case stageGrowth = "stage-growth"
+  case stageMigration = "stage-migration"
+  case terraform
+  case topicChanges = "topic-changes"
+  case zookeeper
+  case zookeeperTools = "zookeeper-tools"
+
+  // The setting of this name has a value.
+  case backupKeyPolicy = "BACKUP_KEY_POLICY"
+  case ebsKeys = "EBS_KEYS"
+  case imageNames = "IMAGE_NAMES"
+  case pasted = "PASTED"
+  case privateZone = "PRIVATE_ZONE"
+  case profileAccount = "PROFILE_ACCOUNT"
+  case region = "REGION"
+  case stageNext = "STAGE_NEXT"
+  case stageQuestion = "STAGE_QUESTION"
+  case vpc = "VPC"
+
+  /// Whether the condition holds for a script with these shell files and settings.
+  func holds(for cluster: Cluster, stage: Stage?, parts: [String], settings: [ClusterScript.Setting]) -> Bool {
+    func value(of name: String) -> String { settings.first { $0.name.isSame(as: name) }?.value ?? "" }
+    switch self {
+    case .advertisesAddresses: return ClientExamples.listenerWithAddresses(of: cluster) != nil
+    case .alarms: return cluster.alarmReceiver != nil
+    case .allZones: return cluster.nodes.allSatisfy { $0.zone != nil }
+    case .altersQuorum: return stage?.change.altersQuorum == true
+    case .cannotHold:
+      // Deploying would replace a lost volume with a blank volume while other brokers are still down.
+      if cluster.launchForm == .terraform { return cluster.hasVolumeIdentity }
+      return cluster.launchForm == .cloudformation && cluster.claimsVolumes
+        && !cluster.launches.allSatisfy(\.canNameVolumes)
+    case .claims: return cluster.claimsVolumes
+    case .clientUsers: return !ClusterScript.clientUsers(of: cluster).isEmpty
+    case .clusterID: return cluster.givenID != nil
+    case .createsVolumes: return cluster.claimsVolumes && cluster.launchForm != .terraform
+    case .deletesParameters: return parts.contains("bundle") || parts.contains("shared-authority")
+    case .dynamicAddresses: return cluster.nodes.contains { $0.address == nil }
+    case .dynamicQuorum: return cluster.hasDynamicQuorum
+    case .findsClients:
+      return cluster.makesSecurityGroup && [.cloudformation, .launchTemplate].contains(cluster.launchForm)
+        && cluster.network.clients.isEmpty
+    case .fixedAddresses: return cluster.nodes.contains { $0.address != nil }
+    case .givenNetwork: return cluster.network.vpc != nil || cluster.nodes.contains { cluster.subnet(of: $0) != nil }
+    case .hasBackup: return cluster.backupDays != nil
+    case .hasGroups: return cluster.launchForm != .launchTemplate
+    case .kafka23: return cluster.release.version.begins(with: "5.3.")
+    case .latestImage: return cluster.launches.contains { $0.imageParameter != nil }
+    case .migrating: return cluster.migration.map { $0.stage >= .brokers } ?? false
+    case .oldHashes:
+      let hashes = value(of: ClusterScript.acceptedHashesName)
+      return hashes.includes(":launch:none") || hashes.includes(":launch:old-")
+    case .ownGroup: return cluster.needsOwnGroup
+    case .restartsOnlyBroker: return stage?.restartsOnlyBroker == true
+    case .secured: return cluster.isSecured
+    case .severalBrokers: return cluster.nodes.count > 1
+    case .sshFromHere: return ClusterScript.needsSSH(cluster)
+    case .volumeIdentity: return cluster.hasVolumeIdentity
+
+    case .backup, .bundle, .byHand, .cloudformation, .dns, .earlierVolumes, .groups, .instances, .replicas, .roles,
+      .securityGroup, .sharedAuthority, .stage, .stageGrowth, .stageMigration, .terraform, .topicChanges, .zookeeper,
+      .zookeeperTools:
+      return parts.contains(rawValue)
+
+    case .backupKeyPolicy, .ebsKeys, .imageNames, .pasted, .privateZone, .profileAccount, .region, .stageNext,
+      .stageQuestion, .vpc:
+      return !value(of: rawValue).isEmpty
+    }
+  }
+}
