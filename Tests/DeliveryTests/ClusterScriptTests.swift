@@ -25,7 +25,7 @@ import Testing
       """
       \(region)
       export LAB=$PWD/lab CLUSTER=\(name) PATH=\(Self.commands):$PATH PATIENCE=0 CALM=0 AWS_MAX_ATTEMPTS=1
-      \(hasTerraform ? "touch lab/terraform; export -f terraform; export TF_CLI_ARGS_apply='-auto-approve -no-color'" : "")
+      \(hasTerraform ? "export -f terraform; export TF_CLI_ARGS_apply='-auto-approve -no-color'" : "")
       draw() {
         if grep -q cloudformation cluster.yaml; then
           # As with a profile from `init`, the script looks up the VPC and its subnets.

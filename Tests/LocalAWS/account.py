@@ -55,6 +55,12 @@ class Account:
     def stack(self, name: str) -> Any:
         return next((stack for stack in list(self.backend("cloudformation").stacks.values()) if name in (stack.name, stack.stack_id)), None)
 
+    def template(self, url: str) -> str:
+        """The text of a CloudFormation template in S3."""
+        from moto.cloudformation import responses
+
+        return responses.get_stack_from_s3_url(template_url=url, account_id=self.number, partition="aws")
+
     def launch_template(self, name: str) -> Json:
         templates = list(self.backend("ec2").launch_templates.values())
         return next((template.latest_version().data for template in templates if name in (template.id, template.name)), {})

@@ -82,7 +82,8 @@ def resources(call: Call, account: Account) -> dict[str, list[str]]:
         case "autoscaling":
             return {"autoscalinggroup": values(r"AutoScalingGroupName|Tags\..*ResourceId")}
         case "cloudformation":
-            return {"stack": values("StackName") or [account.backend("cloudformation").change_sets[id].stack_name for id in values("ChangeSetName")]}
+            change_sets = account.backend("cloudformation").change_sets
+            return {"stack": values("StackName") or [change_sets[id].stack_name for id in values("ChangeSetName")]}
         case "cloudwatch":
             return {"alarm": values(r"AlarmNames?(\..*)?|ResourceARN")}
         case "dlm":
@@ -131,7 +132,7 @@ def dependent_requests(call: Call, names: dict[str, list[str]], account: Account
         yield Request("cloudformation:ListStacks")
     if operation in ("CreateStack", "UpdateStack", "CreateChangeSet", "DeleteStack"):
         stack = account.stack(names["stack"][0])
-        for template in values("TemplateBody") + ([stack.template] if stack else []):
+        for template in values("TemplateBody") + [*map(account.template, values("TemplateURL"))] + ([stack.template] if stack else []):
             yield from handlers.of_template(template, stack.name if stack else names["stack"][0], account)
     if operation == "CreateAutoScalingGroup":
         yield from account.requests("iam:CreateServiceLinkedRole", {}, {"iam:AWSServiceName": "autoscaling.amazonaws.com"})

@@ -30,6 +30,7 @@ def command_line():
     reuse_parsers(driver, clidriver)
     reuse_arguments(driver.session._events, clidriver.ServiceOperation)
     reuse_clients(driver.session)
+    reuse_templates()
     return driver
 
 
@@ -104,6 +105,14 @@ def reuse_clients(session):
         return clients[key]
 
     session.create_client = client
+
+
+def reuse_templates():
+    """`cloudformation deploy` needs a quarter of a second to parse a template, and only reads the result."""
+    from awscli.customizations.cloudformation import deploy
+
+    if hasattr(deploy, "yaml_parse"):
+        deploy.yaml_parse = functools.lru_cache(maxsize=32)(deploy.yaml_parse)
 
 
 def answer(connection, driver):

@@ -24,8 +24,6 @@ from policy import Json, is_allowed
 
 Application = Callable[[dict[str, Any], Any], Iterable[bytes]]
 
-# `aws cloudformation deploy` makes these calls before the first one that changes the stack.
-SERVED_WHEN_ASKING = {"CreateBucket", "DescribeStacks", "GetObject", "GetTemplateSummary", "PutObject"}
 # moto has no AWS managed policies, unless it loads all of them for every account.
 MANAGED_POLICY = {
     "AttachRolePolicy": "",
@@ -92,7 +90,7 @@ def guarded(moto: Application) -> Application:
                 with open(log, "a") as file:
                     file.writelines(f"{line}\n" for line in sorted(denied))
                 return refuse(environ, respond, service, "UnauthorizedOperation" if service == "ec2" else "AccessDenied", min(denied))
-        if is_asking and operation not in SERVED_WHEN_ASKING:
+        if is_asking:
             return refuse(environ, respond, service, "DryRunOperation", "The call would have been allowed.")
         if service == "iam" and b"iam%3A%3Aaws%3Apolicy" in body and (name := re.search(rb"Action=(\w+)", body)[1].decode()) in MANAGED_POLICY:
             respond("200 OK", [("Content-Type", "text/xml")])

@@ -138,6 +138,8 @@ package final class LocalAWS: Sendable {
         [ "${AWS_SESSION_TOKEN-}" ] || as_operator "${DENIED_CALLS%/*}"
         flock 9
         echo "$AWS_SESSION_TOKEN" > "$LOCAL_AWS/terraform-caller"
+        # Tell the stand-in of the nodes, if there is one, that they may have volumes to claim.
+        if [ "${LAB-}" ]; then trap ': > "$LAB/changed"' EXIT; fi
         TF_REATTACH_PROVIDERS=$PROVIDER env terraform "$@"
       ) 9> "$LOCAL_AWS/lock"
       terraform() { resident_terraform "$@"; }

@@ -10,22 +10,18 @@ DIRECTORY holds these commands:
 An AWS_ACCESS_KEY_ID of twelve digits selects the account with that number, which starts empty but for its default VPC.
 Any other key selects account 123456789012.
 """
-import functools
 import gc
 import gzip
 import importlib.util
 import json
 import os
 import pathlib
-import re
 import shutil
 import subprocess
 import sys
 import threading
 import time
-import types
 
-directory = sys.argv[1]
 checkout = pathlib.Path(__file__).parents[2]
 parts = checkout / "Tests/LocalAWS"
 sys.path.insert(0, str(parts))
@@ -34,19 +30,22 @@ sys.dont_write_bytecode = True
 gc.set_threshold(50_000, 1_000, 1_000)
 
 
-def serve_api():
+def start_api(directory: str) -> int:
+    """Serves the API in a thread, and returns its port."""
     # moto would otherwise load thousands of images and list them all for each query.
     os.environ["MOTO_AMIS_PATH"] = f"{directory}/images.json"
     os.environ["MOTO_DISABLE_GLOBAL_CORS"] = "true"
     with open(os.environ["MOTO_AMIS_PATH"], "w") as images:
         json.dump([{"ami_id": "ami-0123456789abcdef0", "architecture": "x86_64", "root_device_type": "ebs"}], images)
+    import change_sets
+    import shortcuts
     from gate import guarded
     from moto.server import DomainDispatcherApplication, create_backend_app
     from werkzeug.serving import WSGIRequestHandler, make_server
 
     WSGIRequestHandler.log_request = lambda *_: None
-    cache_routing()
-    look_up_tags_by_id()
+    shortcuts.install()
+    change_sets.install()
     keep_user_data()
     follow_latest_version()
     ignore_new_dependencies()
@@ -57,35 +56,10 @@ def serve_api():
     reject_removed_role()
     prefix_zone_ids()
     balance_groups()
+    obey_suspension()
     server = make_server("127.0.0.1", 0, guarded(DomainDispatcherApplication(create_backend_app)), threaded=True)
     threading.Thread(target=server.serve_forever, daemon=True).start()
-    print(server.port, flush=True)
-    sys.stdin.read()
-
-
-def cache_routing():
-    """moto lists its own directory and inspects a class with hundreds of methods for every request."""
-    from moto import backends
-    from moto.core import responses
-
-    modules = list(backends.list_of_moto_modules())
-    backends.list_of_moto_modules = lambda: modules
-    responses.method_names_from_class = functools.cache(responses.method_names_from_class)
-
-
-def look_up_tags_by_id():
-    """moto scans the tags of all resources to find those of one, so the time of a listing grows with the square of their number."""
-    from moto.ec2.models.tags import TagBackend
-
-    describe = TagBackend.describe_tags
-
-    def described(self, filters=None):
-        ids = (filters or {}).get("resource-id", [])
-        if len(ids) == 1 and re.fullmatch(r"[\w-]+", ids[0]):
-            self = types.SimpleNamespace(VALID_TAG_FILTERS=self.VALID_TAG_FILTERS, tags={ids[0]: self.tags.get(ids[0], {})})
-        return describe(self, filters)
-
-    TagBackend.describe_tags = described
+    return server.port
 
 
 def keep_user_data():
@@ -189,6 +163,24 @@ def balance_groups() -> None:
     FakeAutoScalingGroup.replace_autoscaling_group_instances = balanced
 
 
+def obey_suspension() -> None:
+    """A group replaces no instance while one of these processes is suspended (Auto Scaling user guide, "Suspend and resume processes")."""
+    from moto.autoscaling.models import AutoScalingBackend, FakeAutoScalingGroup
+
+    launch, resume = FakeAutoScalingGroup.replace_autoscaling_group_instances, AutoScalingBackend.resume_processes
+
+    def launched(self: FakeAutoScalingGroup, count_needed: int, propagated_tags: dict[str, str]) -> None:
+        if {"HealthCheck", "Launch", "ReplaceUnhealthy"}.isdisjoint(getattr(self, "_suspended_processes", [])):
+            launch(self, count_needed, propagated_tags)
+
+    def resumed(self: AutoScalingBackend, group_name: str, scaling_processes: list[str]) -> None:
+        resume(self, group_name, scaling_processes)
+        group = self.autoscaling_groups[group_name]
+        group.set_desired_capacity(group.desired_capacity)
+
+    FakeAutoScalingGroup.replace_autoscaling_group_instances, AutoScalingBackend.resume_processes = launched, resumed
+
+
 def keep_policies():
     """Store the policy of a stack's KMS key as text; moto cannot describe the key otherwise."""
     from moto.kms.models import Key
@@ -238,13 +230,13 @@ def installed_clis() -> dict[tuple[int, ...], str]:
     return {tuple(map(int, answer.split("."))): python for python, answer in answers.items() if answer}
 
 
-def write_command(name: str, line: str) -> None:
+def write_command(directory: str, name: str, line: str) -> None:
     path = pathlib.Path(directory, name)
     path.write_text(f"#!/bin/sh\n{line}\n")
     path.chmod(0o755)
 
 
-def newer_models() -> str:
+def newer_models(directory: str) -> str:
     """A directory with the Auto Scaling model of moto's botocore: Debian 12's CLI predates AvailabilityZoneDistribution."""
     package = pathlib.Path(importlib.util.find_spec("botocore").origin).parent
     model = next(package.glob("data/autoscaling/*/service-2.json*"))
@@ -254,15 +246,15 @@ def newer_models() -> str:
     return f"{directory}/models"
 
 
-def start_cli() -> subprocess.Popen[bytes]:
+def start_cli(directory: str) -> subprocess.Popen[bytes]:
     """Writes the commands of the directory, and starts the newest CLI."""
     clis, path = installed_clis(), f"{directory}/aws.socket"
     for version, python in clis.items():
-        models = f"AWS_DATA_PATH={newer_models()} " if (2,) < version < (2, 22) else ""
-        write_command(f"serve-cli-{'.'.join(map(str, version))}", f'{models}exec "{python}" "{parts}/cli.py" "$1"')
-    write_command("aws-alone", f'exec "{clis[max(clis)]}" -m awscli --endpoint-url "$AWS_ENDPOINT_URL" "$@"')
+        models = f"AWS_DATA_PATH={newer_models(directory)} " if (2,) < version < (2, 22) else ""
+        write_command(directory, f"serve-cli-{'.'.join(map(str, version))}", f'{models}exec "{python}" "{parts}/cli.py" "$1"')
+    write_command(directory, "aws-alone", f'exec "{clis[max(clis)]}" -m awscli --endpoint-url "$AWS_ENDPOINT_URL" "$@"')
     # A pyenv shim takes ten times as long to start as the Python behind it.
-    write_command("python3", f'exec "{sys.executable}" "$@"')
+    write_command(directory, "python3", f'exec "{sys.executable}" "$@"')
     cli = subprocess.Popen([f"{directory}/serve-cli-{'.'.join(map(str, max(clis)))}", path], stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL)
     subprocess.run([shutil.which("cc") or "clang", f"-DSOCKET={json.dumps(path)}", "-o", f"{directory}/aws", parts / "aws.c"], check=True)
     while not os.path.exists(path) and cli.poll() is None:
@@ -270,10 +262,16 @@ def start_cli() -> subprocess.Popen[bytes]:
     return cli
 
 
-os.mkdir(directory)
-cli = start_cli()
-try:
-    serve_api()
-finally:
-    cli.kill()
-    shutil.rmtree(directory)
+def main(directory: str) -> None:
+    os.mkdir(directory)
+    cli = start_cli(directory)
+    try:
+        print(start_api(directory), flush=True)
+        sys.stdin.read()
+    finally:
+        cli.kill()
+        shutil.rmtree(directory)
+
+
+if __name__ == "__main__":
+    main(sys.argv[1])
