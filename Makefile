@@ -15,17 +15,20 @@ static := $(if $(filter Linux,$(shell uname -s)),-Xswiftc -static-executable)
 
 profiles := $(basename $(notdir $(wildcard profiles/*.yaml)))
 
+# Kafka's jars take 1.1 GB, so the tests install them unasked only from a cache. Without them, the tests that run Kafka are skipped.
+cached-runtime := $(if $(KAFKA_RUNTIME_CACHE),kafka-runtime)
+
 PREFIX ?= /usr/local
 share = $(DESTDIR)$(PREFIX)/share
 
 .PHONY: render test test-all dist-test boot-test release-test metrics-test aws-test plain test-build build install dist lint format schema \
-  goldens tables bench clean
+  goldens tables kafka-runtime bench clean
 
 render: plain ## render the shipped profiles into output/
 	$(plain) render $(profiles)
 
 # The linters use the core that the build leaves idle while it links or compiles a single module.
-test: ## run the linters and all tests except those in Tests/slow-suites.txt
+test: $(cached-runtime) ## run the linters and all tests except those in Tests/slow-suites.txt
 	Scripts/install-packages test
 	Scripts/install-prometheus
 	$(MAKE) --no-print-directory --jobs=2 lint test-build
@@ -35,7 +38,7 @@ test: ## run the linters and all tests except those in Tests/slow-suites.txt
 test-all: test ## run `make test`, then the slow suites
 	Scripts/run-tests --skip-build --slow
 
-dist-test: dist test-build ## compare the executable that `make dist` packs with the debug build, and run the command-line tests on it
+dist-test: dist test-build $(cached-runtime) ## compare the executable that `make dist` packs with the debug build, and run the command-line tests on it
 	Scripts/install-packages test
 	Scripts/install-prometheus
 	Scripts/install-python-tools
@@ -46,12 +49,12 @@ dist-test: dist test-build ## compare the executable that `make dist` packs with
 	PROGRAM=$(abspath $(unpacked)) LOG=.build/test-dist.log Scripts/run-tests --skip-build --fast --filter '^CommandTests\.'
 
 # SCENARIOS: scenario names, or `fast` for those that CI runs. The default is all of them.
-boot-test: plain ## boot the profiles in virtual machines (needs root; SCENARIOS="reboot power-cut" or fast)
+boot-test: plain $(cached-runtime) ## boot the profiles in virtual machines (needs root; SCENARIOS="reboot power-cut" or fast)
 	Scripts/install-packages boot-test
 	Tests/Boot/run $(SCENARIOS) | tee .build/boot-test.log
 
 # RELEASES: versions. The default is the newest of every release line, followed by whole clusters and the distribution tests.
-release-test: plain ## start Kafka of every release line under Docker, and test the packages (needs root)
+release-test: plain $(cached-runtime) ## start Kafka of every release line under Docker, and test the packages (needs root)
 	Scripts/install-packages release-test
 	Tests/Boot/releases $(RELEASES)
 	$(if $(RELEASES),,Tests/Boot/clusters)
@@ -61,13 +64,18 @@ release-test: plain ## start Kafka of every release line under Docker, and test 
 	$(if $(RELEASES),,Tests/Distribution/run)
 
 # CASES: releases with their metadata mode, such as 8.3.0=kraft. The default is the four that differ most.
-metrics-test: plain ## monitor real Kafka with Prometheus, and check that each alert fires and resolves (needs root; 30 minutes)
+metrics-test: plain kafka-runtime ## monitor real Kafka with Prometheus, and check that each alert fires and resolves (needs root; 30 minutes)
 	Scripts/install-packages metrics-test
 	Scripts/install-prometheus
 	Tests/Boot/metrics $(CASES)
 
 aws-test: plain ## test on real AWS in your account (costs money and asks first; AWS_REGION, INSTANCE_TYPE)
 	Tests/AWS/run
+
+# KAFKA_RUNTIME_CACHE, KAFKA_RUNTIME_DIR and MAVEN_REPOSITORY: see Tests/KafkaRuntime/install.
+kafka-runtime: ## download the jars of every Kafka release, for the tests that run real Kafka (1.1 GB on disk)
+	Scripts/install-packages kafka-runtime
+	Tests/KafkaRuntime/install
 
 plain: ## build the debug executable
 	Scripts/install-packages build
@@ -115,7 +123,7 @@ goldens: test-build ## regenerate Tests/Goldens and the tables in docs/findings.
 	  --filter 'GoldenTests|StepTableTests|^(Profile|Cluster|Compose|Change)Tests\.'
 	RENEW_GOLDENS=1 Scripts/run-tests --skip-build --filter FindingTableTests
 
-tables: test-build ## regenerate the tables of broker properties, topic settings and instance types from Kafka's jars and moto's data
+tables: test-build kafka-runtime ## regenerate the tables of broker properties, topic settings and instance types from Kafka's jars and moto's data
 	RENEW_GOLDENS=1 Scripts/run-tests --skip-build --filter 'BrokerPropertyTableTests|TopicSettingTests|InstanceTypeTests'
 
 bench: build ## run the benchmark

@@ -114,7 +114,7 @@ import Testing
     #expect(version.next.description == next && version < version.next)
   }
 
-  @Test(.enabled(if: ReleaseParser.runtime != nil, "needs kafka-runtime beside the package, Java, Python and zstd"))
+  @Test(.enabled(if: ReleaseParser.runtime != nil, "needs Kafka's jars: make kafka-runtime"))
   func `the table matches Kafka's jars; make tables regenerates it`() throws {
     let rows = try ReleaseParser.shared.brokerProperties()
     for (name, isRelation) in [("broker-properties", false), ("broker-property-relations", true)] {

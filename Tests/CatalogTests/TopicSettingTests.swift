@@ -12,7 +12,7 @@ import Testing
     #expect(!names(3, 5).contains("local.retention.ms") && names(3, 6).contains("local.retention.ms"))
   }
 
-  @Test(.enabled(if: ReleaseParser.runtime != nil, "needs kafka-runtime beside the package, Java, Python and zstd"))
+  @Test(.enabled(if: ReleaseParser.runtime != nil, "needs Kafka's jars: make kafka-runtime"))
   func `the table matches Kafka's jars; make tables regenerates it`() throws {
     try expectTable("topic-settings", try ReleaseParser.shared.topicSettings().map { "\($0)\n" }.joined())
   }

@@ -5,10 +5,10 @@ import Testing
 @Suite(.waiting) struct ExtendsTests {
   @Test func `a base path is relative to the extending file, not the working directory`() throws {
     let scratch = try Scratch()
-    try scratch.write(try scratch.read("profiles/prod.yaml"), to: "shared/bases/prod.yaml")
-    try scratch.write("extends: bases/prod.yaml\nnodes: {count: 5}\n", to: "shared/five.yaml")
-    try scratch.write("extends: ../shared/five.yaml\ncluster: mine\n", to: "team/mine.yaml")
-    for (folder, path) in [("", "team/mine.yaml"), ("team", "mine.yaml"), ("shared/bases", "../../team/mine.yaml")] {
+    try scratch.write(try scratch.read("profiles/prod.yaml"), to: "common/bases/prod.yaml")
+    try scratch.write("extends: bases/prod.yaml\nnodes: {count: 5}\n", to: "common/five.yaml")
+    try scratch.write("extends: ../common/five.yaml\ncluster: mine\n", to: "team/mine.yaml")
+    for (folder, path) in [("", "team/mine.yaml"), ("team", "mine.yaml"), ("common/bases", "../../team/mine.yaml")] {
       let outcome = try scratch.run(["render", path, "--output", "out"], in: folder)
       #expect(outcome.status == 0)
       #expect(try scratch.names("\(folder)/out/mine").count == 12)

@@ -6,14 +6,6 @@ import Testing
 ///
 /// VerificationTests covers the rest with recorded responses.
 @Suite(.waiting) struct VerifyTests {
-  /// The directory with the JARs of every Kafka version, or nil if it or a required tool is missing.
-  private static let runtime: String? = {
-    let folder = Scratch.checkout.appending(path: "../shared/kafka-runtime").standardizedFileURL.path
-    let commands = ["java", "python3", "zstd", "kcat", "curl", "ip"]
-    return FileManager.default.fileExists(atPath: "\(folder)/runtime.py") && commands.allSatisfy(isInstalled)
-      ? folder : nil
-  }()
-
   /// Starts a combined broker and controller, with a private network and hosts file that disappear when the script
   /// exits.
   private static let broker = """
@@ -32,7 +24,7 @@ import Testing
     log.dirs=data
     END
     classes=$(/usr/bin/python3 -Bc 'import sys; sys.path.insert(0, sys.argv[1]); import runtime
-    print(*runtime.jars(runtime.kafka_of("8.3.0")), sep=":")' "$RUNTIME")
+    print(*runtime.class_path(runtime.kafka_version("8.3.0")), sep=":")' "$CHECKOUT/Tests/KafkaRuntime")
     # Write what kafka-storage format would, to avoid starting another JVM.
     mkdir data
     # Use tmpfs, because the local disk may be full.
@@ -43,8 +35,8 @@ import Testing
 
   @Test(
     .enabled(
-      if: canMount && runtime != nil,
-      "needs root, kafka-runtime beside the package, Java, Python, zstd, kcat, curl and ip"
+      if: canMount && ReleaseParser.runtime != nil && ["kcat", "curl", "ip"].allSatisfy(isInstalled),
+      "needs root, kcat, curl, ip and Kafka's jars: make kafka-runtime"
     )
   )
   func `a real broker matches its own profile and no other`() throws {
@@ -75,10 +67,7 @@ import Testing
     )
     let outcome = try scratch.shell(
       "unshare --mount --net --pid --fork --kill-child bash script",
-      environment: [
-        "RUNTIME": Self.runtime ?? "",
-        "KAFKA_RUNTIME": ProcessInfo.processInfo.environment["KAFKA_RUNTIME"] ?? "/var/tmp/kafka-runtime",
-      ]
+      environment: ["CHECKOUT": Scratch.checkout.path, "KAFKA_RUNTIME_DIR": ReleaseParser.runtime?.path ?? ""]
     )
     #expect(
       outcome.output == """

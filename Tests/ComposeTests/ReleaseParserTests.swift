@@ -6,7 +6,7 @@ import Testing
 
 @Suite(
   .waiting,
-  .enabled(if: ReleaseParser.runtime != nil, "needs kafka-runtime beside the package, Java, Python and zstd")
+  .enabled(if: ReleaseParser.runtime != nil, "needs Kafka's jars: make kafka-runtime")
 )
 struct ReleaseParserTests {
   private static let metadata = ["LOCAL_IPV4": "10.0.1.11", "PUBLIC_HOSTNAME": "ec2-203-0-113-5.example.com"]

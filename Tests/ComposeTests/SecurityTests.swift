@@ -55,7 +55,7 @@ import Testing
   /// variables.
   private static let foreign: Set<String> = ["super.users", "confluent.support.metrics.enable", "heap.opts", "opts"]
 
-  @Test(.enabled(if: ReleaseParser.runtime != nil, "needs kafka-runtime beside the package"), arguments: cases)
+  @Test(.enabled(if: ReleaseParser.runtime != nil, "needs Kafka's jars: make kafka-runtime"), arguments: cases)
   func `Kafka and ZooKeeper of every release line accept a secured environment and know all its properties`(_ one: Case)
     throws
   {

@@ -1,19 +1,22 @@
 package import Foundation
 package import Synchronization
 
-/// The configuration parsers of real Kafka and ZooKeeper releases, from the jars in `../shared/kafka-runtime`.
+/// The configuration parsers of real Kafka and ZooKeeper releases, from the jars of Tests/KafkaRuntime.
 ///
 /// One process serves all tests, because Java takes longer to start than to answer.
 package enum ReleaseParser {
-  /// The directory of the jars, or nil if it, Java, Python or zstd is missing.
+  /// The directory in which `make kafka-runtime` installed the jars, or nil if they, Java or Python are missing.
   package static let runtime: URL? = {
-    let package = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-      .deletingLastPathComponent()
-    let directory = package.appending(path: "../shared/kafka-runtime").standardizedFileURL
-    let hasAll =
-      FileManager.default.fileExists(atPath: directory.appending(path: "runtime.py").path)
-      && isInstalled("java") && isInstalled("python3") && isInstalled("zstd")
-    return hasAll ? directory : nil
+    let configured = ProcessInfo.processInfo.environment["KAFKA_RUNTIME_DIR"] ?? ""
+    let directory = URL(
+      filePath: configured.isEmpty ? ".build/kafka-runtime" : configured,
+      relativeTo: Scratch.checkout
+    )
+    let isCurrent = FileManager.default.contentsEqual(
+      atPath: directory.appending(path: "installed.txt").path,
+      andPath: Scratch.checkout.appending(path: "Tests/KafkaRuntime/jars.txt").path
+    )
+    return isCurrent && isInstalled("java") && isInstalled("python3") ? directory : nil
   }()
 
   /// The shared process, which exits with the tests.
@@ -42,7 +45,7 @@ package enum ReleaseParser {
       let process = Process()
       let program = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "release_parser.py").path
       process.executableURL = URL(filePath: "/usr/bin/python3")
-      process.arguments = [program, ReleaseParser.runtime?.path ?? ""]
+      process.arguments = [program]
       process.standardInput = questions
       process.standardOutput = answers
       try process.run()

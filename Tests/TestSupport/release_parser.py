@@ -1,7 +1,7 @@
-"""Checks container environments with the real configuration parser of a release: release_parser.py RUNTIME
+"""Checks container environments with the real configuration parser of a release: release_parser.py
 
 Each input line is {"release": …, "component": "kafka" or "zookeeper", "environment": {…}};
-each output line is `accepted …` or `refused: REASON`. RUNTIME is the kafka-runtime directory. One JVM serves all requests.
+each output line is `accepted …` or `refused: REASON`. One JVM serves all requests.
 For the component "definitions", the output is the table of broker properties, with tabs between its rows.
 For "topic-definitions", it is the table of topic settings.
 """
@@ -14,12 +14,9 @@ import sys
 import tempfile
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, sys.argv[1])
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "KafkaRuntime"))
+import confluent  # noqa: E402
 import runtime  # noqa: E402
-
-answers = os.fdopen(os.dup(1), "w", encoding="utf-8")
-os.dup2(2, 1)  # keep the output of unpacking the jars out of the answers
-
 
 # The properties that `entrypoint` lacks, from zookeeper.properties.template in github.com/confluentinc/kafka-images.
 TLS = {"SERVER_CNXN_FACTORY": "serverCnxnFactory", "AUTH_PROVIDER_X509": "authProvider.x509", "SSL_QUORUM": "sslQuorum",
@@ -36,15 +33,14 @@ def printed(rules, environment):
     with tempfile.NamedTemporaryFile("w") as settings:
         settings.write("".join(f"{name}={value}\n" for name, value in rules))
         settings.flush()
-        return subprocess.run([str(runtime.here / "entrypoint"), "--print-properties"], capture_output=True, text=True,
-                              env={"PATH": os.environ["PATH"], **dict(environment), "STAND_IN": settings.name})
+        return subprocess.run([str(runtime.here / "image/entrypoint"), "--print-properties"], capture_output=True, text=True,
+                              env={"PATH": os.environ["PATH"], **dict(environment), "ENTRYPOINT_SETTINGS": settings.name})
 
 
 def properties(release, component, settings, directory):
     """Writes the properties file that the release's image would generate from these variables and its own."""
-    own = dict(variable.split("=", 1) for variable in runtime.environment(release, component))
-    environment = {name: value for name, value in (own | settings).items() if value is not None}
-    rules = dict(runtime.rules(release), RELEASE="", COMPONENT=component)
+    environment = {name: value for name, value in (confluent.environment(release, component) | settings).items() if value is not None}
+    rules = confluent.entrypoint_settings(release, component) | {"RELEASE": ""}
     answer = printed(tuple(rules.items()), tuple(environment.items()))
     if answer.returncode:
         raise ValueError(answer.stderr.strip())
@@ -66,7 +62,7 @@ def properties(release, component, settings, directory):
 def table(ask, component):
     """Yields each definition with its range of Kafka versions, left open if the newest has it. In a relation's row the range comes first."""
     rows, previous = {}, None
-    for kafka in runtime.KAFKA.values():
+    for kafka in runtime.KAFKA_VERSIONS.values():
         version = kafka.rpartition(".")[0]
         for definition in ask(component, "", kafka).split("\t"):
             words = definition.split(" ")
@@ -83,15 +79,15 @@ def table(ask, component):
             yield f"{versions} {definition}" if "<" in definition else " ".join([name, kind, versions, *values])
 
 
+sys.stdout.reconfigure(encoding="utf-8")
 with tempfile.TemporaryDirectory() as scratch:
-    logging = pathlib.Path(scratch, "log4j.properties")
-    logging.write_text("log4j.rootLogger=OFF\nrootLogger.level=OFF\n")
+    logging = runtime.here / "no-logging.properties"
     program = pathlib.Path(__file__).with_name("ReleaseParser.java")
     java = subprocess.Popen(["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", f"-Dlog4j.configuration=file:{logging}", f"-Dlog4j2.configurationFile={logging}",
                              str(program)], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 
     def ask(component, file, kafka):
-        jars = runtime.jars(kafka, "zookeeper" if component == "zookeeper" else "kafka")
+        jars = runtime.class_path(kafka, "zookeeper" if component == "zookeeper" else "kafka")
         java.stdin.write(f"{component}\t{file}\t{':'.join(map(str, jars))}\n")
         java.stdin.flush()
         return java.stdout.readline().strip()
@@ -106,8 +102,8 @@ with tempfile.TemporaryDirectory() as scratch:
                 answer = "\t".join(table(ask, component))
             else:
                 file = properties(release, component, question["environment"], directory)
-                answer = ask(component, file, runtime.kafka_of(release))
+                answer = ask(component, file, runtime.kafka_version(release))
         except ValueError as refused:
             answer = "refused: " + " ".join(str(refused).split())
-        print(answer, file=answers, flush=True)
+        print(answer, flush=True)
     java.stdin.close()

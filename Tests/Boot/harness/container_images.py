@@ -1,6 +1,6 @@
-"""Container images for the fake registry: real Kafka if ../shared/kafka-runtime is available, otherwise none.
+"""Container images for the fake registry: real Kafka if the jars of Tests/KafkaRuntime are installed, otherwise none.
 
-Services that kafka-runtime does not build (Schema Registry, REST Proxy, ksqlDB, Kafka Manager) are replaced by a small web
+Services that it does not build (Schema Registry, REST Proxy, ksqlDB, Kafka Manager) are replaced by a small web
 server on the same port. That shows whether the node starts the container, but not whether the service works.
 """
 import functools
@@ -18,7 +18,7 @@ import urllib.request
 from dataclasses import dataclass
 
 from .disk_image import mirrors
-from .places import cache, kafka_runtime, sh
+from .places import cache, has_kafka_runtime, kafka_runtime, sh
 
 MEDIA_TYPE = "application/vnd.docker."
 REAL = re.compile(r"confluentinc/cp-(?:kafka|zookeeper|server):([\d.]+)$")
@@ -27,16 +27,6 @@ REAL = re.compile(r"confluentinc/cp-(?:kafka|zookeeper|server):([\d.]+)$")
 # Speeds up an emulated JVM without changing Kafka's behavior, by disabling the C2 compiler, bytecode verification of Kafka's
 # jars, and shared-memory performance counters.
 EMULATED = "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-UsePerfData"
-
-# kafka-runtime's version omits the `-server` argument that Kafka's own bin/zookeeper-shell.sh passes.
-ZOOKEEPER_SHELL = """#!/bin/bash
-exec /opt/java/bin/java -Xmx256M ${KAFKA_OPTS-} -cp '/usr/share/java/kafka/*' org.apache.zookeeper.ZooKeeperMain -server "$@"
-"""
-
-# Confluent's images get printenv from their base image; kafka-runtime's images do not have it.
-PRINTENV = """#!/bin/bash
-[ "${!1+set}" ] && echo "${!1}"
-"""
 
 
 @dataclass
@@ -51,7 +41,7 @@ class Blob:
 
 def images_for(composes, emulated):
     """The registry's content, by digest and by name:tag, for the images of these compose files."""
-    if not (kafka_runtime / "make-images").exists():
+    if not has_kafka_runtime:
         return {}
     content, names = dict(compose_image()), {}
     for compose in composes:
@@ -69,9 +59,10 @@ def images_for(composes, emulated):
 
 
 def saved_images(release, emulated):
-    """Returns the registry content for a release's images, building them with kafka-runtime unless they are cached."""
+    """Returns the registry content for a release's images, building them unless they are cached."""
     options = [f"--jvm-options={EMULATED}"] if emulated else []
-    folder = cache / "container-images" / hashlib.sha256(repr(options).encode()).hexdigest()[:12]
+    sources = [path.read_bytes() for path in sorted(kafka_runtime.rglob("*")) if path.is_file() and path.suffix != ".pyc"]
+    folder = cache / "container-images" / hashlib.sha256(repr([options, sources]).encode()).hexdigest()[:12]
     tar = folder / f"cp-{release}.tar"
     if not tar.exists():
         print(f"building container images of Kafka for release {release}", file=sys.stderr, flush=True)
@@ -83,10 +74,11 @@ def saved_images(release, emulated):
             return archive.extractfile(name).read()
         for image in json.loads(read("manifest.json")):
             config, layers = json.loads(read(image["Config"])), [read(layer) for layer in image["Layers"]]
-            tools = tool_layer(layers if emulated else [])
-            config["rootfs"]["diff_ids"].append(Blob(tools).digest)
+            if emulated:
+                layers.append(emulated_tool_layer(layers))
+                config["rootfs"]["diff_ids"].append(Blob(layers[-1]).digest)
             for name in image["RepoTags"]:
-                add(content, name, json.dumps(config).encode(), [*layers, tools])
+                add(content, name, json.dumps(config).encode(), layers)
     return content
 
 
@@ -151,16 +143,14 @@ def put(archive, name, data, mode):
     archive.addfile(entry, io.BytesIO(data))
 
 
-def tool_layer(emulated):
-    """Builds a layer with zookeeper-shell, printenv, and the Kafka tools from the `emulated` layers patched to use EMULATED.
+def emulated_tool_layer(layers):
+    """Builds a layer with the Kafka tools from `layers`, patched to use EMULATED.
 
     The options must be in the scripts, because nodes run Kafka's tools without the image's environment.
     """
     buffer = io.BytesIO()
     with tarfile.open(fileobj=buffer, mode="w") as archive:
-        put(archive, "usr/bin/zookeeper-shell", ZOOKEEPER_SHELL.encode(), 0o755)
-        put(archive, "usr/bin/printenv", PRINTENV.encode(), 0o755)
-        for layer in emulated:
+        for layer in layers:
             with tarfile.open(fileobj=io.BytesIO(layer)) as files:
                 for tool in files:
                     if tool.isfile() and tool.name.startswith("usr/bin/kafka-"):

@@ -6,7 +6,7 @@ import shutil
 import subprocess
 
 from .machine import PATIENCE, Failed
-from .places import kafka_runtime
+from .places import has_kafka_runtime, kafka_runtime
 
 
 # The option for the client properties file, for tools that do not use --command-config.
@@ -14,7 +14,7 @@ SETTINGS = {"kafka-console-consumer": "--consumer.config", "kafka-verifiable-pro
 
 
 class Client:
-    """Runs a release's Kafka command-line tools, from kafka-runtime or PATH, on the machines' network.
+    """Runs a release's Kafka command-line tools, from Tests/KafkaRuntime or PATH, on the machines' network.
 
     For a secured cluster, `settings` is the client properties file.
     """
@@ -25,7 +25,7 @@ class Client:
     def tool(self, name, *arguments):
         if self.settings:
             arguments = [*arguments, SETTINGS.get(name, "--command-config"), str(self.settings)]
-        if (kafka_runtime / "kafka").exists():
+        if has_kafka_runtime:
             return [str(kafka_runtime / "kafka"), self.release, name, *arguments]
         found = shutil.which(name) or shutil.which(name + ".sh")
         if not found:
@@ -57,7 +57,7 @@ class Client:
 
     def produce(self, topic, count, rate=-1, prefix=0):
         """Starts a producer that waits for all replicas; see `acknowledged`."""
-        # In older releases this tool has no --bootstrap-server option, and kafka-runtime's builds lack a jar it needs.
+        # In older releases this tool has no --bootstrap-server option, and their class paths lack a jar that it needs.
         # Use a newer tool, which works with brokers since Kafka 0.10.
         newer = Client(self.release if int(self.release.split(".")[0]) > 6 else "6.2.0", self.bootstrap, self.settings)
         return subprocess.Popen(newer.tool("kafka-verifiable-producer", "--bootstrap-server", self.bootstrap, "--topic", topic,
@@ -124,4 +124,4 @@ def longest_pause(said):
 
 def available():
     """Whether this machine has Kafka's tools."""
-    return (kafka_runtime / "kafka").exists() or bool(shutil.which("kafka-topics") or shutil.which("kafka-topics.sh"))
+    return has_kafka_runtime or bool(shutil.which("kafka-topics") or shutil.which("kafka-topics.sh"))

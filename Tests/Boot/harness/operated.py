@@ -15,11 +15,11 @@ import time
 
 import yaml
 
-from . import container_images, nodes, places, profile, shell
+from . import nodes, places, profile, shell
 from .places import sh
 
 SMALL = {"KAFKA_HEAP_OPTS": "-Xmx256m", "KAFKA_JVM_PERFORMANCE_OPTS": "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"}
-# The image's directory of start scripts, and the tools that kafka-runtime's images lack.
+# The image's directory of start scripts, and the tools that the images of Tests/KafkaRuntime lack.
 SCRIPTS = "etc/confluent/docker"
 TOOLS = {"kafka-features": "org.apache.kafka.tools.FeatureCommand", "zookeeper-security-migration": "kafka.admin.ZkSecurityMigrator"}
 # The boot steps that run here, before and after Kafka starts.
@@ -197,7 +197,6 @@ class Cluster:
             (root / "var/tmp").mkdir(parents=True, exist_ok=True)
             topics = (root / "usr/bin/kafka-topics").read_text()
             files = {f"usr/bin/{tool}": re.sub(r"\S+TopicCommand", main, topics) for tool, main in TOOLS.items()}
-            files |= {"usr/bin/zookeeper-shell": container_images.ZOOKEEPER_SHELL, "usr/bin/printenv": container_images.PRINTENV}
             files[f"{SCRIPTS}/configure"] = f"#!/bin/bash\n/{SCRIPTS}/run --print-properties > /etc/kafka/kafka.properties\n"
             files[f"{SCRIPTS}/launch"] = (root / SCRIPTS / "run").read_text().replace("/usr/bin/kafka-storage", "true")
             for path, text in files.items():

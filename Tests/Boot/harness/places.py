@@ -2,6 +2,7 @@
 import os
 import pathlib
 import subprocess
+import sys
 
 checkout = pathlib.Path(__file__).resolve().parents[3]
 cache = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache") / "kafka-cloud-init"
@@ -11,9 +12,13 @@ program = pathlib.Path(os.environ.get("PROGRAM") or checkout / ".build" / "debug
 RELEASED = "a0ca915"
 guest = pathlib.Path(__file__).parent / "guest"
 
-# Builds images that run real Kafka under Confluent's image names, and provides Kafka's command-line tools. If it is
-# missing, Confluent's own images are pulled from their registry.
-kafka_runtime = checkout.parent / "shared" / "kafka-runtime"
+# Builds images that run real Kafka under Confluent's image names, and provides Kafka's command-line tools. If its jars are not
+# installed, Confluent's own images are pulled from their registry.
+kafka_runtime = checkout / "Tests" / "KafkaRuntime"
+sys.path.append(str(kafka_runtime))
+import runtime  # noqa: E402
+
+has_kafka_runtime = runtime.is_installed()
 
 
 def released_program():

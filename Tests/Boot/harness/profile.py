@@ -12,7 +12,7 @@ import tempfile
 import yaml
 
 from . import container_images, security
-from .places import checkout, kafka_runtime, program, released_program, sh
+from .places import checkout, has_kafka_runtime, program, released_program, sh
 
 
 KAFKA = ("zookeeper", "controller", "broker")
@@ -68,7 +68,7 @@ class Node:
 
     def for_lab(self, user_data):
         """The user-data with the digest of the lab's stand-in for the Compose image."""
-        if not kafka_runtime.exists():
+        if not has_kafka_runtime:
             return user_data
         digest = container_images.compose_image()[container_images.COMPOSE].digest
         text = re.sub(rb"(docker/compose-bin:\S+?@)sha256:\w+", rb"\1" + digest.encode(), gzip.decompress(user_data) if self.is_gzip else user_data)
@@ -124,7 +124,7 @@ class Profile:
         if len(self.nodes) > 1:
             times = PATIENT[next(keeper for keeper in PATIENT if keeper in self.nodes[0].services)]
             options += [word for name, milliseconds in times.items() for word in ("--set", f"broker.{name}={milliseconds}")]
-        if kafka_runtime.exists():
+        if has_kafka_runtime:
             # The fake repository cannot contain the real branch's commit.
             with tempfile.TemporaryDirectory() as tree:
                 options += ["--set", f"checkout.commit={stand_in(self.nodes[0], tree)}"]
@@ -160,7 +160,7 @@ class Profile:
 
 def repositories(profiles, folder):
     """Creates fakes of the repositories that the nodes check out. Returns None if the real ones are used."""
-    if not kafka_runtime.exists():
+    if not has_kafka_runtime:
         return None
     for node in {(node.REPOSITORY, node.DIRECTORY): node for profile in profiles for node in profile.nodes}.values():
         bare = pathlib.Path(folder, "/".join(node.REPOSITORY.removesuffix(".git").split("/")[-2:]))

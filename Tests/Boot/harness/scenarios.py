@@ -199,7 +199,7 @@ def yum(lab: Lab) -> Machine:
     need_client()
     compose = container_images.current_compose()
     if not compose or not lab.internet.images:
-        raise Skipped("needs micromamba, which installs Compose, and kafka-runtime")
+        raise Skipped("needs micromamba, which installs Compose, and Kafka's jars: make kafka-runtime")
     images = [container_images.compose_image(), container_images.compose_image(compose)]
     lab.internet.images |= images[1]
     usual, current = (image[container_images.COMPOSE].digest.encode() for image in images)
