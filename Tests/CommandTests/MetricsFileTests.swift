@@ -6,7 +6,7 @@ import Testing
 @Suite(.waiting) struct MetricsFileTests {
   private static let promtool = Scratch.checkout.appending(path: ".build/prometheus/usr/bin/promtool").path
   private static let hasPromtool = FileManager.default.isExecutableFile(atPath: promtool)
-  private static let checkBoard = Scratch.checkout.appending(path: "../shared/grafana/check-board").path
+  private static let checkDashboard = Scratch.checkout.appending(path: "Tests/Grafana/check-dashboard").path
 
   private func rendered(_ more: String = "services: [zookeeper, broker]") throws -> Scratch {
     let scratch = try Scratch()
@@ -93,9 +93,9 @@ import Testing
     )
   }
 
-  @Test(.enabled(if: FileManager.default.isExecutableFile(atPath: checkBoard), "no ../shared/grafana"))
+  @Test(.enabled(if: works("/usr/bin/python3 -c 'import jsonschema'"), "needs python3-jsonschema"))
   func `Grafana knows every field of the dashboard`() throws {
-    let outcome = try rendered().shell("\"$CHECK\" output/watched/board.json", environment: ["CHECK": Self.checkBoard])
+    let outcome = try rendered().execute([Self.checkDashboard, "output/watched/board.json"])
     #expect(outcome.status == 0, "\(outcome.output)\(outcome.errors)")
   }
 }
