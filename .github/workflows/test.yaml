@@ -8,13 +8,28 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    container: swift:6.3-bookworm
-    timeout-minutes: 90
+    container:
+      image: swift:6.3-bookworm
+      # The disk tests mount file systems and create loop devices.
+      options: --privileged
+      volumes:
+        # Otherwise the container does not see the device files of new loop devices and their partitions.
+        - /dev:/dev
+        # The upper directory of an overlay cannot be on the container's own overlay.
+        - /var/tmp:/var/tmp
+    timeout-minutes: 120
+    env:
+      KAFKA_RUNTIME_CACHE: /var/cache/kafka-jars
     steps:
       - run: apt-get update -q && apt-get install -q -y --no-install-recommends git make
       - uses: actions/checkout@v4
       # In the container the workspace belongs to another user, which git rejects by default.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/cache@v4
+        with:
+          path: ${{ env.KAFKA_RUNTIME_CACHE }}
+          key: kafka-jars-${{ hashFiles('Tests/KafkaRuntime/jars.txt') }}
+          restore-keys: kafka-jars-
       - run: make test-all dist-test
       - run: Scripts/check-skips --allow .github/allowed-skips.txt .build/lint.log .build/test.log .build/test-slow.log .build/test-dist.log
   boot:

@@ -16,8 +16,9 @@ import Testing
 
   @Test(arguments: [
     (#"✔ Test "nothing is skipped" passed after 0.1 seconds."#, true, true),
-    (#"➜ Test "a disk is formatted" skipped: "needs root and overlayfs: ""#, false, true),
-    (#"➜ Suite DiskTests skipped: "needs root and overlayfs: ""#, false, true),
+    (#"➜ Test "a disk is formatted" skipped: "needs root and overlayfs: ""#, false, false),
+    (#"➜ Test "the module is valid" skipped: "needs Terraform""#, false, true),
+    (#"➜ Suite ToolTests skipped: "needs Terraform""#, false, true),
     (#"➜ Test "terraform needs root" skipped: "needs jq""#, false, false),
     (#"➜ Test "terraform is disabled" skipped."#, false, false),
     ("skipped  late-volume            no Kafka client on this machine", false, false),
