@@ -21,7 +21,7 @@ cached-runtime := $(if $(KAFKA_RUNTIME_CACHE),kafka-runtime)
 PREFIX ?= /usr/local
 share = $(DESTDIR)$(PREFIX)/share
 
-.PHONY: render test test-all dist-test boot-test release-test metrics-test aws-test plain test-build build install dist lint format schema \
+.PHONY: render test test-all dist-test boot-test release-test metrics-test fault-test aws-test plain test-build build install dist lint format schema \
   goldens tables kafka-runtime bench clean
 
 render: plain ## render the shipped profiles into output/
@@ -68,6 +68,16 @@ metrics-test: plain kafka-runtime ## monitor real Kafka with Prometheus, and che
 	Scripts/install-packages metrics-test
 	Scripts/install-prometheus
 	Tests/Boot/metrics $(CASES)
+
+# SCHEDULES: forms of delivery, or single schedules (Tests/FaultSweep/run --help). Two run at a time. The journal lets an interrupted sweep
+# resume; a new executable or a finished sweep removes it.
+SCHEDULES ?= terraform cloudformation autoscaling launch-template
+fault-test: plain ## inject four kinds of fault into every AWS call of cluster.sh, against the local API
+	Scripts/install-packages test
+	Scripts/install-python-tools
+	[ .build/fault-test.journal -nt $(plain) ] || rm -f .build/fault-test.journal
+	set -f; printf '%s\n' $(SCHEDULES) | xargs -n 1 -P 2 Tests/FaultSweep/run --journal .build/fault-test.journal | tee .build/fault-test.log
+	rm -f .build/fault-test.journal
 
 aws-test: plain ## test on real AWS in your account (costs money and asks first; AWS_REGION, INSTANCE_TYPE)
 	Tests/AWS/run

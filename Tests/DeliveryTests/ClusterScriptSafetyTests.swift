@@ -18,64 +18,6 @@ extension ClusterScriptTests {
     #expect(outcome.output == "Broker 1 (INSTANCE) is retrying: step disk failed: not blank\n", "\(outcome.errors)")
   }
 
-  @Test(.enabled(if: hasAWS, missingAWS), arguments: ["launch-template", "autoscaling", "cloudformation"])
-  func `commands that are killed before each change end in the same state`(_ form: String) throws {
-    let outcome = try run(
-      """
-      \(Self.snapshots)
-      if [ \(form) = launch-template ]; then touch lab/no-claim; fi
-      count() { tagged describe-$1 "${@:2}" --query '*[][].[VolumeId]' | wc -l; }
-      interrupted launch
-      volumes > data
-      instances > first
-      interrupted replace 2
-      echo replace: $(instances | wc -l) $(instances | comm -12 - first | wc -l)
-      instances > first
-      draw --set instance.type=m5.xlarge
-      interrupted roll
-      echo roll: $(instances | wc -l) $(instances | comm -12 - first | wc -l)
-      volumes | cmp - data
-      back_up 2026-12-20T03:00
-      interrupted --yes restore 2026-12-20
-      has 2026-12-20T03:00
-      echo restore: $(instances | wc -l) $(count volumes Name=tag-key,Values=kafka-restore) $(count volumes Name=tag-key,Values=kafka-backup)
-      interrupted --yes delete --and-data
-      echo delete: $(instances | wc -l) $(count volumes) $(count snapshots Name=tag-key,Values=kafka-final)
-      """,
-      "cut-\(form)",
-      "delivery: [\(form)]\nbackup: {days: 7}"
-    )
-    #expect(outcome.output == "replace: 3 2\nroll: 3 0\nrestore: 3 3 3\ndelete: 0 0 6\n", "\(outcome.errors)")
-  }
-
-  /// One broker, because each Terraform run costs seconds of CPU time.
-  @Test(.enabled(if: hasTerraform, missingTerraform))
-  func `with Terraform, commands that are killed before each change end in the same state`() throws {
-    let outcome = try run(
-      """
-      \(Self.snapshots)
-      count() { tagged describe-$1 "${@:2}" --query '*[][].[VolumeId]' | wc -l; }
-      terraform() {
-        case $2 in apply | destroy | import) cut-off "terraform $2" ;; state) [ $3 != rm ] || cut-off "terraform state rm" ;; esac
-        resident_terraform "$@"
-      }
-      rm -r output
-      echo 1 > lab/brokers
-      draw --set nodes.count=1 --set 'nodes.zones=[ap-northeast-2a]' --set 'network.subnets='"${SUBNETS%%,*}}"
-      interrupted launch
-      back_up 2026-12-20T03:00
-      interrupted --yes restore 2026-12-20
-      has 2026-12-20T03:00
-      echo restore: $(instances | wc -l) $(count volumes Name=tag-key,Values=kafka-restore)
-      interrupted --yes delete --and-data
-      echo delete: $(instances | wc -l) $(count volumes) $(count snapshots Name=tag-key,Values=kafka-final)
-      """,
-      "cut-terraform",
-      "delivery: [terraform]\nroute53: {zone_id: Z0123456789}"
-    )
-    #expect(outcome.output == "restore: 1 1\ndelete: 0 0 2\n", "\(outcome.errors)")
-  }
-
   @Test(.enabled(if: hasAWS, missingAWS))
   func `delete removes DNS records last, and its final snapshots restore the cluster`() throws {
     let outcome = try run(

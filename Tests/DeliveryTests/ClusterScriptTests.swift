@@ -10,8 +10,7 @@ import Testing
   /// Runs a script next to the output directory of a three-broker cluster.
   ///
   /// `cluster` runs its cluster.sh, and `draw` renders it again. `instances` and `volumes` print the resource IDs. `failed` runs a
-  /// command that must fail and prints its last message. `fault CALL ERROR` makes AWS calls fail. `interrupted` kills a command
-  /// before each of its changes in turn, and runs it again until it succeeds.
+  /// command that must fail and prints its last message. `fault CALL ERROR` makes AWS calls fail.
   func run(_ script: String, _ name: String, _ more: String = "") throws -> Outcome {
     let scratch = try Scratch()
     let zones = "[ap-northeast-2a, ap-northeast-2b, ap-northeast-2c]"
@@ -44,17 +43,6 @@ import Testing
       masked() { sed -E 's/\\bi-[0-9a-f]+/INSTANCE/g; s/vol-[0-9a-f]+/VOLUME/g; s:output/\(name)/cluster.sh:SELF:g'; }
       failed() { if "$@"; then echo "succeeded: $*"; else tail -n 1 lab/said | masked; fi; }
       trap '[ $? = 0 ] || tail -n 12 lab/said >&2' EXIT
-      interrupted() {
-        local status=137
-        : > lab/cut
-        while [ $status = 137 ]; do
-          setsid output/\(name)/cluster.sh "$@" < /dev/null > /dev/null 2>> lab/said & echo $! > lab/pid
-          wait $! 2> /dev/null && status=0 || status=$?
-        done
-        [ -s lab/cut ] || echo "never interrupted: $*"
-        rm lab/cut
-        return $status
-      }
       fault() { printf '%s\\t%s\\n' "$@" > lab/fail; }
       volumes() { tagged describe-volumes Name=tag-key,Values=kafka-broker-id --query 'Volumes[].[VolumeId]' | sort; }
       draw

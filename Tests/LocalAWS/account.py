@@ -14,7 +14,7 @@ class Account:
     def backend(self, service: str) -> Any:
         from moto.backends import get_backend
 
-        return get_backend(service)[self.number]["aws" if service == "iam" else self.region]
+        return get_backend(service)[self.number]["aws" if service in ("iam", "route53") else self.region]
 
     def requests(self, action: str, names: dict[str, list[str]], context: Context | None = None) -> Iterator[Request]:
         """One request for each resource of the action. `names` has names or ARNs by resource type; a required type without any is new."""

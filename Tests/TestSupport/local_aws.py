@@ -40,10 +40,13 @@ def start_api(directory: str) -> int:
     import change_sets
     import shortcuts
     from gate import guarded
+    from moto.moto_server import werkzeug_app
     from moto.server import DomainDispatcherApplication, create_backend_app
     from werkzeug.serving import WSGIRequestHandler, make_server
 
     WSGIRequestHandler.log_request = lambda *_: None
+    # moto prints a line for each call to a service that it lacks, and nothing reads standard output after the port.
+    werkzeug_app.print = lambda *_: None
     shortcuts.install()
     change_sets.install()
     keep_user_data()

@@ -1,0 +1,15 @@
+import TestSupport
+import Testing
+
+/// Runs a sample of the fault sweep that `make fault-test` runs in full.
+@Suite(.waiting) struct FaultSweepTests {
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `commands keep their promises when a sample of their calls meets a fault`() throws {
+    let forms = "launch-template autoscaling cloudformation" + (hasTerraform ? " terraform" : "")
+    let outcome = try Scratch().shell(
+      "\(Scratch.checkout.path)/Tests/FaultSweep/run --one-form --sample 4 \(forms)",
+      environment: LocalAWS.environment
+    )
+    #expect(outcome.status == 0, "\(outcome.output)\(outcome.errors)")
+  }
+}

@@ -1,0 +1,124 @@
+"""Lists the account's resources, straight from moto, and compares such lists."""
+import hashlib
+import json
+import re
+from collections.abc import Iterator
+from typing import Any
+
+from account import Account
+from files import Files
+
+Resource = dict[str, Any]
+# The resources by kind and ID. A key that starts with an underscore records history, in which two runs with the same result may differ.
+Inventory = dict[str, dict[str, Resource]]
+
+EC2_ID = re.compile(r"\b(i|lt|sg|snap|vol)-[0-9a-f]{8,17}\b")
+# Times, UUIDs, hosted zone IDs, and the suffixes of the names that CloudFormation generates.
+GENERATED = re.compile(r"\d{4}-\d\d-\d\dT[\d:.]+|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|\bZ[A-Z0-9]{12,}|-[A-Z0-9]{12,13}\b")
+
+
+def digest(value: Any) -> str:
+    return hashlib.sha256(value if isinstance(value, bytes) else str(value).encode()).hexdigest()[:8]
+
+
+def take(account: Account, lab: Files) -> Inventory:
+    ec2, iam, stacks = account.backend("ec2"), account.backend("iam"), account.backend("cloudformation")
+
+    def tags(resource: Any) -> dict[str, str]:
+        return {key: value for key, value in ec2.tags.get(resource.id, {}).items() if not key.startswith("aws:")}
+
+    def node_files(instance: Any) -> dict[str, str]:
+        return {path.partition("/")[2]: digest(content) for path, (_, content) in lab.items() if path.startswith(f"{instance.id}/")}
+
+    def launch_data(version: Any) -> Resource:
+        return version.data | {"UserData": digest(version.user_data)}
+
+    volumes = {
+        volume.id: {
+            "tags": tags(volume), "instance": volume.attachment and volume.attachment.instance.id, "snapshot": volume.snapshot_id or None,
+            "size": int(volume.size), "zone": volume.zone.name,
+        }
+        for volume in ec2.volumes.values() if not volume.attachment or volume.attachment.device == "/dev/sdf"
+    }
+    return {
+        "volume": volumes,
+        "instance": {
+            instance.id: {
+                "tags": tags(instance), "state": instance.state, "type": instance.instance_type, "image": instance.image_id,
+                "user-data": digest(instance.user_data), "files": node_files(instance),
+            }
+            for instance in ec2.all_instances() if instance.state != "terminated"
+        },
+        "snapshot": {one.id: {"tags": tags(one), "volume": one.volume.id, "state": one.status} for one in ec2.snapshots.values()},
+        "launch template": {
+            one.id: {"name": one.name, "data": launch_data(one.latest_version()), "_versions": len(one.versions)} for one in ec2.launch_templates.values()
+        },
+        "security group": {
+            one.id: {"name": one.name, "ports": sorted(str(rule.from_port) for rule in one.ingress_rules)} for one in ec2.describe_security_groups()
+        },
+        "Auto Scaling group": {
+            name: {"size": group.desired_capacity, "suspended": sorted(one["ProcessName"] for one in group.suspended_processes)}
+            for name, group in account.backend("autoscaling").autoscaling_groups.items()
+        },
+        "stack": {
+            stack.name: {
+                "template": digest(stack.template), "state": re.sub(r"^(CREATE|UPDATE)_COMPLETE", "COMPLETE", stack.status),
+                "_parameters": dict(stack.stack_parameters),
+                "_change sets": sum(one.stack is stack and one.execution_status != "EXECUTE_COMPLETE" for one in stacks.change_sets.values()),
+            }
+            for stack in stacks.stacks.values()
+        },
+        "role": {role.name: {"policies": sorted(role.policies)} for role in iam.roles.values()},
+        "instance profile": {one.name: {"roles": [role.name for role in one.roles]} for one in iam.instance_profiles.values()},
+        # Only stacks create hosted zones here, and moto leaves them behind.
+        "hosted zone": {
+            zone.id: {"name": zone.name, "records": sorted(f"{one.type} {one.name}" for one in zone.rrsets)}
+            for zone in account.backend("route53").zones.values()
+            if any(zone in stack.resource_map._parsed_resources.values() for stack in stacks.stacks.values())
+        },
+        "parameter": {name: {} for name, versions in account.backend("ssm")._parameters.items() if versions and not name.startswith("/aws/")},
+        # The stand-in keeps these in files.
+        "backup policy": {lab["policy"][1].decode().strip(): {}} if "policy" in lab else {},
+        "setting": {name: {"value": lab[name][1].decode().strip()} for name in ("moving", "protection") if name in lab},
+    }
+
+
+def masked(text: str, start: Inventory) -> str:
+    """Hides the random names of whatever did not exist at the start."""
+    known = {name for resources in start.values() for name in resources}
+    return GENERATED.sub("*", EC2_ID.sub(lambda found: found[0] if found[0] in known else f"{found[1]}-new", text))
+
+
+def describe(inventory: Inventory, start: Inventory, with_history: bool = False) -> list[str]:
+    """One line for each resource. Two runs have the same result if their lines are equal."""
+    lines = []
+    for kind, resources in inventory.items():
+        for name, resource in resources.items():
+            facts = {key: value for key, value in resource.items() if with_history or not key.startswith("_")}
+            lines.append(f"{kind} {name} {json.dumps(facts, sort_keys=True, default=str)}")
+    return sorted(masked("\n".join(lines), start).splitlines())
+
+
+def destructions(before: Inventory, after: Inventory) -> Iterator[tuple[str, list[str]]]:
+    """What one call has destroyed, with the names under which a plan may show it."""
+    for kind, resources in before.items():
+        for name, old in resources.items():
+            new, names = after[kind].get(name), [name, old.get("name", name)]
+            # moto updates most resources of a stack by creating them again.
+            is_of_stack = before["stack"] and kind not in ("instance", "snapshot", "stack", "volume")
+            if new is None:
+                if kind != "setting" and not is_of_stack:
+                    yield f"deleted {kind} {name}", names
+            elif old.get("tags", {}).keys() - new.get("tags", {}).keys():
+                yield f"removed a tag from {name}", names
+            elif kind == "instance" and (old["state"], new["state"]) == ("running", "stopped"):
+                yield f"stopped {name}", names
+            elif kind == "volume" and old["instance"] in after["instance"] and new["instance"] != old["instance"]:
+                yield f"detached {name}", names
+            elif kind == "Auto Scaling group" and "HealthCheck" in set(new["suspended"]) - set(old["suspended"]):
+                yield f"suspended {name}", names
+
+
+def lost_volumes(before: Inventory, after: Inventory, with_data: set[str]) -> Iterator[str]:
+    saved = {snapshot["volume"] for snapshot in after["snapshot"].values() if snapshot["state"] == "completed" and "kafka-backup" not in snapshot["tags"]}
+    return (name for name in with_data & before["volume"].keys() if name not in after["volume"] and name not in saved)

@@ -1,0 +1,187 @@
+"""The forms of delivery, the commands, the situation in which each command starts, and what it promises."""
+import dataclasses
+import functools
+import shlex
+from collections.abc import Callable, Iterator
+
+import files
+import inventory
+from inventory import Inventory
+from runner import Position, Runner
+from world import CLUSTER, REGION
+
+FORMS = ["launch-template", "autoscaling", "cloudformation", "terraform"]
+NEW_TYPE = "m5.xlarge"
+
+
+class SetupFailed(Exception):
+    pass
+
+
+class Cluster:
+    """The situations of a cluster with one form of delivery."""
+
+    def __init__(self, form: str, program: str, runner: Runner) -> None:
+        self.form, self.program, self.runner, self.world = form, program, runner, runner.world
+        # A run of Terraform costs seconds of CPU time for each broker.
+        self.brokers = ["1"] if form == "terraform" else ["1", "2", "3"]
+
+    def shell(self, script: str, position: Position) -> Position:
+        self.runner.restore(position)
+        _, state = self.world.shell(script, position.state)
+        return Position(state, files.save(self.world.home))
+
+    def render(self, position: Position, *settings: str) -> Position:
+        return self.shell(shlex.join([self.program, "render", "cluster.yaml", *(f"--set={one}" for one in settings)]) + " &> ../rendered", position)
+
+    def after(self, position: Position, *words: str) -> Position:
+        run = self.runner.run(list(words), position, set(), minute=0)
+        if run.status:
+            raise SetupFailed(f"{' '.join(words)} exited with status {run.status}:\n{run.log.decode(errors='replace')}")
+        return run.end
+
+    def profile(self) -> str:
+        self.world.enter(self.world.blank)
+        ec2 = self.world.account.backend("ec2")
+        zones = [REGION + letter for letter in "abc"[: len(self.brokers)]]
+        subnets = ", ".join(f"{zone}: {ec2.get_default_subnets()[zone].id}" for zone in zones)
+        network = "" if self.form == "cloudformation" else f", vpc: {ec2.default_vpc.id}, subnets: {{{subnets}}}"
+        groups = f", security_groups: [{ec2.describe_security_groups()[0].id}]" if self.form == "autoscaling" else ""
+        # With Terraform, the local API supports neither Data Lifecycle Manager nor a new hosted zone.
+        more = "route53: {zone_id: Z0123456789}" if self.form == "terraform" else "backup: {days: 7}"
+        return f"""
+cluster: {CLUSTER}
+release: 8.3.0
+delivery: [{self.form}]
+nodes: {{count: {len(zones)}, host: 'kafka-{{id}}.{CLUSTER}.internal', zones: [{", ".join(zones)}]}}
+network: {{administrators: [10.9.0.0/24]{network}}}
+instance: {{image: ami-0123456789abcdef0{groups}}}
+{more}
+"""
+
+    @functools.cached_property
+    def rendered(self) -> Position:
+        script = f"mkdir -p tmp; echo {shlex.quote(self.profile())} > cluster.yaml; seq {len(self.brokers)} > $LAB/brokers"
+        # Without Auto Scaling, the script attaches the volumes.
+        script += "; touch $LAB/no-claim" if self.form == "launch-template" else ""
+        return self.render(self.shell(script, Position(self.world.blank, {})))
+
+    @functools.cached_property
+    def launched(self) -> Position:
+        return self.after(self.rendered, "launch", "--yes")
+
+    def backed_up(self) -> Position:
+        """Does what Data Lifecycle Manager does each day."""
+        lines = []
+        for name, volume in self.launched.state.inventory["volume"].items():
+            tags = ",".join(f"{{Key={key},Value={value}}}" for key, value in (volume["tags"] | {"kafka-backup": CLUSTER}).items())
+            lines.append(f"aws ec2 create-snapshot --volume-id {name} --tag-specifications 'ResourceType=snapshot,Tags=[{tags}]'")
+        return self.shell("\n".join(lines), self.launched)
+
+
+@dataclasses.dataclass
+class Result:
+    cluster: Cluster
+    start: Inventory
+    end: Inventory
+    home: files.Files
+
+
+# A promise yields the ways in which a result breaks it.
+Promise = Callable[[Result], Iterator[str]]
+
+
+def of_broker(resources: dict[str, inventory.Resource], broker: str) -> dict[str, inventory.Resource]:
+    return {name: resource for name, resource in resources.items() if resource["tags"].get("kafka-broker-id") == broker}
+
+
+def serves(result: Result) -> Iterator[str]:
+    for broker in result.cluster.brokers:
+        instances, volumes = of_broker(result.end["instance"], broker), of_broker(result.end["volume"], broker)
+        if [instance["state"] for instance in instances.values()] != ["running"]:
+            yield f"broker {broker} does not have exactly one instance, which is running"
+        elif [volume["instance"] for volume in volumes.values()] != list(instances):
+            yield f"broker {broker} does not have exactly one data volume, which is attached"
+        compose = inventory.digest(result.home[f"output/{CLUSTER}/broker-{broker}/docker-compose.yml"][1])
+        if any(instance["files"].get("docker-compose.yml") != compose for instance in instances.values()):
+            yield f"broker {broker} does not have the rendered compose file"
+    yield from (f"{name} is suspended" for name, group in result.end["Auto Scaling group"].items() if "HealthCheck" in group["suspended"])
+
+
+def keeps_volumes(result: Result) -> Iterator[str]:
+    for broker in result.cluster.brokers:
+        if of_broker(result.start["volume"], broker).keys() != of_broker(result.end["volume"], broker).keys():
+            yield f"broker {broker} does not have the data volume that it had"
+
+
+def keeps_instances(result: Result) -> Iterator[str]:
+    yield from (f"{name} was terminated" for name in result.start["instance"].keys() - result.end["instance"].keys())
+
+
+def replaces_only_broker_1(result: Result) -> Iterator[str]:
+    if result.start["instance"].keys() - result.end["instance"].keys() != of_broker(result.start["instance"], "1").keys():
+        yield "the terminated instances are not those of broker 1"
+
+
+def has_new_type(result: Result) -> Iterator[str]:
+    yield from (f"{name} has the type {one['type']}" for name, one in result.end["instance"].items() if one["type"] != NEW_TYPE)
+
+
+def is_stopped(result: Result) -> Iterator[str]:
+    yield from (f"{name} is {one['state']}" for name, one in result.end["instance"].items() if one["state"] != "stopped")
+    yield from (f"{name} is not suspended" for name, group in result.end["Auto Scaling group"].items() if "HealthCheck" not in group["suspended"])
+
+
+def is_restored(result: Result) -> Iterator[str]:
+    for broker in result.cluster.brokers:
+        if {volume["snapshot"] for volume in of_broker(result.end["volume"], broker).values()} != of_broker(result.start["snapshot"], broker).keys():
+            yield f"the data volume of broker {broker} was not created from its backup"
+
+
+def has_moved(result: Result) -> Iterator[str]:
+    if result.end["setting"].get("moving") != {"value": "0"}:
+        yield "the reassignment is not complete"
+
+
+def is_deleted(result: Result) -> Iterator[str]:
+    blank = result.cluster.world.blank.inventory
+    for kind in sorted(result.end.keys() - {"setting", "snapshot", "volume"}):
+        # All clusters share the role of Data Lifecycle Manager.
+        yield from (f"{kind} {name} still exists" for name in result.end[kind].keys() - blank[kind].keys() if "DataLifecycle" not in name)
+
+
+def has_no_volumes(result: Result) -> Iterator[str]:
+    yield from (f"{name} still exists" for name in result.end["volume"])
+
+
+@dataclasses.dataclass
+class Scenario:
+    command: str
+    start: Callable[[Cluster], Position]
+    promises: list[Promise]
+    # Whether the finished command does its work again when it is repeated, as its help says.
+    acts_again: bool = False
+    # Whether the user has asked to delete the data without a snapshot.
+    discards_data: bool = False
+
+
+def launched(cluster: Cluster) -> Position:
+    return cluster.launched
+
+
+SCENARIOS = {
+    "launch": Scenario("launch", lambda cluster: cluster.rendered, [serves]),
+    "relaunch": Scenario("launch", lambda cluster: cluster.after(cluster.launched, "delete", "--yes"), [serves, keeps_volumes]),
+    "replace": Scenario("replace 1", launched, [serves, keeps_volumes, replaces_only_broker_1], acts_again=True),
+    "roll": Scenario("roll", lambda cluster: cluster.render(cluster.launched, f"instance.type={NEW_TYPE}"), [serves, keeps_volumes, has_new_type]),
+    "restart": Scenario("roll", lambda cluster: cluster.render(cluster.launched, "broker.log.retention.hours=72"),
+                        [serves, keeps_volumes, keeps_instances]),
+    "move": Scenario("move 1", launched, [serves, keeps_volumes, keeps_instances, has_moved], acts_again=True),
+    "stop": Scenario("stop", launched, [is_stopped, keeps_volumes, keeps_instances]),
+    "start": Scenario("start", lambda cluster: cluster.after(cluster.launched, "stop", "--yes"), [serves, keeps_volumes, keeps_instances]),
+    "restore": Scenario("restore 2099-12-31", lambda cluster: cluster.render(cluster.backed_up(), f"instance.type={NEW_TYPE}"),
+                        [serves, is_restored, has_new_type], acts_again=True),
+    "delete": Scenario("delete", launched, [is_deleted, keeps_volumes]),
+    "delete-data": Scenario("delete --and-data", launched, [is_deleted, has_no_volumes]),
+    "discard-data": Scenario("delete --and-data --no-snapshot", launched, [is_deleted, has_no_volumes], discards_data=True),
+}
