@@ -47,7 +47,11 @@ extension ChangeCheck {
         "with the new nodes in the profile, render again, and run `roll` to add them"
       )
     case .addNodes:
-      ("add the new controllers, and raise every topic to \(cluster.replicationFactor) replicas", addingNodes, "")
+      (
+        "add the new controllers, and raise every topic to \(cluster.replicationFactor) replicas", addingNodes,
+        Self.afterGrowth
+      )
+    case .addVoters: ("add the new controllers", addingVoters, Self.afterGrowth)
     case .addControllers:
       (
         "start a controller beside each ZooKeeper server",
@@ -135,17 +139,27 @@ extension ChangeCheck {
     }
   }
 
+  private static let afterGrowth =
+    "render again, and run `roll` to turn on auto-join, with which a controller that has lost its volume rejoins the quorum by itself"
+
+  private var addingVoters: [Step] {
+    [
+      Step(.deployed, "wait_for_brokers"),
+      Step(.deployed, "add_voters"),
+      // A running broker becomes a controller only at its restart.
+      Step(.finish, "add_voters"),
+      Step(.finish, on: voters, "check_voter"),
+    ]
+  }
+
   private var addingNodes: [Step] {
     let declared = cluster.topics.map { "\($0.name.value):\($0.replicas.value) " }.joined()
     let replicas = "set_replicas \(declared):\(cluster.replicationFactor)"
     let sharesCA = cluster.security?.parameter != nil
     let node = Array(brokers.prefix(1))
-    return (sharesCA ? [Step(.check, "check_ca_parameter"), Step(.deployed, "ensure_ca_key")] : []) + [
-      Step(.deployed, "wait_healthy"),
-      Step(.deployed, on: voters, "check_voter"),
+    return (sharesCA ? [Step(.check, "check_ca_parameter"), Step(.deployed, "ensure_ca_key")] : []) + addingVoters + [
       // With the new replicas in sync, clients do not notice the restart of the first broker.
       Step(.deployed, replicas),
-      Step(.finish, on: voters, "check_voter"),
       // Until its restart, the first node created topics with its old replication factor.
       Step(.finish, replicas),
       Step(.finish, on: node, "set_default_min_isr \(cluster.minInSyncReplicas)"),

@@ -60,10 +60,11 @@ extension ChangeCheck {
 
   // MARK: Growing
 
-  /// Checks controllers that are added to a cluster with one controller, and returns false after an error.
+  /// Checks controllers that are added to a single controller or to a dynamic quorum, and returns false after an error.
   mutating func checkGrowth(from first: NodeFacts) -> Bool {
     let voters = before.nodes.filter(\.isController).map(\.id)
-    let adds = voters.count == 1 && cluster.quorum.count > 1 && cluster.quorum.contains { $0.id == voters[0] }
+    let adds =
+      (voters.count == 1 || first.hasDynamicQuorum) && Set(voters).isStrictSubset(of: cluster.quorum.map(\.id))
     let isNew = cluster.hasDynamicQuorum && !first.hasDynamicQuorum
     guard first.mode == .kraft, cluster.mode == .kraft, cluster.migration == nil, adds || isNew else { return true }
     if let release = first.release?.release, min(release.number, cluster.release.number) < UpgradeStage.firstGrowth {
@@ -85,7 +86,7 @@ extension ChangeCheck {
       )
       return false
     }
-    if cluster.hasDynamicQuorum { beginning = isNew ? .dynamicQuorum : .addNodes }
+    if cluster.hasDynamicQuorum { beginning = isNew ? .dynamicQuorum : voters.count == 1 ? .addNodes : .addVoters }
     return true
   }
 
@@ -162,6 +163,7 @@ extension StageKind {
   fileprivate var sequence: (name: String, kinds: [StageKind]) {
     switch self {
     case .dynamicQuorum, .addNodes: ("growing the cluster", [.dynamicQuorum, .addNodes])
+    case .addVoters: ("growing the quorum", [.addVoters])
     case .addControllers, .migrateMetadata, .migrateBrokers, .finalizeMigration, .removeZooKeeper:
       (
         "the migration to KRaft",

@@ -62,12 +62,21 @@ extension Carryover {
     let isDynamic: Bool
     /// Whether the quorum is ready to accept more controllers.
     let acceptsVoters: Bool
+    /// Whether some of `voters` may still be observers, because the stage that adds them is not complete.
+    let isAddingVoters: Bool
 
-    package init(hosts: [Int: String], voters: [Int], isDynamic: Bool, acceptsVoters: Bool) {
+    package init(
+      hosts: [Int: String],
+      voters: [Int],
+      isDynamic: Bool,
+      acceptsVoters: Bool,
+      isAddingVoters: Bool = false
+    ) {
       self.hosts = hosts
       self.voters = voters
       self.isDynamic = isDynamic
       self.acceptsVoters = acceptsVoters
+      self.isAddingVoters = isAddingVoters
     }
   }
 

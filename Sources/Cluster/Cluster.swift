@@ -26,6 +26,7 @@ package struct Cluster: Sendable {
   package let kafkaClusterID: Sourced<String>?
   package let migration: Migration?
   package let hasDynamicQuorum: Bool
+  package let isAddingVoters: Bool
   /// The parts of the profile that are left out until a later stage, as phrases for a message.
   package internal(set) var postponed: [String] = []
   package let listeners: [Listener]

@@ -19,7 +19,12 @@ extension CloudFormation {
     }
   }
 
-  static func add(_ dataVolume: DataVolume, of group: AutoScalingGroup, to resources: inout Mapping) {
+  static func add(
+    _ dataVolume: DataVolume,
+    of group: AutoScalingGroup,
+    in cluster: Cluster,
+    to resources: inout Mapping
+  ) {
     let volume = dataVolume.volume
     var properties = Mapping()
     properties["AvailabilityZone"] = dataVolume.zone.map(Node.string)
@@ -30,12 +35,13 @@ extension CloudFormation {
     properties["Encrypted"] = .boolean(volume.encrypted.value)
     properties["KmsKeyId"] = volume.kmsKey.map { .string($0.value) }
     properties["Tags"] = tags(dataVolume.tags)
-    // Keep the volume when the stack is deleted. Delete it only if CloudFormation rolls back the operation that created it.
     let key = volumeKey(dataVolume.brokerID)
     var resource = Mapping()
     resource["Type"] = "AWS::EC2::Volume"
     if !group.namedVolumes.isEmpty { resource["Condition"] = .string("Makes\(key)") }
-    resource["DeletionPolicy"] = "RetainExceptOnCreate"
+    // Keep the volume when the stack is deleted. A rollback may delete the volumes that it created, unless the cluster is growing: a
+    // new broker serves clients, and can hold the only replica of a partition, before the stack update has succeeded.
+    resource["DeletionPolicy"] = cluster.hasDynamicQuorum ? "Retain" : "RetainExceptOnCreate"
     resource["UpdateReplacePolicy"] = "Retain"
     resource["Properties"] = Node(.mapping(properties))
     resources[key] = Node(.mapping(resource))

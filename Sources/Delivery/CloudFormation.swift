@@ -93,7 +93,7 @@ package enum CloudFormation {
       ]
     }
     for (group, userData) in zip(stack.groups, userData) {
-      for volume in group.volumes { add(volume, of: group, to: &resources) }
+      for volume in group.volumes { add(volume, of: group, in: cluster, to: &resources) }
       add(group, of: cluster, userData, hasCommonPolicy: hasCommonPolicy, to: &resources)
     }
     addAlarms(of: stack, to: &resources)

@@ -158,6 +158,7 @@ struct DataVolume: Sendable {
     volume = cluster.data.volume
     tags =
       Tag.all(name: node.host, brokerID: node.id, cluster) + (cluster.backupDays == nil ? [] : [.backup(of: cluster)])
+      + [Tag(key: Tag.requirementsKey, value: cluster.dataRequirements)]
   }
 }
 

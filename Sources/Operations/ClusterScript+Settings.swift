@@ -37,6 +37,7 @@ extension ClusterScript {
       ("IDENTITY", cluster.identity.value.rawValue),
       ("CLAIMS", cluster.claimsVolumes ? "yes" : ""),
       ("RELEASE", cluster.release.version),
+      ("REQUIRES", cluster.dataRequirements),
       ("COST", cluster.monthlyCost.total.map(String.init) ?? ""),
       ("PRICE_CAVEAT", cluster.priceCaveat),
       ("BOOTSTRAP_SERVERS", cluster.bootstrapServers(cluster.listenerOfClients, most: 3)),

@@ -21,7 +21,8 @@ extension ClusterScript {
       return "\(step.phase.rawValue) \(brokers) \(step.command)"
     }
     return [
-      ("STAGE", String(stage.number)), ("STAGE_PURPOSE", stage.purpose), ("STAGE_STEPS", rows.joined(separator: "\n")),
+      ("STAGE", String(stage.number)), ("STAGE_NAME", stage.name), ("STAGE_PURPOSE", stage.purpose),
+      ("STAGE_STEPS", rows.joined(separator: "\n")),
       ("STAGE_QUESTION", stage.question ?? ""), ("STAGE_NEXT", stage.next),
     ]
   }

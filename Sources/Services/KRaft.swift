@@ -37,12 +37,14 @@ package enum KRaft {
 
   /// The node id, roles and quorum settings of a KRaft process.
   static func variables(id: Int, roles: String, _ listeners: [Listener], in cluster: any ClusterContext) -> [Variable] {
-    [
+    // With auto-join, a controller on a blank volume replaces its old voter entry. But a new controller would become a voter at
+    // once, and a rollback of the deployment would then leave the quorum without a majority.
+    let joins = cluster.hasDynamicQuorum && !cluster.isAddingVoters && roles != "broker"
+    return [
       .set("KAFKA_NODE_ID", .integer(id)),
       .set("KAFKA_PROCESS_ROLES", text: roles),
       .set("CLUSTER_ID", text: cluster.metadata.id ?? cluster.migration?.clusterID),
-    ] + quorumVariables(listeners, in: cluster)
-      + (cluster.hasDynamicQuorum && roles != "broker" ? [.set(autoJoin, "true")] : [])
+    ] + quorumVariables(listeners, in: cluster) + (joins ? [.set(autoJoin, "true")] : [])
   }
 
   /// The environment variables that a broker or controller uses to find the quorum.

@@ -11,6 +11,8 @@ package protocol ClusterContext: Sendable {
   var migration: Migration? { get }
   /// Whether the voters are stored in the metadata log instead of in `controller.quorum.voters` (KIP-853).
   var hasDynamicQuorum: Bool { get }
+  /// Whether new controllers start as observers, and wait for `cluster.sh roll` to add them as voters.
+  var isAddingVoters: Bool { get }
   /// The cluster's nodes, in the order that the profile lists them.
   var nodes: [ClusterNode] { get }
   var listeners: [Listener] { get }

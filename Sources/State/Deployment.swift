@@ -58,7 +58,8 @@ package struct Deployment: Sendable {
       hosts: Dictionary(nodes.map { ($0.id, $0.host ?? "") }) { first, _ in first },
       voters: nodes.filter(\.isController).map(\.id),
       isDynamic: first.hasDynamicQuorum && (!isBecomingDynamic || stage.isStarted),
-      acceptsVoters: first.hasDynamicQuorum && !isBecomingDynamic
+      acceptsVoters: first.hasDynamicQuorum && !isBecomingDynamic,
+      isAddingVoters: stage.pending == .addNodes || stage.pending == .addVoters
     )
   }
 

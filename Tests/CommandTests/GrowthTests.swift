@@ -61,13 +61,34 @@ import Testing
       let file = try cluster.compose(broker)
       #expect(!file.contains("VOTERS") && !file.contains("--standalone"))
       #expect(file.contains("BOOTSTRAP_SERVERS: \(servers)\n") && file.contains("hostname: \(host).shop.internal\n"))
-      #expect(file.ranges(of: "--no-initial-controllers").count == 1 && file.ranges(of: "AUTO_JOIN").count == 1)
+      #expect(file.ranges(of: "--no-initial-controllers").count == 1)
       #expect(file.contains("ROLES: broker,controller") == (services == nil))
       #expect(file.contains(try #require(id)))
     }
     try cluster.roll()
     try cluster.render(["broker": "{num.partitions: 2}"])
     #expect(try cluster.compose(3).contains("--no-initial-controllers"))
+  }
+
+  @Test(arguments: [nil, "[controller, broker]"])
+  func `new controllers start as observers, and get auto-join only after roll has made them voters`(services: String?)
+    throws
+  {
+    let cluster = try grown(["services": services])
+    func joining() throws -> [Int] { try (1...3).filter { try cluster.compose($0).contains("AUTO_JOIN") } }
+    #expect(try joining() == [])
+    #expect(try cluster.steps.prefix(2) == ["deployed local wait_for_brokers", "deployed local add_voters"])
+    try cluster.roll(until: "prepared")
+    #expect(try cluster.render() == "add-nodes")
+    #expect(try joining() == [])
+    try cluster.roll()
+    #expect(try cluster.render() == nil)
+    #expect(try joining() == [1, 2, 3])
+  }
+
+  @Test func `a rollback of the stack keeps the volumes of the new brokers`() throws {
+    let template = try grown().read("cloudformation.yaml")
+    #expect(template.ranges(of: "DeletionPolicy: Retain\n").count == 3 && !template.contains("RetainExceptOnCreate"))
   }
 
   @Test func `settings and topics that need three brokers wait for the second stage`() throws {
@@ -120,8 +141,12 @@ import Testing
     let cluster = try grown(["services": "[controller, broker]"])
     try cluster.roll()
     #expect(try cluster.errors(["services": "{controller: {on: [1]}, broker: }"]) == ["quorum-changed"])
-    #expect(try cluster.render(["nodes": StagedCluster.grown.replacing("count: 3", with: "count: 5")]) == nil)
-    #expect(try cluster.compose(5).contains("--no-initial-controllers"))
+    #expect(try cluster.render(["nodes": StagedCluster.grown.replacing("count: 3", with: "count: 5")]) == "add-voters")
+    #expect(try cluster.compose(5).contains("--no-initial-controllers") && !cluster.compose(5).contains("AUTO_JOIN"))
+    #expect(
+      try cluster.steps.contains("deployed local add_voters")
+        && !cluster.read("cluster.sh").contains("local set_replicas")
+    )
   }
 
   @Test func `a custom image gets the start command, and a custom command is rejected`() throws {

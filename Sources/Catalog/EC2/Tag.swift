@@ -19,6 +19,8 @@ package struct Tag: Sendable {
   package static let stackKey = "kafka-stack"
   /// The key of the tag that selects data volumes for backup by Data Lifecycle Manager.
   package static let backupKey = "kafka-backup"
+  /// The key of the tag that records which settings the data of a volume or snapshot requires.
+  package static let requirementsKey = "kafka-requires"
   /// The instance tags that the program sets.
   ///
   /// A profile can't set these tags.

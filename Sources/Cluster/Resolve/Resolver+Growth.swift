@@ -19,6 +19,12 @@ extension Resolver {
     !hasZooKeeper && (carryover.quorum?.isDynamic == true || quorumOfStage != nil || addsControllers)
   }
 
+  /// Whether these files add controllers to a dynamic quorum, or `cluster.sh roll` has not finished adding them.
+  var isAddingVoters: Bool {
+    guard hasDynamicQuorum, let before = carryover.quorum, before.acceptsVoters else { return false }
+    return before.isAddingVoters || !Set(quorum).isSubset(of: before.voters)
+  }
+
   /// Whether the profile adds controllers to a single-controller cluster without removing any node.
   private var addsControllers: Bool {
     guard let before = carryover.quorum, before.voters.count == 1, UpgradeStage.firstGrowth <= release.number else {

@@ -131,6 +131,7 @@ struct Resolver: DiagnosticReporter {
       kafkaClusterID: profile.kafkaClusterID,
       migration: migration,
       hasDynamicQuorum: hasDynamicQuorum,
+      isAddingVoters: isAddingVoters,
       listeners: listeners(of: nodes),
       security: security,
       hasMetrics: profile.metrics != nil,

@@ -50,6 +50,9 @@ is_healthy() {
     return $((SECONDS < healthy_since + CALM))
   fi
   healthy_since=''
+#if stage-growth
+  repair_voters "$reason"
+#endif
   if ((SECONDS >= next_report)); then report_boot_errors && next_report=$((SECONDS + 30)); fi
   return 1
 }

@@ -10,6 +10,8 @@ continue_replication() {
   continue_reassignment replicas && { [ -e "$plan" ] || echo "Finished the reassignment"; }
 }
 
+print_pending_replication() { if [ -s "$MOUNT/.move-replicas" ]; then echo pending; fi; }
+
 # Prints the reassignment plan. Existing replicas do not move. A new replica goes to the rack that has the fewest replicas of that
 # partition, on its least loaded broker. The broker that leads the fewest partitions becomes the preferred leader.
 assign_replicas() {

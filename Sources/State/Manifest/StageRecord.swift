@@ -6,6 +6,7 @@ import YAML
 package enum StageKind: String, Sendable {
   case dynamicQuorum = "dynamic-quorum"
   case addNodes = "add-nodes"
+  case addVoters = "add-voters"
 
   case addControllers = "add-controllers"
   case migrateMetadata = "migrate-metadata"
@@ -26,7 +27,7 @@ package enum StageKind: String, Sendable {
 
   package var change: Stage.Change {
     switch self {
-    case .dynamicQuorum, .addNodes: .growth
+    case .dynamicQuorum, .addNodes, .addVoters: .growth
     case .addControllers, .migrateMetadata, .migrateBrokers, .finalizeMigration, .removeZooKeeper, .revertBrokers,
       .revertMetadata, .removeControllers:
       .migration

@@ -1,0 +1,34 @@
+import Catalog
+import Findings
+import Services
+import Text
+
+extension Cluster {
+  /// The settings that the data on the volumes depends on, as `NAME:VALUE` fields between slashes.
+  ///
+  /// Snapshots copy this text from a tag of their volume, and `cluster.sh restore` accepts only a backup with the same text. Any
+  /// change of the format therefore makes the existing backups unusable.
+  package var dataRequirements: String {
+    let members = quorum.map { String($0.id) }.joined(separator: "+")
+    // A pin of the release's own protocol version changes nothing on disk.
+    let pinned = brokerProperties.last { $0.name.value == "inter.broker.protocol.version" }
+      .map { $0.value.value.before("-").split(at: ".").prefix(2).joined(separator: ".") }
+    let fields: [(name: String, value: String?)] = [
+      ("release", "\(release.number.major).\(release.number.minor)"),
+      ("protocol", pinned == release.kafka.description ? nil : pinned),
+      ("metadata", metadataLayout),
+      // A dynamic quorum stores its listeners in the metadata log, and ZooKeeper stores its ACLs.
+      ("security", isSecured ? plaintext.map { "plaintext-\($0.rawValue)" } ?? "on" : "off"),
+      ("quorum", hasDynamicQuorum ? "dynamic-\(members)" : members),
+    ]
+    let text = fields.compactMap { field in field.value.map { "\(field.name):\($0)" } }.joined(separator: "/")
+    // The limit of a tag value (Amazon EC2 user guide, "Tag restrictions").
+    return String(text.prefix(256))
+  }
+
+  private var metadataLayout: String {
+    if let migration { return "migration-\(migration.stage.rawValue)" }
+    if mode == .zookeeper { return "zookeeper" }
+    return hasIsolatedControllers ? "kraft-isolated" : "kraft-combined"
+  }
+}
