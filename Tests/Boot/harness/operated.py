@@ -78,6 +78,7 @@ class Cluster:
         self.folder, self.network, self.settings = folder, network, {"cluster": "shop", "delivery": ["launch-template"]} | settings
         self.output = folder / "output/shop"
         self.images, self.deployed, self.machines = {}, {}, {}
+        self.program, self.before_rollback = places.program, None
         self.lock, self.ended = threading.RLock(), threading.Event()
         (folder / "bin").mkdir(parents=True)
         for name, text in PROGRAMS.items():
@@ -89,8 +90,8 @@ class Cluster:
             def handle(self):
                 action, *words = self.rfile.readline().decode().split()
                 with cluster.lock:
-                    getattr(cluster, action)(*map(int, words[:1]), *words[1:])
-                self.wfile.write(b"ok\n")
+                    error = getattr(cluster, action)(*map(int, words[:1]), *words[1:])
+                self.wfile.write(f"{error or 'ok'}\n".encode())
 
         self.server = socketserver.ThreadingTCPServer(("127.0.0.1", 0), Handler)
         self.path = os.environ["PATH"]
@@ -110,7 +111,7 @@ class Cluster:
         """Edits the profile, where None removes a key, and renders it."""
         self.settings = {key: value for key, value in (self.settings | changes).items() if value is not None}
         (self.folder / "shop.yaml").write_text(json.dumps(self.settings))
-        sh(places.program, "render", "./shop.yaml", cwd=self.folder)
+        sh(self.program, "render", "./shop.yaml", cwd=self.folder)
 
     def script(self, *arguments, status=0, interrupt=None):
         """Runs cluster.sh and returns all that it printed. Interrupts it shortly after a line matches `interrupt`."""
@@ -137,11 +138,27 @@ class Cluster:
         return shell.on_node(self.folder / f"node-{broker}", f"kafka-node {arguments}")
 
     def deploy(self):
-        """Stores the rendered user-data, and launches the brokers that have no instance."""
+        """Stores the rendered user-data, and launches the brokers that have no instance.
+
+        If `before_rollback` is set, only the first new broker starts. After that function has run, the deployment is rolled back.
+        """
+        previous = self.deployed
         self.deployed = {node.id: node for node in map(profile.Node, self.output.glob("broker-*"))}
         self.support = (self.output / "support.sh").read_text()
         for broker in sorted(self.deployed.keys() - self.machines.keys()):
             self.boot(broker)
+            if self.before_rollback:
+                try:
+                    self.before_rollback()
+                finally:
+                    self.remove_instance(broker)
+                    self.deployed, self.before_rollback = previous, None
+                return "rolled back"
+
+    def remove_instance(self, broker):
+        self.stop(broker, now=True)
+        del self.machines[broker]
+        (self.folder / f"node-{broker}/user-data").unlink()
 
     def terminate(self, broker):
         self.stop(broker, now=True)
