@@ -104,6 +104,9 @@ static const struct part commands[] = {
     {"plan", (const char[]){
 #embed "../Operations/Commands/plan.sh" suffix(, 0)
     }},
+    {"rendered", (const char[]){
+#embed "../Operations/Commands/rendered.sh" suffix(, 0)
+    }},
     {"renew", (const char[]){
 #embed "../Operations/Commands/renew.sh" suffix(, 0)
     }},

@@ -30,7 +30,7 @@ package enum ClusterScript {
   package static func text(of cluster: Cluster, stage: Stage?, acceptedHashes: [AcceptedHash], carryover: Carryover)
     -> String
   {
-    let parts = parts(of: cluster, stage: stage)
+    let parts = parts(of: cluster, stage: stage, carryover: carryover)
     let hashes = acceptedHashes.map { "\($0.broker):\($0.part):\($0.hash)" }.joined(separator: " ")
     let all =
       settings(of: cluster) + settings(of: stage) + [
@@ -70,12 +70,12 @@ package enum ClusterScript {
   }
 
   /// The shell files in `Commands` that a cluster needs, in the order in which they appear in `cluster.sh`.
-  private static func parts(of cluster: Cluster, stage: Stage?) -> [String] {
+  private static func parts(of cluster: Cluster, stage: Stage?, carryover: Carryover) -> [String] {
     let hasUI = cluster.services.contains { $0.facts.service.isUserInterface }
     var parts = ["head", "lock", "cli", "plan", "destructive", "account", "resources", "checks", "set-aside"]
-    parts += ["launch", "lost-volumes"]
-    parts +=
-      ["before-launch", "vpc", "untagged"] + (cluster.claimsVolumes && cluster.keepsState ? ["earlier-volumes"] : [])
+    parts += ["rendered", "launch", "lost-volumes"]
+    parts += ["before-launch", "vpc"] + (cluster.isMadeByHand || carryover.mayBeLaunchedManually ? ["untagged"] : [])
+    if cluster.claimsVolumes && cluster.keepsState { parts.append("earlier-volumes") }
     parts += partsOfForm(of: cluster) + (cluster.hostNamesFollowInstances ? [] : ["dns"])
     parts += ["connect", "status", "logs", "stop", "shell"] + (hasUI ? ["ui"] : [])
     parts += ["replace", "backups", "restore", "roll", "move", "delete"] + (cluster.isSecured ? ["renew"] : [])

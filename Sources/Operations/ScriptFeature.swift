@@ -33,6 +33,7 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
   case secured
   case severalBrokers = "several-brokers"
   case sshFromHere = "ssh-from-here"
+  case suspendsRebalancing = "suspends-rebalancing"
   case volumeIdentity = "volume-identity"
 
   // The script includes the shell file of this name.
@@ -53,6 +54,7 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
   case stageMigration = "stage-migration"
   case terraform
   case topicChanges = "topic-changes"
+  case untagged
   case zookeeper
   case zookeeperTools = "zookeeper-tools"
 
@@ -106,10 +108,13 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
     case .secured: return cluster.isSecured
     case .severalBrokers: return cluster.nodes.count > 1
     case .sshFromHere: return ClusterScript.needsSSH(cluster)
+    case .suspendsRebalancing:
+      return cluster.launchForm == .autoscaling || cluster.launchForm == .cloudformation && cluster.hasVolumeIdentity
     case .volumeIdentity: return cluster.hasVolumeIdentity
 
     case .backup, .bundle, .byHand, .cloudformation, .dns, .earlierVolumes, .groups, .instances, .replicas, .roles,
-      .securityGroup, .sharedAuthority, .stage, .stageGrowth, .stageMigration, .terraform, .topicChanges, .zookeeper,
+      .securityGroup, .sharedAuthority, .stage, .stageGrowth, .stageMigration, .terraform, .topicChanges, .untagged,
+      .zookeeper,
       .zookeeperTools:
       return parts.contains(rawValue)
 

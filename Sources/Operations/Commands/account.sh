@@ -23,12 +23,16 @@ check_account() {
     "render into another directory."
 }
 
-# remember LINE: adds LINE to the file launched-in, which holds the cluster's history.
+# remember LINE: adds LINE to the file launched-in, which holds the cluster's history. While a command is still planning, the line waits
+# for the plan's approval.
 remember() {
   local line
-  if is_dry_run; then return; fi
+  is_approved || { echo "$1" >> "$scratch/plan/history" && return; }
   for line in "$ACCOUNT $REGION" "$1"; do grep -qsx "$line" launched-in || echo "$line" >> launched-in; done
 }
+
+# Prints the cluster's history, including the lines that wait for the plan's approval.
+print_history() { cat launched-in "$scratch/plan/history" 2> /dev/null || true; }
 
 # Loads the AWS resources before a command changes them, and verifies that they belong to this cluster.
 load_cluster() {
@@ -42,14 +46,14 @@ load_cluster() {
   [ -z "$FOREIGN_INSTANCES" ] || fail "another cluster named $CLUSTER is running in this region. Choose a different name."
   if [[ $name != restore && $name != delete ]]; then check_no_pending_restore; fi
   if [[ $name != stop && $name != start && $name != delete ]]; then check_not_stopped; fi
-  if [ -z "$DATA_VOLUMES$INSTANCES" ] || [ -e launched-in ] || has_option --dry-run; then return; fi
+  if [ -z "$DATA_VOLUMES$INSTANCES" ] || [ -e launched-in ]; then return; fi
 #if !cluster-id
   log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
   # Prompt only on a terminal, so that scripts keep working. With --yes, or in an unattended delete or restore, fail instead.
-  if has_option --yes || { [ ! -t 0 ] && [[ $name = delete || $name = restore ]]; }; then
+  if ! is_dry_run && { has_option --yes || [[ ! -t 0 && ($name = delete || $name = restore) ]]; }; then
     fail "cannot verify that the cluster is yours. If it is, run: echo $ACCOUNT $REGION > ${self%/*}/launched-in"
   elif [ -t 0 ]; then
-    confirm "Is it your cluster?"
+    plan_question "Is it your cluster?" none
   fi
 #endif
   remember "up $BROKERS"
@@ -58,8 +62,8 @@ load_cluster() {
 
 # Treats resources without a cluster ID as part of this cluster. `apply` tags them once all checks have passed.
 add_cluster_id() {
-  log "The data volumes of $CLUSTER have no cluster ID yet:" $WITHOUT_ID
-  has_option --dry-run || confirm "Tag them, their snapshots and the instances with $CLUSTER_ID?"
+  plan_step "Tag these data volumes, their snapshots and the instances with the cluster ID $CLUSTER_ID:" $WITHOUT_ID
+  plan_question "The data volumes of $CLUSTER have no cluster ID yet. Tag them with $CLUSTER_ID?"
   OWN_IDS="$CLUSTER_ID None"
   load_resources
 }
@@ -84,5 +88,11 @@ check_owner() {
   if [[ $1 != *kafka-cluster-id* ]]; then return; fi
 #endif
   fail "$2 belongs to another cluster named $CLUSTER. Choose a different name, or delete that cluster from its own directory."
+}
+
+# refuse_unrelated KIND NAME: a resource has one of the cluster's names, but not its tags. `delete` leaves it alone; other commands exit.
+refuse_unrelated() {
+  [ "$name" = delete ] || fail "an unrelated $1 is named $2. Delete it, or choose a different cluster name."
+  plan_step "Keep the $1 $2, which does not belong to this cluster."
 }
 #endif

@@ -1,12 +1,13 @@
 #!/bin/bash
-# Checks the AWS account before `launch` creates anything. Only problems that are certain to fail the launch are errors.
-before_launch() {
-  local missing types pause=5
+# check_capacity BROKERS: checks the AWS account before these brokers get new instances. Only problems that are certain to fail the launch
+# are errors.
+check_capacity() {
+  local launched=$1 types
   local -x AWS_MAX_ATTEMPTS=2
-  missing=$(missing_brokers)
   # An instance without a broker id is still booting.
-  if [ -z "$missing" ] || [ "$(instances id broker=None)" ]; then return; fi
-  types=$(nodes type "broker=$missing" | sort -u)
+  if [ -z "$launched" ] || [ "$(instances id broker=None)" ]; then return; fi
+  types=$(nodes type "broker=$launched" | sort -u)
+  pause=5
   run_check 'instance type' check_offerings
   run_check 'account plan' check_plan
   run_check 'vCPU quota' check_quota
@@ -19,16 +20,22 @@ before_launch() {
   for key in $EBS_KEYS; do run_check 'EBS key' check_ebs_key "$key"; done
 #endif
   if grep . "$scratch/checks" >&2; then pause=20; fi
-  if grep -q ^error "$scratch/checks"; then fail "Nothing was launched. Fix the errors above and run $self launch again."; fi
+  if grep -q ^error "$scratch/checks"; then fail "Nothing was launched. Fix the errors above and run $self $name again."; fi
   type session-manager-plugin &> /dev/null || log "note: $self ui and $self shell need the Session Manager plugin:" \
     https://docs.aws.amazon.com/systems-manager/latest/userguide/session-manager-working-with-install-plugin.html
-  types=$(nodes type "broker=$missing" | sort | uniq -c | awk '{printf "%s%s × %s", separator, $1, $2; separator = " and "}')
   if [ "$COST" ]; then
-    log "Launching $types. The cluster costs about $COST USD a month$PRICE_CAVEAT."
+    plan_step "The cluster costs about $COST USD a month$PRICE_CAVEAT."
   else
-    log "Launching $types. The monthly cost is unknown; run kafka-cloud-init plan to see which prices are missing."
+    plan_step "The monthly cost is unknown; run kafka-cloud-init plan to see which prices are missing."
   fi
-  if [ -t 0 ]; then log "Press Ctrl-C within $pause seconds to cancel." && sleep $pause; fi
+}
+
+# Gives the user time to read the plan of a launch, which asks no question.
+pause_before_launch() {
+  if [ "${pause-}" ] && [ -t 0 ] && [ ! -s "$scratch/plan/questions" ]; then
+    log "Press Ctrl-C within $pause seconds to cancel."
+    sleep "$pause"
+  fi
 }
 
 # run_check NAME COMMAND...: skips the check if an AWS call fails. Run it in the background: `||` would turn off set -e.
@@ -41,7 +48,7 @@ run_check() {
 check_offerings() {
   offered=$(aws ec2 describe-instance-type-offerings --location-type availability-zone \
     --filters "Name=instance-type,Values=${types//$'\n'/,}" --query 'InstanceTypeOfferings[].[InstanceType, Location]')
-  nodes zone,type "broker=$missing" | sort -u | while read -r zone type; do
+  nodes zone,type "broker=$launched" | sort -u | while read -r zone type; do
     zones=$(select_rows 'type zone' zone "type=$type" <<< "$offered" | sort | xargs)
     [[ $zones && " - $zones " = *" $zone "* ]] ||
       echo "error: $type is not offered in ${zone/#-/$REGION}. Change instance.type${zones:+, or use these zones: $zones}"
@@ -64,16 +71,17 @@ instance_types() {
 }
 
 # The standard instance families share one vCPU quota (EC2 user guide, "On-Demand Instance quotas"). Spot, reserved and dedicated capacity
-# does not count.
+# does not count, and neither do the instances that will be replaced.
 check_quota() {
   local code=L-1216C47A
   quota=$(aws service-quotas get-service-quota --service-code ec2 --quota-code $code --query Quota.Value)
   needed=$(instance_types type,vcpus | while read -r type vcpus; do
-    echo "$type $vcpus $(nodes broker "broker=$missing" "type=$type" | wc -l)"
+    echo "$type $vcpus $(nodes broker "broker=$launched" "type=$type" | wc -l)"
   done | sum_vcpus)
   used=$(aws ec2 describe-instances --filters Name=instance-state-name,Values=pending,running \
     --query "Reservations[].Instances[?!InstanceLifecycle && !CapacityReservationId && Placement.Tenancy != 'host'][].[
-      InstanceType, CpuOptions.CoreCount, CpuOptions.ThreadsPerCore]" | sum_vcpus)
+      InstanceType, CpuOptions.CoreCount, CpuOptions.ThreadsPerCore, InstanceId]" |
+    select_rows 'type cores threads id' all "id!=$(instances id "broker=$launched")" | sum_vcpus)
   ((needed == 0 || used + needed <= ${quota%.*})) ||
     echo "error: The brokers need $needed vCPUs, but the quota in $REGION is ${quota%.*}, with $used in use. Request an increase:" \
       "aws service-quotas request-service-quota-increase --region $REGION --service-code ec2 --quota-code $code --desired-value $((used + needed))"
@@ -85,12 +93,16 @@ sum_vcpus() { awk '/^[acdhimrtz][0-9]/ {sum += $2 * $3} END {print sum + 0}'; }
 # A missing default route is only a warning: the nodes may use a proxy, VPC endpoints or mirrors.
 check_outbound_access() {
   local default="DestinationCidrBlock == '0.0.0.0/0' && State == 'active'" reason='Nodes must download packages and images.'
+  local attaches_interfaces=''
+#if has-groups
+  attaches_interfaces=yes
+#endif
   vpc=$(find_vpc)
   subnets=$(list_subnets "$vpc" all)
   tables=$(aws ec2 describe-route-tables --filters "Name=vpc-id,Values=$vpc" \
     --query "RouteTables[].[RouteTableId, length(Routes[?$default]), length(Routes[?$default && starts_with(GatewayId || '-', 'igw-')]),
       join(' ', Associations[].to_string(SubnetId || Main))]")
-  for broker in $missing; do
+  for broker in $launched; do
     subnet=$(node "$broker" subnet)
     filter=${subnet:+id=$subnet}
     read -r _ subnet is_public <<< "$(select_rows "$SUBNET_COLUMNS" default,id,public "${filter:-zone=$(node "$broker" zone)}" <<< "$subnets" | sort -r)"
@@ -100,13 +112,9 @@ check_outbound_access() {
     if [ "$routes" = 0 ]; then
       echo "warning: $subnet has no default route. $reason Add one:" \
         "aws ec2 create-route --region $REGION --route-table-id $table --destination-cidr-block 0.0.0.0/0 --nat-gateway-id NAT_GATEWAY"
-#if fixed-addresses
-#if has-groups
-    elif [[ ${gateways:-0} != 0 && $(node "$broker" address) ]]; then
+    elif [[ ${gateways:-0} != 0 && $attaches_interfaces && $(node "$broker" address) ]]; then
       echo "warning: $subnet routes to an internet gateway, but a node with a fixed address gets no public IP address. $reason" \
         "Use a subnet with a NAT gateway."
-#endif
-#endif
     elif [[ ${gateways:-0} != 0 && $is_public = False ]]; then
       echo "warning: $subnet routes to an internet gateway, but assigns no public IP addresses. $reason Use a subnet with a NAT" \
         "gateway, or run: aws ec2 modify-subnet-attribute --region $REGION --subnet-id $subnet --map-public-ip-on-launch"

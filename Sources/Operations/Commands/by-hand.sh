@@ -1,6 +1,5 @@
 #!/bin/bash
 # Without CloudFormation or Terraform, this script creates and deletes each resource itself.
-DEPLOYMENT="The cluster's launch templates, IAM roles, and Auto Scaling or security groups will be deleted"
 
 # latest_template DIRECTORY QUERY: prints nothing if the launch template does not exist.
 latest_template() {
@@ -8,19 +7,54 @@ latest_template() {
     --versions '$Latest' --query "LaunchTemplateVersions[].$2"
 }
 
+# Sets `templates` to the names of the cluster's launch templates that exist.
 load_deployment() {
-  local directory tags
+  local directory tags data
+  templates=''
   for directory in $(nodes directory | uniq); do
-    tags=$(latest_template "$directory" 'LaunchTemplateData.TagSpecifications[].Tags[].[Key, Value]')
+    tags=$(latest_template "$directory" '[VersionNumber, LaunchTemplateData.TagSpecifications[].Tags[].[Key, Value]]') || exit
     if [ -z "$tags" ]; then continue; fi
-    [[ $tags = *kafka-cluster[[:space:]]"$CLUSTER"* ]] ||
-      fail "an unrelated launch template is named $CLUSTER-$directory. Delete it, or choose a different cluster name."
-    check_owner "$tags" "the launch template $CLUSTER-$directory"
+    if grep -qx "kafka-cluster[[:space:]]$CLUSTER" <<< "$tags"; then
+      check_owner "$tags" "the launch template $CLUSTER-$directory"
+    else
+      # A launch template for pasted user-data may leave the tags to its Auto Scaling group.
+      data=$(latest_template "$directory" '[LaunchTemplateData.UserData]') || exit
+      if [ -z "$INSTANCES" ] || ! decode_user_data <<< "$data" | is_own_user_data; then
+        refuse_unrelated 'launch template' "$CLUSTER-$directory"
+        continue
+      fi
+    fi
+    templates="$templates $CLUSTER-$directory"
   done
 }
 
-# Creates the resources that instances depend on. Create the IAM roles first, so that a name conflict stops the launch early.
-prepare() {
+is_deployed() { [ "$templates" ]; }
+
+plan_deploy() {
+  local broker
+  for broker in $(instances broker "broker!=$BROKERS None"); do
+    plan_step "Broker $broker is no longer in the profile. Its instance $(instances id "broker=$broker" | xargs) keeps running until you" \
+      "terminate it (docs/grow.md)."
+  done
+#if roles
+  plan_roles
+#endif
+#if bundle
+  plan_bundle
+#endif
+  plan_templates
+#if security-group
+  plan_security_group
+#endif
+  plan_volumes
+#if groups
+  plan_groups
+#else
+  plan_instances
+#endif
+}
+
+deploy() {
 #if roles
   make_roles
 #endif
@@ -31,14 +65,6 @@ prepare() {
 #if security-group
   make_security_group
 #endif
-}
-
-deploy() {
-  if [ "$(instances id "broker!=$BROKERS None")" ]; then
-    log "These brokers are no longer in the profile. They keep running until you terminate them (docs/grow.md)."
-    print_instances "broker!=$BROKERS None" >&2
-  fi
-  prepare
   make_volumes
 #if groups
   make_groups
@@ -48,29 +74,44 @@ deploy() {
   make_backup
 }
 
+plan_destroy() {
+  local template
+#if groups
+  plan_group_removal
+#endif
+#if security-group
+  plan_security_group_removal
+#endif
+  for template in $templates; do plan_action delete "$template" "Delete the launch template $template."; done
+#if roles
+  plan_role_removal
+#endif
+}
+
+# destroy INSTANCES
 destroy() {
-  local directory
+  local template
 #if groups
   remove_groups
 #else
-  if [ "$INSTANCES" ]; then aws ec2 terminate-instances --instance-ids $(instances id) > /dev/null; fi
+  if [ "$1" ]; then terminate_instances "$1"; fi
 #endif
-  if [ "$INSTANCES$TERMINATING" ]; then aws ec2 wait instance-terminated --instance-ids $(instances id) $TERMINATING; fi
+  if [ "$1$TERMINATING" ]; then aws ec2 wait instance-terminated --instance-ids $1 $TERMINATING; fi
 #if security-group
   remove_security_group
 #endif
-  for directory in $(nodes directory | uniq); do
-    ignore_error NotFound aws ec2 delete-launch-template --launch-template-name "$CLUSTER-$directory"
-  done
+  for template in $templates; do ignore_error NotFound delete_launch_template "$template"; done
 #if roles
   remove_roles
 #endif
   remove_backup
 }
 
-# Creates or updates the launch templates. The version description holds the JSON file's checksum and the AMI's source.
-make_templates() {
+# Sets `template_changes` to one row for each launch template to create or update: directory, AWS CLI command and version description. The
+# description holds the JSON file's checksum and the AMI's source.
+plan_templates() {
   local directory file source image deployed_image description expected added pinned=''
+  template_changes=''
   for directory in $(nodes directory | uniq); do
     file=$directory/launch-template.json
     source=$(nodes image "directory=$directory" | first)
@@ -87,10 +128,24 @@ make_templates() {
     expected="$(cksum < "$file") $source"
     if [ "$deployed_image $description" = "$image $expected" ]; then continue; fi
     added=$(added_settings "$directory")
-    sed "1s|{|{$added|; s|\"$source\"|\"$image\"|" "$file" > "$scratch/template.json"
-    set -- --launch-template-name "$CLUSTER-$directory" --version-description "$expected" --launch-template-data "file://$scratch/template.json"
-    if [ "$deployed_image" ]; then aws ec2 create-launch-template-version "$@"; else aws ec2 create-launch-template "$@"; fi > /dev/null
+    sed "1s|{|{$added|; s|\"$source\"|\"$image\"|" "$file" > "$scratch/$directory.json"
+    if [ "$deployed_image" ]; then
+      plan_step "Add a version to the launch template $CLUSTER-$directory, with the AMI $image."
+      template_changes+="$directory create-launch-template-version $expected"$'\n'
+    else
+      plan_step "Create the launch template $CLUSTER-$directory, with the AMI $image."
+      template_changes+="$directory create-launch-template $expected"$'\n'
+    fi
   done
+}
+
+make_templates() {
+  local directory command description
+  while read -r directory command description; do
+    if [ -z "$directory" ]; then continue; fi
+    aws ec2 "$command" --launch-template-name "$CLUSTER-$directory" --version-description "$description" \
+      --launch-template-data "file://$scratch/$directory.json" > /dev/null
+  done <<< "$template_changes"
 }
 
 # added_settings DIRECTORY: prints the JSON members that the README's commands add to launch-template.json, if the launch template has

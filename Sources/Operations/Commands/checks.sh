@@ -17,12 +17,19 @@ check_zones() {
 
 # check_successors BROKERS: exits unless their instances can be terminated, and new ones can be launched.
 check_successors() {
-  local suspended
-  suspended=$(suspended_groups "broker=$1") || exit
-  [ -z "$suspended" ] || fail "the Auto Scaling group ${suspended%%$'\n'*} is suspended, so it would not replace a terminated instance." \
-    "To resume it, run $self start."
+  check_not_suspended "$1"
   check_can_terminate "$(instances id "broker=$1")"
   check_can_launch "$1"
+#if security-group
+  find_security_group > /dev/null
+#endif
+}
+
+check_not_suspended() {
+  local suspended
+  suspended=$(suspended_groups "broker=$1") || exit
+  [ -z "$suspended" ] || fail "the Auto Scaling group $(first <<< "$suspended") is suspended, so it would not replace a terminated" \
+    "instance. To resume it, run $self start."
 }
 
 # suspended_groups [CONDITION]: prints the Auto Scaling groups of these instances that would not replace a terminated instance (Auto Scaling
@@ -38,38 +45,13 @@ suspended_groups() {
 # describe_group GROUP QUERY: prints nothing if the Auto Scaling group does not exist.
 describe_group() { aws autoscaling describe-auto-scaling-groups --auto-scaling-group-names "$1" --query "AutoScalingGroups[].$2"; }
 
-# check_templates BROKERS: exits unless the launch template version of each broker's Auto Scaling group has the rendered files. The group or
-# its template may be the user's own, which a deployment does not update.
-check_templates() {
-  local broker group row template version image type data expected difference
-  for broker in $1; do
-    group=$(instances group "broker=$broker" group!=None | first)
-    if [ -z "$group" ]; then continue; fi
-    row=$(describe_group "$group" \
-      '[LaunchTemplate || MixedInstancesPolicy.LaunchTemplate.LaunchTemplateSpecification][].[LaunchTemplateId, Version]') || exit
-    read -r template version <<< "$row"
-    [[ $template = lt-* ]] || fail "found no launch template for the Auto Scaling group $group, so no instance was terminated. Give the" \
-      "group a launch template with the rendered files, then run this command again."
-    row=$(aws ec2 describe-launch-template-versions --launch-template-id "$template" --versions "${version/None/\$Default}" \
-      --query 'LaunchTemplateVersions[].LaunchTemplateData.[ImageId, InstanceType, UserData]') || exit
-    read -r image type data <<< "$row"
-    expected=$(node "$broker" image)
-    # A group can set the instance type itself, and a template can name a parameter instead of an AMI. Those are verified after the launch.
-    if [ "$type" = None ]; then type=$(node "$broker" type); fi
-    if [[ $image != ami-* ]]; then image=$expected; fi
-    difference=$(decode_user_data <<< "$data" | launch_difference "$broker" "$type" "$image" "$expected")
-    [ -z "$difference" ] || fail "version $version of the launch template $template $difference, so broker $broker was not terminated." \
-      "Update that launch template, point the Auto Scaling group $group at the new version, and run this command again."
-  done
-}
-
 # check_can_terminate INSTANCES: fails if any has termination protection. Otherwise EC2 would terminate only some of them (EC2 API
 # reference, TerminateInstances).
 check_can_terminate() {
   local instance protected
   for instance in $1; do
     protected=$(aws ec2 describe-instance-attribute --instance-id "$instance" --attribute disableApiTermination \
-      --query DisableApiTermination.Value)
+      --query DisableApiTermination.Value) || exit
     [ "$protected" != True ] || fail "$instance has termination protection. To turn it off, run:" \
       "aws ec2 modify-instance-attribute --region $REGION --instance-id $instance --no-disable-api-termination"
   done

@@ -25,6 +25,7 @@ aws() {
   local error status=0
   exit_if_signed_out
   if [ "$verbose" ]; then log "+ aws $*"; fi
+  if is_dry_run && ! is_planning_call "$@"; then fail "internal error: a dry run must not call aws $1 $2."; fi
   # Use `env`, not `command`: with `command`, bash 3.2 (macOS) exits even on errors that the caller handles.
   { error=$(env ${cli_home:+"HOME=$cli_home"} aws "$@" 2>&1 >&3 3>&-) || status=$?; } 3>&1
   # The Free Tier API is called in us-east-1, which does not know the valid credentials of other partitions.
@@ -35,6 +36,12 @@ aws() {
   fi
   if [ "$error" ]; then echo "$error" >&2; fi
   return $status
+}
+
+# Whether an AWS call changes no resource. The commands that a plan sends to a node only read.
+is_planning_call() {
+  [[ $2 =~ ^((describe|get|list|head)-.*|wait|send-command|send-ssh-public-key|delete-change-set)$ ]] ||
+    [[ " $* " = *' --dry-run '* || " $* " = *' --no-execute-changeset '* ]]
 }
 
 # or_empty PATTERN COMMAND...: prints the output, or nothing if the error matches PATTERN. Any other error is fatal.

@@ -1,20 +1,31 @@
 #!/bin/bash
 STACK=kafka-$CLUSTER
-DEPLOYMENT="The stack $STACK will be deleted"
+# The ARN of the change set that has been shown but not yet executed.
+change_set=''
+# A stack keeps resources of these types when it removes or replaces them.
+RETAINED_TYPES=' AWS::EC2::Volume AWS::KMS::Key '
 
 # Sets `state` to the stack's status and parameters, or to nothing if there is no stack.
 load_deployment() {
-  local template tags
+  local tags
   state=$(or_empty 'does not exist' aws cloudformation describe-stacks --stack-name "$STACK" \
     --query "Stacks[].[StackStatus, Parameters[].join('=', [ParameterKey, ParameterValue])]" | xargs) || exit
+  deployed_template=''
   if [[ -z $state || $state = REVIEW_IN_PROGRESS* ]]; then return; fi
-  template=$(deployed_template) || exit
-  if [ -z "$template" ]; then return; fi
-  tags=$(grep -A 1 'Key: kafka-cluster' <<< "$template") || tags='no kafka-cluster-id'
-  check_owner "$tags" "the stack $STACK"
+  deployed_template=$(or_empty 'does not exist' aws cloudformation get-template --stack-name "$STACK" --query TemplateBody) || exit
+  if [[ -z $deployed_template && $state = DELETE_IN_PROGRESS* ]]; then return; fi
+  [ "$deployed_template" ] || fail "CloudFormation returned no template for the stack $STACK. Run this command again."
+  if tags=$(grep -A 1 'Key: kafka-cluster' <<< "$deployed_template"); then
+    check_owner "$tags" "the stack $STACK"
+  else
+    refuse_unrelated stack "$STACK"
+    state=''
+  fi
 }
 
-deployed_template() { or_empty 'does not exist' aws cloudformation get-template --stack-name "$STACK" --query TemplateBody; }
+# A stack in one of these states was left behind by a failed first launch, and has no resources.
+is_stack_empty() { [[ $state = REVIEW_IN_PROGRESS* || $state = ROLLBACK_COMPLETE* ]]; }
+is_deployed() { [ "$state" ] && ! is_stack_empty; }
 
 # Waits for the current stack operation. Does not wait for REVIEW_IN_PROGRESS, which never ends on its own.
 wait_for_stack() {
@@ -27,15 +38,8 @@ wait_for_stack() {
   done
 }
 
-# Brings the stack into a state that allows an update.
-prepare() {
-  wait_for_stack
+check_stack_updatable() {
   case $state in
-    REVIEW_IN_PROGRESS* | ROLLBACK_COMPLETE*)
-      log "Deleting the empty stack that an earlier launch left behind"
-      if [[ $state = ROLLBACK* ]]; then set_stack_protection --no-enable-termination-protection; fi
-      delete_stack || fail_with_event '' "could not be deleted"
-      state='' ;;
     UPDATE_ROLLBACK_FAILED*)
       fail "the rollback of stack $STACK failed. Fix the error in its events. EBS cannot shrink volumes, so list any enlarged" \
         "volume after --resources-to-skip when you run: aws cloudformation continue-update-rollback --region $REGION --stack-name $STACK" ;;
@@ -43,42 +47,138 @@ prepare() {
   esac
 }
 
-deploy() {
-  local parameters bucket='' last_event broker
-  prepare
-  if [ "$(instances id "broker!=$BROKERS None")" ]; then
-    log "These brokers are no longer in the profile. Their instances will be terminated and their data volumes kept. Partitions" \
-      "with no other replica go offline, unless you ran $self move ${BROKERS// /,} (docs/grow.md)."
-    print_instances "broker!=$BROKERS None" >&2
-    confirm "Continue?"
+# Sets `parameters`, and `stack_change` to create, update or nothing.
+plan_deploy() {
+  local parameter
+  discard_change_set
+  wait_for_stack
+  check_stack_updatable
+  empty_stack=''
+  if is_stack_empty; then
+    plan_stack_deletion "Delete the empty stack $STACK, which an earlier launch left behind."
+    empty_stack=$state state=''
   fi
+  plan_removed_brokers
   parameters=$(choose_parameters)
+  stack_change=''
+  if [ -z "$state" ]; then
+    stack_change=create
+    plan_new_stack
+  else
+    if [ "$deployed_template" != "$(cat cloudformation.yaml)" ]; then stack_change=update; fi
+    for parameter in $parameters; do
+      if [[ "$state " != *" $parameter "* ]]; then stack_change=update; fi
+    done
+  fi
+  if [ "$stack_change" ] && is_template_large; then plan_step "Upload the template to the S3 bucket $(template_bucket), creating it if needed."; fi
+  if [ "$stack_change" = update ]; then plan_stack_update; fi
+  plan_volumes
+}
+
+# The change set of a new stack is created after the approval, because creating it also creates an empty stack.
+plan_new_stack() {
 #if claims
-  # For each broker whose start is delayed, pass a dummy volume ID, so that a new stack creates no blank volume for it.
+  local broker
+  # For each broker whose start is delayed, pass a dummy volume ID, so that the stack creates no blank volume for it.
   for broker in $held; do
-    if [ "$state" ]; then break; fi
 #if cannot-hold
-    [[ $PARAMETERS = *Broker${broker}VolumeId* ]] || { confirm_unordered_start && break; }
+    [[ $PARAMETERS = *Broker${broker}VolumeId* ]] || { plan_unordered_start && break; }
 #endif
     parameters="$parameters Broker${broker}VolumeId=vol-00000000000000000"
   done
 #endif
-  # Upload a template of more than 51,200 bytes to S3, as CloudFormation requires.
-  if (($(wc -c < cloudformation.yaml) > 51200)); then
-    bucket=kafka-templates-$REGION-$ACCOUNT
-    aws s3api head-bucket --bucket "$bucket" --expected-bucket-owner "$ACCOUNT" &> /dev/null || aws s3 mb "s3://$bucket" >&2
+  plan_step "Create the stack $STACK from cloudformation.yaml, with termination protection. Parameters:" ${parameters:-none}
+}
+
+plan_stack_update() {
+  if is_template_large && { is_dry_run || ! has_template_bucket; }; then
+    plan_step "Update the stack $STACK. Its change set is shown once the template is uploaded."
+    return
   fi
-  last_event=$(stack_events | first)
-  while_watching aws cloudformation deploy --template-file cloudformation.yaml --stack-name "$STACK" --capabilities CAPABILITY_IAM \
-    --no-fail-on-empty-changeset ${bucket:+--s3-bucket $bucket} ${parameters:+--parameter-overrides $parameters} ||
-    fail_with_event "${last_event%%[[:space:]]*}" failed
-  set_stack_protection --enable-termination-protection
+  create_change_set
+  if [ -z "$change_set" ]; then stack_change=''; fi
+}
+
+# CloudFormation reads a template of more than 51,200 bytes only from S3.
+is_template_large() { (($(wc -c < cloudformation.yaml) > 51200)); }
+template_bucket() { echo "kafka-templates-$REGION-$ACCOUNT"; }
+has_template_bucket() { aws s3api head-bucket --bucket "$(template_bucket)" --expected-bucket-owner "$ACCOUNT" &> /dev/null; }
+
+# Sets `change_set` and adds its changes to the plan. Leaves it empty if the stack is up to date.
+create_change_set() {
+  local bucket='' output
+  if is_template_large; then bucket=$(template_bucket); fi
+  output=$(aws cloudformation deploy --no-execute-changeset --template-file cloudformation.yaml --stack-name "$STACK" \
+    --capabilities CAPABILITY_IAM --no-fail-on-empty-changeset ${bucket:+--s3-bucket $bucket} ${parameters:+--parameter-overrides $parameters}) ||
+    fail "could not create a change set for the stack $STACK. Fix the error shown above, then run this command again."
+  # Both texts are from awscli/customizations/cloudformation (deploy.py and exceptions.py).
+  if [[ $output = *'No changes to deploy'* ]]; then return; fi
+  change_set=$(grep -o 'arn:[^ ]*:changeSet/[^ ]*' <<< "$output") ||
+    fail "CloudFormation returned no change set for the stack $STACK. Run this command again."
+  if [ "$stack_change" = update ]; then plan_stack_changes; fi
+  join_plan execute "$change_set" "Execute the change set $change_set on the stack $STACK."
+}
+
+plan_stack_changes() {
+  local changes resources action resource type replacement id
+  changes=$(aws cloudformation describe-change-set --change-set-name "$change_set" \
+    --query 'Changes[].ResourceChange.[Action, LogicalResourceId, ResourceType, Replacement]')
+  resources=$(stack_resources name,id)
+  while read -r action resource type replacement; do
+    if [ -z "$action" ]; then continue; fi
+    id=$(select_rows 'name id' id "name=$resource" <<< "$resources")
+    if [ "$action" = Add ]; then
+      plan_step "Create $resource ($type)."
+    elif [ "$action" = Remove ]; then
+      plan_resource_deletion "$resource" "$type" "$id" Delete
+    elif [ "$replacement" = True ]; then
+      plan_resource_deletion "$resource" "$type" "$id" Replace
+    elif [ "$replacement" = Conditional ]; then
+      plan_step "Update $resource ($type $id). CloudFormation decides during the update whether to replace it."
+    else
+      plan_step "Update $resource ($type $id)."
+    fi
+  done <<< "$changes"
+}
+
+# plan_resource_deletion RESOURCE TYPE ID VERB
+plan_resource_deletion() {
+  if [[ $RETAINED_TYPES = *" $2 "* ]]; then
+    plan_step "Remove $1 ($2) from the stack, and keep ${3:-it}."
+  else
+    plan_action delete "$1" "$4 $1 ($2 $3)."
+  fi
+}
+
+discard_change_set() {
+  if [ "$change_set" ]; then ignore_error NotFound delete_change_set; fi
+  change_set=''
+}
+
+deploy() {
+  local last_event
+  if [ "$empty_stack" ]; then
+    if [[ $empty_stack = ROLLBACK* ]]; then unprotect_stack; fi
+    delete_stack || fail_with_event '' "could not be deleted"
+  fi
+  if [ "$stack_change" ] && [ -z "$change_set" ]; then
+    if is_template_large && ! has_template_bucket; then aws s3 mb "s3://$(template_bucket)" >&2; fi
+    create_change_set
+  fi
+  if [ "$change_set" ]; then
+    last_event=$(stack_events | first)
+    execute_change_set "$change_set"
+    change_set=''
+    log "Waiting for CloudFormation to $stack_change the stack $STACK"
+    while_watching aws cloudformation wait "stack-$stack_change-complete" --stack-name "$STACK" ||
+      fail_with_event "${last_event%%[[:space:]]*}" failed
+  fi
+  aws cloudformation update-termination-protection --stack-name "$STACK" --enable-termination-protection > /dev/null
   # Update the data volumes directly, because the stack manages only the volumes that it created.
   make_volumes
   update_backup_tags
 #if volume-identity
-  # Suspend AZRebalance: it launches an extra instance first, and no volume is free for that instance.
-  aws autoscaling suspend-processes --auto-scaling-group-name "$CLUSTER-brokers" --scaling-processes AZRebalance
+  suspend_rebalancing "$CLUSTER-brokers"
 #endif
 }
 
@@ -101,32 +201,40 @@ fail_with_event() {
   fail "stack $STACK $2. Fix the error shown above, then run this command again."
 }
 
+plan_stack_deletion() {
+  plan_action unprotect "$STACK" "Turn off the termination protection of the stack $STACK."
+  plan_action delete "$STACK" "$1"
+}
+
+plan_destroy() {
+  local resources resource id type
+  wait_for_stack
+  if [ -z "$state" ]; then return; fi
+  plan_stack_deletion "Delete the stack $STACK."
+  if is_stack_empty; then return; fi
+  resources=$(stack_resources name,id,type status!=DELETE_COMPLETE)
+  while read -r resource id type; do
+    if [ -z "$resource" ] || [[ $RETAINED_TYPES = *" $type "* ]]; then continue; fi
+    plan_resource_deletion "$resource" "$type" "$id" Delete
+    if [ "$type" = AWS::Route53::HostedZone ]; then
+      plan_action delete "$id" "Delete all DNS records in the hosted zone $id, including any that you added."
+    fi
+  done <<< "$resources"
+}
+
 # Deletes the stack. Each broker deletes its own DNS record when it terminates. A leftover record blocks the deletion of the hosted zone, so
 # on failure, delete the remaining DNS records and retry.
 destroy() {
-  local zone records
-  wait_for_stack
+  local zone
   if [ -z "$state" ]; then return; fi
-  set_stack_protection --no-enable-termination-protection
+  unprotect_stack
   if delete_stack 2> "$scratch/error"; then return; fi
   load_resources
   zone=$(stack_resources id type=AWS::Route53::HostedZone status!=DELETE_COMPLETE)
   if [ "$zone" ] && [ -z "$INSTANCES" ]; then
-    # Keep the NS, SOA and wildcard DNS records. Route 53 lists the * as \052.
-    records=$(aws route53 list-resource-record-sets --hosted-zone-id "$zone" --output json \
-      --query "{Changes: ResourceRecordSets[?Type != 'NS' && Type != 'SOA' && !starts_with(Name, '*') && !starts_with(Name, '\\052')
-        ].{Action: 'DELETE', ResourceRecordSet: @}}")
-    if [[ $records = *DELETE* ]]; then
-      aws route53 change-resource-record-sets --hosted-zone-id "$zone" --change-batch "$records" > /dev/null
-    fi
+    delete_dns_records "$zone"
     if delete_stack 2> "$scratch/error"; then return; fi
   fi
   cat "$scratch/error" >&2
   fail_with_event '' "could not be deleted"
-}
-
-set_stack_protection() { aws cloudformation update-termination-protection --stack-name "$STACK" "$1" > /dev/null; }
-
-delete_stack() {
-  aws cloudformation delete-stack --stack-name "$STACK" && aws cloudformation wait stack-delete-complete --stack-name "$STACK"
 }

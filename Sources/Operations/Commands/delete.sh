@@ -1,22 +1,29 @@
 #!/bin/bash
-## delete [--and-data] [--no-snapshot]
+## delete [--dry-run] [--and-data] [--no-snapshot]
 ##   Delete the cluster, after you type its name. Keeps the data volumes, and any DNS records in a hosted zone that you manage.
 ##   --and-data also deletes the volumes, after a final snapshot of each. --no-snapshot skips the snapshots.
 run_delete() {
+  local terminated in_use doomed time
   if has_option --no-snapshot && ! has_option --and-data; then usage_error "--no-snapshot requires --and-data."; fi
   take_lock
-  [ -e launched-in ] || fail "no cluster $CLUSTER was found in this account and region."
+  [ "$(print_history)" ] || fail "no cluster $CLUSTER was found in this account and region."
   load_deployment
-  confirm_delete
-  destroy
+  plan_destroy
+  plan_termination
 #if bundle
-  delete_bundle
+  plan_bundle_removal
 #endif
-  load_resources
-  [ -z "$INSTANCES" ] || fail "these instances were not terminated. Check them in the EC2 console:" $(instances id)
+  if has_option --and-data; then plan_data_deletion; else plan_kept_volumes; fi
+  warn_of_unknown_volumes
+  review_plan confirm_name
+  destroy "$terminated"
+#if bundle
+  remove_bundles
+#endif
+  advice="Check them in the AWS console, then run this command again." verify is_destroyed
   if has_option --and-data; then
     delete_data
-    echo "Deleted $CLUSTER and its volumes. Before you reuse the name, remove the directory ${self%/*}."
+    echo "Deleted $CLUSTER and its volumes. Before you reuse the name, remove the directory $PWD."
   else
     echo "Deleted $CLUSTER. Its data volumes are kept, and $self launch will use them again."
   fi
@@ -28,54 +35,85 @@ run_delete() {
   fi
 }
 
-confirm_delete() {
-  local answer='' all size
-  all=$(volumes all && restore_volumes all "id!=$(volumes id)")
-  size=$(select_rows "$VOLUME_COLUMNS" size <<< "$all" | awk '{sum += $1} END {print sum + 0}')
-  log "$DEPLOYMENT, and these instances will be terminated:"
-  print_instances >&2
-  if has_option --no-snapshot; then
-    log "These data volumes will be DELETED WITHOUT A SNAPSHOT:"
-  elif has_option --and-data; then
+# Sets `terminated`. Check termination protection first, because it does not stop Auto Scaling (EC2 user guide, "Change instance termination
+# protection").
+plan_termination() {
+  local broker instance type
+  terminated=$(instances id | xargs)
+  check_can_terminate "$terminated"
+  instances broker,id,type | while read -r broker instance type; do
+    plan_action terminate "$instance" "Terminate $instance ($type) of broker $broker."
+  done
+}
+
+all_volumes() { volumes "$1" && restore_volumes "$1" "id!=$(volumes id)"; }
+
+plan_kept_volumes() {
+  local broker volume size
+  all_volumes broker,id,size | while read -r broker volume size; do
+    plan_step "Keep the data volume $volume of broker $broker ($size GiB), which is still billed."
+  done
+}
+
+# Sets `in_use` to the brokers' volumes, and `doomed` to the rows "BROKER VOLUME TIME STATE" of all volumes. TIME identifies the snapshot.
+plan_data_deletion() {
+  local broker volume size created state manner
+  check_unambiguous
+  time=$(now)
+  in_use=$(volumes id | xargs)
+  doomed=$(volumes broker,id,state | awk -v time="$time" '{print $1, $2, time, $3}' && restore_volumes broker,id,time,state "id!=$in_use")
+  plan_action untag "$in_use" "Remove the broker and backup tags from $in_use."
+  all_volumes broker,id,size,created,state | while read -r broker volume size created state; do
+    manner='after a final snapshot'
+    if has_option --no-snapshot || [ "$state" = error ]; then manner='WITHOUT A SNAPSHOT'; fi
+    plan_action delete "$volume" "DELETE the data volume $volume of broker $broker ($size GiB, created ${created:0:10}) $manner."
+  done
+  size=$(all_volumes size | awk '{sum += $1} END {print sum + 0}')
+  if ((size > 0)) && ! has_option --no-snapshot; then
     # Amazon EBS pricing, standard snapshots in us-east-1.
-    log "These data volumes will be DELETED after a final snapshot. At about 0.05 USD per GB of written data, the snapshots cost" \
-      "up to $(((size + 19) / 20)) USD a month:"
-  else
-    log "These data volumes will be kept, and are still billed:"
+    plan_step "At about 0.05 USD per GB of written data, the snapshots cost up to $(((size + 19) / 20)) USD a month."
   fi
-  print_volumes <<< "$all" >&2
-  warn_of_unknown_volumes
-#if PRIVATE_ZONE
-  log "The hosted zone $PRIVATE_ZONE will also be deleted, including any DNS records that you added."
-#endif
+}
+
+confirm_name() {
+  local answer=''
   if has_option --yes; then return; fi
   printf "Type the cluster's name to confirm: " >&2
   read -r answer || log
   [ "$answer" = "$CLUSTER" ] || fail "cancelled, because the answer was not $CLUSTER. To confirm without a prompt, pass --yes."
 }
 
-# Deletes the data volumes. Hide them from the nodes first: their data then cannot change, so a rerun can reuse the snapshots.
+is_destroyed() {
+  reason="these instances were not terminated: $(instances id | xargs)"
+  [ -z "$INSTANCES" ] || return
+  load_deployment
+  reason="AWS still lists resources of the deployment"
+  ! is_deployed
+}
+
+have_no_volumes() {
+  reason="these volumes of $CLUSTER still exist: $(all_volumes id | xargs)"
+  [ -z "$DATA_VOLUMES$RESTORE_VOLUMES" ]
+}
+
+# Deletes the planned volumes. Hide them from the nodes first: their data then cannot change, so a rerun can reuse the snapshots.
 delete_data() {
-  local volume in_use failed=''
-  in_use=$(volumes id)
-  set_aside "$in_use" "$(now)"
+  local volume failed=''
+  wait_until are_listed volumes "$in_use"
+  set_aside "$in_use" "$time"
   wait_until are_listed restore_volumes "$in_use" role=old
   has_option --no-snapshot || take_final_snapshots
-  for volume in $(restore_volumes id); do
-    { [ "$(restore_volumes id "id=$volume" instance=None)" ] || aws ec2 wait volume-available --volume-ids "$volume"; } &&
-      aws ec2 delete-volume --volume-id "$volume" || failed="$failed $volume"
+  for volume in $(cut -d ' ' -f 2 <<< "$doomed"); do
+    if [ -z "$(restore_volumes id "id=$volume" instance=None)" ]; then aws ec2 wait volume-available --volume-ids "$volume" || true; fi
+    delete_volume "$volume" || failed="$failed $volume"
   done
   [ -z "$failed" ] || fail "could not delete$failed. Fix the error shown above, then run this command again."
+  advice="Run this command again for a new plan." verify have_no_volumes
 #if shared-authority
   if ! has_option --no-snapshot; then
     log "The CA and its KMS key are kept, because a restore needs them. To delete them, run: $self delete --and-data --no-snapshot"
-#if stage
     grep ^stage launched-in > "$scratch/stages" || true
-#endif
-    echo "$ACCOUNT $REGION" > launched-in
-#if stage
-    cat "$scratch/stages" >> launched-in
-#endif
+    echo "$ACCOUNT $REGION" | cat - "$scratch/stages" > launched-in
     return
   fi
   delete_ca
@@ -83,14 +121,18 @@ delete_data() {
   rm -f launched-in
 }
 
+# Returns only when every planned volume has a completed snapshot, except volumes that EBS reports as lost.
 take_final_snapshots() {
-  local broker volume time snapshot pending='' failed
+  local broker volume time state snapshot pending='' failed
   load_snapshots
-  while read -r broker volume time; do
-    if [ -z "$volume" ]; then return; fi
+  while read -r broker volume time state; do
+    if [ -z "$volume" ] || [ "$state" = error ]; then continue; fi
     snapshot=$(snapshots id "volume=$volume" "final=$time" 'state=pending completed' | first)
-    pending="$pending ${snapshot:-$(snapshot_volume "$broker" "$volume" "$time")}"
-  done <<< "$(restore_volumes broker,id,time state!=error)"
+    snapshot=${snapshot:-$(snapshot_volume "$broker" "$volume" "$time")}
+    [[ $snapshot = snap-* ]] || fail "EC2 returned no snapshot of $volume, so no volume was deleted. Run this command again."
+    pending="$pending $snapshot"
+  done <<< "$doomed"
+  if [ -z "$pending" ]; then return; fi
   log "Waiting for the final snapshots:$pending. Large volumes can take hours; you can interrupt this and run it again."
   until load_snapshots && (($(snapshots id "id=$pending" state=completed | wc -l) == $(wc -w <<< "$pending"))); do
     failed=$(snapshots id "id=$pending" state=error | xargs)

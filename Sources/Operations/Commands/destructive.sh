@@ -87,4 +87,102 @@ delete_role_policy() {
 }
 #endif
 #endif
+#if suspends-rebalancing
+
+# AZRebalance launches an extra instance first, and no volume is free for that instance. Suspending it loses nothing.
+suspend_rebalancing() { aws autoscaling suspend-processes --auto-scaling-group-name "$1" --scaling-processes AZRebalance; }
+#endif
+#if dns
+
+# overwrite_dns_record ZONE HOST ADDRESS
+overwrite_dns_record() {
+  require_planned overwrite "$2"
+  aws route53 change-resource-record-sets --hosted-zone-id "$1" --change-batch "Changes=[{Action=UPSERT,ResourceRecordSet={
+    Name=$2,Type=A,TTL=60,ResourceRecords=[{Value=$3}]}}]" > /dev/null
+}
+#endif
+#if by-hand
+
+delete_launch_template() {
+  require_planned delete "$1"
+  aws ec2 delete-launch-template --launch-template-name "$1"
+}
+#endif
+#if groups
+
+# Also terminates the group's instances.
+delete_group() {
+  require_planned delete "$1"
+  aws autoscaling delete-auto-scaling-group --auto-scaling-group-name "$1" --force-delete
+}
+#endif
+#if security-group
+
+delete_security_group() {
+  require_planned delete "$1"
+  aws ec2 delete-security-group --group-id "$1" > /dev/null
+}
+#endif
+#if roles
+
+# Also deletes the role's policy, and the instance profile of the same name.
+delete_role() {
+  require_planned delete "$1"
+  ignore_error NoSuchEntity aws iam remove-role-from-instance-profile --instance-profile-name "$1" --role-name "$1"
+  ignore_error NoSuchEntity aws iam delete-instance-profile --instance-profile-name "$1"
+  ignore_error NoSuchEntity aws iam delete-role-policy --role-name "$1" --policy-name boot
+  ignore_error NoSuchEntity aws iam delete-role --role-name "$1"
+}
+#endif
+#if cloudformation
+
+# A change set can delete and replace resources of the stack. It joins the plan only after those have.
+execute_change_set() {
+  require_planned execute "$1"
+  aws cloudformation execute-change-set --change-set-name "$1"
+}
+
+# Deletes the change set that this command has created.
+delete_change_set() { aws cloudformation delete-change-set --change-set-name "$change_set"; }
+
+unprotect_stack() {
+  require_planned unprotect "$STACK"
+  aws cloudformation update-termination-protection --stack-name "$STACK" --no-enable-termination-protection > /dev/null
+}
+
+# Deletes the stack's resources, except the data volumes and the CA's KMS key.
+delete_stack() {
+  require_planned delete "$STACK"
+  aws cloudformation delete-stack --stack-name "$STACK" && aws cloudformation wait stack-delete-complete --stack-name "$STACK"
+}
+
+# delete_dns_records ZONE: keeps the zone's own NS and SOA records, and the stack's wildcard record, which the stack deletes itself. Route 53
+# lists the * as \052.
+delete_dns_records() {
+  local records own domain=${PRIVATE_ZONE-}
+  require_planned delete "$1"
+  own="(contains(['$domain', '$domain.'], Name) && contains(['NS', 'SOA'], Type))"
+  own+=" || (contains(['*.$domain', '*.$domain.', '\\052.$domain.'], Name) && Type == 'A')"
+  records=$(aws route53 list-resource-record-sets --hosted-zone-id "$1" --output json \
+    --query "{Changes: ResourceRecordSets[?!($own)].{Action: 'DELETE', ResourceRecordSet: @}}")
+  if [[ $records = *DELETE* ]]; then aws route53 change-resource-record-sets --hosted-zone-id "$1" --change-batch "$records" > /dev/null; fi
+}
+#endif
+#if terraform
+
+# Applies the saved Terraform plan.
+apply_terraform_plan() {
+  local changes destroyed
+  changes=$(terraform_changes) || return
+  destroyed=$(sed -nE 's/^(Delete|Replace) //p' <<< "$changes")
+  if [ "$destroyed" ]; then require_planned delete "$destroyed"; fi
+  TF_CLI_ARGS_apply='' terraform -chdir=terraform apply -input=false "$saved_plan"
+}
+
+# Terraform forgets these addresses. The resources stay in AWS.
+remove_from_state() {
+  require_planned forget "$1"
+  terraform -chdir=terraform state rm $1 >&2
+}
+#endif
 # END destructive calls

@@ -1,15 +1,33 @@
 #!/bin/bash
 published=''
 
-# Writes the A records to the private hosted zone, or prints them if there is no zone. Does nothing until all brokers have instances.
+plan_dns() {
+  local vpc zone host old
+  vpc=$(instances vpc | first)
+  vpc=${vpc:-$(find_vpc)} || exit
+  zone=$(find_private_zone) || exit
+  for host in $(nodes host); do
+    old=''
+    if [ "$zone" ]; then old=$(dns_record "$host") || exit; fi
+    plan_action overwrite "$host" "Keep the DNS record $host${old:+ (now $old)} pointed at its broker's address."
+  done
+}
+
+find_private_zone() {
+  aws route53 list-hosted-zones-by-vpc --vpc-id "$vpc" --vpc-region "$REGION" \
+    --query "HostedZoneSummaries[?Name=='$DOMAIN.'].[HostedZoneId]"
+}
+
+# Writes the A records to the private hosted zone, or prints them if there is no zone. Does nothing until all brokers have instances, or if
+# the command has not planned it.
 update_dns() {
   local addresses vpc zone answer='' broker address
+  is_planned overwrite "$(nodes host | first)" || return 0
   if [ "$(nodes broker "broker!=$held $(instances broker)")" ]; then return; fi
   addresses=$(instances broker,address "broker=$BROKERS")
   if [ "$addresses" = "$published" ]; then return; fi
   vpc=$(instances vpc | first)
-  zone=$(aws route53 list-hosted-zones-by-vpc --vpc-id "$vpc" --vpc-region "$REGION" \
-    --query "HostedZoneSummaries[?Name=='$DOMAIN.'].[HostedZoneId]") || exit
+  zone=$(find_private_zone) || exit
   if [ -z "$zone" ] && [ -t 0 ]; then
     log "$vpc has no private hosted zone for $DOMAIN. Creating one would hide that domain's other DNS records inside the VPC."
     read -rp "Create it? [y/N] " answer
@@ -25,17 +43,24 @@ update_dns() {
   published=$addresses
 }
 
-# write_record HOST ADDRESS: never overwrites another cluster's DNS record, because its clients would then connect here.
+# write_record HOST ADDRESS
 write_record() {
+  local old
+  old=$(dns_record "$1") || exit
+  [ "$old" = "$2" ] || overwrite_dns_record "$zone" "$1" "$2" || exit
+}
+
+# dns_record HOST: prints its addresses. Exits if it is another cluster's DNS record, whose clients would otherwise connect here.
+dns_record() {
   local old other
   old=$(aws route53 list-resource-record-sets --hosted-zone-id "$zone" \
     --query "ResourceRecordSets[?Name=='$1.' && Type=='A'].not_null(ResourceRecords[].Value, [AliasTarget.DNSName])[]" | xargs) || exit
-  if [ "$old" = "$2" ]; then return; fi
   [[ $old != *[a-z]* ]] || fail "$1 is an alias of $old. Choose different host names in the profile."
-  other=$([ -z "$old" ] || aws ec2 describe-instances --filters "Name=private-ip-address,Values=${old// /,}" --query "Reservations[].Instances[?
-    (VpcId == '$vpc' || Tags[?Key=='kafka-cluster']) && !(Tags[?Key=='kafka-cluster' && Value=='$CLUSTER'])][].[InstanceId]") || exit
-  [ -z "$other" ] || fail "$1 resolves to $other, which is not part of this cluster. Delete that record from the hosted zone" \
-    "$zone, or choose different host names in the profile."
-  aws route53 change-resource-record-sets --hosted-zone-id "$zone" --change-batch "Changes=[{Action=UPSERT,ResourceRecordSet={
-    Name=$1,Type=A,TTL=60,ResourceRecords=[{Value=$2}]}}]" > /dev/null || exit
+  if [ "$old" ] && [ -z "$(instances id "address=$old")" ]; then
+    other=$(aws ec2 describe-instances --filters "Name=private-ip-address,Values=${old// /,}" --query "Reservations[].Instances[?
+      (VpcId == '$vpc' || Tags[?Key=='kafka-cluster']) && !(Tags[?Key=='kafka-cluster' && Value=='$CLUSTER'])][].[InstanceId]") || exit
+    [ -z "$other" ] || fail "$1 resolves to $other, which is not part of this cluster. Delete that record from the hosted zone" \
+      "$zone, or choose different host names in the profile."
+  fi
+  echo "$old"
 }

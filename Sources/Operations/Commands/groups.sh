@@ -1,23 +1,60 @@
 #!/bin/bash
+# own_group_size GROUP: prints the desired capacity, or nothing if the cluster has no such Auto Scaling group. A group that was created from
+# pasted commands may lack the cluster's tag, but then has its instances or launch template.
+own_group_size() {
+  local row size tag template
+  row=$(describe_group "$1" "[DesiredCapacity, $(tag_query kafka-cluster), LaunchTemplate.LaunchTemplateName]") || exit
+  if [ -z "$row" ]; then return; fi
+  read -r size tag template <<< "$row"
+  if [[ $tag = "$CLUSTER" || $(instances id "group=$1") || "$templates " = *" $template "* ]]; then
+    echo "$size"
+  else
+    refuse_unrelated 'Auto Scaling group' "$1"
+  fi
+}
+
+# Sets `existing_groups`.
+plan_groups() {
+  local group size current
+  existing_groups=''
+  while read -r group size _; do
+    current=$(own_group_size "$group")
+    if [ -z "$current" ]; then
+      plan_step "Create the Auto Scaling group $group with a capacity of $size."
+      continue
+    fi
+    ((current <= size)) || fail "the Auto Scaling group $group has a capacity of $current, not $size, and Auto Scaling would choose which" \
+      "instance to terminate. Terminate the extra instance yourself (docs/grow.md), then run this command again."
+    plan_step "Update the Auto Scaling group $group, with a capacity of $size."
+    existing_groups="$existing_groups $group"
+  done <<< "$SCALING_GROUPS"
+}
+
 make_groups() {
-  local group size subnets existing
+  local group size subnets
   while read -r group size subnets; do
-    existing=$(aws autoscaling describe-auto-scaling-groups --auto-scaling-group-names "$group" \
-      --query 'AutoScalingGroups[].[AutoScalingGroupName]')
-    if [ "$existing" ]; then
+    if [[ "$existing_groups " = *" $group "* ]]; then
       aws autoscaling update-auto-scaling-group --auto-scaling-group-name "$group" --min-size "$size" --max-size "$size" \
         --desired-capacity "$size" --vpc-zone-identifier "$subnets"
     else
       aws autoscaling create-auto-scaling-group --cli-input-json "file://autoscaling/$group.json"
     fi
-    # Suspend AZRebalance: it launches an extra instance first, and no volume is free for that instance.
-    aws autoscaling suspend-processes --auto-scaling-group-name "$group" --scaling-processes AZRebalance
+    suspend_rebalancing "$group"
+  done <<< "$SCALING_GROUPS"
+}
+
+plan_group_removal() {
+  local group size
+  existing_groups=''
+  while read -r group _; do
+    size=$(own_group_size "$group")
+    if [ -z "$size" ]; then continue; fi
+    plan_action delete "$group" "Delete the Auto Scaling group $group."
+    existing_groups="$existing_groups $group"
   done <<< "$SCALING_GROUPS"
 }
 
 remove_groups() {
   local group
-  while read -r group _; do
-    ignore_error 'not found' aws autoscaling delete-auto-scaling-group --auto-scaling-group-name "$group" --force-delete
-  done <<< "$SCALING_GROUPS"
+  for group in $existing_groups; do ignore_error 'not found' delete_group "$group"; done
 }

@@ -40,7 +40,8 @@ hours_since() {
 }
 
 # select_rows COLUMNS OUTPUT [CONDITION...]: queries the table on standard input. OUTPUT is `all` or a comma-separated list
-# of columns. A condition is COLUMN=VALUES or COLUMN!=VALUES, with white space between the values.
+# of columns. A condition is COLUMN=VALUES or COLUMN!=VALUES, with white space between the values. Without values, = matches no
+# row, and != matches every row.
 select_rows() {
   awk 'BEGIN {
       for (i = split(ARGV[1], names); i; i--) column[names[i]] = i
@@ -54,7 +55,11 @@ select_rows() {
       ARGC = 1
     }
     NF {
-      for (n in tested) if (((n, $(tested[n])) in listed) == negated[n]) next
+      for (n in tested) {
+        is_listed = (n, $(tested[n])) in listed
+        if (negated[n] && is_listed) next
+        if (!negated[n] && !is_listed) next
+      }
       for (i = 1; i <= width; i++) printf "%s%s", $(column[output[i]]), (i < width ? " " : "\n")
     }' "$@"
 }

@@ -1,4 +1,9 @@
 #!/bin/bash
+plan_instances() {
+  local instance
+  for instance in $(instances id state=stopped "broker=$BROKERS"); do plan_step "Start the stopped instance $instance."; done
+}
+
 # Gives each broker a running instance.
 make_instances() {
   local broker instance
@@ -14,8 +19,6 @@ make_instances() {
 #if volume-identity
     # An instance that has not claimed a volume yet can become any broker in its zone.
     instance=${instance:-$(instances id broker=None "zone=$(node "$broker" zone)" "id!=$assigned" | first)}
-#endif
-#if volume-identity
     if [ -z "$instance" ] && [ "$(instances id group!=None)" ]; then
       log_once "Waiting for the Auto Scaling group $(instances group group!=None | first). Set its capacity to $(nodes broker | grep -c .)."
       continue

@@ -1,13 +1,25 @@
 #!/bin/bash
-## launch [--no-wait] [--blank-volumes]
+## launch [--dry-run] [--no-wait] [--blank-volumes]
 ##   Create the cluster, or deploy the rendered files, and wait until it is ready for clients. Running brokers are not restarted.
 ##   --blank-volumes allows a blank volume for each broker whose data volume is lost.
 run_launch() {
-  local instance
+  local instance missing
   take_lock
+#if alters-quorum
+  check_stage_prepared
+#endif
+#if untagged
   if [ -z "$DATA_VOLUMES$INSTANCES" ]; then check_untagged; fi
-  check_lost_volumes
-  before_launch
+#endif
+  plan_lost_volumes
+  missing=$(missing_brokers)
+  check_capacity "$missing"
+#if earlier-volumes
+  plan_earlier_volumes
+#endif
+  plan_deployment
+  review_plan pause_before_launch
+  save_remaining_volumes
 #if earlier-volumes
   reattach_earlier_volumes
 #endif
@@ -27,12 +39,14 @@ run_launch() {
   wait_until have_instances
   update_dns
 #endif
+  verify_deployment
   if has_option --no-wait; then return; fi
   log "Waiting for the brokers. A first boot takes several minutes."
   wait_healthy
 #if secured
   for instance in $(instances id state=running); do wait_until has_users "$instance"; done
 #endif
+  verify_brokers "$missing"
   echo "All brokers are up. To send a test record, run: $self connect"
 }
 #if secured
@@ -43,16 +57,37 @@ has_users() {
 }
 #endif
 
-# Deploys the rendered files. It replaces no instance.
-apply() {
-#if alters-quorum
-  check_stage_prepared
-#endif
+
+# What the saved change set or Terraform plan depends on, at the time of planning.
+planned_inputs=''
+deployment_inputs() { echo "held: $held, volumes: $(volumes broker,id)"; }
+
+# Plans the deployment of the rendered files. Each form of delivery defines load_deployment, is_deployed, plan_deploy, deploy, plan_destroy
+# and destroy.
+plan_deployment() {
+  local broker
   load_deployment
+  check_unambiguous "${blank_volumes-}"
   check_zones "$(volumes broker,id,zone)"
 #if shared-authority
   check_ca_exists
 #endif
+  plan_deploy
+  for broker in $(missing_brokers); do plan_step "Launch an instance of type $(node "$broker" type) for broker $broker."; done
+#if dns
+  plan_dns
+#endif
+  planned_inputs=$(deployment_inputs)
+}
+
+# Deploys the rendered files. It replaces no instance. If the command has changed the data volumes, or deploys a second time, the deployment
+# is planned again, and may then destroy only what the approved plan showed.
+apply() {
+#if alters-quorum
+  check_stage_prepared
+#endif
+  [ "$planned_inputs" = "$(deployment_inputs)" ] || plan_deployment
+  planned_inputs=''
   remember "$ACCOUNT $REGION"
 #if cluster-id
   tag_cluster_id
@@ -62,7 +97,46 @@ apply() {
   remember "up $BROKERS"
   load_resources
 }
+
+verify_deployment() {
+  verify has_deployment
+#if !terraform
+  verify have_rendered_size
+#endif
+#if has-backup
+  verify are_backed_up
+#endif
+}
+
+has_deployment() {
+  load_deployment
+  reason="AWS does not list the deployed resources"
+  is_deployed
+}
+#if has-backup
+
+are_backed_up() {
+  reason="these data volumes are not tagged for backup: $(volumes id "broker=$BROKERS" "backup!=$BACKUP_TAG" | xargs)"
+  [ -z "$(volumes id "broker=$BROKERS" "backup!=$BACKUP_TAG")" ]
+}
+#endif
 #if !by-hand
+
+# A stack or Terraform module deletes the Auto Scaling group of a broker that is no longer in the profile.
+plan_removed_brokers() {
+  local broker instance
+  for broker in $(instances broker "broker!=$BROKERS None"); do
+    instance=$(instances id "broker=$broker" | xargs)
+#if volume-identity
+    fail "broker $broker is no longer in the profile, and Auto Scaling could terminate another instance than $instance. Terminate it" \
+      "yourself (docs/grow.md), then run this command again."
+#else
+    plan_action terminate "$instance" "Terminate $instance, because broker $broker is no longer in the profile. Its data volume is kept." \
+      "Partitions with no other replica go offline, unless you ran $self move ${BROKERS// /,} (docs/grow.md)."
+    needs_approval=yes
+#endif
+  done
+}
 
 # while_watching COMMAND...: runs the deployment COMMAND, which blocks until the brokers are up. In the background, creates the CA and
 # volumes, and prints boot errors before a rollback can terminate the instances.

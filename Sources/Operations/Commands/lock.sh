@@ -13,11 +13,15 @@ trap 'exit 130' HUP INT TERM
 # The function `aws` sends this signal when the credentials have expired. A second signal must not interrupt clean_up.
 trap 'trap "" USR1; exit 1' USR1
 
-# A dry run takes no lock, so that it can run beside another command.
 take_lock() {
+  lock_cluster
+  load_cluster
+}
+
+# A dry run takes no lock, so that it can run beside another command.
+lock_cluster() {
   log "Cluster $CLUSTER in account $ACCOUNT, $REGION"
   is_dry_run || wait_until try_lock
-  load_cluster
 }
 
 # Tries once to take the lock. Don't read the parameter back after writing it: the read could be stale. After a parameter is deleted, its
@@ -40,15 +44,23 @@ try_lock() {
 # over. Validate the path first: anyone who can write the parameter controls it.
 is_abandoned() {
   local directory=${1##* in } process=${1##*, process }
-  [[ ${1%, process *} = "$machine" && $directory = */kafka-cluster.?????? && -O $directory ]] &&
+  # On macOS the host name changes with the network. The directory identifies the machine, because TMPDIR is local there.
+  [[ ${1%, process *} = "$machine" || $OSTYPE = darwin* ]] || return
+  [[ $directory = */kafka-cluster.?????? && -O $directory ]] &&
     ! kill -0 "${process%% *}" 2> /dev/null && mv "$directory" "$scratch/abandoned"
 }
 
 clean_up() {
   local status=$? is_locked=''
-  trap '' HUP INT TERM USR1
+  local -x AWS_MAX_ATTEMPTS=3
+  # A trap that does nothing, unlike an ignored signal, lets Ctrl-C stop an AWS call that hangs.
+  trap : HUP INT TERM
+  trap '' USR1
   exec 2>&8
   kill $(jobs -pr) 2> /dev/null || true
+#if cloudformation
+  (discard_change_set) || true
+#endif
   [ -z "$lock_owner" ] || (release_lock) || is_locked=yes
   if [ "$is_locked" ]; then echo "Could not release the lock. The next command on this machine will take it over." >&2; fi
   if [ -e "$scratch/signed-out" ]; then report_signed_out $status; fi

@@ -2,23 +2,25 @@
 # Brokers whose start is delayed because their volume is blank. If one started before the others, Kafka could elect it leader, and the other
 # replicas would truncate their logs.
 held=''
+# The rows "BROKER VOLUME" of the volumes to snapshot before an empty cluster starts on them.
+remaining_volumes=''
 
 # Prints the previously launched brokers whose data volume is missing. Omits brokers that are new in the profile.
 lost_brokers() {
 #if claims
-  nodes broker "broker=$(grep -s ^up launched-in)" "broker!=$(volumes broker) $(instances broker disk!=None)" | xargs
+  nodes broker "broker=$(print_history | grep ^up)" "broker!=$(volumes broker) $(instances broker disk!=None)" | xargs
 #else
-  nodes broker "broker=$(grep -s ^up launched-in)" "broker!=$(volumes broker) $(instances broker)" | xargs
+  nodes broker "broker=$(print_history | grep ^up)" "broker!=$(volumes broker) $(instances broker)" | xargs
 #endif
 }
 
-check_lost_volumes() {
-  local lost time
+plan_lost_volumes() {
+  local lost
   lost=$(lost_brokers)
   if [ -z "$lost" ]; then return; fi
 #if several-brokers
   if (($(nodes broker "broker=$lost" "broker=$VOTERS" | wc -l) * 2 < $(wc -w <<< "$VOTERS"))); then
-    confirm_blank_volumes "$lost"
+    plan_blank_volumes "$lost"
     held=$lost
     return
   fi
@@ -29,19 +31,28 @@ check_lost_volumes() {
 #else
   log "No data volume found for broker ${lost// /, }, so the quorum is lost. With blank volumes the cluster starts without its" \
     "topics and records. If the volumes exist but are untagged, or you have a backup, see docs/backup.md."
-  confirm "Start an empty cluster?" --blank-volumes
-  time=$(now)
-  volumes broker,id | while read -r broker volume; do
-    volume=$(snapshot_volume "$broker" "$volume" "$time")
-    log "Broker $broker: saving its data volume as snapshot $volume"
-  done
+  remaining_volumes=$(volumes broker,id)
+  if [ "$remaining_volumes" ]; then plan_step "Take a snapshot of each remaining data volume: $(volumes id | xargs)."; fi
+  plan_step "Give broker ${lost// /, } a blank volume, and start an empty cluster."
+  plan_question "Start an empty cluster?" --blank-volumes
 #endif
 }
 
-confirm_blank_volumes() {
+save_remaining_volumes() {
+  local time broker volume snapshot
+  if [ -z "$remaining_volumes" ]; then return; fi
+  time=$(now)
+  while read -r broker volume; do
+    snapshot=$(snapshot_volume "$broker" "$volume" "$time")
+    log "Broker $broker: saving its data volume as snapshot $snapshot"
+  done <<< "$remaining_volumes"
+}
+
+plan_blank_volumes() {
   log "No data volume found for broker ${1// /, }. If the volume exists but is untagged, cancel and tag it (docs/replace.md). With a" \
     "blank volume the broker replicates from the others. Records with no other replica are lost, unless $self restore lists a backup."
-  confirm "Give broker ${1// /, } a blank volume?" --blank-volumes
+  plan_step "Give broker ${1// /, } a blank volume. Partitions whose last in-sync replica was on the lost volume get an unclean election."
+  plan_question "Give broker ${1// /, } a blank volume?" --blank-volumes
 }
 #if several-brokers
 
@@ -70,9 +81,9 @@ elect_without_held() {
 #if cannot-hold
 
 # Asks whether to start all brokers at once. No option, not even --yes, skips this question.
-confirm_unordered_start() {
-  log "Broker ${held// /, } gets a blank volume and should start last, but this deployment starts all brokers at once." \
+plan_unordered_start() {
+  plan_step "Broker ${held// /, } gets a blank volume and should start last, but this deployment starts all brokers at once." \
     "If the empty broker becomes a partition's leader, the other replicas may lose their records."
-  options='' confirm "Start all brokers at once?" "the answer on standard input"
+  plan_question "Start all brokers at once?" none
 }
 #endif

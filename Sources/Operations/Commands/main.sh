@@ -2,7 +2,8 @@
 # show_help [COMMAND]: prints the ## comments.
 show_help() {
   echo "usage: $self [--verbose] [--yes] COMMAND"
-  echo "  --verbose prints each AWS call. --yes confirms all prompts, except those about blank volumes or cluster ownership."
+  echo "  Commands that change the cluster print a plan first. --dry-run stops there, and --yes approves the plan."
+  echo "  --verbose prints each AWS call. With USE_SSH=yes in the environment, nodes are reached over SSH if Systems Manager is denied."
   sed -n 's/^## /  /p' "${0##*/}" | awk -v name="${1-}" '/^  [a-z]/ {shown = name == "" || $1 == name} shown'
 }
 

@@ -7,6 +7,11 @@ describe_files() {
   grep -s '^user ' /etc/kafka-node/acls || true
 }
 
+# Prints "BROKER TOPIC-PARTITION" for each partition that has one replica.
+list_single_replicas() {
+  topics --describe | awk -F'\t' '/Partition: / && $5 ~ /^Replicas: [0-9]+$/ {print substr($5, 11), substr($2, 8) "-" substr($3, 12)}'
+}
+
 roll_rank() { if ! is_registered "$1"; then echo 0; elif is_quorum_leader "$1"; then echo 2; else echo 1; fi; }
 
 # Prints the certificate of a new key, with which receive_file decrypts one file.

@@ -7,26 +7,30 @@ choose_parameters() {
     place=${name#*:}
     name=${name%:*}
     value=$(stack_parameter "$name")
+#if finds-clients
+    if [ "$name" = Clients ]; then
+      vpc=${vpc:-$(stack_parameter Vpc)}
+      vpc=${vpc:-$(find_vpc)} || exit
+      choose_clients "$vpc"
+      continue
+    fi
+#endif
+#if shared-authority
+    if [ "$name" = AuthorityKeyId ]; then
+      # If this stack has no KMS key for the CA, reuse the one that an earlier stack left behind.
+      if [ "$value" ] || grep -q '^AuthorityKey[[:space:]]' <<< "$resources"; then continue; fi
+      value=$(find_retained_key) || exit
+      if [ "$value" ]; then echo "$name=$value"; fi
+      continue
+    fi
+#endif
     if [[ $name = Broker* ]]; then
       # Use the data volume that this stack created, or else a volume that an earlier stack left behind.
       value=${value:-$(select_rows 'name id' id "name=${name%Id}" <<< "$resources")}
       if [ "$value" ] && [[ $DATA_VOLUMES = *"$value"* ]]; then continue; fi
       value=$(volume "$place") || exit
-#if finds-clients
-    elif [ "$name" = Clients ]; then
-      vpc=${vpc:-$(stack_parameter Vpc)}
-      vpc=${vpc:-$(find_vpc)} || exit
-      choose_clients "$vpc"
-      continue
-#endif
     elif [ "$value" ]; then
       continue
-#if shared-authority
-    elif [ "$name" = AuthorityKeyId ]; then
-      # If this stack has no KMS key for the CA, reuse the one that an earlier stack left behind.
-      if grep -q '^AuthorityKey[[:space:]]' <<< "$resources"; then continue; fi
-      value=$(find_retained_key) || exit
-#endif
     else
       vpc=${vpc:-$(find_vpc)} || exit
       if [ "$name" = Vpc ]; then value=$vpc; else value=$(find_subnet "$vpc" "$place") || exit; fi

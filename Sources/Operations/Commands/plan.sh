@@ -9,21 +9,23 @@ mkdir "$scratch/plan"
 : > "$scratch/plan/actions"
 : > "$scratch/plan/sentences"
 : > "$scratch/plan/questions"
+: > "$scratch/plan/history"
+# Set by a plan that needs approval, unless the command asks a question of its own.
+needs_approval=''
 
 is_approved() { [ -e "$scratch/plan/approved" ]; }
 
 # plan_step SENTENCE...: adds a change that destroys nothing, or a consequence of one. After the plan was approved, it is printed at once.
 plan_step() {
-  if is_approved; then
-    log "Added to the plan: $*"
-  elif ! grep -qxF -e "  $*" "$scratch/plan/sentences"; then
-    echo "  $*" >> "$scratch/plan/sentences"
-  fi
+  if grep -qxF -e "  $*" "$scratch/plan/sentences"; then return; fi
+  echo "  $*" >> "$scratch/plan/sentences"
+  if is_approved; then log "Added to the plan: $*"; fi
 }
 
-# plan_action ACTION IDS SENTENCE...: allows the destructive ACTION on these resources. The sentence must show every ID.
+# plan_action ACTION IDS SENTENCE...: allows the destructive ACTION on these resources. The sentence must show every ID. An approved plan
+# accepts no further resources.
 plan_action() {
-  if is_approved; then fail "internal error: the plan was already approved, and lacks this action: ${*:3}"; fi
+  if is_approved && [ "$2" ]; then require_planned "$1" "$2"; fi
   join_plan "$@"
 }
 
@@ -43,9 +45,6 @@ join_plan() {
 # is_planned ACTION ID
 is_planned() { grep -qxF -e "$1 $2" "$scratch/plan/actions"; }
 
-# planned_ids ACTION PREFIX: prints the IDs that begin with PREFIX, so that a command applies the plan instead of a new listing.
-planned_ids() { awk -v action="$1" -v prefix="$2" '$1 == action && index($2, prefix) == 1 {print $2}' "$scratch/plan/actions"; }
-
 # require_planned ACTION IDS: exits unless the approved plan allows ACTION on each of these resources.
 require_planned() {
   local id ids
@@ -62,9 +61,11 @@ plan_question() { echo "${2:---yes} $1" >> "$scratch/plan/questions"; }
 
 # review_plan [COMMAND...]: prints the plan, and returns once it is approved and still current. COMMAND asks a question of its own.
 review_plan() {
-  local listed option question
+  local listed option question line
   exit_if_signed_out
   listed=$(resource_ids)
+  if [ "${USE_SSH-}" ]; then plan_step "Reach the nodes over SSH if Systems Manager is denied, because USE_SSH is set."; fi
+  if [ "$needs_approval" ] && ! grep -q '^--yes ' "$scratch/plan/questions"; then plan_question "Apply this plan?"; fi
   if is_dry_run; then
     print_plan
     exit 0
@@ -78,6 +79,7 @@ review_plan() {
   [ "$(resource_ids)" = "$listed" ] || fail "the cluster's resources differ from those in the plan, so nothing was changed." \
     "Check $(echo "$listed"$'\n'"$(resource_ids)" | sort | uniq -u | cut -d ' ' -f 1 | uniq | xargs), then run this command again."
   : > "$scratch/plan/approved"
+  while read -r line; do remember "$line"; done < "$scratch/plan/history"
 }
 
 print_plan() {
@@ -113,35 +115,4 @@ verify() {
     if ((try < 6)); then sleep 5; fi
   done
   fail "$name did not reach the planned state: $reason. ${advice:-Check $self status, then run this command again.}"
-}
-
-# verify_brokers [BROKERS]: every broker must have a running instance with its data volume. BROKERS must also run the rendered files.
-verify_brokers() {
-  local broker
-  verify have_volumes_attached
-  for broker in ${1-}; do verify runs_rendered_files "$broker"; done
-}
-
-have_volumes_attached() {
-  local broker instance
-  for broker in $BROKERS; do
-    instance=$(instances id "broker=$broker" state=running | xargs)
-    reason="broker $broker should have one running instance, but has ${instance:-none}"
-    [[ $instance && $instance != *' '* ]] || return
-    reason="$instance of broker $broker has no data volume attached"
-    [ "$(volumes id "broker=$broker" "instance=$instance")$(instances id "id=$instance" disk!=None)" ] || return
-#if has-backup
-    reason="the data volume of broker $broker is not tagged for backup"
-    [ -z "$(volumes id "broker=$broker" "backup!=$BACKUP_TAG")" ] || return
-#endif
-  done
-}
-
-runs_rendered_files() {
-  local instance
-  instance=$(require_instance "$1") || exit
-  reason=$(instance_difference "$1" "$instance") || exit
-  [ "$reason" ] || return 0
-  reason="$instance of broker $1 $reason"
-  return 1
 }

@@ -1,53 +1,114 @@
 #!/bin/bash
-## replace BROKER [--blank-volumes]
+## replace BROKER [--dry-run] [--blank-volumes]
 ##   Replace the broker's instance and keep its data volume. Nothing is terminated unless all other brokers are in sync.
 ##   --blank-volumes allows a blank volume if the broker's data volume is lost.
 run_replace() {
+  local volume
   take_lock
   check_replaceable "$1"
-  if [ -z "$(volumes id "broker=$1")" ]; then confirm_blank_volumes "$1"; fi
+  check_successors "$1"
+  volume=$(volume "$1")
+  if [ "$volume" ]; then
+    check_templates "$1"
+  else
+#if alters-quorum
+    check_stage_prepared
+#endif
+    plan_blank_volumes "$1"
+    plan_deployment
+  fi
+  plan_replacement "$1"
+  plan_outage "$1"
+#if dns
+  plan_dns
+#endif
+  review_plan
+  if [ -z "$volume" ]; then create_blank_volume "$1"; fi
   replace "$1"
+  advice="Check $self status. Running replace again would terminate the new instance." verify_brokers "$1"
 }
 
 check_replaceable() {
-  local instance
   volume "$1" > /dev/null
-  instance=$(instance "$1")
+  check_zones "$(volumes broker,id,zone "broker=$1")"
 #if !claims
+  local instance
+  instance=$(instance "$1")
   [ -z "$(instances id "broker=$1" group!=None)" ] ||
     fail "the Auto Scaling group would give the new instance a blank volume, because data.claim is false. If every partition has" \
       "another replica, run: aws autoscaling terminate-instance-in-auto-scaling-group --region $REGION" \
       "--no-should-decrement-desired-capacity --instance-id $instance"
 #endif
-  check_zones "$(volumes broker,id,zone "broker=$1")"
-  check_can_terminate "$instance"
+}
+
+# plan_replacement BROKER [REASON]
+plan_replacement() {
+  local instance volume
+  instance=$(instance "$1")
+  volume=$(volume "$1")
+  if [ "$instance" ]; then
+    plan_action terminate "$instance" \
+      "Replace broker $1: stop Kafka, terminate $instance, and wait for a new instance${volume:+ with the data volume $volume}.${2:+ $2}"
+  else
+    plan_step "Launch an instance of type $(node "$1" type) for broker $1."
+  fi
+}
+
+# plan_outage BROKER: shows the partitions that are offline while the broker is down.
+plan_outage() {
+  local partitions count
+  if [ "$1" = "$BROKERS" ]; then
+    plan_step "All partitions are offline while broker $1 is down, because it is the only broker."
+  elif load_single_replicas; then
+    partitions=$(select_rows 'broker partition' partition "broker=$1" < "$scratch/single-replicas")
+    count=$(grep -c . <<< "$partitions") || return 0
+    partitions=$(sed -n 1,20p <<< "$partitions" | xargs)
+    if ((count > 20)); then partitions="$partitions and $((count - 20)) more"; fi
+    plan_step "These partitions are offline while broker $1 is down, because it has their only replica: $partitions."
+  else
+    plan_step "No broker could list the partitions. Any partition with a single replica is offline while its broker is down."
+  fi
+}
+
+load_single_replicas() {
+  local instance
+  if [ -e "$scratch/single-replicas" ]; then return; fi
+  for instance in $(instances id state=running); do
+    if call_node "$instance" list_single_replicas > "$scratch/single-replicas" 2> /dev/null; then return; fi
+  done
+  rm -f "$scratch/single-replicas"
+  return 1
+}
+
+create_blank_volume() {
+#if several-brokers
+  wait_healthy "$1" elect_leaders
+#endif
+#if creates-volumes
+  create_volumes "$1"
+#endif
+  apply
+  check_templates "$1"
 }
 
 replace() {
   local old group status=0
   old=$(instance "$1")
   group=$(instances group "broker=$1" group!=None)
-  if [ -z "$(volumes id "broker=$1")" ]; then
-#if several-brokers
-    wait_healthy "$1" elect_leaders
-#endif
-#if creates-volumes
-    create_volumes "$1"
-#endif
-    apply
-  fi
 #if instances
   # Pasted user-data may run in a subnet that the profile does not list.
   local replaced_broker=$1 previous_subnet
   previous_subnet=$(instances subnet "broker=$1" "zone=$(volumes zone "broker=$1")" subnet!=None)
 #endif
   if [ "$old" ]; then
+    require_planned terminate "$old"
     hint="If broker $1 is also down, terminate $old in the EC2 console and run $self launch. Its data volume is kept." wait_healthy "$1"
+    check_not_suspended "$1"
     log "Broker $1: stopping Kafka and terminating $old"
     time_limit=$(at_most 600) run_on_instance "$old" 'sudo systemctl stop kafka-node' || status=$?
-    if [ "$status" = 254 ]; then confirm "AWS refused the request to stop Kafka. Terminate the instance anyway?"; fi
+    if [ "$status" = 254 ]; then confirm_exception "AWS refused the request to stop Kafka. Terminate the instance anyway?"; fi
     [ "$status" = 0 ] || log "Could not stop Kafka. Terminating the instance without a controlled shutdown."
-    aws ec2 terminate-instances --instance-ids "$old" > /dev/null
+    terminate_instances "$old"
   fi
   # From here on, running `replace` again would terminate the new instance.
   if [ "$name" = replace ]; then resume="run $self launch"; fi

@@ -69,10 +69,11 @@ only_one() {
   echo "$ids"
 }
 
-# Exits if a broker has two data volumes, as when AWS Backup has copied a volume with its tags.
+# check_unambiguous [IGNORED_VOLUMES]: exits if a broker has two instances or data volumes. AWS Backup can copy a volume with its tags.
 check_unambiguous() {
   local broker
-  for broker in $(volumes broker | uniq -d); do volume "$broker" > /dev/null; done
+  for broker in $(volumes broker "id!=${1-}" | uniq -d); do volume "$broker" > /dev/null; done
+  for broker in $(instances broker broker!=None | uniq -d); do instance "$broker" > /dev/null; done
 }
 
 require_instance() { instance "$1" | grep . || fail "broker $1 has no usable instance. Run $self launch."; }

@@ -1,14 +1,24 @@
 #!/bin/bash
-# Creates an IAM role and instance profile for each policy file. IAM is global, so a cluster in another region may use the same names.
-make_roles() {
-  local policy role partition region
-  partition=$(aws sts get-caller-identity --query Arn | cut -d : -f 2)
+# IAM is global, so a cluster in another region may use the same role names.
+plan_roles() {
+  local policy role region
   for policy in iam/policy*.json; do
     role=$(role_of "$policy")
     region=$(region_of "$role") || exit
-    [ "${region:-$REGION}" = "$REGION" ] ||
-      fail "Role $role belongs to another cluster named $CLUSTER, in $region. Rename this cluster."
+    case $region in
+      '') plan_step "Create the IAM role and instance profile $role, with the policy $policy." ;;
+      "$REGION") plan_step "Set the policy of the IAM role $role to $policy." ;;
+      unrelated) refuse_unrelated 'IAM role' "$role" ;;
+      *) fail "Role $role belongs to another cluster named $CLUSTER, in $region. Rename this cluster." ;;
+    esac
   done
+}
+
+# Creates an IAM role and instance profile for each policy file.
+make_roles() {
+  local policy role partition
+  partition=$(aws sts get-caller-identity --query Arn | cut -d : -f 2)
+  [ "$partition" ] || fail "AWS did not report the ARN of your credentials. Run this command again."
   for policy in iam/policy*.json; do
     role=$(role_of "$policy")
     ignore_error EntityAlreadyExists aws iam create-role --role-name "$role" --assume-role-policy-document file://iam/trust.json \
@@ -24,28 +34,36 @@ make_roles() {
 
 role_of() { basename "kafka-$CLUSTER${1#iam/policy}" .json; }
 
-# region_of ROLE: prints the region of the cluster that owns the role. Older roles have it only in their policy, not their description.
+# region_of ROLE: prints the region of the cluster that owns the role, `unrelated`, or nothing if there is no such role. Older roles have
+# the region only in their policy, or nowhere.
 region_of() {
-  local text
-  text=$(or_empty NoSuchEntity aws iam get-role --role-name "$1" --query Role.Description) || exit
-  if [[ $text = "For $CLUSTER in "* ]]; then
-    echo "${text##* }"
-  elif [ "$text" ]; then
-    text=$(or_empty NoSuchEntity aws iam get-role-policy --role-name "$1" --policy-name boot --query PolicyDocument --output json) || exit
-    sed -nE 's/.*"arn:[^:]*:[^:]*:([a-z0-9-]+):.*/\1/p' <<< "$text" | head -n 1
-  fi
+  local text region
+  text=$(or_empty NoSuchEntity aws iam get-role --role-name "$1" --query 'Role.[RoleName, Description]') || exit
+  if [ -z "$text" ]; then return; fi
+  if [[ $text = *"For $CLUSTER in "* ]]; then echo "${text##* }" && return; fi
+  text=$(or_empty NoSuchEntity aws iam get-role-policy --role-name "$1" --policy-name boot --query PolicyDocument --output json) || exit
+  if [ -z "$text" ]; then echo unrelated && return; fi
+  region=$(sed -nE 's/.*"arn:[^:]*:[^:]*:([a-z0-9-]+):.*/\1/p' <<< "$text" | first)
+  echo "${region:-$REGION}"
 }
 
-# Deletes the cluster's roles, except roles that belong to a cluster in another region.
-remove_roles() {
+# Sets `own_roles`.
+plan_role_removal() {
   local policy role region
+  own_roles=''
   for policy in iam/policy*.json; do
     role=$(role_of "$policy")
     region=$(region_of "$role") || exit
-    if [ "${region:-$REGION}" != "$REGION" ]; then continue; fi
-    ignore_error NoSuchEntity aws iam remove-role-from-instance-profile --instance-profile-name "$role" --role-name "$role"
-    ignore_error NoSuchEntity aws iam delete-instance-profile --instance-profile-name "$role"
-    ignore_error NoSuchEntity aws iam delete-role-policy --role-name "$role" --policy-name boot
-    ignore_error NoSuchEntity aws iam delete-role --role-name "$role"
+    if [ "$region" = "$REGION" ]; then
+      plan_action delete "$role" "Delete the IAM role and instance profile $role, and the role's policy boot."
+      own_roles="$own_roles $role"
+    elif [ "$region" ]; then
+      refuse_unrelated 'IAM role' "$role"
+    fi
   done
+}
+
+remove_roles() {
+  local role
+  for role in $own_roles; do delete_role "$role"; done
 }

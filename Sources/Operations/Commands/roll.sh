@@ -2,39 +2,32 @@
 ## roll [--dry-run] [--new-image]
 ##   Apply the rendered changes by restarting or replacing one broker at a time. Brokers that are down go first, and the
 ##   quorum leader last. The roll stops at the first unhealthy broker; run it again to resume.
-##   --dry-run prints the plan. --new-image also moves the brokers to the latest AMI.
+##   --new-image also moves the brokers to the latest AMI.
 run_roll() {
-  local plan lost broker action replaced
+  local steps missing replaced broker action
 #if latest-image
   if has_option --new-image; then new_image=yes; fi
 #else
   if has_option --new-image; then usage_error "--new-image has no effect, because the profile sets instance.image."; fi
 #endif
-  if has_option --dry-run; then load_cluster; else take_lock; fi
-  plan=$(plan_roll)
-  if has_option --dry-run; then
-#if cloudformation
-    action=$(deployed_template)
-    [ "$action" = "$(cat cloudformation.yaml)" ] || log "The stack $STACK would be deployed first."
-#endif
-#if stage
-    is_stage 'done' || log "Stage: $STAGE_PURPOSE${STAGE_STEPS:+. Steps (phase, brokers, action):$'\n'$STAGE_STEPS}"
-#endif
-    echo "${plan:-All brokers are up to date.}"
-#if topic-changes
-    show_topic_changes
-#endif
-    return
-  fi
-  lost=$(lost_brokers)
-  [ -z "$lost" ] || fail "no data volume found for broker ${lost// /, }. Run $self launch first."
-  replaced=$(select_rows 'broker action' broker action=replace <<< "$plan")
-  for broker in $(instances broker "broker=$replaced"); do
-    [ "$(volumes id "broker=$broker")" ] || fail "no data volume found for broker $broker. Run $self replace $broker first."
+  take_lock
+  check_can_roll
+  missing=$(missing_brokers)
+  steps=$(order_brokers "$(nodes broker "broker!=$missing")")
+  replaced=$(select_rows 'broker action' broker action=replace <<< "$steps")
+  for broker in $replaced; do
+    check_has_volume "$broker"
     check_replaceable "$broker"
   done
-  check_can_launch "$replaced"
-  replaced=$(missing_brokers)
+  check_successors "$missing $replaced"
+  check_capacity "$(brokers_of_new_types "$missing $replaced")"
+#if stage
+  is_stage 'done' || plan_step "Apply the stage: $STAGE_PURPOSE."
+#endif
+  plan_deployment
+  plan_brokers "$steps"
+  [ "$steps$missing" ] || plan_step "All brokers are up to date."
+  review_plan
 #if stage
   begin_stage
 #endif
@@ -42,24 +35,20 @@ run_roll() {
 #if stage
   run_phase deployed
 #endif
-  # Plan again if `apply` has just launched instances for brokers that had none.
-  if [ "$replaced" ]; then wait_until have_instances; plan=$(plan_roll); fi
+  check_templates "$replaced"
+  if [ "$missing" ]; then add_new_instances; fi
 #if topic-changes
-  if [ "$plan" ]; then apply_topic_retention; fi
+  if [ "$steps" ]; then apply_topic_retention; fi
 #endif
-  set -- $plan
-  while (($#)); do
-    load_resources
-    advice=$(rollback_advice "$1" "$2") "$2" "$1"
-    [ "$2" != replace ] || runs_rendered_files "$1" ||
-      fail "the new instance of broker $1 does not have the rendered user-data or AMI. Update your launch template, and point your" \
-        "Auto Scaling group at the new version."
-    shift 2
-  done
+  while read -r -u 3 broker action _; do
+    if [ "$broker" ]; then advice=$(rollback_advice "$broker") roll_broker "$broker" "$action"; fi
+  done 3<<< "$steps"
   CALM=0 wait_healthy
 #if stage
   finish_stage
 #endif
+  verify_deployment
+  verify_brokers "$BROKERS"
   echo "All brokers are up to date."
 #if topic-changes
   apply_topics
@@ -67,6 +56,83 @@ run_roll() {
 #if STAGE_NEXT
   log "The stage is complete. Next: $STAGE_NEXT"
 #endif
+}
+
+# A roll changes a cluster that exists. Without instances, it only resumes the replacement of the last one.
+check_can_roll() {
+  local lost
+  if [ -z "$INSTANCES" ]; then
+    load_deployment
+    if [ -z "$DATA_VOLUMES" ] || ! is_deployed; then
+      fail "no cluster $CLUSTER is running in account $ACCOUNT, $REGION. Check your credentials. To create the cluster, run $self launch."
+    fi
+  fi
+  lost=$(lost_brokers)
+  [ -z "$lost" ] || fail "no data volume found for broker ${lost// /, }. Run $self launch first."
+}
+
+check_has_volume() { [ "$(volumes id "broker=$1")" ] || fail "no data volume found for broker $1. Run $self replace $1 first."; }
+
+# brokers_of_new_types BROKERS: prints those that have no instance of their rendered type.
+brokers_of_new_types() {
+  local broker
+  for broker in $1; do
+    [ "$(instances id "broker=$broker" "type=$(node "$broker" type)")" ] || echo "$broker"
+  done | xargs
+}
+
+# plan_brokers STEPS
+plan_brokers() {
+  local broker action difference
+  while read -r -u 3 broker action difference; do
+    case $action in
+      replace) plan_replacement "$broker" "The instance $difference." ;;
+      restart) plan_step "Restart broker $broker on $(instance "$broker") with the new compose file." ;;
+      grant) plan_step "Update the users and ACLs on broker $broker, without a restart." ;;
+    esac
+    if [[ $action = replace || $action = restart ]]; then plan_outage "$broker"; fi
+  done 3<<< "$1"
+}
+
+# An Auto Scaling group can launch an instance from the previous template just before the deployment. Put those instances first in `steps`.
+add_new_instances() {
+  local added broker instance
+  wait_until have_instances
+  added=$(order_brokers "$missing")
+  for broker in $(select_rows 'broker action' broker action=replace <<< "$added"); do
+    check_templates "$broker"
+    instance=$(instance "$broker")
+    join_plan terminate "$instance" "Replace broker $broker: terminate its new instance $instance, which lacks the rendered files."
+  done
+  steps=$(printf '%s\n' "$added" "$steps" | grep . || true)
+}
+
+# roll_broker BROKER ACTION
+roll_broker() {
+  load_resources
+  case $2 in
+    replace)
+      check_has_volume "$1"
+      replace "$1"
+      verify runs_rendered_files "$1" ;;
+    restart)
+      wait_healthy "$1"
+      log "Broker $1: restarting Kafka with the new compose file"
+      update_files "$1" restart_kafka "$1" "$(at_most 900)"
+      wait_healthy
+      verify has_rendered_compose_file "$1" ;;
+    grant)
+      log "Broker $1: updating users and ACLs"
+      update_files "$1" update_users ;;
+  esac
+}
+
+has_rendered_compose_file() {
+  local instance files
+  instance=$(require_instance "$1") || exit
+  reason="broker $1 does not have the rendered compose file"
+  files=$(call_node "$instance" describe_files) || { reason="cannot read the configuration of broker $1" && return 1; }
+  is_accepted "$1" docker-compose.yml "$(first <<< "$files")"
 }
 
 rollback_advice() {
@@ -82,28 +148,22 @@ rollback_advice() {
     "Do this soon: until then, any replacement instance gets the new configuration."
 }
 
-# Prints "BROKER ACTION" for each broker that is out of date, in the order of the roll.
-plan_roll() {
+# order_brokers BROKERS: prints "BROKER ACTION DIFFERENCE" for each that is out of date, in the order of the roll.
+order_brokers() {
   local broker
-  for broker in $BROKERS; do plan_broker "$broker"; done | sort -n | cut -d ' ' -f 2-
+  for broker in $1; do rank_broker "$broker"; done | sort -n | cut -d ' ' -f 2-
 }
 
-# Prints "RANK BROKER ACTION". The action is replace, restart or grant.
-plan_broker() {
+# Prints "RANK BROKER ACTION DIFFERENCE". The action is replace, restart or grant.
+rank_broker() {
   local instance difference action='' files rank
-  instance=$(instance "$1") || exit
-  if [ -z "$instance" ]; then echo "0 $1 replace" && return; fi
+  instance=$(require_instance "$1") || exit
   difference=$(instance_difference "$1" "$instance") || exit
   if [ "$difference" ]; then action=replace; fi
   wait_until read_node_files "$1" "$instance" "$action"
   # Put an unreachable instance first in the roll: after a failed roll, it may never respond.
-  if [ -z "$files" ]; then echo "0 $1 replace" && return; fi
-#if alters-quorum
-  ! is_stage 'done' ||
-#endif
-  [ "$(sed 1,2d <<< "$files" | quorum)" = "$(quorum < "broker-$1/docker-compose.yml")" ] ||
-    fail "roll cannot change the ZooKeeper servers or KRaft voters that broker $1 uses. Follow the steps that render printed" \
-      "(docs/upgrade.md)."
+  if [ -z "$files" ]; then echo "0 $1 replace $difference" && return; fi
+  check_same_quorum "$1" "$files"
   is_accepted "$1" docker-compose.yml "$(first <<< "$files")" || action=${action:-restart}
 #if secured
   if [ -z "$action" ] && ! is_accepted "$1" acls "$(sed -n 2p <<< "$files")"; then
@@ -114,50 +174,7 @@ plan_broker() {
 #endif
   if [ -z "$action" ]; then return; fi
   rank=$(call_node "$instance" roll_rank "$1") || fail "could not check whether broker $1 is up. Check $self status."
-  echo "$rank $1 $action"
-}
-
-# is_accepted BROKER PART HASH: whether HASH counts as up to date. PART is `launch` or a file name.
-is_accepted() { [[ " $ACCEPTED_HASHES " = *" $1:$2:$3 "* ]]; }
-
-# instance_difference BROKER INSTANCE: prints how the instance differs from the rendered files, or nothing.
-instance_difference() {
-  local data image
-  image=$(node "$1" image)
-#if latest-image
-  if [ "$new_image" ]; then image=$(resolve_image "$image") || exit; fi
-#endif
-  data=$(user_data "$2") || exit
-  launch_difference "$1" "$(instances type "id=$2")" "$(instances image "id=$2")" "$image" <<< "$data"
-}
-
-# launch_difference BROKER TYPE IMAGE RENDERED_IMAGE: reads the user-data from standard input. Any AMI matches a parameter's latest one.
-launch_difference() {
-  if [ "$2" != "$(node "$1" type)" ]; then
-    echo "has the instance type $2, not $(node "$1" type)"
-  elif [[ $4 = ami-* && $3 != "$4" ]]; then
-    echo "has the AMI $3, not $4"
-  elif ! is_user_data_current "$1" "$2"; then
-    echo "does not have the rendered user-data"
-  fi
-}
-
-# is_user_data_current BROKER TYPE: reads the user-data from standard input.
-is_user_data_current() {
-  local data hash
-  data=$(cat)
-  hash=$(sed -n '2s/.*, launch \([0-9a-f]*\)$/\1/p' <<< "$data")
-#if old-hashes
-  if [ -z "$hash" ]; then
-    # Older user-data has no hash. Hash the instance type and the user-data, excluding the files that a restart can update.
-    hash=old-$({
-      echo "$2"
-      awk '/^- path: / {skip = $3 ~ /(docker-compose.yml|broker-[0-9]+.yml|acls)$/} /^[a-z]/ {skip = 0} !skip' <<< "$data"
-    } | openssl sha256 -r | cut -c -8)
-    if is_accepted "$1" launch none; then return; fi
-  fi
-#endif
-  is_accepted "$1" launch "$hash"
+  echo "$rank $1 $action $difference"
 }
 
 # read_node_files BROKER INSTANCE ACTION: sets `files` to the output of describe_files. Waits for an unreachable node, unless it will be
@@ -165,30 +182,26 @@ is_user_data_current() {
 read_node_files() {
   local status=0
   files=$(call_node "$2" describe_files 2> "$scratch/error") || status=$?
-  if [ $status = 0 ]; then return; fi
+  if [ $status = 0 ] && [ "$files" ]; then return; fi
   if [ "$3" ] && [ $status != 254 ]; then files='' && return; fi
   reason="cannot read the configuration of broker $1: $(tail -n 1 "$scratch/error")"
   advice="If the instance is broken, run $self replace $1."
-  if [ $status != 255 ] || has_option --dry-run; then fail "$reason. $advice"; fi
+  if [ $status != 255 ] || is_dry_run; then fail "$reason. $advice"; fi
   return 1
+}
+
+# check_same_quorum BROKER FILES: only a stage may change the quorum.
+check_same_quorum() {
+#if alters-quorum
+  is_stage 'done' || return 0
+#endif
+  [ "$(sed 1,2d <<< "$2" | quorum)" = "$(quorum < "broker-$1/docker-compose.yml")" ] ||
+    fail "roll cannot change the ZooKeeper servers or KRaft voters that broker $1 uses. Follow the steps that render printed" \
+      "(docs/upgrade.md)."
 }
 
 # Prints the quorum settings without ports. Enabling security changes the controller port, which is not a change of voters.
 quorum() { grep -E 'ZOOKEEPER_SERVERS|QUORUM_VOTERS' | sed 's/:[0-9]*//g'; }
-
-restart() {
-  wait_healthy "$1"
-  log "Broker $1: restarting Kafka with the new compose file"
-  update_files "$1" restart_kafka "$1" "$(at_most 900)"
-  wait_healthy
-}
-#if secured
-
-grant() {
-  log "Broker $1: updating users and ACLs"
-  update_files "$1" update_users
-}
-#endif
 
 # update_files BROKER FUNCTION ARGUMENT...: see install_files. Only a restart gets the compose file.
 update_files() {

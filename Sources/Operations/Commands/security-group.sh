@@ -1,4 +1,17 @@
 #!/bin/bash
+plan_security_group() {
+  local security_group
+  security_group=$(find_security_group)
+  if [ "$security_group" ]; then
+    plan_step "Add any missing rules to the security group $security_group."
+  else
+    plan_step "Create the security group kafka-$CLUSTER."
+  fi
+#if ssh-from-here
+  plan_step "Allow SSH from this machine's public IP address, as reported by checkip.amazonaws.com."
+#endif
+}
+
 # Each line of RULES has a source and its ports. A source is `nodes`, `vpc`, `here` (this machine's public IP address) or a CIDR block.
 make_security_group() {
   local vpc source option ports port address security_group
@@ -8,19 +21,19 @@ make_security_group() {
     --description "Kafka cluster $CLUSTER" --query GroupId)
   while read -r source ports; do
     option=--cidr
-    case $source in
-      nodes) option=--source-group source=$security_group ;;
+    if [ "$source" = nodes ]; then option=--source-group source=$security_group; fi
 #if finds-clients
-      vpc)
-        source=$(admitted_blocks "$security_group" "$ports")
-        source=$(client_blocks "$vpc" "$source") ;;
+    if [ "$source" = vpc ]; then
+      source=$(admitted_blocks "$security_group" "$ports")
+      source=$(client_blocks "$vpc" "$source")
+    fi
 #endif
 #if ssh-from-here
-      here)
-        source=$(curl -sS --max-time 20 https://checkip.amazonaws.com)/32 ||
-          fail "Cannot find this machine's public IP address for SSH. Set network.administrators in the profile, and render again." ;;
+    if [ "$source" = here ]; then
+      source=$(curl -sS --max-time 20 https://checkip.amazonaws.com)/32 ||
+        fail "Cannot find this machine's public IP address for SSH. Set network.administrators in the profile, and render again."
+    fi
 #endif
-    esac
     for port in $ports; do
       for address in $source; do
         ignore_error InvalidPermission.Duplicate aws ec2 authorize-security-group-ingress --group-id "$security_group" --protocol tcp \
@@ -39,17 +52,28 @@ admitted_blocks() {
 }
 #endif
 
+# Prints the ID of the cluster's security group, if it exists. It is the cluster's if it has its tag, or the description that this script
+# and the README's commands give it.
 find_security_group() {
-  local vpc
+  local vpc row id tag description
   vpc=$(find_vpc) || exit
-  aws ec2 describe-security-groups --filters "Name=group-name,Values=kafka-$CLUSTER" "Name=vpc-id,Values=$vpc" \
-    --query 'SecurityGroups[].[GroupId]'
+  row=$(aws ec2 describe-security-groups --filters "Name=group-name,Values=kafka-$CLUSTER" "Name=vpc-id,Values=$vpc" \
+    --query "SecurityGroups[].[GroupId, $(tag_query kafka-cluster), Description]") || exit
+  if [ -z "$row" ]; then return; fi
+  read -r id tag description <<< "$row"
+  if [[ $tag = "$CLUSTER" || $description = "Kafka cluster $CLUSTER" ]]; then echo "$id" && return; fi
+  log "If $id is the security group of $CLUSTER, give it the tag kafka-cluster=$CLUSTER."
+  refuse_unrelated 'security group' "kafka-$CLUSTER"
+}
+
+# Sets `own_security_group`.
+plan_security_group_removal() {
+  own_security_group=$(find_security_group)
+  plan_action delete "$own_security_group" "Delete the security group $own_security_group."
 }
 
 remove_security_group() {
-  local security_group
-  security_group=$(find_security_group)
-  if [ -z "$security_group" ]; then return; fi
-  aws ec2 delete-security-group --group-id "$security_group" > /dev/null ||
-    fail "Security group $security_group was not deleted. Detach it from all resources, and run this command again."
+  if [ -z "$own_security_group" ]; then return; fi
+  delete_security_group "$own_security_group" ||
+    fail "Security group $own_security_group was not deleted. Detach it from all resources, and run this command again."
 }

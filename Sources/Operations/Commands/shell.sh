@@ -27,13 +27,9 @@ has_agent() {
 # run_on_instance INSTANCE COMMAND: uses Systems Manager, or else SSH. Returns the command's status, 255 if the node is
 # unreachable, or 254 if AWS refuses the request. `time_limit` is in seconds.
 run_on_instance() {
-  local status=0
   if has_agent "$1"; then run_by_agent "$@"; return; fi
   run_ssh "$1" "if grep -sqvx $1 /var/lib/cloud/data/instance-id; then echo 'another instance now has this address' >&2; exit 255; fi
-    ${time_limit:+timeout $time_limit} bash -c $(quote "$2")" < /dev/null || status=$?
-  if [ $status != 255 ] || [ ! -s "$scratch/$1.denied" ]; then return $status; fi
-  grep . "$scratch/$1.denied" >&2
-  return 254
+    ${time_limit:+timeout $time_limit} bash -c $(quote "$2")" < /dev/null
 }
 
 # Systems Manager returns the first 24,000 characters of the output (API reference, GetCommandInvocation), and accepts about 100,000 bytes
@@ -125,9 +121,15 @@ escape_json() {
 }
 
 # run_ssh INSTANCE [ARGUMENT...]: tries EC2 Instance Connect and the user's own SSH keys. Stores the host key under the instance ID, because
-# IP addresses are reused.
+# IP addresses are reused. If AWS refused the request to Systems Manager, that may be a policy, so SSH needs the user's consent.
 run_ssh() {
   local address key=$scratch/$1.ssh
+  if [ -s "$scratch/$1.denied" ] && [ -z "${USE_SSH-}" ]; then
+    log "$(grep . "$scratch/$1.denied" | tail -n 1) (To use SSH instead of Systems Manager, set USE_SSH=yes.)"
+    return 254
+  fi
+  # The caller may have redirected standard error, so use the copy.
+  log_once "Note: $1 is not reachable through Systems Manager. Trying SSH, with a temporary key from EC2 Instance Connect." 2>&8
   address=$(aws ec2 describe-instances --instance-ids "$1" \
     --query "Reservations[].Instances[].[$SSH_ADDRESS || PrivateIpAddress]") || return
   if [ ! -e "$key" ]; then ssh-keygen -q -t ed25519 -N '' -f "$key"; fi

@@ -69,6 +69,9 @@ run_start() {
   plan_step "Enable the actions of these alarms: $ALARMS."
 #endif
   plan_action untag "$tagged" "Remove the tag kafka-stopped from $tagged."
+#if dns
+  plan_dns
+#endif
   review_plan
   # After an interrupted `stop`, an instance can be running without its broker.
   for instance in $(instances id state=running stopped=yes); do call_node "$instance" start_broker > /dev/null || true; done
@@ -90,6 +93,7 @@ run_start() {
   [ -z "$missing" ] || fail "broker ${missing// /, } has no instance. Run $self launch."
   wait_healthy
   verify is_supervised
+  verify_brokers
   echo "All brokers are up."
 }
 

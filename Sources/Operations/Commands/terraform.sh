@@ -1,5 +1,6 @@
 #!/bin/bash
-DEPLOYMENT="The resources in the Terraform state will be destroyed"
+# Terraform must never destroy these. Before a delete they are removed from its state.
+RETAINED_ADDRESSES='aws_ebs_volume|aws_kms_key'
 
 # Sets `state` to the resource addresses in the Terraform state.
 load_deployment() {
@@ -9,62 +10,146 @@ load_deployment() {
     fail "the cluster is running, but its Terraform state is missing. Restore terraform/terraform.tfstate or configure its backend."
 }
 
-deploy() {
-  local broker address volume plan arguments='' apply_arguments=" ${TF_CLI_ARGS_apply-} " status=0
-#if claims
-  # Import data volumes that are missing from the state, as after a delete or restore. In kafka-cloud-init 0.1 their addresses had no module
-  # prefix.
-  for broker in $BROKERS; do
-    address=aws_ebs_volume.broker_$broker
-    volume=$(volumes id "broker=$broker" | first)
-    if [ "$volume" ] && ! grep -qxE "(module\.kafka\.)?$address" <<< "$state"; then
-      terraform -chdir=terraform import -input=false "module.kafka.$address" "$volume" >&2
-    fi
-  done
-#endif
-#if shared-authority
-  local key
-  address=module.kafka.aws_kms_key.authority
-  if [ "$AUTHORITY_KEY" = "alias/kafka-$CLUSTER" ] && ! grep -qxF "$address" <<< "$state"; then
-    key=$(find_retained_key)
-    if [ "$key" ]; then terraform -chdir=terraform import -input=false "$address" "$key" >&2; fi
+is_deployed() { [[ $state = *aws_autoscaling_group* ]]; }
+
+# Sets `tracked` to one row for each resource in the state: its address, its ID and `tainted` if it is, separated by tabs.
+load_tracked() {
+  tracked=''
+  if [ -z "$state" ]; then return; fi
+  tracked=$(terraform -chdir=terraform show -no-color | awk '
+    /^# / { is_tainted = sub(/: \(tainted\)$/, ""); sub(/:$/, ""); address = substr($0, 3) }
+    /^    id += / && address !~ /(^|\.)data\./ { split($0, parts, "\""); print address "\t" parts[2] "\t" (is_tainted ? "tainted" : "") }')
+}
+
+tracked_id() { awk -F '\t' -v address="$1" '$1 == address {print " (" $2 ")"}' <<< "$tracked"; }
+
+# Sets `saved_plan` to the file of a Terraform plan, or to nothing if there is nothing to deploy.
+plan_deploy() {
+  local repairs arguments='' apply_arguments=" ${TF_CLI_ARGS_apply-} " status=0
+  saved_plan=''
+  plan_removed_brokers
+  load_tracked
+  repairs=$(list_state_repairs)
+  if [ "$repairs" ]; then
+    repair_state "$repairs"
+    if is_dry_run; then plan_step "Apply a Terraform plan, which can be computed only after that." && return; fi
   fi
-#endif
-  # Untaint the Auto Scaling groups: after a timeout, Terraform would otherwise replace all of them at once.
-  for address in $(grep aws_autoscaling_group <<< "$state"); do
-    ignore_error 'not tainted' terraform -chdir=terraform untaint "$address"
-  done
 #if volume-identity
   # -target cannot delay a single broker, because the shared Auto Scaling group depends on every volume.
-  if [ "$held" ] && [ "$INSTANCES" ]; then return; elif [ "$held" ]; then confirm_unordered_start; fi
+  if [ "$held" ] && [ "$INSTANCES" ]; then return; elif [ "$held" ]; then plan_unordered_start; fi
 #else
   if [ "$held" ]; then arguments=$(nodes broker "broker!=$held" | sed 's/^/-target=module.kafka.aws_autoscaling_group.broker_/'); fi
 #endif
 #if latest-image
   if [ "$new_image" ]; then arguments=$(select_rows 'name path address' address <<< "$IMAGES" | sed 's/^/-replace=/'); fi
 #endif
+  saved_plan=$scratch/terraform.plan
   # Pass TF_CLI_ARGS_apply to `terraform plan`, because `terraform apply` rejects planning options with a saved plan.
   TF_CLI_ARGS_plan="${TF_CLI_ARGS_plan-}${apply_arguments// -auto-approve / }" \
-    terraform -chdir=terraform plan -input=false -detailed-exitcode -out="$scratch/plan" $arguments >&2 || status=$?
+    terraform -chdir=terraform plan -input=false -detailed-exitcode -out="$saved_plan" $arguments >&2 || status=$?
   [ $status = 0 ] || [ $status = 2 ] || fail "terraform plan failed. Fix the error shown above, then run this command again."
-  plan=$(terraform -chdir=terraform show -no-color "$scratch/plan")
-  if grep -E 'aws_ebs_volume\.broker_.* (will|must) be (destroyed|replaced)' <<< "$plan" >&2; then
-    fail "this plan would destroy data volumes, so it was not applied. If their addresses changed, add a \`moved\` block."
-  fi
-  if [ $status = 2 ] && [[ $apply_arguments != *" -auto-approve "* ]]; then confirm "Apply this plan?"; fi
-  TF_CLI_ARGS_apply='' while_watching terraform -chdir=terraform apply -input=false "$scratch/plan" ||
-    fail "terraform apply failed. Fix the error shown above, then run this command again."
+  plan_terraform_changes
+  if [[ $apply_arguments = *" -auto-approve "* ]]; then needs_approval=''; elif [ $status = 2 ]; then needs_approval=yes; fi
 }
 
-# remove_from_state PATTERN: removes matching resources from the Terraform state, without deleting them in AWS.
-remove_from_state() {
+# Prints the Terraform commands that bring the state up to date with AWS.
+list_state_repairs() {
+#if claims
+  local broker volume
+  # Import data volumes that are missing from the state, as after a delete or restore. In kafka-cloud-init 0.1 their addresses had no module
+  # prefix.
+  for broker in $BROKERS; do
+    volume=$(volumes id "broker=$broker" | first)
+    if [ "$volume" ] && ! grep -qxE "(module\.kafka\.)?aws_ebs_volume\.broker_$broker" <<< "$state"; then
+      echo "import -input=false module.kafka.aws_ebs_volume.broker_$broker $volume"
+    fi
+  done
+#endif
+#if shared-authority
+  local key address=module.kafka.aws_kms_key.authority
+  if [ "$AUTHORITY_KEY" = "alias/kafka-$CLUSTER" ] && ! grep -qxF "$address" <<< "$state"; then
+    key=$(find_retained_key) || exit
+    if [ "$key" ]; then echo "import -input=false $address $key"; fi
+  fi
+#endif
+  # Untaint the Auto Scaling groups: after a timeout, Terraform would otherwise replace all of them at once.
+  awk -F '\t' '$1 ~ /aws_autoscaling_group/ && $3 {print "untaint", $1}' <<< "$tracked"
+}
+
+# repair_state COMMANDS: changes only the Terraform state. It must happen while planning, because Terraform plans from the state.
+repair_state() {
+  local command
+  while read -r -u 3 command; do
+    plan_step "Update the Terraform state: terraform ${command/ -input=false/}."
+    is_dry_run || terraform -chdir=terraform $command >&2
+  done 3<<< "$1"
+}
+
+# Prints "VERB ADDRESS" for each change in the saved plan. The phrases are from Terraform's internal/command/jsonformat/plan.go.
+terraform_changes() {
+  terraform -chdir=terraform show -no-color "$saved_plan" | sed -nE '
+    s/^  # (.*) will be created$/Create \1/p
+    s/^  # (.*) will be updated in-place$/Update \1/p
+    s/^  # (.*) \(deposed object .*\) will be destroyed$/Delete \1/p
+    s/^  # (.*) will be destroyed$/Delete \1/p
+    s/^  # (.*) is tainted, so (it )?must be replaced$/Replace \1/p
+    s/^  # (.*) (must|will) be replaced.*/Replace \1/p'
+}
+
+plan_terraform_changes() {
+  local changes verb address
+  changes=$(terraform_changes)
+  if grep -E '^(Delete|Replace) .*aws_ebs_volume\.broker_' <<< "$changes" >&2; then
+    fail "this plan would destroy data volumes, so it was not applied. If their addresses changed, add a \`moved\` block."
+  fi
+  while read -r verb address; do
+    case $verb in
+      Create | Update) plan_step "$verb $address$(tracked_id "$address")." ;;
+      Delete | Replace) plan_action delete "$address" "$verb $address$(tracked_id "$address")." ;;
+    esac
+  done <<< "$changes"
+}
+
+deploy() {
+  if [ -z "$saved_plan" ]; then return; fi
+  while_watching apply_terraform_plan || fail "terraform apply failed. Fix the error shown above, then run this command again."
+}
+
+# plan_state_removal PATTERN: plans to remove matching resources from the Terraform state, without deleting them in AWS.
+plan_state_removal() {
+  local addresses
+  addresses=$(grep -E "$1" <<< "$state" | paste -sd ' ' -) || return 0
+  plan_action forget "$addresses" "Remove these resources from the Terraform state, and keep them in AWS: $addresses."
+}
+
+apply_state_removal() {
   local addresses
   addresses=$(grep -E "$1" <<< "$state") || return 0
-  terraform -chdir=terraform state rm $addresses >&2
+  remove_from_state "$addresses"
+  # A saved plan is stale once the state has changed.
+  planned_inputs=''
+}
+
+# Terraform cannot plan a destroy while the state has protected volumes, so the plan is made from the state.
+plan_destroy() {
+  local address
+  plan_state_removal "$RETAINED_ADDRESSES"
+  load_tracked
+  while read -r address; do
+    plan_action delete "$address" "Delete $address$(tracked_id "$address")."
+  done <<< "$(grep -vE "$RETAINED_ADDRESSES|(^|\.)data\." <<< "$state")"
+#if PRIVATE_ZONE
+  plan_step "Delete all DNS records in the hosted zone $PRIVATE_ZONE, including any that you added."
+#endif
 }
 
 destroy() {
-  remove_from_state 'aws_ebs_volume|aws_kms_key'
-  terraform -chdir=terraform destroy -auto-approve >&2 ||
+  local arguments=${TF_CLI_ARGS_destroy-}
+  apply_state_removal "$RETAINED_ADDRESSES"
+  saved_plan=$scratch/terraform.plan
+  # Pass TF_CLI_ARGS_destroy, which may hold the user's variables.
+  if ! TF_CLI_ARGS_plan=${arguments//-auto-approve/} \
+    terraform -chdir=terraform plan -destroy -input=false -out="$saved_plan" >&2 || ! apply_terraform_plan >&2; then
     fail "terraform destroy failed. Fix the error shown above, then run this command again."
+  fi
 }

@@ -1,4 +1,25 @@
 #!/bin/bash
+plan_volumes() {
+  local broker volume changes
+  for broker in $(nodes broker "broker=$(volumes broker)"); do
+    volume=$(volumes id "broker=$broker" | first)
+    changes=$(volume_changes "$broker" "$volume")
+    if [ "$changes" ]; then plan_step "Modify the data volume $volume of broker $broker:${changes//--/}."; fi
+  done
+#if creates-volumes
+  for broker in $(nodes broker "broker!=$held $(instances broker) $(volumes broker)"); do
+    plan_step "Create a data volume of ${VOLUME##* } GiB for broker $broker."
+  done
+#endif
+}
+
+have_rendered_size() {
+  local small
+  small=$(volumes id,size "broker=$BROKERS" | awk -v least="${VOLUME##* }" '$2 < least + 0 {print $1}' | xargs)
+  reason="these data volumes are smaller than ${VOLUME##* } GiB: $small"
+  [ -z "$small" ]
+}
+
 # Applies the profile's type, IOPS, throughput and size to the data volumes, and creates the volumes of new brokers.
 make_volumes() {
   local broker
@@ -22,8 +43,8 @@ create_volumes() {
 }
 #endif
 
-# modify_volume BROKER VOLUME: never makes a volume smaller or slower than it is.
-modify_volume() {
+# volume_changes BROKER VOLUME: prints the options for modify-volume. They never make a volume smaller or slower than it is.
+volume_changes() {
   local type option wanted actual changes=''
   type=$(volumes volume-type "id=$2")
   while read -r option wanted; do
@@ -34,8 +55,15 @@ modify_volume() {
     elif [ "$wanted" != "$actual" ] && ((wanted > ${actual/None/0})); then
       changes+=" $option $wanted" && continue
     fi
-    [ "$wanted" = "$actual" ] || log "Broker $1: keeping the manual change to $2: ${option#--} is $actual, not the profile's $wanted"
+    [ "$wanted" = "$actual" ] || log_once "Broker $1: keeping the manual change to $2: ${option#--} is $actual, not the profile's $wanted"
   done < <(xargs -n 2 <<< "$VOLUME")
+  echo "$changes"
+}
+
+# modify_volume BROKER VOLUME
+modify_volume() {
+  local changes
+  changes=$(volume_changes "$1" "$2")
   if [ -z "$changes" ]; then return; fi
   if ! aws ec2 modify-volume --volume-id "$2" $changes > /dev/null 2> "$scratch/volume"; then
     grep -qE 'ModificationRate|IncorrectModificationState|OPTIMIZING' "$scratch/volume" || fail "$(grep . "$scratch/volume")"

@@ -1,0 +1,131 @@
+#!/bin/bash
+# Compares instances and launch templates with the rendered files.
+
+# verify_brokers [BROKERS]: every broker must have a running instance with its data volume. BROKERS must also run the rendered files.
+verify_brokers() {
+  local broker
+  verify have_volumes_attached
+  for broker in ${1-}; do verify runs_rendered_files "$broker"; done
+}
+
+have_volumes_attached() {
+  local broker instance
+  for broker in $BROKERS; do
+    instance=$(instances id "broker=$broker" state=running | xargs)
+    reason="broker $broker should have one running instance, but has ${instance:-none}"
+    [[ $instance && $instance != *' '* ]] || return
+    reason="$instance of broker $broker has no data volume attached"
+    [ "$(volumes id "broker=$broker" "instance=$instance")$(instances id "id=$instance" disk!=None)" ] || return
+  done
+}
+
+runs_rendered_files() {
+  local instance difference
+  instance=$(instance "$1") || exit
+  [ "$instance" ] || { reason="broker $1 has no instance" && return 1; }
+  difference=$(instance_difference "$1" "$instance") || exit
+  reason="the new instance $instance of broker $1 $difference"
+  [ -z "$difference" ]
+}
+
+# is_accepted BROKER PART HASH: whether HASH counts as up to date. PART is `launch` or a file name.
+is_accepted() { [[ " $ACCEPTED_HASHES " = *" $1:$2:$3 "* ]]; }
+
+# instance_difference BROKER INSTANCE: prints how the instance differs from the rendered files, or nothing.
+instance_difference() {
+  local data image
+  image=$(node "$1" image)
+#if latest-image
+  if [ "$new_image" ]; then image=$(resolve_image "$image") || exit; fi
+#endif
+  data=$(user_data "$2") || exit
+  launch_difference "$1" "$(instances type "id=$2")" "$(instances image "id=$2")" "$image" <<< "$data"
+}
+
+# launch_difference BROKER TYPE IMAGE RENDERED_IMAGE: reads the user-data from standard input. Any AMI matches a parameter's latest one.
+launch_difference() {
+  if [ "$2" != "$(node "$1" type)" ]; then
+    echo "has the instance type $2, not $(node "$1" type)"
+  elif [[ $4 = ami-* && $3 != "$4" ]]; then
+    echo "has the AMI $3, not $4"
+  elif ! is_user_data_current "$1" "$2"; then
+    echo "does not have the rendered user-data"
+  fi
+}
+
+# is_user_data_current BROKER TYPE: reads the user-data from standard input.
+is_user_data_current() {
+  local data hash
+  data=$(cat)
+  hash=$(sed -n '2s/.*, launch \([0-9a-f]*\)$/\1/p' <<< "$data")
+#if old-hashes
+  if [ -z "$hash" ]; then
+    # Older user-data has no hash. Hash the instance type and the user-data, excluding the files that a restart can update.
+    hash=old-$({
+      echo "$2"
+      awk '/^- path: / {skip = $3 ~ /(docker-compose.yml|broker-[0-9]+.yml|acls)$/} /^[a-z]/ {skip = 0} !skip' <<< "$data"
+    } | openssl sha256 -r | cut -c -8)
+    if is_accepted "$1" launch none; then return; fi
+  fi
+#endif
+  is_accepted "$1" launch "$hash"
+}
+
+user_data() {
+  local data
+  data=$(aws ec2 describe-instance-attribute --instance-id "$1" --attribute userData --query UserData.Value) || return
+  decode_user_data <<< "$data"
+}
+
+decode_user_data() { base64 --decode 2> /dev/null | gzip -dcf 2> /dev/null | tr -d '\0' || true; }
+
+# check_templates BROKERS: exits unless each broker's next instance would get the rendered files.
+check_templates() {
+  local broker difference
+  for broker in $1; do
+    difference=$(template_difference "$broker") || exit
+    [ -z "$difference" ] || fail "$difference, so broker $broker was not replaced. Run $self launch to deploy the rendered files. If the" \
+      "Auto Scaling group or its launch template is your own, update it yourself."
+  done
+}
+
+# template_difference BROKER: prints how the launch template of the broker's next instance differs from the rendered files, or nothing.
+template_difference() {
+  local directory group selector template version row image type data expected difference
+  directory=$(node "$1" directory)
+  group=$(instances group "broker=$1" group!=None | first)
+#if has-groups
+  group=${group:-$CLUSTER-$directory}
+#endif
+  selector=--launch-template-name template=$CLUSTER-$directory version='$Latest'
+  if [ "$group" ]; then
+    row=$(describe_group "$group" \
+      '[LaunchTemplate || MixedInstancesPolicy.LaunchTemplate.LaunchTemplateSpecification][].[LaunchTemplateId, Version]') || exit
+    read -r template version <<< "$row"
+    [[ $template = lt-* ]] || { echo "found no launch template for the Auto Scaling group $group" && return; }
+    selector=--launch-template-id
+    if [ "$version" = None ]; then version='$Default'; fi
+  fi
+  row=$(or_empty 'NotFound|does not exist' aws ec2 describe-launch-template-versions $selector "$template" --versions "$version" \
+    --query 'LaunchTemplateVersions[].LaunchTemplateData.[ImageId, InstanceType, UserData]') || exit
+  [ "$row" ] || { echo "found no launch template $template" && return; }
+  read -r image type data <<< "$row"
+  data=$(decode_user_data <<< "$data")
+  expected=$(node "$1" image)
+  # A group can set the instance type itself, and a template can name a parameter instead of an AMI. The new instance is verified too.
+  if [ "$type" = None ]; then type=$(node "$1" type); fi
+  if [[ $image != ami-* ]]; then image=$expected; fi
+  difference=$(launch_difference "$1" "$type" "$image" "$expected" <<< "$data")
+  if [ -z "$difference" ] && [ "$(kafka_files <<< "$data")" != "$(kafka_files < "$directory/user-data.yaml")" ]; then
+    difference='does not have the rendered compose file or ACLs'
+  fi
+  if [ "$difference" ]; then echo "version $version of the launch template $template $difference"; fi
+}
+
+# Prints the files in the user-data that the launch hash leaves out, because a restart can update them. They may be in the bundle.
+kafka_files() {
+  tr -d '\r' | awk '
+    /^- path: / { is_shown = $3 ~ /(docker-compose.yml|broker-[0-9]+.yml|acls)$/ }
+    /^[a-z]/ { is_shown = 0 }
+    is_shown || /^ *BUNDLE=/'
+}
