@@ -64,11 +64,11 @@ extension ClusterScriptTests {
   func `roll checks before it deploys, and restores the compose file of a broker that does not start`() throws {
     let outcome = try run(
       """
-      cluster roll --dry-run | xargs
+      failed cluster roll | cut -d . -f 2
       cluster launch --no-wait
       instances > first
       draw --set instance.type=m5.xlarge
-      cluster roll --dry-run | xargs
+      roll_plan | xargs
       : > lab/calls
       fault 'ec2 run-instances --dry-run*' 'An error occurred (InvalidAMIID.NotFound): no such image'
       failed cluster roll
@@ -78,12 +78,12 @@ extension ClusterScriptTests {
       sed -i.saved 's/QUORUM_VOTERS: /&9@other,/' $files/docker-compose.yml
       failed cluster roll | sed 's/ that broker.*//'
       mv $files/docker-compose.yml{.saved,}
-      grep -v /lock lab/calls | grep -cE '^(cloudformation|ec2)' || true
+      grep -vE '/lock|change-?set' lab/calls | grep -cE '^(cloudformation|ec2)' || true
       echo 7272 > lab/fatal
       failed cluster roll
       grep -E 'did not start|ConfigException|Restored' lab/said
       grep 'systemctl restart' lab/calls | uniq -c | awk '{print $1}'
-      cluster roll --dry-run | xargs
+      roll_plan | xargs
       instances | cmp - first
       """,
       "undo",
@@ -91,7 +91,7 @@ extension ClusterScriptTests {
     )
     #expect(
       outcome.output == """
-        1 replace 2 replace 3 replace
+        sh: no cluster undo is running in account 123456789012, ap-northeast-2
         1 replace 3 replace 2 replace
         cluster.sh: EC2 would reject the new instance of broker 1. Fix the profile and render again. \
         An error occurred (InvalidAMIID.NotFound): no such image
@@ -121,7 +121,7 @@ extension ClusterScriptTests {
       aws ec2 register-image --name pinned-newer --query ImageId --output text > lab/latest
       cluster launch --no-wait
       cluster replace 1 > /dev/null
-      cluster roll --dry-run
+      roll_plan
       images
       echo 3 > lab/down
       failed cluster roll --new-image
@@ -149,7 +149,7 @@ extension ClusterScriptTests {
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `roll stops after one broker if its new instance comes from a stale template`() throws {
+  func `roll terminates no instance while the launch template is stale`() throws {
     let outcome = try run(
       """
       touch lab/no-claim
@@ -157,13 +157,13 @@ extension ClusterScriptTests {
       instances > first
       draw --set instance.type=m5.xlarge
       fault 'ec2 create-launch-template-version*' ''
-      failed cluster roll | sed 's/ Update .*//'
+      failed cluster roll | sed 's/ Run .*//'
       instances | comm -12 - first | wc -l
       """,
       "stale"
     )
     #expect(
-      outcome.output == "cluster.sh: the new instance of broker 1 does not have the rendered user-data or AMI.\n2\n",
+      outcome.output == "cluster.sh: version $Latest of the launch template stale-broker-1 has the instance type m5.large, not m5.xlarge, so broker 1 was not replaced.\n3\n",
       "\(outcome.errors)"
     )
   }
@@ -248,14 +248,14 @@ extension ClusterScriptTests {
       touch lab/headless
       : > lab/calls
       cluster launch --blank-volumes > /dev/null
-      grep -oE 'cloudformation deploy|kafka-leader-election|create-volume' lab/calls | xargs
+      grep -oE 'execute-change-set|kafka-leader-election|create-volume' lab/calls | xargs
       volumes | wc -l
       """,
       "held",
       "delivery: [cloudformation]"
     )
     #expect(
-      outcome.output == "cloudformation deploy kafka-leader-election create-volume cloudformation deploy\n3\n",
+      outcome.output == "execute-change-set kafka-leader-election create-volume execute-change-set\n3\n",
       "\(outcome.errors)"
     )
   }

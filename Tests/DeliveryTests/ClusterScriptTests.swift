@@ -10,7 +10,8 @@ import Testing
   /// Runs a script next to the output directory of a three-broker cluster.
   ///
   /// `cluster` runs its cluster.sh, and `draw` renders it again. `instances` and `volumes` print the resource IDs. `failed` runs a
-  /// command that must fail and prints its last message. `fault CALL ERROR` makes AWS calls fail.
+  /// command that must fail and prints its last message. `fault CALL ERROR` makes AWS calls fail. `roll_plan` prints what
+  /// `roll --dry-run` plans for each broker.
   func run(_ script: String, _ name: String, _ more: String = "") throws -> Outcome {
     let scratch = try Scratch()
     let zones = "[ap-northeast-2a, ap-northeast-2b, ap-northeast-2c]"
@@ -43,6 +44,10 @@ import Testing
       masked() { sed -E 's/\\bi-[0-9a-f]+/INSTANCE/g; s/vol-[0-9a-f]+/VOLUME/g; s:output/\(name)/cluster.sh:SELF:g'; }
       failed() { if "$@"; then echo "succeeded: $*"; else tail -n 1 lab/said | masked; fi; }
       trap '[ $? = 0 ] || tail -n 12 lab/said >&2' EXIT
+      roll_plan() {
+        cluster roll --dry-run | sed -nE 's/^  (Replace|Restart) broker ([0-9]+).*/\\2 \\L\\1/p
+          s/^  Update the users and ACLs on broker ([0-9]+).*/\\1 grant/p; s/^  (All brokers are up to date.)/\\1/p'
+      }
       fault() { printf '%s\\t%s\\n' "$@" > lab/fail; }
       volumes() { tagged describe-volumes Name=tag-key,Values=kafka-broker-id --query 'Volumes[].[VolumeId]' | sort; }
       draw
@@ -118,9 +123,9 @@ import Testing
       draw --set cloud_config.packages=[jq]
       cluster launch > /dev/null
       draw
-      cluster roll --dry-run
+      roll_plan
       draw --set broker.log.retention.hours=72
-      cluster roll --dry-run
+      roll_plan
       cluster roll || tail -n 5 lab/said >&2
       instances > first
       draw --set instance.type=m5.xlarge
@@ -139,7 +144,7 @@ import Testing
       fault 'ssm send-command*' 'An error occurred (AccessDeniedException): not authorized'
       failed cluster roll
       rm lab/fail
-      cluster roll --dry-run
+      roll_plan
       """,
       "run-rolled",
       "delivery: [autoscaling]"
@@ -167,11 +172,11 @@ import Testing
       cluster launch > /dev/null
       sed -i 's/topic: orders/topic: bills/' cluster.yaml
       draw
-      cluster roll --dry-run
+      roll_plan
       : > lab/calls
       cluster roll || tail -n 5 lab/said >&2
       grep -cE 'kafka-node users|restart' lab/calls
-      cluster roll --dry-run
+      roll_plan
       mkdir lab/node/keys
       echo 0 $(date -d '290 days' +%s) > lab/node/keys/ends
       ! cluster status | sed 's/ i-[0-9a-f]* / /' | head -n 2

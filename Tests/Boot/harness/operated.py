@@ -57,15 +57,17 @@ esac""",
 }
 # An instance's id is its broker's id. Like Systems Manager, a node finishes a command even if cluster.sh is interrupted.
 WITHOUT_AWS = r"""
-for function in take_lock load_cluster finish_restore update_dns report_boot_errors check_can_launch check_replaceable \
+for function in take_lock load_cluster finish_restore update_dns report_boot_errors check_successors check_replaceable \
+  check_not_suspended check_templates check_capacity plan_deploy plan_dns verify_deployment have_volumes_attached \
   load_deployment check_zones tag_cluster_id upload_bundle; do eval "$function() { :; }"; done
 load_resources() {
   INSTANCES=$(cd "$NODES_IN" && ls node-*/user-data | sed -E 's/node-([0-9]+).*/\1 \1 running - - group - - \1/')
-  DATA_VOLUMES=$INSTANCES
+  DATA_VOLUMES=$INSTANCES RESTORE_VOLUMES='' TERMINATING=''
 }
 load_resources
 ACCOUNT=local REGION=local
 deploy() { if declare -F create_ca > /dev/null; then create_ca; fi; request deploy; }
+instance_difference() { user_data "$2" | is_user_data_current "$1" - || echo "has other user-data"; }
 user_data() { cat "$NODES_IN/node-$1/user-data"; }
 run_on_instance() { setsid --wait flock --shared "$NODES_IN/busy" on-node "$1" "$2" < /dev/null; }
 """
