@@ -101,8 +101,14 @@ static const struct part commands[] = {
     {"parameters", (const char[]){
 #embed "../Operations/Commands/parameters.sh" suffix(, 0)
     }},
+    {"placement", (const char[]){
+#embed "../Operations/Commands/placement.sh" suffix(, 0)
+    }},
     {"plan", (const char[]){
 #embed "../Operations/Commands/plan.sh" suffix(, 0)
+    }},
+    {"relocate", (const char[]){
+#embed "../Operations/Commands/relocate.sh" suffix(, 0)
     }},
     {"rendered", (const char[]){
 #embed "../Operations/Commands/rendered.sh" suffix(, 0)

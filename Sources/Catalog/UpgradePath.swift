@@ -78,3 +78,29 @@ extension Release {
     UpgradeStage.firstMigration <= number && modes.contains(.zookeeper) && controllerAddress == .voter
   }
 }
+
+extension TopicSetting {
+  /// The topic settings of earlier Kafka versions that this version no longer has.
+  package static func removed(by version: KafkaVersion) -> [String] {
+    let names = known(to: version).map(\.name)
+    return Set(all.filter { $0.first < version }.map(\.name)).subtracting(names).sorted()
+  }
+
+  /// The topic settings for which this version has a higher minimum than an earlier Kafka version.
+  ///
+  /// A broker validates each topic's settings when it loads the topic's log, and exits if one is out of range
+  /// (LogConfig.java of github.com/apache/kafka).
+  package static func raisedMinimums(in version: KafkaVersion) -> [(name: String, least: Int)] {
+    func least(_ definition: BrokerProperty) -> Int? {
+      guard case .ranges(let ranges) = definition.values else { return nil }
+      return ranges.first?.least.flatMap { Int($0) }
+    }
+    return known(to: version).compactMap { definition in
+      guard let minimum = least(definition),
+        all.contains(where: { $0.name == definition.name && $0.first < definition.first && least($0) ?? .min < minimum }
+        )
+      else { return nil }
+      return (definition.name, minimum)
+    }
+  }
+}

@@ -33,7 +33,8 @@ package enum ClusterScript {
     let parts = parts(of: cluster, stage: stage, carryover: carryover)
     let hashes = acceptedHashes.map { "\($0.broker):\($0.part):\($0.hash)" }.joined(separator: " ")
     let all =
-      settings(of: cluster) + settings(of: stage) + [
+      settings(of: cluster) + settings(of: stage)
+      + (parts.contains("topic-changes") ? topicSettings(of: cluster.release) : []) + [
         ("PASTED", carryover.mayBeLaunchedManually ? "yes" : ""), (acceptedHashesName, hashes),
       ]
     let features = Set(
@@ -81,12 +82,13 @@ package enum ClusterScript {
     parts += ["replace", "backups", "restore", "roll", "move", "delete"] + (cluster.isSecured ? ["renew"] : [])
     if cluster.security?.parameter != nil { parts.append("shared-authority") }
     if cluster.bundlePath != nil { parts.append("bundle") }
+    if cluster.nodes.count > 1 && cluster.nodes.contains(where: { $0.zone != nil }) { parts.append("relocate") }
     let topics = partsOfTopics(of: cluster, stage: stage)
     let staged = partsOfStage(stage)
     parts += topics.commands + staged.commands
     // The order matters: the functions that run on the nodes must come between on-node.sh and health.sh.
     let watchesZooKeeper = cluster.mode == .zookeeper || cluster.hasMigratingControllers
-    parts += ["on-node", "node-changes", "kafka", watchesZooKeeper ? "zookeeper" : "controllers"]
+    parts += ["on-node", "node-changes", "placement", "kafka", watchesZooKeeper ? "zookeeper" : "controllers"]
     parts += (cluster.hasZooKeeper ? ["zookeeper-tools"] : []) + topics.onNode + staged.onNode
     return parts + ["first-record", "daily-on-node"] + (cluster.isSecured ? ["authority", "access"] : []) + [
       "health", "main",

@@ -45,6 +45,7 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
   case earlierVolumes = "earlier-volumes"
   case groups
   case instances
+  case relocate
   case replicas
   case roles
   case securityGroup = "security-group"
@@ -112,7 +113,8 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
       return cluster.launchForm == .autoscaling || cluster.launchForm == .cloudformation && cluster.hasVolumeIdentity
     case .volumeIdentity: return cluster.hasVolumeIdentity
 
-    case .backup, .bundle, .byHand, .cloudformation, .dns, .earlierVolumes, .groups, .instances, .replicas, .roles,
+    case .backup, .bundle, .byHand, .cloudformation, .dns, .earlierVolumes, .groups, .instances, .relocate, .replicas,
+      .roles,
       .securityGroup, .sharedAuthority, .stage, .stageGrowth, .stageMigration, .terraform, .topicChanges, .untagged,
       .zookeeper,
       .zookeeperTools:

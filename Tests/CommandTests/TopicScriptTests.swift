@@ -78,6 +78,28 @@ import Testing
     )
   }
 
+  @Test func `a plan first removes unknown settings, and names values that the release rejects`() throws {
+    let script = """
+      topic_configs() {
+        printf 'Dynamic configs for topic %s are:\\n  segment.bytes=%s sensitive=false synonyms={}\\n' a 99 b 200000 c 2000000 d 99
+        printf '  %s=null sensitive=true synonyms={}\\n' message.format.version message.downconversion.enable
+      }
+      plan_topics 'message.downconversion.enable message.format.version' segment.bytes=1048576 << END | grep -v keep
+      a --partitions 1 --replication-factor 1 --config segment.bytes=1048576
+      d --partitions 1 --replication-factor 1 --config segment.bytes=1048576
+      END
+      """
+    #expect(
+      try run(script, partitions: "a 0 1 b 0 1 c 0 1 d 0 1") == """
+        d: remove message.format.version,message.downconversion.enable (unknown to the release)
+        a: set segment.bytes=1048576 (now 99)
+        d: set segment.bytes=1048576 (now 99)
+        b: cannot start with segment.bytes=200000 (the minimum is 1048576)
+
+        """
+    )
+  }
+
   @Test func `a failed query gives no plan`() throws {
     #expect(
       try run("topics() { false; }; set -o pipefail; plan_topics <<< 'a --partitions 1' || echo failed") == "failed\n"

@@ -11,7 +11,8 @@ check_zones() {
     if [ -z "$(node "$broker" subnet)" ]; then continue; fi
 #endif
     [ "${expected:-$zone}" = "$zone" ] ||
-      fail "broker $broker is in $expected, but its data volume $volume is in $zone. See docs/backup.md to move a broker."
+      fail "broker $broker is in $expected, but its data volume $volume is in $zone. Restore the previous zone in the profile, or" \
+        "see docs/backup.md to move the broker with $self relocate or $self restore."
   done <<< "$1"
 }
 

@@ -27,7 +27,13 @@ run_roll() {
   plan_deployment
   plan_brokers "$steps"
   [ "$steps$missing" ] || plan_step "All brokers are up to date."
+#if topic-changes
+  plan_topic_changes
+#endif
   review_plan
+#if topic-changes
+  prepare_topics
+#endif
 #if stage
   begin_stage
 #endif
@@ -37,9 +43,6 @@ run_roll() {
 #endif
   check_templates "$replaced"
   if [ "$missing" ]; then add_new_instances; fi
-#if topic-changes
-  if [ "$steps" ]; then apply_topic_retention; fi
-#endif
   while read -r -u 3 broker action _; do
     if [ "$broker" ]; then advice=$(rollback_advice "$broker") roll_broker "$broker" "$action"; fi
   done 3<<< "$steps"

@@ -33,16 +33,28 @@ check_no_zookeeper_brokers() {
 }
 
 # A rollback loses what the controllers have not written to ZooKeeper. Working controllers advance the offset twice a second
-# (metadata.max.idle.interval.ms). Controllers that are down must not prevent a rollback.
-check_dual_write() {
-  local first end=$((SECONDS + 60))
-  first=$(print_zookeeper_brokers "$1") || { echo "$first" && return; }
-  first=$(print_migrated_offset "$1")
-  if [ -z "$first" ] || [ "$(check_controller)" ]; then return; fi
-  until [[ $(print_migrated_offset "$1") -gt $first ]]; do
+# (metadata.max.idle.interval.ms), so it soon passes the end of their log. A broker in ZooKeeper mode cannot read that end; any progress
+# then counts.
+check_zookeeper_current() {
+  local offset committed end
+  offset=$(print_migrated_offset "$1")
+  [ "$offset" ] || { echo "ZooKeeper does not report that the controllers have copied the metadata" && return; }
+  committed=$(tool timeout 60 kafka-metadata-quorum --bootstrap-server $BOOTSTRAP describe --status 2> /dev/null |
+    awk '$1 == "HighWatermark:" {print $2}') || true
+  if [[ $committed -gt $offset ]]; then offset=$committed; fi
+  end=$((SECONDS + 60))
+  until [[ $(print_migrated_offset "$1") -gt $offset ]]; do
     ((SECONDS < end)) || { echo "the controllers are not writing their metadata to ZooKeeper. Check their logs" && return; }
     sleep 2
   done
+}
+
+# Controllers that are down, or that never copied the metadata, must not prevent the rollback to ZooKeeper mode.
+check_dual_write() {
+  local reply controller_problem
+  reply=$(print_zookeeper_brokers "$1") || { echo "$reply" && return; }
+  controller_problem=$(check_controller)
+  if [ -z "$controller_problem" ] && [ "$(print_migrated_offset "$1")" ]; then check_zookeeper_current "$1"; fi
 }
 
 # A broker whose volume was formatted in KRaft mode has version 1 of this file, which ZooKeeper mode rejects (KafkaServer.scala).

@@ -1,5 +1,5 @@
 #!/bin/bash
-with_input() { base64 -d <<< "$1" | gzip -d | "$2"; }
+with_input() { base64 -d <<< "$1" | gzip -d | "${@:2}"; }
 
 list_topics() {
   topics --describe | awk '

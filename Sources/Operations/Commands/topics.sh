@@ -1,6 +1,6 @@
 #!/bin/bash
 #if topic-changes
-## topics [--apply]
+## topics [--apply] [--dry-run]
 ##   List the topics, and how they differ from the profile. --apply changes them without a restart, as roll does.
 #else
 ## topics
@@ -8,7 +8,7 @@
 #endif
 run_topics() {
 #if topic-changes
-  if has_option --apply; then take_lock; apply_topics; return; fi
+  if has_option --apply; then change_topics_now; return; fi
 #endif
   load_cluster
   call_topics list_topics < /dev/null
@@ -18,9 +18,9 @@ run_topics() {
 #endif
 }
 
-# call_topics FUNCTION: runs FUNCTION on a node with this standard input. Prefers the first broker, which creates topics at boot.
+# call_topics FUNCTION ARGUMENT...: runs FUNCTION on a node with this standard input. Prefers the first broker, which creates topics at boot.
 call_topics() {
   local instance
   instance=$(serving_instance) || exit
-  call_node "$instance" with_input "$(gzip | encode)" "$1" || fail "the topic operation failed. Check $self status."
+  call_node "$instance" with_input "$(gzip | encode)" "$@" || fail "the topic operation failed. Check $self status."
 }

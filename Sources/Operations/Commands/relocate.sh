@@ -1,0 +1,134 @@
+#!/bin/bash
+## relocate BROKER,BROKER... [--dry-run] [--blank-volumes]
+##   Move these brokers to their new zones in the profile. Each gets a blank volume and replicates from the other brokers, and its old
+##   volume is kept. The old zone may be down. --blank-volumes confirms the blank volumes. If interrupted, run it again to resume.
+run_relocate() {
+  local moved=${1//,/ } broker old_volumes old_instances blank
+  take_lock
+#if alters-quorum
+  check_stage_prepared
+#endif
+  check_unambiguous
+  for broker in $moved; do [ "$(node "$broker" zone)" ] || fail "broker $broker has no zone. Set nodes.zones and render again."; done
+  [ "$(instances id "broker!=$moved None")" ] || fail "no other broker has an instance to replicate from. Run $self restore instead."
+  check_zones "$(volumes broker,id,zone "broker!=$moved")"
+  old_volumes=$(in_old_zones volumes "$moved" | xargs)
+  old_instances=$(instances_to_relocate "$moved" | xargs)
+  blank=$(nodes broker "broker=$moved" "broker!=$(volumes broker "id!=$old_volumes")" | xargs)
+  if [ "$blank$old_instances" ]; then
+    check_relocation "$moved"
+    check_successors "$moved"
+    check_group_zones "$moved" own
+  fi
+  plan_set_aside "$old_volumes"
+  for broker in $blank; do plan_step "Give broker $broker a blank volume in $(node "$broker" zone), and fill it from the other brokers."; done
+#if terraform
+  load_deployment
+  for broker in $blank; do plan_state_removal "aws_ebs_volume\.broker_$broker\$"; done
+#endif
+  # Neither CloudFormation nor Terraform can plan to change the zone of the old volumes.
+  plan_step "Deploy the rendered files. That plan depends on the new volumes, so it is shown once the old ones are set aside."
+  plan_action terminate "$old_instances" "Stop Kafka on $old_instances, and terminate each. Its successor starts in the new zone."
+  if [ "$blank" ]; then plan_question "Move broker ${blank// /, } without its data volume?" --blank-volumes; fi
+  review_plan
+
+  set_aside "$old_volumes" "$(now)"
+  wait_until are_unlisted "$old_volumes"
+#if terraform
+  for broker in $blank; do apply_state_removal "aws_ebs_volume\.broker_$broker\$"; done
+#endif
+#if creates-volumes
+  create_volumes "$blank"
+#endif
+  # Deploy first, so that an Auto Scaling group launches the successor in the new zone.
+  load_resources
+  reopen_plan
+  plan_deployment
+  load_resources
+  review_plan
+  apply
+  check_templates "$moved"
+  check_group_zones "$moved"
+  terminate_relocated_instances "$moved" "$old_instances"
+#if instances
+  if [ -z "$(instances id group!=None)" ]; then make_instances; fi
+#endif
+  log "Waiting for broker ${moved// /, } to start and replicate. This can take hours for large volumes."
+  advice="If the broker is still replicating, run this command again to keep waiting; otherwise check $self status." wait_healthy
+  verify_deployment
+  verify_brokers "$moved"
+  verify are_relocated "$moved"
+  for broker in $moved; do echo "Broker $broker is up in $(node "$broker" zone)."; done
+  if [ "$old_volumes" ]; then echo "These volumes hold the previous data, and are billed until you delete them: $old_volumes"; fi
+}
+
+# in_old_zones TABLE BROKERS: prints these brokers' volumes or instances that are not in the profile's zones.
+in_old_zones() {
+  local broker
+  for broker in $2; do "$1" id "broker=$broker" "zone!=$(node "$broker" zone)"; done
+}
+
+# With `identity: volume`, an instance whose volume is set aside may no longer be listed under its broker.
+instances_to_relocate() {
+  {
+    in_old_zones instances "$1"
+    instances id broker=None "id=$(restore_volumes instance "broker=$1")"
+    instances id broker=None "zone!=$(nodes zone)"
+  } | sort -u
+}
+
+are_relocated() {
+  local ids
+  ids=$({ in_old_zones volumes "$1" && instances_to_relocate "$1"; } | xargs)
+  reason="these resources are still in the old zone: $ids"
+  [ -z "$ids" ]
+}
+
+# check_relocation BROKERS: exits unless the other brokers have all records and a majority of the quorum.
+check_relocation() {
+  local voter instance problems
+  voter=$(nodes broker "broker=$1" "broker=$VOTERS" | xargs)
+  if [[ $voter = *' '* ]] || { [ "$voter" ] && (($(wc -w <<< "$VOTERS") < 3)); }; then
+    fail "the quorum cannot spare the data of broker ${voter// /, }. Move one of at least three controller or ZooKeeper nodes at a time," \
+      "or run $self restore."
+  fi
+  problems="no other broker is running"
+  for instance in $(instances id state=running "broker!=$1 None"); do
+    if problems=$(call_node "$instance" check_without_brokers "$1" "$voter" "$(node "$voter" host)" 2> "$scratch/error"); then break; fi
+    problems="$instance is unreachable: $(tail -n 1 "$scratch/error")"
+  done
+  [ -z "$problems" ] || fail "broker ${1// /, } cannot move without its data volume yet: ${problems//$'\n'/; }. Check $self status."
+}
+
+# check_group_zones BROKERS [own]: exits unless the brokers' Auto Scaling groups can launch in the new zones. With `own`, checks only the
+# user's own groups, which no deployment updates.
+check_group_zones() {
+  local broker group zones
+#if has-groups
+  if [ "${2-}" ]; then return; fi
+#endif
+  for broker in $1; do
+    for group in $(instances group "broker=$broker" group!=None); do
+      zones=$(describe_group "$group" 'AvailabilityZones[]') || exit
+      grep -qwF "$(node "$broker" zone)" <<< "$zones" ||
+        fail "the Auto Scaling group $group cannot launch in $(node "$broker" zone). Suspend its process AZRebalance, replace its subnet" \
+          "in the old zone with one in the new zone, and run this command again."
+    done
+  done
+}
+
+# terminate_relocated_instances BROKERS PLANNED_INSTANCES
+terminate_relocated_instances() {
+  local instance ids launched
+  ids=$({ instances_to_relocate "$1" && instances id "id=$2"; } | sort -u | xargs)
+  if [ -z "$ids" ]; then return; fi
+  launched=$(instances id "id=$ids" "id!=$2" group!=None | xargs)
+  join_plan terminate "$launched" "Terminate $launched, which an Auto Scaling group launched in the old zone meanwhile."
+  for instance in $ids; do
+    time_limit=$(at_most 600) run_on_instance "$instance" 'sudo systemctl stop kafka-node' ||
+      log "Could not stop Kafka on $instance. Terminating it without a controlled shutdown."
+  done
+  terminate_instances "$ids"
+  wait_terminated "$ids"
+  load_resources
+}
