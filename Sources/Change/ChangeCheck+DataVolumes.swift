@@ -11,17 +11,6 @@ extension ChangeCheck {
   /// EBS can't modify some properties in place. If one of those changed, Terraform or CloudFormation would replace the
   /// volume with an empty one.
   mutating func checkDataVolumes() {
-    for node in cluster.nodes {
-      guard let (zone, mark) = zone(ofVolumeOf: node), let new = node.zone?.value, new != zone else { continue }
-      diagnostics.error(
-        .zoneChanged,
-        "node \(node.id) would move to zone `\(new)`, but its data volume must stay in `\(zone)`",
-        at: node.zone?.mark ?? cluster.mark,
-        help:
-          "keep the current zone. If you need a broker in the other zone, add one there and reassign the partitions to it. Then remove the old broker",
-        notes: [Diagnostic.Note("the previous render set the zone here", at: mark)]
-      )
-    }
     let volume = cluster.data.volume
     let kept = before.volumes.filter { deployed in cluster.nodes.contains { $0.id == deployed.brokerID } }
     if let (size, mark) = kept.compactMap(\.size).max(by: { $0.value < $1.value }), volume.size.value < size {
@@ -66,14 +55,5 @@ extension ChangeCheck {
       at: volume.size.mark ?? volume.type.mark ?? cluster.mark,
       help: "run `\(before.script) launch` to modify the volumes"
     )
-  }
-
-  /// The Availability Zone of a node's existing data volume.
-  ///
-  /// If the previous render didn't record the zone, falls back on the previous `broker.rack`, which holds the zone's name.
-  private func zone(ofVolumeOf node: ClusterNode) -> (text: String, mark: SourceMark?)? {
-    if let zone = before.volumes.first(where: { $0.brokerID == node.id })?.zone { return zone }
-    let rack = pairs.first { $0.after.id == node.id }?.before.variable("KAFKA_BROKER_RACK")
-    return rack.map { ($0.text, $0.mark) }
   }
 }

@@ -18,9 +18,8 @@ extension ChangeCheck {
     checkVPC()
     checkSecurityGroup()
     checkGroupSize()
-    // Check the data volumes only if they outlive their instances. Otherwise every new instance creates a new volume,
-    // and any change to the volume settings is safe.
-    if cluster.claimsVolumes ? before.claimsVolumes != false : !cluster.hasGroups { checkDataVolumes() }
+    checkZones()
+    if keepsVolumes { checkDataVolumes() }
     if diagnostics.hasErrors || cluster.keepsState { return }
     checkOpenings()
     checkRanges()

@@ -150,6 +150,9 @@ extension ChangeCheck {
         ]
       )
     } else if moved.count == 1, let new = first.new {
+      // The steps of a zone change include the address.
+      let zones = pairs.filter { $0.after.id == first.id }.flatMap { [$0.before, $0.after] }.map(\.zone)
+      if allowedZoneChanges.contains(String(first.id)), zones[0] != zones[1] { return }
       reportSteps(
         "the addresses",
         .addressChanged,

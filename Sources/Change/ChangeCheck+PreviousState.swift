@@ -1,3 +1,4 @@
+import Catalog
 import Cluster
 import Findings
 import Services
@@ -11,6 +12,7 @@ extension ChangeCheck {
     from state: PreviousState,
     to composeFiles: [Int: Node],
     of cluster: Cluster,
+    allowedZoneChanges: [String],
     into diagnostics: inout Diagnostics
   ) -> ChangeOrder {
     switch state.content {
@@ -33,7 +35,14 @@ extension ChangeCheck {
       if let deployment { checkDraft(cluster, composeFiles, over: deployment, into: &diagnostics) }
     case .present(let deployment):
       var found = Diagnostics()
-      var order = check(from: deployment, to: nodes(of: cluster, composeFiles), of: cluster, into: &found)
+      let after = nodes(of: cluster, composeFiles)
+      var order = check(from: deployment, to: after, of: cluster, allowedZoneChanges: allowedZoneChanges, into: &found)
+      order.route = UpgradeRoute(
+        from: deployment,
+        to: cluster.release,
+        cluster.mode,
+        migrates: cluster.migration != nil
+      )
       // Without `cluster.sh`, nothing records that a stage of securing or upgrading is complete.
       if !order.isStagePending && (!state.isLaunched || deployment.stage.isDone) { order.stagePosition = nil }
       // A `missingEarlierOutput` error includes its own advice.
@@ -46,6 +55,9 @@ extension ChangeCheck {
         )
       }
       diagnostics.append(contentsOf: found)
+      if found.all.contains(where: { [.releaseChange, .releaseJump, .modeChanged].contains($0.id) }) {
+        order.route?.report(into: &diagnostics)
+      }
       if !found.hasErrors { reportStage(of: order, cluster, state, into: &diagnostics) }
       return order
     }

@@ -36,27 +36,21 @@ extension ChangeCheck {
           "cannot upgrade from release \(release.version) to \(target.version) in one step: \(UpgradeStage.reason)",
           at: releaseMark,
           help: "upgrade to `release: \(stop.version)` first",
-          notes: [note] + notes(of: texts(of: steps, from: release, first))
+          notes: [note]
         )
         return
       }
-      let texts = texts(of: steps, from: release, first)
-      let first = texts.firstIndex { $0.begins(with: Self.setRelease) } ?? 0
       // The user has already set the new release, and the plan has the `roll` that applies it.
       addOrderedChange(Stage.Change.upgrade.name)
-      order.preparations += texts[..<first]
-      if release.kafka < target.kafka && beginning == nil {
-        // The stage has the step that follows `roll`.
-        beginning = .upgradeRelease
-      } else {
-        order.ends += texts[(first + 1)...]
-      }
+      order.preparations += release.notes(to: target, running: first.running)
+      // The stage has the step that follows `roll`.
+      if release.kafka < target.kafka && beginning == nil { beginning = .upgradeRelease }
       diagnostics.warning(
         .releaseChange,
         "this upgrades \(before.folder) from release \(release.version) to \(target.version)",
         at: releaseMark,
         help: "follow the steps below; docs/upgrade.md explains them",
-        notes: [note] + notes(of: texts)
+        notes: [note]
       )
     }
     checkProtocol(from: release, first, to: next)
@@ -142,56 +136,25 @@ extension ChangeCheck {
     }
   }
 
-  /// The prefix of an upgrade step that tells the user to change `release` in the profile.
-  ///
-  /// Any steps before the first such step are preparations.
-  private static let setRelease = "set `release:"
-
-  /// The instructions for each step of an upgrade.
-  private func texts(of steps: [UpgradeStep], from release: Release, _ first: NodeFacts) -> [String] {
-    var texts: [String] = []
-    var current = release
-    var mode = first.mode
-    let isRolled = before.nodes.count > 1
-    let currentProtocol = first.protocolVersion(at: release)
-    for (index, step) in steps.enumerated() {
-      guard case .release(let next) = step else {
-        texts.append(Migration.instruction)
-        mode = .kraft
-        continue
-      }
-      let isLast = if case .release? = steps.dropFirst(index + 1).first { false } else { true }
-      let isNewKafka =
-        KafkaVersion(next.kafkaVersion).map { kafka in currentProtocol.map { $0 < kafka } ?? true } ?? true
-      var additions = Service.upgradeVariables.filter {
-        first.running.contains($0.service) && $0.variable.isNeeded(from: current, having: index > 0, to: next)
-      }.map { "\($0.variable.name)=\($0.variable.value) for `\($0.service.name)`" }
-      let isPinned = mode == .zookeeper && isRolled && isNewKafka
-      if isPinned, let currentProtocol {
-        additions.insert("`inter.broker.protocol.version: \(currentProtocol)` under `broker`", at: 0)
-      }
-      texts += current.notes(to: next, running: first.running)
-      texts.append(
-        "\(Self.setRelease) \(next.version)`\(additions.isEmpty ? "" : " with \(listed(additions))"), render, and run "
-          + "`\(before.script) roll`"
-      )
-      if isPinned && isLast {
-        texts.append(
-          "remove `inter.broker.protocol.version`, run `render`, and follow the steps that it prints. "
-            + "After this step, you can't downgrade"
-        )
-      } else if mode == .kraft && isLast && isNewKafka {
-        texts.append(finish(next))
-      }
-      current = next
+  /// What the user does after `roll` has applied a new release; empty if nothing is left to do.
+  var afterUpgrade: String {
+    if cluster.mode == .kraft { return finish(cluster.release) }
+    let expired = Service.upgradeVariables.filter { service, variable in
+      variable.last <= cluster.release.number
+        && after.contains { $0.variable(variable.name, of: service)?.text.contains(variable.value) == true }
     }
-    return texts
+    let settings =
+      (after[0].variable("KAFKA_INTER_BROKER_PROTOCOL_VERSION") == nil ? [] : ["`inter.broker.protocol.version`"])
+      + expired.map { "`\($0.variable.value)`" }
+    if settings.isEmpty { return "" }
+    return "when you no longer need to downgrade, remove \(listed(settings)), render, and run `roll`. "
+      + "If more releases follow, `check` prints the next step instead"
   }
 
   /// The step that finalizes an upgrade in KRaft mode.
   ///
   /// The command uses `--metadata` rather than `--release-version`, which would also change how the KRaft voters are configured.
-  func finish(_ release: Release) -> String {
+  private func finish(_ release: Release) -> String {
     let features = release.features.map { " --feature \($0)" }.joined()
     return
       "once every node is upgraded, finalize the upgrade, which can't be undone: sudo kafka-node tool kafka-features "
@@ -232,7 +195,7 @@ extension ChangeCheck {
         stop.number == cluster.release.number
           ? nil : "upgrade to `release: \(stop.version)` first, and keep `zookeeper` in `services`"
       } ?? "keep `zookeeper` in `services`, and set `migration: controllers`",
-      notes: [note] + notes(of: texts(of: steps, from: release, first))
+      notes: [note]
     )
   }
 }

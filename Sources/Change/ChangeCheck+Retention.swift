@@ -61,7 +61,7 @@ extension ChangeCheck {
 }
 
 /// A broker's default retention, for topics that don't override it.
-private struct Retention {
+struct Retention {
   /// The retention time, where `Int.max` means forever.
   let milliseconds: Int
   /// The size limit per partition, where `Int.max` means unlimited.

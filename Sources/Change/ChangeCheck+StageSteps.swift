@@ -89,7 +89,8 @@ extension ChangeCheck {
       ("remove ZooKeeper", [Step(.check, on: voters, "lacks_setting \(Migration.variable)")], "")
     case .revertBrokers:
       (
-        "roll the brokers back to migration mode", [Step(.check, on: firstVoter, migrated.command)],
+        "roll the brokers back to migration mode",
+        [Step(.check, on: firstVoter, "check_zookeeper_current \(zooKeeper)")],
         "to roll back further, set `migration: controllers`, \(again)"
       )
     case .revertMetadata:
@@ -172,11 +173,5 @@ extension ChangeCheck {
     return (brokers.count > 1 ? [Step(.check, on: brokers, "has_setting \(listener)")] : [])
       + [Step(.prepare, on: brokers, useListener)]
       + (cluster.mode == .zookeeper ? [Step(.finish, on: firstVoter, "protect_znodes \(zooKeeper)")] : [])
-  }
-
-  private var afterUpgrade: String {
-    if cluster.mode == .kraft { return finish(cluster.release) }
-    if after[0].variable("KAFKA_INTER_BROKER_PROTOCOL_VERSION") == nil { return "" }
-    return "when you no longer need to downgrade, remove `inter.broker.protocol.version`, render, and run `roll`"
   }
 }

@@ -1,3 +1,4 @@
+import Catalog
 import Cluster
 import Findings
 import State
@@ -7,13 +8,15 @@ import Text
 ///
 /// This check doesn't contact the cluster. `cluster.sh` checks the live topics later, before it changes one.
 extension ChangeCheck {
-  mutating func checkTopics() {
+  mutating func checkTopics(of next: NodeFacts) {
+    let retention = Retention(of: next, in: cluster.release)
     let earlier = Dictionary(before.topics.map { ($0.name.value, $0) }) { first, _ in first }
     for topic in cluster.topics {
       let name = topic.name.value
-      let changes = earlier[name].map { compare($0, with: topic) } ?? ["new"]
+      let changes = earlier[name].map { compare($0, with: topic, inheriting: retention) } ?? ["new"]
       if !changes.isEmpty { order.topics.append((name, changes)) }
     }
+    addChangesForRelease()
     let names = Set(cluster.topics.map(\.name.value))
     for name in before.topics.map(\.name.value) where !names.contains(name) {
       diagnostics.warning(
@@ -25,7 +28,35 @@ extension ChangeCheck {
     }
   }
 
-  private mutating func compare(_ old: Topic, with new: Topic) -> [String] {
+  /// Adds the step that changes the settings which the new release rejects, while the old release still runs.
+  private mutating func addChangesForRelease() {
+    let kafka = cluster.release.kafka
+    let (removed, minimums) = (TopicSetting.removed(by: kafka), TopicSetting.raisedMinimums(in: kafka))
+    let names = Set(cluster.topics.map(\.name.value))
+    var changes: [String] = []
+    for topic in before.topics {
+      let name = topic.name.value
+      let tooLow = minimums.filter { setting, least in topic[setting].flatMap { Int($0.value) } ?? least < least }
+      let unknown = removed.filter { topic[$0] != nil }
+      let changed = unknown + (names.contains(name) ? tooLow.map(\.name) : [])
+      if !changed.isEmpty {
+        changes.append("\(listed(changed.map { "`\($0)`" })) of topic `\(name)`")
+      }
+      for (setting, least) in tooLow where !names.contains(name) {
+        diagnostics.warning(
+          .removedTopic,
+          "topic `\(name)` keeps its `\(setting)`, with which Kafka \(kafka) does not start",
+          at: releaseMark,
+          help: "before you upgrade, delete the topic, or keep it in the profile with a value of at least \(least)"
+        )
+      }
+    }
+    if changes.isEmpty { return }
+    let what = changes.count > 5 ? "the settings of \(changes.count) topics" : listed(changes)
+    order.preparations.append("`\(before.script) roll` first changes \(what) for Kafka \(kafka)")
+  }
+
+  private mutating func compare(_ old: Topic, with new: Topic, inheriting retention: Retention) -> [String] {
     if new.partitions.value < old.partitions.value {
       diagnostics.error(
         .fewerPartitions,
@@ -36,7 +67,7 @@ extension ChangeCheck {
           + "delete its line from \(before.folder)/\(Topic.fileName)"
       )
     }
-    warnAboutDeletedRecords(old, new)
+    warnAboutDeletedRecords(old, new, inheriting: retention)
     let settings = (new.config + old.config.filter { new[$0.name.value] == nil }).map(\.name.value)
     let values =
       [
@@ -46,7 +77,7 @@ extension ChangeCheck {
     return values.filter { $0.1 != $0.2 }.map { "\($0.0) from \($0.1) to \($0.2)" }
   }
 
-  private mutating func warnAboutDeletedRecords(_ old: Topic, _ new: Topic) {
+  private mutating func warnAboutDeletedRecords(_ old: Topic, _ new: Topic, inheriting retention: Retention) {
     func limit(_ text: String?, inherited: Int) -> Int {
       text.flatMap { Int($0) }.map { $0 < 0 ? .max : $0 } ?? inherited
     }
@@ -55,8 +86,8 @@ extension ChangeCheck {
     }
     let policies = [old, new].map { Set(($0["cleanup.policy"]?.value ?? "delete").split(at: ",")) }
     let risks = [
-      ("retention.ms", isLowered("retention.ms", inherited: cluster.retention.milliseconds)),
-      ("retention.bytes", isLowered("retention.bytes", inherited: .max)),
+      ("retention.ms", isLowered("retention.ms", inherited: retention.milliseconds)),
+      ("retention.bytes", isLowered("retention.bytes", inherited: retention.bytes)),
       ("cleanup.policy", !policies[1].isSubset(of: policies[0])),
     ]
     for (name, deletesRecords) in risks where deletesRecords {

@@ -12,6 +12,8 @@ package struct ChangeCheck: DiagnosticReporter {
   /// The errors and warnings so far.
   package var diagnostics = Diagnostics()
   let after: [NodeFacts]
+  /// The values of `--allow-zone-change`.
+  let allowedZoneChanges: [String]
   /// The steps that the change needs in addition to updating each node.
   var order = ChangeOrder()
   /// The names of the changes that each need their own sequence of steps.
@@ -24,6 +26,7 @@ package struct ChangeCheck: DiagnosticReporter {
   ///   - before: the deployed cluster.
   ///   - after: the nodes that the profile describes.
   ///   - cluster: the cluster that the profile describes.
+  ///   - allowedZoneChanges: the ids of the brokers that may move to another zone.
   ///   - diagnostics: collects the errors and warnings.
   /// - Returns: the steps that the change needs in addition to updating each node.
   @discardableResult
@@ -31,6 +34,7 @@ package struct ChangeCheck: DiagnosticReporter {
     from before: Deployment,
     to after: [NodeFacts],
     of cluster: Cluster,
+    allowedZoneChanges: [String] = [],
     into diagnostics: inout Diagnostics
   ) -> ChangeOrder {
     let lost = Set(before.gone).intersection(after.map(\.id)).sorted()
@@ -45,7 +49,7 @@ package struct ChangeCheck: DiagnosticReporter {
       )
     }
     guard lost.isEmpty, let first = before.nodes.first, let next = after.first else { return ChangeOrder() }
-    var check = ChangeCheck(before: before, cluster: cluster, after: after)
+    var check = ChangeCheck(before: before, cluster: cluster, after: after, allowedZoneChanges: allowedZoneChanges)
     diagnostics.lend(to: &check) { $0.check(from: first, to: next) }
     return check.order
   }
@@ -106,11 +110,13 @@ package struct ChangeCheck: DiagnosticReporter {
       return
     }
     guard checkMigration(from: first, to: next), checkGrowth(from: first) else { return }
+    checkMigrationSettings(of: next)
     checkStartCommands()
     checkNodes()
     checkHosts()
     if first.mode == next.mode || isMigrating {
       checkRelease(from: first, to: next)
+      checkTemporarySettings(from: first, to: next)
       if cluster.hasZooKeeper { checkEnsemble() }
       checkClusterID()
       checkQuorum(from: first, to: next)
@@ -125,7 +131,7 @@ package struct ChangeCheck: DiagnosticReporter {
       reportMode(from: first, to: next)
     }
     checkStates()
-    checkTopics()
+    checkTopics(of: next)
     checkPlugins()
     checkServices()
     checkIdentity()
@@ -164,7 +170,7 @@ package struct ChangeCheck: DiagnosticReporter {
     return after.first { node in keeping.contains(node.id) && node.host.map(hosts.contains) == true }?.id
   }
 
-  private func brokers(_ ids: [Int]) -> String {
+  func brokers(_ ids: [Int]) -> String {
     "\(ids.count == 1 ? "broker" : "brokers") \(listed(ids.map(String.init)))"
   }
 
@@ -190,9 +196,16 @@ package struct ChangeCheck: DiagnosticReporter {
     cluster.placement(of: service)?.mark ?? nodesMark
   }
 
+  /// Where the profile, or else the `--upstream` file, sets a broker property.
   func propertyMark(_ name: String) -> SourceMark? {
     cluster.brokerProperties.last { $0.name.value == name }?.value.mark
+      ?? cluster.release.variable(ofBrokerProperty: name).flatMap { after[0].variable($0)?.mark }
   }
+
+  /// Whether the data volumes outlive their instances.
+  ///
+  /// Otherwise every new instance creates a new volume, and any change to the volume settings is safe.
+  var keepsVolumes: Bool { cluster.claimsVolumes ? before.claimsVolumes != false : !cluster.hasGroups }
 
   // MARK: Nodes
 

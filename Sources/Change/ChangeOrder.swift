@@ -14,6 +14,10 @@ package struct ChangeOrder: Sendable {
   package internal(set) var stage: Stage?
   /// Where the files are in an unfinished change of several stages, such as `stage 1 of 2 of growing the cluster`.
   package internal(set) var stagePosition: String?
+  /// The upgrade that the cluster is in, if any.
+  package internal(set) var route: UpgradeRoute?
+  /// The brokers that move to another zone.
+  var relocatedBrokers: [Int] = []
   /// Whether the plan must mention `stage`.
   var isStagePending = false
   /// The topics that are new or changed.

@@ -82,6 +82,8 @@ extension Diagnostics {
   ///
   /// A rejected change has no plan, so its steps stay.
   package mutating func removeSteps() {
-    if !hasErrors { removeNotes { $0.message.begins(with: ChangePlan.stepLabel) } }
+    if hasErrors { return }
+    removeNotes { $0.message.begins(with: ChangePlan.stepLabel) }
+    remove(.upgradeRoute)
   }
 }

@@ -33,12 +33,15 @@ package struct ChangePlan: Sendable {
     case userData(String)
     /// A setting in the EC2 launch template.
     case launchTemplate(String)
+    /// The Availability Zone.
+    case zone
 
     /// The part's name in messages.
     var text: String {
       switch self {
       case .service(let name), .userData(let name): "`\(name)`"
       case .file(let name), .launchTemplate(let name): name
+      case .zone: "the zone"
       case .variables(let names, let file): "\(file) (\(listed(names)))"
       }
     }
@@ -51,6 +54,7 @@ package struct ChangePlan: Sendable {
         ["file": .string(file), "variables": Node(.sequence(names.map(Node.string)))]
       case .userData(let name): ["user_data": .string(name)]
       case .launchTemplate(let name): ["launch_template": .string(name)]
+      case .zone: ["placement": "zone"]
       }
     }
   }
@@ -161,11 +165,12 @@ package struct ChangePlan: Sendable {
       ofNodes = order.steps + help(for: others)
     }
     let isNew = groups.allSatisfy { $0.action == .launch }
-    // Omit the separate deployment step if the plan runs `roll`, which starts by deploying the files to AWS.
+    // Omit the separate deployment step if the plan runs `roll`, `relocate` or `restore`, which deploy the files to AWS.
     let rolls =
-      order.steps.isEmpty
-      && (stage?.change.altersQuorum == true || !order.topics.isEmpty
-        || groups.contains { [.users, .restart, .replacement].contains($0.action) })
+      !order.relocatedBrokers.isEmpty
+      || order.steps.isEmpty
+        && (stage?.change.altersQuorum == true || !order.topics.isEmpty
+          || groups.contains { [.users, .restart, .replacement].contains($0.action) })
     prerequisites = isNew ? [] : Self.prerequisites(of: groups, files, in: folder, cluster)
     steps =
       isRefused
@@ -274,6 +279,7 @@ extension ChangePlan.Group {
         + (parts.contains(.file(Security.aclsPath)) ? " and acls to \(Security.aclsPath)" : "")
         + ", then run `sudo systemctl restart kafka-node`; or replace the instance"
     case .restart: "`\(script) roll` restarts the brokers one at a time"
+    case .replacement where parts.contains(.zone): nil
     case .replacement where isOrdered:
       "`\(script) replace ID` replaces one instance at a time; each instance runs unchanged until it is replaced"
     case .replacement:

@@ -42,6 +42,8 @@ package struct NodeChange: Hashable, Sendable {
     if action == .nothing { waiting.append(part) } else { chosen.append(part) }
   }
 
+  mutating func addNewZone() { add(.replacement, .zone) }
+
   /// Whether this part of the node is out of date.
   func needsNew(_ kind: AcceptedHashes.Kind) -> Bool {
     switch kind {

@@ -36,15 +36,25 @@ package struct Rollout: Sendable {
   ///   - cluster: the new cluster.
   ///   - composeFiles: the new compose files, by broker id.
   ///   - nodes: the nodes whose user-data could be built.
+  ///   - allowedZoneChanges: the ids of the brokers that may move to another zone.
   ///   - diagnostics: receives the errors, warnings and notes about the change.
   package init(
     from state: PreviousState?,
     to cluster: Cluster,
     composeFiles: [Int: Node],
     nodes: [NewNode],
+    allowedZoneChanges: [String],
     into diagnostics: inout Diagnostics
   ) {
-    if let state { order = ChangeCheck.check(from: state, to: composeFiles, of: cluster, into: &diagnostics) }
+    if let state {
+      order = ChangeCheck.check(
+        from: state,
+        to: composeFiles,
+        of: cluster,
+        allowedZoneChanges: allowedZoneChanges,
+        into: &diagnostics
+      )
+    }
     let deployment = state?.deployment
     let oldFiles = Dictionary((deployment?.nodes ?? []).map { ($0.id, $0.composeFile) }) { first, _ in first }
     let acls = cluster.aclsFile
@@ -54,7 +64,8 @@ package struct Rollout: Sendable {
       if let deployment, let oldFile = oldFiles[node.id], let oldEntry = deployment.manifest.nodes[node.id],
         let newFile = composeFiles[node.id]
       {
-        let change = NodeChange(composeFile: (oldFile, newFile), facts: (oldEntry, entry))
+        var change = NodeChange(composeFile: (oldFile, newFile), facts: (oldEntry, entry))
+        if order.relocatedBrokers.contains(node.id) { change.addNewZone() }
         changes[node.id] = change
         // A node keeps running its current boot steps until its instance is replaced.
         if change.action != .replacement { entry[NodeEntry.stepsKey] = oldEntry[NodeEntry.stepsKey] }

@@ -17,7 +17,6 @@ package struct Carryover: Sendable {
   package var deliveryMethods: [DeliveryForm]?
   /// The services that ran on at least one node; nil for a new cluster.
   package var services: [Service]?
-  package var release: Release?
   package var migration: MigrationStage?
   /// Whether the cluster runs without a hosted zone, in which case its host names already resolve some other way.
   package var lacksHostedZone = false

@@ -162,6 +162,8 @@ package struct Diagnostics: Sendable {
     return lowered
   }
 
+  package mutating func remove(_ id: Diagnostic.ID) { kept.removeAll { $0.id == id } }
+
   package mutating func moveToFront(_ id: Diagnostic.ID) {
     kept = kept.filter { $0.id == id } + kept.filter { $0.id != id }
   }

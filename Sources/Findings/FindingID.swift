@@ -283,6 +283,7 @@ extension Diagnostic {
     case strangerAsks = "stranger-asks"
     case takenPath = "taken-path"
     case templateTooLarge = "template-too-large"
+    case temporarySetting = "temporary-setting"
     case terraformMoved = "terraform-moved"
     case tooManyItems = "too-many-items"
     case tooManyNetworks = "too-many-networks"
@@ -325,6 +326,7 @@ extension Diagnostic {
     case unsetVariable = "unset-variable"
     case unsettableProperty = "unsettable-property"
     case unusedKMSKey = "unused-kms-key"
+    case upgradeRoute = "upgrade-route"
     case upgradeVariable = "upgrade-variable"
     case upstreamGone = "upstream-gone"
     case usage

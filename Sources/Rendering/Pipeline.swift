@@ -24,6 +24,8 @@ package struct Pipeline {
   package var upstream: Document?
   package var purpose = Purpose.write
   package var encoding = Encoding.plain
+  /// The ids of the brokers that may move to another zone, as given on the command line.
+  package var allowedZoneChanges: [String] = []
   /// Reads a cluster's output directory, given the cluster's name; nil skips the comparison with the previous render.
   package var loadState: (String) -> PreviousState? = { _ in nil }
 
@@ -71,6 +73,7 @@ package struct Pipeline {
       to: userData.cluster,
       composeFiles: compose.trees,
       nodes: userData.nodes,
+      allowedZoneChanges: allowedZoneChanges,
       into: &ofChange
     )
     diagnostics.append(contentsOf: purpose == .write ? ofChange : ofChange.asWarnings)

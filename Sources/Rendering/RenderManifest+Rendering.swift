@@ -28,6 +28,7 @@ extension Rendering {
     facts["kafka_cluster_id"] = cluster.kafkaClusterID.map { .string($0.value) }
     facts["migration"] = cluster.migration.map { .string($0.stage.rawValue) }
     facts[StageRecord.key] = rollout.order.stage.map { ["name": .string($0.name), "number": .integer($0.number)] }
+    facts[RenderManifest.upgradeOriginKey] = rollout.order.route?.originToRecord.map(Node.string)
     if carryover.mayBeLaunchedManually { facts[RenderManifest.launchedManuallyKey] = true }
     facts["region"] = cluster.region.map(Node.string)
     if cluster.hasGroups { facts["groups"] = list(names) }

@@ -1,3 +1,5 @@
+import Catalog
+import Change
 import Cluster
 import Findings
 import State
@@ -21,7 +23,11 @@ struct ResolvedProfile {
   ) {
     // Keep each profile's errors separate, so that one run reports the errors of all profiles.
     var found = profile.findings
-    defer { diagnostics.append(contentsOf: found.inReadingOrder) }
+    var route: UpgradeRoute?
+    defer {
+      diagnostics.append(contentsOf: found.inReadingOrder)
+      route?.report(into: &diagnostics)
+    }
     var state: PreviousState?
     var carryover = Carryover.forPasting
     let load = { (name: String, isDraft: Bool) in
@@ -30,6 +36,12 @@ struct ResolvedProfile {
       return carryover
     }
     guard let tree = profile.tree, let cluster = Cluster.resolve(tree, carryover: load, into: &found) else {
+      // A profile that skips to a release without ZooKeeper can't be resolved, so its route is listed here.
+      if found.all.contains(where: { $0.id == .noZooKeeper }), let deployment = state?.deployment,
+        let release = profile.tree?.mapping?["release"]?.scalar.flatMap({ Release.named($0.text) })
+      {
+        route = UpgradeRoute(from: deployment, to: release, .kraft)
+      }
       return nil
     }
     self.cluster = cluster

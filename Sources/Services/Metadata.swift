@@ -42,12 +42,6 @@ package struct Migration: Sendable {
     self.clusterID = clusterID
   }
 
-  /// The instructions for migrating to KRaft, which are printed as one of the steps of an upgrade.
-  package static let instruction =
-    "migrate to KRaft: set `kafka_cluster_id`, and set `migration` to "
-    + listed(MigrationStage.allCases.map { "`\($0.rawValue)`" })
-    + ", one stage at a time. After each edit, run `render` and then `roll`"
-
   /// The variable that puts a broker or controller into migration mode.
   package static let variable = "KAFKA_ZOOKEEPER_METADATA_MIGRATION_ENABLE"
 }

@@ -18,6 +18,8 @@ package struct UpgradeVariable: Sendable {
   /// The first release that no longer needs the variable.
   package let last: Version
   package let reason: String
+  /// Why the variable should not stay once it is no longer needed.
+  package let risk: String
 
   /// Whether an upgrade from `release` to `target` needs the variable.
   ///

@@ -78,7 +78,8 @@ extension Service {
         value: "-Dzookeeper.snapshot.trust.empty=true",
         first: Version(5, 4, 0),
         last: Version(7, 0, 0),
-        reason: "ZooKeeper 3.5 and later do not start without a snapshot, and 3.4 rarely writes a snapshot"
+        reason: "ZooKeeper 3.5 and later do not start without a snapshot, and 3.4 rarely writes a snapshot",
+        risk: "with it, a server that has lost its snapshots starts with incomplete data"
       )
     ]
   )

@@ -23,7 +23,6 @@ extension Carryover {
     deliveryMethods =
       methods.isEmpty ? [.launchTemplate] : methods.filter(\.hasGroups) + methods.filter { !$0.hasGroups }
     services = Service.all.filter(deployment.nodes.flatMap(\.running).contains)
-    release = manifest.text("release").flatMap(Release.named)
     migration = deployment.migration
     lacksHostedZone = deployment.hostedZone == nil
     quorum = deployment.quorum

@@ -63,6 +63,9 @@ package struct Deployment: Sendable {
     )
   }
 
+  /// The release on which an upgrade of several steps began, if one did.
+  package var upgradeOrigin: Release? { manifest.text(RenderManifest.upgradeOriginKey).flatMap(Release.named) }
+
   /// The shell command that runs the cluster's `cluster.sh`.
   package var script: String { "\(folder)/cluster.sh".command }
 

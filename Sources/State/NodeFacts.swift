@@ -42,6 +42,9 @@ package struct NodeFacts: Sendable {
     mapping(of: .broker)?["networks"]?.mapping?.entries.first?.value.mapping?["aliases"]?.sequence?.first?.scalar?.text
   }
 
+  /// The node's Availability Zone, which is the broker's rack.
+  package var zone: String? { variable("KAFKA_BROKER_RACK")?.text }
+
   /// The other nodes' fixed IP addresses, which the broker uses instead of DNS lookups.
   package var addresses: [(host: String, address: String)] {
     (mapping(of: .broker)?["extra_hosts"]?.sequence ?? []).compactMap { item in

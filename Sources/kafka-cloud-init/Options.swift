@@ -12,6 +12,12 @@ extension Operand {
 }
 
 extension Option {
+  static let allowZoneChange = Option(
+    "allow-zone-change",
+    value: Value("IDS", .node),
+    "Let these brokers, such as `2` or `2,5`, move to another zone without their data volumes"
+  )
+
   static let check = Option(
     "check",
     "Write nothing; show the differences from the files on disk, and fail if there are any"

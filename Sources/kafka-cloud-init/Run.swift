@@ -26,6 +26,7 @@ struct Run {
     pipeline = Pipeline(profiles: invocation.operands.map { input.profile($0) })
     pipeline.upstream = invocation.value(of: .upstream).map { input.composeFile($0) }
     pipeline.encoding = invocation.value(of: .encoding) ?? .plain
+    pipeline.allowedZoneChanges = invocation.value(of: .allowZoneChange)?.split(at: ",").map(String.init) ?? []
     pipeline.loadState = { PreviousState(directory: invocation.directory(ofCluster: $0)) }
     failure = diagnostics.hasErrors ? .usage : input.isUnreadable ? .inputOrOutput : nil
   }

@@ -67,10 +67,12 @@ import Testing
         output/prod/broker-1/docker-compose.yml:19:12: note: the previous render set the release here
               image: confluentinc/cp-kafka:7.1.0
                      ^~~~~~~~~~~~~~~~~~~~~~~~~~~
-        kafka-cloud-init: note: step 1: set `release: 7.9.8` with `inter.broker.protocol.version: 3.1` under `broker`, \
-        render, and run `./output/prod/cluster.sh roll`
-        kafka-cloud-init: note: step 2: remove `inter.broker.protocol.version`, run `render`, and follow the steps that it \
-        prints. After this step, you can't downgrade
+        kafka-cloud-init: note: output/prod is at step 1 of 9 of the upgrade from release 7.1.0 to 8.3.0
+          help: make one edit at a time. After each, run `render` and then `./output/prod/cluster.sh roll`. Steps beyond \
+        release 7.9.8 can wait
+        kafka-cloud-init: note: step 1 (you are here): set `release: 7.9.8` with `inter.broker.protocol.version: 3.1` \
+        under `broker`
+        kafka-cloud-init: note: step 2: remove `inter.broker.protocol.version`. After this step, you can't downgrade
 
         """
       ),
@@ -80,7 +82,7 @@ import Testing
     #expect(written.errors.contains("[release-change]") && !written.errors.contains("step 1"))
     #expect(written.output.contains("  step 2: when you no longer need to downgrade, remove "), "\(written.output)")
     let again = try scratch.run(["check"] + change)
-    #expect(again.status == 0 && !again.errors.contains("step 1"))
+    #expect(again.status == 0 && again.errors.contains("step 1 (done)"))
   }
 
   @Test func `check prints the steps as JSON, and compares against the given output directory`() throws {

@@ -62,6 +62,24 @@ import Testing
     #expect(try cluster.compose(1) == before)
   }
 
+  @Test(arguments: [("100", false), ("100 + SECONDS", false), ("4990 + SECONDS", true)])
+  func `the rollback from kraft waits until ZooKeeper has all committed metadata`(offset: String, passes: Bool) throws {
+    let cluster = try StagedCluster.zooKeeper()
+    try cluster.migrate(through: "controllers", "brokers", "kraft", "brokers")
+    let step = try #require(try cluster.steps.first { $0.hasPrefix("check 1 ") }).dropFirst("check 1 ".count)
+    let outcome = try cluster.scratch.shell(
+      """
+      eval "$(sed -n '/^# BEGIN node/,/^# END node/p' output/shop/cluster.sh)"
+      BOOTSTRAP=broker
+      sleep() { SECONDS=$((SECONDS + $1)); }
+      tool() { printf 'LeaderId:               10001\\nHighWatermark:          5000\\n'; }
+      ask_zookeeper() { echo "{\\"version\\":0,\\"kraft_metadata_offset\\":$((\(offset)))}"; }
+      \(step)
+      """
+    )
+    #expect(outcome.output.isEmpty == passes && outcome.errors.isEmpty, "\(outcome)")
+  }
+
   @Test func `a stage that is out of order is rejected`() throws {
     let cluster = try StagedCluster.zooKeeper(Self.id)
     #expect(try cluster.errors(["migration": "brokers"]) == ["stage-order"])
@@ -136,13 +154,5 @@ import Testing
       #expect(try cluster.compose(1).ranges(of: "9405:9404").count == 1)
       #expect(try cluster.read("prometheus.yml").matches(of: /job_name: (zookeeper|controller)/).map(\.1) == [job[...]])
     }
-  }
-
-  @Test func `check prints the whole path from 5.3.1 to 8.3.0`() throws {
-    let scratch = try Scratch()
-    #expect(try scratch.run(["render", "prod"]).status == 0)
-    let errors = try scratch.run(["check", "prod", "--set", "release=8.3.0"]).errors
-    let steps = errors.matches(of: /step \d: (?:set `release: )?([\d.]+|migrate to KRaft)/).map(\.1)
-    #expect(steps == ["7.5.2", "7.9.8", "migrate to KRaft", "8.3.0"], "\(errors)")
   }
 }

@@ -30,20 +30,6 @@ extension Resolver {
     return kept + (find(Service.controller.name) == nil ? [controller] : [])
   }
 
-  /// Diagnostic notes that list the steps for upgrading the running ZooKeeper cluster to the profile's release.
-  var pathToKRaft: [Diagnostic.Note] {
-    guard carryover.quorum == nil else { return [] }
-    let steps = carryover.release?.steps(in: .zookeeper, to: release, .kraft) ?? []
-    return zip(1..., steps).map { number, step in
-      let text =
-        switch step {
-        case .release(let release): "set `release: \(release.version)`, and follow the steps that `check` then prints"
-        case .migration: Migration.instruction
-        }
-      return Diagnostic.Note("step \(number): \(text)", at: nil)
-    }
-  }
-
   mutating func checkMigration() {
     guard let stage = profile.migration else { return }
     func report(_ message: String, at mark: SourceMark? = nil, help: String) {
@@ -74,13 +60,6 @@ extension Resolver {
         "a cluster cannot migrate to KRaft and to TLS at the same time",
         at: plaintext.mark,
         help: "finish one migration before you start the other"
-      )
-    }
-    for property in profile.broker where property.name.value == "inter.broker.protocol.version" {
-      report(
-        "the migration needs the inter-broker protocol of Kafka \(release.kafka), but the profile pins `inter.broker.protocol.version`",
-        at: property.name.mark,
-        help: "remove `\(property.name.value)` and roll out that change before you set `migration`"
       )
     }
   }

@@ -137,8 +137,7 @@ extension Resolver {
         "release \(release.version) has no ZooKeeper: Kafka \(release.kafkaVersion) supports only KRaft",
         at: name.mark,
         help:
-          "remove `zookeeper`. If the cluster already runs with ZooKeeper, migrate it to KRaft before you upgrade to 8.0 or later",
-        notes: pathToKRaft
+          "remove `zookeeper`. If the cluster already runs with ZooKeeper, migrate it to KRaft before you upgrade to 8.0 or later"
       )
       return
     }

@@ -14,6 +14,8 @@ package struct RenderManifest: Sendable {
   package static let format = 1
   /// The key that is present if the cluster may have been launched by hand before `cluster.sh` existed.
   package static let launchedManuallyKey = "may_be_launched_manually"
+  /// The key of the release on which an upgrade of several steps began.
+  package static let upgradeOriginKey = "upgraded_from"
 
   /// The cluster-wide settings.
   package var facts: Mapping

@@ -60,6 +60,9 @@ package struct StageRecord: Sendable {
   /// Whether the nodes are as the last complete stage left them.
   package private(set) var isUntouched = false
 
+  /// Whether `cluster.sh` has recorded anything, and will therefore record the stage.
+  private var hasHistory = false
+
   init() {}
 
   /// Reads the manifest, and the lines `stage NUMBER started` and `stage NUMBER done` that `roll` adds to `history`.
@@ -71,6 +74,7 @@ package struct StageRecord: Sendable {
     number = Int(stage?["number"]?.scalar.flatMap { Int32($0.text) } ?? 0)
     nextNumber = max(number, Int(events.compactMap { Int32($0.before(" ")) }.max() ?? 0)) + 1
     func has(_ event: String, _ number: Int) -> Bool { events.contains { $0.isSame(as: "\(number) \(event)") } }
+    hasHistory = !history.isEmpty
     isDone = has("done", number)
     isStarted = isDone || has("started", number)
     isUntouched = !isStarted && (has("done", number - 1) || !has("started", number - 1))
@@ -78,6 +82,11 @@ package struct StageRecord: Sendable {
 
   /// The stage, unless it is complete.
   package var pending: StageKind? { isDone ? nil : kind }
+
+  /// Whether the stage is known to be incomplete.
+  ///
+  /// Securing and upgrades may also be applied by hand, which leaves no record.
+  package var awaitsRoll: Bool { pending.map { hasHistory || $0.change.altersQuorum } ?? false }
 
   /// The key in the render manifest.
   package static let key = "stage"

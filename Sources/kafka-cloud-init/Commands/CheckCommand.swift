@@ -14,10 +14,10 @@ enum CheckCommand {
     operand: .profiles,
     "Check profiles without writing files",
     details: """
-      If `DIR/CLUSTER/` contains earlier output, `check` compares it with the profile. It lists the steps of an upgrade, \
-      and rejects changes that would destroy the cluster.
+      If `DIR/CLUSTER/` contains earlier output, `check` compares it with the profile. It lists all steps of an upgrade \
+      with the cluster's position, and rejects changes that would destroy the cluster.
       """,
-    options: [.output, .upstream, .set, .json]
+    options: [.output, .upstream, .set, .allowZoneChange, .json]
   )
 
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {
@@ -34,7 +34,8 @@ enum CheckCommand {
       try writeOutput(bytes)
       return run.status
     }
-    // Suggest a `cluster_id` only in text output. Scripts may expect the JSON output to be an empty list for a valid profile.
+    // These notes appear only in text output. Scripts may expect the JSON output to be an empty list for a valid profile.
+    for rendering in renderings { rendering.rollout.order.route?.report(into: &run.diagnostics) }
     for rendering in run.hasErrors ? [] : renderings { rendering.cluster.suggestID(into: &run.diagnostics) }
     let status = run.finish()
     if status == .success { try printOutput("\(listed(renderings.map(\.cluster.name))): no errors\n") }

@@ -13,7 +13,7 @@ enum DiffCommand {
       Shows each change once, with gzip and base64 decoded. Then lists what each node needs (no action, a restart or a new \
       instance), and the commands to run.
       """,
-    options: [.output, .delivery, .upstream, .set, .json]
+    options: [.output, .delivery, .upstream, .set, .allowZoneChange, .json]
   )
 
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {

@@ -26,7 +26,7 @@ enum RenderCommand {
       they had, lists the action that each node needs, rejects a change that would destroy the cluster, and writes a change \
       that needs several rollouts one stage at a time.
       """,
-    options: [.output, .node, .stdout, .encoding, .delivery, .upstream, .set, .check, .json],
+    options: [.output, .node, .stdout, .encoding, .delivery, .upstream, .set, .allowZoneChange, .check, .json],
     rules: [.needs(.node, .stdout), .excludes(.stdout, .check), .excludes(.stdout, .json)],
     examples: [
       Example("render dev prod", "Write two clusters to `output/dev` and `output/prod`"),

@@ -1,0 +1,92 @@
+import TestSupport
+import Testing
+
+extension ClusterScriptTests {
+  /// Shell functions for zones.
+  ///
+  /// `in_zones LETTERS OPTION...` renders the brokers in these zones. `zones` prints the zones of each broker's volume and instance.
+  private static let zones = """
+    subnet=$(aws ec2 describe-subnets --filters Name=availability-zone,Values=ap-northeast-2d --query 'Subnets[0].SubnetId' --output text)
+    ALL_SUBNETS="${SUBNETS%?}, ap-northeast-2d: $subnet}"
+    in_zones() {
+      sed -i "s/zones: .*]/zones: [$(sed 's/./ap-northeast-2&, /g; s/, $//' <<< "$1")]/" cluster.yaml
+      SUBNETS=$ALL_SUBNETS draw "${@:2}"
+    }
+    zones() {
+      tagged describe-volumes Name=tag-key,Values=kafka-broker-id \\
+        --query "Volumes[].[Tags[?Key=='kafka-broker-id']|[0].Value, AvailabilityZone, Attachments[0].InstanceId]" | sort |
+        while read -r broker zone instance; do
+          instance=$(aws ec2 describe-instances --instance-ids $instance --query 'Reservations[].Instances[].Placement.AvailabilityZone' --output text)
+          echo $broker${zone: -1}${instance: -1}
+        done | xargs echo "$(instances | wc -l) instances:"
+    }
+    """
+
+  private static let movable = [
+    ("stack", "delivery: [cloudformation]"), ("by-hand", ""), ("groups", "delivery: [autoscaling]"),
+    ("shared", "delivery: [cloudformation]\nidentity: volume"),
+    ("terraform", "delivery: [terraform]\nroute53: {zone_id: Z0123456789}"),
+  ]
+
+  @Test(.enabled(if: hasAWS, missingAWS), arguments: hasTerraform ? movable : movable.dropLast())
+  func `a broker moves to another zone, and a backup is restored while that zone is down`(
+    _ form: String,
+    _ more: String
+  )
+    throws
+  {
+    let outcome = try run(
+      """
+      \(Self.snapshots)
+      \(Self.zones)
+      if [ \(form) = by-hand ]; then touch lab/no-claim; fi
+      cluster launch > /dev/null
+      instances > first
+      volumes > data
+      in_zones adc || echo 'render refuses'
+      in_zones adc --allow-zone-change 2
+      failed cluster --yes launch | cut -d . -f 1-2
+      failed cluster --yes relocate 2
+      echo 3 > lab/behind
+      failed cluster relocate 2 --blank-volumes
+      : > lab/behind
+      volumes | cmp - data
+      # The first run is interrupted after it has deployed.
+      fault 'ec2 terminate-instances --instance*' 'An error occurred (RequestLimitExceeded): Request limit exceeded'
+      failed cluster --yes relocate 2 --blank-volumes
+      rm lab/fail
+      cluster --yes relocate 2 --blank-volumes | masked
+      zones
+      instances | comm -12 - first | wc -l
+      aws ec2 describe-volumes --volume-ids $(< data) --query 'length(Volumes)'
+
+      back_up 2026-12-20T03:00
+      down=$(tagged describe-instances Name=availability-zone,Values=ap-northeast-2d --query 'Reservations[].Instances[].InstanceId')
+      fault "ssm send-command*$down*" 'An error occurred (InvalidInstanceId): Instances not in a valid state'
+      in_zones abc --allow-zone-change 2
+      cluster --yes restore 2026-12-20 > /dev/null
+      has 2026-12-20T03:00
+      zones
+      """,
+      "zone-\(form)",
+      more
+    )
+    #expect(
+      outcome.output == """
+        render refuses
+        cluster.sh: broker 2 is in ap-northeast-2d, but its data volume VOLUME is in ap-northeast-2b
+        cluster.sh: cancelled. To confirm without a prompt, pass --blank-volumes.
+        cluster.sh: broker 2 cannot move without its data volume yet: 1 partitions have another replica that is not in sync. \
+        Check SELF status.
+        An error occurred (RequestLimitExceeded): Request limit exceeded
+        Broker 2 is up in ap-northeast-2d.
+        3 instances: 1aa 2dd 3cc
+        2
+        3
+        3 instances: 1aa 2bb 3cc
+
+        """,
+      "\(outcome.errors)"
+    )
+  }
+}
