@@ -167,6 +167,8 @@ class Runner:
         while ready := select.select(list(self.listeners), [], [], 0)[0]:
             ready[0].accept()[0].close()
         self.wanted.unlink(missing_ok=True)
+        # Process IDs are soon reused here. This one is above Linux's limit, so the lock's owner never seems to be running.
+        run.end = dataclasses.replace(run.end, lock=run.end.lock and re.sub(r"process \d+", "process 4194305", run.end.lock))
         self.save(run)
 
     def answer(self, call: Call, fault: str | None, run: Run) -> Answer:

@@ -12,14 +12,36 @@ snapshots() { select_rows "$SNAPSHOT_COLUMNS" "$@" <<< "$SNAPSHOTS"; }
 missing_brokers() { nodes broker "broker!=$(instances broker)" | xargs; }
 tag_query() { echo "Tags[?Key=='$1']|[0].Value"; }
 
+listed_instances='' listed_volumes=''
+
+# relist PREVIOUS COMMAND...: prints the rows of COMMAND, whose second column is an ID. An answer can omit a resource that exists (EC2 API
+# reference, "Eventual consistency"), so a resource of the PREVIOUS rows counts as gone only if two answers in a row omit it.
+relist() {
+  local previous=$1 rows
+  while true; do
+    rows=$("${@:2}") || exit
+    if has_all_ids "$previous" "$rows"; then break; fi
+    previous=$rows
+    sleep 4
+  done
+  echo "$rows"
+}
+
+# has_all_ids PREVIOUS ROWS
+has_all_ids() {
+  local id
+  while read -r _ id _; do [[ $2 = *"$id"* ]] || return; done <<< "$1"
+}
+
 load_resources() {
   local listed
   load_volumes
-  listed=$(aws ec2 describe-instances --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
+  listed=$(relist "$listed_instances" aws ec2 describe-instances --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
     Name=instance-state-name,Values=pending,running,stopping,stopped,shutting-down \
     --query "Reservations[].Instances[].[$(tag_query kafka-broker-id), InstanceId, State.Name, PrivateIpAddress, InstanceType,
       $(tag_query aws:autoscaling:groupName), Placement.AvailabilityZone, $(tag_query kafka-cluster-id), LaunchTime, ImageId,
       SubnetId, VpcId, BlockDeviceMappings[?DeviceName=='$DEVICE']|[0].Ebs.VolumeId, $(tag_query kafka-stopped)]") || exit
+  listed_instances=$listed
   FOREIGN_INSTANCES=$(select_rows "$INSTANCE_COLUMNS" id "cluster_id!=$OWN_IDS" state!=shutting-down <<< "$listed")
   TERMINATING=$(select_rows "$INSTANCE_COLUMNS" id "cluster_id=$OWN_IDS" state=shutting-down <<< "$listed")
   # Identify an instance without a broker tag by its volume.
@@ -38,10 +60,11 @@ load_resources() {
 # Loads the volumes. Omits root volumes. A volume in the state `error` counts as lost (Amazon EBS user guide, "Volume states").
 load_volumes() {
   local listed own
-  listed=$(aws ec2 describe-volumes --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
+  listed=$(relist "$listed_volumes" aws ec2 describe-volumes --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
     --query "Volumes[?State != 'deleting' && !(Attachments[0].DeleteOnTermination)].[$(tag_query kafka-broker-id), VolumeId,
       Attachments[0].InstanceId, State, AvailabilityZone, Size, CreateTime, VolumeType, Iops, Throughput, $(tag_query kafka-cluster-id),
       $(tag_query kafka-backup), $(tag_query kafka-restore)]") || exit
+  listed_volumes=$listed
   own=$(select_rows "$VOLUME_COLUMNS" all "cluster_id=$OWN_IDS" <<< "$listed")
   DATA_VOLUMES=$(select_rows "$VOLUME_COLUMNS" all broker!=None state!=error <<< "$own" | sort -n)
   # The last column is the tag kafka-restore, ROLE/BROKER/TIME (see set_aside).
