@@ -61,6 +61,7 @@ release-test: plain $(cached-runtime) ## start Kafka of every release line under
 	$(if $(RELEASES),,/usr/bin/python3 Tests/Boot/clients)
 	$(if $(RELEASES),,Tests/Boot/topics)
 	$(if $(RELEASES),,Tests/Boot/stages)
+	$(if $(RELEASES),,Tests/Boot/tunnel)
 	$(if $(RELEASES),,Tests/Distribution/run)
 
 # CASES: releases with their metadata mode, such as 8.3.0=kraft. The default is the four that differ most.

@@ -62,6 +62,9 @@ static const struct part commands[] = {
     {"first-record", (const char[]){
 #embed "../Operations/Commands/first-record.sh" suffix(, 0)
     }},
+    {"forward", (const char[]){
+#embed "../Operations/Commands/forward.sh" suffix(, 0)
+    }},
     {"groups", (const char[]){
 #embed "../Operations/Commands/groups.sh" suffix(, 0)
     }},
@@ -92,6 +95,9 @@ static const struct part commands[] = {
     {"move", (const char[]){
 #embed "../Operations/Commands/move.sh" suffix(, 0)
     }},
+    {"no-tunnel", (const char[]){
+#embed "../Operations/Commands/no-tunnel.sh" suffix(, 0)
+    }},
     {"node-changes", (const char[]){
 #embed "../Operations/Commands/node-changes.sh" suffix(, 0)
     }},
@@ -106,6 +112,9 @@ static const struct part commands[] = {
     }},
     {"plan", (const char[]){
 #embed "../Operations/Commands/plan.sh" suffix(, 0)
+    }},
+    {"public-addresses", (const char[]){
+#embed "../Operations/Commands/public-addresses.sh" suffix(, 0)
     }},
     {"relocate", (const char[]){
 #embed "../Operations/Commands/relocate.sh" suffix(, 0)
@@ -184,6 +193,12 @@ static const struct part commands[] = {
     }},
     {"topics", (const char[]){
 #embed "../Operations/Commands/topics.sh" suffix(, 0)
+    }},
+    {"tunnel", (const char[]){
+#embed "../Operations/Commands/tunnel.sh" suffix(, 0)
+    }},
+    {"tunnel-sessions", (const char[]){
+#embed "../Operations/Commands/tunnel-sessions.sh" suffix(, 0)
     }},
     {"ui", (const char[]){
 #embed "../Operations/Commands/ui.sh" suffix(, 0)

@@ -52,8 +52,10 @@ extension ChangeCheck {
     checkMechanism(from: first, to: next, at: mark)
     checkClientPorts(from: first, to: next)
     let isFullySecured = cluster.isSecured && cluster.security?.plaintext == nil
-    // Skip the controllers' listener, which has no advertised port.
-    let changes = first.listeners.values.contains { !$0.port.isEmpty && $0.text != next.protocols[$0.name] }
+    // Skip the controllers' listener, which has no advertised port, and the tunnel's, which follows the client listener.
+    let changes = first.listeners.values.contains {
+      !$0.port.isEmpty && $0.name != Listener.tunnelName && $0.text != next.protocols[$0.name]
+    }
     guard isFullySecured, changes else { return }
     let hasCertificates = cluster.security?.mechanism == .certificates
     diagnostics.warning(

@@ -72,8 +72,13 @@ extension Cluster {
       // If the listener advertises an address from instance metadata, that address is unknown until boot. Use the
       // node's host name instead, which reaches the same instance.
       let host = if case .name(let name) = listener.advertisedHost(on: node) { name } else { node.host }
-      return "\(host):\(listener.port.value)"
+      return "\(host):\(listener.advertisedPort(on: node))"
     }.joined(separator: ",")
+  }
+
+  /// Whether the brokers create a topic when a client first uses it.
+  package var createsTopicsOnUse: Bool {
+    brokerProperties.contains { $0.name.value == "auto.create.topics.enable" && $0.value.value.lowercased() == "true" }
   }
 
   /// The URL of the web UI, if the cluster has one.

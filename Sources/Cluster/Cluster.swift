@@ -30,6 +30,7 @@ package struct Cluster: Sendable {
   /// The parts of the profile that are left out until a later stage, as phrases for a message.
   package internal(set) var postponed: [String] = []
   package let listeners: [Listener]
+  package internal(set) var tunnelListener: Listener?
   /// The security settings; nil for a cluster without authentication.
   package let security: Security?
   /// Whether the nodes serve Prometheus metrics.
@@ -41,7 +42,7 @@ package struct Cluster: Sendable {
   /// The profile's broker properties, in profile order.
   package let brokerProperties: [Setting]
   /// The environment variables that set `brokerProperties`.
-  package let brokerVariables: [(name: String, value: Node)]
+  package internal(set) var brokerVariables: [(name: String, value: Node)]
   /// The environment variables for broker properties that the user hasn't changed since `init` wrote the profile.
   ///
   /// A compose file given with `--upstream` may override these variables.

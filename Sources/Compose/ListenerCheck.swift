@@ -157,7 +157,7 @@ struct ListenerCheck: DiagnosticReporter {
   private mutating func checkNames() {
     let controllers =
       cluster.mode == .kraft ? KRaft.listeners(isSecured: cluster.isSecured, cluster.security?.plaintext) : []
-    let listeners = cluster.listeners.map(\.name.value) + controllers.map(\.name)
+    let listeners = cluster.advertisedListeners.map(\.name.value) + controllers.map(\.name)
     for entry in broker["environment"]?.mapping?.entries ?? [] {
       guard let text = entry.key.rest(after: "KAFKA_LISTENER_NAME_"),
         let mark = entry.keyMark ?? entry.value.mark

@@ -70,7 +70,7 @@ enum ClientExamples {
   /// A paragraph about the clients that would reject a correct password, or an empty string if there are none.
   ///
   /// `connect` can't check the version, because the clients run on other machines.
-  private static func librdkafkaNote(for cluster: Cluster) -> String {
+  static func librdkafkaNote(for cluster: Cluster) -> String {
     guard cluster.security?.mechanism == .scramSHA512, let oldest = cluster.release.oldestLibrdkafkaForSCRAM else {
       return ""
     }

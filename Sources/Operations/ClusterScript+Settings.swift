@@ -50,7 +50,8 @@ extension ClusterScript {
       ("CLIENT_PROTOCOL", cluster.listenerOfClients.securityProtocol.value.rawValue),
       ("SSH_USER", cluster.operatingSystem.user),
       ("SSH_ADDRESS", usesPublicAddress ? "PublicIpAddress" : "PrivateIpAddress"),
-    ] + userInterfaces(of: cluster)
+      ("PUBLIC_LISTENER", cluster.listeners.first(where: \.isPublic)?.name.value ?? ""),
+    ] + userInterfaces(of: cluster) + settingsOfTunnel(of: cluster)
       + (cluster.security.map {
         [("AUTHORITY_PARAMETER", $0.parameter ?? ""), ("CLIENT_MECHANISM", $0.mechanism.rawValue)]
           + ($0.parameter == nil ? [] : [("AUTHORITY_KEY", cluster.authorityKey ?? "alias/aws/ssm")])

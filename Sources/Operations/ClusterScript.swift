@@ -79,6 +79,9 @@ package enum ClusterScript {
     if cluster.claimsVolumes && cluster.keepsState { parts.append("earlier-volumes") }
     parts += partsOfForm(of: cluster) + (cluster.hostNamesFollowInstances ? [] : ["dns"])
     parts += ["connect", "status", "logs", "stop", "shell"] + (hasUI ? ["ui"] : [])
+    parts += cluster.forwardedListener == nil ? ["no-tunnel"] : ["tunnel", "tunnel-sessions"]
+    if hasUI || cluster.forwardedListener != nil { parts.append("forward") }
+    if cluster.listeners.contains(where: \.isPublic) { parts.append("public-addresses") }
     parts += ["replace", "backups", "restore", "roll", "move", "delete"] + (cluster.isSecured ? ["renew"] : [])
     if cluster.security?.parameter != nil { parts.append("shared-authority") }
     if cluster.bundlePath != nil { parts.append("bundle") }

@@ -55,6 +55,7 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
   case stageMigration = "stage-migration"
   case terraform
   case topicChanges = "topic-changes"
+  case tunnel
   case untagged
   case zookeeper
   case zookeeperTools = "zookeeper-tools"
@@ -66,7 +67,9 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
   case pasted = "PASTED"
   case privateZone = "PRIVATE_ZONE"
   case profileAccount = "PROFILE_ACCOUNT"
+  case publicListener = "PUBLIC_LISTENER"
   case region = "REGION"
+  case registryPort = "REGISTRY_PORT"
   case stageNext = "STAGE_NEXT"
   case stageQuestion = "STAGE_QUESTION"
   case vpc = "VPC"
@@ -115,12 +118,14 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
 
     case .backup, .bundle, .byHand, .cloudformation, .dns, .earlierVolumes, .groups, .instances, .relocate, .replicas,
       .roles,
-      .securityGroup, .sharedAuthority, .stage, .stageGrowth, .stageMigration, .terraform, .topicChanges, .untagged,
+      .securityGroup, .sharedAuthority, .stage, .stageGrowth, .stageMigration, .terraform, .topicChanges, .tunnel,
+      .untagged,
       .zookeeper,
       .zookeeperTools:
       return parts.contains(rawValue)
 
-    case .backupKeyPolicy, .ebsKeys, .imageNames, .pasted, .privateZone, .profileAccount, .region, .stageNext,
+    case .backupKeyPolicy, .ebsKeys, .imageNames, .pasted, .privateZone, .profileAccount, .publicListener, .region,
+      .registryPort, .stageNext,
       .stageQuestion, .vpc:
       return !value(of: rawValue).isEmpty
     }

@@ -14,11 +14,8 @@ extension ClusterReadme {
     let isOpen = !listener.securityProtocol.value.hasKeys
     let condition = isOpen ? ", without TLS or a password" : ""
     let place = cluster.network.clients.isEmpty ? "the VPC" : "`network.clients`"
-    let createsTopics = cluster.brokerProperties.contains {
-      $0.name.value == "auto.create.topics.enable" && $0.value.value.lowercased() == "true"
-    }
     let creation =
-      createsTopics
+      cluster.createsTopicsOnUse
       ? "Brokers create a topic when a client first uses it. To choose its settings, list it"
       : "By default, brokers don't create topics automatically. List yours"
     let servers =
@@ -45,6 +42,22 @@ extension ClusterReadme {
           ./cluster.sh topics
           ./cluster.sh shell \(cluster.nodes[0].id) sudo kafka-node tool kafka-topics --create --topic events \(creationOptions(cluster))
 
+      \(tunnel(cluster))
+
+      """
+  }
+
+  private static func tunnel(_ cluster: Cluster) -> String {
+    guard let listener = cluster.forwardedListener else {
+      return "To connect from your own machine, add `tunnel: {}` to the profile. Then run `./cluster.sh tunnel`."
+    }
+    return """
+      To connect from your own machine, install the AWS CLI's [Session Manager plugin](\(plugin)) and run:
+
+          ./cluster.sh tunnel
+
+      This forwards the cluster to `\(cluster.bootstrapServers(listener, most: 3))` until you press Ctrl-C, and prints client \
+      settings. It needs no VPN or open port, and carries less than 1 MB/s.
       """
   }
 

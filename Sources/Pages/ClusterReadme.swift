@@ -84,7 +84,7 @@ package enum ClusterReadme {
     return (cluster.region.map { ", in \($0)" } ?? "") + (cost ?? "")
   }
 
-  private static let plugin =
+  static let plugin =
     "https://docs.aws.amazon.com/systems-manager/latest/userguide/session-manager-working-with-install-plugin.html"
 
   private static func userInterface(of cluster: Cluster) -> String {
@@ -129,6 +129,9 @@ package enum ClusterReadme {
     let rows =
       cluster.openings.map { opening in
         "| \(opening.port) | \(opening.what) | \(cluster.isOfBrokers(opening) ? "nodes (optional for clients)" : opening.who) |"
+      }
+      + [cluster.tunnelListener].compactMap(\.self).map {
+        "| \($0.port.value) | Kafka, listener \($0.name.value) | localhost only, for `cluster.sh tunnel` |"
       }
       + cluster.portsWithoutLogin.map { "| \($0.port) | \($0.what), without authentication | localhost only |" }
       + others.map { port in

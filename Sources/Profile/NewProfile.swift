@@ -33,6 +33,8 @@ package struct NewProfile: Sendable {
   package var isSecured = false
   package var users: [String] = []
   package var hostedZone: String?
+  /// Whether to write the cheapest cluster that works: a small instance, small volumes, only Kafka, and no backups.
+  package var isForDevelopment = false
 
   package init(cluster: String, clusterID: String, release: String, brokers: Int, host: String) {
     self.cluster = cluster
@@ -50,7 +52,7 @@ package struct NewProfile: Sendable {
       Node(.mapping(Mapping([entry]))).appendYAML(to: &bytes)
       if entry.key == "broker" { bytes += Self.retentionExample.utf8 }
     }
-    return bytes + Self.topicsExample.utf8
+    return bytes + (isForDevelopment ? Self.topicsOfDevelopment : Self.topicsOfProduction).utf8 + Self.topicsExample.utf8
   }
 
   /// A commented-out example that shows Kafka's default retention.
@@ -62,8 +64,10 @@ package struct NewProfile: Sendable {
 
     """
 
+  private static let topicsOfProduction = "# Brokers create no topics on their own. List yours here; see docs/topics.md.\n"
+  private static let topicsOfDevelopment = "# To choose a topic's settings, list it here; see docs/topics.md.\n"
+
   private static let topicsExample = """
-    # Brokers create no topics on their own. List yours here; see docs/topics.md.
     # topics:
     #   events: {partitions: 6, config: {retention.ms: 86400000}}
 
@@ -117,18 +121,27 @@ package struct NewProfile: Sendable {
     }
     if brokers == 1, !isSecured {
       let listener: Node = ["name": "PLAINTEXT", "port": 9092]
-      parts.append((nil, .init(key: "listeners", value: Node(.sequence([listener.inFlow]), isFlow: true))))
+      parts.append((nil, .init(key: "listeners", value: Node(.sequence([listener.inFlow])))))
     }
+    parts.append(
+      (
+        "`cluster.sh tunnel` forwards the brokers to localhost on your machine. No port is opened to the network.",
+        .init(key: "tunnel", value: Node(.mapping(Mapping())))
+      )
+    )
     parts.append(broker)
+    if isForDevelopment { parts.append(servicesOfDevelopment) }
     if brokers > 1, !isSecured, let services { parts.append(services) }
+    let rootVolume: Node = ["size": .integer(Self.smallRootVolume)]
     let instance = entries([
-      ("type", instanceType.map(Node.string)), ("key_name", keyName.map(Node.string)),
+      ("type", (instanceType ?? (isForDevelopment ? smallInstanceType : nil)).map(Node.string)),
+      ("root_volume", isForDevelopment ? rootVolume.inFlow : nil), ("key_name", keyName.map(Node.string)),
       ("security_groups", list(securityGroups)),
     ])
     if let instance { parts.append((nil, .init(key: "instance", value: instance))) }
-    if let volumeSize {
-      let data: Node = ["volume": ["size": .plain(volumeSize)]]
-      parts.append(("Size in GiB. You can increase it later.", .init(key: "data", value: data.inFlow)))
+    if let size = volumeSize ?? (isForDevelopment ? String(Self.smallDataVolume) : nil) {
+      let data: Node = ["volume": ["size": .plain(size)]]
+      parts.append(("Size in GiB. You can increase it later.", .init(key: "data", value: data)))
     }
     let subnets = Mapping(zip(zones, self.subnets).map { .init(key: $0, value: .string($1)) })
     let network = entries([
@@ -170,7 +183,7 @@ package struct NewProfile: Sendable {
     if let email { parts.append((nil, .init(key: "alarms", value: (["email": .string(email)] as Node).inFlow))) }
     // Omit `backup` if the user will paste the user-data into a launch template by hand. In that case, nothing would
     // create the snapshot policy.
-    if !isForOneGroup || delivery != [.launchTemplate] {
+    if !isForDevelopment, !isForOneGroup || delivery != [.launchTemplate] {
       parts.append(
         (
           "`cluster.sh launch` sets up daily snapshots of the data volumes; `plan` shows the cost.",
@@ -180,6 +193,26 @@ package struct NewProfile: Sendable {
     }
     if let delivery = list(delivery.map(\.rawValue)) { parts.append((nil, .init(key: "delivery", value: delivery))) }
     return parts
+  }
+
+  /// The size in GiB of a root volume that holds the operating system, Docker, and the images of two releases.
+  private static let smallRootVolume = 12
+  /// The smallest size in GiB of a data volume that `check` accepts without a warning.
+  private static let smallDataVolume = 10
+
+  /// The cheapest type with 2 GiB of memory.
+  ///
+  /// With 1 GiB, the broker's JVM leaves no memory for the second JVM that runs Kafka's tools on the node.
+  private var smallInstanceType: String {
+    Release.named(release)?.architectures.contains(.aarch64) == false ? "t3.small" : "t4g.small"
+  }
+
+  private var servicesOfDevelopment: Part {
+    let names = (Release.named(release)?.modes[0] == .zookeeper ? ["zookeeper"] : []) + ["broker"]
+    return (
+      "Only Kafka. To add schema-registry or other services, use an instance type with 4 GiB of memory or more.",
+      .init(key: "services", value: list(names) ?? .null)
+    )
   }
 
   private var security: Node {
@@ -214,9 +247,17 @@ package struct NewProfile: Sendable {
     properties["connections.max.idle.ms"] = 300_000
     // Let consumers fetch from a replica in their own zone (KIP-392, Kafka 2.4 and later). Don't move this property to
     // `brokerProperties`, because an `--upstream` compose file may override the properties listed there.
-    if let release = Release.named(release), release.number >= Version(5, 4, 0) {
+    if let release = Release.named(release), release.number >= Version(5, 4, 0), !isForDevelopment {
       reasons += "\n# A consumer that sets `client.rack` to its Availability Zone reads from a replica in that zone."
       properties["replica.selector.class"] = "org.apache.kafka.common.replica.RackAwareReplicaSelector"
+    }
+    if isForDevelopment {
+      reasons += "\n# For development: create a topic when a client first uses it, and keep segments and buffers small."
+      properties["auto.create.topics.enable"] = true
+      // Retention never deletes a partition's active segment, which grows to 1 GiB by default.
+      properties["log.segment.bytes"] = .integer(64 << 20)
+      // The default of 128 MiB would take half of the broker's heap.
+      properties["log.cleaner.dedupe.buffer.size"] = .integer(16 << 20)
     }
     return (reasons, .init(key: "broker", value: Node(.mapping(properties))))
   }
@@ -277,8 +318,9 @@ package struct NewProfile: Sendable {
     items.isEmpty ? nil : Node(.sequence(items.map(Node.string)), isFlow: true)
   }
 
+  /// A mapping in block style, so that the user can add a key as a line of its own.
   private func entries(_ entries: [(key: String, value: Node?)]) -> Node? {
     let present = entries.compactMap { entry in entry.value.map { Mapping.Entry(key: entry.key, value: $0) } }
-    return present.isEmpty ? nil : Node(.mapping(Mapping(present)), isFlow: present.count == 1)
+    return present.isEmpty ? nil : Node(.mapping(Mapping(present)))
   }
 }

@@ -45,6 +45,7 @@ extension Reader {
           Profile.NodePattern(count: Sourced(1), firstID: Sourced(1), host: Sourced("kafka.example"), zones: [])
         ),
       listeners: listeners.isEmpty ? standard : listeners,
+      tunnel: noting("tunnel") { $0.tunnel(in: top) },
       security: security,
       metrics: noting("metrics") { $0.metrics(in: top) },
       services: services?.isEmpty == true ? nil : services,

@@ -20,6 +20,7 @@ package struct Profile: Sendable {
   package let account: Sourced<String>?
   package let nodes: Nodes
   package let listeners: [Listener]
+  package let tunnel: Tunnel?
   /// The security settings; nil for a cluster without authentication.
   package let security: Security?
   package let metrics: Metrics?

@@ -52,6 +52,7 @@ extension Schema {
     ("nodes.host", "hosts hostname hostnames domain domainname dns fqdn name"),
     ("nodes.zones", "awsregion availabilityzone availabilityzones az azs racks"),
     ("listeners", "ports advertisedlisteners"),
+    ("tunnel", "laptop portforward portforwarding"),
     ("security", "tls ssl sasl auth authentication authorization acls"),
     (
       "services",

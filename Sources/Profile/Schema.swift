@@ -38,6 +38,7 @@ package enum Schema {
       example: "{count: 3, host: 'kafka-{id}.example.internal'}"
     ),
     Key("listeners", .list(.mapping(listener), least: 1), example: "[{name: PLAINTEXT, port: 29092}]"),
+    Key("tunnel", .mapping(tunnel), example: "{}"),
     Key("security", .mapping(security), example: "{}"),
     Key("metrics", .mapping(metrics), example: "{}"),
     Key(

@@ -126,7 +126,7 @@ extension Plan {
       case .name(let name): name
       case .instanceMetadata(let path): "<\(path)>"
       }
-    return "\(listener.name.value)://\(host):\(listener.port.value)"
+    return "\(listener.name.value)://\(host):\(listener.advertisedPort(on: node))"
   }
 
   private func json(_ entry: Entry) -> Node {
@@ -147,7 +147,7 @@ extension Plan {
       "memory_mib": .integer(node.memory),
       "zookeeper_server_id": node.zooKeeperServerID.map(Node.integer) ?? .null,
       "controller_id": node.controllerID.map(Node.integer) ?? .null,
-      "advertised_listeners": Node(.sequence(cluster.listeners.map { .string(advertised($0, on: node)) })),
+      "advertised_listeners": Node(.sequence(cluster.advertisedListeners.map { .string(advertised($0, on: node)) })),
       "services": Node(.sequence(services)),
       "other_ports": Node(.sequence(entry.otherPorts.map(json))),
       "user_data_bytes": .integer(entry.size),

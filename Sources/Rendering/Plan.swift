@@ -72,15 +72,18 @@ package struct Plan {
 
   /// The bootstrap servers of each client listener, limited to the first three brokers.
   private var clients: [String] {
-    let listeners = cluster.listeners.filter {
+    let listeners = cluster.advertisedListeners.filter {
       $0.name.value != cluster.nodesListener?.name.value && !cluster.isOfBrokers($0)
     }
     return listeners.map { listener in
-      let isLocal = listener.isLocal
-      let servers = isLocal ? "localhost:\(listener.port.value)" : cluster.bootstrapServers(listener, most: 3)
+      let servers = cluster.bootstrapServers(listener, most: 3)
       var remarks = [listener.name.value]
       if listener.securityProtocol.value != .plaintext { remarks.append(listener.securityProtocol.value.rawValue) }
-      if isLocal { remarks.append("only from the instance itself") }
+      if listener.name.value == cluster.tunnelListener?.name.value {
+        remarks.append("through `cluster.sh tunnel`")
+      } else if listener.isLocal {
+        remarks.append("only from the instance itself")
+      }
       if case .instanceMetadata(let path) = listener.advertisedHost(on: cluster.nodes[0]) {
         remarks.append("advertises each instance's \(path)")
       }

@@ -55,7 +55,7 @@ extension Service {
     hostNames: brokerNames,
     comments: brokerComments,
     ports: { context in
-      let ports = context.cluster.listeners.map {
+      let ports = context.cluster.advertisedListeners.map {
         PublishedPort(port: $0.port.value, isLocal: context.cluster.isForInstance($0), mark: $0.port.mark)
       }
       let isVoter = context.node.isBrokerController && context.cluster.hasPeers
@@ -134,14 +134,14 @@ extension ServiceContext {
 
 private func brokerVariables(_ context: ServiceContext) -> [Variable] {
   let (cluster, node) = (context.cluster, context.node)
-  let listeners = cluster.listeners
+  let listeners = cluster.advertisedListeners
   let between = cluster.interBrokerListener
   let factor = Node.integer(cluster.replicationFactor)
   let isController = node.isBrokerController
   let isKRaft = cluster.mode == .kraft
   let bound = listeners.map { "\($0.name.value)://0.0.0.0:\($0.port.value)" }
-  let advertised = zip(listeners, context.advertisedHosts).map {
-    "\($0.name.value)://\($1.composeText):\($0.port.value)"
+  let advertised = listeners.map {
+    "\($0.name.value)://\($0.advertisedHost(on: node).composeText):\($0.advertisedPort(on: node))"
   }
   let protocols = listeners.map { "\($0.name.value):\($0.securityProtocol.value.rawValue)" }
   func list(_ items: [String]) -> Node {

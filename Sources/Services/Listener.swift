@@ -10,6 +10,22 @@ package struct Listener: Sendable {
   package let securityProtocol: Sourced<SecurityProtocol>
   /// The advertised host of each node, in node order.
   package let advertisedHosts: Sourced<[AdvertisedHost]>
+  /// Whether each broker advertises the sum of `port` and its id.
+  private var addsBrokerID = false
+
+  /// The name of the listener that the profile's `tunnel` key adds.
+  package static let tunnelName = "TUNNEL"
+
+  /// The listener for `cluster.sh tunnel`. All brokers advertise `localhost`, so each needs a port of its own.
+  package init(tunnelAt basePort: Sourced<Int>, securityProtocol: SecurityProtocol, nodeCount: Int) {
+    self.init(
+      name: Sourced(Self.tunnelName),
+      port: basePort,
+      securityProtocol: Sourced(securityProtocol),
+      advertisedHosts: Sourced(Array(repeating: .localhost, count: nodeCount))
+    )
+    addsBrokerID = true
+  }
 
   package init(
     name: Sourced<String>,
@@ -24,6 +40,8 @@ package struct Listener: Sendable {
   }
 
   package func advertisedHost(on node: ClusterNode) -> AdvertisedHost { advertisedHosts.value[node.index] }
+
+  package func advertisedPort(on node: ClusterNode) -> Int { port.value + (addsBrokerID ? node.id : 0) }
 
   /// Whether the listener advertises `localhost`, so that only clients on the instance can use it.
   package var isLocal: Bool { advertisedHosts.value.first == .localhost }

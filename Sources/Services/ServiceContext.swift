@@ -16,6 +16,8 @@ package protocol ClusterContext: Sendable {
   /// The cluster's nodes, in the order that the profile lists them.
   var nodes: [ClusterNode] { get }
   var listeners: [Listener] { get }
+  /// The listener that only `cluster.sh tunnel` uses; it is not among `listeners`.
+  var tunnelListener: Listener? { get }
   var interBrokerListener: Listener { get }
   /// The mutual TLS listener for internal traffic in a secured cluster.
   var nodesListener: Listener? { get }
@@ -47,6 +49,11 @@ package protocol ClusterContext: Sendable {
 
 extension ClusterContext {
   var nodeCount: Int { nodes.count }
+  /// Every listener that a broker advertises.
+  ///
+  /// The tunnel's comes last, because Kafka Manager uses the first listener of each protocol (BrokerIdentity in
+  /// ActorModel.scala of github.com/yahoo/CMAK).
+  package var advertisedListeners: [Listener] { listeners + [tunnelListener].compactMap(\.self) }
   /// Whether the cluster has TLS and authentication.
   package var isSecured: Bool { mechanism != nil }
   /// Whether the cluster is fully secured, with no plaintext access left.

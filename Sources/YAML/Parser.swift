@@ -193,7 +193,8 @@ struct Parser: ~Copyable {
           .yamlDuplicateKey,
           "duplicate key \(quoted(scalar.text))",
           at: event.mark,
-          help: "remove one of the two keys",
+          help: value.scalar == nil
+            ? "move these entries under the first key, and remove this one" : "remove one of the two keys",
           notes: [Diagnostic.Note("first defined here", at: first)]
         )
         continue

@@ -31,6 +31,31 @@ import Testing
     }
   }
 
+  /// Between them, these options make `init` write every key that it can.
+  private static let optionsOfInit = [
+    "--dev --secure --vpc vpc-01234567 --subnets subnet-01234567 --account 123456789012 --email ops@example.com",
+    "--brokers 1", "--asg --hosted-zone Z0123456789",
+  ]
+
+  /// To show a key that `init` may have written, use a complete profile, or name the key's path in the text.
+  @Test func `a fragment of a profile can be appended to what init writes without a duplicate key`() throws {
+    func keys(in text: String) -> Set<Substring> { Set(text.matches(of: #/(?m)^(\w+):/#).map(\.1)) }
+    var written: Set<Substring> = []
+    for options in Self.optionsOfInit {
+      let scratch = try Scratch()
+      let outcome = try scratch.run(["init", "orders", "--zones", "us-east-1a"] + options.components(separatedBy: " "))
+      try #require(outcome.status == 0, "\(outcome.errors)")
+      written.formUnion(keys(in: try scratch.read("profiles/orders.yaml")))
+    }
+    for path in MarkdownPage.paths {
+      for block in try MarkdownPage(path).blocks where block.language == "yaml" && block.argument == nil {
+        let shown = keys(in: block.text)
+        if !shown.isDisjoint(with: ["release", "extends"]) { continue }
+        #expect(shown.intersection(written) == [], "\(path):\n\(block.text)")
+      }
+    }
+  }
+
   /// Each line must be the start of a line of the file, in the file's order.
   private func expectExcerpt(_ excerpt: String, of path: String) throws {
     var lines = try MarkdownPage.read(path).split(separator: "\n")[...]

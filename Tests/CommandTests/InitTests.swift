@@ -35,6 +35,8 @@ import Testing
         nodes:
           count: 3
           host: kafka-{id}.orders.internal
+        # `cluster.sh tunnel` forwards the brokers to localhost on your machine. No port is opened to the network.
+        tunnel: {}
         # 3 partitions per new topic; keep consumer offsets for 30 days; close idle connections before EC2 drops them.
         # A consumer that sets `client.rack` to its Availability Zone reads from a replica in that zone.
         broker:
@@ -374,7 +376,8 @@ import Testing
     #expect(try scratch.run(["init", "orders", "--brokers", "1", "--zones", "us-east-1a"]).status == 0)
     let plan = try scratch.run(["plan", "orders"]).output
     #expect(
-      plan.contains("  clients    kafka.orders.internal:9092 (PLAINTEXT)\n  ports      9092 for clients"),
+      plan.contains("  clients    kafka.orders.internal:9092 (PLAINTEXT)\n")
+        && plan.contains("  ports      9092 for clients"),
       "\(plan)"
     )
   }

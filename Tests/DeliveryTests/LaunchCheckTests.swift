@@ -91,6 +91,21 @@ import Testing
     )
   }
 
+  @Test func `a listener that advertises a public address needs a subnet that assigns one`() throws {
+    let output = try run(
+      "check-public",
+      """
+      \(Self.withDNS)
+      echo '
+      listeners: [{name: CLIENT, port: 9092}, {name: OUTSIDE, port: 9096, advertise: public-ipv4}]' >> cluster.yaml
+      launch || grep -o 'listener OUTSIDE .* assigns none' log
+      aws ec2 modify-subnet-attribute --subnet-id $subnet --map-public-ip-on-launch
+      launch
+      """
+    )
+    #expect(output == "listener OUTSIDE advertises a public address, but SUBNET of broker 1 assigns none\nlaunched\n")
+  }
+
   @Test func `launch prints the monthly cost, or that it is unknown`() throws {
     let output = try run(
       "check-cost",

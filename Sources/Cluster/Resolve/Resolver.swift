@@ -87,6 +87,7 @@ struct Resolver: DiagnosticReporter {
     checkInstanceTypes()
     checkControllers(cluster.nodes)
     checkListeners()
+    TunnelRule().check(cluster, into: &diagnostics)
     warnAboutReservedDomains(cluster)
     checkPorts(cluster.services)
     checkOwnServices(cluster.services, on: cluster.nodes)
@@ -177,6 +178,7 @@ struct Resolver: DiagnosticReporter {
       },
       backupDays: profile.backupDays
     )
+    if let tunnel = profile.tunnel { cluster.add(tunnel) }
     let written = NewProfile.brokerProperties(of: release)
     let same = profile.broker.filter { written[$0.name.value]?.scalar?.text == $0.value.value }
     cluster.variablesOfNewProfile = Set(same.compactMap { release.variable(ofBrokerProperty: $0.name.value) })

@@ -21,7 +21,7 @@ check_capacity() {
 #endif
   if grep . "$scratch/checks" >&2; then pause=20; fi
   if grep -q ^error "$scratch/checks"; then fail "Nothing was launched. Fix the errors above and run $self $name again."; fi
-  type session-manager-plugin &> /dev/null || log "note: $self ui and $self shell need the Session Manager plugin:" \
+  type session-manager-plugin &> /dev/null || log "note: $self tunnel, ui and shell need the Session Manager plugin:" \
     https://docs.aws.amazon.com/systems-manager/latest/userguide/session-manager-working-with-install-plugin.html
   if [ "$COST" ]; then
     plan_step "The cluster costs about $COST USD a month$PRICE_CAVEAT."

@@ -63,6 +63,9 @@ check_can_terminate() {
 # invalid value: an IAM policy may deny the dry run because it omits other launch settings.
 check_can_launch() {
   local broker image subnet result
+#if PUBLIC_LISTENER
+  check_public_addresses "$1"
+#endif
   for broker in $1; do
     image=$(node "$broker" image)
 #if latest-image

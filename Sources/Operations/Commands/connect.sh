@@ -6,14 +6,7 @@
 #endif
 run_connect() {
   local user=${1-} instance servers=$BOOTSTRAP_SERVERS
-#if client-users
-  local topic directory
-  user=${user:-${CLIENT_USERS%% *}}
-  topic=$(select_rows 'user topic' topic "user=$user" <<< "$CLIENT_USERS")
-  [ "$topic" ] || fail "unknown user $user. The users are: $(select_rows 'user topic' user <<< "$CLIENT_USERS" | xargs)"
-#else
-  [ -z "$user" ] || fail "this cluster has no users. Anyone who can reach it has full access."
-#endif
+  choose_user
   load_resources
   instance=$(serving_instance)
 #if advertises-addresses
@@ -24,13 +17,9 @@ run_connect() {
   time_limit=240 call_node "$instance" try_record > /dev/null || fail "could not write and read a record. Check $self status."
   echo "Wrote a record to the topic \`first\` and read it back."
 #if client-users
-  directory=secrets/$user
-  (
-    umask 077
-    mkdir -p "$directory"
-    echo '*' > secrets/.gitignore
-    call_node "$instance" pack_client_files "$user" "$CLIENT_PROTOCOL" "$CLIENT_MECHANISM" "$BOOTSTRAP_SERVERS" | tar -x -f - -C "$directory"
-  ) || fail "could not download the client settings of $user. The error is shown above."
+  local topic directory=secrets/$user
+  topic=$(select_rows 'user topic' topic "user=$user" <<< "$CLIENT_USERS")
+  save_client_files "$instance" "$user" "$directory" "$BOOTSTRAP_SERVERS"
   echo "The client settings are in ${self%/*}/$directory: client.properties for Java, and kcat.conf for librdkafka clients."
   print_expiry "$user"
   printf 'To test them, copy that directory to a machine in the VPC and run:\n\n'
@@ -43,3 +32,26 @@ run_connect() {
 #endif
   printf '%s\n' "${CLIENT_EXAMPLES//@SERVERS@/$servers}"
 }
+
+# Checks `user`, or sets it to the cluster's first user if it is empty.
+choose_user() {
+#if client-users
+  user=${user:-${CLIENT_USERS%% *}}
+  [ "$(select_rows 'user topic' user "user=$user" <<< "$CLIENT_USERS")" ] ||
+    fail "unknown user $user. The users are: $(select_rows 'user topic' user <<< "$CLIENT_USERS" | xargs)"
+#else
+  [ -z "$user" ] || fail "this cluster has no users. Anyone who can reach it has full access."
+#endif
+}
+#if client-users
+
+# save_client_files INSTANCE USER DIRECTORY SERVERS
+save_client_files() {
+  (
+    umask 077
+    mkdir -p "$3"
+    echo '*' > secrets/.gitignore
+    call_node "$1" pack_client_files "$2" "$CLIENT_PROTOCOL" "$CLIENT_MECHANISM" "$4" | tar -x -f - -C "$3"
+  ) || fail "could not download the client settings of $2. The error is shown above."
+}
+#endif

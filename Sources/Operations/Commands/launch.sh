@@ -13,6 +13,9 @@ run_launch() {
 #endif
   plan_lost_volumes
   missing=$(missing_brokers)
+#if PUBLIC_LISTENER
+  check_public_addresses "$BROKERS"
+#endif
   check_capacity "$missing"
 #if earlier-volumes
   plan_earlier_volumes
@@ -48,6 +51,9 @@ run_launch() {
 #endif
   verify_brokers "$missing"
   echo "All brokers are up. To send a test record, run: $self connect"
+#if tunnel
+  log "To connect from this machine, run: $self tunnel"
+#endif
 }
 #if secured
 

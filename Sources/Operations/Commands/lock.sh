@@ -58,6 +58,9 @@ clean_up() {
   trap '' USR1
   exec 2>&8
   kill $(jobs -pr) 2> /dev/null || true
+#if tunnel
+  if [ "${name-}" = tunnel ]; then close_sessions; fi
+#endif
 #if cloudformation
   (discard_change_set) || true
 #endif

@@ -22,13 +22,14 @@ enum InitCommand {
       If the AWS CLI is signed in, the default zones are those of your region, and your account id is saved in the profile. `init` never overwrites a file.
       """,
     options: [
-      .brokers, .release, .host, .zones, .address, .instanceType, .volumeSize, .delivery, .asg, .vpc, .subnets,
+      .dev, .brokers, .release, .host, .zones, .address, .instanceType, .volumeSize, .delivery, .asg, .vpc, .subnets,
       .securityGroups, .clients, .administrators, .secure, .users, .email, .hostedZone, .keyName,
       .clusterID, .account,
     ],
-    rules: [.excludes(.address, .hostedZone), .excludes(.address, .asg)],
+    rules: [.excludes(.address, .hostedZone), .excludes(.address, .asg), .excludes(.dev, .brokers), .excludes(.dev, .asg)],
     examples: [
       Example("init orders", "Prompt for settings, and write `profiles/orders.yaml`"),
+      Example("init sandbox --dev --zones us-east-1a", "One cheap broker for development"),
       Example("init orders --zones us-east-1a,us-east-1b,us-east-1c", "Three brokers, without prompts"),
       Example(
         "init orders --asg --zones us-east-1a,us-east-1b,us-east-1c --hosted-zone Z0123456789ABCDEFGHIJ",
@@ -96,7 +97,11 @@ enum InitCommand {
     let kafka = "Kafka \(resolved?.release.kafkaVersion ?? "") (Confluent Platform \(profile.release))"
     let caveat = resolved?.priceCaveat ?? ""
     let cost = resolved?.monthlyCost.total.map { ", about \($0) USD a month\(caveat)" } ?? ", monthly cost unknown"
-    try printOutput("\(path): \(brokers) of \(kafka)\(cost)\n  next: kafka-cloud-init render \(operand)\n")
+    let later = profile.isForDevelopment ? ["launch", "tunnel"] : []
+    try printOutput(
+      "\(path): \(brokers) of \(kafka)\(cost)\n  next: kafka-cloud-init render \(operand)\n"
+        + later.map { "  then: ./output/\(cluster)/cluster.sh \($0)\n" }.joined()
+    )
     return .success
   }
 }

@@ -41,8 +41,8 @@ struct InitQuestions {
 
   /// The new profile; nil if an option is invalid or missing.
   mutating func profile(of cluster: String) -> NewProfile? {
-    var lookup = isAsking && !isComplete ? AccountLookup() : nil
-    let brokers = number()
+    var lookup = isAsking && !invocation.has(.zones) ? AccountLookup() : nil
+    let brokers = invocation.has(.dev) ? 1 : number()
     let addresses = items(.address)
     let isForOneGroup = invocation.has(.asg)
     let forms =
@@ -61,11 +61,14 @@ struct InitQuestions {
     profile.addresses = addresses
     profile.delivery = forms == [.launchTemplate] && !invocation.has(.delivery) && !isForOneGroup ? [] : forms
     profile.isForOneGroup = isForOneGroup
+    profile.isForDevelopment = invocation.has(.dev)
     let hasGroups = isForOneGroup || forms.contains(where: \.hasGroups)
     let own = (isAsking ? lookup?.zones() : nil)?.prefix(min(profile.brokers, 3)).joined(separator: ",") ?? ""
     profile.zones = items(
       .zones,
-      "Availability Zones\(own.isEmpty ? ", such as eu-west-1a,eu-west-1b,eu-west-1c" : "")",
+      profile.isForDevelopment
+        ? "Availability Zone\(own.isEmpty ? ", such as eu-west-1a" : "")"
+        : "Availability Zones\(own.isEmpty ? ", such as eu-west-1a,eu-west-1b,eu-west-1c" : "")",
       own,
       least: hasGroups ? 1 : 0
     ) { $0.zones = $1 }
@@ -106,8 +109,8 @@ struct InitQuestions {
     return findings.isEmpty ? profile : nil
   }
 
-  /// Whether to skip the prompts for optional settings, which is the case if `--zones` was given.
-  private var isComplete: Bool { invocation.has(.zones) }
+  /// Whether to skip the prompts for optional settings, which is the case with `--zones` or `--dev`.
+  private var isComplete: Bool { invocation.has(.zones) || invocation.has(.dev) }
 
   /// Checks the command-line options before the profile is written.
   ///
@@ -132,6 +135,9 @@ struct InitQuestions {
       let message =
         "`--asg` needs a Route 53 hosted zone, so that a replacement instance can update the broker's DNS record"
       fail(message, .hostedZone, more: "; docs/paste.md shows how to create one")
+    }
+    if profile.isForDevelopment && profile.brokers > 1 {
+      fail("`--address` lists \(profile.brokers) addresses, but `--dev` creates one broker", .address)
     }
     if let asked = invocation.value(of: .brokers), !profile.addresses.isEmpty, Int(asked) != profile.brokers {
       fail("`--address` lists \(profile.brokers), but `--brokers` is \(asked)", .brokers)

@@ -1,0 +1,27 @@
+import Cluster
+import Findings
+import Services
+import Text
+
+extension ClusterScript {
+  /// The variables of `cluster.sh tunnel`.
+  ///
+  /// `TUNNEL_BROKERS` has one row for each broker, with its id and its port on the user's machine.
+  static func settingsOfTunnel(of cluster: Cluster) -> [Setting] {
+    guard let listener = cluster.forwardedListener else { return [] }
+    let brokers = cluster.nodes.map { "\($0.id) \(listener.advertisedPort(on: $0))" }
+    let settings: [Setting] = [
+      ("TUNNEL_PORT", String(listener.port.value)),
+      ("TUNNEL_BROKERS", brokers.joined(separator: "\n")),
+      ("TUNNEL_SERVERS", cluster.bootstrapServers(listener, most: 3)),
+      ("CREATES_TOPICS", cluster.createsTopicsOnUse ? "yes" : ""),
+      ("LIBRDKAFKA_NOTE", ClientExamples.librdkafkaNote(for: cluster)),
+    ]
+    guard let registry = cluster.forwardedRegistry else { return settings }
+    return settings + [
+      ("REGISTRY_PORT", String(registry.port)),
+      ("REGISTRY_SCHEME", registry.scheme),
+      ("REGISTRY_BROKERS", registry.nodes.map { String($0.id) }.joined(separator: " ")),
+    ]
+  }
+}

@@ -1,0 +1,83 @@
+#!/bin/bash
+## tunnel [USER]
+##   Forward Kafka to localhost until you press Ctrl-C, and print client settings. The tunnel carries less than 1 MB/s per broker.
+#if REGISTRY_PORT
+##   Schema Registry is forwarded too. To give it another port: LOCAL_PORT=18081 ./cluster.sh tunnel
+#endif
+run_tunnel() {
+  local user=${1-} broker port instance
+  choose_user
+  while read -r broker port; do
+    add_session "$port" "$TUNNEL_PORT" "$broker" "broker $broker" "set tunnel.base_port in the profile, render, and run $self roll"
+  done <<< "$TUNNEL_BROKERS"
+#if REGISTRY_PORT
+  local registry_port=${LOCAL_PORT:-$REGISTRY_PORT}
+  add_session "$registry_port" "$REGISTRY_PORT" "$REGISTRY_BROKERS" 'Schema Registry' "choose another: LOCAL_PORT=18081 $self tunnel"
+#endif
+  load_resources
+  instance=$(running_instance)
+  if has_agent "$instance"; then check_plugin; fi
+#if client-users
+  local directory=secrets/$user/tunnel
+  instance=$(serving_instance)
+  save_client_files "$instance" "$user" "$directory" "$TUNNEL_SERVERS"
+  echo "$JAVA_SETTING" >> "$directory/client.properties"
+  echo "$LIBRDKAFKA_SETTING" >> "$directory/kcat.conf"
+#endif
+  log "Opening the tunnel to $CLUSTER."
+  open_sessions
+  for port in $(select_rows 'broker port' port <<< "$TUNNEL_BROKERS"); do
+    if is_open "$port"; then
+      print_tunnel_settings
+      keep_sessions_open
+    fi
+  done
+  fail "could not connect to any broker. The errors are shown above."
+}
+
+# With the default fetch size of 50 MB, a fetch from a backlog takes longer than the request timeout, so a Java consumer never gets a record.
+JAVA_SETTING=fetch.max.bytes=4000000
+# librdkafka would also try ::1, but the Session Manager plugin listens only on 127.0.0.1.
+LIBRDKAFKA_SETTING=broker.address.family=v4
+
+# Older plugins get the session's token as an argument, which other users of this machine can read (sessionmanager.py in the AWS CLI).
+check_plugin() {
+  local version page=https://docs.aws.amazon.com/systems-manager/latest/userguide/session-manager-working-with-install-plugin.html
+  version=$(session-manager-plugin --version 2> /dev/null) || fail "the tunnel needs the Session Manager plugin. Install it: $page"
+  awk -F . '{exit $1 * 1e8 + $2 * 1e4 + $3 < 100020536}' <<< "$version" ||
+    fail "the tunnel needs version 1.2.536 or later of the Session Manager plugin, but you have $version. Upgrade it: $page"
+}
+
+print_tunnel_settings() {
+  local kcat topic=first
+  printf '\nThe tunnel is open until you press Ctrl-C. It carries less than 1 MB/s per broker.\n'
+#if client-users
+  kcat='kcat -F kcat.conf'
+  topic=$(select_rows 'user topic' topic "user=$user" <<< "$CLIENT_USERS")
+  printf '\nThe settings of user %s are in client.properties for Java, and in kcat.conf for librdkafka clients. Run clients in their directory:\n' "$user"
+  printf '\n    cd %q\n%s' "$PWD/$directory" "$LIBRDKAFKA_NOTE"
+#else
+  kcat="kcat -b $TUNNEL_SERVERS -X $LIBRDKAFKA_SETTING"
+  print_block 'Java clients:' "bootstrap.servers=$TUNNEL_SERVERS" "$JAVA_SETTING"
+  print_block 'librdkafka clients (Python, Node.js, Go and .NET):' "bootstrap.servers=$TUNNEL_SERVERS" "$LIBRDKAFKA_SETTING"
+#endif
+#if REGISTRY_PORT
+  if [ "$REGISTRY_SCHEME" = https ]; then
+    print_block 'Schema Registry:' "curl --cacert ca.pem --cert $user.pem https://localhost:$registry_port/subjects"
+  else
+    print_block 'Schema Registry:' "schema.registry.url=http://localhost:$registry_port"
+  fi
+#endif
+  if [ "$topic" != first ]; then
+    print_block 'To test the tunnel, run this in another terminal:' "$kcat -L"
+    return
+  fi
+  print_block 'To write and read a record, run this in another terminal:' "echo hello | $kcat -t first -P" "$kcat -t first -C -e"
+  if [ -z "$CREATES_TOPICS" ]; then printf '\nIf the topic `first` does not exist yet, %s connect creates it.\n' "$self"; fi
+}
+
+# print_block TITLE LINE...
+print_block() {
+  printf '\n%s\n\n' "$1"
+  printf '    %s\n' "${@:2}"
+}

@@ -1,0 +1,23 @@
+package import Findings
+import YAML
+
+extension Schema {
+  // Opening a port below 1024 on the user's machine would need root.
+  static let tunnel = Section([Key("base_port", .integer(1024...65_535), example: "19000")])
+}
+
+extension Profile {
+  /// The listener that `cluster.sh tunnel` forwards to the user's machine.
+  package struct Tunnel: Sendable {
+    package let mark: SourceMark?
+    /// The port to which each broker adds its id; nil for the default.
+    package let basePort: Sourced<Int>?
+  }
+}
+
+extension Reader {
+  mutating func tunnel(in top: Object) -> Profile.Tunnel? {
+    guard let object = section("tunnel", in: top) else { return nil }
+    return Profile.Tunnel(mark: top.mapping["tunnel"]?.mark, basePort: integer("base_port", in: object))
+  }
+}
