@@ -38,7 +38,7 @@ package enum StageKind: String, Sendable {
 
   /// The stage that leads back to the state before this one.
   ///
-  /// `checkMigration` allows that for the finalization only if it has not started.
+  /// `migrationStage` allows that for the finalization only if it has not started.
   package var reverse: StageKind? {
     let pairs: [(StageKind, StageKind)] = [
       (.addControllers, .removeControllers), (.migrateMetadata, .revertMetadata), (.migrateBrokers, .revertBrokers),

@@ -1,0 +1,71 @@
+import Catalog
+import Cluster
+import Findings
+import Services
+import State
+
+/// Warns if the CA's storage location changes.
+///
+/// If the new location holds a different CA, existing nodes and clients will reject the certificates that it issues.
+struct CALocationRule: ChangeRule {
+  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+    guard let old = change.before.authority, let security = change.cluster.security else { return .none }
+    let new = CALocation(security)
+    if old == new { return checkKey(security, in: change, into: &diagnostics) }
+    // Don't warn when a single-node cluster grows: the `addNodes` stage copies the CA to the parameter automatically.
+    if change.startingStage == .addNodes, old == .volume, security.parameter != nil { return .none }
+    let region = change.cluster.region.map { " --region \($0)" } ?? ""
+    let shell = "ssh \(change.cluster.operatingSystem.user)@\(change.cluster.nodes[0].host)"
+    let own = "\(change.cluster.data.mount.value)/.authority"
+    let source =
+      switch old {
+      case .parameter(let name):
+        "aws ssm get-parameter --with-decryption --name \(name)\(region) --query Parameter.Value --output text"
+      case .file(let path): "\(shell) sudo cat \(path)"
+      case .volume: "\(shell) sudo cat \(own)"
+      }
+    func file(_ path: String) -> String {
+      "(umask 077; cat > authority.pem), then install that file on every instance as \(path)"
+    }
+    let target =
+      switch new {
+      case .parameter(let name):
+        "aws ssm put-parameter --name \(name)\(region) --type SecureString"
+          + "\(security.kmsKey.map { " --key-id \($0)" } ?? "") --value file:///dev/stdin"
+      case .file(let path): file(path)
+      case .volume: file(own)
+      }
+    diagnostics.warning(
+      .splitBrokers,
+      "this change makes the nodes read the cluster's CA from a new location. If a different CA is stored there, updated nodes and old nodes will not trust each other. User passwords will then change too, because they are derived from the CA's secret",
+      at: security.mark,
+      help:
+        "copy the CA before you update any node: \(source) | \(target). To switch to a different CA, see "
+        + "\"Rotate the CA\" in docs/secure.md"
+    )
+    return .none
+  }
+
+  /// Warns if the KMS key changes, because the CA's Systems Manager parameter stays encrypted with the old key.
+  private func checkKey(_ security: Security, in change: ClusterChange, into diagnostics: inout Diagnostics)
+    -> RolloutSteps
+  {
+    guard let parameter = security.parameter, let old = change.before.kmsKey, old != security.kmsKey ?? "" else {
+      return .none
+    }
+    let region = change.cluster.region.map { " --region \($0)" } ?? ""
+    let step =
+      "re-encrypt the CA with the new key: aws ssm get-parameter --with-decryption --name \(parameter)\(region) "
+      + "--query Parameter.Value --output text | aws ssm put-parameter --overwrite --name \(parameter)\(region) "
+      + "--type SecureString --key-id \(change.cluster.authorityKey ?? "alias/aws/ssm") --value file:///dev/stdin"
+    var rollout = RolloutSteps()
+    rollout.preparations.append(step)
+    diagnostics.warning(
+      .keyChanged,
+      "the cluster's CA is still encrypted with the previous KMS key",
+      at: security.mark,
+      help: "do not disable or delete the previous KMS key until you \(step)"
+    )
+    return rollout
+  }
+}

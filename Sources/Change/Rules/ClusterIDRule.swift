@@ -1,0 +1,64 @@
+import Catalog
+import Cluster
+import Findings
+import State
+import Text
+
+/// Checks a change of cluster id.
+///
+/// Kafka stores the id in meta.properties on each data volume. If the profile sets `cluster_id`, each volume's file
+/// system UUID is also derived from the id.
+struct ClusterIDRule: ChangeRule {
+  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+    let mark = change.cluster.givenID?.mark ?? change.cluster.mark
+    // During a KRaft migration, let the user correct the cluster id until the first controller is deployed.
+    let isUnused = change.before.stage.pending == .addControllers && !change.before.stage.isStarted
+    if !isUnused, let old = change.before.nodes.lazy.compactMap(\.clusterID).first,
+      let new = change.after.lazy.compactMap(\.clusterID).first, old.text != new.text
+    {
+      diagnostics.error(
+        .clusterIDChanged,
+        "the cluster id would change to \(quoted(new.text)), but Kafka formatted the data volumes with cluster id \(quoted(old.text))",
+        at: change.cluster.kafkaClusterID?.mark ?? mark,
+        help:
+          "write `\(change.before.hasKafkaClusterID || change.cluster.kafkaClusterID != nil ? "kafka_" : "")cluster_id: \(old.text)`",
+        notes: [Diagnostic.Note("the previous render set the cluster id here", at: old.mark)]
+      )
+      return .none
+    }
+    // Skip the check if the previous render didn't record its launch template. Without it, the volumes' cluster id is unknown.
+    guard change.before.claimsVolumes != nil, change.before.givenID != change.cluster.givenID?.value else {
+      return .none
+    }
+    var rollout = RolloutSteps()
+    if let old = change.before.givenID {
+      diagnostics.error(
+        .clusterIDChanged,
+        "the volumes have cluster id \(quoted(old)), but the nodes would look for volumes with "
+          + (change.cluster.givenID.map { "\(quoted($0.value))" } ?? "no cluster id"),
+        at: mark,
+        help: "write `cluster_id: \(old)`"
+      )
+    } else if let new = change.cluster.givenID?.value {
+      // Ask the user to tag the existing instances and volumes, because the `claim` boot step and `cluster.sh` look them up by tag.
+      let step = "tag the existing instances and volumes: \(tagging(with: new, in: change))"
+      rollout.preparations.append(step)
+      diagnostics.warning(
+        .clusterIDTag,
+        "the existing instances and data volumes lack the tag `\(Tag.clusterIDKey)`. After this change, they are looked up by that tag",
+        at: mark,
+        help: "first \(step)"
+      )
+    }
+    return rollout
+  }
+
+  private func tagging(with id: String, in change: ClusterChange) -> String {
+    let filter = "--filters \(Tag.cluster(change.cluster).filter)"
+    let untagged = "?!(Tags[?Key==`\(Tag.clusterIDKey)`])"
+    return "aws ec2 create-tags\(change.regionOption) --tags Key=\(Tag.clusterIDKey),Value=\(id) --resources "
+      + "$(aws ec2 describe-instances\(change.regionOption) --output text \(filter) Name=instance-state-name,Values=running,stopped "
+      + "--query 'Reservations[].Instances[\(untagged)][].InstanceId') "
+      + "$(aws ec2 describe-volumes\(change.regionOption) --output text \(filter) --query 'Volumes[\(untagged)].VolumeId')"
+  }
+}

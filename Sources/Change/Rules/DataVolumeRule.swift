@@ -1,0 +1,61 @@
+import Catalog
+import Cluster
+import Findings
+import Services
+import State
+
+/// Checks changes to existing data volumes.
+///
+/// EBS can't modify some properties in place. If one of those changed, Terraform or CloudFormation would replace the
+/// volume with an empty one.
+struct DataVolumeRule: ChangeRule {
+  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+    guard change.keepsVolumes else { return .none }
+    let volume = change.cluster.data.volume
+    let kept = change.before.volumes.filter { deployed in change.cluster.nodes.contains { $0.id == deployed.brokerID } }
+    if let (size, mark) = kept.compactMap(\.size).max(by: { $0.value < $1.value }), volume.size.value < size {
+      diagnostics.error(
+        .volumeShrunk,
+        "EBS can't shrink the data volumes from \(size) to \(volume.size.value) GiB",
+        at: volume.size.mark ?? change.cluster.mark,
+        help: "set `data.volume.size` to \(size) or more",
+        notes: [Diagnostic.Note("the previous render set the size here", at: mark)]
+      )
+    }
+    if let (isEncrypted, mark) = kept.compactMap(\.isEncrypted).first(where: { $0.value != volume.encrypted.value }) {
+      diagnostics.error(
+        .encryptionChanged,
+        "the data volumes are \(isEncrypted ? "" : "not ")encrypted, and EBS can't change the encryption of an existing volume",
+        at: volume.encrypted.mark ?? change.cluster.mark,
+        help: "write `data: {volume: {encrypted: \(isEncrypted)}}`",
+        notes: [Diagnostic.Note("the previous render set the encryption here", at: mark)]
+      )
+    }
+    if volume.encrypted.value, let old = kept.first(where: { $0.kmsKey != volume.kmsKey?.value }) {
+      diagnostics.error(
+        .encryptionChanged,
+        "the KMS key of existing data volumes can't change",
+        at: volume.kmsKey?.mark ?? change.cluster.mark,
+        help: old.kmsKey.map { "write `data: {volume: {kms_key: \($0)}}`" } ?? "remove `data.volume.kms_key`"
+      )
+    }
+    let performance = [
+      volume.type.value.rawValue, volume.iops.map { "\($0.value)" }, volume.throughput.map { "\($0.value)" },
+    ]
+    let grows = kept.compactMap(\.size).contains { $0.value < volume.size.value }
+    let differs = kept.compactMap(\.performance).contains { $0 != performance }
+    if !grows && !differs { return .none }
+    var rollout = RolloutSteps()
+    rollout.ends.append("`\(change.before.script) launch` modifies the data volumes")
+    // Skip the warning if Terraform or CloudFormation manages the volumes, because those tools apply the new settings.
+    // `launch` then only has to grow the file systems.
+    if !kept.contains(where: { $0.performance != nil }) { return rollout }
+    diagnostics.warning(
+      .volumeKept,
+      "replacing the instances does not apply the new volume settings to the existing data volumes",
+      at: volume.size.mark ?? volume.type.mark ?? change.cluster.mark,
+      help: "run `\(change.before.script) launch` to modify the volumes"
+    )
+    return rollout
+  }
+}

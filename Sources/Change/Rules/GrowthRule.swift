@@ -1,0 +1,32 @@
+import Catalog
+import Cluster
+import Findings
+import State
+
+/// Rejects new controllers for a cluster that cannot add them.
+struct GrowthRule: Rule {
+  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+    guard change.isGrowing else { return }
+    if let release = change.oldNode.release?.release,
+      min(release.number, change.cluster.release.number) < UpgradeStage.firstGrowth
+    {
+      diagnostics.error(
+        .quorumChanged,
+        "adding controllers needs release \(UpgradeStage.firstGrowth.text) or later, but the cluster runs \(release.version)",
+        at: change.nodesMark,
+        help: "keep the current nodes, and first upgrade to `release: \(Release.all[0].version)`"
+      )
+      return
+    }
+    for (old, new) in change.pairs where old.host != new.host {
+      diagnostics.error(
+        .renamedHost,
+        "node \(new.id) would be renamed from \(old.host ?? "") to \(new.host ?? "") while the cluster grows, but clients use the old name",
+        at: change.nodesMark,
+        help:
+          "keep the host name of node \(new.id). If `nodes.host` has no {id}, the new nodes get names that are derived from it"
+      )
+      return
+    }
+  }
+}

@@ -1,0 +1,70 @@
+import Cluster
+import Findings
+import State
+
+/// Checks a change of host names.
+///
+/// Until all nodes are replaced, old nodes know only the old names and new nodes know only the new names. The two
+/// sets of nodes must still reach each other to form a quorum.
+struct HostNameRule: ChangeRule {
+  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+    if change.before.nodes.count < 2 { return planSingleBroker(in: change, into: &diagnostics) }
+    let renamed = change.pairs.compactMap { pair -> (id: Int, old: String, new: String)? in
+      guard let old = pair.before.host, let new = pair.after.host, old != new else { return nil }
+      return (pair.after.id, old, new)
+    }
+    guard let first = renamed.first else { return .none }
+    if let (id, _, name) = renamed.first(where: { node in
+      change.before.nodes.contains { $0.id != node.id && $0.host == node.new }
+    }) {
+      diagnostics.error(
+        .renamedHost,
+        "\(name) would become the name of node \(id), but nodes that are not yet updated still use this name for a different node",
+        at: change.nodesMark,
+        help: "choose host names that no node in this cluster has used"
+      )
+      return .none
+    }
+    if change.cluster.isSecured {
+      diagnostics.error(
+        .renamedHost,
+        "host \(first.old) can't be renamed to \(first.new) in a rolling change, "
+          + "because the nodes' certificates contain their current names",
+        at: change.nodesMark,
+        help: "keep the current host names, or \(change.allAtOnce)"
+      )
+      return .none
+    }
+    return reportSteps(
+      "the host names",
+      .renamedHost,
+      "host \(first.old) is renamed to \(first.new). Both names are in use until every node is replaced",
+      [
+        "point each new name at its node's current address; for example, \(first.new) at the address of \(first.old)",
+        "replace the instances one at a time, and point each node's old and new name at its new address; \(RolloutSteps.isUp)",
+        "remove the old names once no client uses them",
+      ],
+      in: change,
+      into: &diagnostics
+    )
+  }
+
+  /// Warns if the host name changes in a single-broker cluster.
+  ///
+  /// The broker then advertises the new name to every client, so clients must be able to resolve that name.
+  private func planSingleBroker(in change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+    guard let pair = change.pairs.first, let old = pair.before.host, let new = pair.after.host, old != new else {
+      return .none
+    }
+    let step = "make both \(old) and \(new) resolve to the node until every client uses the new name"
+    var rollout = RolloutSteps()
+    rollout.preparations.append(step)
+    diagnostics.warning(
+      .renamedHost,
+      "host \(old) is renamed to \(new), and the broker will direct all clients to the new name",
+      at: change.nodesMark,
+      help: step
+    )
+    return rollout
+  }
+}

@@ -1,0 +1,158 @@
+import Catalog
+import Cluster
+import Findings
+import Services
+import State
+import Text
+
+/// Checks that brokers with the old and the new configuration can connect to each other during a rollout.
+///
+/// Each broker uses the inter-broker listener from its own compose file, so changing that listener could split the
+/// cluster. Tested with three nodes and a running producer on Confluent Platform 5.3.1, 7.9.0 and 8.3.0.
+struct ListenerSecurityRule: ChangeRule {
+  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+    guard !change.locksBrokersOutOfZooKeeper, let old = change.oldNode.interBrokerListener,
+      let new = change.newNode.interBrokerListener
+    else { return .none }
+    let mark =
+      change.cluster.security?.mark ?? change.cluster.listeners.first?.securityProtocol.mark ?? change.cluster.mark
+    if change.splitsBrokers {
+      let hasBoth = change.oldNode.protocols.values.contains(SecurityProtocol.ssl.rawValue)
+      let isSecuredNow = change.cluster.isSecured && old.text == SecurityProtocol.plaintext.rawValue
+      let (here, there) =
+        old.name == new.name && old.text == new.text ? ("port \(new.port)", "port \(old.port)") : (new.text, old.text)
+      diagnostics.error(
+        .splitBrokers,
+        "the inter-broker listener would change from `\(old.name)` (\(there)) to `\(new.name)` (\(here)), so brokers "
+          + "would lose contact with each other during a rolling change",
+        at: mark,
+        help: old.text == new.text
+          ? listenerChangeHelp(from: old, to: new)
+          : isSecuredNow
+            ? "set `plaintext: \((hasBoth ? PlaintextUse.clients : .everybody).rawValue)` under `security` first, and "
+              + "follow these steps. docs/secure.md has the details, and also shows how to switch all nodes at once"
+            : change.oldNode.protocols.values.contains(SecurityProtocol.plaintext.rawValue)
+              ? "set `security: {plaintext: \(PlaintextUse.everybody.rawValue)}` first, and \(RolloutSteps.newFiles)"
+              : change.oldNode.isSecured
+                ? "set `security: {plaintext: \(PlaintextUse.clients.rawValue)}` first, and \(RolloutSteps.newFiles)"
+                : change.allAtOnce,
+        notes: [Diagnostic.Note("the previous render set the listener here", at: old.mark)]
+          + (isSecuredNow ? numberedNotes(of: securingStages) : [])
+      )
+      return .none
+    }
+    var rollout = RolloutSteps()
+    if !change.oldNode.isSecured, change.cluster.sharesAuthority {
+      rollout.preparations.append(
+        "create the cluster's certificate authority (CA), as described in \(change.before.folder)/README.md"
+      )
+    }
+    if change.oldNode.isSecured && !change.cluster.isSecured
+      && !change.oldNode.protocols.values.contains(SecurityProtocol.plaintext.rawValue)
+    {
+      warnAboutRemovedSecurity(at: mark, in: change, into: &diagnostics)
+    }
+    checkMechanism(at: mark, in: change, into: &diagnostics)
+    checkClientPorts(in: change, into: &diagnostics)
+    let isFullySecured = change.cluster.isSecured && change.cluster.security?.plaintext == nil
+    // Skip the controllers' listener, which has no advertised port, and the tunnel's, which follows the client listener.
+    let changes = change.oldNode.listeners.values.contains {
+      !$0.port.isEmpty && $0.name != Listener.tunnelName && $0.text != change.newNode.protocols[$0.name]
+    }
+    guard isFullySecured, changes else { return rollout }
+    let hasCertificates = change.cluster.security?.mechanism == .certificates
+    diagnostics.warning(
+      .clientsNeedPasswords,
+      "clients without a user name and \(hasCertificates ? "certificate" : "password") will no longer be able to "
+        + "connect",
+      at: mark,
+      help: "give every client its credentials (see the cluster's README) "
+        + (change.before.nodes.count > 1
+          ? "before you update any node" : "after you update the node, which creates the credentials")
+    )
+    // Tell the user to add the ZooKeeper ACLs by hand. `roll` adds them only in a staged rollout, and a single node is
+    // secured in one step.
+    if change.cluster.mode == .zookeeper, !change.oldNode.isSecured {
+      rollout.addOrderedChange(Stage.Change.security.name)
+      rollout.ends.append(addZooKeeperACLs(in: change))
+    }
+    return rollout
+  }
+
+  /// Warns that the change turns off security.
+  ///
+  /// Only a single-node cluster can turn it off in one step.
+  private func warnAboutRemovedSecurity(
+    at mark: SourceMark?,
+    in change: ClusterChange,
+    into diagnostics: inout Diagnostics
+  ) {
+    let ports = change.cluster.openings.map { "\($0.port)" }
+    diagnostics.warning(
+      .plaintextOpen,
+      "this change removes the cluster's security: anyone who can reach port \(listed(ports, "or")) would have full access "
+        + "without encryption",
+      at: mark,
+      help: "keep `security` in the profile"
+    )
+  }
+
+  /// Instructions for changing the inter-broker listener in stages, so that any two brokers always have a listener in common.
+  private func listenerChangeHelp(from old: NodeFacts.Listener, to new: NodeFacts.Listener) -> String {
+    let what =
+      old.name == new.name
+      ? "a listener with a new name and port \(new.port)" : "`\(new.name)`, on a separate port,"
+    return "first add \(what) at the end of `listeners`, and \(RolloutSteps.newFiles). "
+      + "Then move the new listener to the top and deploy again. Finally, remove `\(old.name)`"
+  }
+
+  /// Warns about removed ports, which clients may still have in their configuration.
+  private func checkClientPorts(in change: ClusterChange, into diagnostics: inout Diagnostics) {
+    let open = change.newNode.listeners.values.map(\.port)
+    let gone = change.oldNode.listeners.values.filter { listener in
+      !open.contains(listener.port) && change.oldNode.publishes(Int(listener.port) ?? 0)
+        // Skip plaintext listeners in a secured cluster: `plan` already warns that their clients need credentials.
+        && !(change.cluster.isSecured && listener.text == SecurityProtocol.plaintext.rawValue)
+    }.map(\.port).sorted()
+    if gone.isEmpty { return }
+    diagnostics.warning(
+      .clientPortGone,
+      "clients that use port \(listed(gone)) will no longer be able to connect",
+      at: change.cluster.listeners.first?.port.mark ?? change.cluster.mark,
+      help: "first add the new listener; remove the old listener once every client uses the new port"
+    )
+  }
+
+  /// Warns about removed SASL mechanisms, which clients may still have in their configuration.
+  private func checkMechanism(at mark: SourceMark?, in change: ClusterChange, into diagnostics: inout Diagnostics) {
+    let name = "KAFKA_SASL_ENABLED_MECHANISMS"
+    let new = change.newNode.variable(name)?.text.split(at: ",") ?? []
+    let gone = (change.oldNode.variable(name)?.text.split(at: ",") ?? []).filter { !new.contains($0) }
+    if gone.isEmpty || new.isEmpty { return }
+    diagnostics.warning(
+      .clientsNeedPasswords,
+      "clients that authenticate with \(listed(gone.map(String.init))) will no longer be able to connect",
+      at: mark,
+      help: "once the nodes are updated, give the clients the new settings from the cluster's README"
+    )
+  }
+
+  /// The steps that secure a running cluster without disconnecting brokers or clients.
+  private var securingStages: [String] {
+    [
+      "set `security: {plaintext: everybody}`, render, create the CA as described in the cluster's README, and open "
+        + "the new ports to nodes and clients. Then update the brokers one at a time, which adds the secured listeners",
+      "set `security: {plaintext: clients}`, render, "
+        + "and update the brokers one at a time. After this step, the brokers use TLS with each other and the Kafka users have been created",
+      "configure every client with its user name, its password and the new port",
+      "set `security: {}`, render, and update the brokers one at a time, which removes the plaintext listeners",
+    ]
+  }
+
+  /// The step that adds ACLs to existing znodes.
+  ///
+  /// Without this step, anyone could still modify those znodes (the Kafka documentation, "Migrating clusters").
+  private func addZooKeeperACLs(in change: ClusterChange) -> String {
+    "on a ZooKeeper node, add ACLs to the existing znodes: \(ZooKeeperTool.migration(to: "secure", port: change.cluster.plainZooKeeperPort))"
+  }
+}

@@ -1,0 +1,34 @@
+import Findings
+import State
+import Text
+
+/// Rejects removed brokers, and warns that new ones get no partitions.
+struct NodeListRule: ChangeRule, Rule {
+  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+    let ids = Set(change.after.map(\.id))
+    let known = Set(change.before.nodes.map(\.id))
+    let gone = known.filter { !ids.contains($0) }.sorted()
+    let folders = gone.map { "\(change.before.folder)/broker-\($0)" }
+    if !gone.isEmpty {
+      let (their, instances) = gone.count == 1 ? ("its", "instance") : ("their", "instances")
+      diagnostics.error(
+        .removedNode,
+        "the profile removes \(ChangePlan.Group.name(of: gone)) from \(change.before.folder); "
+          + "partitions with no replica elsewhere would be lost",
+        at: change.nodesMark,
+        help:
+          "move \(their) partitions to other brokers and terminate \(their) \(instances) (see \"Fewer brokers\" in docs/grow.md); "
+          + "then delete \(listed(folders))"
+      )
+    }
+    let new = change.newNodes
+    if !new.isEmpty && gone.isEmpty && change.startingStage != .addNodes {
+      diagnostics.warning(
+        .addedNode,
+        "existing partitions will not move to the new \(ChangePlan.Group.name(of: new)) automatically",
+        at: change.nodesMark,
+        help: "once \(new.count == 1 ? "it is" : "they are") running, rebalance the partitions with `cluster.sh move`"
+      )
+    }
+  }
+}

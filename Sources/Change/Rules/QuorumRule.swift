@@ -1,0 +1,78 @@
+import Cluster
+import Findings
+import Services
+import State
+import Text
+
+/// Rejects changes to KRaft node ids, roles and voters, which are fixed when the storage is formatted.
+///
+/// There is one exception: with a dynamic quorum, a broker can gain the controller role.
+struct QuorumRule: ChangeRule, Rule {
+  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+    for (before, after) in change.pairs {
+      for service in [Service.broker, .controller] {
+        for (name, noun) in [("KAFKA_NODE_ID", "node id"), ("KAFKA_PROCESS_ROLES", "role")] {
+          guard let old = before.variable(name, of: service), let new = after.variable(name, of: service),
+            old.text != new.text, !(change.cluster.hasDynamicQuorum && old.text == "broker")
+          else { continue }
+          reportQuorum(
+            "the \(noun) of `\(service.name)` on node \(after.id) would change from \(old.text) to \(new.text), "
+              + "but the old value is stored on the node's data volume",
+            old,
+            in: change,
+            into: &diagnostics
+          )
+        }
+      }
+    }
+    if change.cluster.hasDynamicQuorum,
+      let node = change.pairs.first(where: { $0.before.isController && !$0.after.isController }),
+      let old = node.before.variable("KAFKA_NODE_ID", of: .controller)
+    {
+      reportQuorum(
+        "the controller on node \(node.after.id) can't be removed from the quorum",
+        old,
+        in: change,
+        into: &diagnostics
+      )
+    }
+    if let old = change.oldNode.variable(KRaft.voters), let new = change.newNode.variable(KRaft.voters),
+      ids(of: old) != ids(of: new)
+    {
+      func list(_ voters: NodeFacts.Variable) -> String { "[\(ids(of: voters).joined(separator: ", "))]" }
+      reportQuorum(
+        "the controller quorum can't be changed: its node ids are \(list(old)), and this profile would make them \(list(new))",
+        old,
+        in: change,
+        into: &diagnostics
+      )
+    }
+  }
+
+  private func reportQuorum(
+    _ message: String,
+    _ old: NodeFacts.Variable,
+    in change: ClusterChange,
+    into diagnostics: inout Diagnostics
+  ) {
+    let hasGrown =
+      change.after.count > change.before.nodes.count
+      && !change.before.nodes.contains { $0.running.contains(.controller) }
+    let controllers = change.before.nodes.filter { $0.running.contains(.controller) }.map { String($0.id) }
+    let voters = change.before.nodes.first?.variable(KRaft.voters).map(ids) ?? []
+    diagnostics.error(
+      .quorumChanged,
+      message,
+      at: change.serviceMark(.controller),
+      help: controllers.isEmpty || controllers.count < voters.count
+        ? "\(hasGrown ? "add fewer nodes, so that the number of controllers does not change" : "keep the current controller nodes"), or create a new cluster"
+        : "set \(change.setting(.controller, on: controllers)) to keep the current controllers",
+      notes: [Diagnostic.Note("the previous render set the value here", at: old.mark)]
+    )
+  }
+
+  /// The ids in a list of voters, whose items are ID@HOST:PORT.
+  private func ids(of voters: NodeFacts.Variable) -> [String] {
+    voters.text.split(at: ",").map { String($0.before("@")) }.sorted()
+  }
+}

@@ -1,0 +1,56 @@
+import Catalog
+import Cluster
+import Findings
+import Services
+import State
+
+/// Rejects an unsafe downgrade or a skipped release, and warns about an upgrade.
+struct ReleaseRule: ChangeRule {
+  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+    guard let (release, mark) = change.oldNode.release else {
+      diagnostics.warning(
+        .unknownEarlierRelease,
+        "cannot determine the current release from \(change.before.folder), so the upgrade path is not checked",
+        at: change.releaseMark,
+        help: "follow the upgrade steps in docs/upgrade.md"
+      )
+      return .none
+    }
+    let target = change.cluster.release
+    let note = Diagnostic.Note("the previous render set the release here", at: mark)
+    if let reason = change.reasonAgainstDowngrade {
+      diagnostics.error(
+        .downgrade,
+        "cannot downgrade from release \(release.version) to \(target.version): \(reason)",
+        at: change.releaseMark,
+        help: "keep `release: \(release.version)`, or choose a later release",
+        notes: [note]
+      )
+      return .none
+    }
+    var rollout = RolloutSteps()
+    if release.number < target.number {
+      if let stop = change.requiredStop {
+        diagnostics.error(
+          .releaseJump,
+          "cannot upgrade from release \(release.version) to \(target.version) in one step: \(UpgradeStage.reason)",
+          at: change.releaseMark,
+          help: "upgrade to `release: \(stop.version)` first",
+          notes: [note]
+        )
+        return rollout
+      }
+      // The user has already set the new release, and the plan has the `roll` that applies it.
+      rollout.addOrderedChange(Stage.Change.upgrade.name)
+      rollout.preparations += release.notes(to: target, running: change.oldNode.running)
+      diagnostics.warning(
+        .releaseChange,
+        "this upgrades \(change.before.folder) from release \(release.version) to \(target.version)",
+        at: change.releaseMark,
+        help: "follow the steps below; docs/upgrade.md explains them",
+        notes: [note]
+      )
+    }
+    return rollout
+  }
+}

@@ -1,0 +1,20 @@
+import Findings
+import State
+
+/// Rejects the removal of a controller's node.
+struct RemovedControllerRule: Rule {
+  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+    if let controller = change.before.nodes.first(where: { node in
+      node.isController && !change.after.contains { $0.id == node.id }
+    }) {
+      diagnostics.error(
+        .removedNode,
+        "cannot remove node \(controller.id) from \(change.before.folder): it is a controller, "
+          + "and the controller quorum is fixed",
+        at: change.nodesMark,
+        help:
+          "keep the node in the profile. To stop storing data on it, move its partitions to other brokers with kafka-reassign-partitions"
+      )
+    }
+  }
+}

@@ -1,0 +1,118 @@
+import Catalog
+import Cluster
+import Findings
+import State
+import Text
+
+/// Compares the topics in the profile with the topics of the previous render.
+///
+/// This check doesn't contact the cluster. `cluster.sh` checks the live topics later, before it changes one.
+struct TopicRule: ChangeRule {
+  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+    let retention = Retention(of: change.newNode, in: change.cluster.release)
+    let earlier = Dictionary(change.before.topics.map { ($0.name.value, $0) }) { first, _ in first }
+    var rollout = RolloutSteps()
+    for topic in change.cluster.topics {
+      let name = topic.name.value
+      let changes =
+        earlier[name].map { compare($0, with: topic, inheriting: retention, in: change, into: &diagnostics) } ?? ["new"]
+      if !changes.isEmpty { rollout.topics.append((name, changes)) }
+    }
+    rollout.add(planChangesForRelease(in: change, into: &diagnostics))
+    let names = Set(change.cluster.topics.map(\.name.value))
+    for name in change.before.topics.map(\.name.value) where !names.contains(name) {
+      diagnostics.warning(
+        .removedTopic,
+        "topic `\(name)` is no longer in the profile; Kafka keeps it, with its records and settings",
+        at: change.cluster.mark,
+        help: "to delete it, see \"Delete a topic\" in docs/topics.md"
+      )
+    }
+    return rollout
+  }
+
+  /// The step that changes the settings which the new release rejects, while the old release still runs.
+  private func planChangesForRelease(in change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+    let kafka = change.cluster.release.kafka
+    let (removed, minimums) = (TopicSetting.removed(by: kafka), TopicSetting.raisedMinimums(in: kafka))
+    let names = Set(change.cluster.topics.map(\.name.value))
+    var changes: [String] = []
+    for topic in change.before.topics {
+      let name = topic.name.value
+      let tooLow = minimums.filter { setting, least in topic[setting].flatMap { Int($0.value) } ?? least < least }
+      let unknown = removed.filter { topic[$0] != nil }
+      let changed = unknown + (names.contains(name) ? tooLow.map(\.name) : [])
+      if !changed.isEmpty {
+        changes.append("\(listed(changed.map { "`\($0)`" })) of topic `\(name)`")
+      }
+      for (setting, least) in tooLow where !names.contains(name) {
+        diagnostics.warning(
+          .removedTopic,
+          "topic `\(name)` keeps its `\(setting)`, with which Kafka \(kafka) does not start",
+          at: change.releaseMark,
+          help: "before you upgrade, delete the topic, or keep it in the profile with a value of at least \(least)"
+        )
+      }
+    }
+    if changes.isEmpty { return .none }
+    let what = changes.count > 5 ? "the settings of \(changes.count) topics" : listed(changes)
+    var rollout = RolloutSteps()
+    rollout.preparations.append("`\(change.before.script) roll` first changes \(what) for Kafka \(kafka)")
+    return rollout
+  }
+
+  private func compare(
+    _ old: Topic,
+    with new: Topic,
+    inheriting retention: Retention,
+    in change: ClusterChange,
+    into diagnostics: inout Diagnostics
+  ) -> [String] {
+    if new.partitions.value < old.partitions.value {
+      diagnostics.error(
+        .fewerPartitions,
+        "Kafka cannot reduce the partitions of topic `\(new.name.value)` from \(old.partitions.value) to \(new.partitions.value)",
+        at: new.partitions.mark,
+        help:
+          "set `partitions: \(old.partitions.value)`, or use a new topic; if the live topic never had that many partitions, "
+          + "delete its line from \(change.before.folder)/\(Topic.fileName)"
+      )
+    }
+    warnAboutDeletedRecords(old, new, inheriting: retention, into: &diagnostics)
+    let settings = (new.config + old.config.filter { new[$0.name.value] == nil }).map(\.name.value)
+    let values =
+      [
+        ("partitions", "\(old.partitions.value)", "\(new.partitions.value)"),
+        ("replicas", "\(old.replicas.value)", "\(new.replicas.value)"),
+      ] + settings.map { ($0, old[$0]?.value ?? "the default", new[$0]?.value ?? "the default") }
+    return values.filter { $0.1 != $0.2 }.map { "\($0.0) from \($0.1) to \($0.2)" }
+  }
+
+  private func warnAboutDeletedRecords(
+    _ old: Topic,
+    _ new: Topic,
+    inheriting retention: Retention,
+    into diagnostics: inout Diagnostics
+  ) {
+    func limit(_ text: String?, inherited: Int) -> Int {
+      text.flatMap { Int($0) }.map { $0 < 0 ? .max : $0 } ?? inherited
+    }
+    func isLowered(_ name: String, inherited: Int) -> Bool {
+      limit(new[name]?.value, inherited: inherited) < limit(old[name]?.value, inherited: inherited)
+    }
+    let policies = [old, new].map { Set(($0["cleanup.policy"]?.value ?? "delete").split(at: ",")) }
+    let risks = [
+      ("retention.ms", isLowered("retention.ms", inherited: retention.milliseconds)),
+      ("retention.bytes", isLowered("retention.bytes", inherited: retention.bytes)),
+      ("cleanup.policy", !policies[1].isSubset(of: policies[0])),
+    ]
+    for (name, deletesRecords) in risks where deletesRecords {
+      diagnostics.warning(
+        .retentionLowered,
+        "after this change of `\(name)`, Kafka may delete existing records of topic `\(new.name.value)`",
+        at: new[name]?.mark ?? new.name.mark,
+        help: "to keep the records, restore the previous value; `cluster.sh` asks before it applies the change"
+      )
+    }
+  }
+}

@@ -1,0 +1,102 @@
+import Catalog
+import Cluster
+import Delivery
+import Findings
+import Services
+import State
+import Text
+
+/// Checks brokers that move to another Availability Zone, which their data volumes cannot do.
+struct ZoneRule: ChangeRule {
+  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+    for id in change.allowedZoneChanges where !change.cluster.nodes.contains(where: { String($0.id) == id }) {
+      diagnostics.error(
+        .unknownNode,
+        "unknown node \(quoted(id)) for `--allow-zone-change`",
+        at: nil,
+        help: "list the ids of the brokers that move, separated by commas"
+      )
+    }
+    let moves = change.cluster.nodes.compactMap { node -> Move? in
+      guard change.keepsVolumes, let old = zone(ofVolumeOf: node, in: change), let new = node.zone,
+        new.value != old.text
+      else {
+        return nil
+      }
+      return Move(node: node, old: old, new: new)
+    }
+    guard let first = moves.first else { return .none }
+    let ids = moves.map(\.node.id)
+    let list = ids.map(String.init).joined(separator: ",")
+    let refused = moves.filter {
+      !canReplaceVolumes(in: change) || !change.allowedZoneChanges.contains(String($0.node.id))
+    }
+    for move in refused {
+      diagnostics.error(
+        .zoneChanged,
+        "node \(move.node.id) would move to zone `\(move.new.value)`, but its data volume must stay in `\(move.old.text)`",
+        at: move.new.mark ?? change.cluster.mark,
+        help: canReplaceVolumes(in: change)
+          ? "keep the current zone. To move the broker, or to restore a backup there, pass `--allow-zone-change \(list)`"
+          : "keep the current zone: this stack can't replace its volumes. Add a broker in the other zone, and move the partitions to it",
+        notes: [Diagnostic.Note("the previous render set the zone here", at: move.old.mark)]
+      )
+    }
+    if !refused.isEmpty { return .none }
+
+    let script = change.before.script
+    let restore = "`\(script) restore` lists the backups, and `restore TIME` restores one in the new zones"
+    // A broker with a blank volume gets its data from the others, so they must keep a majority of the quorum.
+    let voters = change.cluster.quorum.filter { ids.contains($0.id) }.count
+    let canReplicate = voters == 0 || voters == 1 && change.cluster.quorum.count > 2
+    let relocate =
+      "`\(script) relocate \(list)` launches \(ChangePlan.Group.name(of: ids)) with a blank volume in the new zone"
+    let steps =
+      canReplicate
+      ? [relocate + (moves.contains { $0.node.address != nil } ? Self.updatingAddresses : "")]
+      : ["\(restore). Newer records are lost"]
+    var rollout = RolloutSteps()
+    rollout.steps += steps
+    rollout.ends.append("`\(script) roll` applies any other changes")
+    rollout.relocatedBrokers = ids
+    diagnostics.warning(
+      .zoneChanged,
+      moves.count == 1
+        ? "broker \(first.node.id) moves from zone `\(first.old.text)` to `\(first.new.value)` without its data volume"
+        : "\(ChangePlan.Group.name(of: ids)) move to other zones without their data volumes",
+      at: first.new.mark ?? change.cluster.mark,
+      help: canReplicate
+        ? "run `\(script) relocate \(list)`, which replicates the data from the other brokers. If they are down too, \(restore)"
+        : "this move needs a backup, and loses newer records: \(restore)"
+          + (change.cluster.quorum.count > 2
+            ? ". To keep every record, move one controller or ZooKeeper node at a time" : "")
+    )
+    return rollout
+  }
+
+  private struct Move {
+    let node: ClusterNode
+    let old: (text: String, mark: SourceMark?)
+    let new: Sourced<String>
+  }
+
+  private static let updatingAddresses =
+    ". While it waits for the new instance, copy broker-ID/docker-compose.yml to /etc/kafka-node on each other broker in turn, "
+    + "and run `sudo systemctl restart kafka-node` there; writes may stall while each one restarts"
+
+  /// Whether the delivery can give a broker another volume.
+  ///
+  /// CloudFormation can't change a volume's zone, so the stack must accept the new volume's id as a parameter.
+  private func canReplaceVolumes(in change: ClusterChange) -> Bool {
+    change.cluster.launchForm != .cloudformation || change.cluster.launches.allSatisfy(\.canNameVolumes)
+  }
+
+  /// The Availability Zone of a node's existing data volume.
+  ///
+  /// If the previous render didn't record the zone, falls back on the previous `broker.rack`, which holds the zone's name.
+  private func zone(ofVolumeOf node: ClusterNode, in change: ClusterChange) -> (text: String, mark: SourceMark?)? {
+    if let zone = change.before.volumes.first(where: { $0.brokerID == node.id })?.zone { return zone }
+    let rack = change.pairs.first { $0.after.id == node.id }?.before.variable("KAFKA_BROKER_RACK")
+    return rack.map { ($0.text, $0.mark) }
+  }
+}
