@@ -132,7 +132,7 @@ def dependent_requests(call: Call, names: dict[str, list[str]], account: Account
         yield Request("cloudformation:ListStacks")
     if operation in ("CreateStack", "UpdateStack", "CreateChangeSet", "DeleteStack"):
         stack = account.stack(names["stack"][0])
-        for template in values("TemplateBody") + [*map(account.template, values("TemplateURL"))] + ([stack.template] if stack else []):
+        for template in values("TemplateBody") + [*map(account.template, values("TemplateURL"))] + ([stack.template] if stack and stack.template else []):
             yield from handlers.of_template(template, stack.name if stack else names["stack"][0], account)
     if operation == "CreateAutoScalingGroup":
         yield from account.requests("iam:CreateServiceLinkedRole", {}, {"iam:AWSServiceName": "autoscaling.amazonaws.com"})

@@ -156,7 +156,7 @@ discard_change_set() {
 }
 
 deploy() {
-  local last_event
+  local last_event earlier='' created
   if [ "$empty_stack" ]; then
     if [[ $empty_stack = ROLLBACK* ]]; then unprotect_stack; fi
     delete_stack || fail_with_event '' "could not be deleted"
@@ -167,11 +167,15 @@ deploy() {
   fi
   if [ "$change_set" ]; then
     last_event=$(stack_events | first)
+    if [ "$stack_change" = update ]; then earlier=$(stack_resources id type=AWS::EC2::Volume); fi
     execute_change_set "$change_set"
     change_set=''
     log "Waiting for CloudFormation to $stack_change the stack $STACK"
     while_watching aws cloudformation wait "stack-$stack_change-complete" --stack-name "$STACK" ||
       fail_with_event "${last_event%%[[:space:]]*}" failed
+    # Wait until EC2 lists the volumes that the stack has created; otherwise their brokers would get a second one.
+    created=$(stack_resources id type=AWS::EC2::Volume "id!=$earlier")
+    if [ "$created" ]; then wait_until are_listed volumes "$created"; fi
   fi
   aws cloudformation update-termination-protection --stack-name "$STACK" --enable-termination-protection > /dev/null
   # Update the data volumes directly, because the stack manages only the volumes that it created.

@@ -5,6 +5,7 @@
 verify_brokers() {
   local broker
   verify have_volumes_attached
+  check_unambiguous
   for broker in ${1-}; do verify runs_rendered_files "$broker"; done
 }
 
