@@ -4,6 +4,7 @@ extension Diagnostic {
   /// Scripts rely on ids, so never rename one or change its meaning.
   package enum ID: String, CaseIterable, Sendable {
     case aclOperation = "acl-operation"
+    case aclOverlap = "acl-overlap"
     case aclPrefix = "acl-prefix"
     case aclResource = "acl-resource"
     case addedNode = "added-node"
@@ -256,6 +257,7 @@ extension Diagnostic {
     case retentionLowered = "retention-lowered"
     case rootVolume = "root-volume"
     case secretsInUserData = "secrets-in-user-data"
+    case securedWithoutAlarms = "secured-without-alarms"
     case securityFixPending = "security-fix-pending"
     case securityGroupChanged = "security-group-changed"
     case serverIDChanged = "server-id-changed"

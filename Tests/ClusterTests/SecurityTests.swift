@@ -41,6 +41,20 @@ import Testing
     expect(profile("{users: {«\(name)»: [{topic: a}]}}"), gives: .error("user-name-taken"))
   }
 
+  @Test(arguments: [
+    ("{topic: «billing-», prefix: true}", "{topic: ‹billing-eu-›, prefix: true}"),
+    ("{group: «b», prefix: true}", "{group: ‹bills›, prefix: true}"),
+    ("{topic: «billing», prefix: true}", "{topic: ‹billing-eu.orders›}"),
+  ])
+  func `a prefix that matches another user's names gets a warning`(wide: String, narrow: String) {
+    expect(profile("{users: {billing-eu: [\(narrow)], billing: [\(wide)]}}"), gives: .warning("acl-overlap", notes: 1))
+  }
+
+  @Test(arguments: ["{topic: shop-, prefix: true}", "{topic: shop-orders}", "{group: shop-eu-, prefix: true}"])
+  func `a shared prefix, a single topic and another resource type are no overlap`(acl: String) {
+    expect(profile("{users: {report: [{topic: shop-, prefix: true}], shop: [\(acl)]}}"))
+  }
+
   @Test func `the CA cannot be both a parameter and a file`() {
     expect(profile("{authority_parameter: ‹/a›, authority_file: «/b»}"), gives: .error("two-authorities", notes: 1))
   }

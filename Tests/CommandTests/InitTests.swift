@@ -174,6 +174,21 @@ import Testing
     #expect(try scratch.tree("output").keys.filter { $0.hasSuffix("launch-template.json") }.count == 1)
   }
 
+  @Test(arguments: ["billing,billing-eu", "billing-eu,shop,billing"])
+  func `users whose prefixes overlap are rejected`(users: String) throws {
+    let outcome = try scratch.run(["init", "new", "--zones", "us-east-1a", "--users", users])
+    #expect(outcome.status == 64 && !scratch.exists("profiles/new.yaml"))
+    #expect(outcome.errors.contains("user `billing` could read and write the topics of `billing-eu`"))
+    #expect(try scratch.run(["init", "new", "--zones", "us-east-1a", "--users", "billing,billing_eu"]).status == 0)
+  }
+
+  @Test(arguments: [([], true), (["--email", "ops@example.com"], false)])
+  func `init and check point out a secured cluster without alarms`(options: [String], isNoted: Bool) throws {
+    for command in [["init", "new", "--zones", "us-east-1a", "--secure"] + options, ["check", "new"]] {
+      #expect(try scratch.run(command).errors.contains("no alarm fires if certificate renewal fails") == isNoted)
+    }
+  }
+
   @Test func `--asg reports all missing arguments at once`() throws {
     let outcome = try scratch.run(["init", "--asg"])
     #expect(outcome.status == 64)

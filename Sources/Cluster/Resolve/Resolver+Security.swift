@@ -30,6 +30,7 @@ extension Resolver {
     checkZooKeeper(asked, cluster.services)
     checkUserNames(asked, cluster.services, on: cluster.nodes)
     checkSlashes(asked)
+    PrefixOverlapRule().check(asked, into: &diagnostics)
     checkAuthority(asked, hasParameter: cluster.security?.parameter != nil)
   }
 

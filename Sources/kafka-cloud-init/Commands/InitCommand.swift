@@ -83,6 +83,7 @@ enum InitCommand {
     var found = Diagnostics()
     let resolved = Pipeline(profiles: [Pipeline.Document(Source(name: path, bytes: bytes))]).clusters(into: &found)
       .first
+    resolved?.suggestAlarms(into: &found)
     report(found.all, color: color)
     if found.hasErrors {
       writeErrors("\(path) was not written. It would have contained:\n\n\(String(decoding: bytes, as: UTF8.self))")

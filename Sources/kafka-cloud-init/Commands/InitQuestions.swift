@@ -142,6 +142,21 @@ struct InitQuestions {
     if let asked = invocation.value(of: .brokers), !profile.addresses.isEmpty, Int(asked) != profile.brokers {
       fail("`--address` lists \(profile.brokers), but `--brokers` is \(asked)", .brokers)
     }
+    if let overlap = Self.overlap(in: profile.users) {
+      findings.append(Diagnostic(.error, .usage, overlap.message, at: nil, help: overlap.help))
+    }
+  }
+
+  /// Finds a user whose prefix `NAME-` also matches the topics of another user.
+  private static func overlap(in users: [String]) -> (message: String, help: String)? {
+    for user in users {
+      guard let other = users.first(where: { $0.begins(with: "\(user)-") }) else { continue }
+      return (
+        "user `\(user)` could read and write the topics of `\(other)`, because their names begin with `\(user)-`",
+        "rename one of the users, for example `\(other)` to `\(other.putting("_", for: "-"))`"
+      )
+    }
+    return nil
   }
 
   private mutating func fail(_ message: String, _ option: Option, more: String = "") {
@@ -235,6 +250,7 @@ struct InitQuestions {
       host: "kafka.internal"
     )
     set(&profile)
+    if let overlap = Self.overlap(in: profile.users) { return "\(overlap.message); \(overlap.help)" }
     var found = Diagnostics()
     let document = Node.parse(Source(name: "", bytes: profile.yamlBytes), into: &found)
     _ = document.flatMap { Cluster.resolve($0, into: &found) }
