@@ -84,14 +84,38 @@ struct CATests {
       try() { cp "$1" /ec2/parameter; kafka-node authority 2>&1 | grep -o 'new CA'; kafka-node keys &> /dev/null
         openssl x509 -noout -checkend 0 -in /data/.certificates/ca.pem > /dev/null; grep -c BEGIN /data/.certificates/ca.pem; }
       new_authority > /planted; try /planted
-      # A key that isn't the certificate's would give new users passwords that somebody knows.
-      { sed '/END PRIVATE/q' /planted; sed -n '/BEGIN CERT/,/END CERT/p' /first; } > /mixed; try /mixed
+      sed 's/^/\\r/' /planted > /returns; try /returns
       { cat /first; sed -n '/BEGIN CERT/,/END CERT/p' /planted; echo SIGNATURE=$(base64 -w 0 /bin/true | head -c 96); } > /added; try /added
       for step in 1 2 3; do change_authority $step < /first > /next; try /next; mv /next /first; done
       cp /planted /ec2/parameter; kafka-node certificates &> /dev/null; diff <(openssl x509 -in /planted) <(openssl x509 -in /data/.certificates/ca.pem)
       """
     )
     #expect(run.output == "new CA\n1\nnew CA\n1\nnew CA\n1\n2\n2\n1\n")
+  }
+
+  /// A node that accepted any of these would derive the passwords of new users from a secret that the writer knows.
+  @Test(
+    "the parameter is rejected unless its writer has the pinned CA's private key",
+    arguments: [
+      "key; pinned", "key", "key; openssl req -x509 -new -key /key -subj /CN=test | openssl x509 -trustout; pinned",
+      // The last 65 bytes of a P-256 key in DER are its public key.
+      """
+      key > /dev/null
+      { openssl ec -in /key -outform DER | head -c -65; openssl ec -in /first -outform DER | tail -c 65; } | openssl pkey -inform DER
+      pinned
+      """,
+    ]
+  )
+  func withoutKey(parameter: String) throws {
+    let run = try node().run(
+      """
+      kafka-node keys &> /dev/null; cp /ec2/parameter /first
+      key() { openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 | tee /key; }; pinned() { openssl x509 -in /first; }
+      { \(parameter); echo PASSWORD_SECRET=AAAA; } > /ec2/parameter 2> /dev/null
+      kafka-node passwords; cat \(SecuredNode.passwords)
+      """
+    )
+    #expect(run.output.wholeMatch(of: /kafka-node: the CA could not sign a certificate.*\n/) != nil, "\(run.output)")
   }
 
   @Test func `a replacement node accepts only the pinned CA or its successor`() throws {
@@ -146,7 +170,8 @@ struct CATests {
       echo 'orders another' > /data/.users; passwords
       # A new CA signs, and passwords are derived from the previous CA's secret.
       rm /data/.users; key=$(sed '/CERT/,$d' /ec2/parameter)
-      { openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256; echo "PASSWORD_SECRET=$(base64 -w 0 <<< "$key")"; } > /ec2/parameter
+      openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=new -keyout - 2> /dev/null | cat > /ec2/parameter
+      echo "PASSWORD_SECRET=$(base64 -w 0 <<< "$key")" >> /ec2/parameter
       passwords
       """
     )

@@ -11,10 +11,14 @@ use_ca() {
   mkdir -m 700 "$work"
   trap 'rm -r "$work"' EXIT
   cd "$work"
-  print_ca | tr -d '\r' > authority.pem
+  # Normalize the text first, so that the checks below read the same bytes as everything after them.
+  print_ca | tr -d '\r\0' > authority.pem
   sed -n '/^-----BEGIN CERT/,/^-----END /p' authority.pem > ca.pem
-  # Check the private key even if nothing will be signed, because passwords may be derived from it.
   openssl pkey -noout -passin pass: -in authority.pem || fail "the CA has no private key in PEM format."
+  if is_defined check_pin; then check_pin; fi
+  # Only a signature proves that the writer had the CA's private key: an EC key file stores its public key, which anyone can copy.
+  # The proof is needed even if nothing else will be signed, because passwords are derived from the same text.
+  sign test 1 &> /dev/null || fail "the CA could not sign a certificate. Check its key, its expiry date and the clock: $(date -u)"
 }
 
 # Checks that this node can load the CA.
@@ -28,12 +32,9 @@ sign() {
   openssl req -new -sha256 -subj "/CN=$1" -key key > request
   printf '%s\n' basicConstraints=critical,CA:FALSE keyUsage=critical,digitalSignature subjectKeyIdentifier=hash \
     authorityKeyIdentifier=keyid "${@:3}" > extensions
-  if ! openssl x509 -req -sha256 -days "$2" -set_serial "0x$(tr -d - < /proc/sys/kernel/random/uuid)" \
-    -CA authority.pem -CAkey authority.pem -extfile extensions -in request > certificate ||
-    ! openssl verify -partial_chain -CAfile ca.pem certificate > /dev/null; then
-    fail "the CA could not sign a certificate. Check its expiry date and this node's clock: $(date -u)"
-  fi
-  cat key certificate
+  openssl x509 -req -sha256 -days "$2" -set_serial "0x$(tr -d - < /proc/sys/kernel/random/uuid)" \
+    -CA authority.pem -CAkey authority.pem -extfile extensions -in request > certificate &&
+    openssl verify -partial_chain -CAfile ca.pem certificate > /dev/null && cat key certificate
 }
 
 # Prints the expiry date of the last signed certificate or of the CA, whichever is earlier.
