@@ -65,10 +65,10 @@ struct BootScript {
   /// The steps are in boot order. A failing step blocks all later steps, so important steps come first.
   private static let parts: [Part] = [
     .functions("head", .main),
+    .functions("devices"),
     .functions("common"),
     .functions("main"),
     .functions("runner"),
-    .functions("devices"),
     .functions("docker"),
     .functions("imds") { $1.callsAWS || !$1.instanceMetadataPaths.isEmpty },
     .functions("aws") { $1.callsAWS },
@@ -134,6 +134,7 @@ struct BootScript {
     .functions("room"),
     .functions("status"),
     .functions("tool"),
+    .functions("tool-settings") { $1.isSecured },
   ]
 
   /// The files that stay in the user-data when all others move to the bundle.
@@ -189,7 +190,7 @@ struct BootScript {
         ? cluster.bundle == .fullWithMainSteps : cluster.waitsForBundle
     }
     func text(where isIncluded: (Part) -> Bool) -> String {
-      parts.filter(isIncluded).map(\.text).joined(separator: "\n")
+      Self.withoutUnusedCalls(parts.filter(isIncluded).map(\.text).joined(separator: "\n"), among: parts)
     }
     main = "\(Self.shebang)\(text { $0.destination == .main && !isBundled($0) })\nmain \"$@\"\n"
     let kept = text { $0.destination == .support && !isBundled($0) }
@@ -197,6 +198,22 @@ struct BootScript {
     support = Self.stripped(kept)
     bundled = Self.stripped(moved)
     source = Self.shebang + kept + (moved.isEmpty ? "" : "\n# Nodes get the rest from \(NodeBundle.path).\n\n\(moved)")
+  }
+
+  /// `support` without indentation, for user-data that embeds it as gzip.
+  ///
+  /// Only secured clusters have code whose indentation matters (Python), and their user-data is too large for that form.
+  var packedSupport: [UInt8] {
+    let lines = support.split(at: "\n").map { $0.utf8.drop { $0 == UInt8(ascii: " ") } }
+    return gzip(lines.flatMap { Array($0) + [UInt8(ascii: "\n")] })
+  }
+
+  /// Removes each line `if is_defined NAME; then …; fi` whose function NAME none of `parts` defines.
+  private static func withoutUnusedCalls(_ source: String, among parts: [Part]) -> String {
+    source.split(at: "\n", omittingEmptySubsequences: false).filter { line in
+      guard let call = line.rest(after: "  if is_defined "), call.ends(with: "; fi") else { return true }
+      return parts.contains { $0.text.includes("\(call.before(";"))() {") }
+    }.joined(separator: "\n")
   }
 
   /// Removes comments and blank lines, as `grep -Ev '^ *(#|$)'` does.

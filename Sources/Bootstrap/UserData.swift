@@ -77,7 +77,7 @@ package struct UserDataBuilder: Sendable {
     let support: Node =
       isCompressed
       ? file.item
-      : ["path": .string(file.path), "encoding": "gz+b64", "content": .string(base64(gzip(Array(file.content.utf8))))]
+      : ["path": .string(file.path), "encoding": "gz+b64", "content": .string(base64(script.packedSupport))]
     commonFiles =
       acls.filter { !$0.isBundled }.map(\.item) + [main] + SystemFiles.all(of: cluster).map(\.item) + [support]
   }

@@ -158,6 +158,9 @@ static const struct part steps[] = {
     {"tool", (const char[]){
 #embed "../Bootstrap/Steps/tool.sh" suffix(, 0)
     }},
+    {"tool-settings", (const char[]){
+#embed "../Bootstrap/Steps/tool-settings.sh" suffix(, 0)
+    }},
     {"topics", (const char[]){
 #embed "../Bootstrap/Steps/topics.sh" suffix(, 0)
     }},

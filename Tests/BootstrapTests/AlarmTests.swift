@@ -12,6 +12,7 @@ struct AlarmTests {
     let machine = try Machine(profile: Machine.delivered + "\nalarms: {email: ops@example.com}\n")
     try machine.connect()
     try machine.write("eu-west-1", to: "/metadata/placement/region")
+    try machine.write("i-1", to: "/metadata/instance-id")
     try machine.write("", to: "/ec2/volumes")
     return machine
   }
@@ -56,6 +57,14 @@ struct AlarmTests {
         DiskUsed,Unit=Percent,Value=N,Dimensions=[{Name=Broker,Value=1}]
 
         """,
+      "\(run.output)"
+    )
+  }
+
+  @Test func `a copy of a broker's instance reports nothing`() throws {
+    let run = try machine().run("echo i-0 > /etc/kafka-node/claimed-by; kafka-node report; ls /ec2/calls")
+    #expect(
+      run.output.hasPrefix("kafka-node: this instance is a copy of i-0, so its data may be stale. Terminate it.\nls: "),
       "\(run.output)"
     )
   }

@@ -45,7 +45,9 @@ struct BootTests {
         kafka-node: checkout
         0
         \(compose) zookeeper broker
-        \(compose)
+        \(compose) zookeeper
+        \(compose) broker
+        \(compose) kafka-manager
 
         """
     )

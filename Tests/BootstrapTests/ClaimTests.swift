@@ -28,6 +28,49 @@ struct ClaimTests {
     #expect(try machine.run("rm -r /ec2; kafka-node claim").status == 0)
   }
 
+  @Test(
+    "a copy of a broker's instance starts nothing and attaches nothing",
+    arguments: [
+      "vol-7 eu-west-1a in-use i-0 /dev/sdf 1", "vol-7 eu-west-1a available None None 1",
+      "vol-7 eu-west-1a in-use i-1 /dev/sdg 1",
+    ]
+  )
+  func copy(original: String) throws {
+    let machine = try machine(original)
+    try machine.attach(Machine.makeOurs)
+    try machine.replace("pgrep", by: "exit 1")
+    let run = try machine.run(
+      """
+      printf i-0 > /metadata/instance-id; kafka-node claim; \(Self.beforeDocker) > /dev/null; echo original $?
+      printf i-1 > /metadata/instance-id; kafka-node claim; \(Self.beforeDocker) &> /dev/null; echo copy $?; ls /ec2/attached
+      """
+    )
+    #expect(
+      run.output.hasPrefix("original 0\nkafka-node: this instance is a copy of i-0, so its data may be stale."),
+      "\(run.output)"
+    )
+    #expect(run.output.contains("Terminate it.\ncopy 1\nls: "), "\(run.output)")
+  }
+
+  @Test func `a copy of a broker's instance becomes the broker if it has the tagged volume`() throws {
+    let machine = try machine("vol-1 eu-west-1a in-use i-1 /dev/sdf 1")
+    try machine.attach(Machine.makeOurs)
+    try machine.write("i-0\n", to: "/etc/kafka-node/claimed-by")
+    let run = try machine.run("kafka-node claim && \(Self.beforeDocker) && rm -r /ec2 && kafka-node claim")
+    #expect(run.status == 0, "\(run.output)")
+  }
+
+  @Test func `a reboot needs neither the metadata service nor the EC2 API`() throws {
+    let machine = try machine("vol-1 eu-west-1a in-use i-1 /dev/sdf 1")
+    try machine.attach(Machine.makeOurs)
+    let run = try machine.run("kafka-node claim && rm -r /ec2 /metadata && \(Self.beforeDocker) && kafka-node claim")
+    #expect(run.status == 0, "\(run.output)")
+  }
+
+  /// Runs the commands that systemd runs before it starts Docker.
+  private static let beforeDocker =
+    "sed -n 's/^ExecStartPre=//p' /etc/systemd/system/docker.service.d/kafka-node.conf | sh -e"
+
   @Test func `a volume that is already attached is not attached again`() throws {
     let run = try machine("vol-1 eu-west-1a in-use i-1 /dev/sdf 1").run(
       "kafka-node claim; echo status $?; ls /ec2/attached"
@@ -45,9 +88,9 @@ struct ClaimTests {
   func others(volume: String) throws {
     let run = try machine(volume).run("kafka-node claim; echo status $?; ls /ec2/attached")
     #expect(
-      run.output.contains("kafka-node: no data volume is available in eu-west-1a. Found (broker, volume, zone, state, ")
+      run.output.contains("kafka-node: no data volume is available in eu-west-1a. Found: ")
     )
-    #expect(run.output.contains("vol-1\t") == !volume.hasSuffix("id"))
+    #expect(run.output.contains("vol-1 (broker 1, eu-west-1") == !volume.hasSuffix("id"))
     #expect(run.output.contains("status 1\nls: "), "\(run.output)")
   }
 
@@ -55,9 +98,12 @@ struct ClaimTests {
     let volumes = ["vol-1 eu-west-1a available None None 1", "vol-2 eu-west-1a available None None 1"]
     let run = try machine(volumes[0], volumes[1]).run("kafka-node claim; ls /ec2/attached")
     #expect(
-      run.output.hasPrefix("kafka-node: broker 1 has several volumes. Remove the tag kafka-broker-id from the wrong")
+      run.output.hasPrefix(
+        "kafka-node: broker 1 has several volumes. Found: vol-1 (broker 1, eu-west-1a, available) vol-2 (broker 1, "
+          + "eu-west-1a, available). Remove the tag kafka-broker-id from the wrong ones.\nls: "
+      ),
+      "\(run.output)"
     )
-    #expect(run.output.contains("ls: "))
     let other = try machine(volumes[0], volumes[1], "vol-3 eu-west-1a available None None 3", identity: "volume")
     #expect(try other.run("kafka-node claim; cat /ec2/attached").output.hasSuffix("vol-3 i-1\n"))
   }
@@ -228,7 +274,9 @@ struct ClaimTests {
     try machine.connect()
     try machine.write("eu-west-1", to: "/metadata/placement/region")
     try machine.write("i-1", to: "/metadata/instance-id")
-    try machine.write("10.0.0.9\n", to: "/etc/kafka-node/route53")
+    try machine.write("10.0.0.9", to: "/metadata/local-ipv4")
+    // The marker has another instance's address if this instance was launched from an AMI of a broker.
+    try machine.write("10.0.0.8\n", to: "/etc/kafka-node/route53")
     try machine.replace(
       "aws",
       by: "case $2 in list*) echo Z1 ;; describe-instances) cat /state ;; *) tr -d '\\n' <<< \"$*\" >> /records ;; esac"

@@ -50,7 +50,7 @@ struct StatusTests {
     arguments: [
       (
         "mount -o remount,size=1m /data; head -c 1000k /dev/zero > /data/topic",
-        "/ or /data is full. Enlarge the volume."
+        "/data is full. Enlarge the volume."
       ),
       (
         "printf 'broker Up 2 minutes\\nzookeeper Exited (1) 2 minutes ago\\nown Up 1 minute\\n' > /containers",
@@ -107,6 +107,17 @@ struct StatusTests {
         "Java cannot allocate a heap of 16384 MB"
       ),
       (
+        "Out of memory: Killed process 2201 (java) total-vm:5210340kB", "Linux killed a Java process for lack of memory"
+      ),
+      ("java.lang.OutOfMemoryError: Java heap space", "A Java process ran out of heap"),
+      ("Error response from daemon: manifest for a:1 not found: manifest unknown", "An image does not exist"),
+      ("Error response from daemon: no matching manifest for linux/arm64/v8", "An image is not built for"),
+      ("Error response from daemon: pull access denied for a", "An image is private"),
+      (
+        "Error response from daemon: Get \"https://ghcr.io/v2/\": context deadline exceeded",
+        "The registry ghcr.io cannot be reached"
+      ),
+      (
         "toomanyrequests: You have reached your pull rate limit.",
         "The registry's pull rate limit"
       ),
@@ -136,6 +147,19 @@ struct StatusTests {
     #expect(run.status == 1)
     #expect(run.output.contains("sees brokers: none\n"), "\(run.output)")
     #expect(run.output.contains("no volume is attached") || fault.contains("journalctl"), "\(run.output)")
+  }
+
+  @Test("status before a claim reports only what the node waits for", arguments: ["touch /docker-waits", ":"])
+  func unclaimed(docker: String) throws {
+    let run = try Machine(profile: Machine.delivered + "\nidentity: volume\n").run(
+      """
+      \(docker); rm /brokers; mkdir -p /run/kafka-node/steps; echo 'failed: no volume' > /run/kafka-node/steps/claim
+      kafka-node status
+      """
+    )
+    #expect(run.output.hasPrefix("broker none of "), "\(run.output)")
+    #expect(run.output.contains("none\nstep claim failed: no volume\n/data is not mounted yet.\n"), "\(run.output)")
+    #expect(run.status == 1 && !run.output.contains(/unbound|Docker is not running/), "\(run.output)")
   }
 
   @Test func `a broker that does not respond is not listed`() throws {

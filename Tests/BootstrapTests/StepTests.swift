@@ -89,6 +89,39 @@ struct StepTests {
     #expect(document.contains("COMPOSE_FILE='/opt/kafka-node/cp-all-in-one/docker-compose.yml'\n"))
   }
 
+  @Test func `a missing image is reported with its service, and does not block the other services`() throws {
+    let machine = try Machine(profile: Machine.plain.replacing("broker]", with: "broker, schema-registry, rest-proxy]"))
+    let run = try machine.run(
+      "echo schema-registry > /no-image; kafka-node services |& tail -n 1; tail -n 1 /calls | grep -o '[a-z-]*$'"
+    )
+    #expect(
+      run.output
+        == "kafka-node: could not start schema-registry (Error response from daemon: manifest unknown)\nrest-proxy\n"
+    )
+  }
+
+  @Test(arguments: [
+    ("137", "container broker is not up: Restarting (137) 2 seconds ago. Probably out of memory"), ("1", "Check that"),
+  ])
+  func `verify reports a broker that runs out of memory`(status: String, advice: String) throws {
+    let run = try Machine().run(
+      "rm /brokers; echo 'broker Restarting (\(status)) 2 seconds ago' > /containers; kafka-node verify"
+    )
+    #expect(run.output.contains("this broker is not registered with the cluster. \(advice)"), "\(run.output)")
+  }
+
+  @Test func `the retry loop fails when it is killed, so that systemd restarts it`() throws {
+    let machine = try Machine(["STEPS": "verify"])
+    let run = try machine.run(
+      """
+      rm /brokers; kafka-node service &> /log &
+      until grep -qs failed /log; do sleep 1; done
+      kill $!; wait $!; echo $?; grep ^Restart= /etc/systemd/system/kafka-node-boot.service
+      """
+    )
+    #expect(run.output == "1\nRestart=on-failure\n")
+  }
+
   @Test func `the cluster is registered once Kafka Manager is ready`() throws {
     let machine = try Machine(profile: Machine.complete)
     try machine.connect()

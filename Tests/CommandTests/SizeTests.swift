@@ -104,11 +104,11 @@ import Testing
 
   /// The margin leaves space for longer zone and host names.
   @Test(arguments: ["dev", "prod", "kraft-dev", "kraft-prod"])
-  func `the shipped profiles fit as plain text with 400 bytes to spare`(profile: String) throws {
+  func `the shipped profiles fit as plain text with 450 bytes to spare`(profile: String) throws {
     let scratch = try Scratch()
     #expect(try scratch.run(["render", profile]).status == 0)
     for name in try scratch.names("output/\(profile)") where name.hasPrefix("broker-") {
-      #expect(try scratch.data("output/\(profile)/\(name)/user-data.yaml").count <= 16_384 - 400)
+      #expect(try scratch.data("output/\(profile)/\(name)/user-data.yaml").count <= 16_384 - 450)
     }
   }
 }

@@ -5,6 +5,7 @@ step_alarms() { systemctl enable --now kafka-alarms.timer; }
 # Sends the metrics. A broker that does not respond is reported as down, without partition counts.
 step_report() {
   local partitions used up=1 broker="Dimensions=[{Name=Broker,Value=$BROKER_ID}]"
+  if is_defined check_claim; then check_claim; fi
   use_aws
   partitions=$(count_partitions) || { partitions='' up=0; }
   if is_defined certificate_metric; then partitions+=$(certificate_metric); fi

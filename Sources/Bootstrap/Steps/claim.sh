@@ -3,19 +3,23 @@
 # because EC2 rejects the second attachment.
 step_claim() {
   local instance zone all volumes own broker volume others disk
+  [ -s $CLAIMED_BY ] || instance_metadata instance-id > $CLAIMED_BY
   # After a reboot the volume is still attached.
   disk=$(find_by_uuid)
-  if [ "$disk" ]; then return; fi
+  if [ "$disk" ] && ! is_copy; then return; fi
   use_aws
   instance=$(instance_metadata instance-id)
   zone=$(instance_metadata placement/availability-zone)
   all=$(list_volumes)
   volumes=$(one_per_broker "$all")
   own=$(awk -v instance="$instance" '$5 == instance {print; exit}' <<< "$volumes")
-  if [ -z "$own" ]; then
+  if [ "$disk" ]; then
+    # A copy becomes the broker only if its disk is the volume that is tagged for the broker.
+    [ "$own" ] || fail_as_copy
+    is_volume "$disk" "$(cut -f 2 <<< "$own")" || fail_as_copy
+  elif [ -z "$own" ]; then
     own=$(awk -v zone="$zone" '$3 == zone && $4 == "available" {print; exit}' <<< "$volumes")
-    [ "$own" ] || fail "no data volume is available in $zone. Found (broker, volume, zone, state, instance):" \
-      "$(cut -f 1-5 <<< "${volumes:-none}" | paste -sd ,)"
+    [ "$own" ] || fail_without_volume
     aws ec2 attach-volume --device "$DEVICE" --instance-id "$instance" --volume-id "$(cut -f 2 <<< "$own")"
   fi
   read -r broker volume _ <<< "$own"
@@ -28,7 +32,37 @@ step_claim() {
     fail "volume $volume is blank, and broker $broker also has $others." \
       "To use the other volume, run on your workstation: ./cluster.sh launch"
   fi
+  echo "$instance" > $CLAIMED_BY
 }
+
+# This file holds the id of the instance that claimed the volume. An AMI of a broker includes it, with the broker's settings and a
+# copy of its data. An instance keeps its id when it is stopped or rebooted (EC2 user guide, "Amazon EC2 instance state changes"),
+# and a replacement has a new root volume.
+CLAIMED_BY=/etc/kafka-node/claimed-by
+
+# True if this instance has an id that is not in that file. False if the metadata service doesn't respond, so that a reboot does not
+# depend on it. A copy can't change a DNS record without that service either.
+is_copy() { instance_metadata instance-id | grep -qsvxFf $CLAIMED_BY; }
+
+# Keeps a copy from reporting metrics and from starting Docker, which restarts the containers before any boot step has run.
+check_claim() { ! is_copy || fail_as_copy; }
+
+fail_as_copy() { fail "this instance is a copy of $(< $CLAIMED_BY), so its data may be stale. Terminate it."; }
+
+# Reports why no volume can be claimed.
+fail_without_volume() {
+  local found
+  found=$(awk 'NF {print $2 " (broker " $1 ", " $3 ", " ($5 == "None" ? $4 : "attached to " $5) ")"}' <<< "$all" | xargs)
+  # Look for a broker in this zone whose volumes one_per_broker has all dropped.
+  broker=$(awk -v zone="$zone" -v kept=" $(cut -f 1 <<< "$volumes" | xargs) " \
+    '$3 == zone && !index(kept, " " $1 " ") {print $1; exit}' <<< "$all")
+  [ -z "$broker" ] || fail "broker $broker has several volumes. Found: $found. Remove the tag kafka-broker-id from the wrong ones."
+  fail "no data volume is available in $zone. Found: ${found:-none}." \
+    "Wait for the old instance to terminate, launch in the volume's zone, or correct the volume's tags."
+}
+
+# is_volume DISK VOLUME: fails if the disk's serial number is that of another volume. Xen disks have no serial number.
+is_volume() { [ "$(volume_serial "$1" || echo "${2/-/}")" = "${2/-/}" ]; }
 
 # Waits for an attached volume to appear, and sets `disk` to its device. An attachment can get stuck, so rescan the PCI bus while
 # waiting (as volume.rb in AWS ParallelCluster does). After 90 seconds, detach the volume so that the next attempt can attach it
@@ -39,7 +73,7 @@ wait_for_disk() {
     disk=$(lsblk -dnpo NAME,SERIAL | awk -v serial="${1/-/}" '$2 == serial {print $1}')
     # On Xen instances, disks have no serial number, so look the disk up by its device name.
     disk=${disk:-$(find_by_name 2> /dev/null || true)}
-    if [ "$disk" ] && [ "$(volume_serial "$disk" || echo "${1/-/}")" = "${1/-/}" ]; then return; fi
+    if [ "$disk" ] && is_volume "$disk" "$1"; then return; fi
     if ((attempt % 15 == 0)); then tee /sys/bus/pci/rescan <<< 1 > /dev/null || true; fi
     sleep 2
   done
@@ -69,6 +103,5 @@ one_per_broker() {
   # Volumes left by a deleted stack have the same tags as the current volumes. The instance tag kafka-volumes lists the current
   # ones.
   own=$(instance_tag kafka-volumes) || exit
-  [ "$own" ] || echo "kafka-node: broker $several has several volumes. Remove the tag kafka-broker-id from the wrong ones." >&2
   awk -v several=" $several " -v own="$own" '!index(several, " " $1 " ") || index(own, $2)' <<< "$1"
 }

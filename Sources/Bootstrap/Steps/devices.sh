@@ -37,6 +37,7 @@ volume_serial() { lsblk -dno SERIAL "$1" | grep -o 'vol[0-9a-f]*'; }
 check_disks_readable() {
   local disk
   lsblk -dnpo NAME -I 259,202 | while read -r disk; do
+    # If the read fails, the pattern is only `*`, which matches any UUID.
     [[ ${VOLUME_UUID//-/} != $(od -An -j32 -N16 -tx1 "$disk" | tr -d ' ')* ]] ||
       fail "$disk is unreadable and may be this broker's volume. Repair or detach it."
   done

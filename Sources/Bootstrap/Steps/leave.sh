@@ -7,7 +7,8 @@ step_leave() {
   use_aws
   [ "$(aws ec2 describe-instances --instance-ids "$(instance_metadata instance-id)" --output text \
     --query 'Reservations[].Instances[].State.Name')" = shutting-down ] || return 0
-  address=$(< $marker)
+  # Don't read the address from the marker: an instance launched from an AMI of a broker would delete that broker's DNS record.
+  address=$(instance_metadata local-ipv4)
   rm $marker
   change_dns_record DELETE "$address"
 }

@@ -15,6 +15,8 @@ main() {
       # scope name prevents a second loop from starting.
       systemd-run --scope -u kafka-room sh -c "while sleep 60; do $0 room; done" &> /dev/null &
       rm -rf "$STATES"
+      # systemd counts SIGTERM as a successful exit, and would not restart the loop (systemd.service(5), Restart=).
+      trap 'exit 1' TERM
       until run_steps; do sleep 30; done
       ;;
     stop)

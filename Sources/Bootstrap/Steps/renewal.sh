@@ -73,6 +73,7 @@ certificate_metric() {
 # Prints the lines about certificates in the output of `kafka-node status`.
 describe_certificates() {
   local days
+  [ -e "$KEYS/ca.pem" ] || return 0
   days=$(days_left)
   if ((${days:-1} < 1)); then
     echo "the containers' certificates have expired. Run: sudo systemctl restart kafka-node"

@@ -12,7 +12,9 @@ run_steps() {
     # Reload the settings, because the step `claim` can change them, including the list of steps.
     . /etc/kafka-node/node.env
     if ! has_word "$STEPS" "$step" || { is_done verify && is_done "$step"; }; then continue; fi
-    run_step "$step" || { result=1 && has_word "${OPTIONAL_STEPS-}" "$step"; } || break
+    if run_step "$step"; then continue; fi
+    result=1
+    has_word "${OPTIONAL_STEPS-}" "$step" || break
   done
   return $result
 }

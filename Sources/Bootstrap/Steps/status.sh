@@ -19,25 +19,29 @@ show_status() {
 to_json() { sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g' | sed -E "$1" | paste -sd ,; }
 
 describe_node() {
-  echo "broker $BROKER_ID of $CLUSTER sees brokers: ${brokers:-none}"
+  echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${brokers:-none}"
   echo "${problems:-healthy}"
   if is_defined describe_certificates; then describe_certificates; fi
   df -h / "$MOUNT"
   list_steps
-  (docker_runs; docker ps -a; docker logs -n 99 broker |& grep -v $'^\tat ' | tail -n 9)
+  (docker_runs 2> /dev/null; docker ps -a; docker logs -n 99 broker |& grep -v $'^\tat ' | tail -n 9)
   journalctl -b -t kafka-node -n 20
 }
 
 find_problems() {
   local address name
   list_steps | sed -n 's/^\([^:]*\):failed/step \1 failed/p'
+  for name in / "$MOUNT"; do
+    # Docker waits for the data volume, and with `identity: volume` the node has no host name until then.
+    mountpoint -q "$name" || { echo "$name is not mounted yet." && return; }
+    ! df "$name" | grep -qE ' (9.|100)% ' || echo "$name is full. Enlarge the volume."
+  done
   docker_runs
   # Check that the host name resolves to this instance, not to the previous one. Skip public addresses, which do not appear on the
   # instance's network interfaces.
   read -r address _ < <(getent ahostsv4 "$NAME") || true
   [[ ! ${address:-10.} =~ ^(10|172|192)[.] || $(ip -o address) = *" $address/"* ]] ||
     echo "$NAME resolves to ${address:-nothing}, not this instance."
-  ! df / "$MOUNT" | grep -qE ' (9.|100)% ' || echo "/ or $MOUNT is full. Enlarge the volume."
   sed -n 's/.*container_name: //p' "$COMPOSE_FILE" | while read -r name; do check_container "$name"; done
   $up || { echo "this broker is not registered with the cluster." && return; }
   { topics --describe | count_under_replicated || echo "partitions are unknown"; } |
@@ -51,6 +55,8 @@ check_container() {
   status=$(docker ps -a -f "name=^$1$" --format '{{.Status}}')
   case "$status $(docker inspect -f '{{.RestartCount}} {{.HostConfig.RestartPolicy.Name}}' "$1" 2> /dev/null)" in
     *Paused* | Up*second*' '[1-9]*) ;;
+    # Status 137 is SIGKILL. Docker doesn't restart a container that it has killed itself, so the kernel probably did.
+    'Restarting (137)'*) status+='. Probably out of memory: use a smaller heap or a larger instance.type.' ;;
     Up* | 'Exited (0)'*no | 'Exited (0)'*on-failure) return ;;
   esac
   echo "container $1 is not up: ${status:-missing}"

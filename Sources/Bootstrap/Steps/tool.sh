@@ -2,19 +2,18 @@
 # Implements `kafka-node tool NAME ...`. It adds the broker's address and the client settings to the tool's arguments, unless the
 # arguments already name a server.
 run_tool() {
-  local servers=--bootstrap-server config=--command-config words=1
+  local servers=--bootstrap-server words=1
   case ${1-} in
-    kafka-acls | kafka-broker-* | kafka-configs | kafka-*-groups | kafka-*-records | kafka-features | kafka-log-dirs | \
-      kafka-*-quorum | kafka-*-partitions | kafka-topics) ;;
+    kafka-acls | kafka-broker-* | kafka-configs | kafka-*-groups | kafka-*-records | kafka-features | kafka-log-dirs) ;;
+    kafka-*-quorum | kafka-*-partitions | kafka-topics | kafka-console-consumer | kafka-leader-election) ;;
+    kafka-console-producer) servers=${PRODUCER_OPTION-$servers} ;;
     # kafka-cluster expects its subcommand before any options.
-    kafka-cluster) config=--config words=2 ;;
-    kafka-console-consumer) config=--consumer.config ;;
-    kafka-console-producer) config=--producer.config servers=${PRODUCER_OPTION-$servers} ;;
-    kafka-leader-election) config=--admin.config ;;
+    kafka-cluster) words=2 ;;
     *) servers='' ;;
   esac
+  if is_defined name_settings_option; then name_settings_option "${1-}"; fi
   if [ "$servers" ] && [[ ! $* =~ --(bootstrap-|zookeeper)|producer.*--broker-list ]]; then
-    set -- "${@:1:words}" $servers ${BOOTSTRAP/--command-config/$config} "${@:words + 1}"
+    set -- "${@:1:words}" $servers $BOOTSTRAP "${@:words + 1}"
   fi
   tool "$@"
 }
