@@ -57,28 +57,44 @@ is_healthy() {
   return 1
 }
 
-# Prints the boot errors of new instances, once each. Reads the serial console, which needs no SSM agent or network.
+# Prints the boot errors of new instances, once each.
 report_boot_errors() {
-  local text
-  instances broker,id,launched state=running | while read -r broker instance launched; do
-    if (($(hours_since "$launched") > 1)); then continue; fi
-    # Try --latest first. It returns live output, but only on Nitro instances (EC2 user guide, "Instance console output").
-    text=$(aws ec2 get-console-output --instance-id "$instance" --latest --query Output 2> /dev/null ||
-      aws ec2 get-console-output --instance-id "$instance" --query Output 2>&1) ||
-      log_once "Note: cannot read boot errors from the console $(grep -o '([A-Za-z.]*)' <<< "$text" | first)"
-    text=$(tr -d '\r' <<< "$text" | LC_ALL=C sed -n 's/.*kafka-node: \(step [^ ]* failed: \)/\1/p' | tail -n 1)
+  local broker instance text
+  instances broker,id state=running | while read -r broker instance; do
+    is_new "$instance" || continue
+    text=$(print_boot_error "$instance")
     if [ "$text" ]; then log_once "Broker ${broker/None/without an ID} ($instance) is retrying: $text"; fi
   done
 #if has-groups
-  local group
+  report_launch_errors
+#endif
+  stuck_volume_advice "$BROKERS" | while read -r text; do log_once "$text"; done
+}
+
+# Whether the instance was launched or started less than two hours ago.
+is_new() { (($(hours_since "$(instances launched "id=$1")") < 2)); }
+
+# Prints the last error of a boot step from the instance's serial console, which needs no SSM agent or network.
+print_boot_error() {
+  local text
+  # Try --latest first. It returns live output, but only on Nitro instances (EC2 user guide, "Instance console output").
+  text=$(aws ec2 get-console-output --instance-id "$1" --latest --query Output 2> /dev/null ||
+    aws ec2 get-console-output --instance-id "$1" --query Output 2>&1) ||
+    log_once "Note: cannot read boot errors from the console $(grep -o '([A-Za-z.]*)' <<< "$text" | first)"
+  tr -d '\r' <<< "$text" | LC_ALL=C sed -n 's/.*kafka-node: \(step [^ ]* failed: \)/\1/p' | tail -n 1
+}
+#if has-groups
+
+# Prints why the Auto Scaling groups of the brokers that have no instance could not launch one.
+report_launch_errors() {
+  local group text
   for group in $(nodes directory "broker=$(missing_brokers)" | uniq); do
     text=$(aws autoscaling describe-scaling-activities --auto-scaling-group-name "$CLUSTER-$group" --no-paginate \
       --query "Activities[:1] | [?StatusCode=='Failed' || StatusCode=='Cancelled'].[StatusMessage]" 2> /dev/null) || continue
     if [ "$text" ]; then log_once "Auto Scaling group $CLUSTER-$group cannot launch an instance: $text"; fi
   done
-#endif
-  stuck_volume_advice "$BROKERS" | while read -r text; do log_once "$text"; done
 }
+#endif
 
 # Prints how to detach a stuck volume. On a failed host it can stay attached for hours (EC2 user guide, "Delayed instance termination").
 stuck_volume_advice() {

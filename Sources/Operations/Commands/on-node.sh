@@ -74,7 +74,7 @@ report_status() {
   if [[ " $registered " = *" $1 "* ]]; then
     echo "up, sees $registered, ${certificates}volume $(volume_usage)"
   else
-    echo "not up, volume $(volume_usage), $(journalctl -b -t kafka-node -n 1 -o cat)"
+    echo "not up, volume $(volume_usage), $(describe_boot)"
   fi
   if [ "$problems" ]; then echo "$problems"; fi
   if [ "$problems" ] || [[ " $registered " != *" $1 "* ]]; then
@@ -84,22 +84,54 @@ report_status() {
   fi
 }
 
+# Prints how far the boot is: the step that runs for the first time, or else the last message.
+describe_boot() {
+  local step
+  step=$(grep -lsx running /run/kafka-node/steps/* | grep -v '[.]log$')
+  if [ ! -e /etc/kafka-node/node.env ]; then
+    echo "still booting"
+  elif [ "$step" ]; then
+    echo "still booting, at the step ${step##*/}"
+  else
+    journalctl -b -t kafka-node -n 1 -o cat
+  fi
+}
+
 # Explains well-known errors in the recent logs.
 find_causes() {
   local messages heap
   messages=$(
-    for container in $(docker ps -a --format '{{.Names}}'); do docker logs --since 5m -n 500 "$container" 2>&1; done
+    # Docker commands would hang while Docker waits for the data volume.
+    if systemctl -q is-active docker; then
+      for container in $(docker ps -a --format '{{.Names}}'); do docker logs --since 5m -n 500 "$container" 2>&1; done
+    fi
     journalctl -b -t kafka-node -n 20 -o cat
+    # Docker resets OOMKilled when it restarts a container, but the kernel's message stays (mm/oom_kill.c).
+    journalctl -k --since -10min -o cat
   )
   sed -nE "
     s/.*UnknownHostException: ([^ :]+).*/\1 does not resolve. Create its DNS record./p
     s/.*Recovering unflushed.*/Kafka is recovering its logs after an unclean shutdown. Wait, and do not restart other brokers./p
     s/.*No space left on device.*/No space left on a volume. Enlarge it./p
-    s/.*toomanyrequests.*/The registry's pull rate limit was reached. Wait, or run sudo docker login on the node./p
+    s/.*Killed process [0-9]+ \(java\).*/Linux killed a Java process for lack of memory. Set a smaller heap or a larger instance.type, render, and run roll./p
+    s/.*OutOfMemoryError: (Java heap|GC overhead).*/A Java process ran out of heap. Set a larger heap, render, and run roll./p
   " <<< "$messages" | sort -u
+  { echo "$messages" && grep -hs '^failed: ' /run/kafka-node/steps/*; } | explain_pull_errors | sort -u
   heap=$(sed -n 's/.*failed to map \([0-9]*\) bytes.*/\1/p' <<< "$messages" | tail -n 1)
   if [ "$heap" ]; then
     echo "Java cannot allocate a heap of $((heap >> 20)) MB on an instance with $(awk '/^MemTotal/ {print int($2 / 1024)}' /proc/meminfo) MB." \
       "Use a smaller heap or a larger instance.type."
   fi
+}
+
+# Explains the errors with which Docker fails to pull an image.
+explain_pull_errors() {
+  sed -nE "
+    s/.*toomanyrequests.*/The registry's pull rate limit was reached. Wait, or run sudo docker login on the node./p
+    /^(failed: |kafka-node: )|Error response from daemon/!d
+    s/.*(manifest unknown|manifest for .* not found|resolve reference .* not found).*/An image does not exist. Correct it in the profile, render, and run roll./p
+    s/.*no matching manifest.*/An image is not built for this instance's architecture. Correct it in the profile, render, and run roll./p
+    s/.*(pull access denied|no basic auth|unauthorized|denied: ).*/An image is private or does not exist. Correct it in the profile, or run sudo docker login on the node./p
+    s/.*https:..([^\/]+)\/v2\/.*(imeout|deadline|no such host|refused|unreachable).*/The registry \1 cannot be reached. Check the node's outbound internet access./p
+  "
 }

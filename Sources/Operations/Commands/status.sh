@@ -2,7 +2,7 @@
 ## status
 ##   Print one line for each broker, any problems and what to do about them, and the age of the newest backup.
 run_status() {
-  local broker running instance problems=''
+  local broker running instance suspended group problems=''
   load_resources
   if [ "$(instances id stopped=yes)" ]; then instances broker,id,state && check_not_stopped; fi
   running=$(instances id state=running "broker=$BROKERS")
@@ -16,11 +16,16 @@ run_status() {
   wait
   for broker in $BROKERS; do print_broker "$broker" || problems=yes; done
 #if volume-identity
-  if [ "$(instances id broker=None)" ]; then
-    instances id,zone,state broker=None | print_rows '%s in %s is %s, and has not attached a data volume yet'
-    report_boot_errors
-  fi
+  print_unclaimed_instances
 #endif
+#if has-groups
+  report_launch_errors
+#endif
+  suspended=$(suspended_groups)
+  for group in $suspended; do
+    echo "The Auto Scaling group $group is suspended, so it would not replace a failed instance. To resume it, run $self start"
+    problems=yes
+  done
   check_no_pending_restore
 #if client-users
   print_expiry $(cut -d ' ' -f 1 <<< "$CLIENT_USERS")
@@ -39,58 +44,146 @@ run_status() {
 
 # Fails if the broker has a problem.
 print_broker() {
-  local instance state zone report advice='' line
-  read -r instance state zone <<< "$(instances id,state,zone "broker=$1" | first)"
+  local instance state report advice line
+  read -r instance state <<< "$(instances id,state "broker=$1" | first)"
   report=${state:-no instance}
 #if volume-identity
-  if [ -z "$state" ] && [ "$(instances id broker=None "zone=$(node "$1" zone)")" ]; then report=booting; fi
+  if [ -z "$state" ] && [ "$(instances id broker=None "zone=$(data_zone "$1")")" ]; then report=booting; fi
 #endif
   if [ "$state" = running ]; then report=$(grep -v '^cluster: ' "$scratch/$instance.status"); fi
   echo "$1 $(node "$1" host) $instance $(first <<< "$report")"
-  case $(first <<< "$report") in
-    'no instance')
-#if own-group
-      advice="Check the activity history of your Auto Scaling group. To create the group, see ${self%/*}/README.md"
-#else
-      advice="Run $self launch"
-#endif
-      ;;
-#if volume-identity
-    booting) advice="Wait until an instance in its zone attaches the data volume" ;;
-#endif
-    stopped) advice="Run $self start" ;;
-    'no answer')
-      advice="Neither Systems Manager nor SSH can reach it: $(tail -n 1 "$scratch/$instance.error")"
-      # Do not suggest `replace` after a permission or throttling error, which says nothing about the broker.
-      [[ $advice =~ AccessDenied|Throttling|RequestLimit ]] || advice="$advice. $(unreachable_advice "$1" "$instance")"
-      ;;
-    'not up, '*)
-      advice="Run $self shell $1 sudo kafka-node status"
-      [ "$(volumes id "broker=$1")" ] || advice="No data volume found. Run $self replace $1"
-      line=$(volumes zone "broker=$1" "zone!=$zone" | first)
-      if [ "$line" ]; then advice="The instance is in $zone, but its data volume is in $line. Run $self replace $1"; fi
-      ;;
-    *' volume 9'?% | *' volume 100%') advice="The data volume is nearly full. Increase data.volume.size, render, and run $self launch" ;;
-    *'not renewed, '*) advice="Run $self shell $1 sudo kafka-node status" ;;
-    up,*) ;;
-    *) advice="Wait for the instance to change its state" ;;
-  esac
+  advice=$(stuck_volume_advice "$1")
+  if [ -z "$advice" ]; then advice=$(advise "$1" "$instance" "$report"); fi
+  exit_if_signed_out
   report=$(sed 1d <<< "$report")
   # A problem that all brokers report is printed once.
   grep . <<< "$report" | while read -r line; do log_once "  $line" 2>&1; done
-  line=$(stuck_volume_advice "$1")
-  if [ "$line$advice" ]; then echo "  ${line:-$advice}"; fi
+  if [ "$advice" ]; then sed 's/^/  /' <<< "$advice"; fi
   [ -z "$report$advice" ]
 }
 
-# unreachable_advice BROKER INSTANCE: an instance without a role may be healthy, and a replacement would be just as unreachable.
-unreachable_advice() {
-  if [ "$(aws ec2 describe-instances --instance-ids "$2" --query 'Reservations[].Instances[].[IamInstanceProfile.Arn]')" = None ]; then
-    echo "It has no IAM role: attach one that allows Systems Manager, or open port 22. If it was reachable before, run $self replace $1"
+# advise BROKER INSTANCE REPORT: prints what to do. It suggests `replace` only for a broker that is known to be down.
+advise() {
+  local summary zone container
+  summary=$(first <<< "$3")
+  zone=$(instances zone "id=$2" "zone!=$(data_zone "$1")")
+  if [[ $summary != up,* && $zone && $(volumes id "broker=$1" instance=None) && $(instances id "id=$2" disk=None) ]]; then
+    echo "The instance is in $zone, but its data volume is in $(data_zone "$1"). Run $self replace $1"
+    return
+  fi
+  if advise_on_disks "$1" "$3"; then return; fi
+  case $summary in
+    'no instance') advise_on_missing_instance "$1" ;;
+    'no answer') advise_on_unreachable_instance "$1" "$2" ;;
+    stopped) echo "Run $self start" ;;
+    pending | *', still booting'*) echo "It is still booting, which takes several minutes. Wait, then run $self status again" ;;
+    booting | 'not up, '*)
+      if [ -z "$(volumes id "broker=$1")" ]; then
+        echo "No data volume found. Run $self replace $1"
+      elif [ "$2" ]; then
+        echo "Run $self shell $1 sudo kafka-node status"
+      else
+        echo "Wait until an instance in its zone attaches the data volume, then run $self status again"
+      fi
+      ;;
+    *'not renewed, '*) echo "Run $self shell $1 sudo kafka-node status" ;;
+    up,*)
+      container=$(sed -n 's/^container \([^ ]*\) is not up: .*/\1/p' <<< "$3" | first)
+      if grep -q '^step .* failed' <<< "$3"; then container=boot; fi
+      if [ "$container" ]; then echo "For details, run $self logs $1 $container"; fi
+      ;;
+    *) echo "Wait for the instance to change its state" ;;
+  esac
+}
+
+# Prints the Availability Zone that the broker's instance must be in, if it is known.
+data_zone() { { volumes zone "broker=$1" && node "$1" zone; } | first; }
+
+# advise_on_disks BROKER REPORT: fails if no disk is full.
+advise_on_disks() {
+  local status=1 data_is_full='volume (9[0-9]|100)%' root_is_full='^/ (or .* )?is full'
+  if [[ $(first <<< "$2") =~ $data_is_full ]]; then
+    echo "The data volume is nearly full. Increase data.volume.size, render, and run $self launch"
+    # Nodes from earlier versions of this program report "/ or /data is full" for either volume.
+    status=0 root_is_full='^/ is full'
+  fi
+  grep -qE "$root_is_full" <<< "$2" || return $status
+  echo "The root volume is nearly full. To delete unused images, run $self shell $1 sudo docker image prune -af"
+}
+
+advise_on_missing_instance() {
+#if volume-identity
+  if [ "$(stray_instances)" ]; then
+    echo "It needs an instance in $(data_zone "$1"). Terminate the instance that is in the wrong zone, as shown below"
+    return
+  fi
+#endif
+#if own-group
+  echo "Check the activity history of your Auto Scaling group. To create the group, see ${self%/*}/README.md"
+#else
+  echo "Run $self launch"
+#endif
+}
+
+# advise_on_unreachable_instance BROKER INSTANCE: Kafka does not depend on Systems Manager or SSH, so the broker may be healthy.
+advise_on_unreachable_instance() {
+  local error registered checks
+  error=$(tail -n 1 "$scratch/$2.error")
+  echo "Neither Systems Manager nor SSH can reach it: $error"
+  registered=$(sed -n 's/^up, sees \([0-9 ]*\),.*/\1/p' "$scratch"/*.status | xargs)
+  if [[ $error =~ AccessDenied|Throttling|RequestLimit ]]; then
+    echo "AWS refused the request, which says nothing about the broker. Fix that error, then run $self status again"
+    return
+  elif [[ " $registered " = *" $1 "* ]]; then
+    echo "Another broker reports that it is up, so leave it running. $(advise_on_access "$2")"
+    return
+  fi
+  # EC2 API reference, InstanceStatusSummary.
+  checks=$(aws ec2 describe-instance-status --instance-ids "$2" \
+    --query 'InstanceStatuses[].[InstanceStatus.Status, SystemStatus.Status]') || checks=unknown
+  if [[ $checks = *impaired* ]]; then
+    echo "It fails EC2's status checks. Run $self replace $1"
+  elif [[ $checks = *initializing* ]]; then
+    echo "It is still booting, which takes several minutes. Wait, then run $self status again"
+  elif [ -z "$registered" ]; then
+    echo "Kafka may be healthy, so leave it running. $(advise_on_access "$2")"
+  elif is_new "$2"; then
+    print_boot_error "$2"
+    echo "The other brokers do not see it. It started recently, and may still be booting. $(advise_on_access "$2")"
   else
-    echo "Unless it is still booting, run $self replace $1"
+    echo "The other brokers do not see it, so it is down. Run $self replace $1"
   fi
 }
+
+advise_on_access() {
+  if [ "$(aws ec2 describe-instances --instance-ids "$1" --query 'Reservations[].Instances[].[IamInstanceProfile.Arn]')" = None ]; then
+    echo "It has no IAM role: attach one that allows Systems Manager, or open port 22. Then run $self status again"
+  else
+    echo "Check that its IAM role allows Systems Manager and that it has outbound internet access. Then run $self status again"
+  fi
+}
+#if volume-identity
+
+# Prints the instances that have no data volume, and are in a zone where no broker lacks an instance.
+stray_instances() {
+  local broker zones=''
+  for broker in $(missing_brokers); do zones="$zones $(data_zone "$broker")"; done
+  instances id broker=None disk=None "zone!=$zones"
+}
+
+# An instance has no broker ID until it has attached a data volume.
+print_unclaimed_instances() {
+  local instance zone state
+  instances id,zone,state broker=None | while read -r instance zone state; do
+    echo "$instance in $zone is $state, and has not attached a data volume yet"
+    print_boot_error "$instance" | sed 's/^/  /'
+    if grep -qx "$instance" <<< "$(stray_instances)"; then
+      echo "  No data volume in $zone needs an instance. Check that the Auto Scaling group has a subnet in each volume's zone, then run:" \
+        "aws ec2 terminate-instances --region $REGION --instance-ids $instance"
+    fi
+  done
+}
+#endif
 #if has-backup
 
 # Prints the age of the newest backup. Succeeds even if the snapshots cannot be listed.
