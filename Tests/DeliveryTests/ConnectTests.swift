@@ -23,6 +23,9 @@ import Testing
           kafka-topics) if [ -e made ]; then echo first; fi; if [[ $* = *--create* ]]; then touch made; fi ;;
           kafka-console-producer) cat > record; if [ -e broken ]; then echo 'ERROR Error when sending message' >&2; fi ;;
           kafka-console-consumer) cat record ;;
+          kafka-broker-api-versions)
+            grep -q "password=.$(cat $MOUNT/accepted)." || { echo 'errors.SaslAuthenticationException: Authentication failed' && return 1; }
+            echo 'kafka.internal:9094 (id: 1 rack: null) -> (' ;;
         esac
       }
 
@@ -100,6 +103,31 @@ import Testing
     #expect(properties.contains { $0.hasPrefix(#"ssl.truststore.certificates=-----BEGIN CERTIFICATE-----\nMII"#) })
     #expect(properties.contains { $0.hasSuffix(#"ScramLoginModule required username="client" password="secret";"#) })
     #expect(properties.count == 9, "each certificate must be on one line")
+  }
+
+  @Test(arguments: [("secret", true), ("changed", false)])
+  func `client settings are handed out only if Kafka accepts them`(password: String, isHandedOut: Bool) throws {
+    let (scratch, functions) = try node("security: {}\n")
+    let outcome = try scratch.shell(
+      functions + Self.files
+        + "echo \(password) > data/accepted; pack_client_files client SASL_SSL SCRAM-SHA-512 kafka.internal:9094 9094"
+    )
+    #expect(outcome.output.contains("sasl.password=secret") == isHandedOut, "\(outcome.errors)")
+    #expect(outcome.errors.contains("Kafka rejected the credentials") != isHandedOut)
+  }
+
+  @Test func `after a restore, Kafka gets the derived passwords, except those that were changed`() throws {
+    let (scratch, functions) = try node("security: {}\n")
+    let outcome = try scratch.shell(
+      functions + """
+        mkdir data; echo 'leaked changed' > data/.users; kafka-node() { :; }
+        { sed -n '/^has_word/p' output/shop/support.sh; echo 'list_users() { echo client leaked; }'; } > etc/support.sh
+        echo 'create_user() { echo $1 >> stored; }' >> etc/support.sh
+        for STEPS in 'verify passwords' 'verify passwords new-users'; do store_passwords "$(list_changed_passwords)"; done
+        cat stored
+        """
+    )
+    #expect(outcome.output == "client\n", "\(outcome.errors)")
   }
 
   @Test func `a user without a password or certificate gets no partial settings`() throws {

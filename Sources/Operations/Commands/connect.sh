@@ -2,7 +2,8 @@
 ## connect [USER]
 ##   Produce and consume a test record, then print connection settings for applications.
 #if client-users
-##   Save the user's client settings in secrets/USER, which git ignores.
+##   Log in as the user, and save its client settings in secrets/USER, which git ignores. This runs as root on a node, so anyone
+##   who may run it can read the certificate authority (CA).
 #endif
 run_connect() {
   local user=${1-} instance servers=$BOOTSTRAP_SERVERS
@@ -20,7 +21,7 @@ run_connect() {
   local topic directory=secrets/$user
   topic=$(select_rows 'user topic' topic "user=$user" <<< "$CLIENT_USERS")
   save_client_files "$instance" "$user" "$directory" "$BOOTSTRAP_SERVERS"
-  echo "The client settings are in ${self%/*}/$directory: client.properties for Java, and kcat.conf for librdkafka clients."
+  echo "Logged in as $user. The client settings are in ${self%/*}/$directory: client.properties for Java, and kcat.conf for librdkafka clients."
   print_expiry "$user"
   printf 'To test them, copy that directory to a machine in the VPC and run:\n\n'
   if [ "$topic" = first ]; then echo "    kcat -F kcat.conf -t first -C -e"; else echo "    kcat -F kcat.conf -L"; fi
@@ -45,13 +46,24 @@ choose_user() {
 }
 #if client-users
 
-# save_client_files INSTANCE USER DIRECTORY SERVERS
+# save_client_files INSTANCE USER DIRECTORY SERVERS: saves only settings that Kafka has accepted. A changed password is stored only on the
+# node where it was changed, so the other nodes are tried after INSTANCE.
 save_client_files() {
-  (
-    umask 077
-    mkdir -p "$3"
-    echo '*' > secrets/.gitignore
-    call_node "$1" pack_client_files "$2" "$CLIENT_PROTOCOL" "$CLIENT_MECHANISM" "$4" | tar -x -f - -C "$3"
-  ) || fail "could not download the client settings of $2. The error is shown above."
+  local instance errors=$scratch/client.errors time_limit=$((120 + 15 * $(wc -w <<< "$BROKERS")))
+  for instance in "$1" $(instances id state=running "id!=$1"); do
+    if call_node "$instance" pack_client_files "$2" "$CLIENT_PROTOCOL" "$CLIENT_MECHANISM" "$4" "${BOOTSTRAP_SERVERS##*:}" \
+      > "$scratch/client.tar" 2> "$scratch/error"; then
+      (umask 077 && mkdir -p "$3" && echo '*' > secrets/.gitignore && tar -x -f "$scratch/client.tar" -C "$3") ||
+        fail "could not save the client settings of $2 in ${self%/*}/$3."
+      return
+    fi
+    echo "Broker $(instances broker "id=$instance"): $(tail -n 1 "$scratch/error")" >> "$errors"
+  done
+  log "$(cat "$errors")"
+  if [ "$CLIENT_MECHANISM" = SCRAM-SHA-512 ] && grep -q 'Kafka rejected' "$errors"; then
+    fail "no node has a valid password for $2, so nothing was saved. If it was changed on a broker that is down, start that broker." \
+      "Otherwise set a new one: $self shell $(instances broker "id=$1") sudo kafka-node users --password $2"
+  fi
+  fail "no node has working client settings for $2, so nothing was saved. Fix the error shown above, then run this command again."
 }
 #endif

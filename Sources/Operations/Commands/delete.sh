@@ -73,6 +73,9 @@ plan_data_deletion() {
     # Amazon EBS pricing, standard snapshots in us-east-1.
     plan_step "At about 0.05 USD per GB of written data, the snapshots cost up to $(((size + 19) / 20)) USD a month."
   fi
+#if shared-authority
+  if has_option --no-snapshot; then plan_ca_deletion; fi
+#endif
 }
 
 confirm_name() {

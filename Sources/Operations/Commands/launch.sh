@@ -21,6 +21,9 @@ run_launch() {
   plan_earlier_volumes
 #endif
   plan_deployment
+#if shared-authority
+  plan_ca_key
+#endif
   review_plan pause_before_launch
   save_remaining_volumes
 #if earlier-volumes
@@ -77,6 +80,7 @@ plan_deployment() {
   check_zones "$(volumes broker,id,zone)"
 #if shared-authority
   check_ca_exists
+  plan_ca
 #endif
   plan_deploy
   for broker in $(missing_brokers); do plan_step "Launch an instance of type $(node "$broker" type) for broker $broker."; done

@@ -1,20 +1,44 @@
 #!/bin/bash
-## authority
+## authority [--dry-run]
 ##   Create the certificate authority (CA) if it does not exist. launch does this too. If you deploy with CloudFormation or
 ##   Terraform yourself, run this during the deployment: the nodes wait for the CA.
 run_authority() {
+  local is_replacement=''
   take_lock
-  (check_ca_exists) || confirm "Create a new CA? All nodes and clients must then switch to it."
+  (check_ca_exists) || is_replacement=yes
+  if [ "$is_replacement" ]; then plan_question "Create a new CA? All nodes and clients must then switch to it."; fi
+  plan_ca_creation
+#if bundle
+  plan_bundle
+#endif
+  review_plan
 #if bundle
   upload_bundle
 #endif
   create_ca
+  verify has_ca_parameter
+  if [ -z "$is_replacement" ]; then return; fi
+  log "To switch to the new CA, run the first command on all nodes at the same time. Once the brokers are up, run the second on each node:"
+  log "  sudo kafka-node certificates && sudo systemctl restart kafka-node"
+  case $CLIENT_MECHANISM in
+    SCRAM-SHA-512) log "  sudo kafka-node new-passwords" ;;
+    PLAIN) log "  sudo kafka-node new-passwords && sudo kafka-node certificates && sudo systemctl restart kafka-node" ;;
+    *) log "  sudo kafka-node user-certificates" ;;
+  esac
+  log "Then give the clients their new settings ($self connect USER)."
+}
+
+has_ca_parameter() {
+  reason="Parameter Store does not list $AUTHORITY_PARAMETER"
+  [ "$(current_ca_key)" ]
 }
 
 # Exits if brokers are running but their CA was deleted. Nodes with a new CA would not trust them.
 check_ca_exists() {
-  local key instance had_ca=''
-  key=$(current_ca_key)
+  local key instance had_ca='' unreachable=''
+  # The plan has checked this, and the instances that were launched since are waiting for the CA.
+  if is_approved; then return; fi
+  key=$(current_ca_key) || exit
   if [ "$key" ] || [ -z "$INSTANCES" ]; then return; fi
 #if stage-growth
   key=$(read_first_ca) || exit
@@ -23,19 +47,41 @@ check_ca_exists() {
   if grep -qsx authority launched-in; then had_ca=yes; fi
   for instance in $(instances id state=running); do
     if [ "$had_ca" ]; then break; fi
-    had_ca=$(call_node "$instance" has_ca) || confirm "Could not check whether $instance already has a CA. Create a new one?"
+    had_ca=$(call_node "$instance" has_ca) || unreachable="$unreachable $instance"
   done
-  [ -z "$had_ca" ] || fail "the certificate authority of the running brokers, $AUTHORITY_PARAMETER, has been deleted. See docs/secure.md."
+  [ -z "$had_ca" ] || fail "the certificate authority of the running brokers, $AUTHORITY_PARAMETER, has been deleted." \
+    "To replace it, run $self authority."
+  if [ "$unreachable" ]; then plan_question "Could not check whether these instances already have a CA:$unreachable. Create a new one?"; fi
+}
+
+# Plans what a deployment does to the CA.
+plan_ca() {
+#if !by-hand
+  local key
+  key=$(find_retained_key) || exit
+  if [ "$key" ]; then return; fi
+#endif
+  plan_ca_creation
+}
+
+plan_ca_creation() {
+  local key
+  key=$(current_ca_key) || exit
+  if [ -z "$key" ]; then
+    plan_step "Create the certificate authority (CA) in the parameter $AUTHORITY_PARAMETER, encrypted with the KMS key $AUTHORITY_KEY."
+  elif ! is_planned delete "$AUTHORITY_PARAMETER" && is_key_deleted "$key"; then
+    [ -z "$INSTANCES" ] || fail "the KMS key $key is scheduled for deletion, and the nodes need it to read $AUTHORITY_PARAMETER. Run:" \
+      "aws kms cancel-key-deletion --region $REGION --key-id $key && aws kms enable-key --region $REGION --key-id $key"
+    # This happens if a failed first launch has rolled back.
+    plan_action delete "$AUTHORITY_PARAMETER" "Delete the CA in $AUTHORITY_PARAMETER, whose KMS key $key is deleted, and create a new CA."
+  fi
 }
 
 create_ca() {
   local key text
   key=$(current_ca_key)
-  if [ "$key" ] && is_key_deleted "$key"; then
-    [ -z "$INSTANCES" ] || fail "the KMS key $key is scheduled for deletion, and the nodes need it to read $AUTHORITY_PARAMETER. Run:" \
-      "aws kms cancel-key-deletion --region $REGION --key-id $key && aws kms enable-key --region $REGION --key-id $key"
-    # The CA is unreadable, because a failed first launch rolled back and deleted its KMS key. Delete the CA too.
-    aws ssm delete-parameter --name "$AUTHORITY_PARAMETER"
+  if [ "$key" ] && is_planned delete "$AUTHORITY_PARAMETER" && is_key_deleted "$key"; then
+    delete_parameter "$AUTHORITY_PARAMETER"
   elif [ "$key" ]; then
     remember authority
     return
@@ -51,7 +97,8 @@ create_ca() {
     kill -0 $$ 2> /dev/null || exit
   done
   log "Creating the certificate authority $AUTHORITY_PARAMETER"
-  echo "$text" | write_ca --key-id "$key"
+  echo "$text" | aws ssm put-parameter --key-id "$key" --name "$AUTHORITY_PARAMETER" --type SecureString --tier Intelligent-Tiering \
+    --value file:///dev/stdin > /dev/null
   remember authority
 }
 
@@ -62,17 +109,29 @@ generate_ca() {
   printf '%s\n' "$text" "PASSWORD_SECRET=$(openssl rand -base64 24)" "ZOOKEEPER_PASSWORD=$(openssl rand -hex 16)"
 }
 
-# Re-encrypts the CA with the cluster's own KMS key. Earlier versions of this program used the account's default key, so any instance with
-# access to Parameter Store could decrypt the CA.
+# Plans to re-encrypt the CA with the cluster's own KMS key. Earlier versions of this program used the account's default key, so any
+# instance with access to Parameter Store could decrypt the CA.
+plan_ca_key() {
+  local key current
+  current=$(current_ca_key) || exit
+  key=$(find_ca_key) || exit
+#if !by-hand
+  if [ -z "$key" ]; then key=$(find_retained_key) || exit; fi
+#endif
+  if [ -z "$current" ] || [ "$key" = alias/aws/ssm ] || [ "$current" = "$key" ]; then return; fi
+  plan_action overwrite "$AUTHORITY_PARAMETER" "Re-encrypt the CA in $AUTHORITY_PARAMETER with the KMS key $AUTHORITY_KEY instead of $current."
+}
+
 ensure_ca_key() {
   local key current text
   if [ "${ca_job-}" ]; then wait "$ca_job" || true; fi
   create_ca
+  verify has_ca_parameter
   key=$(intended_ca_key)
   current=$(current_ca_key)
   if [ "$key" = alias/aws/ssm ] || [ "$current" = "$key" ]; then return; fi
   text=$(read_ca)
-  write_ca --overwrite --key-id "$key" <<< "$text"
+  echo "$text" | overwrite_secret "$AUTHORITY_PARAMETER" "$key"
 }
 
 # Prints the KMS key that encrypts the CA, or nothing if there is no CA.
@@ -82,18 +141,19 @@ current_ca_key() {
 
 read_ca() { aws ssm get-parameter --with-decryption --name "$AUTHORITY_PARAMETER" --query Parameter.Value; }
 
-write_ca() {
-  aws ssm put-parameter "$@" --name "$AUTHORITY_PARAMETER" --type SecureString --tier Intelligent-Tiering --value file:///dev/stdin > /dev/null
-}
-
 # Do not change this text. It identifies existing KMS keys after their alias is deleted.
 KEY_DESCRIPTION="Authority of the Kafka cluster $CLUSTER"
 
-# Prints the KMS key that should encrypt the CA, or nothing until the stack or module has created that key.
+# Prints the KMS key that should encrypt the CA, or nothing if it does not exist yet.
+find_ca_key() {
+  if [ "$AUTHORITY_KEY" != "alias/kafka-$CLUSTER" ]; then echo "$AUTHORITY_KEY" && return; fi
+  aws kms list-aliases --query "Aliases[?AliasName=='$AUTHORITY_KEY'].[TargetKeyId]"
+}
+
+# Like find_ca_key, but creates the KMS key unless a stack or module does.
 intended_ca_key() {
   local key
-  if [ "$AUTHORITY_KEY" != "alias/kafka-$CLUSTER" ]; then echo "$AUTHORITY_KEY" && return; fi
-  key=$(aws kms list-aliases --query "Aliases[?AliasName=='$AUTHORITY_KEY'].[TargetKeyId]") || exit
+  key=$(find_ca_key) || exit
 #if roles
   if [ -z "$key" ]; then
     key=$(aws kms create-key --description "$KEY_DESCRIPTION" --query KeyMetadata.KeyId) || exit
@@ -105,14 +165,16 @@ intended_ca_key() {
 }
 
 #if !by-hand
-# Prints the CA's KMS key if an earlier stack or module left it behind, and cancels its deletion.
+# Prints the CA's KMS key if an earlier stack or module left it behind, and cancels its deletion. That can't wait for the plan's approval,
+# because Terraform imports the key while it plans, and treats a key that is pending deletion as missing.
 find_retained_key() {
   local key details
   key=$(current_ca_key) || exit
   if [ -z "$key" ] || [[ $key = alias/* ]]; then return; fi
   details=$(or_empty NotFound aws kms describe-key --key-id "$key" --query 'KeyMetadata.[KeyState, Description]') || exit
   if [[ $details != *"$KEY_DESCRIPTION" ]]; then return; fi
-  if [[ $details = *PendingDeletion* ]]; then
+  if [[ $details = *PendingDeletion* ]]; then plan_step "Cancel the deletion of the KMS key $key, which encrypts the CA."; fi
+  if [[ $details = *PendingDeletion* ]] && ! is_dry_run; then
     aws kms cancel-key-deletion --key-id "$key" > /dev/null || exit
     aws kms enable-key --key-id "$key" || exit
   fi
@@ -125,14 +187,32 @@ is_key_deleted() {
   grep -qE 'PendingDeletion|NotFound' <<< "$(AWS_MAX_ATTEMPTS=1 aws kms describe-key --key-id "$1" --query KeyMetadata.KeyState 2>&1)"
 }
 
-# Schedules the KMS key for deletion in 30 days, then deletes the CA parameter. A rerun needs the parameter to find the key.
+# Plans to delete the CA, and its KMS key if that was created for this cluster. Sets `ca_key` to that key.
+plan_ca_deletion() {
+  local description
+  ca_key=$(current_ca_key) || exit
+  if [ -z "$ca_key" ]; then return; fi
+  plan_action delete "$AUTHORITY_PARAMETER" "Delete the certificate authority (CA) in the parameter $AUTHORITY_PARAMETER."
+  if [ "$AUTHORITY_KEY" = "alias/kafka-$CLUSTER" ]; then plan_action delete "$AUTHORITY_KEY" "Delete the KMS alias $AUTHORITY_KEY."; fi
+  description=$(or_empty 'NotFound|AccessDenied' aws kms describe-key --key-id "$ca_key" --query KeyMetadata.Description) || exit
+  if [ "$description" = "$KEY_DESCRIPTION" ]; then
+    plan_action delete "$ca_key" "Schedule the KMS key $ca_key for deletion in 30 days."
+  else
+    plan_step "Keep the KMS key $ca_key, which is not known to belong to this cluster."
+  fi
+}
+
+# Deletes the parameter last, because a rerun needs it to find the KMS key.
 delete_ca() {
-  local key description
-  key=$(current_ca_key)
-  if [ -z "$key" ]; then return; fi
-  if [ "$AUTHORITY_KEY" = "alias/kafka-$CLUSTER" ]; then ignore_error NotFound aws kms delete-alias --alias-name "$AUTHORITY_KEY"; fi
-  description=$(AWS_MAX_ATTEMPTS=3 aws kms describe-key --key-id "$key" --query KeyMetadata.Description) ||
-    log "Keeping the KMS key $key, because its description could not be read."
-  if [ "$description" = "$KEY_DESCRIPTION" ]; then ignore_error KMSInvalidState aws kms schedule-key-deletion --key-id "$key"; fi
-  aws ssm delete-parameter --name "$AUTHORITY_PARAMETER"
+  if [ -z "$ca_key" ]; then return; fi
+  if is_planned delete "$AUTHORITY_KEY" && [[ $AUTHORITY_KEY = alias/* ]]; then ignore_error NotFound delete_key_alias "$AUTHORITY_KEY"; fi
+  if is_planned delete "$ca_key"; then ignore_error KMSInvalidState schedule_key_deletion "$ca_key"; fi
+  delete_parameter "$AUTHORITY_PARAMETER"
+  verify is_ca_deleted
+}
+
+is_ca_deleted() {
+  local key
+  reason="Parameter Store still lists $AUTHORITY_PARAMETER"
+  key=$(current_ca_key) && [ -z "$key" ]
 }
