@@ -46,7 +46,7 @@ extension ClusterReadme {
       \(removing(security, on: node))
 
       Each node renews its own certificates, which are valid for one year. \
-      \(cluster.hasUserCertificates ? "User certificates are valid for 90 days and are reissued monthly, so schedule a job to fetch them. " : "")\
+      \(cluster.hasUserCertificates ? "User certificates are valid for 90 days and are reissued monthly, so schedule `./cluster.sh connect USER`. That job runs commands as root on a node and could read the CA, so protect it like an administrator's login. " : "")\
       The CA is valid for ten years, and `sudo kafka-node status` warns during the final year. Replace the CA then, or whenever its private key or a \
       node's private key may have leaked. This command replaces it in three stages, and prints what clients need before you start the next stage:
 
