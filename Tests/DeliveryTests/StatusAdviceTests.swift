@@ -3,7 +3,9 @@ import Testing
 
 /// What `cluster.sh status` advises, given EC2's listings and the nodes' reports.
 @Suite(.waiting) struct StatusAdviceTests {
-  /// Three healthy brokers with `identity: volume`. The file `i-N` is a node's report; without it, the node is unreachable.
+  /// Loads `cluster.sh` with stand-ins for AWS and the nodes.
+  ///
+  /// The file `i-N` is a node's report; without it, the node is unreachable.
   private static let cluster = #"""
     sed '/^verbose=.* name=/,$d' output/shop/cluster.sh > functions; . ./functions
     self=cluster.sh name=status options='' verbose='' launched=2020-01-01T00:00 status_checks='ok ok' suspended_processes=''
