@@ -109,7 +109,9 @@ apply() {
 }
 
 verify_deployment() {
+  local directory
   verify has_deployment
+  for directory in $(nodes directory | uniq); do verify has_rendered_template "$(nodes broker "directory=$directory" | first)"; done
 #if !terraform
   verify have_rendered_size
 #endif

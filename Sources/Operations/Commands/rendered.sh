@@ -85,9 +85,17 @@ check_templates() {
   local broker difference
   for broker in $1; do
     difference=$(template_difference "$broker") || exit
-    [ -z "$difference" ] || fail "$difference, so broker $broker was not replaced. Run $self launch to deploy the rendered files. If the" \
-      "Auto Scaling group or its launch template is your own, update it yourself."
+    [ -z "$difference" ] || fail "$difference, so broker $broker was not replaced. Run $self launch --no-wait to deploy the rendered files." \
+      "If the Auto Scaling group or its launch template is your own, update it yourself."
   done
+}
+
+# has_rendered_template BROKER: no deployment updates an Auto Scaling group of the user's own, so that gets only a warning.
+has_rendered_template() {
+  reason=$(template_difference "$1") || exit
+  if [ -z "$reason" ]; then return; fi
+  [ "$(instances group "broker=$1" "group!=None $CLUSTER-$(node "$1" directory)")" ] || return
+  log "Warning: $reason. Update it: until then, a replacement of broker $1 would not get the rendered files."
 }
 
 # template_difference BROKER: prints how the launch template of the broker's next instance differs from the rendered files, or nothing.

@@ -121,6 +121,8 @@ print_instances() { instances broker,id,type "$@" | print_rows 'broker %s: %s, %
 print_volumes() { select_rows "$VOLUME_COLUMNS" broker,id,size,created | print_rows 'broker %s: %s, %s GiB, created %.10s'; }
 
 warn_of_unknown_volumes() {
-  instances broker "broker!=$(volumes broker) $(restore_volumes broker)" |
-    sed 's/.*/  broker &: no data volume found. Its data may be deleted with the instance./' >&2
+  local broker
+  for broker in $(instances broker "broker!=$(volumes broker) $(restore_volumes broker)"); do
+    plan_step "No data volume was found for broker $broker. Its data may be deleted with the instance."
+  done
 }
