@@ -163,7 +163,8 @@ extension ClusterScriptTests {
       "stale"
     )
     #expect(
-      outcome.output == "cluster.sh: version $Latest of the launch template stale-broker-1 has the instance type m5.large, not m5.xlarge, so broker 1 was not replaced.\n3\n",
+      outcome.output
+        == "cluster.sh: version $Latest of the launch template stale-broker-1 has the instance type m5.large, not m5.xlarge, so broker 1 was not replaced.\n3\n",
       "\(outcome.errors)"
     )
   }

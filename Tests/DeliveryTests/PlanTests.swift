@@ -37,7 +37,8 @@ import Testing
 
   @Test func `an approved plan is applied, and a resource that the command created can join it`() throws {
     let outcome = try run(
-      Self.planned + "review_plan; terminate_instances i-1; join_plan delete vol-1 'Delete vol-1.'; delete_volume vol-1",
+      Self.planned
+        + "review_plan; terminate_instances i-1; join_plan delete vol-1 'Delete vol-1.'; delete_volume vol-1",
       input: "y\n"
     )
     #expect(outcome.output == "ec2 terminate-instances --instance-ids i-1\nec2 delete-volume --volume-id vol-1\n")
@@ -69,10 +70,12 @@ import Testing
   }
 
   @Test func `only destructive.sh makes destructive calls, and only plan.sh lets --yes answer a question`() throws {
-    let verbs = "terminate|stop|reboot|delete|detach|remove|revoke|deregister|disassociate|disable|suspend|schedule|execute"
+    let verbs =
+      "terminate|stop|reboot|delete|detach|remove|revoke|deregister|disassociate|disable|suspend|schedule|execute"
     let calls = [
       #"aws [a-z0-9-]+ "?(\#(verbs)|change-resource|update-stack|rm |rb |modify-instance|set-)"#, "--overwrite",
-      "--no-enable-", "--no-disable-", "aws cloudformation deploy", "-chdir=terraform (apply|destroy|taint|state (rm|push))",
+      "--no-enable-", "--no-disable-", "aws cloudformation deploy",
+      "-chdir=terraform (apply|destroy|taint|state (rm|push))",
     ]
     // Commands in messages have --region. The lock and the bundle, whose name is its hash, hold nothing that could be lost.
     let harmless = #"--region|--no-execute-changeset|--dry-run|put-parameter .*--name "\$(lock|name-\$number)""#

@@ -26,9 +26,7 @@ plan_topics() {
     /Partition: / { count[$2]++; n = split($8, ids, ","); sizes[$2, n]++; if (n > factor[$2]) factor[$2] = n }
     /^Dynamic configs/ { t = $5 }
     / sensitive=/ { add_setting(t, $1) }
-#if zookeeper
     /^Configs for/ { gsub(/\047/, ""); gsub(/,[a-z.]+=/, " &"); gsub(/ ,/, " "); for (i = 6; i <= NF; i++) add_setting($4, $i) }
-#endif
     /^made / { for (i = 8; i <= NF; i += 2) { split($i, pair, "="); made[$2, pair[1]] } }
     /^want / {
       wanted[t = $2]
