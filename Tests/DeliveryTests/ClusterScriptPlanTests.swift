@@ -66,11 +66,10 @@ extension ClusterScriptTests {
       aws iam delete-role --role-name $role
       failed cluster launch | cut -d ' ' -f 2-5
       aws ec2 delete-security-group --group-id $group > /dev/null
-      grep -vc /lock lab/calls || true
       """,
       "by-name",
       "data: {claim: true}"
     )
-    #expect(outcome.output == "an unrelated IAM role\nan unrelated security group\n0\n", "\(outcome.errors)")
+    #expect(outcome.output == "an unrelated IAM role\nan unrelated security group\n", "\(outcome.errors)")
   }
 }

@@ -80,6 +80,7 @@ extension ClusterScriptTests {
       alias CREATE
       failed cluster launch
       alias DELETE
+      cluster launch --no-wait
       mv output/$CLUSTER/launched-in lab
       cluster delete --and-data <<< $CLUSTER || tail -n 1 lab/said | sed 's/ If.*//'
       mv lab/launched-in output/$CLUSTER
@@ -145,6 +146,7 @@ extension ClusterScriptTests {
       aws ec2 terminate-instances --instance-ids $(instances) > /dev/null
       aws ec2 delete-tags --resources $(head -n 2 data) --tags Key=kafka-broker-id
       failed cluster launch
+      printf '%s\\n' '123456789012 ap-northeast-2' 'up 1 2 3' > output/run-astray/launched-in
       failed cluster --yes launch
       volumes | wc -l
       cluster launch --no-wait --blank-volumes
