@@ -77,8 +77,8 @@ import Testing
       "--no-enable-", "--no-disable-", "aws cloudformation deploy",
       "-chdir=terraform (apply|destroy|taint|state (rm|push))",
     ]
-    // Commands in messages have --region. The lock and the bundle, whose name is its hash, hold nothing that could be lost.
-    let harmless = #"--region|--no-execute-changeset|--dry-run|put-parameter .*--name "\$(lock|name-\$number)""#
+    // Commands in messages have --region. A session, the lock and the bundle, whose name is its hash, hold nothing that could be lost.
+    let harmless = #"--region|terminate-session|--no-execute-changeset|--dry-run|put-parameter .*--name "\$(lock|name-\$number)""#
     let outcome = try Scratch().shell(
       #"""
       cd '\#(Self.commands)'
