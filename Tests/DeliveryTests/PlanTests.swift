@@ -78,7 +78,8 @@ import Testing
       "-chdir=terraform (apply|destroy|taint|state (rm|push))",
     ]
     // Commands in messages have --region. A session, the lock and the bundle, whose name is its hash, hold nothing that could be lost.
-    let harmless = #"--region|terminate-session|--no-execute-changeset|--dry-run|put-parameter .*--name "\$(lock|name-\$number)""#
+    let harmless =
+      #"--region|terminate-session|--no-execute-changeset|--dry-run|put-parameter .*--name "\$(lock|name-\$number)""#
     let outcome = try Scratch().shell(
       #"""
       cd '\#(Self.commands)'
