@@ -7,7 +7,9 @@ import Testing
 @Suite(.waiting) struct PlanTests {
   private static let commands = "\(Scratch.checkout.path)/Sources/Operations/Commands"
 
-  /// Runs a script with the plan's functions. `aws` prints its call, and the cluster's instances are the lines of the file `listed`.
+  /// Runs a script with the plan's functions.
+  ///
+  /// The output lists the calls of `aws`, and the cluster's instances are the lines of the file `listed`.
   private func run(_ script: String, options: String = "", input: String = "") throws -> Outcome {
     let scratch = try Scratch()
     try scratch.write(script, to: "test")
