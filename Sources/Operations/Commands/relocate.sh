@@ -28,7 +28,7 @@ run_relocate() {
 #endif
   # Neither CloudFormation nor Terraform can plan to change the zone of the old volumes.
   plan_step "Deploy the rendered files. That plan depends on the new volumes, so it is shown once the old ones are set aside."
-  plan_action terminate "$old_instances" "Stop Kafka on $old_instances, and terminate each. Its successor starts in the new zone."
+  plan_action terminate "$old_instances" "Stop Kafka, and terminate $old_instances. The new instances start in the new zones."
   if [ "$blank" ]; then plan_question "Move broker ${blank// /, } without its data volume?" --blank-volumes; fi
   review_plan
 
