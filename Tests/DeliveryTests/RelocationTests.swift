@@ -61,9 +61,10 @@ extension ClusterScriptTests {
       aws ec2 describe-volumes --volume-ids $(< data) --query 'length(Volumes)'
 
       back_up 2026-12-20T03:00
-      down=$(tagged describe-instances Name=availability-zone,Values=ap-northeast-2d --query 'Reservations[].Instances[].InstanceId')
+      down=$(tagged describe-volumes Name=tag:kafka-broker-id,Values=2 --query 'Volumes[].Attachments[].InstanceId' | grep ^i-)
       fault "ssm send-command*$down*" 'An error occurred (InvalidInstanceId): Instances not in a valid state'
-      in_zones abc --allow-zone-change 2
+      # Zone b is not used again, because the local API keeps a stack's parameter after the template has dropped it.
+      in_zones aaa --allow-zone-change 2,3
       cluster --yes restore 2026-12-20 > /dev/null
       has 2026-12-20T03:00
       zones
@@ -82,7 +83,7 @@ extension ClusterScriptTests {
         3 instances: 1aa 2dd 3cc
         2
         3
-        3 instances: 1aa 2bb 3cc
+        3 instances: 1aa 2aa 3aa
 
         """,
       "\(outcome.errors)"
