@@ -44,7 +44,6 @@ package enum ComposeFile {
     let kept = keptServices(services, own, on: node, in: cluster, &diagnostics)
     let known = Set((services.entries + own.mapping.entries).map(\.key))
     let dropped = known.subtracting(kept.map(\.entry.key))
-    var hostCheck = HostCheck(cluster: cluster, file: file)
     var edited = Mapping()
     for (entry, placed) in kept {
       guard var service = entry.value.mapping else {
@@ -57,40 +56,37 @@ package enum ComposeFile {
         continue
       }
       service["environment"] = environment(of: service, &diagnostics)
-      setImage(of: &service, entry.key, as: placed, on: node, in: cluster, &diagnostics)
+      let removedCommands = placed.map { foreignCommands(of: service, as: $0) } ?? []
+      for command in removedCommands { service[command.key] = nil }
+      let image = placed.flatMap { replacementImage(of: service, as: $0, in: cluster.release) }
+      if let image { service["image"] = .string(image) }
       dependOnAddedServices(&service, entry.key, own, services)
-      // Remove references to services that don't run on this node. The code below reports the removed variables.
-      let gone = dropReferences(to: dropped, in: &service)
-      let asWritten = service
+      let removedVariables = dropReferences(to: dropped, in: &service)
+      let beforeSettings = service
       bindPortsToLocalhost(of: &service)
-      if let placed {
-        let edit = ServiceEdit(placed, on: node, in: cluster, beside: hosts)
-        let replaced = gone.filter { edit.sets($0) }
-        reportDropped(gone.filter { !edit.sets($0) }, of: entry, &diagnostics)
+      let edit = placed.map { ServiceEdit($0, on: node, in: cluster, beside: hosts) }
+      if let edit {
         addSettings(of: own[entry.key], to: &service)
         edit.apply(to: &service)
-        checkMemory(of: service, placed, on: node, &diagnostics)
-        checkJava(of: entry, placed, in: cluster.release, &diagnostics)
-        diagnostics.lend(to: &hostCheck) { $0.checkAgents(of: placed, as: service) }
-        if entry.keyMark != nil, upstream != nil {
-          reportReplaced(in: asWritten, without: replaced, by: service, of: edit, in: cluster, &diagnostics)
-          if placed.facts.service == .broker { reportTopicAutoCreation(of: entry, by: service, &diagnostics) }
-        }
-      } else {
-        reportDropped(gone, of: entry, &diagnostics)
-        reportCommands(of: entry, naming: dropped, &diagnostics)
-        reportOnEveryNode(entry, in: cluster, &diagnostics)
-        checkSources(of: entry, in: cluster, &diagnostics)
       }
-      if upstream != nil, entry.keyMark != nil { diagnostics.lend(to: &hostCheck) { $0.check(entry, as: service) } }
-      reportLocalhostPorts(in: asWritten, by: service, of: entry.key, &diagnostics)
-      var entry = entry
-      entry.value = Node(.mapping(service), mark: entry.value.mark, isFlow: placed == nil && entry.value.isFlow)
-      if placed?.facts.service.isOwn != false {
-        checkThirdPartyAccess(entry, in: cluster, &diagnostics)
-        reportSingleReplicaTopics(entry, in: cluster, &diagnostics)
-      }
-      edited.entries.append(entry)
+      var result = entry
+      result.value = Node(.mapping(service), mark: entry.value.mark, isFlow: placed == nil && entry.value.isFlow)
+      edited.entries.append(result)
+      let context = EditedService(
+        cluster: cluster,
+        node: node,
+        file: file,
+        written: entry,
+        isFromUpstream: upstream != nil && entry.keyMark != nil,
+        absentServices: dropped,
+        edit: edit,
+        removedCommands: removedCommands,
+        replacementImage: image,
+        variablesOfAbsentServices: removedVariables,
+        beforeSettings: beforeSettings,
+        entry: result
+      )
+      diagnostics.check(context, with: ComposeRules.service)
     }
     // Remove the `version` key: Compose has ignored it since 1.27, and newer Compose versions warn about it.
     file["version"] = nil
@@ -107,31 +103,15 @@ package enum ComposeFile {
     file["name"] = nil
     file["services"] = Node(.mapping(edited))
     dropUnusedVolumes(in: &file, services: edited)
-    if upstream != nil {
-      var check = ConsistencyCheck(file: file, services: edited, written: kept.map(\.entry))
-      diagnostics.lend(to: &check) { $0.check() }
-    }
-    checkNetworks(of: file, in: cluster, &diagnostics)
-    checkExternal(of: file, services: edited, &diagnostics)
-    checkSecretsAndConfigs(of: file, services: edited, &diagnostics)
-    if let broker = edited[Service.broker.name]?.mapping {
-      var check = ListenerCheck(cluster: cluster, broker: broker)
-      diagnostics.lend(to: &check) { $0.check() }
-    }
-    for case (let entry, let placed?) in kept {
-      var check = SettingsCheck(placed, as: edited[entry.key]?.mapping ?? Mapping(), on: node, in: cluster)
-      diagnostics.lend(to: &check) { $0.check(among: edited) }
-    }
-    checkPorts(edited, &diagnostics)
-    checkContainerNames(edited, &diagnostics)
-    let variables = cluster.instanceMetadataPaths.map(AdvertisedHost.variable(ofInstanceMetadata:))
-    for entry in edited.entries {
-      checkPaths(of: entry, of: file, in: cluster, &diagnostics)
-      checkPassedVariables(of: entry, known: variables, &diagnostics)
-    }
-    for entry in file.entries where !entry.key.begins(with: "x-") {
-      checkVariables(in: entry.value, known: variables, &diagnostics)
-    }
+    let context = EditedFile(
+      cluster: cluster,
+      node: node,
+      file: file,
+      services: edited,
+      written: kept.map(\.entry),
+      hasUpstream: upstream != nil
+    )
+    diagnostics.check(context, with: ComposeRules.file)
     return diagnostics.hasErrors ? nil : Node(.mapping(file))
   }
 
@@ -158,6 +138,15 @@ package enum ComposeFile {
     var variables = service["environment"]?.mapping ?? Mapping()
     variables.entries += settings.entries.filter { variables[$0.key] == nil }
     service["environment"] = Node(.mapping(variables), mark: service["environment"]?.mark)
+  }
+
+  /// Binds a published port to localhost if the compose file gives it no host address.
+  ///
+  /// For example, Confluent's sample files publish the JMX port without an address. After this edit, other hosts can
+  /// reach only the ports that the profile opens.
+  private static func bindPortsToLocalhost(of service: inout Mapping) {
+    guard let ports = service["ports"], let items = ports.sequence else { return }
+    service["ports"] = ports.holding(.sequence(items.map { PortMapping($0)?.boundToLocalhost ?? $0 }))
   }
 
   static func isLicensed(_ service: Node, _ release: Release) -> Bool {

@@ -4,37 +4,40 @@ import Findings
 import Text
 
 /// Applies the disk and record size checks to the topics that the profile declares.
-extension SettingsCheck {
-  mutating func checkTopics() {
+struct TopicLimitRule: Rule {
+  func check(_ context: ContainerSettings, into diagnostics: inout Diagnostics) {
     var total = 0.0
-    for topic in cluster.topics {
-      let policy = (topic["cleanup.policy"] ?? property("log.cleanup.policy"))?.value ?? "delete"
-      if policy.includes("compact") { checkCompaction(of: topic) }
-      checkRecordSize(of: topic)
+    for topic in context.cluster.topics {
+      let policy = (topic["cleanup.policy"] ?? context.property("log.cleanup.policy"))?.value ?? "delete"
+      if policy.includes("compact") { checkCompaction(of: topic, into: &diagnostics) }
+      checkRecordSize(of: topic, in: context, into: &diagnostics)
       guard policy.includes("delete") else { continue }
-      guard let limit = topic.number("retention.bytes") ?? number("log.retention.bytes"), limit.value >= 0 else {
-        checkRetentionTime(of: topic)
+      guard let limit = topic.number("retention.bytes") ?? context.number("log.retention.bytes"), limit.value >= 0
+      else {
+        checkRetentionTime(of: topic, into: &diagnostics)
         continue
       }
-      let size = sizeOnBroker(limit.value, partitions: topic.partitions.value, replicas: topic.replicas.value)
+      let size = context.sizeOnBroker(limit.value, partitions: topic.partitions.value, replicas: topic.replicas.value)
       // Warn about each topic that alone could fill the volume. Keep a running total of the smaller topics, and
       // warn once when that total reaches the volume size.
-      let isAlone = size >= Double(volume)
-      let wasBelow = total < Double(volume)
+      let isAlone = size >= Double(context.volume)
+      let wasBelow = total < Double(context.volume)
       if !isAlone { total += size }
-      guard isAlone || wasBelow && total >= Double(volume) else { continue }
+      guard isAlone || wasBelow && total >= Double(context.volume) else { continue }
       diagnostics.warning(
         .limitAboveVolume,
         "`retention.bytes` applies to each partition, so topic `\(topic.name.value)`\(isAlone ? "" : " and the topics above it") "
-          + "can use \(Int(min(isAlone ? size : total, 1e15))) GiB on a broker. The data volume has only \(volume) GiB",
+          + "can use \(Int(min(isAlone ? size : total, 1e15))) GiB on a broker. The data volume has only \(context.volume) GiB",
         at: topic["retention.bytes"]?.mark ?? topic.name.mark,
         help: "lower `retention.bytes`, or raise `data.volume.size`"
       )
     }
   }
 
-  private mutating func checkRetentionTime(of topic: Topic) {
-    guard let time = topic.number("retention.ms"), time.value < 0 || Double(time.value) >= Self.forever else { return }
+  private func checkRetentionTime(of topic: Topic, into diagnostics: inout Diagnostics) {
+    guard let time = topic.number("retention.ms"), time.value < 0 || Double(time.value) >= KafkaLimit.forever else {
+      return
+    }
     diagnostics.warning(
       .keptForEver,
       "topic `\(topic.name.value)` never deletes records, so brokers will stop when their disks fill up",
@@ -43,9 +46,9 @@ extension SettingsCheck {
     )
   }
 
-  private mutating func checkCompaction(of topic: Topic) {
+  private func checkCompaction(of topic: Topic, into diagnostics: inout Diagnostics) {
     let ratio = topic["max.compaction.lag.ms"] == nil ? [("min.cleanable.dirty.ratio", 1.0)] : []
-    for (name, limit) in ratio + [("min.compaction.lag.ms", Self.year)] {
+    for (name, limit) in ratio + [("min.compaction.lag.ms", KafkaLimit.year)] {
       guard let setting = topic[name], let value = Double(setting.value), value >= limit else { continue }
       diagnostics.warning(
         .compactionOff,
@@ -56,12 +59,15 @@ extension SettingsCheck {
     }
   }
 
-  private mutating func checkRecordSize(of topic: Topic) {
+  private func checkRecordSize(of topic: Topic, in context: ContainerSettings, into diagnostics: inout Diagnostics) {
     let (own, segment) = (topic.number("max.message.bytes"), topic.number("segment.bytes"))
-    guard own != nil || segment != nil, let largest = own ?? number("message.max.bytes") else { return }
+    guard own != nil || segment != nil, let largest = own ?? context.number("message.max.bytes") else { return }
     let limits = [
-      ("segment.bytes", (segment ?? number("log.segment.bytes"))?.value ?? Self.segmentSize),
-      ("socket.request.max.bytes", own == nil ? .max : number("socket.request.max.bytes")?.value ?? Self.requestSize),
+      ("segment.bytes", (segment ?? context.number("log.segment.bytes"))?.value ?? KafkaLimit.segmentSize),
+      (
+        "socket.request.max.bytes",
+        own == nil ? .max : context.number("socket.request.max.bytes")?.value ?? KafkaLimit.requestSize
+      ),
     ]
     for (name, limit) in limits where limit < largest.value {
       diagnostics.warning(
@@ -71,11 +77,5 @@ extension SettingsCheck {
         help: "set `\(name)` to more than \(largest.value), or lower the topic's `max.message.bytes`"
       )
     }
-  }
-}
-
-extension Topic {
-  func number(_ setting: String) -> Sourced<Int>? {
-    self[setting].flatMap { text in Int(text.value).map { Sourced($0, at: text.mark) } }
   }
 }

@@ -5,18 +5,15 @@ import Services
 import Text
 import YAML
 
-extension ComposeFile {
-  /// Reports JVM options that would stop Java from starting, given the Java version in this Confluent Platform release.
-  static func checkJava(
-    of written: Mapping.Entry,
-    _ placed: PlacedService,
-    in release: Release,
-    _ diagnostics: inout Diagnostics
-  ) {
+/// Reports JVM options that would stop Java from starting, given the Java version in this Confluent Platform release.
+struct JavaOptionRule: Rule {
+  func check(_ context: EditedService, into diagnostics: inout Diagnostics) {
+    guard let placed = context.placed else { return }
+    let (written, release) = (context.written, context.cluster.release)
     // Check only Confluent images: other vendors' images ship their own Java version.
     guard placed.facts.image.begins(with: "confluentinc/") else { return }
     let settings = placed.environment.map { (name: $0.name.value, text: $0.value.value, mark: $0.value.mark) }
-    let others = variables(of: written.value.mapping ?? Mapping()).entries.filter { variable in
+    let others = ComposeFile.variables(of: written.value.mapping ?? Mapping()).entries.filter { variable in
       variable.key != placed.facts.heapVariable && !settings.contains { $0.name == variable.key }
     }.map { (name: $0.key, text: $0.value.scalar?.text ?? "", mark: $0.value.mark) }
     for (name, text, mark) in settings + others

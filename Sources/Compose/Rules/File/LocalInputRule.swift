@@ -1,71 +1,32 @@
-import Findings
-import Text
 import Catalog
 import Cluster
+import Findings
+import Services
+import Text
 import YAML
 
-/// Checks that run on the user's compose file after this program has edited it.
-extension ComposeFile {
-  /// Reports host ports that are published twice.
-  ///
-  /// Also reports a port that is bound to a non-local address, because the generated security groups block that port.
-  static func checkPorts(_ services: Mapping, _ diagnostics: inout Diagnostics) {
-    var owners = PortOwners()
-    if let ssh = PortMapping("22:22") { _ = owners.add(ssh, of: "sshd", at: nil) }
-    for entry in services.entries {
-      for item in entry.value.mapping?["ports"]?.sequence ?? [] {
-        guard let port = PortMapping(item) else { continue }
-        checkAddress(of: port, of: entry.key, at: item.mark, &diagnostics)
-        guard let owner = owners.add(port, of: entry.key, at: item.mark) else { continue }
-        let number = port.published ?? ""
-        diagnostics.error(
-          .portInUse,
-          owner.service == entry.key
-            ? "service `\(entry.key)` publishes port \(number) twice"
-            : "services `\(owner.service)` and `\(entry.key)` both publish port \(number)",
-          at: item.mark ?? owner.mark,
-          help: "choose another port, or remove one of the services from the compose file "
-            + "or from `services` in the profile"
-        )
-      }
+/// Finds files and variables that a compose file takes from the machine it was written on.
+struct LocalInputRule: Rule {
+  func check(_ context: EditedFile, into diagnostics: inout Diagnostics) {
+    let variables = context.cluster.instanceMetadataPaths.map(AdvertisedHost.variable(ofInstanceMetadata:))
+    for entry in context.services.entries {
+      checkPaths(of: entry, of: context.file, in: context.cluster, into: &diagnostics)
+      checkPassedVariables(of: entry, known: variables, into: &diagnostics)
     }
-  }
-
-  private static func checkAddress(
-    of port: PortMapping,
-    of service: String,
-    at mark: SourceMark?,
-    _ diagnostics: inout Diagnostics
-  ) {
-    guard let address = port.address, !port.isLocal else { return }
-    diagnostics.warning(
-      .openPort,
-      "service `\(service)` publishes port \(port.published ?? port.target) on \(quoted(address)), but the generated "
-        + "security groups don't allow traffic to that port",
-      at: mark,
-      help:
-        "allow the port in your own security group, or remove the IP address from the port mapping so that the port is bound to localhost"
-    )
-  }
-
-  /// Binds a published port to localhost if the compose file gives it no host address.
-  ///
-  /// For example, Confluent's sample files publish the JMX port without an address. After this edit, other hosts can
-  /// reach only the ports that the profile opens.
-  static func bindPortsToLocalhost(of service: inout Mapping) {
-    guard let ports = service["ports"], let items = ports.sequence else { return }
-    service["ports"] = ports.holding(.sequence(items.map { PortMapping($0)?.boundToLocalhost ?? $0 }))
+    for entry in context.file.entries where !entry.key.begins(with: "x-") {
+      checkVariables(in: entry.value, known: variables, into: &diagnostics)
+    }
   }
 
   /// Reports relative paths that may not exist on the node.
   ///
   /// Compose resolves relative paths against the checkout directory, and Docker mounts an empty directory in place of a
   /// missing path.
-  static func checkPaths(
+  private func checkPaths(
     of entry: Mapping.Entry,
     of file: Mapping,
     in cluster: Cluster,
-    _ diagnostics: inout Diagnostics
+    into diagnostics: inout Diagnostics
   ) {
     let checkout = cluster.release.checkout
     guard cluster.checkout.repository == checkout.repository, cluster.checkout.directory == checkout.directory else {
@@ -118,7 +79,7 @@ extension ComposeFile {
   /// Reports `environment` entries that have a name but no value.
   ///
   /// Compose copies the value of such a variable from the shell that runs Compose. On a node, that shell doesn't have the variable.
-  static func checkPassedVariables(of service: Mapping.Entry, known: [String], _ diagnostics: inout Diagnostics) {
+  private func checkPassedVariables(of service: Mapping.Entry, known: [String], into diagnostics: inout Diagnostics) {
     for variable in service.value.mapping?["environment"]?.mapping?.entries ?? [] {
       guard variable.value.scalar?.type == .null, let mark = variable.keyMark ?? variable.value.mark,
         !known.contains(variable.key)
@@ -135,16 +96,16 @@ extension ComposeFile {
   /// Reports references to unset variables.
   ///
   /// Compose would substitute an empty string. It would print a warning too, but only on the node, where the user is unlikely to see it.
-  static func checkVariables(in node: Node, known: [String], _ diagnostics: inout Diagnostics) {
+  private func checkVariables(in node: Node, known: [String], into diagnostics: inout Diagnostics) {
     switch node.content {
     case .mapping(let mapping):
-      for entry in mapping.entries { checkVariables(in: entry.value, known: known, &diagnostics) }
+      for entry in mapping.entries { checkVariables(in: entry.value, known: known, into: &diagnostics) }
     case .sequence(let items):
-      for item in items { checkVariables(in: item, known: known, &diagnostics) }
+      for item in items { checkVariables(in: item, known: known, into: &diagnostics) }
     case .scalar(let scalar):
       // Skip values that this program generated, which have no source location.
       guard let mark = node.mark else { return }
-      for name in unsetVariables(in: scalar.text) where !known.contains(name) {
+      for name in ComposeFile.unsetVariables(in: scalar.text) where !known.contains(name) {
         diagnostics.error(
           .unsetVariable,
           "variable `\(name)` is not set on the node",

@@ -2,10 +2,40 @@ import Findings
 import Text
 import YAML
 
-/// The YAML keys that a compose file may have, and the types of their values.
-extension ConsistencyCheck {
+/// Checks the keys of a compose file and the types of their values.
+///
+/// Source: schema/compose-spec.json in github.com/compose-spec/compose-spec.
+struct ComposeSchemaRule: Rule {
+  func check(_ context: EditedFile, into diagnostics: inout Diagnostics) {
+    guard context.hasUpstream else { return }
+    checkKeys(of: context.file, ComposeFile.keys, "at the top level of the compose file", into: &diagnostics)
+    for (section, what, keys) in Self.sections {
+      for entry in context.file[section]?.mapping?.entries ?? [] {
+        let settings = entry.value.mapping ?? Mapping()
+        checkKeys(of: settings, keys.split(at: " ").map(String.init), "in a \(what)", into: &diagnostics)
+        let hasSource = ["file", "environment", "external"].contains { settings[$0] != nil }
+        if section == "secrets" && !hasSource {
+          diagnostics.reject("secret `\(entry.key)` has no `file`", at: entry.keyMark)
+        }
+      }
+    }
+    for service in context.written {
+      guard let settings = service.value.mapping else { continue }
+      checkName(of: service, into: &diagnostics)
+      checkKeys(of: settings, Self.valueTypes.flatMap(\.keys), "in a service", into: &diagnostics)
+      checkKeys(
+        of: settings["healthcheck"]?.mapping ?? Mapping(),
+        Self.healthCheckKeys,
+        "in a health check",
+        into: &diagnostics
+      )
+      checkValueTypes(of: settings, into: &diagnostics)
+      checkPorts(of: settings, into: &diagnostics)
+    }
+  }
+
   /// The top-level sections of a compose file other than `services`, each with the YAML keys that its entries may have.
-  static let sections = [
+  private static let sections = [
     (
       "networks", "network",
       "name driver driver_opts ipam external internal enable_ipv4 enable_ipv6 attachable labels"
@@ -14,12 +44,12 @@ extension ConsistencyCheck {
     ("configs", "config", "name file environment content external template_driver labels"),
   ]
 
-  static let healthCheckKeys = [
+  private static let healthCheckKeys = [
     "disable", "interval", "retries", "start_interval", "start_period", "test", "timeout",
   ]
 
   /// The YAML keys that a Compose service may have, grouped by value type.
-  static let valueTypes: [(kind: String, keys: [String])] = [
+  private static let valueTypes: [(kind: String, keys: [String])] = [
     (
       "a string",
       """
@@ -43,11 +73,11 @@ extension ConsistencyCheck {
     ("a string or a mapping", "build extends"),
   ].map { ($0.0, $0.1.split(at: " ").map(String.init)) }
 
-  mutating func checkKeys(of mapping: Mapping, _ keys: [String], _ place: String) {
+  private func checkKeys(of mapping: Mapping, _ keys: [String], _ place: String, into diagnostics: inout Diagnostics) {
     for entry in mapping.entries where !entry.key.begins(with: "x-") && !keys.contains(entry.key) {
       guard let mark = entry.keyMark else { continue }
       let meant = diagnostics.nearest(to: entry.key, in: keys, at: mark)
-      reject(
+      diagnostics.reject(
         "unknown key \(quoted(entry.key)) \(place)",
         at: mark,
         help: meant.map { "did you mean `\($0)`?" } ?? "remove \(quoted(entry.key)) from the compose file"
@@ -55,7 +85,7 @@ extension ConsistencyCheck {
     }
   }
 
-  mutating func checkValueTypes(of service: Mapping) {
+  private func checkValueTypes(of service: Mapping, into diagnostics: inout Diagnostics) {
     for (kind, keys) in Self.valueTypes {
       for entry in service.entries where keys.contains(entry.key) && entry.value.scalar?.type != .null {
         let word =
@@ -66,26 +96,26 @@ extension ConsistencyCheck {
           }
         // Skip the `environment` key, because `environment(of:)` reports its errors.
         if kind.includes(word) || entry.key == "environment" { continue }
-        reject("`\(entry.key)` must be \(kind), not a \(word)", at: entry.keyMark)
+        diagnostics.reject("`\(entry.key)` must be \(kind), not a \(word)", at: entry.keyMark)
       }
     }
   }
 
-  mutating func checkName(of service: Mapping.Entry) {
+  private func checkName(of service: Mapping.Entry, into diagnostics: inout Diagnostics) {
     let isName = service.key.utf8.allSatisfy { $0.isLetter || $0.isDigit || "._-".utf8.contains($0) }
     if isName && !service.key.isEmpty { return }
-    reject(
+    diagnostics.reject(
       "invalid service name \(quoted(service.key))",
       at: service.keyMark,
       help: "use letters, digits, `.`, `_` and `-`"
     )
   }
 
-  mutating func checkPorts(of service: Mapping) {
+  private func checkPorts(of service: Mapping, into diagnostics: inout Diagnostics) {
     for item in service["ports"]?.sequence ?? [] {
       guard item.mark != nil, ComposeFile.unsetVariables(in: item.scalar?.text ?? "").isEmpty else { continue }
       if PortMapping(item)?.isValid == true { continue }
-      reject(
+      diagnostics.reject(
         "invalid port mapping \(item.scalar.map { quoted($0.text) } ?? "in `ports`")",
         at: item.mark,
         help: "write the host port and the container port, such as `8080:80`; the maximum is 65535"

@@ -5,25 +5,17 @@ import Services
 import Text
 import YAML
 
-/// Ensures that no line of a user's compose file is dropped without a diagnostic.
+/// Reports the settings that this program overrides or removes in a service from the user's compose file.
 ///
 /// Editing preserves the source location of every value that it keeps or rewrites. If a location is missing from the
 /// edited file, that line was dropped.
-extension ComposeFile {
-  /// Reports the settings that this program overrides or removes in a service from the user's compose file.
-  ///
-  /// `gone` lists the variables that were already removed. Each of them referred to a service that doesn't run on this node.
-  static func reportReplaced(
-    in service: Mapping,
-    without gone: [Mapping.Entry],
-    by edited: Mapping,
-    of edit: ServiceEdit,
-    in cluster: Cluster,
-    _ diagnostics: inout Diagnostics
-  ) {
+struct ReplacedSettingRule: Rule {
+  func check(_ context: EditedService, into diagnostics: inout Diagnostics) {
+    guard context.isFromUpstream, let edit = context.edit else { return }
+    let (service, edited, cluster) = (context.beforeSettings, context.result, context.cluster)
     let own = edit.placed.facts.service
     let kept = SourceLocations(in: edited)
-    var replaced = gone
+    var replaced = context.regeneratedVariables
     let chosen = Set(
       edit.placed.environment.map(\.name.value) + (own.isCoreService ? cluster.brokerVariables.map(\.name) : [])
     )
@@ -34,7 +26,7 @@ extension ComposeFile {
       let value = settings[variable.key]
       if kept.contains(variable.value) || value?.scalar?.startsWithItem(text) == true { continue }
       if addresses.contains(variable.key) && edit.refersOnlyToFile(text) { continue }
-      if own.withoutLicensedParts(variable) == nil { reportLicensed(variable.key, text, at: mark, &diagnostics) }
+      if own.withoutLicensedParts(variable) == nil { reportLicensed(variable.key, text, at: mark, into: &diagnostics) }
       let owner = own.owner(of: variable.key, in: cluster.release)
       guard chosen.contains(variable.key) || owner == .heap else {
         replaced.append(variable)
@@ -49,7 +41,7 @@ extension ComposeFile {
       )
     }
     // Skip `environment`, which the loop above handles. Also skip `ports`: `RecognisedService` and
-    // `reportLocalhostPorts` report port changes.
+    // `LocalhostPortRule` report port changes.
     for entry in service.entries where !["environment", "ports"].contains(entry.key) && !kept.contains(entry) {
       guard let mark = entry.keyMark ?? entry.value.mark, entry.value.scalar?.text != own.name else { continue }
       if let value = edited[entry.key] {
@@ -79,58 +71,14 @@ extension ComposeFile {
     )
   }
 
-  /// Warns that topic auto-creation is off on the nodes, if the compose file leaves it on by default.
-  ///
-  /// Source: `auto.create.topics.enable` in the Kafka documentation, "Broker Configs".
-  static func reportTopicAutoCreation(of broker: Mapping.Entry, by edited: Mapping, _ diagnostics: inout Diagnostics) {
-    let name = "KAFKA_AUTO_CREATE_TOPICS_ENABLE"
-    let written = broker.value.mapping ?? Mapping()
-    // Don't warn if the environment can't be parsed, because it might set the variable.
-    if written["environment"] != nil && readableEnvironment(of: written) == nil { return }
-    guard variables(of: written)[name] == nil,
-      let value = edited["environment"]?.mapping?[name], value.mark == nil, value.scalar?.text == "false"
-    else { return }
-    diagnostics.warning(
-      .otherDefault,
-      "topic auto-creation is off on the nodes, but your compose file leaves it on (Kafka's default)",
-      at: broker.keyMark,
-      help: "if your applications rely on auto-creation, add `\(name): 'true'` to the compose file"
-    )
-  }
-
-  /// Reports ports that are open on all interfaces in the user's compose file, but are bound to localhost on the nodes.
-  static func reportLocalhostPorts(
-    in service: Mapping,
-    by edited: Mapping,
-    of name: String,
-    _ diagnostics: inout Diagnostics
-  ) {
-    let written = (service["ports"]?.sequence ?? []).filter { $0.mark != nil }
-    if written.isEmpty { return }
-    // Don't suggest exposing JMX or other ports that an environment variable opens: those ports have no authentication.
-    let opened = OpenedPort.all(in: edited["environment"]?.mapping ?? Mapping(), portVariables: []).map {
-      String($0.port)
-    }
-    let kept = SourceLocations(in: edited)
-    for item in written where kept.contains(item) {
-      guard let port = PortMapping(item), port.boundToLocalhost != nil, !opened.contains(port.target) else { continue }
-      diagnostics.note(
-        .replacedSetting,
-        "port \(port.published ?? port.target) of service `\(name)` is bound to localhost on the nodes",
-        at: item.mark,
-        help: "to reach the port from other hosts, move the service and its `ports` to `services` in the profile"
-      )
-    }
-  }
-
   /// Warns about a variable that enables a licensed Confluent Server feature.
   ///
   /// Reports only the variable that turns the feature on. The feature's other settings do nothing without that variable.
-  private static func reportLicensed(
+  private func reportLicensed(
     _ variable: String,
     _ value: String,
     at mark: SourceMark,
-    _ diagnostics: inout Diagnostics
+    into diagnostics: inout Diagnostics
   ) {
     if value.lowercased() != "true" || variable == "CONFLUENT_METRICS_ENABLE" { return }
     diagnostics.warning(
@@ -141,7 +89,7 @@ extension ComposeFile {
     )
   }
 
-  private static func help(_ owner: VariableOwner?, of variable: String, _ service: String) -> String {
+  private func help(_ owner: VariableOwner?, of variable: String, _ service: String) -> String {
     switch owner {
     case .heap: "set `services.\(service).heap` in the profile; by default, the heap is sized for the instance type"
     case .key(let key): "change `\(key)` in the profile instead"
@@ -152,7 +100,7 @@ extension ComposeFile {
 }
 
 /// The source locations that are still present in an edited YAML tree.
-private struct SourceLocations {
+struct SourceLocations {
   private struct Place: Hashable {
     let source: ObjectIdentifier
     let line: Int

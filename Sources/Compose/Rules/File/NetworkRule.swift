@@ -1,0 +1,46 @@
+import Cluster
+import Findings
+import Text
+import YAML
+
+/// Rejects a Docker subnet that overlaps the address of a real host, because containers could not reach that host.
+struct NetworkRule: Rule {
+  func check(_ context: EditedFile, into diagnostics: inout Diagnostics) {
+    let (file, cluster) = (context.file, context.cluster)
+    checkNetworkCount(of: file, in: cluster, into: &diagnostics)
+    for network in file["networks"]?.mapping?.entries ?? [] {
+      for item in network.value.mapping?["ipam"]?.mapping?["config"]?.sequence ?? [] {
+        guard let subnet = item.mapping?["subnet"], let text = subnet.scalar?.text,
+          let (range, host) = cluster.network.hosts(within: text)
+        else { continue }
+        diagnostics.error(
+          .containerRange,
+          "subnet `\(range)` of network `\(network.key)` overlaps `\(host.value)`, "
+            + "so containers would be unable to reach hosts in the overlap",
+          at: subnet.mark,
+          help: "choose an unused range, or remove `ipam`",
+          notes: [Diagnostic.Note("the overlapping address is set here", at: host.mark)]
+        )
+      }
+    }
+  }
+
+  /// Checks that the IP range for containers is large enough to give every Docker network a subnet.
+  ///
+  /// Skips the check if the profile supplies its own daemon.json.
+  private func checkNetworkCount(of file: Mapping, in cluster: Cluster, into diagnostics: inout Diagnostics) {
+    let made = ComposeFile.createdNetworks(in: file)
+    let isOwn = cluster.cloudConfig["write_files"]?.sequence?.contains {
+      $0.mapping?["path"]?.scalar?.text == "/etc/docker/daemon.json"
+    }
+    let most = cluster.network.containers.maxNetworks
+    if made.count <= most || isOwn == true { return }
+    diagnostics.error(
+      .tooManyNetworks,
+      "the compose file has \(made.count) networks, "
+        + "but the container range \(cluster.network.containers.range) only has enough addresses for \(most)",
+      at: made.lazy.compactMap(\.keyMark).first,
+      help: "remove some networks, or choose a larger unused range, such as `network: {containers: 198.18.0.0/20}`"
+    )
+  }
+}

@@ -1,0 +1,121 @@
+import Catalog
+import Cluster
+import Findings
+import Services
+import Text
+import YAML
+
+/// Checks that the broker's container has the files and settings that its TLS and SASL listeners need.
+///
+/// If the profile has no `security` section, the user must supply the key stores, SASL users and mounts.
+struct ListenerCredentialRule: Rule {
+  func check(_ context: BrokerContainer, into diagnostics: inout Diagnostics) {
+    for listener in context.cluster.listeners {
+      let securityProtocol = listener.securityProtocol
+      let isPlain = securityProtocol.value == .plaintext
+      let mark = isPlain ? listener.name.mark : securityProtocol.mark
+      let subject = "listener `\(listener.name.value)` uses \(securityProtocol.value.rawValue), but"
+      if let demand = imageRequirement(listener.name.value, in: context) {
+        diagnostics.error(
+          .listenerName,
+          "the Kafka image assumes that a listener with `\(demand.text)` in its name uses \(demand.what). "
+            + "The container then exits because it lacks "
+            + demand.missing,
+          at: mark,
+          help: "choose a name without `\(demand.text)`, such as \(context.cluster.isSecured ? "CLIENT" : "INTERNAL")"
+        )
+      } else if isPlain || context.cluster.isSecured {
+        continue
+      } else if let missing = missingKeys(listener, in: context) ?? missingUsers(listener, in: context) {
+        diagnostics.error(
+          .listenerNeedsKeys,
+          "\(subject) \(missing.what)",
+          at: mark,
+          help: "use PLAINTEXT inside the VPC, or \(missing.help)"
+        )
+      } else {
+        diagnostics.warning(
+          .secretsInUserData,
+          "\(subject) kafka-cloud-init doesn't manage this listener's key stores or users",
+          at: mark,
+          help:
+            "restrict access to the user-data, because it contains any passwords and private keys that you set under `broker`"
+        )
+      }
+    }
+  }
+
+  /// The settings that the image requires if a listener's name contains `SSL` or `SASL_`.
+  ///
+  /// Source: `configure` in github.com/confluentinc/cp-docker-images and kafka-images.
+  private func imageRequirement(_ name: String, in context: BrokerContainer) -> (
+    what: String, text: String, missing: String
+  )? {
+    let files = ["KAFKA_SSL_KEYSTORE_FILENAME", "KAFKA_SSL_KEYSTORE_CREDENTIALS", "KAFKA_SSL_KEY_CREDENTIALS"]
+    if name.ends(with: "SSL"),
+      !context.isMounted("/etc/kafka/secrets") || files.contains(where: { context.variable($0) == nil })
+    {
+      return ("TLS", "SSL", "`\(files[0])` and the related variables for files in /etc/kafka/secrets")
+    }
+    if name.includes("SASL_"), context.variable("KAFKA_OPTS") == nil {
+      return ("SASL", "SASL_", "a JAAS file in `KAFKA_OPTS`")
+    }
+    return nil
+  }
+
+  private func missingKeys(_ listener: Listener, in context: BrokerContainer) -> (what: String, help: String)? {
+    guard listener.securityProtocol.value.hasKeys else { return nil }
+    let store = "`ssl.keystore.location`"
+    if context.property("ssl.keystore.type", of: listener) == "PEM",
+      context.property("ssl.keystore.key", of: listener) != nil,
+      context.property("ssl.keystore.certificate.chain", of: listener) != nil
+    {
+      return nil
+    }
+    let help =
+      "mount the key stores into the broker with an `--upstream` compose file, and set their paths under `broker`"
+    let image = context.variable("KAFKA_SSL_KEYSTORE_FILENAME").map { "/etc/kafka/secrets/\($0)" }
+    guard let location = context.property("ssl.keystore.location", of: listener) ?? image else {
+      return ("the broker has no key store: \(store) is not set", help)
+    }
+    for location in [location, context.property("ssl.truststore.location", of: listener)].compactMap(\.self)
+    where !context.isMounted(location) {
+      return ("\(quoted(location)) is not mounted in the broker's container", help)
+    }
+    return nil
+  }
+
+  private func missingUsers(_ listener: Listener, in context: BrokerContainer) -> (what: String, help: String)? {
+    guard listener.securityProtocol.value.hasUsers else { return nil }
+    let mechanisms = (context.property("sasl.enabled.mechanisms", of: listener) ?? "GSSAPI").split(at: ",")
+      .map { $0.putting("", for: " ") }
+    let file = context.variable("KAFKA_OPTS")?.split(at: " ").compactMap { $0.rest(after: Self.loginFile) }.first.map(
+      String.init
+    )
+    for mechanism in mechanisms where file.map({ !context.isMounted($0) }) ?? true {
+      let name = "\(mechanism.lowercased()).sasl.jaas.config"
+      if context.property(name, of: listener) == nil {
+        let full = "`listener.name.\(listener.name.value.lowercased()).\(name)`"
+        return ("the broker has no users: \(full) is not set", "set that property under `broker`")
+      }
+    }
+    if listener.name.value != context.cluster.interBrokerListener.name.value { return nil }
+    let between = context.property("sasl.mechanism.inter.broker.protocol", of: listener) ?? "GSSAPI"
+    if !mechanisms.contains(between) {
+      return (
+        "the inter-broker mechanism \(between) is not enabled",
+        "set `sasl.mechanism.inter.broker.protocol` under `broker`"
+      )
+    }
+    // SCRAM users are stored in cluster metadata, so they can only be created on a running cluster.
+    if between.begins(with: "SCRAM-") {
+      return (
+        "the inter-broker \(between) user can't be created before the brokers start",
+        "put a separate inter-broker listener at the top of `listeners`"
+      )
+    }
+    return nil
+  }
+
+  private static let loginFile = "-Djava.security.auth.login.config="
+}

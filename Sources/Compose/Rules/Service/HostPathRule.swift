@@ -1,0 +1,204 @@
+import Catalog
+import Cluster
+import Findings
+import Services
+import Text
+import YAML
+
+/// Finds files, directories and devices that a compose file expects but the nodes don't have, or don't keep.
+struct HostPathRule: Rule {
+  func check(_ context: EditedService, into diagnostics: inout Diagnostics) {
+    guard context.isFromUpstream else { return }
+    checkVolumes(of: context.name, context.result, in: context, into: &diagnostics)
+    checkFiles(of: context.name, context.result, in: context, into: &diagnostics)
+  }
+
+  /// System directories; every path under them is assumed to exist on the nodes.
+  private static let folders = [
+    "/bin", "/boot", "/dev", "/lib", "/lib64", "/proc", "/run", "/sbin", "/sys", "/usr/bin", "/usr/lib", "/usr/lib64",
+    "/usr/share", "/var/lib/docker", "/var/log", "/var/run", "/etc/pki", "/etc/ssl", "/etc/kafka-node",
+    "/opt/kafka-node",
+  ]
+
+  /// Paths that exist on every Linux distribution.
+  ///
+  /// Files and directories below these paths are not assumed to exist.
+  private static let paths: Set = [
+    "/", "/etc", "/etc/group", "/etc/hostname", "/etc/hosts", "/etc/localtime", "/etc/machine-id", "/etc/os-release",
+    "/etc/passwd", "/etc/resolv.conf", "/etc/timezone", "/home", "/mnt", "/opt", "/root", "/srv", "/tmp", "/usr",
+    "/usr/local", "/var", "/var/lib", "/var/tmp",
+  ]
+
+  /// Whether the Linux distribution, this program or the profile provides the path.
+  private func isOnNode(_ path: String, in context: EditedService) -> Bool {
+    let isKnown =
+      Self.paths.contains(path)
+      || (Self.folders + [context.cluster.data.mount.value]).contains { "\(path)/".begins(with: "\($0)/") }
+    if isKnown { return true }
+    // Assume that the path exists if `cloud_config` mentions it or a parent directory. A command such as `git clone`
+    // creates a directory together with its contents.
+    let cloudConfigTexts = context.cluster.cloudConfigTexts
+    let names = path.split(at: "/")
+    return (min(2, names.count)...max(2, names.count)).contains { count in
+      let folder = "/" + names.prefix(count).joined(separator: "/")
+      return cloudConfigTexts.contains { $0.includes(folder) }
+    }
+  }
+
+  private func checkVolumes(
+    of service: String,
+    _ settings: Mapping,
+    in context: EditedService,
+    into diagnostics: inout Diagnostics
+  ) {
+    let isCoreService = Service.named(service)?.isCoreService == true
+    for item in settings["volumes"]?.sequence ?? [] where item.mark != nil {
+      guard let path = item.containerPath else { continue }
+      let volume = item.namedVolume.flatMap { context.file["volumes"]?.mapping?[$0] }
+      // A named volume can be backed by a host directory.
+      let source = volume?.mapping?["driver_opts"]?.mapping?["device"]?.scalar?.text ?? item.hostPath
+      if let source, source.begins(with: "/") || source.begins(with: "~") {
+        let name = source.split(at: "/").last ?? ""
+        // Guess whether the service expects the path to exist already. A read-only mount or a configuration file suggests that it does.
+        let isGiven =
+          item.isMountedReadOnly || name.includes(".") && !name.begins(with: ".")
+          || ["/docker-entrypoint", "/etc/"].contains { path.begins(with: $0) }
+        if isOnNode(source, in: context) { continue }
+        if isCoreService || isGiven {
+          report(
+            "`\(source)`",
+            of: service,
+            "Docker will mount an empty directory instead",
+            at: item.mark,
+            in: context,
+            into: &diagnostics
+          )
+        } else {
+          warnAboutRootVolume(
+            "`\(source)`",
+            path,
+            of: service,
+            name: String(name),
+            at: item.mark,
+            in: context,
+            into: &diagnostics
+          )
+        }
+      } else if !isCoreService, !item.isMountedReadOnly {
+        let name = item.namedVolume
+        if let volume, !volume.isKeptByDocker { continue }
+        if name == nil && item.hostPath != nil { continue }
+        warnAboutRootVolume(
+          name.map { "volume `\($0)`" } ?? "an anonymous volume",
+          path,
+          of: service,
+          name: name,
+          at: item.mark,
+          in: context,
+          into: &diagnostics
+        )
+      }
+    }
+  }
+
+  /// Warns that a service stores data on the root volume, for example in a Docker volume.
+  ///
+  /// The root volume is deleted when the instance is terminated.
+  private func warnAboutRootVolume(
+    _ place: String,
+    _ path: String,
+    of service: String,
+    name: String?,
+    at mark: SourceMark?,
+    in context: EditedService,
+    into diagnostics: inout Diagnostics
+  ) {
+    let folder = name.map { $0 == service ? service : "\(service)-\($0)" } ?? service
+    diagnostics.warning(
+      .dataOnRootVolume,
+      "service `\(service)` stores data in \(place), which is lost when the instance is replaced",
+      at: mark,
+      help:
+        "mount a directory on the data volume instead: `\(context.cluster.data.mount.value)/\(folder):\(path)`. If the container doesn't run as root, "
+        + "use `sudo chown` to make the container's user the owner of that directory"
+    )
+  }
+
+  /// Checks `env_file`, secrets, configs and devices.
+  private func checkFiles(
+    of service: String,
+    _ settings: Mapping,
+    in context: EditedService,
+    into diagnostics: inout Diagnostics
+  ) {
+    let variables = settings["env_file"].map { $0.sequence ?? [$0] } ?? []
+    for item in variables where item.mapping?["required"]?.scalar?.type != .boolean(false) {
+      let path = item.mapping?["path"] ?? item
+      checkPath(path, of: service, "Docker Compose will start none of the services", in: context, into: &diagnostics)
+    }
+    for key in ["secrets", "configs"] {
+      for item in settings[key]?.sequence ?? [] {
+        guard let name = (item.mapping?["source"] ?? item).scalar?.text else { continue }
+        if let path = context.file[key]?.mapping?[name]?.mapping?["file"] {
+          checkPath(path, of: service, "the container will not start", in: context, into: &diagnostics)
+        }
+      }
+    }
+    for item in settings["devices"]?.sequence ?? [] {
+      guard let path = item.scalar?.text.before(":"), !Self.devices.contains(String(path)) else { continue }
+      report(
+        "device `\(path)`",
+        of: service,
+        "the container will not start",
+        at: item.mark,
+        in: context,
+        into: &diagnostics
+      )
+    }
+  }
+
+  /// Devices that exist on every instance type.
+  private static let devices: Set = [
+    "/dev/fuse", "/dev/kmsg", "/dev/net/tun", "/dev/null", "/dev/random", "/dev/urandom", "/dev/zero",
+  ]
+
+  private func checkPath(
+    _ path: Node,
+    of service: String,
+    _ loss: String,
+    in context: EditedService,
+    into diagnostics: inout Diagnostics
+  ) {
+    guard let text = path.scalar?.text, text.begins(with: "/") || text.begins(with: "~"), !isOnNode(text, in: context)
+    else {
+      return
+    }
+    report("`\(text)`", of: service, loss, at: path.mark, in: context, into: &diagnostics)
+  }
+
+  private func report(
+    _ what: String,
+    of service: String,
+    _ loss: String,
+    at mark: SourceMark?,
+    in context: EditedService,
+    into diagnostics: inout Diagnostics
+  ) {
+    if mark == nil || context.cluster.hasCustomAMI { return }
+    diagnostics.warning(
+      .notOnNode,
+      "service `\(service)` needs \(what), which doesn't exist on the nodes, so \(loss)",
+      at: mark,
+      help: "create the path with `cloud_config` in the profile, or remove the path from the compose file"
+    )
+  }
+}
+
+extension Node {
+  /// Whether a named volume lives in Docker's data directory, with no custom driver, device or external source.
+  fileprivate var isKeptByDocker: Bool {
+    (mapping?.entries ?? []).allSatisfy { entry in
+      ["name", "labels"].contains(entry.key) || entry.key == "driver" && entry.value.scalar?.text == "local"
+    }
+  }
+}

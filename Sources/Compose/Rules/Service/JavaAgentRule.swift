@@ -1,0 +1,52 @@
+import Catalog
+import Cluster
+import Findings
+import Services
+import Text
+import YAML
+
+/// Reports Java agents that the image doesn't contain.
+///
+/// The JVM exits at startup if an agent's file is missing.
+struct JavaAgentRule: Rule {
+  enum Origin {
+    case profile
+    case composeFile
+  }
+
+  /// Where the variables to check are set.
+  let origin: Origin
+
+  func check(_ context: EditedService, into diagnostics: inout Diagnostics) {
+    guard context.result["image"]?.isConfluentImage == true else { return }
+    let (service, variables, settings) = (context.name, variables(of: context), context.result)
+    // Look for the agent only in the user's own mounts. Those have a source location; the mounts that this program adds don't.
+    let places = (settings["volumes"]?.sequence ?? []).filter { $0.mark != nil }.compactMap(\.containerPath)
+    for variable in variables.entries {
+      for option in variable.value.scalar?.text.split(at: " ") ?? [] {
+        guard let path = (option.rest(after: "-javaagent:") ?? option.rest(after: "-agentpath:"))?.before("="),
+          !(places + ["/usr/share/java"]).contains(where: { "\(path)/".begins(with: "\($0)/") })
+        else { continue }
+        diagnostics.warning(
+          .notInImage,
+          "`\(variable.key)` of service `\(service)` loads the agent \(quoted(String(path))), "
+            + "but that path is not mounted, so Java will not start",
+          at: variable.value.mark ?? variable.keyMark,
+          help: places.isEmpty
+            ? "mount the file from the node, or remove the option"
+            : "correct the path: the service has volumes at \(listed(places.map { "`\($0)`" }))"
+        )
+      }
+    }
+  }
+
+  private func variables(of service: EditedService) -> Mapping {
+    switch origin {
+    case .profile:
+      let settings = service.placed?.environment ?? []
+      return Mapping(settings.map { ($0.name.value, Node.string($0.value.value).marked($0.value.mark)) })
+    case .composeFile:
+      return service.isFromUpstream ? ComposeFile.variables(of: service.original) : Mapping()
+    }
+  }
+}

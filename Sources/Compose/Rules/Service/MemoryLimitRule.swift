@@ -1,0 +1,26 @@
+import Catalog
+import Cluster
+import Findings
+import Services
+import Text
+import YAML
+
+/// Warns if the heap exceeds the container's memory limit, because the kernel would kill the process.
+struct MemoryLimitRule: Rule {
+  func check(_ context: EditedService, into diagnostics: inout Diagnostics) {
+    guard let placed = context.placed else { return }
+    let (service, node) = (context.result, context.node)
+    let limits = service["deploy"]?.mapping?["resources"]?.mapping?["limits"]?.mapping
+    for limit in [service["mem_limit"], limits?["memory"]].compactMap(\.self) {
+      guard let heap = placed.heap(on: node), let bytes = limit.byteCount, bytes < Double(heap << 20) else { continue }
+      let name = placed.facts.service.name
+      diagnostics.warning(
+        .memoryLimit,
+        "container `\(name)` has a memory limit of \(quoted(limit.scalar?.text ?? "")), "
+          + "which is less than its \(heap) MiB heap",
+        at: limit.mark,
+        help: "raise or remove the limit, or lower `services.\(name).heap` in the profile"
+      )
+    }
+  }
+}

@@ -1,0 +1,41 @@
+import Catalog
+import Cluster
+import Findings
+import Services
+import Text
+import YAML
+
+/// Reports that a third-party service will run on every node.
+///
+/// If the service sets Compose's `profiles` key, warns instead that the service will not run at all.
+struct ThirdPartyPlacementRule: Rule {
+  func check(_ context: EditedService, into diagnostics: inout Diagnostics) {
+    guard context.placed == nil else { return }
+    let (entry, cluster) = (context.written, context.cluster)
+    if let profiles = entry.value.mapping?.entry("profiles"), profiles.value.sequence?.isEmpty == false {
+      diagnostics.warning(
+        .serviceLeftOut,
+        "service `\(entry.key)` in the compose file will not run on the nodes, because it sets `profiles`",
+        at: profiles.keyMark,
+        help: "to run the service, remove its `profiles` key"
+      )
+      return
+    }
+    // Skip one-off jobs that run Kafka's command-line tools, because they exit when they finish.
+    if cluster.nodes.count == 1 || isJob(entry) { return }
+    diagnostics.note(
+      .onEveryNode,
+      "a separate copy of service `\(entry.key)` will run on each of the \(cluster.nodes.count) nodes",
+      at: entry.keyMark,
+      help: "to run a single copy, move the service to `services` in the profile and choose its node with `on`"
+    )
+  }
+
+  /// Whether a service is a one-off job that runs Kafka's command-line tools.
+  private func isJob(_ entry: Mapping.Entry) -> Bool {
+    let service = entry.value.mapping ?? Mapping()
+    return ["kafka-topics", "kafka-configs", "kafka-acls"].contains {
+      ServiceRecognition.command(of: service).includes($0)
+    }
+  }
+}
