@@ -7,6 +7,8 @@ extension BrokerProperty {
   /// Returns nil for any other name.
   package static func advice(onMisplaced name: String) -> String? {
     if let property = TopicSetting.defaults[name] ?? (definitions(of: "log.\(name)").isEmpty ? nil : "log.\(name)") {
+      if name == "replication.factor" { return "set `replicas` on a topic, or `\(property)` under `broker`" }
+      if !TopicSetting.all.contains(where: { $0.name == name }) { return "set `\(property)` under `broker`" }
       return
         "move this topic setting under `topics.NAME.config`, or set `\(property)` under `broker` to change the default for all topics"
     }

@@ -27,6 +27,10 @@ extension BrokerProperty {
   ///
   /// The type of `value` must already be valid.
   package func valueWanted(insteadOf value: String) -> String? {
+    // Kafka accepts a smaller index, but then fails every write, because an entry of the time index has 12 bytes.
+    if ["segment.index.bytes", "log.index.size.max.bytes"].contains(name), let size = Int(value), size < 12 {
+      return "at least 12"
+    }
     switch values {
     case .any:
       return nil

@@ -84,8 +84,13 @@ extension BrokerProperty {
       BrokerProperty.definitions(of: name).last { $0.isKnown(to: version) }
     }
 
+    /// All definitions, sorted by name.
+    package var all: [BrokerProperty] {
+      BrokerProperty.all.filter { $0.isKnown(to: version) }.sorted { $0.name < $1.name }
+    }
+
     /// All property names, sorted.
-    package var names: [String] { BrokerProperty.all.filter { $0.isKnown(to: version) }.map(\.name).sorted() }
+    package var names: [String] { all.map(\.name) }
   }
 
   /// Every definition of the named property, oldest first; empty if no Kafka version has it.

@@ -10,8 +10,10 @@ extension BrokerPropertyCheck {
   mutating func checkRelations() {
     checkUnits()
     checkBounds()
-    for name in ["log.retention.minutes", "log.retention.hours"] {
-      guard let setting = setting(name), setting.value == 0 else { continue }
+    // Kafka validates only the property that takes precedence.
+    if let name = Self.units[0].first(where: { value($0) != nil }), name != "log.retention.ms",
+      let setting = setting(name), setting.value == 0
+    {
       report(name, setting.mark, "0", "-1 or at least 1", help: "use -1 to keep records forever")
     }
     if let most = setting("max.connections.per.ip"), most.value == 0, value("max.connections.per.ip.overrides") == nil {

@@ -1,3 +1,4 @@
+import Catalog
 import Findings
 import Text
 
@@ -131,13 +132,18 @@ extension BrokerPropertyCheck {
       guard let setting = setting(least), (1...brokers).contains(copies), !(1...copies).contains(setting.value) else {
         continue
       }
-      diagnostics.error(
-        .minInsyncReplicas,
-        "`broker.\(least)` is \(setting.value), but \(topics) \(copies) \(copies == 1 ? "replica" : "replicas")",
-        at: setting.mark,
-        help: copies == 1
-          ? "use 1"
-          : "use a value from 1 to \(copies). A value of \(copies - 1) keeps writes working while one broker is down"
+      let isLowered = setting.value > copies && release.limitsMinISRToReplicas
+      diagnostics.append(
+        Diagnostic(
+          isLowered ? .warning : .error,
+          .minInsyncReplicas,
+          "`broker.\(least)` is \(setting.value), but \(topics) \(copies) \(copies == 1 ? "replica" : "replicas")"
+            + (isLowered ? ", so Kafka uses \(copies) instead" : ""),
+          at: setting.mark,
+          help: copies == 1
+            ? "use 1"
+            : "use a value from 1 to \(copies). A value of \(copies - 1) keeps writes working while one broker is down"
+        )
       )
       reported.insert(least)
     }

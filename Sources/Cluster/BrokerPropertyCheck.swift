@@ -67,7 +67,7 @@ struct BrokerPropertyCheck: DiagnosticReporter {
       checkProtocol(name, property)
       check(property.value, of: name, by: definition)
     } else if !BrokerProperty.hasPluginPrefix(name, byKafka: release.kafka) {
-      reportUnknown(property.name)
+      reportUnknown(property)
     }
   }
 
@@ -122,10 +122,7 @@ struct BrokerPropertyCheck: DiagnosticReporter {
         .propertyType,
         "invalid value \(quoted(text)) for `broker.\(name)`: Kafka requires \(wanted)",
         at: value.mark,
-        help: valueWithoutUnit(text, of: name).flatMap { amount in
-          definition.typeWanted(insteadOf: "\(amount.number)") == nil
-            ? "use `\(amount.number)`: the value is in \(amount.unit)" : nil
-        }
+        help: definition.help(forValueWithUnit: text)
       )
     } else if !isReplication(name), let wanted = definition.valueWanted(insteadOf: text) {
       diagnostics.error(
@@ -139,24 +136,29 @@ struct BrokerPropertyCheck: DiagnosticReporter {
   /// Reports an unknown property, which Kafka would only log and ignore.
   ///
   /// `prefix` is the listener or mechanism prefix of `name`, if any.
-  mutating func reportUnknown(
-    _ name: Sourced<String>,
-    after prefix: String = ""
-  ) {
+  mutating func reportUnknown(_ property: Setting, after prefix: String = "") {
+    let name = property.name
     let message = "Kafka \(release.kafkaVersion) has no property `\(name.value)`"
     let own = String(name.value.rest(after: prefix) ?? "")
+    if let help = otherVersions(own) { return diagnostics.error(.unknownProperty, message, at: name.mark, help: help) }
+    let known = BrokerProperty.Known(to: release.kafka).all
+    let suggestion = SettingSuggestion(for: own, value: property.value.value, at: name.mark, prefix: prefix)
     let home = prefix.isEmpty ? BrokerProperty.advice(onMisplaced: own) : nil
-    if let help = otherVersions(own) {
-      diagnostics.error(.unknownProperty, message, at: name.mark, help: help)
-    } else if let near = diagnostics.nearest(to: own, in: BrokerProperty.Known(to: release.kafka).names, at: name.mark)
-    {
-      diagnostics.error(.unknownProperty, message, at: name.mark, help: home ?? "did you mean `\(prefix)\(near)`?")
-    } else {
+    let help = home ?? suggestion.help(among: known, using: &diagnostics)
+    // A name that resembles no property may belong to a plugin.
+    if diagnostics.nearest(to: own, in: known.map(\.name), at: name.mark) == nil {
       diagnostics.warning(
         .unknownProperty,
         message,
         at: name.mark,
-        help: home ?? "remove the property unless a plugin needs it"
+        help: help ?? "remove the property unless a plugin needs it"
+      )
+    } else {
+      diagnostics.error(
+        .unknownProperty,
+        message,
+        at: name.mark,
+        help: help ?? "use a property from \"Broker Configs\" in the Kafka documentation"
       )
     }
   }

@@ -49,7 +49,7 @@ extension BrokerPropertyCheck {
       return
     }
     guard parts.count == 3, isMechanism(parts[1], of: parts[0]) || known[parts[2]] != nil else {
-      reportUnknown(name, after: prefix)
+      reportUnknown(property, after: prefix)
       return
     }
     checkMechanism(parts[1], of: parts[0], name)
@@ -58,7 +58,7 @@ extension BrokerPropertyCheck {
       if let listener = listener(parts[0]) { checkProtocol(parts[2], property, of: listener) }
       check(property.value, of: name.value, by: definition)
     } else {
-      reportUnknown(name, after: "\(prefix)\(parts[1]).")
+      reportUnknown(property, after: "\(prefix)\(parts[1]).")
     }
   }
 

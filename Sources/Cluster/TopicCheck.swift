@@ -24,7 +24,6 @@ struct TopicCheck: DiagnosticReporter {
       }
       checkOwner(of: topic)
       for setting in topic.config { check(setting, of: topic, known) }
-      checkCompactionLag(of: topic)
       checkReplicas(of: topic)
       checkAccess(to: topic)
     }
@@ -52,7 +51,7 @@ struct TopicCheck: DiagnosticReporter {
 
   private mutating func check(_ setting: Setting, of topic: Topic, _ known: [BrokerProperty]) {
     let (name, text) = (setting.name.value, setting.value.value)
-    guard let definition = known.first(where: { $0.name == name }) else { return reportUnknown(setting.name, known) }
+    guard let definition = known.first(where: { $0.name == name }) else { return reportUnknown(setting, known) }
     let invalid = "invalid value \(quoted(text)) for `topics.\(topic.name.value).config.\(name)`"
     if name.ends(with: ".throttled.replicas") {
       diagnostics.error(
@@ -66,10 +65,14 @@ struct TopicCheck: DiagnosticReporter {
         .propertyType,
         "\(invalid): Kafka requires \(wanted)",
         at: setting.value.mark,
-        help: valueWithoutUnit(text, of: name).flatMap { amount in
-          definition.typeWanted(insteadOf: "\(amount.number)") == nil
-            ? "use `\(amount.number)`: the value is in \(amount.unit)" : nil
-        }
+        help: definition.help(forValueWithUnit: text)
+      )
+    } else if text.isEmpty {
+      diagnostics.error(
+        .propertyValue,
+        "\(invalid): `kafka-topics` cannot set an empty value",
+        at: setting.value.mark,
+        help: name == "cleanup.policy" ? "to keep all records, use `retention.ms: -1`" : "remove the setting"
       )
     } else if let wanted = valueWanted(insteadOf: text, by: definition) {
       diagnostics.error(
@@ -104,7 +107,9 @@ struct TopicCheck: DiagnosticReporter {
     return isWord ? nil : "a value that contains only letters, digits, `.` and `-`"
   }
 
-  private mutating func reportUnknown(_ name: Sourced<String>, _ known: [BrokerProperty]) {
+  private mutating func reportUnknown(_ setting: Setting, _ known: [BrokerProperty]) {
+    let name = setting.name
+    let suggestion = SettingSuggestion(for: name.value, value: setting.value.value, at: name.mark)
     let keys = [
       "partitions": "partitions", "num.partitions": "partitions", "replicas": "replicas",
       "replication.factor": "replicas", "default.replication.factor": "replicas",
@@ -117,11 +122,8 @@ struct TopicCheck: DiagnosticReporter {
       help = "remove the setting: it was dropped in Kafka \(last.next)"
     } else if let first = others.first {
       help = "remove the setting, or use a release with Kafka \(first.first) or later"
-    } else if let setting = TopicSetting.overriding(name.value) {
-      help =
-        "this is a broker property; for a topic, use `\(setting)`\(setting.ends(with: ".ms") ? ", in milliseconds" : "")"
-    } else if let near = diagnostics.nearest(to: name.value, in: known.map(\.name), at: name.mark) {
-      help = "did you mean `\(near)`?"
+    } else if let suggested = suggestion.help(forTopicAmong: known, using: &diagnostics) {
+      help = suggested
     } else {
       help = "use a setting from \"Topic Configs\" in the Kafka documentation, such as `retention.ms`"
     }
@@ -130,19 +132,6 @@ struct TopicCheck: DiagnosticReporter {
       "Kafka \(cluster.release.kafkaVersion) has no topic setting `\(name.value)`",
       at: name.mark,
       help: help
-    )
-  }
-
-  /// Checks that the minimum compaction lag does not exceed the maximum, as `validateValues` in Kafka's LogConfig does.
-  private mutating func checkCompactionLag(of topic: Topic) {
-    guard let setting = topic["min.compaction.lag.ms"], let least = Int(setting.value),
-      let most = topic["max.compaction.lag.ms"].flatMap({ Int($0.value) }), least > most
-    else { return }
-    diagnostics.error(
-      .propertyValue,
-      "`min.compaction.lag.ms` of topic `\(topic.name.value)` is \(least), which exceeds its `max.compaction.lag.ms`",
-      at: setting.mark,
-      help: "use at most \(most)"
     )
   }
 
@@ -165,14 +154,21 @@ struct TopicCheck: DiagnosticReporter {
         at: topic.replicas.mark,
         help: "remove `replicas` to use the default of \(cluster.defaultReplicationFactor)"
       )
-    } else if least > replicas {
+    } else if least > replicas, !cluster.release.limitsMinISRToReplicas {
       diagnostics.error(
         .minInsyncReplicas,
         "\(has), but its `min.insync.replicas` is \(least)",
         at: mark,
         help: remedy
       )
-    } else if replicas > 1, least == replicas {
+    } else if least > replicas, own != nil {
+      diagnostics.warning(
+        .minInsyncReplicas,
+        "\(has), so Kafka lowers its `min.insync.replicas` from \(least) to \(replicas)",
+        at: mark,
+        help: remedy
+      )
+    } else if replicas > 1, least >= replicas {
       diagnostics.warning(
         .allInSync,
         "\(has), and its `min.insync.replicas` requires all of them. Writes with acks=all fail whenever one of its brokers is down",

@@ -124,7 +124,7 @@ extension Reader {
     var properties = object.mapping
     properties.entries.removeAll { entry in
       BrokerProperty.definitions(of: entry.key).isEmpty
-        && isMisplaced(entry, at: "services", among: "a Kafka property")
+        && isMisplaced(entry, in: "broker", at: "services", among: "a Kafka property")
     }
     object.mapping = properties
     return settings(in: object)

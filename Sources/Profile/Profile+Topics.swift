@@ -10,8 +10,7 @@ extension Schema {
   )
 
   private static let topic = Section([
-    // A KRaft controller creates at most 10,000 partitions in one request (MAX_PARTITIONS_PER_BATCH in Kafka's
-    // ReplicationControlManager).
+    // `PartitionCountRule` applies the exact limit of a KRaft controller.
     Key("partitions", .integer(1...10_000), example: "6"),
     Key("replicas", .integer(brokerCounts), example: "3"),
     Key(

@@ -69,8 +69,13 @@ extension Reader {
 
   /// Reports a profile key in the wrong section, such as among the Kafka properties.
   ///
-  /// Returns whether the key was reported.
-  mutating func isMisplaced(_ entry: Mapping.Entry, at place: String, among others: String) -> Bool {
+  /// Returns whether the key was reported. The key is in `section`, and sections nested in `place` are suggested first.
+  mutating func isMisplaced(
+    _ entry: Mapping.Entry,
+    in section: String? = nil,
+    at place: String,
+    among others: String
+  ) -> Bool {
     let isPath = entry.key.includes(".") && Schema.profile.keys(on: entry.key) != nil
     let home = isPath ? "to the top level of the profile" : Schema.home(of: entry.key, seenFrom: place)
     guard let help = home.map({ "move the key \($0)" }) ?? Self.synonym(entry, at: place).map({ "use `\($0)` instead" })
@@ -79,7 +84,7 @@ extension Reader {
       .misplacedKey,
       "\(quoted(entry.key)) is a profile key, not \(others)",
       at: entry.keyMark,
-      help: help
+      help: Schema.advice(on: entry.key, at: section ?? place) ?? help
     )
     return true
   }
@@ -89,6 +94,7 @@ extension Reader {
   /// The guess is based on the spelling and on other tools' key names.
   mutating func meant(by entry: Mapping.Entry, in section: Section, from absent: [String], at place: String) -> String?
   {
+    if Schema.advice(on: entry.key, at: place) != nil { return nil }
     if let path = Self.synonym(entry, at: place) {
       let name = path.rest(after: place.isEmpty ? "" : place + ".").map(String.init)
       // Use the synonym only if it accepts a single value. A list or mapping from another tool probably has a different
@@ -124,13 +130,17 @@ extension Reader {
     // Check for well-known unsupported keys, such as `secure`, before suggesting a spelling. They have more specific help text.
     if place.isEmpty || place == "nodes", let instead = Schema.unsupportedKeys[entry.key.lowercased()] {
       help = instead
+    } else if let advice = Schema.advice(on: entry.key, at: place) {
+      help = advice
     } else if let meant {
-      help = "did you mean `\(meant)`?"
+      help = Self.suggestion(of: section[meant])
+    } else if place == "topics.*", let advice = advice(onTopicSetting: entry) {
+      help = advice
     } else if let synonym, place.isEmpty {
       help = "use `\(synonym)` instead"
       suggestsSynonym = true
     } else if let near = diagnostics.nearest(to: entry.key, in: known, at: entry.keyMark) {
-      help = "did you mean `\(near)`?"
+      help = Self.suggestion(of: section[near])
     } else if place == "nodes", let synonym, synonym.begins(with: "instance.") {
       // Suggest the cluster-wide setting, such as `instance.type`. Per-node settings are available only when `nodes` is a list.
       help = "use `\(synonym)` instead"
@@ -160,6 +170,22 @@ extension Reader {
     let lines = keys.count > 1 && !synonymHasName && isScalar ? entry.unfolded(keys).yamlLines : []
     let message = "unknown key \(quoted(entry.key))"
     diagnostics.append(Diagnostic(.error, .unknownKey, message, at: entry.keyMark, help: help, example: lines))
+  }
+
+  /// Suggests a key together with its unit, because the unknown key may have implied another one, as `size_mb` does.
+  private static func suggestion(of key: Key) -> String {
+    "did you mean `\(key.name)`?" + (key.unit.map { " Its value is in \($0)" } ?? "")
+  }
+
+  /// Returns help text for a topic setting that is not under the topic's `config`; nil for any other key.
+  private mutating func advice(onTopicSetting entry: Mapping.Entry) -> String? {
+    if TopicSetting.all.contains(where: { $0.name == entry.key }) {
+      return "move the setting under the topic's `config`"
+    }
+    let suggestion = SettingSuggestion(for: entry.key, value: entry.value.scalar?.text ?? "", at: entry.keyMark)
+    let help =
+      suggestion.help(forTopicAmong: TopicSetting.all.filter { $0.last == nil }, using: &diagnostics)
+    return help.map { "topic settings go under the topic's `config`; \($0)" }
   }
 
   /// Returns help text for a misplaced topic setting, client setting or environment variable; nil for any other key.

@@ -7,11 +7,53 @@ extension Schema {
   /// If there are several equivalents, prefers the one in the section `place`. Case and separators are ignored, so
   /// `clusterName` matches `cluster-name`.
   static func synonym(_ word: String, at place: String) -> String? {
-    guard word.utf8.count <= 40 else { return nil }
-    let plain = String(decoding: word.lowercased().utf8.filter { $0.isLetter || $0.isDigit }, as: UTF8.self)
-    guard let paths = synonyms[plain] else { return nil }
+    guard let paths = synonyms[plain(word)] else { return nil }
     return paths.first { parent(of: $0) == place } ?? paths[0]
   }
+
+  /// A key name in lowercase and without separators.
+  private static func plain(_ word: String) -> String {
+    String(decoding: word.lowercased().utf8.filter { $0.isLetter || $0.isDigit }, as: UTF8.self)
+  }
+
+  /// Help text for a key that means something else in the section `place` than the profile key of that name.
+  static func advice(on word: String, at place: String) -> String? {
+    let word = plain(word)
+    return contextualAdvice.first { advice in
+      advice.places.contains(place) && advice.words.split(at: " ").contains { $0.isSame(as: word) }
+    }?.help
+  }
+
+  private static let contextualAdvice: [(places: [String], words: String, help: String)] = [
+    (
+      ["broker", "services"], "memory heapsize heapopts kafkaheapopts javaopts",
+      "to set the broker's heap size, use `services.broker.heap`, such as `services: {broker: {heap: 4g}}`"
+    ),
+    (
+      ["nodes", "nodes[]"], "memory",
+      "choose the memory with `instance.type`, or set the broker's heap size with `services.broker.heap`"
+    ),
+    (
+      ["broker"], "replicas replication replicationfactor",
+      "use `default.replication.factor` for the replicas of a topic, or `nodes.count` for the number of brokers"
+    ),
+    (["broker"], "partitions numpartitions partitioncount", "use `num.partitions`, the default for new topics"),
+    (["broker", "instance", "nodes"], "volumes", "to set the size of the data volume, use `data.volume.size`"),
+    (["instance"], "replicas", "use `nodes.count` for the number of brokers"),
+    (
+      ["services.*"], "replicas replicacount count instances scale",
+      "list the ids of the nodes that run the service, such as `on: [1, 2]`. Every node runs one broker"
+    ),
+    (
+      ["backup"], "retention retentiondays retentionhours keep keepdays hours weeks months",
+      "use `days`, the number of days to keep each snapshot"
+    ),
+    (
+      ["", "broker", "nodes", "data", "data.volume", "services.*"],
+      "retention logretention retentiondays retentionms retentionminutes retentionseconds retentiontime",
+      "set `log.retention.hours` under `broker`, and give the time in hours, such as 168 for 7 days"
+    ),
+  ]
 
   /// The path of a key's parent section, or an empty string for a top-level key.
   static func parent(of path: String) -> String {

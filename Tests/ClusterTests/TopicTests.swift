@@ -26,8 +26,9 @@ import Testing
     ("a.b: {}, «a_b»: {}", "topic-collision"),
     ("«__consumer_offsets»: {}", "internal-topic"), ("«_schemas»: {}", "internal-topic"),
     ("a: {partitions: «0»}", "out-of-range"), ("a: {«replication_factor»: 3}", "unknown-key"),
-    ("a: {replicas: «4»}", "replication-factor"), ("a: {replicas: «1»}", "min-insync-replicas"),
-    ("a: {config: {min.insync.replicas: «4»}}", "min-insync-replicas"),
+    ("a: {replicas: «4»}", "replication-factor"), ("a: {partitions: «10000»}", "too-many-partitions"),
+    ("a: {partitions: «9999», config: {preallocate: true}}", "too-many-partitions"),
+    ("a: {config: {segment.index.bytes: «11»}}", "property-value"),
     ("a: {config: {«retention.sm»: 1}}", "unknown-property"),
     ("a: {config: {«log.retention.hours»: 1}}", "unknown-property"),
     ("a: {config: {«replication.factor»: 1}}", "unknown-property"),
@@ -42,6 +43,29 @@ import Testing
   ])
   func `an invalid topic is rejected`(_ text: String, _ id: String) {
     expect(topics(text), gives: .error(id))
+  }
+
+  @Test func `values at Kafka's limits are accepted`() {
+    expect(topics("a: {partitions: 9999}, b: {config: {segment.index.bytes: 12}}"))
+    expect(topics("a: {partitions: 10000}", release: "5.3.1"))
+  }
+
+  @Test func `min ISR above the replication factor is an error only before Kafka 3.7`() {
+    let (inherited, own) = ("a: {replicas: «1»}", "a: {config: {min.insync.replicas: «4»}}")
+    for text in [inherited, own] { expect(topics(text, release: "7.6.0"), gives: .error("min-insync-replicas")) }
+    expect(topics(inherited), besides: [], gives: .warning("single-copies"))
+    expect(topics(own), gives: .warning("min-insync-replicas"))
+    expect(topics("", nodes: 1, "broker: {min.insync.replicas: «2»}"), gives: .warning("min-insync-replicas"))
+  }
+
+  @Test func `a topic's compaction lag is compared with the brokers' default`() {
+    let broker = "broker: {log.cleaner.max.compaction.lag.ms: 8}"
+    expect(topics("a: {config: {min.compaction.lag.ms: «9»}}", broker), gives: .error("property-value"))
+  }
+
+  @Test func `a boot command that deletes a topic is rejected`() {
+    let command = "cloud_config: {runcmd: [«kafka-node tool kafka-topics --delete --topic a»]}"
+    expect(topics("", command), gives: .error("destructive-job"))
   }
 
   @Test func `a range depends on the release`() throws {

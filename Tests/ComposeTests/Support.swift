@@ -64,7 +64,7 @@ func edit(
 /// Diagnostics about removed or overridden settings, which most tests trigger incidentally.
 let incidentalIDs: Set = [
   "licensed-feature", "licensed-image", "licensed-service", "nodes-own-setting", "not-in-image", "not-on-node",
-  "other-default", "other-port", "replaced-setting", "service-left-out",
+  "other-default", "other-port", "repeated-job", "replaced-setting", "service-left-out",
 ]
 
 extension [Finding] {

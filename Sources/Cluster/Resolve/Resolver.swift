@@ -105,6 +105,7 @@ struct Resolver: DiagnosticReporter {
     checkHeaps(cluster)
     var topics = TopicCheck(cluster: cluster)
     diagnostics.lend(to: &topics) { $0.check() }
+    diagnostics.check(cluster, with: [CompactionLagRule(), PartitionCountRule(), BootCommandRule()])
     var origins = OriginCheck(cluster: cluster, profile: profile)
     diagnostics.lend(to: &origins) { $0.check() }
     var delivery = DeliveryCheck(cluster: cluster, profile: profile)

@@ -26,6 +26,7 @@ enum ComposeRules {
     LocalhostPortRule(),
     ThirdPartyAccessRule(),
     SingleReplicaTopicRule(),
+    JobRule(),
   ]
 
   /// Run once all services are edited.
@@ -71,6 +72,9 @@ enum ComposeRules {
       RecordSizeRule(),
       UncleanElectionRule(),
       TopicLimitRule(),
+      OpenFileRule(),
+      IneffectiveSettingRule(),
+      WrongUnitRule(),
     ]
     static let companion: [any Rule<ContainerSettings>] = [ProducerSizeRule(), InternalTopicReplicaRule()]
 

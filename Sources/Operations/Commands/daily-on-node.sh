@@ -3,25 +3,54 @@
 stop_broker() { systemctl stop kafka-node-boot 2> /dev/null; docker stop -t 360 broker; }
 start_broker() { systemctl start kafka-node-boot 2> /dev/null || docker start broker; }
 
-# print_lag [GROUP]: kafka-consumer-groups prints most errors to standard output, and older releases still exit with status 0.
+# print_lag [GROUP]
 print_lag() {
-  local output groups=--all-groups
-#if kafka-2.3
-  # --all-groups came with Kafka 2.4.
-  if [ -z "${1-}" ]; then
-    groups=$(consumer_groups --list) || return
-    [ "$groups" ] || { echo "There are no consumer groups." && return; }
-    while read -r output; do print_lag "$output" < /dev/null || return; done <<< "$groups"
-    return
+  local kind names name printed=''
+  # Share groups and streams groups exist since Kafka 4.1, and each kind has its own tool.
+  case $RELEASE in [5-7].* | 8.0.*) ;; *)
+    for kind in share streams; do
+      names=$(group_tool $kind --list) || { echo "Could not list the $kind groups, so their lag is missing." >&2 && continue; }
+      while IFS= read -r name; do
+        if [ -z "$name" ] || [ "$name" != "${1:-$name}" ]; then continue; fi
+        echo "The $kind group $name:"
+        group_tool $kind --describe "--group=$name" || return
+        printed=yes
+      done <<< "$names"
+    done ;;
+  esac
+  if [ "${1-}" ]; then
+    [ "$printed" ] || group_tool consumer --describe "--group=$1"
+  else
+    names=$(describe_consumer_groups) || return
+    echo "${names:-There are no consumer groups.}"
   fi
-#endif
-  if ! output=$(consumer_groups --describe "${1:+--group=}${1:-$groups}" 2>&1) || grep -q ^Error <<< "$output"; then
-    fail "$(grep . <<< "$output" | head -n 3)"
-  fi
-  grep . <<< "${output:-There are no consumer groups.}"
 }
 
-consumer_groups() { tool timeout 100 kafka-consumer-groups --bootstrap-server $BOOTSTRAP --timeout 60000 "$@"; }
+describe_consumer_groups() {
+  local names name
+  # --all-groups came with Kafka 2.4.
+  if [[ $RELEASE != 5.3.* ]]; then group_tool consumer --describe --all-groups; return; fi
+  names=$(group_tool consumer --list) || return
+  while IFS= read -r name; do
+    if [ "$name" ]; then group_tool consumer --describe "--group=$name" || return; fi
+  done <<< "$names"
+}
+
+# group_tool KIND OPTION...: the tools print most errors to standard output, and may still exit with status 0. An error follows an
+# empty line (printError in ConsumerGroupCommand), unlike the name of a group in a list or a table.
+group_tool() {
+  local output status=0
+  output=$(
+    # Keep warnings out of a list of names.
+    [ "$2" = --list ] || exec 2>&1
+    tool timeout 100 "kafka-$1-groups" --bootstrap-server $BOOTSTRAP --timeout 60000 "${@:2}" < /dev/null
+  ) || status=$?
+  if [[ $status != 0 || $'\n'$output = *$'\n\nError: '* ]]; then
+    sed '/^$/d' <<< "$output" | sed -n 1,3p >&2
+    return 1
+  fi
+  sed '/^$/d' <<< "$output"
+}
 
 # print_log SERVICE
 print_log() {

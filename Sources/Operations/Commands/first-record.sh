@@ -15,7 +15,7 @@ try_record() {
   # Capture the producer's errors, because it exits with status 0 even if it cannot write.
   error=$(echo hello | tool timeout 60 kafka-console-producer $servers ${BOOTSTRAP/--command-config/--producer.config} --topic first 2>&1 > /dev/null) ||
     error="ERROR $error"
-  if [[ $error = *ERROR* ]]; then echo "$error" >&2 && return 1; fi
+  if [[ $error = *'ERROR '* ]]; then echo "$error" >&2 && return 1; fi
   tool timeout 60 kafka-console-consumer --bootstrap-server ${BOOTSTRAP/--command-config/--consumer.config} --topic first --from-beginning \
     --max-messages 1 --timeout-ms 50000 | grep .
 }

@@ -1,6 +1,6 @@
 #!/bin/bash
 ## lag [GROUP]
-##   Print the lag of a consumer group, or of all groups, for each partition.
+##   Print the lag of a consumer, share or streams group, or of all groups, for each partition.
 run_lag() {
   local instance
   load_resources

@@ -82,7 +82,7 @@ continue_reassignment() {
   if [ ! -s "$plan" ]; then
     topics=$(topics --list | sed 's/.*/{"topic": "&"}/' | paste -sd , -)
     output=$(reassign --generate --broker-list "$1" --topics-to-move-json-file <<< "{\"version\": 1, \"topics\": [$topics]}")
-    if [[ $output != *Proposed* ]]; then echo "$output" >&2 && return 1; fi
+    if [[ $output != *'Proposed partition'* ]]; then echo "$output" >&2 && return 1; fi
     grep '^{' <<< "$output" | tail -n 1 > "$plan"
   fi
   output=$(reassign --verify --reassignment-json-file < "$plan") || return
@@ -90,7 +90,7 @@ continue_reassignment() {
     echo "Partitions still moving: $(grep -c 'still in progress' <<< "$output")"
   elif grep -qE 'no active reassignment| failed$' <<< "$output"; then
     output=$(reassign --execute --throttle 50000000 --reassignment-json-file < "$plan")
-    if [[ $output != *Successfully* ]]; then rm "$plan" && echo "$output" >&2 && return 1; fi
+    if [[ $output != *'Successfully started'* ]]; then rm "$plan" && echo "$output" >&2 && return 1; fi
     echo "Started the reassignment"
   else
     rm "$plan"

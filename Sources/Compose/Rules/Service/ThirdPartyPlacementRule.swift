@@ -21,21 +21,13 @@ struct ThirdPartyPlacementRule: Rule {
       )
       return
     }
-    // Skip one-off jobs that run Kafka's command-line tools, because they exit when they finish.
-    if cluster.nodes.count == 1 || isJob(entry) { return }
+    // `JobRule` reports where a one-time job runs.
+    if cluster.nodes.count == 1 || context.isJob { return }
     diagnostics.note(
       .onEveryNode,
       "a separate copy of service `\(entry.key)` will run on each of the \(cluster.nodes.count) nodes",
       at: entry.keyMark,
       help: "to run a single copy, move the service to `services` in the profile and choose its node with `on`"
     )
-  }
-
-  /// Whether a service is a one-off job that runs Kafka's command-line tools.
-  private func isJob(_ entry: Mapping.Entry) -> Bool {
-    let service = entry.value.mapping ?? Mapping()
-    return ["kafka-topics", "kafka-configs", "kafka-acls"].contains {
-      ServiceRecognition.command(of: service).includes($0)
-    }
   }
 }

@@ -60,22 +60,18 @@ struct ContainerSettings {
   /// The size of the data volume in GiB.
   var volume: Int { cluster.data.volume.size.value }
 
-  /// Reads a duration from the first property in `units` that is set, and converts it to milliseconds.
-  ///
-  /// A negative value means unlimited, and is returned as infinity.
-  func time(_ units: KeyValuePairs<String, Double>) -> Sourced<Double>? {
-    for (name, unit) in units {
-      guard let time = number(name) else { continue }
-      return Sourced(time.value < 0 ? .infinity : Double(time.value) * unit, at: time.mark)
-    }
-    return nil
-  }
+  /// The GiB that Kafka can use. The boot step `room` reserves 5% of the volume.
+  var usableSpace: Double { Double(volume) * 0.95 }
 
-  /// Estimates the GiB that a topic uses on the broker that holds the most replicas.
-  ///
-  /// `bytes` is the size of each partition.
-  func sizeOnBroker(_ bytes: Int, partitions: Int, replicas: Int) -> Double {
-    (Double(partitions) * Double(replicas) / Double(cluster.nodes.count)).rounded(.up) * Double(bytes) / Double(1 << 30)
+  /// The broker properties that the user set and that this Kafka version knows.
+  var userProperties: [(name: String, value: Sourced<String>)] {
+    let known = BrokerProperty.Known(to: cluster.release.kafka)
+    return userVariables.compactMap { variable, text, mark in
+      guard let name = variable.rest(after: "KAFKA_").map({ cluster.release.property(ofVariable: String($0)) }),
+        known[name] != nil
+      else { return nil }
+      return (name, Sourced(ComposeFile.resolvingDefaults(text), at: mark))
+    }
   }
 }
 

@@ -7,41 +7,36 @@ import Text
 struct RetentionRule: Rule {
   func check(_ context: ContainerSettings, into diagnostics: inout Diagnostics) {
     if let policy = context.property("log.cleanup.policy"), !policy.value.includes("delete") {
-      warnAboutGrowth(
+      diagnostics.warning(
+        .keptForEver,
         "`log.cleanup.policy` does not include `delete`, so retention limits don't apply and topics can grow until the disk is full",
         at: policy.mark,
-        help: "remove the property, and set `cleanup.policy` only on the topics that need it",
-        into: &diagnostics
+        help: "remove the property, and set `cleanup.policy` only on the topics that need it"
       )
       return
     }
-    let retention = context.time([
-      "log.retention.ms": 1, "log.retention.minutes": 60_000, "log.retention.hours": 3_600_000,
-    ])
-    if let limit = context.number("log.retention.bytes"), limit.value >= 0 {
-      // Expect each partition to reach `log.retention.bytes` or more. Kafka deletes a segment only if the partition
-      // would still be at least that large afterwards.
-      let size = topicSize(limit.value, in: context)
-      if size >= Double(context.volume) {
-        diagnostics.warning(
-          .limitAboveVolume,
-          "`log.retention.bytes` applies to each partition, so one topic can use \(Int(min(size, 1e15))) GiB on a broker. "
-            + "The data volume has only \(context.volume) GiB",
-          at: limit.mark,
-          help:
-            "lower `log.retention.bytes` so that all of a broker's partitions fit on the volume, or raise `data.volume.size`"
-        )
-      }
-    } else if let retention, retention.value >= KafkaLimit.forever {
-      warnAboutGrowth(
+    let log = LogSettings(on: context)
+    let retention = log.retentionTime
+    let isTooLarge = (log.largestSize ?? 0) >= context.usableSpace
+    if let size = log.largestSize, isTooLarge {
+      diagnostics.warning(
+        .limitAboveVolume,
+        "each partition grows to `log.retention.bytes` plus one segment, so one topic can use \(Int(min(size, 1e15))) GiB on a broker. "
+          + "The data volume has only \(Int(context.usableSpace)) GiB available",
+        at: log.retentionBytes?.mark,
+        help:
+          "lower `log.retention.bytes` or `log.segment.bytes` so that all of a broker's partitions fit on the volume, or raise `data.volume.size`"
+      )
+    } else if log.retentionBytes == nil, retention.value >= KafkaLimit.forever {
+      diagnostics.warning(
+        .keptForEver,
         "retention is unlimited, so brokers will stop when their disks fill up",
         at: retention.mark,
-        help: "set a finite default retention time, and use unlimited retention only for individual topics",
-        into: &diagnostics
+        help: "set a finite default retention time, and use unlimited retention only for individual topics"
       )
     }
-    if let segment = context.number("log.segment.bytes"),
-      topicSize(segment.value, in: context) >= Double(context.volume)
+    if let segment = context.number("log.segment.bytes"), !isTooLarge,
+      log.sizeOnBroker(segment.value) >= context.usableSpace
     {
       diagnostics.warning(
         .limitAboveVolume,
@@ -52,13 +47,13 @@ struct RetentionRule: Rule {
     }
     for name in ["log.retention.check.interval.ms", "log.segment.delete.delay.ms", "log.initial.task.delay.ms"] {
       guard let delay = context.number(name),
-        Double(delay.value) > max(min(retention?.value ?? .infinity, 7 * 86_400_000), 3_600_000)
+        Double(delay.value) > max(min(retention.value, 7 * 86_400_000), 3_600_000)
       else { continue }
-      warnAboutGrowth(
+      diagnostics.warning(
+        .keptForEver,
         "`\(name)` delays the deletion of expired records by \(delay.value / 3_600_000) hours, so the disk can fill up",
         at: delay.mark,
-        help: "remove the property to use Kafka's default",
-        into: &diagnostics
+        help: "remove the property to use Kafka's default"
       )
     }
     if let bytes = context.number("metadata.max.retention.bytes"), bytes.value >> 30 >= context.volume {
@@ -69,25 +64,5 @@ struct RetentionRule: Rule {
         help: "remove the property to use Kafka's default"
       )
     }
-  }
-
-  /// Estimates the GiB that a topic uses on one broker, with the default partition count and replication factor.
-  ///
-  /// `bytes` is the size of each partition.
-  private func topicSize(_ bytes: Int, in context: ContainerSettings) -> Double {
-    context.sizeOnBroker(
-      bytes,
-      partitions: context.number("num.partitions")?.value ?? 1,
-      replicas: context.cluster.defaultReplicationFactor
-    )
-  }
-
-  private func warnAboutGrowth(
-    _ message: String,
-    at mark: SourceMark?,
-    help: String,
-    into diagnostics: inout Diagnostics
-  ) {
-    diagnostics.warning(.keptForEver, message, at: mark, help: help)
   }
 }

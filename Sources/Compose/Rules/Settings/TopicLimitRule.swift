@@ -7,31 +7,48 @@ import Text
 struct TopicLimitRule: Rule {
   func check(_ context: ContainerSettings, into diagnostics: inout Diagnostics) {
     var total = 0.0
+    let space = context.usableSpace
     for topic in context.cluster.topics {
-      let policy = (topic["cleanup.policy"] ?? context.property("log.cleanup.policy"))?.value ?? "delete"
-      if policy.includes("compact") { checkCompaction(of: topic, into: &diagnostics) }
+      let log = LogSettings(of: topic, on: context)
+      if log.isCompacted { checkCompaction(of: topic, into: &diagnostics) }
       checkRecordSize(of: topic, in: context, into: &diagnostics)
-      guard policy.includes("delete") else { continue }
-      guard let limit = topic.number("retention.bytes") ?? context.number("log.retention.bytes"), limit.value >= 0
-      else {
-        checkRetentionTime(of: topic, into: &diagnostics)
+      guard let size = log.largestSize else {
+        if log.deletesRecords { checkRetentionTime(of: topic, into: &diagnostics) }
+        checkSegmentSize(of: topic, log, space: space, into: &diagnostics)
         continue
       }
-      let size = context.sizeOnBroker(limit.value, partitions: topic.partitions.value, replicas: topic.replicas.value)
       // Warn about each topic that alone could fill the volume. Keep a running total of the smaller topics, and
       // warn once when that total reaches the volume size.
-      let isAlone = size >= Double(context.volume)
-      let wasBelow = total < Double(context.volume)
+      let isAlone = size >= space
+      let wasBelow = total < space
       if !isAlone { total += size }
-      guard isAlone || wasBelow && total >= Double(context.volume) else { continue }
+      guard isAlone || wasBelow && total >= space else { continue }
+      let hasLargeSegments = log.segmentBytes.value > (log.retentionBytes?.value ?? 0) / 4
       diagnostics.warning(
         .limitAboveVolume,
-        "`retention.bytes` applies to each partition, so topic `\(topic.name.value)`\(isAlone ? "" : " and the topics above it") "
-          + "can use \(Int(min(isAlone ? size : total, 1e15))) GiB on a broker. The data volume has only \(context.volume) GiB",
+        "each partition grows to `retention.bytes` plus one segment, so topic `\(topic.name.value)`\(isAlone ? "" : " and the topics above it") "
+          + "can use \(Int(min(isAlone ? size : total, 1e15))) GiB on a broker. The data volume has only \(Int(space)) GiB available",
         at: topic["retention.bytes"]?.mark ?? topic.name.mark,
-        help: "lower `retention.bytes`, or raise `data.volume.size`"
+        help: hasLargeSegments
+          ? "lower `segment.bytes` (now \(log.segmentBytes.value)) or `retention.bytes`, or raise `data.volume.size`"
+          : "lower `retention.bytes`, or raise `data.volume.size`"
       )
     }
+  }
+
+  /// Warns if the active segments alone can fill the volume, because Kafka neither deletes nor compacts them.
+  private func checkSegmentSize(of topic: Topic, _ log: LogSettings, space: Double, into diagnostics: inout Diagnostics)
+  {
+    guard let segment = topic.number("segment.bytes"), segment.value > KafkaLimit.segmentSize,
+      log.sizeOnBroker(segment.value) >= space
+    else { return }
+    diagnostics.warning(
+      .limitAboveVolume,
+      "each partition keeps a segment of up to `segment.bytes`, so topic `\(topic.name.value)` can use "
+        + "\(Int(log.sizeOnBroker(segment.value))) GiB on a broker. The data volume has only \(Int(space)) GiB available",
+      at: segment.mark,
+      help: "use smaller segments, or raise `data.volume.size`"
+    )
   }
 
   private func checkRetentionTime(of topic: Topic, into diagnostics: inout Diagnostics) {
@@ -42,7 +59,8 @@ struct TopicLimitRule: Rule {
       .keptForEver,
       "topic `\(topic.name.value)` never deletes records, so brokers will stop when their disks fill up",
       at: time.mark,
-      help: "set `retention.bytes` to limit each partition, or use `cleanup.policy: compact`"
+      help:
+        "set `retention.bytes` to limit each partition. If only the latest record of each key matters, use `cleanup.policy: compact`"
     )
   }
 
@@ -61,7 +79,8 @@ struct TopicLimitRule: Rule {
 
   private func checkRecordSize(of topic: Topic, in context: ContainerSettings, into diagnostics: inout Diagnostics) {
     let (own, segment) = (topic.number("max.message.bytes"), topic.number("segment.bytes"))
-    guard own != nil || segment != nil, let largest = own ?? context.number("message.max.bytes") else { return }
+    guard own != nil || segment != nil, let largest = own ?? context.number("message.max.bytes"), largest.value > 0
+    else { return }
     let limits = [
       ("segment.bytes", (segment ?? context.number("log.segment.bytes"))?.value ?? KafkaLimit.segmentSize),
       (
@@ -69,7 +88,8 @@ struct TopicLimitRule: Rule {
         own == nil ? .max : context.number("socket.request.max.bytes")?.value ?? KafkaLimit.requestSize
       ),
     ]
-    for (name, limit) in limits where limit < largest.value {
+    // Allow for the 12 bytes by which the default `message.max.bytes` exceeds the smallest segment of 1 MiB.
+    for (name, limit) in limits where limit < largest.value - 12 {
       diagnostics.warning(
         .recordSize,
         "topic `\(topic.name.value)` allows records of \(largest.value) bytes, but `\(name)` limits them to \(limit) bytes",

@@ -1,0 +1,110 @@
+import Text
+
+/// One command or pipeline of a script, reduced to its words, for recognizing what it does to Kafka.
+///
+/// The script is not interpreted, so a command counts even if a condition guards it.
+package struct ShellCommand {
+  /// The words in lowercase, without quotes and brackets. `--topic=a` is two words.
+  private let words: [String]
+  /// The words without directories and without `.sh`, followed by the name of the image, whose entrypoint may be a tool.
+  private let programs: Set<String>
+
+  /// Splits a script into commands, leaving out comments and messages.
+  package static func all(in script: String, image: String = "") -> [ShellCommand] {
+    var lines: [String] = []
+    for line in script.putting(" ", for: "\\\n").split(at: "\n") {
+      let first = line.utf8.first { !" \t".utf8.contains($0) }
+      if first == UInt8(ascii: "#") { continue }
+      // Compose splits a command that is a string at line breaks too, so an option may start a line.
+      if first == UInt8(ascii: "-"), !lines.isEmpty {
+        lines[lines.count - 1] += " \(line)"
+      } else {
+        lines.append(String(line))
+      }
+    }
+    let commands = lines.flatMap { $0.putting(";", for: "&&").putting(";", for: "||").split(at: ";") }
+    return commands.compactMap { ShellCommand($0, image: ImageReference(image).name) }
+  }
+
+  private init?(_ text: Substring, image: String) {
+    let all = text.lowercased().utf8.split { " \t\r\"'`\\()[]{},=|&".utf8.contains($0) }.map { String(Substring($0)) }
+    // Skip the `delete` of `cleanup.policy=compact,delete`.
+    words = zip([""] + all, all).filter { $1 != "delete" || !($0.ends(with: "policy") || $0 == "compact") }.map { $1 }
+    let names = words.map { String(($0.split(at: "/").last ?? "").before(".sh")) }
+    programs = Set(names + [image])
+    let first = names.first { !["sh", "bash", "then", "else", "do"].contains($0) && !$0.begins(with: "-") }
+    let isMessage = ["echo", "printf"].contains(first) && !["|", ">", "$(", "`", "&"].contains { text.includes($0) }
+    if isMessage || words.contains("--help") || words.contains("--dry-run") { return nil }
+  }
+
+  private func has(_ candidates: String...) -> Bool { candidates.contains(where: words.contains) }
+
+  private func runs(_ candidates: String...) -> Bool { candidates.contains(where: programs.contains) }
+
+  private func hasWord(containing parts: String...) -> Bool {
+    words.contains { word in parts.contains { word.includes($0) } }
+  }
+
+  /// Whether the command runs one of the Kafka clients that have subcommands such as `topic delete`.
+  private var runsSubcommandClient: Bool {
+    runs("rpk", "redpanda", "kcl", "kaf", "kafkactl", "topicctl", "confluent", "confluent-cli", "kafkacli", "kafka-cli")
+      && !has("acl", "acls", "group", "consumer-group", "consumer-group-offset", "config", "configs")
+  }
+
+  /// What the command deletes, as a word for a message; nil if it is not known to delete anything.
+  package var deletedData: String? { deletesRecords ? "records" : deletesTopics ? "topics" : nil }
+
+  private var deletesTopics: Bool {
+    // The tool's name may be in a variable. The tools for groups have `--delete` and `--topic` too.
+    if has("--delete") && !has("--group", "--all-groups") {
+      if runs("kafka-topics") || has("--topic") || hasWord(containing: ".topiccommand") { return true }
+    }
+    if runsSubcommandClient && has("topic", "topics") && has("delete", "rm") { return true }
+    // Both tools delete the internal topics of a Kafka Streams application, which hold its state.
+    if runs("kafka-streams-application-reset") || hasWord(containing: ".streamsresetter") { return true }
+    if has("--delete-internal-topic", "--delete-all-internal-topics") { return true }
+    // ksqlDB's `DROP STREAM name DELETE TOPIC`.
+    if has("drop") && zip(words, words.dropFirst()).contains(where: { $0 == "delete" && $1 == "topic" }) { return true }
+    if hasWord(containing: "/admin/delete_topics/") { return true }
+    if has("deleteall", "rmr") && (has("/brokers") || hasWord(containing: "/brokers/topics")) { return true }
+    // The admin clients of Python, Java, Go and JavaScript.
+    return hasWord(containing: ".delete_topics", ".deletetopics") || callsDeleteOnTopic
+  }
+
+  /// Whether the command calls the HTTP API of REST Proxy or of a web UI to delete a topic or its records.
+  private var callsDeleteOnTopic: Bool {
+    guard hasWord(containing: "/topics/", "/topic/"), !hasWord(containing: "/configs", "/connectors/") else {
+      return false
+    }
+    // Kafdrop and CMAK delete a topic with a POST request.
+    return has("delete", "-xdelete", "requests.delete") || words.contains { $0.ends(with: "/delete") }
+  }
+
+  private var deletesRecords: Bool {
+    if runs("kafka-delete-records") { return true }
+    if hasWord(containing: ".deleterecords", ".delete_records", ".deletetopicrecords") { return true }
+    if runsSubcommandClient && (has("trim-prefix", "delete-records") || has("delete") && has("records")) { return true }
+    // A common way to empty a topic is to lower its retention to almost nothing for a moment.
+    let hasNoRetention = zip(words, words.dropFirst()).contains { name, value in
+      ["retention.ms", "retention.bytes"].contains(name) && Int(value).map((0...10_000).contains) == true
+    }
+    if hasNoRetention && has("--alter", "alter-config", "alter", "set-config") { return true }
+    let dataPaths = ["/var/lib/kafka", "/var/lib/kafka/data", "/var/lib/zookeeper", "/var/lib/zookeeper/data"]
+    return runs("rm") && dataPaths.contains { has($0, "\($0)/", "\($0)/*") }
+  }
+
+  /// Whether the command moves the committed offsets of a group.
+  package var resetsOffsets: Bool {
+    has("--reset-offsets") && has("--execute") || has("--delete-offsets")
+      || runs("kafka-consumer-groups", "kafka-share-groups") && has("--delete")
+      || runs("rpk", "redpanda") && has("group") && has("seek", "delete", "offset-delete")
+  }
+
+  /// Whether the command creates or changes topics, ACLs or connectors, or writes records.
+  package var changesKafka: Bool {
+    runs("kafka-topics", "kafka-configs", "kafka-acls") && has("--create", "--alter", "--add", "--remove")
+      || runs("kafka-console-producer", "kafka-avro-console-producer")
+      || runsSubcommandClient && has("create", "produce")
+      || hasWord(containing: "/connectors", "/subjects/") && has("post", "put", "-xpost", "-xput", "-d", "--data")
+  }
+}

@@ -1,0 +1,48 @@
+import Catalog
+import Cluster
+import Findings
+import Services
+import Text
+import YAML
+
+/// Rejects a service that deletes topics or records, and reports when and where other one-time jobs run.
+///
+/// The boot step `services` runs `compose up` at every boot and restart, which starts finished containers again
+/// (docker/compose, issue 11808).
+struct JobRule: Rule {
+  func check(_ context: EditedService, into diagnostics: inout Diagnostics) {
+    if context.result["profiles"]?.sequence?.isEmpty == false { return }
+    let commands = context.commands
+    if let (data, mark) = commands.lazy.compactMap({ command, mark in command.deletedData.map { ($0, mark) } }).first {
+      diagnostics.error(
+        .destructiveJob,
+        "service `\(context.name)` deletes \(data), and would run \(schedule(of: context)). Every roll or replacement would lose data",
+        at: mark,
+        help:
+          "remove the command, and declare the topics under `topics` in the profile. To delete once, use `cluster.sh shell`"
+      )
+    } else if let mark = commands.first(where: \.command.resetsOffsets)?.mark {
+      diagnostics.warning(
+        .repeatedJob,
+        "service `\(context.name)` resets consumer offsets, and will run \(schedule(of: context)). Consumers will then skip or repeat records",
+        at: mark,
+        help: "remove the command, and run it once with `cluster.sh shell`"
+      )
+    } else if context.isJob {
+      diagnostics.note(
+        .repeatedJob,
+        "service `\(context.name)` looks like a one-time job, but will run \(schedule(of: context))",
+        at: context.written.keyMark ?? context.placed?.mark,
+        help:
+          "make sure that the job, and any script that it runs, is safe to repeat. To create topics, use `topics` in the profile"
+      )
+    }
+  }
+
+  private func schedule(of service: EditedService) -> String {
+    let nodes = service.cluster.nodes.filter { service.placed?.runs(on: $0) ?? true }
+    let place = nodes.count == 1 ? "node \(nodes[0].id)" : "each of \(nodes.count) nodes"
+    let restarts = ["always", "unless-stopped"].contains(service.result["restart"]?.scalar?.text) && !service.isBuiltIn
+    return "on \(place) at every boot and restart" + (restarts ? ", and again whenever it exits" : "")
+  }
+}

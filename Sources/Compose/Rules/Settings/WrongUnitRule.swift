@@ -1,0 +1,88 @@
+import Catalog
+import Cluster
+import Findings
+import Text
+
+/// Finds valid times and sizes that were probably written in another unit, such as `retention.ms: 604800`.
+struct WrongUnitRule: Rule {
+  private typealias Doubt = (problem: String, help: String)
+
+  /// The endings of the settings that normally last hours or days.
+  private static let longDurations = [
+    "retention.ms", "segment.ms", "log.roll.ms", "compaction.lag.ms", "expiration.ms", "expiry.time.ms",
+    "max.lifetime.ms",
+  ]
+  /// The endings of the settings that normally last seconds or minutes.
+  private static let timeouts = [
+    "session.timeout.ms", "connection.timeout.ms", "transaction.max.timeout.ms", "connections.max.idle.ms",
+    "replica.lag.time.max.ms", "retention.check.interval.ms", "connections.max.reauth.ms",
+  ]
+  /// The endings of sizes, each with the smallest plausible number of bytes.
+  private static let sizes = [
+    ("retention.bytes", 1_000_000), ("segment.bytes", 16_384), ("max.message.bytes", 4_096),
+    ("message.max.bytes", 4_096),
+    ("fetch.max.bytes", 4_096), ("fetch.response.max.bytes", 4_096), ("request.max.bytes", 4_096),
+    ("buffer.bytes", 4_096),
+    ("segment.index.bytes", 1_024), ("index.size.max.bytes", 1_024),
+  ]
+
+  func check(_ context: ContainerSettings, into diagnostics: inout Diagnostics) {
+    let ofTopics = context.cluster.topics.flatMap { topic in
+      topic.config.map { (name: $0.name.value, value: $0.value, owner: " of topic `\(topic.name.value)`") }
+    }
+    for (name, value, owner) in context.userProperties.map({ ($0.name, $0.value, "") }) + ofTopics {
+      guard let number = Int(value.value), let (problem, help) = doubt(about: number, of: name) else { continue }
+      diagnostics.warning(.wrongUnit, "`\(name)`\(owner) is \(problem)", at: value.mark, help: help)
+    }
+  }
+
+  private func doubt(about number: Int, of name: String) -> Doubt? {
+    guard let unit = SettingUnit.of(name), number >= 0 else { return nil }
+    if number == 0 {
+      let limits = ["retention.ms", "retention.bytes", "log.retention.bytes"]
+      return limits.contains(name) ? ("0, so Kafka deletes records as soon as it can", "for no limit, use -1") : nil
+    }
+    if unit == .milliseconds { return doubt(aboutMilliseconds: number, of: name) }
+    if unit.dimension == .time { return doubt(about: number, in: unit) }
+    guard Self.sizes.contains(where: { name.ends(with: $0) && number < $1 }) else { return nil }
+    return (
+      "only \(number) bytes",
+      "the value is in bytes: \(number) MiB is \(number << 20), and \(number) GiB is \(number << 30)"
+    )
+  }
+
+  private func doubt(aboutMilliseconds number: Int, of name: String) -> Doubt? {
+    let problem = "only \(number) milliseconds"
+    if number < 1_000, Self.timeouts.contains(where: { name.ends(with: $0) }) {
+      return (problem, "for \(number) seconds, use \(number * 1_000)")
+    }
+    guard Self.longDurations.contains(where: { name.ends(with: $0) }) else { return nil }
+    // A whole number of hours in seconds is rarely a round time in milliseconds.
+    if number % 3_600 == 0, number % 30_000 != 0, number < 1_000_000_000 {
+      let hours = number / 3_600
+      let time = hours > 24 && hours % 24 == 0 ? "\(hours / 24) days" : "\(hours) \(hours == 1 ? "hour" : "hours")"
+      return ("\(problem), but looks like a number of seconds", "for \(time), use \(number * 1_000)")
+    }
+    guard number < 60_000, number % 1_000 != 0 else { return nil }
+    return (
+      problem,
+      "the value is in milliseconds: \(number) hours is \(number * 3_600_000), and \(number) days is \(number * 86_400_000)"
+    )
+  }
+
+  /// Recognizes milliseconds or seconds in a setting that has a larger unit.
+  private func doubt(about number: Int, in unit: SettingUnit) -> Doubt? {
+    let written: SettingUnit? =
+      switch unit {
+      case .seconds: number >= 30_000 && number % 10_000 == 0 && number % 3_600 != 0 ? .milliseconds : nil
+      case .minutes: number >= 3_600_000 && number % 3_600_000 == 0 ? .milliseconds : number == 604_800 ? .seconds : nil
+      case .hours: number % 3_600_000 == 0 ? .milliseconds : number >= 86_400 && number % 86_400 == 0 ? .seconds : nil
+      default: nil
+      }
+    guard let written, let meant = unit.converting("\(number)", assuming: written) else { return nil }
+    return (
+      "\(number) \(unit.name), but looks like a number of \(written.name)",
+      "for \(number) \(written.name), use \(meant)"
+    )
+  }
+}
