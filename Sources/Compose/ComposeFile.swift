@@ -44,6 +44,7 @@ package enum ComposeFile {
     let kept = keptServices(services, own, on: node, in: cluster, &diagnostics)
     let known = Set((services.entries + own.mapping.entries).map(\.key))
     let dropped = known.subtracting(kept.map(\.entry.key))
+    let awaited = awaitedServices(in: services)
     var edited = Mapping()
     for (entry, placed) in kept {
       guard var service = entry.value.mapping else {
@@ -78,6 +79,7 @@ package enum ComposeFile {
         file: file,
         written: entry,
         isFromUpstream: upstream != nil && entry.keyMark != nil,
+        isAwaited: awaited.contains(entry.key),
         absentServices: dropped,
         edit: edit,
         removedCommands: removedCommands,

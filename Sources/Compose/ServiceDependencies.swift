@@ -3,6 +3,18 @@ import Text
 import YAML
 
 extension ComposeFile {
+  /// The services that must exit before another service starts.
+  static func awaitedServices(in services: Mapping) -> Set<String> {
+    var names: Set<String> = []
+    for service in services.entries {
+      for dependency in service.value.mapping?["depends_on"]?.mapping?.entries ?? [] {
+        let condition = dependency.value.mapping?["condition"]?.scalar?.text
+        if condition == "service_completed_successfully" { names.insert(dependency.key) }
+      }
+    }
+    return names
+  }
+
   /// The services that must start before `service`.
   static func dependencies(of service: Mapping) -> [(name: String, mark: SourceMark?, key: String)] {
     let order = names(in: service["depends_on"]).map { ($0.name, $0.mark, "depends_on") }

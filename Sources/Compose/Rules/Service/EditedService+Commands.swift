@@ -54,10 +54,6 @@ extension EditedService {
     if placed != nil { return false }
     let command = ServiceRecognition.command(of: result)
     let nameParts = name.putting("-", for: "_").split(at: "-")
-    let isAwaited = (file["services"]?.mapping?.entries ?? []).contains { other in
-      other.value.mapping?["depends_on"]?.mapping?[name]?.mapping?["condition"]?.scalar?.text
-        == "service_completed_successfully"
-    }
     return isAwaited || result["restart"]?.scalar?.text == "no"
       || ["kafka-topics", "kafka-configs", "kafka-acls"].contains { command.includes($0) }
       || nameParts.contains { ["init", "setup", "seed", "create", "migrate"].contains($0) }

@@ -15,6 +15,8 @@ struct EditedService {
   let written: Mapping.Entry
   /// Whether the service comes from the `--upstream` compose file.
   let isFromUpstream: Bool
+  /// Whether another service waits until this one has exited.
+  let isAwaited: Bool
   /// The services that are defined but don't run on this node.
   let absentServices: Set<String>
   /// The generated settings; nil for a third-party service.
