@@ -14,6 +14,9 @@ static const struct part commands[] = {
     {"backup", (const char[]){
 #embed "../Operations/Commands/backup.sh" suffix(, 0)
     }},
+    {"backup-choice", (const char[]){
+#embed "../Operations/Commands/backup-choice.sh" suffix(, 0)
+    }},
     {"backup-tags", (const char[]){
 #embed "../Operations/Commands/backup-tags.sh" suffix(, 0)
     }},
@@ -140,6 +143,9 @@ static const struct part commands[] = {
     {"restore", (const char[]){
 #embed "../Operations/Commands/restore.sh" suffix(, 0)
     }},
+    {"restored-data", (const char[]){
+#embed "../Operations/Commands/restored-data.sh" suffix(, 0)
+    }},
     {"roles", (const char[]){
 #embed "../Operations/Commands/roles.sh" suffix(, 0)
     }},
@@ -160,6 +166,9 @@ static const struct part commands[] = {
     }},
     {"stage", (const char[]){
 #embed "../Operations/Commands/stage.sh" suffix(, 0)
+    }},
+    {"stage-backups", (const char[]){
+#embed "../Operations/Commands/stage-backups.sh" suffix(, 0)
     }},
     {"stage-growth", (const char[]){
 #embed "../Operations/Commands/stage-growth.sh" suffix(, 0)

@@ -82,7 +82,9 @@ package enum ClusterScript {
     parts += cluster.forwardedListener == nil ? ["no-tunnel"] : ["tunnel", "tunnel-sessions"]
     if hasUI || cluster.forwardedListener != nil { parts.append("forward") }
     if cluster.listeners.contains(where: \.isPublic) { parts.append("public-addresses") }
-    parts += ["replace", "backups", "restore", "roll", "move", "delete"] + (cluster.isSecured ? ["renew"] : [])
+    parts +=
+      ["replace", "backups", "backup-choice", "restore", "roll", "move", "delete"]
+      + (cluster.isSecured ? ["renew"] : [])
     if cluster.security?.parameter != nil { parts.append("shared-authority") }
     if cluster.bundlePath != nil { parts.append("bundle") }
     if cluster.nodes.count > 1 && cluster.nodes.contains(where: { $0.zone != nil }) { parts.append("relocate") }
@@ -93,9 +95,10 @@ package enum ClusterScript {
     let watchesZooKeeper = cluster.mode == .zookeeper || cluster.hasMigratingControllers
     parts += ["on-node", "node-changes", "placement", "kafka", watchesZooKeeper ? "zookeeper" : "controllers"]
     parts += (cluster.hasZooKeeper ? ["zookeeper-tools"] : []) + topics.onNode + staged.onNode
-    return parts + ["first-record", "daily-on-node"] + (cluster.isSecured ? ["authority", "access"] : []) + [
-      "health", "main",
-    ]
+    return parts + ["first-record", "daily-on-node", "restored-data"]
+      + (cluster.isSecured ? ["authority", "access"] : []) + [
+        "health", "main",
+      ]
   }
 
   private static func partsOfForm(of cluster: Cluster) -> [String] {

@@ -2,6 +2,15 @@
 # All clusters of the account share this role.
 BACKUP_ROLE=AWSDataLifecycleManagerDefaultRole
 
+plan_backup() {
+#if has-backup
+  plan_step "Create or update the policy for daily snapshots in Data Lifecycle Manager, which uses the account's role $BACKUP_ROLE."
+#else
+  plan_backup_removal
+#endif
+  plan_backup_tags
+}
+
 # Makes the Data Lifecycle Manager policy match the profile. A failure sets `backup_error`, which fails the command only at its
 # end, so that the brokers still come up.
 make_backup() {
@@ -9,9 +18,6 @@ make_backup() {
   AWS_MAX_ATTEMPTS=2 update_backup_policy 2> "$scratch/backup" ||
     backup_error=$(grep -m 1 . "$scratch/backup" || echo 'the AWS CLI failed')
 #else
-  # Skip the dlm calls if no volume is tagged for backup, so that no dlm permissions are needed.
-  if [ -z "$(volumes id backup!=None)" ]; then return; fi
-  echo "Stopping daily backups, because the profile no longer has \`backup\`. Existing snapshots are kept."
   remove_backup || log "Warning: could not delete the backup policy. The error is shown above."
 #endif
   update_backup_tags
@@ -41,12 +47,21 @@ update_backup_policy() {
 
 find_backup_policy() { aws dlm get-lifecycle-policies --target-tags "kafka-backup=${CLUSTER_ID:-$CLUSTER}" --query 'Policies[].[PolicyId]'; }
 
-remove_backup() {
+# Skips the dlm calls if no volume is tagged for backup, so that no dlm permissions are needed.
+plan_backup_removal() {
   local policy
   if [ -z "${BACKUP_TAG-}$(volumes id backup!=None)" ]; then return; fi
-  policy=$(AWS_MAX_ATTEMPTS=2 find_backup_policy) || log "Warning: the backup policy may still exist. The error is shown above."
+  policy=$(AWS_MAX_ATTEMPTS=2 find_backup_policy) || plan_step "A backup policy may remain, because the policies could not be listed."
+  plan_action delete "$policy" "Delete the backup policy $policy. Existing snapshots are kept, and no longer expire."
 #if BACKUP_KEY_POLICY
-  ignore_error NoSuchEntity aws iam delete-role-policy --role-name $BACKUP_ROLE --policy-name "kafka-$CLUSTER-$REGION"
+  plan_action delete "kafka-$CLUSTER-$REGION" "Delete the policy kafka-$CLUSTER-$REGION of the role $BACKUP_ROLE."
 #endif
-  if [ "$policy" ]; then aws dlm delete-lifecycle-policy --policy-id "$policy"; fi
+}
+
+remove_backup() {
+  local policy
+#if BACKUP_KEY_POLICY
+  if is_planned delete "kafka-$CLUSTER-$REGION"; then ignore_error NoSuchEntity delete_role_policy $BACKUP_ROLE "kafka-$CLUSTER-$REGION"; fi
+#endif
+  for policy in $(planned_ids delete policy-); do delete_backup_policy "$policy" || return; done
 }

@@ -52,6 +52,7 @@ plan_deploy() {
 #else
   plan_instances
 #endif
+  plan_backup
 }
 
 deploy() {
@@ -86,6 +87,7 @@ plan_destroy() {
 #if roles
   plan_role_removal
 #endif
+  plan_backup_removal
 }
 
 # destroy INSTANCES

@@ -73,6 +73,7 @@ plan_deploy() {
   if [ "$stack_change" ] && is_template_large; then plan_step "Upload the template to the S3 bucket $(template_bucket), creating it if needed."; fi
   if [ "$stack_change" = update ]; then plan_stack_update; fi
   plan_volumes
+  plan_backup_tags
 }
 
 # The change set of a new stack is created after the approval, because creating it also creates an empty stack.

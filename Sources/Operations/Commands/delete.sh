@@ -126,7 +126,7 @@ delete_data() {
 
 # Returns only when every planned volume has a completed snapshot, except volumes that EBS reports as lost.
 take_final_snapshots() {
-  local broker volume time state snapshot pending='' failed
+  local broker volume time state snapshot pending=''
   load_snapshots
   while read -r broker volume time state; do
     if [ -z "$volume" ] || [ "$state" = error ]; then continue; fi
@@ -136,10 +136,5 @@ take_final_snapshots() {
     pending="$pending $snapshot"
   done <<< "$doomed"
   if [ -z "$pending" ]; then return; fi
-  log "Waiting for the final snapshots:$pending. Large volumes can take hours; you can interrupt this and run it again."
-  until load_snapshots && (($(snapshots id "id=$pending" state=completed | wc -l) == $(wc -w <<< "$pending"))); do
-    failed=$(snapshots id "id=$pending" state=error | xargs)
-    [ -z "$failed" ] || fail "the snapshot $failed failed, so no volume was deleted. Run this command again."
-    sleep 15
-  done
+  wait_for_snapshots "$pending" "no volume was deleted"
 }

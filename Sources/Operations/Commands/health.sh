@@ -30,7 +30,6 @@ wait_healthy() {
   wait_until is_healthy "${1-}" "${2-}"
   if [ "${1-}" ]; then return; fi
   remember "up $BROKERS"
-  finish_restore
 }
 
 is_healthy() {

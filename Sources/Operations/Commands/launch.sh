@@ -83,6 +83,7 @@ plan_deployment() {
   plan_ca
 #endif
   plan_deploy
+  plan_requirements
   for broker in $(missing_brokers); do plan_step "Launch an instance of type $(node "$broker" type) for broker $broker."; done
 #if dns
   plan_dns
@@ -106,12 +107,14 @@ apply() {
   deploy
   remember "up $BROKERS"
   load_resources
+  record_requirements
 }
 
 verify_deployment() {
   local directory
   verify has_deployment
   for directory in $(nodes directory | uniq); do verify has_rendered_template "$(nodes broker "directory=$directory" | first)"; done
+  verify has_recorded_requirements
 #if !terraform
   verify have_rendered_size
 #endif

@@ -82,6 +82,14 @@ review_plan() {
   while read -r line; do remember "$line"; done < "$scratch/plan/history"
 }
 
+# Starts a second plan, for changes that can be computed only after the first has been applied. The approved actions stay allowed.
+reopen_plan() {
+  rm "$scratch/plan/approved"
+  : > "$scratch/plan/sentences"
+  : > "$scratch/plan/questions"
+  : > "$scratch/plan/history"
+}
+
 print_plan() {
   echo 'Plan:'
   grep . "$scratch/plan/sentences" || echo '  Nothing to change.'

@@ -2,9 +2,9 @@
 # Loads the cluster's AWS resources into tables, which the commands query by column name (see select_rows). The AWS CLI prints None for a
 # missing value.
 OWN_IDS=${CLUSTER_ID:-None}
-VOLUME_COLUMNS='broker id instance state zone size created volume-type iops throughput cluster_id backup role time'
+VOLUME_COLUMNS='broker id instance state zone size created volume-type iops throughput cluster_id backup requires role time'
 INSTANCE_COLUMNS='broker id state address type group zone cluster_id launched image subnet vpc disk stopped'
-SNAPSHOT_COLUMNS='broker id started size volume state backup cluster_id final'
+SNAPSHOT_COLUMNS='broker id started size volume state backup cluster_id final requires stage'
 volumes() { select_rows "$VOLUME_COLUMNS" "$@" <<< "$DATA_VOLUMES"; }
 restore_volumes() { select_rows "$VOLUME_COLUMNS" "$@" <<< "$RESTORE_VOLUMES"; }
 instances() { select_rows "$INSTANCE_COLUMNS" "$@" <<< "$INSTANCES"; }
@@ -63,7 +63,7 @@ load_volumes() {
   listed=$(relist "$listed_volumes" aws ec2 describe-volumes --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
     --query "Volumes[?State != 'deleting' && !(Attachments[0].DeleteOnTermination)].[$(tag_query kafka-broker-id), VolumeId,
       Attachments[0].InstanceId, State, AvailabilityZone, Size, CreateTime, VolumeType, Iops, Throughput, $(tag_query kafka-cluster-id),
-      $(tag_query kafka-backup), $(tag_query kafka-restore)]") || exit
+      $(tag_query kafka-backup), $(tag_query kafka-requires), $(tag_query kafka-restore)]") || exit
   listed_volumes=$listed
   own=$(select_rows "$VOLUME_COLUMNS" all "cluster_id=$OWN_IDS" <<< "$listed")
   DATA_VOLUMES=$(select_rows "$VOLUME_COLUMNS" all broker!=None state!=error <<< "$own" | sort -n)
@@ -78,7 +78,8 @@ load_volumes() {
 load_snapshots() {
   SNAPSHOTS=$(aws ec2 describe-snapshots --owner-ids self --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
     --query "Snapshots[].[$(tag_query kafka-broker-id), SnapshotId, StartTime, VolumeSize, VolumeId, State,
-      $(tag_query kafka-backup), $(tag_query kafka-cluster-id), $(tag_query kafka-final)]") || exit
+      $(tag_query kafka-backup), $(tag_query kafka-cluster-id), $(tag_query kafka-final), $(tag_query kafka-requires),
+      $(tag_query kafka-stage)]") || exit
   SNAPSHOTS=$(snapshots all "cluster_id=$OWN_IDS" broker!=None)
 }
 

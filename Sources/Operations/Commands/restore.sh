@@ -1,80 +1,81 @@
 #!/bin/bash
-## restore [TIME]
+## restore [TIME] [--dry-run]
 ##   Restore all brokers from the last backup at or before TIME, such as 2026-12-21 or 2026-12-21T03:01 (UTC). Newer records are lost.
-##   The current volumes are kept. Without TIME, list the backups.
+##   The current volumes are kept. A backup that does not fit the rendered files is refused. Without TIME, list the backups.
 run_restore() {
-  local time sources restored outdated stale holders
+  local time fits requires sources restored outdated stale strays terminated=''
   local format='^20[0-9]{2}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])(T([01][0-9]|2[0-3])(:[0-5][0-9]){0,2}[.0-9]*(Z|[+]00:00)?)?$'
   if [ -z "${1-}" ]; then print_backups; return; fi
   [[ $1 =~ $format ]] || usage_error "invalid time $1. Use 2026-12-21 or 2026-12-21T03:01."
-#if alters-quorum
-  check_stage_prepared
-#endif
   take_lock
-  load_backups
-  # To restore set-aside volumes, the user must give their exact time.
-  time=$(list_backups time,kind missing=- |
-    awk -v limit="$1" '$2 == "volumes" ? $1 == limit : substr($1, 1, length(limit)) <= limit {last = $1} END {print last}')
-  [ "$time" ] || fail "no backup up to $1 includes all brokers. Run $self restore to list the backups."
-  sources=$(choose_sources)
-  # Don't reuse a volume from an earlier restore of these snapshots if a broker has used it since.
-  if [[ $sources = *snap-* ]]; then sources=$(choose_sources "source!=$(volumes id)"); fi
-  (($(wc -l <<< "$sources") == $(wc -w <<< "$BROKERS"))) || fail "the backup of $time is no longer complete. Choose another one."
-  restored=$(grep -o 'vol-[0-9a-f]*' <<< "$sources") || true
-  outdated=$(volumes id "id!=$restored")
-  holders=$(restore_volumes instance "id=$restored" instance!=None)
-  stale=$(instances id "id!=$holders")
+  choose_backup "$1"
+  restored=$(grep -o 'vol-[0-9a-f]*' <<< "$sources" | xargs) || true
+  outdated=$(volumes id "id!=$restored" | xargs)
+  stale=$(list_stale_instances)
   check_restore
-  if [ "$holders" ] && [ -z "$outdated$stale" ]; then
-    log "Resuming the restore to $time (UTC). Records written since it started are kept; to discard them, restore again afterwards."
-  else
-    confirm_restore
-  fi
-  # Skip later confirmations: cancelling at one of them would leave no broker running.
-  options="$options --yes"
-#if !terraform
-  prepare
-#endif
+  plan_restore
+  review_plan
+  resume="run $self restore $time"
+
   create_restored_volumes
 #if terraform
-  # Remove the old volumes from the Terraform state. The next apply imports the restored ones by their broker tags.
-  remove_from_state aws_ebs_volume
+  apply_state_removal "$RETAINED_ADDRESSES"
 #endif
   set_aside "$outdated" "$(now)"
-  terminate_stale_instances
+  stop_stale_brokers
   tag_restored_volumes
-  apply
+  deploy_before_terminating
+  strays=$(join_stray_instances)
+  terminate_stale_instances "$stale $strays"
+#if instances
+  make_instances
+#endif
+
   log "Waiting for the brokers"
   wait_healthy
+#if secured
+  reconcile_passwords
+#endif
+  verify_restore
   echo "Restored the cluster to $time (UTC). These volumes hold the previous data, and are billed until you delete them:"
   restore_volumes all "id!=$restored" | print_volumes
+  if [[ $requires = during/* ]]; then log "The backup was taken during the stage ${requires#*/}. To complete the stage, run $self roll."; fi
 }
 
-# Prints "BROKER SOURCE SIZE". BACKUPS lists volumes before snapshots, so the volumes of an interrupted run are reused.
-choose_sources() { backups broker,source,size "time=$time" "broker=$BROKERS" "$@" | awk '!seen[$1]++'; }
-
-print_backups() {
-  load_volumes
-  load_backups
-  [ "$BACKUPS" ] || fail "there are no backups. For daily ones, add backup: {days: 7} to the profile, render, and run $self launch."
-  list_backups all | sed 's/ - / /; s/ \([0-9]\)/, without broker \1/; s/ daily//; s/ final/, final snapshots/; s/ volumes/, volumes set aside/'
+# Prints all instances, except those that an interrupted run has already given a restored volume and the rendered files.
+list_stale_instances() {
+  local broker instance difference current=''
+  while read -r -u 3 broker instance; do
+    if [ -z "$broker" ]; then continue; fi
+    difference=$(instance_difference "$broker" "$instance") || exit
+    if [ -z "$difference" ]; then current="$current $instance"; fi
+  done 3<<< "$(volumes broker,instance "id=$restored" role!=None "instance=$(instances id)")"
+  instances id "id!=$current" | xargs
 }
 
 check_restore() {
   local attached broker
+  check_unambiguous
+#if alters-quorum
+  # A backup that fits has the data that the stage would have prepared.
+  if [ "$fits" != yes ]; then check_stage_prepared; fi
+#endif
 #if !claims
   [ -z "$(instances id group!=None)" ] ||
     fail "the Auto Scaling groups would give new instances blank volumes. Set data.claim to true, render, and run $self roll first."
 #endif
-#if !all-zones
   for broker in $BROKERS; do [ "$(restore_zone "$broker")" ] || fail "broker $broker has no zone. Set nodes.zones and render again."; done
-#endif
   check_zones "$(restore_volumes broker,id,zone "id=$restored")"
   attached=$(restore_volumes id,instance "id=$restored" "instance!=None $(instances id) $TERMINATING" | first)
   [ -z "$attached" ] || fail "${attached% *} is attached to ${attached#* }, which is not part of this cluster. Detach it first."
+  check_not_suspended "$BROKERS None"
   check_can_terminate "$stale"
   check_can_launch "$BROKERS"
   load_deployment
+#if cloudformation
+  wait_for_stack
+  check_stack_updatable
+#endif
 #if shared-authority
   check_ca_exists
 #endif
@@ -82,55 +83,101 @@ check_restore() {
 
 restore_zone() { { node "$1" zone && volumes zone "broker=$1" && restore_volumes zone "broker=$1"; } | first; }
 
-confirm_restore() {
-  log "Restoring to $time (UTC). Newer records, topics, users and offsets will be LOST, and Kafka will be down for several minutes."
-  backups broker,taken "source=$sources" | sort -n | print_rows 'broker %s: data as of %s' >&2
-  backups broker "time=$time" "broker!=$BROKERS" | sort -un | sed 's/.*/  broker &: not restored, because it is no longer in the profile/' >&2
-  log "These instances will be replaced. The new ones get the rendered files, including changes that roll has not applied:"
-  print_instances "id=$stale" >&2
-  log "These data volumes will be set aside and are still billed:"
-  volumes all "id=$outdated" | print_volumes >&2
+plan_restore() {
+  local broker source origin taken instance volume
+  if [ -z "$outdated$stale" ] && [ "$(volumes id "id=$restored" instance!=None)" ]; then
+    plan_step "Resume the restore to $time (UTC). Records written since it started are kept; to discard them, restore again afterwards."
+  else
+    plan_step "Restore to $time (UTC). Newer records, topics, users and offsets will be LOST, and Kafka will be down for several minutes."
+    plan_question "Continue?"
+  fi
+  if [ "$fits" = unknown ]; then
+    plan_step "The backup does not record which files it requires. If the cluster has been grown, migrated, secured or upgraded since," \
+      "use the files of that time instead."
+  fi
+  backups broker,source,origin,taken "time=$time" "source=$sources" | sort -n | while read -r broker source origin taken; do
+    if [ "$source" = "$origin" ]; then
+      plan_step "Give broker $broker the volume $source, with data as of $taken."
+    else
+      plan_step "Give broker $broker a new volume in $(restore_zone "$broker") from $source, a snapshot of $origin as of $taken."
+    fi
+  done
+  for broker in $(backups broker "time=$time" "broker!=$BROKERS" | sort -un); do
+    plan_step "Broker $broker is not restored, because it is no longer in the profile."
+  done
+  plan_action untag "$restored" "Remove the tag kafka-restore from $restored at the end."
+  plan_set_aside "$outdated"
+#if terraform
+  # The deployment imports the restored volumes, and the CA's key if the files still use it.
+  plan_state_removal "$RETAINED_ADDRESSES"
+#endif
+  plan_step "Deploy the rendered files. That plan depends on the restored volumes, so it is shown once they exist."
+  instances broker,id "id=$stale" | while read -r broker instance; do
+    plan_action terminate "$instance" "Stop Kafka on $instance of broker $broker, and terminate it."
+  done
+  plan_step "The new instances get the rendered files, including changes that roll has not applied."
+  { volumes id,instance && restore_volumes id,instance; } | select_rows 'id instance' all "instance=$stale $TERMINATING" |
+    while read -r volume instance; do
+      plan_action detach "$volume" "Detach $volume by force if $instance is still shutting down after 10 minutes."
+    done
+#if secured
+  plan_step "Store the users' current passwords in Kafka."
+#endif
   warn_of_unknown_volumes
-  confirm "Continue?"
 }
 
 # Creates volumes from the snapshots, and sets `sources` to "BROKER VOLUME" rows. No node can claim these volumes yet.
 create_restored_volumes() {
-  local broker source size settings created=''
+  local broker source size settings recorded created=''
   while read -r broker source size; do
     if [[ $source = vol-* ]]; then
       tag_restore "$source" "new/$broker/$time"
     else
       settings=$(awk -v least="$size" '$NF < least + 0 {$NF = least} {print}' <<< "$VOLUME")
+      recorded=$(snapshots requires "id=$source" requires!=None)
       # Drop --no-encrypted: a volume from an encrypted snapshot is always encrypted.
-      source=$(create_volume "$broker" "kafka-restore new/$broker/$time" --snapshot-id "$source" \
+      source=$(create_volume "$broker" "kafka-restore new/$broker/$time ${recorded:+kafka-requires $recorded}" --snapshot-id "$source" \
         --availability-zone "$(restore_zone "$broker")" $settings ${ENCRYPTED/--no-encrypted/})
+      [[ $source = vol-* ]] || fail "EC2 returned no volume for broker $broker. Run this command again."
+      join_plan untag "$source" "Remove the tag kafka-restore from the new volume $source at the end."
     fi
     created="$created"$'\n'"$broker $source"
   done <<< "$sources"
   sources=${created#?}
-  restored=$(cut -d ' ' -f 2 <<< "$sources")
+  restored=$(cut -d ' ' -f 2 <<< "$sources" | xargs)
   # Poll instead of using the CLI's waiter, which fails if EC2 does not list a new volume yet.
-  wait_until are_listed restore_volumes "$restored" 'state=available in-use'
+  wait_until are_listed restore_volumes "$restored" 'state=available in-use' role=new
 }
 
-# Terminates all old instances before any restored volume can be claimed: old and restored brokers must never run together.
-terminate_stale_instances() {
-  local volume
-  while [ "$stale$TERMINATING" ]; do
-    log "Terminating the old instances"
-    if [ "$stale" ]; then aws ec2 terminate-instances --instance-ids $stale > /dev/null; fi
-    wait_terminated "$stale $TERMINATING"
-    load_resources
-    # Check again: an Auto Scaling group may have launched an instance that claimed an old volume.
-    stale=$(instances id "id=$(restore_volumes instance "id!=$restored")")
-    if [ -z "$stale" ]; then break; fi
+# Old and restored brokers must never run together. The old instances are terminated only after the deployment, so that their Auto Scaling
+# groups launch the rendered files. Until then Kafka is stopped on them. Where that is not enough, they are terminated now.
+stop_stale_brokers() {
+  local unstopped=''
+#if claims
+  local instance broker
+  if [ "$stale" ]; then log "Stopping Kafka on the old instances"; fi
+  create_reply_key
+  for instance in $stale; do
+    { time_limit=$(at_most 180) call_node "$instance" stop_containers || touch "$scratch/$instance.running"; } &> /dev/null &
   done
-  # Force-detach the volumes of stuck instances. A broker cannot run without its volume, so the restore can continue.
-  for volume in $(restore_volumes id "instance=$TERMINATING"); do
-    log "The instance of $volume is stuck shutting down. Detaching the volume by force."
-    ignore_error IncorrectState aws ec2 detach-volume --force --volume-id "$volume"
+  wait
+  for broker in $BROKERS; do
+    if [ "$(instances id "broker=$broker" "zone=$(restore_zone "$broker")" "id=$stale")" ]; then continue; fi
+    # This broker can start during the deployment.
+    for instance in $stale; do
+      if [ -e "$scratch/$instance.running" ]; then unstopped="$unstopped $instance"; fi
+    done
+    break
   done
+  unstopped="$unstopped $(restore_volumes instance "id=$restored" "instance=$stale")"
+#if volume-identity
+  unstopped="$unstopped $(instances id "broker!=$BROKERS None")"
+#endif
+#else
+  # There is no Auto Scaling group, and the deployment would attach the restored volumes to the old instances.
+  unstopped=$stale
+#endif
+  terminate_stale_instances "$unstopped"
 }
 
 tag_restored_volumes() {
@@ -140,5 +187,94 @@ tag_restored_volumes() {
   done <<< "$sources"
   # Wait until EC2 lists the restored volumes by tag; otherwise the deployment creates blank volumes.
   wait_until are_listed volumes "$restored"
+  wait_until are_unlisted "$outdated"
+  # The history must describe the restored data: a broker that it lists counts as lost if it has no volume.
+  forget_lines '^up '
+#if stage
+  if [ "$fits" = yes ]; then remember "stage $STAGE started" && remember "stage $STAGE prepared"; fi
+  if [[ $requires = during/* ]]; then forget_lines "^stage $STAGE done"; fi
+#endif
+}
+
+are_unlisted() {
+  load_volumes
+  reason="EC2 still lists the broker tags of $(volumes id "id=$1" | xargs)"
+  [ -z "$(volumes id "id=$1")" ]
+}
+
+forget_lines() {
+  if [ ! -e launched-in ]; then return; fi
+  sed "/$1/d" launched-in > launched-in.new
+  mv launched-in.new launched-in
+}
+
+# The deployment has a plan of its own, which asks again only if it deletes something.
+deploy_before_terminating() {
   load_resources
+  reopen_plan
+  plan_deployment
+  needs_approval=$(planned_ids delete '')
+  load_resources
+  review_plan
+  apply
+  check_templates "$(instances broker "id=$stale" "broker=$BROKERS")"
+}
+
+# Prints the instances that an Auto Scaling group has launched from the previous template, or that have claimed an old volume.
+join_stray_instances() {
+  local broker instance zone difference
+  while read -r -u 3 broker instance zone; do
+    if [ -z "$broker" ]; then continue; fi
+    difference=''
+    if [ "$broker" != None ]; then difference=$(instance_difference "$broker" "$instance") || exit; fi
+    if [ -z "$(volumes id "zone=$zone" "broker=${broker/None/$BROKERS}")" ]; then difference="is in the wrong zone"; fi
+    if [ "$(restore_volumes id "instance=$instance" "id!=$restored")" ]; then difference="has an old data volume"; fi
+    if [ -z "$difference" ]; then continue; fi
+    join_plan terminate "$instance" "Terminate $instance, which was launched during the restore, but $difference."
+    echo "$instance"
+  done 3<<< "$(instances broker,id,zone "id!=$stale" "broker=$BROKERS None")"
+}
+
+# terminate_stale_instances INSTANCES
+terminate_stale_instances() {
+  local awaited running volume
+  awaited=$(printf '%s\n' $1 $TERMINATING | select_rows id all "id!=$terminated" | sort -u | xargs)
+  if [ -z "$awaited" ]; then return; fi
+  log "Terminating the old instances"
+  running=$(tr ' ' '\n' <<< "$awaited" | select_rows id all "id!=$TERMINATING" | xargs)
+  if [ "$running" ]; then terminate_instances "$running"; fi
+  wait_terminated "$awaited"
+  terminated="$terminated $awaited"
+  load_resources
+  # A broker cannot run without its volume, so the restore can continue while an instance is stuck.
+  for volume in $(restore_volumes id "instance=$TERMINATING" "id=$(planned_ids detach vol-)"); do
+    log "The instance of $volume is stuck shutting down. Detaching the volume by force."
+    ignore_error IncorrectState detach_volume "$volume" --force
+  done
+}
+
+verify_restore() {
+  local lost
+  verify_deployment
+  verify_brokers "$BROKERS"
+  verify are_restored_volumes_in_use
+  lost=$(find_lost_topics)
+  remove_tags "$restored" kafka-restore
+  [ -z "$lost" ] || fail "the restored volumes have data of these topics, but the cluster does not list them: $lost. Unless they were" \
+    "deleted while the snapshots were taken, the backup of $time does not fit the rendered files. Do not start your applications." \
+    "Restore again with the files of that time, or return to the volumes that were set aside; $self restore lists them."
+}
+
+find_lost_topics() {
+  local broker instance lost=''
+  for broker in $BROKERS; do
+    instance=$(require_instance "$broker") || exit
+    lost+=$'\n'$(call_node "$instance" list_lost_topics) || fail "could not compare the topics of broker $broker. Run this command again."
+  done
+  sort -u <<< "$lost" | xargs
+}
+
+are_restored_volumes_in_use() {
+  reason="these restored volumes are not attached to a broker: $(volumes id "id=$restored" "instance!=$(instances id "id!=$stale")" | xargs)"
+  [ "$(volumes id "instance=$(instances id "id!=$stale")" | sort)" = "$(tr ' ' '\n' <<< "$restored" | sort)" ]
 }

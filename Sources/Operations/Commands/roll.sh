@@ -22,7 +22,7 @@ run_roll() {
   check_successors "$missing $replaced"
   check_capacity "$(brokers_of_new_types "$missing $replaced")"
 #if stage
-  is_stage 'done' || plan_step "Apply the stage: $STAGE_PURPOSE."
+  plan_stage
 #endif
   plan_deployment
   plan_brokers "$steps"

@@ -3,30 +3,35 @@
 # restored, and `old` for a volume that was set aside. TIME is the timestamp of the volume's data.
 tag_restore() { aws ec2 create-tags --resources "$1" --tags "Key=kafka-restore,Value=$2"; }
 
+# plan_set_aside VOLUMES
+plan_set_aside() {
+  local broker volume size
+  volumes broker,id,size "id=$1" | while read -r broker volume size; do
+    plan_action untag "$volume" "Set aside $volume of broker $broker ($size GiB): remove its broker and backup tags. It is kept, and still billed."
+  done
+}
+
 # set_aside VOLUMES TIME: removes the broker tags from data volumes, so that no node claims them.
 set_aside() {
-  local volume
+  local volume broker
   if [ -z "$1" ]; then return; fi
-  for volume in $1; do tag_restore "$volume" "old/$(volumes broker "id=$volume")/$2"; done
+  for volume in $1; do
+    broker=$(volumes broker "id=$volume")
+    [ "$broker" ] || fail "EC2 no longer lists $volume as a data volume. Run this command again."
+    tag_restore "$volume" "old/$broker/$2"
+  done
   # Untag all volumes in one call, so that an interruption cannot leave only some of them tagged.
-  aws ec2 delete-tags --resources $1 --tags Key=kafka-broker-id Key=kafka-backup
+  remove_tags "$1" kafka-broker-id kafka-backup
 }
 
-# Exits if a restore was interrupted: any command except restore or delete would give the brokers blank volumes.
+# Exits if a restore was interrupted after it set the volumes aside. Any command except restore or delete would give the brokers blank
+# volumes, or start the old instances on the old data.
 check_no_pending_restore() {
   local time
+  if [ "$(restore_volumes id role=new "id=$(volumes id)" | sort)" != "$(volumes id | sort)" ]; then return; fi
   time=$(restore_volumes time role=new "broker!=$(volumes broker)" | first)
+  if [ "$(restore_volumes id role=old "instance=$(instances id)")" ]; then time=$(restore_volumes time role=new | first); fi
   [ -z "$time" ] || fail "a restore was interrupted. To finish it, run: $self restore $time"
-}
-
-# Once the brokers are healthy, restored volumes become ordinary data volumes, and unused ones are set aside.
-finish_restore() {
-  local in_use
-  in_use=$(restore_volumes id "id=$(volumes id)")
-  if [ "$in_use" ]; then aws ec2 delete-tags --resources $in_use --tags Key=kafka-restore; fi
-  restore_volumes broker,id,time role=new "id!=$(volumes id)" | while read -r broker volume time; do
-    tag_restore "$volume" "old/$broker/$time"
-  done
 }
 
 # create_volume BROKER TAGS OPTION...: prints the new volume's ID.
@@ -34,10 +39,45 @@ create_volume() {
   aws ec2 create-volume "${@:3}" --query VolumeId --tag-specifications "$(tag_specification volume Name "$(node "$1" host)" $2)"
 }
 
-# snapshot_volume BROKER VOLUME TIME: starts a snapshot that `restore TIME` can use, and prints its ID.
+# snapshot_volume BROKER VOLUME TIME [STAGE]: starts a snapshot that `restore TIME` can use, and prints its ID.
 snapshot_volume() {
-  aws ec2 create-snapshot --volume-id "$2" --description "Final snapshot of broker $1 of $CLUSTER" --query SnapshotId \
-    --tag-specifications "$(tag_specification snapshot kafka-broker-id "$1" kafka-final "$3")"
+  local description="Final snapshot of broker $1 of $CLUSTER" requires
+  if [ "${4-}" ]; then description="Broker $1 of $CLUSTER ${4%/*} the stage ${4#*/}"; fi
+  requires=$({ volumes id,requires && restore_volumes id,requires; } | select_rows 'id requires' requires "id=$2" requires!=None | first)
+  aws ec2 create-snapshot --volume-id "$2" --description "$description" --query SnapshotId --tag-specifications \
+    "$(tag_specification snapshot kafka-broker-id "$1" kafka-final "$3" ${requires:+kafka-requires $requires} ${4:+kafka-stage $4})"
+}
+
+# wait_for_snapshots IDS CONSEQUENCE: has no time limit, because the first snapshot of a large volume can take hours.
+wait_for_snapshots() {
+  local failed
+  log "Waiting for the snapshots $(xargs <<< "$1"). Large volumes can take hours; you can interrupt this and run it again."
+  until load_snapshots && (($(snapshots id "id=$1" state=completed | wc -l) == $(wc -w <<< "$1"))); do
+    failed=$(snapshots id "id=$1" state=error | xargs)
+    [ -z "$failed" ] || fail "the snapshot $failed failed, so $2. Run this command again."
+    sleep 15
+  done
+}
+
+# Records on the data volumes which settings their data requires. Daily snapshots copy the tag, and `restore` compares it.
+record_requirements() {
+  local outdated
+  outdated=$(volumes id "broker=$BROKERS" "requires!=$REQUIRES")
+  if [ "$outdated" ]; then aws ec2 create-tags --resources $outdated --tags "Key=kafka-requires,Value=$REQUIRES"; fi
+}
+
+# A launch template creates its volumes after the deployment, so this also tags them.
+has_recorded_requirements() {
+  reason="these data volumes lack the tag kafka-requires=$REQUIRES: $(volumes id "broker=$BROKERS" "requires!=$REQUIRES" | xargs)"
+  [ "$(volumes id "broker=$BROKERS" "requires!=$REQUIRES")" ] || return 0
+  record_requirements || exit
+  return 1
+}
+
+plan_requirements() {
+  local outdated
+  outdated=$(volumes id "broker=$BROKERS" "requires!=$REQUIRES" | xargs)
+  if [ "$outdated" ]; then plan_step "Tag $outdated with kafka-requires=$REQUIRES, so that restore can tell which backups fit."; fi
 }
 
 # tag_specification TYPE KEY VALUE...: prints a tag specification with the given tags and the cluster's tags.

@@ -3,14 +3,29 @@
 # `local`), and a function with its arguments. The stage's progress is recorded in the file launched-in, where `render` reads it.
 is_stage() { grep -qsx "stage $STAGE $1" launched-in; }
 
+plan_stage() {
+  local phase sentence
+  if is_stage 'done'; then return; fi
+  if is_stage started; then
+    plan_step "Resume the stage: $STAGE_PURPOSE."
+  else
+    run_phase check "The stage has not started, and nothing was changed"
+    plan_step "Start the stage: $STAGE_PURPOSE."
+#if STAGE_QUESTION
+    plan_question "$STAGE_QUESTION"
+#endif
+  fi
+  plan_stage_backups
+  while read -r phase sentence; do
+    if [ -z "$phase" ] || { [ "$phase" = prepare ] && is_stage prepared; }; then continue; fi
+    plan_step "$sentence"
+  done <<< "$STAGE_PLAN"
+}
+
 begin_stage() {
   if is_stage prepared; then return; fi
-  log "Stage: $STAGE_PURPOSE"
   if ! is_stage started; then
-    run_phase check "The stage has not started, and nothing was changed"
-#if STAGE_QUESTION
-    confirm "$STAGE_QUESTION"
-#endif
+    take_stage_backup before
     remember "stage $STAGE started"
   fi
   run_phase prepare "The stage has started, so fix this now and run $self roll again"
@@ -18,7 +33,9 @@ begin_stage() {
 }
 
 finish_stage() {
+  if is_stage 'done'; then return; fi
   run_phase finish
+  take_stage_backup after
   remember "stage $STAGE done"
 }
 

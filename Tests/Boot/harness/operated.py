@@ -55,11 +55,12 @@ exec nsenter -t "$pid" -m -n -r -w env -i "${variables[@]}" "${@:2}" """,
   get-parameter) cat "$NODES_IN/parameter" ;;
 esac""",
 }
-# An instance's id is its broker's id. Like Systems Manager, a node finishes a command even if cluster.sh is interrupted.
+# An instance's id is its broker's id. Like Systems Manager, a node finishes a command even if cluster.sh is interrupted. `restore` only
+# does what follows the boot of the restored nodes. This also has to fit the cluster.sh of earlier releases.
 WITHOUT_AWS = r"""
 for function in take_lock load_cluster finish_restore update_dns report_boot_errors check_successors check_replaceable \
   check_not_suspended check_templates check_capacity plan_deploy plan_dns verify_deployment have_volumes_attached \
-  load_deployment check_zones tag_cluster_id upload_bundle; do eval "$function() { :; }"; done
+  load_deployment check_zones tag_cluster_id upload_bundle check_can_launch plan_requirements record_requirements; do eval "$function() { :; }"; done
 load_resources() {
   INSTANCES=$(cd "$NODES_IN" && ls node-*/user-data | sed -E 's/node-([0-9]+).*/\1 \1 running - - group - - \1/')
   DATA_VOLUMES=$INSTANCES RESTORE_VOLUMES='' TERMINATING=''
@@ -68,6 +69,8 @@ load_resources
 ACCOUNT=local REGION=local
 deploy() { if declare -F create_ca > /dev/null; then create_ca; fi; request deploy; }
 instance_difference() { user_data "$2" | is_user_data_current "$1" - || echo "has other user-data"; }
+take_stage_backup() { for broker in $(instances broker); do request snapshot "$broker" "$1-$STAGE_NAME"; done; }
+run_restore() { wait_healthy; echo "lost topics: [$(find_lost_topics)]"; }
 user_data() { cat "$NODES_IN/node-$1/user-data"; }
 run_on_instance() { setsid --wait flock --shared "$NODES_IN/busy" on-node "$1" "$2" < /dev/null; }
 """
@@ -80,7 +83,7 @@ class Cluster:
         self.folder, self.network, self.settings = folder, network, {"cluster": "shop", "delivery": ["launch-template"]} | settings
         self.output = folder / "output/shop"
         self.images, self.deployed, self.machines = {}, {}, {}
-        self.program, self.before_rollback = places.program, None
+        self.program, self.before_rollback, self.keeps_snapshots = places.program, None, False
         self.lock, self.ended = threading.RLock(), threading.Event()
         (folder / "bin").mkdir(parents=True)
         for name, text in PROGRAMS.items():
@@ -161,6 +164,38 @@ class Cluster:
         self.stop(broker, now=True)
         del self.machines[broker]
         (self.folder / f"node-{broker}/user-data").unlink()
+
+    def volume(self, broker):
+        return self.folder / f"node-{broker}" / self.deployed[broker].MOUNT.lstrip("/")
+
+    def snapshot(self, broker, name):
+        """Copies a data volume at one instant, while the node's processes are frozen."""
+        if not self.keeps_snapshots:
+            return
+        target, processes = self.folder / "snapshots" / name / str(broker), self.machines[broker].processes.values()
+        shutil.rmtree(target, ignore_errors=True)
+        target.parent.mkdir(parents=True, exist_ok=True)
+        for process in processes:
+            process.send_signal(signal.SIGSTOP)
+        try:
+            sh("cp", "-a", "--sparse=always", self.volume(broker), target)
+        finally:
+            for process in processes:
+                process.send_signal(signal.SIGCONT)
+
+    def restore(self, name, files):
+        """Replaces all nodes with instances that boot the output directory `files` on the snapshots `name`."""
+        with self.lock:
+            for broker in list(self.machines):
+                self.remove_instance(broker)
+                shutil.rmtree(self.volume(broker))
+            for snapshot in (self.folder / "snapshots" / name).iterdir():
+                volume = self.folder / f"node-{snapshot.name}" / self.deployed[1].MOUNT.lstrip("/")
+                sh("cp", "-a", "--sparse=always", snapshot, volume)
+            shutil.rmtree(self.output)
+            shutil.copytree(files, self.output)
+            self.deploy()
+        return self.script("restore")
 
     def terminate(self, broker):
         self.stop(broker, now=True)
@@ -245,7 +280,7 @@ class Cluster:
             self.stop(broker, now=True)
             if not lose_volume:
                 return self.start(broker)
-            shutil.rmtree(self.machines[broker].folder / self.deployed[broker].MOUNT.lstrip("/"))
+            shutil.rmtree(self.volume(broker))
             self.boot(broker)
 
     def restart_exited(self):

@@ -20,7 +20,7 @@ exec nsenter -t "$pid" -m -n -r -w env -i "${variables[@]}" "${@:2}" """,
 }
 # Replaces what cluster.sh asks AWS. An instance's id is its broker's id, and no broker needs a restart.
 WITHOUT_AWS = """
-for function in take_lock load_cluster load_resources remember finish_restore update_dns report_boot_errors order_brokers apply \\
+for function in take_lock load_cluster load_resources remember update_dns report_boot_errors order_brokers apply \\
   check_can_roll missing_brokers check_successors plan_deployment resource_ids verify_deployment verify_brokers; do eval "$function() { :; }"; done
 instances() { nodes broker,broker | sed 's/$/ running/' | select_rows 'id broker state' "$@"; }
 run_on_instance() { on-node "$1" "$2" < /dev/null; }

@@ -1,0 +1,59 @@
+#!/bin/bash
+# choose_backup LIMIT: sets `time`, `fits` and `requires` (see list_backups), and `sources` to rows of "BROKER SOURCE SIZE".
+choose_backup() {
+  local listed chosen
+  load_backups
+  listed=$(list_backups time,kind,missing,fits,requires)
+  # To restore set-aside volumes, the user must give their exact time. A backup that does not fit may be complete for its own files.
+  chosen=$(awk -v limit="$1" '
+    $3 != "-" && $4 != "no" { next }
+    $2 == "volumes" ? $1 == limit : substr($1, 1, length(limit)) <= limit { last = $1 " " $4 " " $5 }
+    END { print last }' <<< "$listed")
+  read -r time fits requires <<< "$chosen"
+  [ "$time" ] || fail "no backup up to $1 includes all brokers. Run $self restore to list the backups."
+  if [ "$fits" = no ]; then refuse_backup "$(select_rows 'time kind missing fits' time kind!=volumes missing=- fits!=no <<< "$listed" | tail -n 1)"; fi
+  sources=$(choose_sources)
+  # Don't reuse a volume from an earlier restore of these snapshots if a broker has used it since.
+  if [[ $sources = *snap-* ]]; then sources=$(choose_sources "source!=$(volumes id)"); fi
+  (($(wc -l <<< "$sources") == $(wc -w <<< "$BROKERS"))) || fail "the backup of $time is no longer complete. Choose another one."
+}
+
+# BACKUPS lists volumes before snapshots, so the volumes of an interrupted run are reused. A copy of a volume can have its tags (AWS Backup
+# copies them), and then its snapshots have them too.
+choose_sources() {
+  local broker kind tag
+  for broker in $BROKERS; do
+    kind=$(backups kind "time=$time" "broker=$broker" "$@" | first)
+    if (($(backups origin "time=$time" "broker=$broker" "kind=$kind" "$@" | sort -u | wc -l) > 1)); then
+      tag=kafka-broker-id
+      if [ "$kind" = volumes ]; then tag=kafka-restore; fi
+      fail "the backup of $time has data from more than one volume for broker $broker:" \
+        "$(backups source,origin "time=$time" "broker=$broker" "kind=$kind" "$@" | sed 's/\(snap-.*\) /\1 of /' | paste -sd , - | sed 's/,/, /g')." \
+        "Remove the tag $tag from the wrong ones, then run this command again."
+    fi
+    backups broker,source,size "time=$time" "broker=$broker" "$@" | first
+  done
+}
+
+# refuse_backup NEWEST_THAT_FITS
+refuse_backup() {
+  local commit
+  log "The backup of $time $(describe_mismatch "$requires")."
+  log "To restore it, return the profile and the output directory to their state of that time, but keep the current launched-in and any" \
+    "Terraform state. Then run $self restore $time (docs/backup.md)."
+  commit=$(find_fitting_commit 2> /dev/null) || true
+  if [ "$commit" ]; then log "Commit $commit has such files: git -C $(printf %q "$PWD") restore --source $commit -- . ':!launched-in' ':!*.tfstate*'"; fi
+  fail "the backup of $time does not fit the rendered files, so nothing was changed.${1:+ The newest backup that fits is $1.}"
+}
+
+# Prints the newest commit whose cluster.sh accepts the backup, if the directory is in a git repository.
+find_fitting_commit() {
+  local setting=REQUIRES=$requires commit
+  if [[ $requires = during/* ]]; then setting=STAGE_NAME=${requires#*/}; fi
+  for commit in $(git log --format=%h -- cluster.sh); do
+    if git show "$commit:./cluster.sh" | tr -d "'" | grep -xF "$setting" > /dev/null; then
+      echo "$commit"
+      return
+    fi
+  done
+}
