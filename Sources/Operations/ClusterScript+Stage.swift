@@ -1,6 +1,7 @@
 import Catalog
 import Cluster
 import Services
+import Text
 
 extension ClusterScript {
   /// The shell files that carry out the current stage of a multi-stage change, such as an upgrade.

@@ -305,7 +305,6 @@ extension ClusterScriptTests {
         dlm update-lifecycle-policy
         "Interval": 30
         3
-        Stopping daily backups, because the profile no longer has `backup`. Existing snapshots are kept.
         dlm delete-lifecycle-policy
         0
 

@@ -56,6 +56,56 @@ import Testing
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
+  func `a backup from before growing is refused, and can be restored with the files that restore names`() throws {
+    let outcome = try ClusterScriptTests().run(
+      """
+      \(ClusterScriptTests.snapshots)
+      commit() { git add output && git -c user.name=test -c user.email=test@example.com commit -qm files; }
+      git init -q
+      rm -r output
+      echo 1 > lab/brokers
+      echo BROKER_ID=1 >> lab/node/node.env
+      draw --set nodes.count=1
+      cluster launch > /dev/null
+      commit
+      back_up 2020-12-20T03:00
+      draw
+      cluster roll --yes > /dev/null
+      draw
+      seq 3 > lab/brokers
+      cluster roll > /dev/null
+      commit
+      cluster restore | cut -d , -f 2-
+      : > lab/calls
+      failed cluster --yes restore 2020-12-20 | cut -d . -f 2
+      grep -o 'requires quorum.*' lab/said
+      grep -v /lock lab/calls || true
+      eval "$(sed -n 's/.* has such files: //p' lab/said)"
+      echo 1 > lab/brokers
+      cluster --yes restore 2020-12-20 > /dev/null
+      has 2020-12-20T03:00
+      grep ^up output/$CLUSTER/launched-in
+      """,
+      "grow-back",
+      "delivery: [cloudformation]"
+    )
+    #expect(
+      outcome.output == """
+         without broker 2,3, does not fit the rendered files
+         without broker 2,3, before the stage dynamic-quorum, does not fit the rendered files
+         without broker 2,3, after the stage dynamic-quorum, does not fit the rendered files
+         without broker 2,3, before the stage add-nodes, does not fit the rendered files
+         after the stage add-nodes
+        sh: the backup of 2020-12-20T03:00 does not fit the rendered files, so nothing was changed
+        requires quorum:1, but the rendered files have quorum:dynamic-1+2+3.
+        up 1
+
+        """,
+      "\(outcome.errors)"
+    )
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
   func `the new nodes of a secured cluster get the CA of the first, under the cluster's KMS key`() throws {
     let outcome = try ClusterScriptTests().run(
       """

@@ -45,6 +45,9 @@ join_plan() {
 # is_planned ACTION ID
 is_planned() { grep -qxF -e "$1 $2" "$scratch/plan/actions"; }
 
+# planned_ids ACTION PREFIX: prints the IDs that begin with PREFIX, so that a command applies the plan instead of a new listing.
+planned_ids() { awk -v action="$1" -v prefix="$2" '$1 == action && substr($2, 1, length(prefix)) == prefix {print $2}' "$scratch/plan/actions"; }
+
 # require_planned ACTION IDS: exits unless the approved plan allows ACTION on each of these resources.
 require_planned() {
   local id ids

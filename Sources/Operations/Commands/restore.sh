@@ -15,7 +15,6 @@ run_restore() {
   check_restore
   plan_restore
   review_plan
-  resume="run $self restore $time"
 
   create_restored_volumes
 #if terraform
