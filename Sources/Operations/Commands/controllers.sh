@@ -15,6 +15,7 @@ check_quorum() {
       }
     }' || echo "the controller quorum is unavailable"
 }
+#if dynamic-quorum
 
 # check_voters BROKER...: reports the brokers whose controller is not a voter. An unavailable quorum is left to check_quorum.
 check_voters() {
@@ -25,6 +26,7 @@ check_voters() {
       echo "the controller of broker $broker is not a voter, so the quorum tolerates fewer failures. Render, and run roll."
   done
 }
+#endif
 
 is_quorum_leader() { describe_quorum | grep -E "^($1|$(($1 + 10000)))[^0-9].*Leader" > /dev/null; }
 

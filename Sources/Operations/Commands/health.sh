@@ -6,7 +6,7 @@ call_node() {
   local functions call start file=/run/kafka-node.call.$$.$RANDOM time_limit=${time_limit:-$(at_most 120)}
   # Only the functions are compressed and encoded, so that the history of Systems Manager shows which one was called.
   functions=$({
-    echo "set -o pipefail; BROKERS='$BROKERS' RELEASE=$RELEASE; . /etc/kafka-node/node.env"
+    echo "set -o pipefail; BROKERS='$BROKERS' VOTERS='$VOTERS' RELEASE=$RELEASE; . /etc/kafka-node/node.env"
     echo 'fail() { echo "$*" >&2; exit 1; }'
     sed -n '/^# BEGIN node/,/^# END node/p' "${0##*/}"
   } | gzip | encode)

@@ -81,6 +81,9 @@ report_status() {
     find_causes
   elif [ -z "${2-}" ]; then
     check_cluster '' | sed 's/^/cluster: /'
+#if dynamic-quorum
+    check_voters $VOTERS | sed 's/^/cluster: /'
+#endif
   fi
 }
 

@@ -31,7 +31,7 @@ run_status() {
   print_expiry $(cut -d ' ' -f 1 <<< "$CLIENT_USERS")
 #endif
 #if has-backup
-  print_backup_age
+  print_backup_status
 #endif
 #if IMAGE_NAMES
   print_image_age
@@ -182,19 +182,6 @@ print_unclaimed_instances() {
         "aws ec2 terminate-instances --region $REGION --instance-ids $instance"
     fi
   done
-}
-#endif
-#if has-backup
-
-# Prints the age of the newest backup. Succeeds even if the snapshots cannot be listed.
-print_backup_age() {
-  local time untagged
-  untagged=$(volumes broker "backup!=$BACKUP_TAG" | xargs)
-  if [ "$untagged" ]; then echo "Warning: broker ${untagged// /, } is not being backed up. Run $self launch."; fi
-  time=$(load_backups && list_backups time missing=- kind=daily | tail -n 1) || return 0
-  if [ -z "$time" ]; then echo "Newest backup: none yet" && return; fi
-  echo "Newest backup: $time UTC, $(hours_since "$time") hours ago"
-  if (($(hours_since "$time") > 48)); then echo "Warning: backups should be daily. Check the policy in Data Lifecycle Manager."; fi
 }
 #endif
 #if IMAGE_NAMES
