@@ -81,39 +81,3 @@ extension Profile {
       ?? ContainerNetworks.chosen(besides: knownAddresses.map(\.value)) ?? .standard
   }
 }
-
-extension Resolver {
-  mutating func checkContainerNetworks() {
-    let network = profile.delivery.network
-    let known = profile.knownAddresses
-    guard let range = network.containers else {
-      if ContainerNetworks.chosen(besides: known.map(\.value)) != nil { return }
-      diagnostics.error(
-        .noContainerRange,
-        "every default address range for Docker's networks overlaps a CIDR block under `network`",
-        at: (network.clients + network.administrators).first?.mark,
-        help: "set a range that no host uses, such as `network: {containers: 10.255.255.0/24}`"
-      )
-      return
-    }
-    let lengths = ContainerNetworks.lengths
-    let ranges = ContainerNetworks.privateRanges
-    if !lengths.contains(range.value.length) || !ranges.contains(where: { $0.contains(range.value) }) {
-      diagnostics.error(
-        .containerRange,
-        "invalid range `\(range.value)` for `network.containers`: Docker's networks need a private range of "
-          + "/\(lengths.lowerBound) to /\(lengths.upperBound)",
-        at: range.mark,
-        help: "choose a range within \(listed(ranges.map(\.description), "or")), or remove `network.containers`"
-      )
-    } else if let other = known.first(where: { $0.value.touches(range.value) }) {
-      diagnostics.error(
-        .containerRange,
-        "`network.containers` (`\(range.value)`) overlaps `\(other.value)`, so containers would be unable to reach hosts at those addresses",
-        at: range.mark,
-        help: "choose a range that no host uses, or remove `network.containers`",
-        notes: [Diagnostic.Note("the overlapping addresses are set here", at: other.mark)]
-      )
-    }
-  }
-}

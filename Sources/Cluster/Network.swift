@@ -3,6 +3,9 @@ import Profile
 
 /// The VPC settings of the instances, and the Docker networks on each instance.
 package struct Network: Sendable {
+  /// The CIDR block of every default VPC (Amazon VPC user guide, "Default VPCs").
+  static let defaultVPC = "172.31.0.0/16"
+
   package let vpc: Sourced<String>?
   package let subnets: [(zone: String, subnet: String)]
   /// The CIDR blocks that clients connect from.

@@ -51,14 +51,6 @@ package struct Diagnostic: Error, Sendable {
   }
 }
 
-/// A type that collects diagnostics while it validates input.
-package protocol DiagnosticReporter {
-  /// The diagnostics collected so far.
-  ///
-  /// `Diagnostics.lend` sets this property for the duration of a check.
-  var diagnostics: Diagnostics { get set }
-}
-
 /// The diagnostics of one run, in the order they were reported.
 ///
 /// Only the first 100 of each severity are kept for each file, and the rest are counted. This keeps the output and the
@@ -198,18 +190,6 @@ package struct Diagnostics: Sendable {
       if let count = other.counts[group], count.omitted > 0 { omit(count.omitted, of: group, from: count.firstOmitted) }
     }
     keys = keys.isEmpty ? other.keys : keys.union(other.keys)
-  }
-
-  /// Runs `work`, and lets `examination` report directly into this collection.
-  ///
-  /// The diagnostics are moved into `examination` and back, which avoids merging a copy afterwards.
-  package mutating func lend<Subject: DiagnosticReporter, Value>(
-    to examination: inout Subject,
-    _ work: (inout Subject) -> Value
-  ) -> Value {
-    swap(&self, &examination.diagnostics)
-    defer { swap(&self, &examination.diagnostics) }
-    return work(&examination)
   }
 
   private func isFull(_ group: Group) -> Bool { counts[group]?.kept ?? 0 >= Self.limit }

@@ -9,7 +9,9 @@ extension Profile {
   /// Invalid values are reported and left out, so that the rest can still be checked. Returns nil if the document isn't a mapping.
   package static func read(_ document: Node, into diagnostics: inout Diagnostics) -> Profile? {
     var reader = Reader()
-    return diagnostics.lend(to: &reader) { $0.profile(document) }
+    reader.diagnostics = diagnostics
+    defer { diagnostics = reader.diagnostics }
+    return reader.profile(document)
   }
 }
 

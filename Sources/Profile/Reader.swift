@@ -5,7 +5,7 @@ import YAML
 /// Reads typed values from a profile's YAML tree and collects diagnostics.
 ///
 /// Each function returns nil if the key is absent or its value is invalid. An invalid value is also reported.
-struct Reader: DiagnosticReporter {
+struct Reader {
   /// A mapping in the profile, with its schema section and its path.
   struct Object {
     var mapping: Mapping

@@ -63,16 +63,6 @@ extension Cluster {
     report(near.map { "did you mean `\($0)`?" } ?? "run `kafka-cloud-init catalog` to list the known releases")
     return near.flatMap(Release.named) ?? newest
   }
-
-  /// The smallest instance type in the node's family that has enough memory for its services' heaps.
-  func smallestType(for node: ClusterNode) -> String? {
-    let family = node.instanceType.value.before(".")
-    let services = services(on: node)
-    return InstanceType.sizes(of: String(family)).first { type in
-      let heaps = services.reduce(0) { $0 + ($1.heap?.value ?? $1.facts.service.heap?.size(memory: type.memory) ?? 0) }
-      return type.memory > node.memory && heaps <= type.memory * Cluster.heapLimitPercent / 100
-    }?.name
-  }
 }
 
 extension Diagnostic {

@@ -31,30 +31,8 @@ extension Resolver {
   ///
   /// Otherwise, use the second node. Avoid the first node, which already has the largest user-data. Also avoid the last
   /// node, because the service would move whenever a node is added.
-  private func defaultNodes(of service: Service) -> [Sourced<Int>] {
+  func defaultNodes(of service: Service) -> [Sourced<Int>] {
     let ids = patterns.prefix(2).map(\.id.value)
     return service.neighbour.flatMap(settings(ofName:))?.on ?? ids.suffix(1).map { Sourced($0) }
-  }
-
-  mutating func checkMonitoring(_ service: Service, _ settings: Profile.ServiceSettings) {
-    if let heap = settings.heap {
-      diagnostics.error(
-        .ownServiceKey,
-        "`services.\(service.name).heap` cannot be set: \(service.title) does not run on the JVM",
-        at: heap.mark,
-        help: "remove `heap`"
-      )
-    }
-    // Require Grafana to run on the same node as Prometheus, whose port is not open to other nodes.
-    if let neighbour = service.neighbour, let on = settings.on,
-      on.map(\.value) != defaultNodes(of: service).map(\.value)
-    {
-      diagnostics.error(
-        .noNode,
-        "`\(service.name)` must run on the same node as `\(neighbour)`, its data source",
-        at: on.first?.mark ?? settings.name.mark,
-        help: "set the same `on` for both"
-      )
-    }
   }
 }

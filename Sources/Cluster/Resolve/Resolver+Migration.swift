@@ -29,38 +29,4 @@ extension Resolver {
     }
     return kept + (find(Service.controller.name) == nil ? [controller] : [])
   }
-
-  mutating func checkMigration() {
-    guard let stage = profile.migration else { return }
-    func report(_ message: String, at mark: SourceMark? = nil, help: String) {
-      diagnostics.error(.migrationSetting, message, at: mark ?? stage.mark, help: help)
-    }
-    guard hasZooKeeper else {
-      return report(
-        "`migration` is set, but the cluster has no ZooKeeper",
-        help: "keep `zookeeper` in `services` during the migration. Afterwards, remove `migration`"
-      )
-    }
-    if !release.canMigrate {
-      report(
-        "release \(release.version) cannot migrate to KRaft",
-        help: "remove `migration`, and first upgrade to `release: \(Release.lastWithZooKeeper.version)`"
-      )
-    }
-    if profile.kafkaClusterID == nil {
-      let file = "\(profile.data.mount.value)/kafka-data/meta.properties"
-      report(
-        "the migration needs the id of the running Kafka cluster",
-        help: "set `kafka_cluster_id` to the id that this command prints: cluster.sh shell \(patterns[0].id.value) "
-          + "sudo grep cluster.id \(file)"
-      )
-    }
-    if let plaintext = profile.security?.plaintext {
-      report(
-        "a cluster cannot migrate to KRaft and to TLS at the same time",
-        at: plaintext.mark,
-        help: "finish one migration before you start the other"
-      )
-    }
-  }
 }

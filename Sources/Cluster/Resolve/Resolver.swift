@@ -1,41 +1,12 @@
-package import Findings
+import Findings
 import Text
 import Catalog
 import Profile
 import Services
-package import YAML
+import YAML
 
-extension Cluster {
-  /// Reads a profile, fills in its defaults, and checks it as a whole.
-  ///
-  /// Returns nil if there are errors. `carryover` looks up the values from the previous render.
-  package static func resolve(
-    _ document: Node,
-    carryover: (_ name: String, _ isDraft: Bool) -> Carryover = { _, _ in .forPasting },
-    into diagnostics: inout Diagnostics
-  ) -> Cluster? {
-    guard let profile = Profile.read(document, into: &diagnostics) else { return nil }
-    let carryover =
-      profile.doubts.isDisjoint(with: ["cluster"])
-      ? carryover(profile.cluster.value, profile.isDraft.value) : .forPasting
-    var doubts = profile.doubts
-    let release = Release.named(profile.release.value) ?? unknownRelease(profile.release, &doubts, into: &diagnostics)
-    var resolver = Resolver(profile: profile, release: release, carryover: carryover)
-    if profile.delivery.isOpen, !diagnostics.hasErrors { resolver.deliver(by: carryover.deliveryMethods) }
-    let cluster = resolver.cluster()
-    if !diagnostics.hasErrors {
-      diagnostics.lend(to: &resolver) { $0.check(cluster) }
-      return diagnostics.hasErrors ? nil : resolver.clusterBeforeGrowth() ?? cluster
-    }
-    // Even after errors, report the diagnostics that don't depend on the invalid values.
-    resolver.check(cluster)
-    diagnostics.append(contentsOf: resolver.diagnostics.keeping { doubts.isEmpty || $0.holds(despite: doubts) })
-    return nil
-  }
-}
-
-/// Resolves a profile into a cluster, then checks the result.
-struct Resolver: DiagnosticReporter {
+/// Makes every decision that the profile leaves open. `ClusterRules` checks the result.
+struct Resolver {
   var profile: Profile
   let release: Release
   let carryover: Carryover
@@ -44,7 +15,6 @@ struct Resolver: DiagnosticReporter {
   lazy var wantedServices = findServices()
   /// The quorum voters to use instead of the profile's during the first stage of an expansion.
   var quorumOfStage: [Int]?
-  var diagnostics = Diagnostics()
 
   init(profile: Profile, release: Release, carryover: Carryover) {
     self.profile = profile
@@ -52,64 +22,6 @@ struct Resolver: DiagnosticReporter {
     self.carryover = carryover
     patterns = profile.patterns
     nameAddedNodes()
-  }
-
-  /// The maximum number of brokers for which `delivery` defaults to CloudFormation.
-  ///
-  /// A CloudFormation stack can hold 500 resources, and each broker needs eight (AWS CloudFormation user guide, "Quotas").
-  private static let largestDefaultStack = 50
-
-  /// Sets `delivery` to the value that the previous render used.
-  ///
-  /// A new cluster defaults to CloudFormation if its profile allows that.
-  fileprivate mutating func deliver(by forms: [DeliveryForm]?) {
-    if let forms {
-      profile.delivery.forms = forms.map { Sourced($0) }
-      return
-    }
-    var stack = self
-    stack.profile.delivery.forms = [Sourced(.cloudformation)]
-    let cluster = stack.cluster()
-    stack.check(cluster)
-    if !stack.diagnostics.hasErrors, cluster.nodes.count <= Self.largestDefaultStack { profile = stack.profile }
-  }
-
-  /// Runs all checks on the cluster.
-  ///
-  /// Diagnostics at the same position in the profile are printed in the order of the calls below.
-  mutating func check(_ cluster: Cluster) {
-    warnAboutSupport()
-    warnAboutLaterPatch()
-    checkNodes()
-    checkQuorum()
-    checkServices()
-    checkMigration()
-    checkInstanceTypes()
-    checkControllers(cluster.nodes)
-    checkListeners()
-    TunnelRule().check(cluster, into: &diagnostics)
-    warnAboutReservedDomains(cluster)
-    checkPorts(cluster.services)
-    checkOwnServices(cluster.services, on: cluster.nodes)
-    checkOwner()
-    checkVolume(profile.data.volume)
-    warnAboutSmallVolume()
-    checkRootVolume()
-    checkVolume(profile.instance.rootVolume)
-    checkMountOptions()
-    var properties = properties
-    diagnostics.lend(to: &properties) { $0.check() }
-    checkPair(minInSyncReplicas: cluster.minInSyncReplicas)
-    checkSecurity(of: cluster)
-    checkContainerNetworks()
-    checkHeaps(cluster)
-    var topics = TopicCheck(cluster: cluster)
-    diagnostics.lend(to: &topics) { $0.check() }
-    diagnostics.check(cluster, with: [CompactionLagRule(), PartitionCountRule(), BootCommandRule()])
-    var origins = OriginCheck(cluster: cluster, profile: profile)
-    diagnostics.lend(to: &origins) { $0.check() }
-    var delivery = DeliveryCheck(cluster: cluster, profile: profile)
-    diagnostics.lend(to: &delivery) { $0.check() }
   }
 
   /// Builds the cluster from the valid parts of the profile.
@@ -140,7 +52,7 @@ struct Resolver: DiagnosticReporter {
       services: services,
       base: release.base(with: services.map(\.facts).filter { Service.named($0.service.name) == nil }),
       brokerProperties: profile.broker,
-      // Skip properties that no environment variable can set. `BrokerPropertyCheck` reports them.
+      // Skip properties that no environment variable can set. `BrokerPropertyRule` reports them.
       brokerVariables: profile.broker.compactMap { property in
         release.variable(ofBrokerProperty: property.name.value).map {
           ($0, Node.number(or: property.value.value.composeText).marked(property.value.mark))
@@ -195,16 +107,7 @@ struct Resolver: DiagnosticReporter {
     return cluster
   }
 
-  private var properties: BrokerPropertyCheck {
-    BrokerPropertyCheck(
-      release: release,
-      mode: mode,
-      brokers: patterns.count,
-      properties: profile.broker,
-      listeners: listenersOfProperties,
-      isSecured: profile.security != nil
-    )
-  }
+  var properties: BrokerProperties { BrokerProperties(properties: profile.broker, brokers: patterns.count) }
 
   /// The domain for which to create a private hosted zone, or nil to create none.
   ///

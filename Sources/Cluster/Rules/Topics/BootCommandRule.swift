@@ -4,7 +4,8 @@ import YAML
 
 /// Rejects a command in `cloud_config` that deletes topics or records.
 struct BootCommandRule: Rule {
-  func check(_ cluster: Cluster, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    let cluster = context.cluster
     for key in ["bootcmd", "runcmd"] {
       for item in cluster.cloudConfig[key]?.sequence ?? [] {
         let script = (item.sequence ?? [item]).compactMap { $0.scalar?.text }.joined(separator: " ")

@@ -3,7 +3,8 @@ import Findings
 
 /// Checks that a minimum compaction lag does not exceed the maximum, as `validateValues` in Kafka's LogConfig does.
 struct CompactionLagRule: Rule {
-  func check(_ cluster: Cluster, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    let cluster = context.cluster
     let defaults = ["min", "max"].map { bound in
       cluster.brokerProperties.last { $0.name.value == "log.cleaner.\(bound).compaction.lag.ms" }?.value
     }

@@ -7,7 +7,8 @@ import Text
 ///
 /// The controller writes one metadata record for the topic, one for each partition and one for each setting.
 struct PartitionCountRule: Rule {
-  func check(_ cluster: Cluster, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    let cluster = context.cluster
     guard cluster.mode == .kraft, let limit = cluster.release.metadataBatchLimit else { return }
     for topic in cluster.topics {
       let most = limit - 1 - topic.config.count

@@ -1,0 +1,79 @@
+import Findings
+import Profile
+import Services
+
+/// Checks the CIDR blocks of clients and administrators.
+struct AddressRangeRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    let network = context.profile.delivery.network
+    checkBlocks(network.clients, "clients", into: &diagnostics)
+    checkBlocks(network.administrators, "administrators", into: &diagnostics)
+    checkOwnVPC(context, into: &diagnostics)
+  }
+
+  /// The size of 10.0.0.0/8, the largest private block (RFC 1918).
+  ///
+  /// A larger block consists mostly of public addresses.
+  private static let largestPrivateBlock = 1 << 24
+
+  /// Warns if `network.clients` lists no private CIDR block.
+  ///
+  /// By default, clients may connect from the whole VPC. `network.clients` replaces that default, so a list of only
+  /// public blocks locks out applications in the VPC.
+  private func checkOwnVPC(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    let network = context.profile.delivery.network
+    guard context.cluster.makesSecurityGroup, let first = network.clients.first else { return }
+    // Accept any private CIDR block, because the VPC's blocks are unknown here.
+    let ranges = network.clients.compactMap { AddressRange($0.value) }
+    if ranges.contains(where: { range in ContainerNetworks.privateRanges.contains(where: range.touches) }) { return }
+    let all = ([Network.defaultVPC] + network.clients.map(\.value)).joined(separator: ", ")
+    diagnostics.warning(
+      .vpcShutOut,
+      "applications in the cluster's VPC can't connect, because `network.clients` lists no private CIDR block",
+      at: first.mark,
+      help: "add the VPC's CIDR block; for a default VPC, write `clients: [\(all)]`"
+    )
+  }
+
+  private func checkBlocks(_ ranges: [Sourced<String>], _ key: String, into diagnostics: inout Diagnostics) {
+    let all = 1 << 32
+    let sum = unionSize(ranges.compactMap { AddressRange($0.value)?.addresses })
+    var isReported = false
+    for range in ranges {
+      guard let count = AddressRange(range.value)?.addresses.count, count > Self.largestPrivateBlock else { continue }
+      isReported = true
+      let message =
+        if count == all {
+          "`\(range.value)` allows connections from the whole internet"
+        } else if sum == all {
+          "`\(range.value)` and the other blocks together allow connections from the whole internet"
+        } else {
+          "`\(range.value)` allows connections from 1/\(all / count) of all IPv4 addresses"
+        }
+      warnOfPublicAccess(message, at: range.mark, into: &diagnostics)
+    }
+    // Also warn if many small CIDR blocks together cover at least half of all IPv4 addresses.
+    if !isReported && sum >= all / 2 {
+      warnOfPublicAccess(
+        "`network.\(key)` allows connections from \(sum * 100 / all)% of all IPv4 addresses",
+        at: ranges.first?.mark,
+        into: &diagnostics
+      )
+    }
+  }
+
+  private func warnOfPublicAccess(_ message: String, at mark: SourceMark?, into diagnostics: inout Diagnostics) {
+    diagnostics.warning(.openToTheWorld, message, at: mark, help: "list only the CIDR blocks of your own networks")
+  }
+
+  /// The number of addresses in the union of the ranges.
+  private func unionSize(_ ranges: [Range<Int>]) -> Int {
+    var count = 0
+    var end = 0
+    for range in ranges.sorted(by: { $0.lowerBound < $1.lowerBound }) {
+      count += max(0, range.upperBound - max(end, range.lowerBound))
+      end = max(end, range.upperBound)
+    }
+    return count
+  }
+}

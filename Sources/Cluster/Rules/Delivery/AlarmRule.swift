@@ -1,0 +1,46 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+import YAML
+
+/// Checks that alarms can be created and have one recipient.
+struct AlarmRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    guard let alarms = context.profile.alarms else { return }
+    if !context.cluster.keepsState {
+      diagnostics.error(
+        .noAlarms,
+        "`alarms` needs Terraform or CloudFormation, but `delivery` has neither",
+        at: alarms.mark,
+        help: "write `delivery: [cloudformation]` or `delivery: [terraform]`, or remove `alarms`"
+      )
+    }
+    if let topic = alarms.topic, alarms.email != nil {
+      diagnostics.error(
+        .alarmReceiver,
+        "`alarms` has both `email` and `sns`",
+        at: topic.mark,
+        help: "remove `email`, and subscribe the email address to the SNS topic"
+      )
+    }
+    if alarms.topic == nil, alarms.email == nil {
+      diagnostics.error(
+        .alarmReceiver,
+        "`alarms` needs `email` or `sns`",
+        at: alarms.mark,
+        help: "write `alarms: {email: ops@example.com}`"
+      )
+    }
+    let region = alarms.topic.map { $0.value.split(at: ":")[3] }
+    if let region, let own = context.cluster.region, region != own {
+      diagnostics.error(
+        .alarmReceiver,
+        "the SNS topic is in region `\(region)`, but the alarms are in `\(own)`",
+        at: alarms.topic?.mark,
+        help: "use a topic in `\(own)`"
+      )
+    }
+  }
+}

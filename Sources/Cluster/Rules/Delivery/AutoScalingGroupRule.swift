@@ -1,0 +1,39 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+import YAML
+
+/// Checks the requirements of `delivery: [autoscaling]`.
+struct AutoScalingGroupRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    guard let group = context.cluster.forms.first(where: { $0.value == .autoscaling }) else { return }
+    if let node = context.cluster.nodes.first(where: { $0.zone != nil && context.cluster.subnet(of: $0) == nil }) {
+      diagnostics.error(
+        .missingSubnet,
+        "the Auto Scaling group needs a subnet in zone `\(node.zone?.value ?? "")`, but `network.subnets` has none",
+        at: group.mark,
+        help: "add the subnet, such as `network: {subnets: {\(node.zone?.value ?? ""): subnet-0123456789abcdef0}}`"
+      )
+    }
+    if context.cluster.makesSecurityGroup {
+      diagnostics.error(
+        .missingSecurityGroup,
+        "`delivery: [autoscaling]` needs an existing security group",
+        at: group.mark,
+        help:
+          "add a security group, such as `instance: {security_groups: [sg-0123456789abcdef0]}`, or set `delivery` to `terraform` or `cloudformation` to have one created"
+      )
+    }
+    if case .list(let nodes) = context.profile.nodes, let address = nodes.compactMap(\.address).first {
+      diagnostics.error(
+        .addressInAGroup,
+        "a replacement instance can't get address \(address.value) while the previous instance still has it",
+        at: address.mark,
+        help:
+          "remove the addresses, or set `delivery` to `terraform` or `cloudformation`. Those two methods keep each address on a network interface that moves to the new instance"
+      )
+    }
+  }
+}

@@ -1,0 +1,24 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+import YAML
+
+/// Warns that with `claim: false` a replacement instance starts with an empty data volume.
+///
+/// Auto Scaling replaces an unhealthy instance on its own (Amazon EC2 Auto Scaling user guide, "Health checks for
+/// instances").
+struct BlankReplacementRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    guard context.cluster.hasGroups else { return }
+    if context.profile.data.claim?.value == false && !context.cluster.hasVolumeIdentity {
+      diagnostics.warning(
+        .blankReplacement,
+        "with `claim: false`, each instance that Auto Scaling launches starts with an empty data volume",
+        at: context.profile.data.claim?.mark,
+        help: "remove `claim: false`, so that a replacement instance attaches the previous instance's volume"
+      )
+    }
+  }
+}

@@ -1,0 +1,20 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+import YAML
+
+/// Checks that a lifecycle hook has an Auto Scaling group.
+struct LifecycleHookRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    if let hook = context.profile.delivery.hasLifecycleHook, hook.value, !context.cluster.hasGroups {
+      diagnostics.error(
+        .noGroup,
+        "`lifecycle_hook` needs an Auto Scaling group, but `delivery` creates none",
+        at: hook.mark,
+        help: "remove `lifecycle_hook`, or set `delivery` to `autoscaling`, `cloudformation` or `terraform`"
+      )
+    }
+  }
+}

@@ -1,0 +1,24 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+import YAML
+
+/// Checks that all nodes are in one region, because volumes, AMIs and launch templates are regional.
+struct RegionRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    guard let region = context.cluster.region else { return }
+    guard
+      let other = context.cluster.nodes.first(where: { ($0.zone?.value).flatMap(Region.ofZone) ?? region != region })
+    else {
+      return
+    }
+    diagnostics.error(
+      .severalRegions,
+      "node \(other.id) is in zone `\(other.zone?.value ?? "")`, but other nodes are in region `\(region)`",
+      at: other.zone?.mark,
+      help: "use zones that are all in the same region"
+    )
+  }
+}

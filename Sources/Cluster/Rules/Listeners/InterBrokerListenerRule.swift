@@ -1,0 +1,27 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+
+/// Reports an inter-broker listener that advertises public addresses.
+///
+/// The security group would block traffic between the brokers. Its rule for that traffic references the security
+/// group itself, and such a rule matches only private addresses (Amazon VPC user guide, "Security group
+/// referencing").
+struct InterBrokerListenerRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    let listener = context.cluster.interBrokerListener
+    guard listener.advertises("public-ipv4"), context.cluster.makesSecurityGroup else { return }
+    let message =
+      "inter-broker listener `\(listener.name.value)` advertises public addresses, but the security group allows only private "
+      + "traffic between nodes"
+    let mark = listener.advertisedHosts.mark ?? listener.name.mark
+    let help = "put an internal listener first, such as `{name: INTERNAL, port: 29092}`"
+    if context.cluster.hasGroups && context.cluster.nodes.count > 1 {
+      diagnostics.error(.publicBetweenBrokers, message, at: mark, help: help)
+    } else {
+      diagnostics.warning(.publicBetweenBrokers, message, at: mark, help: help)
+    }
+  }
+}

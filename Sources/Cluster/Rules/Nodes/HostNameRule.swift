@@ -1,0 +1,27 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+
+/// Checks a host name after `{id}` has been substituted.
+struct HostNameRule: Rule {
+  func check(_ name: Sourced<String>, into diagnostics: inout Diagnostics) {
+    if !NameRule.host.allows(name.value) {
+      diagnostics.error(
+        .badHostName,
+        "host name `\(name.value)` is too long",
+        at: name.mark,
+        help: "use at most 63 characters per label and 253 in total, including the broker id"
+      )
+    }
+    if Service.named(name.value.lowercased()) != nil {
+      diagnostics.error(
+        .serviceName,
+        "host name `\(name.value)` is also a service name, so containers would resolve it to that service",
+        at: name.mark,
+        help: "choose another host name, such as kafka.example.internal"
+      )
+    }
+  }
+}

@@ -1,0 +1,60 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+
+/// Checks that the nodes have valid and distinct ids, host names and addresses.
+struct NodeRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    switch context.profile.nodes {
+    case .list:
+      diagnostics.reportDuplicates(in: context.patterns.map(\.id), .duplicateID) { "duplicate broker id \($0)" }
+      diagnostics.reportDuplicates(
+        in: context.patterns.map { Sourced($0.host.value.lowercased(), at: $0.host.mark) },
+        .duplicateHost
+      ) {
+        "duplicate host name `\($0)`"
+      }
+      diagnostics.reportDuplicates(in: context.patterns.compactMap(\.address), .duplicateAddress) {
+        "duplicate address \($0)"
+      }
+      checkAddresses(context, into: &diagnostics)
+      for node in context.patterns { HostNameRule().check(node.host, into: &diagnostics) }
+    case .pattern(let pattern):
+      if context.patterns.count > 1 && context.patterns[0].host.value == context.patterns[1].host.value {
+        diagnostics.error(
+          .oneHost,
+          "all \(pattern.count.value) nodes would have the same host name `\(pattern.host.value)`",
+          at: pattern.host.mark,
+          help: "add {id} to the host name, such as kafka-{id}.example.internal",
+          notes: [Diagnostic.Note("the number of nodes is set here", at: pattern.count.mark)]
+        )
+      }
+      // The last id has the most digits, so it gives the longest host name.
+      guard let last = context.patterns.last else { return }
+      HostNameRule().check(last.host, into: &diagnostics)
+      if last.id.value > Int(Int32.max) {
+        diagnostics.error(
+          .idTooLarge,
+          "the last broker id would be \(last.id.value), but Kafka's maximum is \(Int32.max)",
+          at: pattern.firstID.mark,
+          help: "use a smaller `first_id`"
+        )
+      }
+    }
+  }
+
+  private func checkAddresses(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    guard let example = context.patterns.first(where: { $0.address != nil }) else { return }
+    for node in context.patterns where node.address == nil {
+      diagnostics.error(
+        .missingAddress,
+        "node \(node.id.value) has no `address`, but other nodes do",
+        at: node.id.mark,
+        help: "set `address` on every node, or remove it from all nodes and use DNS",
+        notes: [Diagnostic.Note("an address is given here", at: example.address?.mark)]
+      )
+    }
+  }
+}

@@ -1,0 +1,112 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+
+extension BrokerPropertyRule {
+  /// Checks the listener name, optional mechanism, property name and value of a per-listener property.
+  func checkListenerProperty(
+    _ property: Setting,
+    _ known: BrokerProperty.Known,
+    in context: Resolution,
+    into diagnostics: inout Diagnostics
+  ) {
+    let name = property.name
+    let parts = (name.value.rest(after: ListenerProperty.prefix) ?? "")
+      .split(at: ".", maxSplits: 2, omittingEmptySubsequences: false).map(String.init)
+    guard parts.count > 1, !parts[1].isEmpty else {
+      diagnostics.error(
+        .unknownProperty,
+        "`\(name.value)` is missing a property name after the listener name",
+        at: name.mark,
+        help: "use the form listener.name.LISTENER.PROPERTY, such as `listener.name.client.ssl.client.auth`"
+      )
+      return
+    }
+    checkListener(parts[0], name, in: context, into: &diagnostics)
+    let prefix = "\(ListenerProperty.prefix)\(parts[0])."
+    let own = String(name.value.rest(after: prefix) ?? "")
+    if let definition = known[own] {
+      checkScope(own, name, into: &diagnostics)
+      if let listener = listener(parts[0], in: context) {
+        checkProtocol(own, property, of: listener, in: context, into: &diagnostics)
+      }
+      checkValue(property.value, of: name.value, by: definition, in: context, into: &diagnostics)
+      return
+    }
+    guard parts.count == 3, isMechanism(parts[1], of: parts[0], in: context) || known[parts[2]] != nil else {
+      reportUnknown(property, after: prefix, in: context, into: &diagnostics)
+      return
+    }
+    checkMechanism(parts[1], of: parts[0], name, in: context, into: &diagnostics)
+    if let definition = known[parts[2]] {
+      checkScope(parts[2], name, into: &diagnostics)
+      if let listener = listener(parts[0], in: context) {
+        checkProtocol(parts[2], property, of: listener, in: context, into: &diagnostics)
+      }
+      checkValue(property.value, of: name.value, by: definition, in: context, into: &diagnostics)
+    } else {
+      reportUnknown(property, after: "\(prefix)\(parts[1]).", in: context, into: &diagnostics)
+    }
+  }
+
+  private func listener(_ name: String, in context: Resolution) -> PropertyListener? {
+    context.listenersOfProperties.first { $0.name.lowercased() == name }
+  }
+
+  private func checkListener(
+    _ listener: String,
+    _ name: Sourced<String>,
+    in context: Resolution,
+    into diagnostics: inout Diagnostics
+  ) {
+    let listeners = context.listenersOfProperties.map { $0.name.lowercased() }
+    if listeners.contains(listener) { return }
+    let meant = diagnostics.nearest(to: listener, in: listeners, at: name.mark)
+    diagnostics.error(
+      .unknownListener,
+      "`\(name.value)` refers to unknown listener `\(listener)`",
+      at: name.mark,
+      help: meant.map { "did you mean `\(ListenerProperty.prefix)\($0)`?" }
+        ?? "use a listener name in lower case: \(listed(listeners.map { "`\($0)`" }, "or"))"
+    )
+  }
+
+  /// Warns if a broker-wide property has a listener prefix, because Kafka silently ignores such a setting.
+  private func checkScope(_ property: String, _ name: Sourced<String>, into diagnostics: inout Diagnostics) {
+    if ListenerProperty.isReadByListener(property) { return }
+    diagnostics.warning(
+      .unreadProperty,
+      "`\(property)` is a broker-wide property, so Kafka ignores it when it has a listener prefix",
+      at: name.mark,
+      help: "set `\(property)` without the listener prefix, unless a plugin reads the prefixed name"
+    )
+  }
+
+  private func isMechanism(_ name: String, of listener: String, in context: Resolution) -> Bool {
+    let enabled = ["sasl.enabled.mechanisms", "\(ListenerProperty.prefix)\(listener).sasl.enabled.mechanisms"]
+    let own = context.profile.broker.filter { enabled.contains($0.name.value) }.flatMap { property in
+      property.value.value.split(at: ",").map { $0.putting("", for: " ").lowercased() }
+    }
+    return ListenerProperty.mechanisms.contains(name) || own.contains(name)
+  }
+
+  private func checkMechanism(
+    _ mechanism: String,
+    of listener: String,
+    _ name: Sourced<String>,
+    in context: Resolution,
+    into diagnostics: inout Diagnostics
+  ) {
+    if isMechanism(mechanism, of: listener, in: context) { return }
+    let meant = diagnostics.nearest(to: mechanism, in: ListenerProperty.mechanisms, at: name.mark)
+    diagnostics.error(
+      .unknownMechanism,
+      "`\(name.value)` refers to SASL mechanism `\(mechanism)`, which is not enabled",
+      at: name.mark,
+      help: meant.map { "did you mean `\(ListenerProperty.prefix)\(listener).\($0)`?" }
+        ?? "add the mechanism to `sasl.enabled.mechanisms`, and use lower case in the property name"
+    )
+  }
+}

@@ -1,0 +1,238 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+
+/// Checks that each broker property is valid for the Kafka version and is not managed by kafka-cloud-init.
+struct BrokerPropertyRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    if context.profile.broker.isEmpty { return }
+    let known = BrokerProperty.Known(to: context.release.kafka)
+    for property in context.profile.broker { checkProperty(property, known, in: context, into: &diagnostics) }
+  }
+
+  private func checkProperty(
+    _ property: Setting,
+    _ known: BrokerProperty.Known,
+    in context: Resolution,
+    into diagnostics: inout Diagnostics
+  ) {
+    let name = property.name.value
+    let definition = known[name]
+    let owner =
+      isOwnedBySecurity(property, in: context) ? "security" : definition.flatMap { _ in BrokerProperty.owned[name] }
+    if let key = owner {
+      diagnostics.error(
+        .ownedProperty,
+        "`\(name)` is managed by kafka-cloud-init and cannot be set directly",
+        at: property.name.mark,
+        help: "remove the property, and use the profile key `\(key)` instead"
+      )
+      return
+    }
+    guard let variable = context.release.variable(ofBrokerProperty: name) else {
+      reportUnsettable(property.name, in: context, into: &diagnostics)
+      return
+    }
+    if context.release.brokerVariables.contains(variable)
+      || variable == context.release.facts(of: .broker)?.heapVariable
+    {
+      diagnostics.error(
+        .unsettableProperty,
+        "`\(name)` is not a broker property: `\(variable)` is an environment variable that configures the Docker image",
+        at: property.name.mark,
+        help: "set the variable under `services.broker.environment`. To set the heap size, use `services.broker.heap`"
+      )
+      return
+    }
+    if context.release.refusedBrokerVariables.contains(variable) {
+      diagnostics.error(
+        .unsettableProperty,
+        "`\(name)` cannot be set: the image does not start if `\(variable)` is set",
+        at: property.name.mark,
+        help: "remove the property and use `listeners`"
+      )
+      return
+    }
+    if name.begins(with: ListenerProperty.prefix) {
+      checkListenerProperty(property, known, in: context, into: &diagnostics)
+    } else if let definition {
+      checkProtocol(name, property, in: context, into: &diagnostics)
+      checkValue(property.value, of: name, by: definition, in: context, into: &diagnostics)
+    } else if !BrokerProperty.hasPluginPrefix(name, byKafka: context.release.kafka) {
+      reportUnknown(property, in: context, into: &diagnostics)
+    }
+  }
+
+  /// Help text for a user who wrote an environment variable's name instead of the property name.
+  private func variable(_ text: String, in context: Resolution) -> String? {
+    guard let name = text.rest(after: "KAFKA_").map({ context.release.property(ofVariable: String($0)) }),
+      !BrokerProperty.definitions(of: name).isEmpty
+    else { return nil }
+    return "use the property name `\(name)` instead of the variable name"
+  }
+
+  /// Reports a broker property that can't be passed to the image as an environment variable.
+  private func reportUnsettable(_ name: Sourced<String>, in context: Resolution, into diagnostics: inout Diagnostics) {
+    let text = name.value
+    let message = "the images of release \(context.release.version) cannot set `\(text)`"
+    if text.utf8.contains(where: \.isCapital) {
+      let inLowerCase = text.lowercased()
+      let isForListener =
+        inLowerCase.begins(with: ListenerProperty.prefix)
+        && context.release.variable(ofBrokerProperty: inLowerCase) != nil
+      diagnostics.error(
+        .unsettableProperty,
+        "the broker image cannot set `\(text)`",
+        at: name.mark,
+        help: isForListener
+          ? "use `\(inLowerCase)`: listener and mechanism names must be lower case in property names"
+          : variable(text, in: context) ?? "use lower case: the image converts all property names to lower case"
+      )
+    } else if !context.release.readsLongUnderscores {
+      diagnostics.error(
+        .unsettableProperty,
+        message,
+        at: name.mark,
+        help: "use a name without `_` or `-`: these images cannot pass either character to Kafka"
+      )
+    } else {
+      diagnostics.error(
+        .unsettableProperty,
+        message,
+        at: name.mark,
+        help: context.release.skipsAfterOneLetter && text.split(at: ".").contains { $0.utf8.count == 1 }
+          ? "use a longer listener name: these images misread one-letter parts of a property name"
+          : "don't put `.`, `_` or `-` next to each other. The images receive properties as environment variables, in which all three become underscores"
+      )
+    }
+  }
+
+  /// Checks a value against Kafka's definition of the property; `name` is spelled as in the profile.
+  func checkValue(
+    _ value: Sourced<String>,
+    of name: String,
+    by definition: BrokerProperty,
+    in context: Resolution,
+    into diagnostics: inout Diagnostics
+  ) {
+    let text = value.value
+    if let wanted = definition.typeWanted(insteadOf: text) {
+      diagnostics.error(
+        .propertyType,
+        "invalid value \(quoted(text)) for `broker.\(name)`: Kafka requires \(wanted)",
+        at: value.mark,
+        help: definition.help(forValueWithUnit: text)
+      )
+    } else if !context.properties.isReplication(name), let wanted = definition.valueWanted(insteadOf: text) {
+      diagnostics.error(
+        .propertyValue,
+        "invalid value \(quoted(text)) for `broker.\(name)`: Kafka \(context.release.kafkaVersion) requires \(wanted)",
+        at: value.mark
+      )
+    }
+  }
+
+  /// Reports an unknown property, which Kafka would only log and ignore.
+  ///
+  /// `prefix` is the listener or mechanism prefix of `name`, if any.
+  func reportUnknown(
+    _ property: Setting,
+    after prefix: String = "",
+    in context: Resolution,
+    into diagnostics: inout Diagnostics
+  ) {
+    let name = property.name
+    let message = "Kafka \(context.release.kafkaVersion) has no property `\(name.value)`"
+    let own = String(name.value.rest(after: prefix) ?? "")
+    if let help = otherVersions(own, in: context) {
+      return diagnostics.error(.unknownProperty, message, at: name.mark, help: help)
+    }
+    let known = BrokerProperty.Known(to: context.release.kafka).all
+    let suggestion = SettingSuggestion(for: own, value: property.value.value, at: name.mark, prefix: prefix)
+    let home = prefix.isEmpty ? BrokerProperty.advice(onMisplaced: own) : nil
+    let help = home ?? suggestion.help(among: known, using: &diagnostics)
+    // A name that resembles no property may belong to a plugin.
+    if diagnostics.nearest(to: own, in: known.map(\.name), at: name.mark) == nil {
+      diagnostics.warning(
+        .unknownProperty,
+        message,
+        at: name.mark,
+        help: help ?? "remove the property unless a plugin needs it"
+      )
+    } else {
+      diagnostics.error(
+        .unknownProperty,
+        message,
+        at: name.mark,
+        help: help ?? "use a property from \"Broker Configs\" in the Kafka documentation"
+      )
+    }
+  }
+
+  /// Help text for a property that exists only in other Kafka versions.
+  private func otherVersions(_ name: String, in context: Resolution) -> String? {
+    let definitions = BrokerProperty.definitions(of: name)
+    guard let first = definitions.first else { return nil }
+    if let earlier = definitions.last(where: { $0.first < context.release.kafka })?.last {
+      return "remove the property: it was dropped in Kafka \(earlier.next)"
+    }
+    return "remove the property, or use a release with Kafka \(first.first) or later"
+  }
+
+  /// Whether this broker property is managed by the profile's `security` section and cannot be set directly.
+  ///
+  /// There is one exception: the user may make a client listener require a client certificate in addition to a password.
+  private func isOwnedBySecurity(_ property: Setting, in context: Resolution) -> Bool {
+    guard context.cluster.isSecured else { return false }
+    let name = property.name.value
+    // Before Kafka 2.8, a SASL listener cannot also require a client certificate (KIP-684).
+    let addsCertificate =
+      name.ends(with: ".ssl.client.auth") && property.value.value != "none"
+      && context.release.kafka >= KafkaVersion(2, 8)
+      && context.listenersOfProperties.contains {
+        !$0.isForNodes && name.begins(with: "\(ListenerProperty.prefix)\($0.name.lowercased()).")
+      }
+    return BrokerProperty.isOwnedBySecurity(name) && !addsCertificate
+  }
+
+  /// Reports a TLS or SASL property that Kafka would ignore because no listener uses that protocol.
+  func checkProtocol(
+    _ property: String,
+    _ setting: Setting,
+    of listener: PropertyListener? = nil,
+    in context: Resolution,
+    into diagnostics: inout Diagnostics
+  ) {
+    let isTLSProperty = property.begins(with: "ssl.")
+    guard isTLSProperty || property.begins(with: "sasl."), setting.value.value != "none", !setting.value.value.isEmpty
+    else {
+      return
+    }
+    let asked = listener.map { [$0] } ?? context.listenersOfProperties
+    if asked.contains(where: { isTLSProperty ? $0.securityProtocol.hasKeys : $0.securityProtocol.hasUsers }) { return }
+    let name = setting.name
+    let what = isTLSProperty ? "TLS" : "SASL"
+    let wanted = isTLSProperty ? "SSL" : "SASL_SSL"
+    if let listener {
+      diagnostics.error(
+        .listenerProtocol,
+        "`\(name.value)` has no effect: the property applies to \(what), but listener `\(listener.name)` uses "
+          + listener.securityProtocol.rawValue,
+        at: name.mark,
+        help: "set `protocol: \(wanted)` on the listener, or remove the property"
+      )
+    } else {
+      diagnostics.warning(
+        .listenerProtocol,
+        "`\(name.value)` has no effect: the property applies to \(what), which no listener uses",
+        at: name.mark,
+        help: context.cluster.isSecured
+          ? "remove the property"
+          : "add `security: {}` to secure the cluster, or set `protocol: \(wanted)` on a listener"
+      )
+    }
+  }
+
+}

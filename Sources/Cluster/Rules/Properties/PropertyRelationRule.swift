@@ -1,0 +1,241 @@
+import Catalog
+import Findings
+import Profile
+import Text
+
+/// Checks for broker properties that override or contradict each other.
+///
+/// Source: `validateValues` of kafka.server.KafkaConfig in github.com/apache/kafka.
+struct PropertyRelationRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    if context.profile.broker.isEmpty { return }
+    checkUnits(context, into: &diagnostics)
+    checkBounds(context, into: &diagnostics)
+    // Kafka validates only the property that takes precedence.
+    if let name = Self.units[0].first(where: { context.properties.value($0) != nil }), name != "log.retention.ms",
+      let setting = context.properties.setting(name), setting.value == 0
+    {
+      report(
+        name,
+        setting.mark,
+        "0",
+        "-1 or at least 1",
+        help: "use -1 to keep records forever",
+        in: context,
+        into: &diagnostics
+      )
+    }
+    if let most = context.properties.setting("max.connections.per.ip"), most.value == 0,
+      context.properties.value("max.connections.per.ip.overrides") == nil
+    {
+      report(
+        "max.connections.per.ip",
+        most.mark,
+        "0",
+        "at least 1",
+        help: "use 1 or more, or list the allowed hosts in `max.connections.per.ip.overrides`",
+        in: context,
+        into: &diagnostics
+      )
+    }
+    let protocols = "group.coordinator.rebalance.protocols"
+    if let setting = context.properties.value(protocols),
+      !setting.value.split(at: ",").contains(where: { $0.putting("", for: " ") == "classic" })
+    {
+      report(protocols, setting.mark, setting.value, "a list that includes `classic`", in: context, into: &diagnostics)
+    }
+    if let remote = context.properties.value("remote.log.storage.system.enable"), remote.value == "true",
+      context.properties.value("remote.log.storage.manager.class.name") == nil
+    {
+      report(
+        "remote.log.storage.system.enable",
+        remote.mark,
+        "true",
+        "`remote.log.storage.manager.class.name` to be set too",
+        in: context,
+        into: &diagnostics
+      )
+    }
+    checkProtocolVersion(context, into: &diagnostics)
+    checkFormats(context, into: &diagnostics)
+    if let reporters = context.properties.value("metric.reporters"), reporters.value.includes("io.confluent.") {
+      diagnostics.warning(
+        .propertyValue,
+        "`broker.metric.reporters` lists a Confluent Server class. The broker image doesn't include that class, so the brokers would not start",
+        at: reporters.mark,
+        help: "remove the property; see docs/watch.md for the metrics that are available"
+      )
+    }
+  }
+
+  /// Checks that Kafka supports the value of `inter.broker.protocol.version`.
+  ///
+  /// KRaft mode requires 3.0 or later (see Kafka's `validateValues`).
+  private func checkProtocolVersion(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    let name = "inter.broker.protocol.version"
+    guard let setting = context.properties.value(name) else { return }
+    let version = KafkaVersion(setting.value.before("-"))
+    let first = KafkaVersion(3, 0)
+    if let version, version.exists, version <= context.release.kafka, context.mode == .zookeeper || first <= version {
+      return
+    }
+    report(
+      name,
+      setting.mark,
+      setting.value,
+      context.mode == .kraft
+        ? "\(first) to \(min(context.release.kafka, KafkaVersion(3, 9)))" : "a version up to \(context.release.kafka)",
+      in: context,
+      into: &diagnostics
+    )
+  }
+
+  /// Reports malformed property values that would make a broker fail at startup.
+  private func checkFormats(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    let overrides = "max.connections.per.ip.overrides"
+    if let setting = context.properties.value(overrides),
+      !setting.value.putting("", for: " ").split(at: ",").allSatisfy({
+        $0.split(at: ":").count > 1 && Int($0.split(at: ":").last ?? "") != nil
+      })
+    {
+      report(
+        overrides,
+        setting.mark,
+        setting.value,
+        "a comma-separated list of HOST:NUMBER",
+        in: context,
+        into: &diagnostics
+      )
+    }
+    // Before Kafka 3.3, the definition of `compression.type` doesn't list the valid codecs, so list them here.
+    let codecs = ["gzip", "lz4", "producer", "snappy", "uncompressed", "zstd"]
+    if let setting = context.properties.value("compression.type"), context.release.kafka < KafkaVersion(3, 3),
+      !codecs.contains(setting.value.lowercased())
+    {
+      report(
+        "compression.type",
+        setting.mark,
+        setting.value,
+        "\(listed(codecs, "or"))",
+        in: context,
+        into: &diagnostics
+      )
+    }
+    let acknowledgements = "offsets.commit.required.acks"
+    let most = context.properties.copies("offsets.topic.replication.factor")
+    if let setting = context.properties.setting(acknowledgements), !(-1...most).contains(setting.value) {
+      report(
+        acknowledgements,
+        setting.mark,
+        "\(setting.value)",
+        "-1 to \(most) (the offsets topic's replica count)",
+        in: context,
+        into: &diagnostics
+      )
+    }
+    if context.mode == .kraft, let setting = context.properties.value("control.plane.listener.name") {
+      report(
+        "control.plane.listener.name",
+        setting.mark,
+        setting.value,
+        "this property to be unset in KRaft mode",
+        help: "remove the property",
+        in: context,
+        into: &diagnostics
+      )
+    }
+  }
+
+  /// Properties that set the same value in different units, in order of precedence.
+  private static let units = [
+    ["log.retention.ms", "log.retention.minutes", "log.retention.hours"], ["log.roll.ms", "log.roll.hours"],
+    ["log.roll.jitter.ms", "log.roll.jitter.hours"],
+  ]
+
+  private func checkUnits(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    for names in Self.units {
+      let set = context.profile.broker.filter { names.contains($0.name.value) }
+      guard let holding = names.first(where: { name in set.contains { $0.name.value == name } }) else { continue }
+      for property in set where property.name.value != holding {
+        diagnostics.warning(
+          .hiddenProperty,
+          "`\(property.name.value)` is ignored because `\(holding)` takes precedence",
+          at: property.name.mark,
+          help: "remove one of them",
+          notes: [
+            Diagnostic.Note("this property takes precedence", at: set.first { $0.name.value == holding }?.name.mark)
+          ]
+        )
+      }
+    }
+  }
+
+  private func checkBounds(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    for relation in BrokerPropertyRelation.relations(
+      of: context.profile.broker.map(\.name.value),
+      inKafka: context.release.kafka
+    )
+    where !context.properties.isReplication(relation.large.name) && relation.large.name != "reserved.broker.max.id" {
+      let (small, large) = (
+        context.properties.setting(relation.small.name), context.properties.setting(relation.large.name)
+      )
+      let (least, most) = (small?.value ?? relation.small.standard, large?.value ?? relation.large.standard)
+      if small == nil && large == nil || least < most || least == most && !relation.isStrict { continue }
+      if let unbounded = relation.unbounded, most <= unbounded { continue }
+      if let large {
+        let bound = relation.isStrict ? "more than" : "at least"
+        report(
+          relation.large.name,
+          large.mark,
+          "\(most)",
+          "\(bound) `\(relation.small.name)` (\(least))",
+          in: context,
+          into: &diagnostics
+        )
+      } else {
+        let bound = relation.isStrict ? "less than" : "at most"
+        report(
+          relation.small.name,
+          small?.mark,
+          "\(least)",
+          "\(bound) `\(relation.large.name)` (\(most))",
+          in: context,
+          into: &diagnostics
+        )
+      }
+    }
+    // Kafka's default buffer size is 128 MiB.
+    let (buffer, threads) = (
+      context.properties.setting("log.cleaner.dedupe.buffer.size"), context.properties.setting("log.cleaner.threads")
+    )
+    if let threads, threads.value > 1, (buffer?.value ?? 128 << 20) / threads.value <= 1 << 20 {
+      let name = "log.cleaner.dedupe.buffer.size"
+      report(
+        buffer == nil ? "log.cleaner.threads" : name,
+        buffer?.mark ?? threads.mark,
+        "\(buffer?.value ?? threads.value)",
+        buffer == nil
+          ? "fewer than 128, or a larger `\(name)`" : "more than \(threads.value << 20) (1 MiB per cleaner thread)",
+        in: context,
+        into: &diagnostics
+      )
+    }
+  }
+
+  private func report(
+    _ name: String,
+    _ mark: SourceMark?,
+    _ text: String,
+    _ wanted: String,
+    help: String? = nil,
+    in context: Resolution,
+    into diagnostics: inout Diagnostics
+  ) {
+    diagnostics.error(
+      .propertyValue,
+      "invalid value \(quoted(text)) for `broker.\(name)`: Kafka \(context.release.kafkaVersion) requires \(wanted)",
+      at: mark,
+      help: help
+    )
+  }
+}

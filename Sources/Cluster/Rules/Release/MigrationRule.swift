@@ -1,0 +1,43 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+
+/// Checks that the cluster can migrate from ZooKeeper to KRaft.
+struct MigrationRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    guard let stage = context.profile.migration else { return }
+    func report(_ message: String, at mark: SourceMark? = nil, help: String) {
+      diagnostics.error(.migrationSetting, message, at: mark ?? stage.mark, help: help)
+    }
+    guard context.resolver.hasZooKeeper else {
+      return report(
+        "`migration` is set, but the cluster has no ZooKeeper",
+        help: "keep `zookeeper` in `services` during the migration. Afterwards, remove `migration`"
+      )
+    }
+    if !context.release.canMigrate {
+      report(
+        "release \(context.release.version) cannot migrate to KRaft",
+        help: "remove `migration`, and first upgrade to `release: \(Release.lastWithZooKeeper.version)`"
+      )
+    }
+    if context.profile.kafkaClusterID == nil {
+      let file = "\(context.profile.data.mount.value)/kafka-data/meta.properties"
+      report(
+        "the migration needs the id of the running Kafka cluster",
+        help:
+          "set `kafka_cluster_id` to the id that this command prints: cluster.sh shell \(context.patterns[0].id.value) "
+          + "sudo grep cluster.id \(file)"
+      )
+    }
+    if let plaintext = context.profile.security?.plaintext {
+      report(
+        "a cluster cannot migrate to KRaft and to TLS at the same time",
+        at: plaintext.mark,
+        help: "finish one migration before you start the other"
+      )
+    }
+  }
+}

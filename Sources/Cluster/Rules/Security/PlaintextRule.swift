@@ -1,0 +1,24 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+
+/// Warns on every render that plaintext is still enabled, and shows the next step of the migration to TLS.
+struct PlaintextRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    guard let asked = context.profile.security else { return }
+    guard let plaintext = asked.plaintext else { return }
+    let own = context.profile.listeners.filter { $0.securityProtocol.value == .plaintext }.map(\.port.value)
+    let ports = own + context.resolver.controllerListeners.filter { $0.securityProtocol == .plaintext }.map(\.port)
+    if ports.isEmpty { return }
+    diagnostics.warning(
+      .plaintextOpen,
+      "anyone who can reach port \(listed(ports.map(String.init), "or")) has full, unencrypted access to the cluster",
+      at: plaintext.mark,
+      help: plaintext.value == .everybody
+        ? "once this change is deployed to every node, set `plaintext: clients`"
+        : "once this change is deployed and all clients authenticate, remove `plaintext`"
+    )
+  }
+}

@@ -1,0 +1,43 @@
+import Catalog
+import Findings
+import Profile
+import Text
+
+/// Warns if one user's prefix ACL also matches names that the profile sets apart for another user.
+///
+/// Two users with the same prefix share it on purpose. So does a user with a prefix that matches another user's single
+/// topic, unless both names begin with their own user's name.
+struct PrefixOverlapRule: Rule {
+  private struct Grant {
+    let user: String
+    let acl: ACL
+    let mark: SourceMark?
+
+    var isNamedAfterUser: Bool { acl.name.begins(with: user) }
+
+    func overlaps(_ other: Grant) -> Bool {
+      guard user != other.user, acl.resource == other.acl.resource, acl.name != other.acl.name else { return false }
+      return other.acl.isPrefix || isNamedAfterUser && other.isNamedAfterUser
+    }
+  }
+
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    guard let security = context.profile.security else { return }
+    // In this order, the names that a prefix matches come directly after it.
+    let grants = (security.users ?? [])
+      .flatMap { user in user.acls.map { Grant(user: user.name.value, acl: $0.value, mark: $0.mark) } }
+      .sorted { $0.acl.name < $1.acl.name }
+    for (index, wide) in grants.enumerated() where wide.acl.isPrefix {
+      let matched = grants[(index + 1)...].prefix { $0.acl.name.begins(with: wide.acl.name) }
+      guard let narrow = matched.first(where: wide.overlaps) else { continue }
+      diagnostics.warning(
+        .aclOverlap,
+        "the `\(wide.acl.resource.rawValue)` prefix \(quoted(wide.acl.name)) of user `\(wide.user)` also matches "
+          + "\(quoted(narrow.acl.name)) of user `\(narrow.user)`",
+        at: wide.mark,
+        help: "unless `\(wide.user)` should have that access, choose names of which neither begins with the other",
+        notes: [Diagnostic.Note("the ACL of `\(narrow.user)` is here", at: narrow.mark)]
+      )
+    }
+  }
+}

@@ -1,0 +1,135 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+import YAML
+
+/// Checks the custom services against the other services and the nodes.
+struct CustomServiceConflictRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    let (services, nodes) = (context.cluster.services, context.cluster.nodes)
+    let own = services.filter(\.facts.service.isOwn)
+    if own.isEmpty { return }
+    let settings = Dictionary((context.profile.services ?? []).map { ($0.name.value, $0) }) { first, _ in first }
+    let ports = settings.mapValues { $0.own.ports.map(\.port.value) }
+    for placed in own {
+      guard let settings = settings[placed.facts.service.name] else { continue }
+      checkName(settings.name, nodes, in: context, into: &diagnostics)
+      checkDependencies(settings, services, into: &diagnostics)
+      checkPorts(settings, placed, services, ports, nodes, in: context, into: &diagnostics)
+    }
+    checkDependencyCycles(own.compactMap { settings[$0.facts.service.name] }, into: &diagnostics)
+  }
+
+  /// Checks that a service name differs from every node's host name, because a container could not tell the two apart.
+  private func checkName(
+    _ name: Sourced<String>,
+    _ nodes: [ClusterNode],
+    in context: Resolution,
+    into diagnostics: inout Diagnostics
+  ) {
+    let isHost = nodes.contains { $0.host.lowercased() == name.value }
+    let isAdvertised = context.profile.listeners.contains { $0.advertise.value == .name(name.value) }
+    guard isHost || isAdvertised else { return }
+    diagnostics.error(
+      .serviceName,
+      "service name `\(name.value)` is also a node's host name, so containers could not tell them apart",
+      at: name.mark,
+      help: "choose another name for the service"
+    )
+  }
+
+  private func checkDependencies(
+    _ settings: Profile.ServiceSettings,
+    _ services: [PlacedService],
+    into diagnostics: inout Diagnostics
+  ) {
+    let names = services.map(\.facts.service.name).filter { $0 != settings.name.value }
+    for other in settings.own.dependsOn where !names.contains(other.value) {
+      if other.value == settings.name.value {
+        let message = "service `\(other.value)` cannot depend on itself"
+        diagnostics.error(.circleOfDependencies, message, at: other.mark, help: "remove the entry")
+        continue
+      }
+      let meant = diagnostics.nearest(to: other.value, in: names, at: other.mark)
+      diagnostics.error(
+        .unknownDependency,
+        "service `\(settings.name.value)` depends on unknown service \(quoted(other.value))",
+        at: other.mark,
+        help: meant.map { "did you mean `\($0)`?" } ?? "use \(listed(names.map { "`\($0)`" }, "or"))"
+      )
+    }
+  }
+
+  /// Reports dependency cycles, because Compose refuses to start services in a cycle.
+  private func checkDependencyCycles(_ own: [Profile.ServiceSettings], into diagnostics: inout Diagnostics) {
+    let needs = Dictionary(own.map { ($0.name.value, $0.own.dependsOn) }) { first, _ in first }
+    // Repeatedly remove services whose dependencies can all start. The remaining services are blocked by a cycle.
+    var started: Set<String> = []
+    var waiting = needs
+    while let next = waiting.first(where: {
+      $0.value.allSatisfy { needs[$0.value] == nil || started.contains($0.value) }
+    }) {
+      started.insert(next.key)
+      waiting[next.key] = nil
+    }
+    guard let first = own.map(\.name.value).first(where: { waiting[$0] != nil }) else { return }
+    let other = waiting[first]?.first { waiting[$0.value] != nil }
+    if other?.value == first { return }
+    diagnostics.error(
+      .circleOfDependencies,
+      "service `\(first)` depends on `\(other?.value ?? "")`, whose `depends_on` entries lead to a dependency cycle",
+      at: other?.mark,
+      help: "remove one of the `depends_on` entries"
+    )
+  }
+
+  /// Checks that no port on an instance is used twice.
+  private func checkPorts(
+    _ settings: Profile.ServiceSettings,
+    _ placed: PlacedService,
+    _ services: [PlacedService],
+    _ portsOfOwn: [String: [Int]],
+    _ nodes: [ClusterNode],
+    in context: Resolution,
+    into diagnostics: inout Diagnostics
+  ) {
+    let own = settings.own
+    var owners = [22: "sshd"]
+    for listener in context.resolver.controllerListeners { owners[listener.port] = Service.controller.name }
+    for port in context.resolver.portsOfMetrics { owners[port] = "`metrics`" }
+    for listener in context.profile.listeners { owners[listener.port.value] = "listener `\(listener.name.value)`" }
+    let mine = nodes.filter(placed.runs(on:))
+    for other in services where mine.contains(where: other.runs(on:)) {
+      let name = other.facts.service.name
+      if name == settings.name.value { break }
+      let ports = other.facts.ports(
+        hasCertificatePorts: context.resolver.isFullySecured && context.release.hasCertificatePorts
+      )
+      for port in (other.facts.service == .broker ? [] : ports) + (portsOfOwn[name] ?? []) {
+        owners[port] = "service `\(name)`"
+      }
+    }
+    for port in own.ports {
+      if let owner = owners[port.port.value] {
+        diagnostics.error(
+          .portInUse,
+          "port \(port.port.value) of service `\(settings.name.value)` is already used by \(owner)",
+          at: port.port.mark,
+          help: own.usesHostNetwork
+            ? "configure the service to use another port" : "choose another `port`; `target` can stay the same"
+        )
+      }
+      owners[port.port.value] = "service `\(settings.name.value)`"
+      if own.usesHostNetwork && port.target != port.port.value {
+        diagnostics.error(
+          .noTarget,
+          "service `\(settings.name.value)` uses the host network, so its ports cannot be remapped",
+          at: port.port.mark,
+          help: "remove `target`, and set `port` to the port that the service listens on"
+        )
+      }
+    }
+  }
+}

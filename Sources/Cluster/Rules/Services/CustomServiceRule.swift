@@ -1,0 +1,108 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+import YAML
+
+/// Checks a custom service's name, volumes and files.
+struct CustomServiceRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    for (facts, settings) in context.wantedServices where facts.service.isOwn {
+      checkOwn(settings, in: context, into: &diagnostics)
+    }
+  }
+
+  /// Checks a custom service without regard to other services.
+  private func checkOwn(
+    _ settings: Profile.ServiceSettings,
+    in context: Resolution,
+    into diagnostics: inout Diagnostics
+  ) {
+    let name = settings.name.value
+    if !NameRule.service.allows(name) {
+      diagnostics.error(
+        NameRule.service.id,
+        "invalid \(NameRule.service.noun) \(quoted(name))",
+        at: settings.name.mark,
+        help: NameRule.service.help
+      )
+    }
+    checkTargets(settings.own, of: name, into: &diagnostics)
+    for volume in settings.own.volumes {
+      if volume.source.begins(with: "/") {
+        checkSource(volume, of: name, in: context, into: &diagnostics)
+      } else {
+        checkDirectory(volume, of: name, in: context, into: &diagnostics)
+      }
+    }
+  }
+
+  /// Checks that no container path is mounted twice.
+  private func checkTargets(_ own: Profile.OwnService, of name: String, into diagnostics: inout Diagnostics) {
+    var taken: [String: SourceMark?] = [:]
+    for target in own.volumes.map(\.target) + own.files.map(\.path) {
+      if let earlier = taken[target.value] {
+        diagnostics.error(
+          .duplicatePath,
+          "service `\(name)` has two mounts at `\(target.value)`",
+          at: target.mark,
+          notes: [Diagnostic.Note("the first mount is here", at: earlier)]
+        )
+      }
+      taken[target.value] = target.mark
+    }
+    for (path, file) in nestedFilePaths(own.files.map(\.path)) {
+      diagnostics.error(
+        .duplicatePath,
+        "service `\(name)` cannot have a file at `\(path.value)`, because `\(file.value)` is a file, not a directory",
+        at: path.mark,
+        notes: [Diagnostic.Note("the other file is defined here", at: file.mark)]
+      )
+    }
+  }
+
+  /// Checks that a custom service has no write access to the broker's data.
+  private func checkSource(
+    _ volume: Profile.OwnService.Volume,
+    of name: String,
+    in context: Resolution,
+    into diagnostics: inout Diagnostics
+  ) {
+    let mount = context.profile.data.mount.value
+    let source = volume.source == "/" ? "" : volume.source
+    let holdsData = "\(mount)/".begins(with: "\(source)/") || source.begins(with: "\(mount)/")
+    if volume.isReadOnly || !holdsData {
+      if context.profile.security != nil {
+        diagnostics.warnAboutKeys(in: volume.source, of: name, mount: mount, at: volume.target.mark)
+      }
+      return
+    }
+    diagnostics.error(
+      .dataMountedForWriting,
+      "service `\(name)` could write to \(quoted(volume.source)), which holds the broker's data",
+      at: volume.target.mark,
+      help: "add `:ro`, or give the service its own directory on the data volume, such as "
+        + "`\(name)-data:\(volume.target.value)`"
+    )
+  }
+
+  /// Rejects a custom service that uses the data directory of a built-in service.
+  private func checkDirectory(
+    _ volume: Profile.OwnService.Volume,
+    of name: String,
+    in context: Resolution,
+    into diagnostics: inout Diagnostics
+  ) {
+    let owner = Service.all.first { service in
+      service.facts(context.release)?.volumes.contains { $0.directory == volume.source } == true
+    }
+    guard let owner else { return }
+    diagnostics.error(
+      .folderInUse,
+      "directory `\(volume.source)` on the data volume is reserved for `\(owner.name)`",
+      at: volume.target.mark,
+      help: "choose another name, such as `\(name)-data`"
+    )
+  }
+}

@@ -1,0 +1,90 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+
+/// Checks the `environment` of each service in the profile.
+struct EnvironmentRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    for (facts, settings) in context.wantedServices {
+      checkOwned(settings, facts, in: context, into: &diagnostics)
+    }
+  }
+
+  /// Rejects environment variables that the program manages.
+  private func checkOwned(
+    _ settings: Profile.ServiceSettings,
+    _ facts: ServiceFacts,
+    in context: Resolution,
+    into diagnostics: inout Diagnostics
+  ) {
+    for variable in settings.environment {
+      let name = variable.name
+      checkPortAndAuthentication(variable, of: facts, in: context, into: &diagnostics)
+      let isForSecurity =
+        context.profile.security != nil && facts.service.isCoreService
+        && BrokerProperty.isOwnedBySecurity(variable: name.value, in: context.release)
+      guard
+        let owner = facts.service.owner(of: name.value, in: context.release) ?? (isForSecurity ? .key("security") : nil)
+      else {
+        if let help = facts.service.replacement(ofVariable: name.value) {
+          diagnostics.error(
+            .unreadVariable,
+            "the image of `\(facts.service.name)` ignores `\(name.value)`",
+            at: name.mark,
+            help: help
+          )
+        }
+        continue
+      }
+      let help =
+        switch owner {
+        case .heap: "use `services.\(facts.service.name).heap`"
+        case .key("cluster_id") where context.mode == .zookeeper:
+          "remove the variable: with ZooKeeper, the first broker creates the cluster id"
+        case .key(let key): "remove the variable, and use the profile key `\(key)` instead"
+        case .brokerProperty: "set the property under `broker`, using the Kafka property name"
+        }
+      diagnostics.error(
+        .ownedVariable,
+        owner == .brokerProperty
+          ? "variable `\(name.value)` would set a broker property"
+          : "variable `\(name.value)` is managed by kafka-cloud-init and cannot be set directly",
+        at: name.mark,
+        help: help
+      )
+    }
+  }
+
+  /// Reports a variable that changes a service's port or turns off its authentication.
+  private func checkPortAndAuthentication(
+    _ variable: Setting,
+    of facts: ServiceFacts,
+    in context: Resolution,
+    into diagnostics: inout Diagnostics
+  ) {
+    let (service, value) = (facts.service, variable.value.value)
+    let ports = value.split(at: ",").map { $0.split(at: ":").last.flatMap { Int($0.before("/")) } }
+    let certificatePort =
+      context.resolver.isFullySecured && context.release.hasCertificatePorts ? service.certificatePort : nil
+    if service.portVariables.contains(variable.name.value), !service.isCoreService,
+      let port = [facts.port, certificatePort].compactMap(\.self).first(where: { !ports.contains($0) })
+    {
+      diagnostics.error(
+        .servicePortMoved,
+        "`\(service.name)` would no longer listen on port \(port). Clients, other services and the health check all use that port",
+        at: variable.value.mark,
+        help: "remove `\(variable.name.value)`, or include port \(port) in its value"
+      )
+    }
+    if service.unauthenticatedValues[variable.name.value]?.contains(value.uppercased()) == true {
+      diagnostics.warning(
+        .serviceOpened,
+        "`\(service.name)` would no longer require authentication, so anyone who can reach its port could use it",
+        at: variable.value.mark,
+        help: "remove `\(variable.name.value)`, unless a proxy in front of the service authenticates users"
+      )
+    }
+  }
+}

@@ -1,0 +1,128 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+
+/// Checks the version and the architectures of each service's image.
+struct ImageVersionRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    for placed in context.cluster.services {
+      if placed.image.mark != nil { checkImage(placed, in: context, into: &diagnostics) }
+      checkArchitecture(placed, in: context, into: &diagnostics)
+    }
+  }
+
+  /// Checks that an image's version is known and compatible with the release.
+  private func checkImage(_ placed: PlacedService, in context: Resolution, into diagnostics: inout Diagnostics) {
+    let image = placed.image.value
+    let release = context.cluster.release
+    let reference = ImageReference(image)
+    if let replacement = release.licensedImages[reference.name] {
+      diagnostics.error(
+        .licensedImage,
+        "image `\(image)` requires an enterprise licence",
+        at: placed.image.mark,
+        help: replacement.map { "use the community image `\($0)`" }
+          ?? "remove the service: there is no equivalent community image"
+      )
+      return
+    }
+    if placed.facts.service.isOwn {
+      checkOwnImage(placed, reference, in: context, into: &diagnostics)
+      return
+    }
+    let tag = ImageReference(placed.facts.image).tag ?? release.version
+    let example = "`\(reference.repository):\(tag)\(reference.digest == nil ? "" : "@sha256:…")`"
+    switch release.fit(of: image, for: placed.facts) {
+    case .fits: return
+    case .isLater(let version):
+      diagnostics.warning(
+        .unknownVersion,
+        "image `\(image)` is newer than any release that kafka-cloud-init knows, so it is treated as \(release.version)",
+        at: placed.image.mark,
+        help: "set `release: \(version.text)` to use that version for all services"
+      )
+    case .doesNot(let reason):
+      diagnostics.error(
+        .otherRelease,
+        "image `\(image)` \(reason)",
+        at: placed.image.mark,
+        help: "use `\(placed.facts.image)` or a mirror of it"
+      )
+    case .moves:
+      diagnostics.append(
+        Diagnostic(
+          placed.facts.service.allowsMutableTag ? .warning : .error,
+          .movingImage,
+          "image `\(image)` has no fixed tag, so nodes could run different versions",
+          at: placed.image.mark,
+          help: "pin a version, such as \(example)"
+        )
+      )
+    case .untold:
+      diagnostics.warning(
+        .unknownVersion,
+        "the tag of image `\(image)` doesn't show whether the image is from release \(release.version)",
+        at: placed.image.mark,
+        help: "verify the version yourself, or use a tag that contains the release, such as \(example)"
+      )
+    }
+  }
+
+  /// Checks that a custom service's image is pinned and, if it is a Confluent image, matches the release.
+  private func checkOwnImage(
+    _ placed: PlacedService,
+    _ reference: ImageReference,
+    in context: Resolution,
+    into diagnostics: inout Diagnostics
+  ) {
+    let image = placed.image.value
+    if case .doesNot(let reason) = context.cluster.release.fit(of: image, for: nil) {
+      diagnostics.error(
+        .otherRelease,
+        "image `\(image)` \(reason)",
+        at: placed.image.mark,
+        help: "use an image from release \(context.cluster.release.version)"
+      )
+    } else if reference.isMoving {
+      diagnostics.error(
+        .movingImage,
+        "image `\(image)` has no fixed tag, so nodes could run different versions",
+        at: placed.image.mark,
+        help: "pin a version, such as `\(reference.repository):1.0.0`, or a digest"
+      )
+    }
+  }
+
+  /// Checks that a service's image supports the architectures of its nodes.
+  ///
+  /// Some images support fewer architectures than the other images of the same release.
+  private func checkArchitecture(_ placed: PlacedService, in context: Resolution, into diagnostics: inout Diagnostics) {
+    // Skip the check if the image's architectures are unknown, as they usually are for an image that the profile sets.
+    let images =
+      placed.image.mark == nil ? placed.facts.architectures : Release.architectures(ofImage: placed.image.value)
+    guard let images else { return }
+    // Ignore a node if the release has no images at all for its architecture. Another check reports that case.
+    let unfit = context.cluster.nodes.first { node in
+      placed.runs(on: node) && !images.contains(node.architecture)
+        && context.cluster.release.architectures.contains(node.architecture)
+    }
+    guard let node = unfit else { return }
+    let name = placed.facts.service.name
+    let settings = context.profile.services?.first { $0.name.value == name }
+    let canMove = if case .everyNode = placed.facts.service.placement { false } else { true }
+    let other = context.cluster.nodes.first { canMove && images.contains($0.architecture) }
+      .map { "place the service on another node, such as `\(name): {on: [\($0.id)]}`, " }
+    diagnostics.error(
+      .noImageForArchitecture,
+      "image `\(placed.image.value)` of `\(name)` supports only \(listed(images.map(\.rawValue))), but node \(node.id) "
+        + "is \(node.architecture.rawValue) (`\(node.instanceType.value)`)",
+      at: placed.image.mark ?? settings?.on?.first { $0.value == node.id }?.mark ?? settings?.name.mark
+        ?? node.instanceType.mark,
+      help:
+        "\(other ?? "")\(placed.facts.service.successor.map { "use `\($0)`" } ?? "remove the service"), or set "
+        + "`services.\(name).image` to an image for \(node.architecture.rawValue)"
+    )
+  }
+}

@@ -1,0 +1,63 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+
+/// Checks the nodes that a service lists under `on`.
+struct PlacementRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    for (facts, settings) in context.wantedServices {
+      checkPlacement(facts, settings, in: context, into: &diagnostics)
+    }
+  }
+
+  private func checkPlacement(
+    _ facts: ServiceFacts,
+    _ settings: Profile.ServiceSettings,
+    in context: Resolution,
+    into diagnostics: inout Diagnostics
+  ) {
+    guard let asked = settings.on else { return }
+    let name = facts.service.name
+    let ids = context.patterns.map(\.id.value)
+    let (on, all) = (Set(asked.map(\.value)), Set(ids))
+    for id in asked where !all.contains(id.value) {
+      diagnostics.error(
+        .unknownNode,
+        "`services.\(name).on` lists node \(id.value), which does not exist",
+        at: id.mark,
+        help: "use the cluster's node ids: \(shortList(ids))"
+      )
+    }
+    diagnostics.reportDuplicates(in: asked, .duplicateID) { "`services.\(name).on` lists node \($0) twice" }
+    if asked.isEmpty {
+      diagnostics.error(
+        .noNode,
+        "`services.\(name).on` is an empty list",
+        at: settings.name.mark,
+        help: "list at least one node, or remove the service"
+      )
+    } else if facts.service.placement == .everyNode && on.isStrictSubset(of: all) {
+      diagnostics.error(
+        .brokerPlacement,
+        "`services.\(name).on` omits some nodes, but every node must run a broker",
+        at: asked[0].mark,
+        help: "remove `on`"
+      )
+    } else if facts.service.placement == .oneNode && on.count > 1 {
+      diagnostics.error(
+        .oneUserInterface,
+        "\(name) is placed on \(on.count) nodes, but can run on only one",
+        at: asked[1].mark,
+        help: "list one node; a single copy of the service covers the whole cluster"
+      )
+    }
+  }
+
+  /// Lists up to ten ids, then the number of remaining ids.
+  private func shortList(_ ids: [Int]) -> String {
+    let shown = ids.prefix(10).map(String.init)
+    return ids.count > 10 ? shown.joined(separator: ", ") + " and \(ids.count - 10) more" : listed(shown)
+  }
+}

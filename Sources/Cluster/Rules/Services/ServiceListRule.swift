@@ -1,0 +1,131 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+
+/// Checks that the listed services exist in the release, and that the required ones are listed.
+struct ServiceListRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    var asked: [Service: Profile.ServiceSettings] = [:]
+    for (settings, service) in context.resolver.servicesOfRelease {
+      checkKeys(settings, into: &diagnostics)
+      if service?.name != settings.name.value {
+        reportUnknownService(settings, meant: service, in: context, into: &diagnostics)
+      } else if let service, let earlier = asked[service] {
+        diagnostics.error(
+          .duplicateService,
+          "duplicate service `\(service.name)`",
+          at: settings.name.mark,
+          notes: [Diagnostic.Note("first listed here", at: earlier.name.mark)]
+        )
+      }
+      if let service { asked[service] = settings }
+    }
+    for service in context.mode == .kraft ? [Service.broker] : [.broker, .zookeeper] where asked[service] == nil {
+      diagnostics.error(
+        .missingService,
+        "`services` is missing `\(service.name)`",
+        at: context.resolver.services.first?.name.mark,
+        help: "add the service: release \(context.release.version) requires it"
+      )
+    }
+    checkModes(asked, in: context, into: &diagnostics)
+  }
+
+  /// Rejects profile keys that are valid only for custom services.
+  private func checkKeys(_ settings: Profile.ServiceSettings, into diagnostics: inout Diagnostics) {
+    guard let service = Service.named(settings.name.value) else { return }
+    for key in settings.own.keys {
+      diagnostics.error(
+        .ownServiceKey,
+        "`services.\(service.name).\(key.value)` cannot be set: it applies only to custom services",
+        at: key.mark,
+        help: "remove `\(key.value)`; `\(service.name)` accepts only `on`, `image`, `heap` and `environment`"
+      )
+    }
+  }
+
+  /// Reports services that don't support the cluster's metadata mode, or whose license is unclear.
+  private func checkModes(
+    _ asked: [Service: Profile.ServiceSettings],
+    in context: Resolution,
+    into diagnostics: inout Diagnostics
+  ) {
+    if context.mode == .zookeeper, context.profile.migration == nil, let controller = asked[.controller] {
+      diagnostics.error(
+        .twoModes,
+        "`services` has both `zookeeper` and `controller`",
+        at: controller.name.mark,
+        help: "keep `controller` for a new cluster, or `zookeeper` for an existing ZooKeeper cluster"
+      )
+    }
+    for service in Service.all {
+      guard let settings = asked[service] else { continue }
+      if context.mode == .kraft, let successor = service.successor {
+        diagnostics.error(
+          .needsZooKeeper,
+          "\(service.name) requires ZooKeeper, but this cluster uses KRaft",
+          at: settings.name.mark,
+          help: "use `\(successor)`"
+        )
+      }
+      if service.hasDoubtfulLicence(context.release) {
+        diagnostics.warning(
+          .doubtfulLicence,
+          "Confluent's documentation is inconsistent on whether \(service.title) in release \(context.release.version) requires an enterprise licence",
+          at: settings.name.mark,
+          help: "ask Confluent before you rely on it"
+        )
+      }
+    }
+  }
+
+  /// Reports a service name that the release does not have.
+  private func reportUnknownService(
+    _ settings: Profile.ServiceSettings,
+    meant: Service?,
+    in context: Resolution,
+    into diagnostics: inout Diagnostics
+  ) {
+    let name = settings.name
+    if name.value == Service.zookeeper.name {
+      diagnostics.error(
+        .noZooKeeper,
+        "release \(context.release.version) has no ZooKeeper: Kafka \(context.release.kafkaVersion) supports only KRaft",
+        at: name.mark,
+        help:
+          "remove `zookeeper`. If the cluster already runs with ZooKeeper, migrate it to KRaft before you upgrade to 8.0 or later"
+      )
+      return
+    }
+    if context.release.droppedServices.contains(name.value) {
+      diagnostics.error(
+        .licensedService,
+        "service `\(name.value)` is not available as a built-in service. kafka-cloud-init omits services that require an enterprise licence or only generate sample data",
+        at: name.mark,
+        help: "remove the service, or set `image` to run it as a custom service"
+      )
+      return
+    }
+    if context.resolver.isMonitoring(name.value) {
+      diagnostics.error(
+        .unknownService,
+        "`\(name.value)` is a monitoring service, but the profile has no `metrics` key",
+        at: name.mark,
+        help: "add `metrics: {}`, or set `image` to run it as a custom service"
+      )
+      return
+    }
+    diagnostics.error(
+      .unknownService,
+      "release \(context.release.version) has no service \(quoted(name.value))",
+      at: name.mark,
+      help: meant.map {
+        "did you mean `\($0.name)`?"
+          + (settings.image == nil ? "" : " For a custom service, choose a less similar name")
+      }
+        ?? "use \(listed(context.release.services.map { "`\($0.service.name)`" }, "or")); for a custom service, set `image`"
+    )
+  }
+}

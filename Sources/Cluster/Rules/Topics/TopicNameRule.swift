@@ -1,0 +1,41 @@
+import Catalog
+import Findings
+import Services
+import Text
+
+/// Rejects topic names that collide or that belong to an internal topic.
+struct TopicNameRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    var names: [String: String] = [:]
+    for topic in context.cluster.topics {
+      // Kafka rejects two topic names that differ only in `.` and `_` (Topic.hasCollision in org.apache.kafka.common.internals).
+      if let other = names.updateValue(topic.name.value, forKey: topic.name.value.putting("_", for: ".")) {
+        diagnostics.error(
+          .topicCollision,
+          "topic `\(topic.name.value)` collides with `\(other)`: Kafka rejects topic names that differ only in `.` and `_`",
+          at: topic.name.mark,
+          help: "rename one of the two topics"
+        )
+      }
+      checkOwner(of: topic, in: context, into: &diagnostics)
+    }
+  }
+
+  private func checkOwner(of topic: Topic, in context: Resolution, into diagnostics: inout Diagnostics) {
+    let name = topic.name.value
+    let service = context.cluster.services.first { placed in
+      placed.facts.service.namesInKafka.contains { variable, standard in
+        variable.ends(with: "_TOPIC")
+          && (placed.environment.last { $0.name.value == variable }?.value.value ?? standard) == name
+      }
+    }
+    let isKafkas = ["__consumer_offsets", "__transaction_state", "__share_group_state", "__cluster_metadata"]
+    guard let owner = isKafkas.contains(name) ? "Kafka" : service.map({ "`\($0.facts.service.name)`" }) else { return }
+    diagnostics.error(
+      .internalTopic,
+      "`\(name)` is an internal topic of \(owner), and changing its settings could destroy its data",
+      at: topic.name.mark,
+      help: "remove the topic from `topics`; it is created automatically"
+    )
+  }
+}

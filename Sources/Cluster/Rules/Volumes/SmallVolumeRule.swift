@@ -1,0 +1,22 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+
+/// Warns about a data volume smaller than 10 GiB.
+///
+/// Such a volume fills up quickly, because Kafka never deletes a partition's active segment. A segment grows to 1 GiB
+/// by default (`log.segment.bytes`).
+struct SmallVolumeRule: Rule {
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    let size = context.profile.data.volume.size
+    if size.value >= 10 { return }
+    diagnostics.warning(
+      .smallVolume,
+      "a data volume of \(size.value) GiB will fill up quickly: Kafka never deletes a partition's active segment, which grows to 1 GiB",
+      at: size.mark,
+      help: "use a larger size in GiB, such as 100"
+    )
+  }
+}

@@ -1,0 +1,111 @@
+import Catalog
+import Findings
+import Profile
+import Services
+import Text
+
+/// Checks a volume against the limits of its type.
+struct VolumeLimitRule: Rule {
+  enum Kind {
+    case data
+    case root
+  }
+
+  let kind: Kind
+
+  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+    let volume = kind == .data ? context.profile.data.volume : context.profile.instance.rootVolume
+    let findings = diagnostics.count
+    let type = volume.type.value
+    if !type.sizes.contains(volume.size.value) {
+      diagnostics.error(
+        .volumeSize,
+        "invalid size of \(volume.size.value) GiB for volume type \(type.rawValue)",
+        at: volume.size.mark ?? volume.type.mark,
+        help: "use a size from \(type.sizes.lowerBound) to \(type.sizes.upperBound) GiB"
+      )
+    }
+    switch (type.operations, volume.iops) {
+    case (nil, let iops?):
+      diagnostics.error(
+        .volumeIOPS,
+        "volume type \(type.rawValue) doesn't support `iops`",
+        at: iops.mark,
+        help: "remove `iops`, or use gp3"
+      )
+    case (let range?, let iops?) where !range.contains(iops.value):
+      diagnostics.error(
+        .volumeIOPS,
+        "volume type \(type.rawValue) doesn't support \(iops.value) IOPS",
+        at: iops.mark,
+        help: "use a value from \(range.lowerBound) to \(range.upperBound)"
+      )
+    case (_, nil) where type.needsOperations:
+      diagnostics.error(
+        .volumeIOPS,
+        "volume type \(type.rawValue) requires `iops`",
+        at: volume.type.mark,
+        help: "set `iops`, or use gp3"
+      )
+    default: break
+    }
+    if let throughput = volume.throughput, type.operationsPerMiB == nil {
+      diagnostics.error(
+        .volumeThroughput,
+        "volume type \(type.rawValue) doesn't support `throughput`",
+        at: throughput.mark,
+        help: "remove `throughput`, or use gp3"
+      )
+    }
+    if diagnostics.count == findings { checkRatios(volume, into: &diagnostics) }
+    checkKey(of: volume, in: context, into: &diagnostics)
+  }
+
+  private func checkKey(of volume: Volume, in context: Resolution, into diagnostics: inout Diagnostics) {
+    guard let key = volume.kmsKey else { return }
+    if !volume.encrypted.value {
+      diagnostics.error(
+        .badKMSKey,
+        "`kms_key` is set for a volume with `encrypted: false`",
+        at: key.mark,
+        help: "remove either `kms_key` or `encrypted: false`"
+      )
+    }
+    // A KMS key can be used only in its own region (AWS KMS developer guide, "Key ARN").
+    let region = context.patterns.lazy.compactMap(\.zone?.value).first.flatMap(Region.ofZone)
+    guard let region, let other = volume.customerKey?.split(at: ":")[3], other != region else { return }
+    diagnostics.error(
+      .badKMSKey,
+      "the KMS key is in region `\(other)`, but the volumes are in `\(region)`",
+      at: key.mark,
+      help: "use a KMS key in `\(region)`"
+    )
+  }
+
+  private func checkRatios(_ volume: Volume, into diagnostics: inout Diagnostics) {
+    let type = volume.type.value
+    let size = volume.size.value
+    // A volume of any size may have its type's baseline IOPS. Apply the limit on IOPS per GiB only above that baseline.
+    if let ratio = type.operationsPerGiB, let iops = volume.iops, iops.value > type.standardOperations ?? 0,
+      iops.value > ratio * size
+    {
+      diagnostics.error(
+        .volumeIOPS,
+        "\(iops.value) IOPS is too many for a \(size) GiB \(type.rawValue) volume",
+        at: iops.mark,
+        help: "use at most \(ratio * size) IOPS (\(ratio) per GiB), or enlarge the volume"
+      )
+    }
+    if let ratio = type.operationsPerMiB, let throughput = volume.throughput,
+      let operations = volume.iops?.value ?? type.standardOperations, throughput.value * ratio > operations
+    {
+      diagnostics.error(
+        .volumeThroughput,
+        "\(throughput.value) MiB/s is too much for a \(type.rawValue) volume with \(operations) IOPS",
+        at: throughput.mark,
+        help:
+          "set `iops` to \(throughput.value * ratio) (\(ratio) per MiB/s), or use at most \(operations / ratio) MiB/s"
+      )
+    }
+  }
+}
