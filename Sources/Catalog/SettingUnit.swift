@@ -32,7 +32,9 @@ package struct SettingUnit: Sendable, Equatable {
     (Self(name: "TiB", dimension: .size, factor: 1 << 40), ["t", "tb", "ti", "tib", "terabytes"]),
   ]
 
-  /// The unit that a lowercase word stands for. The word `m` is ambiguous without a dimension.
+  /// The unit that a lowercase word stands for.
+  ///
+  /// The word `m` is ambiguous without a dimension.
   static func named(_ word: String, of dimension: Dimension? = nil) -> Self? {
     let units = spellings.filter { $0.words.contains(word) && $0.unit.dimension == dimension ?? $0.unit.dimension }
     return units.count == 1 ? units[0].unit : nil

@@ -4,7 +4,9 @@ import Text
 ///
 /// The script is not interpreted, so a command counts even if a condition guards it.
 package struct ShellCommand {
-  /// The words in lowercase, without quotes and brackets. `--topic=a` is two words.
+  /// The words in lowercase, without quotes and brackets.
+  ///
+  /// `--topic=a` is two words.
   private let words: [String]
   /// The words without directories and without `.sh`, followed by the name of the image, whose entrypoint may be a tool.
   private let programs: Set<String>

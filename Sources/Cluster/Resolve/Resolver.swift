@@ -5,7 +5,9 @@ import Profile
 import Services
 import YAML
 
-/// Makes every decision that the profile leaves open. `ClusterRules` checks the result.
+/// Makes every decision that the profile leaves open.
+///
+/// `ClusterRules` checks the result.
 struct Resolver {
   var profile: Profile
   let release: Release

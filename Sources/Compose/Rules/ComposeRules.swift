@@ -63,7 +63,9 @@ enum ComposeRules {
 
   /// Finds settings that a built-in service accepts but that cause failures in production.
   private struct SettingsRules: Rule {
-    /// Run on every node, because the heap size can differ between nodes. The others run on the service's first node.
+    /// Run on every node, because the heap size can differ between nodes.
+    ///
+    /// The others run on the service's first node.
     static let brokerMemory: [any Rule<ContainerSettings>] = [CleanerBufferRule(), LoadBufferRule()]
     static let everyService: [any Rule<ContainerSettings>] = [PropertiesEscapeRule(), MissingClassRule()]
     static let broker: [any Rule<ContainerSettings>] = [

@@ -60,7 +60,9 @@ struct ContainerSettings {
   /// The size of the data volume in GiB.
   var volume: Int { cluster.data.volume.size.value }
 
-  /// The GiB that Kafka can use. The boot step `room` reserves 5% of the volume.
+  /// The GiB that Kafka can use.
+  ///
+  /// The boot step `room` reserves 5% of the volume.
   var usableSpace: Double { Double(volume) * 0.95 }
 
   /// The broker properties that the user set and that this Kafka version knows.
