@@ -117,8 +117,7 @@ private struct Line {
   private var taken = 0
 
   private init(_ text: Substring) {
-    var text = text
-    bytes = text.withUTF8 { unsafe Array($0) }
+    bytes = Array(text.utf8)
   }
 
   static func parts(of text: Substring) -> [Element.Content] {

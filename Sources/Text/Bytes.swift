@@ -42,7 +42,7 @@ extension StringProtocol where SubSequence == Substring {
   /// The text before the first occurrence of `part`, or the whole string if `part` doesn't occur.
   @inlinable
   package func before<Other: StringProtocol>(_ part: Other) -> Substring where Other.SubSequence == Substring {
-    self[..<(self[...].firstPlace(of: part[...])?.lowerBound ?? endIndex)]
+    self[..<(self[...].firstPlace(of: part[...]) ?? endIndex)]
   }
 
   /// Splits the string at each `separator`, omitting empty parts by default.
@@ -66,110 +66,83 @@ extension StringProtocol where SubSequence == Substring {
 extension Substring {
   @usableFromInline
   func hasBytes(atStart prefix: Substring) -> Bool {
-    unsafe withBytes { bytes in
-      unsafe prefix.withBytes { prefix in
-        unsafe bytes.count >= prefix.count && prefix.elementsEqual(bytes.prefix(prefix.count))
-      }
-    }
+    unsafe withBytes(and: prefix) { text, prefix in unsafe text.starts(with: prefix) }
   }
 
   @usableFromInline
   func hasBytes(atEnd suffix: Substring) -> Bool {
-    unsafe withBytes { bytes in
-      unsafe suffix.withBytes { suffix in
-        unsafe bytes.count >= suffix.count && suffix.elementsEqual(bytes.suffix(suffix.count))
-      }
-    }
+    unsafe withBytes(and: suffix) { text, suffix in unsafe text.suffix(suffix.count).elementsEqual(suffix) }
   }
 
   @usableFromInline
   func parts(between separator: Substring, maxSplits: Int, omitsEmpty: Bool) -> [Substring] {
-    var parts: [Substring] = []
-    var rest = self
-    while parts.count < maxSplits, let place = rest.firstPlace(of: separator) {
-      if rest.startIndex < place.lowerBound || !omitsEmpty { parts.append(rest[..<place.lowerBound]) }
-      rest = rest[place.upperBound...]
+    unsafe withBytes(and: separator) { text, separator in
+      var parts: [Substring] = []
+      var start = 0
+      while parts.count < maxSplits, let end = unsafe text.firstOffset(of: separator, from: start) {
+        if start < end || !omitsEmpty { parts.append(self[index(atOffset: start)..<index(atOffset: end)]) }
+        start = end + separator.count
+      }
+      if start < text.count || !omitsEmpty { parts.append(self[index(atOffset: start)...]) }
+      return parts
     }
-    if rest.startIndex < endIndex || !omitsEmpty { parts.append(rest) }
-    return parts
   }
 
   @usableFromInline
   func putting(_ replacement: String, inPlaceOf part: Substring) -> String {
     if firstPlace(of: part) == nil { return String(self) }
-    var result: [UInt8] = []
-    result.reserveCapacity(utf8.count + replacement.utf8.count)
-    unsafe withBytes { bytes in
-      unsafe part.withBytes { part in
-        var end = 0
-        while let place = unsafe bytes.firstPlace(of: part, from: end) {
-          unsafe result.append(contentsOf: UnsafeBufferPointer(rebasing: bytes[end..<place]))
-          result += replacement.utf8
-          end = place + part.count
-        }
-        unsafe result.append(contentsOf: UnsafeBufferPointer(rebasing: bytes[end...]))
-      }
-    }
-    return String(decoding: result, as: UTF8.self)
+    return parts(between: part, maxSplits: .max, omitsEmpty: false).joined(separator: replacement)
   }
 
-  /// The range of the first occurrence of `part`, or nil if `part` is empty or doesn't occur.
+  /// The index of the first occurrence of `part`, or nil if `part` is empty or doesn't occur.
   ///
-  /// UTF-8 guarantees that the range starts and ends at character boundaries.
+  /// UTF-8 guarantees that an occurrence starts and ends at the boundaries of code points.
   @usableFromInline
-  func firstPlace(of part: Substring) -> Range<Index>? {
-    let offset = unsafe withBytes { bytes in unsafe part.withBytes { unsafe bytes.firstPlace(of: $0) } }
-    guard let offset else { return nil }
-    let start = utf8.index(startIndex, offsetBy: offset)
-    return start..<utf8.index(start, offsetBy: part.utf8.count)
+  func firstPlace(of part: Substring) -> Index? {
+    let offset = unsafe withBytes(and: part) { text, part in unsafe text.firstOffset(of: part, from: 0) }
+    return offset.map(index(atOffset:))
   }
 
-  /// Calls `body` with the UTF-8 bytes, copying them first if they aren't contiguous.
-  fileprivate func withBytes<Answer>(_ body: (UnsafeBufferPointer<UInt8>) -> Answer) -> Answer {
-    var text = self
-    return text.withUTF8 { unsafe body($0) }
+  private func index(atOffset offset: Int) -> Index { utf8.index(startIndex, offsetBy: offset) }
+
+  /// Calls `body` with the bytes of both strings.
+  ///
+  /// Iterating over `utf8` instead takes several times as long, and these functions run for every line of the output.
+  private func withBytes<Result>(
+    and other: Substring,
+    _ body: (UnsafeBufferPointer<UInt8>, UnsafeBufferPointer<UInt8>) -> Result
+  ) -> Result {
+    var (text, other) = (self, other)
+    return text.withUTF8 { text in other.withUTF8 { other in unsafe body(text, other) } }
+  }
+}
+
+extension UnsafeBufferPointer<UInt8> {
+  /// The offset of the first occurrence of `part` at or after `start`; nil if `part` is empty or doesn't occur.
+  fileprivate func firstOffset(of part: Self, from start: Int) -> Int? {
+    guard let first = unsafe part.first, let wanted = part.baseAddress, let base = baseAddress else { return nil }
+    var start = start
+    while let offset = unsafe firstOffset(of: first, from: start), offset + part.count <= count {
+      if unsafe memcmp(base + offset, wanted, part.count) == 0 { return offset }
+      start = offset + 1
+    }
+    return nil
+  }
+
+  fileprivate func firstOffset(of byte: UInt8, from start: Int) -> Int? {
+    guard start < count, let base = baseAddress, let found = unsafe memchr(base + start, Int32(byte), count - start)
+    else { return nil }
+    return unsafe UnsafeRawPointer(found) - UnsafeRawPointer(base)
   }
 }
 
 extension String {
   /// Compares two strings byte by byte.
   ///
-  /// The lengths are compared first, because most keys in a lookup already differ in length.
+  /// Most keys in a lookup already differ in length, and this overload rejects them without creating substrings.
   @inlinable
-  package func isSame(as other: String) -> Bool { utf8.count == other.utf8.count && hasBytes(of: other) }
-
-  @usableFromInline
-  func hasBytes(of other: String) -> Bool {
-    let answer = unsafe utf8.withContiguousStorageIfAvailable { text in
-      unsafe other.utf8.withContiguousStorageIfAvailable { unsafe text.isSame(as: $0) }
-    }
-    return (answer ?? nil) ?? utf8.elementsEqual(other.utf8)
-  }
-}
-
-extension UnsafeBufferPointer<UInt8> {
-  /// Compares the bytes of two buffers, which must have the same length.
-  fileprivate func isSame(as other: UnsafeBufferPointer<UInt8>) -> Bool {
-    guard let start = baseAddress, let otherStart = other.baseAddress else { return true }
-    return unsafe memcmp(start, otherStart, count) == 0
-  }
-
-  /// The offset of the first occurrence of `part` at or after `start`; nil if `part` is empty or doesn't occur.
-  fileprivate func firstPlace(of part: UnsafeBufferPointer<UInt8>, from start: Int = 0) -> Int? {
-    guard let first = unsafe part.first, let base = baseAddress, let wanted = part.baseAddress else { return nil }
-    var start = start
-    while let place = unsafe firstPlace(of: first, from: start), place + part.count <= count {
-      if unsafe memcmp(base + place, wanted, part.count) == 0 { return place }
-      start = place + 1
-    }
-    return nil
-  }
-
-  /// The offset of the first occurrence of `byte` at or after `start`.
-  package func firstPlace(of byte: UInt8, from start: Int = 0) -> Int? {
-    guard start < count, let base = baseAddress, let place = unsafe memchr(base + start, Int32(byte), count - start)
-    else { return nil }
-    return unsafe UnsafeRawPointer(place) - UnsafeRawPointer(base)
+  package func isSame(as other: String) -> Bool {
+    utf8.count == other.utf8.count && self[...].hasBytes(atStart: other[...])
   }
 }
 
@@ -181,16 +154,16 @@ extension [UInt8] {
   ///
   /// This is three times as fast as the standard `split`.
   package func pieces(between separator: UInt8) -> [ArraySlice<UInt8>] {
-    var pieces: [ArraySlice<UInt8>] = []
-    var start = 0
     unsafe withUnsafeBufferPointer { bytes in
-      while let end = unsafe bytes.firstPlace(of: separator, from: start) {
+      var pieces: [ArraySlice<UInt8>] = []
+      var start = 0
+      while let end = unsafe bytes.firstOffset(of: separator, from: start) {
         pieces.append(self[start..<end])
         start = end + 1
       }
+      pieces.append(self[start...])
+      return pieces
     }
-    pieces.append(self[start...])
-    return pieces
   }
 }
 

@@ -4,14 +4,13 @@ extension [UInt8] {
     append(UInt8(ascii: "\""))
     var text = text
     text.withUTF8 { bytes in
-      // Most bytes need no escaping, so copy them in runs.
-      var start = 0
-      while let place = unsafe firstEscaped(in: bytes, from: start) {
-        unsafe append(contentsOf: UnsafeBufferPointer(rebasing: bytes[start..<place]))
-        unsafe append(jsonEscape: bytes[place])
-        start = place + 1
+      var rest = unsafe bytes
+      while let index = unsafe rest.firstIndex(where: { $0.needsJSONEscape }) {
+        unsafe append(contentsOf: rest.extracting(..<index))
+        unsafe append(jsonEscape: rest[index])
+        unsafe rest = rest.extracting((index + 1)...)
       }
-      unsafe append(contentsOf: UnsafeBufferPointer(rebasing: bytes[start...]))
+      unsafe append(contentsOf: rest)
     }
     append(UInt8(ascii: "\""))
   }
@@ -29,29 +28,6 @@ extension [UInt8] {
   }
 }
 
-/// The offset of the first byte at or after `start` that must be escaped in JSON.
-private func firstEscaped(in bytes: UnsafeBufferPointer<UInt8>, from start: Int) -> Int? {
-  let words = UnsafeRawBufferPointer(bytes)
-  var place = start
-  while place + 8 <= bytes.count, unsafe !hasEscaped(words.loadUnaligned(fromByteOffset: place, as: UInt64.self)) {
-    place += 8
-  }
-  while place < bytes.count {
-    let byte = unsafe bytes[place]
-    if byte < 0x20 || byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\\") { return place }
-    place += 1
-  }
-  return nil
-}
-
-/// Tests eight bytes at once, and returns whether any of them must be escaped in JSON.
-///
-/// Source: Sean Eron Anderson, "Bit Twiddling Hacks", "Determine if a word has a byte less than n".
-private func hasEscaped(_ bytes: UInt64) -> Bool {
-  let each: UInt64 = 0x0101_0101_0101_0101
-  // Returns a mask in which some byte has its high bit set if any input byte is less than `bound`. Ignore the other bits.
-  func marks(_ bytes: UInt64, below bound: UInt64) -> UInt64 { (bytes &- each &* bound) & ~bytes }
-  let found =
-    marks(bytes, below: 0x20) | marks(bytes ^ each &* 0x22, below: 1) | marks(bytes ^ each &* 0x5C, below: 1)
-  return found & (each &* 0x80) != 0
+extension UInt8 {
+  fileprivate var needsJSONEscape: Bool { self < 0x20 || self == UInt8(ascii: "\"") || self == UInt8(ascii: "\\") }
 }

@@ -82,44 +82,17 @@ extension [UInt8] {
   /// XML cannot represent most control characters (XML 1.0, 2.2), so they become U+FFFD. A carriage return becomes a
   /// character reference, because parsers would otherwise turn it into a line feed (XML 1.0, 2.11).
   package mutating func append(markup text: String) {
-    var text = text
-    text.withUTF8 { bytes in
-      // Most bytes need no escaping, so copy them in runs.
-      var start = 0
-      var place = 0
-      while place < bytes.count {
-        if unsafe bytes[place] > UInt8(ascii: ">") && bytes[place] < 0x7F {
-          place += 1
-          continue
-        }
-        guard let (escape, length) = unsafe markupEscape(bytes[place...]) else {
-          place += 1
-          continue
-        }
-        unsafe append(contentsOf: bytes[start..<place])
-        append(contentsOf: escape.utf8)
-        place += length
-        start = place
+    for scalar in text.unicodeScalars {
+      switch scalar {
+      case "&": self += "&amp;".utf8
+      case "<": self += "&lt;".utf8
+      case ">": self += "&gt;".utf8
+      case "\"": self += "&quot;".utf8
+      case "\r": self += "&#13;".utf8
+      case " "..."~", "\t", "\n": append(UInt8(ascii: scalar))
+      case "\0"..."\u{9F}", "\u{FFFE}", "\u{FFFF}": self += "\u{FFFD}".utf8
+      default: self += scalar.utf8
       }
-      unsafe append(contentsOf: bytes[start...])
     }
-  }
-}
-
-/// The escaped form and UTF-8 length of the first character, or nil if it needs no escaping.
-private func markupEscape(_ text: Slice<UnsafeBufferPointer<UInt8>>) -> (String, length: Int)? {
-  switch unsafe text[text.startIndex] {
-  case UInt8(ascii: "&"): ("&amp;", 1)
-  case UInt8(ascii: "<"): ("&lt;", 1)
-  case UInt8(ascii: ">"): ("&gt;", 1)
-  case UInt8(ascii: "\""): ("&quot;", 1)
-  case UInt8(ascii: "\r"): ("&#13;", 1)
-  case UInt8(ascii: "\t"), UInt8(ascii: "\n"): nil
-  case 0x00...0x1F, 0x7F: ("\u{FFFD}", 1)
-  // Replace the control characters U+0080 to U+009F.
-  case 0xC2: unsafe text[text.startIndex + 1] < 0xA0 ? ("\u{FFFD}", 2) : nil
-  // Replace U+FFFE and U+FFFF, which XML does not allow.
-  case 0xEF: unsafe text[text.startIndex + 1] == 0xBF && text[text.startIndex + 2] > 0xBD ? ("\u{FFFD}", 3) : nil
-  default: nil
   }
 }

@@ -134,7 +134,7 @@ private struct Emitter: ~Copyable {
     // In flow style, write an empty value as `null`. Otherwise libyaml would write `''`, which is an empty string.
     var text = scalar.style == .plain && scalar.text.isEmpty && isInFlow ? "null" : scalar.text
     text.withUTF8 { bytes in
-      let style = unsafe scalar.style(bytes)
+      let style = scalar.emittedStyle
       unsafe emit {
         unsafe yaml_scalar_event_initialize($0, nil, nil, bytes.baseAddress, Int32(bytes.count), 1, 1, style)
       }
@@ -154,14 +154,14 @@ extension Scalar {
   /// If that style can't represent the text, libyaml picks another. Plain falls back to single quotes and then to
   /// double quotes; a literal block falls back to double quotes. The quoting rules of `appendYAML` rely on these
   /// fallbacks.
-  fileprivate func style(_ bytes: UnsafeBufferPointer<UInt8>) -> yaml_scalar_style_t {
+  fileprivate var emittedStyle: yaml_scalar_style_t {
     switch style {
     case .plain: YAML_PLAIN_SCALAR_STYLE
     case .doubleQuoted: YAML_DOUBLE_QUOTED_SCALAR_STYLE
-    case _ where unsafe hasSeparator(bytes): YAML_DOUBLE_QUOTED_SCALAR_STYLE
+    case _ where hasSeparator: YAML_DOUBLE_QUOTED_SCALAR_STYLE
     case .literal, .folded: YAML_LITERAL_SCALAR_STYLE
-    case _ where unsafe bytes.firstPlace(of: UInt8(ascii: "\n")) != nil: YAML_LITERAL_SCALAR_STYLE
-    case .string where unsafe !isSpecialWord && !looksNumeric(bytes.span): YAML_PLAIN_SCALAR_STYLE
+    case _ where text.includes("\n"): YAML_LITERAL_SCALAR_STYLE
+    case .string where !isSpecialWord && !looksNumeric: YAML_PLAIN_SCALAR_STYLE
     case .string, .singleQuoted: YAML_SINGLE_QUOTED_SCALAR_STYLE
     }
   }
@@ -170,35 +170,20 @@ extension Scalar {
   private var isSpecialWord: Bool {
     text.utf8.count <= 5 && specialWords.contains(text.lowercased())
   }
+
+  /// Whether the text contains U+2028 or U+2029.
+  ///
+  /// libyaml does not escape these characters. YAML 1.1 treats them as line breaks, but YAML 1.2 does not.
+  private var hasSeparator: Bool { text.includes("\u{2028}") || text.includes("\u{2029}") }
+
+  /// Whether the text starts like a number and contains only characters used in numbers (of any base), dates or times.
+  private var looksNumeric: Bool {
+    guard let first = text.utf8.first else { return true }
+    return (first.isDigit || ".+-".utf8.contains(first))
+      && text.utf8.allSatisfy { $0.isDigit || ".+-_,: abcdefABCDEFoxTtZ".utf8.contains($0) }
+  }
 }
 
 private let specialWords: Set<String> = [
   "true", "false", "yes", "no", "on", "off", "y", "n", "null", "~", ".inf", "+.inf", "-.inf", ".nan", "<<", "=",
 ]
-
-/// Whether the text contains U+2028 or U+2029.
-///
-/// libyaml does not escape these characters. YAML 1.1 treats them as line breaks, but YAML 1.2 does not.
-private func hasSeparator(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
-  var start = 0
-  while let place = unsafe text.firstPlace(of: 0xE2, from: start) {
-    if unsafe text[place + 1] == 0x80 && 0xA8...0xA9 ~= text[place + 2] { return true }
-    start = place + 1
-  }
-  return false
-}
-
-/// Whether the text starts like a number and contains only characters used in numbers (of any base), dates or times.
-private func looksNumeric(_ text: Span<UInt8>) -> Bool {
-  for index in text.indices {
-    switch text[index] {
-    case UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "."), UInt8(ascii: "+"), UInt8(ascii: "-"): continue
-    case UInt8(ascii: "a")...UInt8(ascii: "f"), UInt8(ascii: "A")...UInt8(ascii: "F"), UInt8(ascii: "o"),
-      UInt8(ascii: "x"), UInt8(ascii: "T"), UInt8(ascii: "t"), UInt8(ascii: "Z"), UInt8(ascii: "_"),
-      UInt8(ascii: ","), UInt8(ascii: ":"), UInt8(ascii: " "):
-      if index == 0 { return false }
-    default: return false
-    }
-  }
-  return true
-}
