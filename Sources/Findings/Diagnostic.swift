@@ -89,8 +89,7 @@ package struct Diagnostics: Sendable {
   private var counts: [Group: Count] = [:]
   private var groups: [Group] = []
   private var keys: Set<Key> = []
-  /// The remaining budget for spelling suggestions in this run, counted in character comparisons.
-  var work = 50_000_000
+  private var spellingSearchCount = 0
 
   /// The total number of diagnostics, including omitted ones.
   package var count: Int { keys.count }
@@ -201,14 +200,16 @@ package struct Diagnostics: Sendable {
 
   /// Suggests the candidate closest to a misspelled word.
   ///
-  /// Returns nil if none is close enough, if the file has reached its error limit, or if the comparison budget is used
-  /// up.
+  /// Returns nil if none is close enough, if the file has reached its error limit, or after as many searches as a
+  /// file can show errors and warnings.
   package mutating func nearest(
     to word: String,
     in candidates: some Sequence<String>,
     at mark: SourceMark?
   ) -> String? {
-    isFull(Group(.error, mark)) ? nil : Findings.nearest(to: word, in: candidates, work: &work)
+    guard !isFull(Group(.error, mark)), spellingSearchCount < 2 * Self.limit else { return nil }
+    spellingSearchCount += 1
+    return Findings.nearest(to: word, in: candidates)
   }
 
   package mutating func error(

@@ -1,28 +1,16 @@
 /// The candidate closest to a misspelled word, or nil if none is close enough.
 ///
 /// Uses Levenshtein distance, counting a swap of adjacent characters as one edit. The allowed distance is a third of
-/// the word's length, but at least one. Words over 100 characters are skipped, because the cost is quadratic.
+/// the word's length, but at least one. To bound the cost, words over 100 characters get no suggestion, and only the
+/// first 1,000 candidates are compared, which is the most that a list in a profile may have.
 package func nearest(to word: String, in candidates: some Sequence<String>) -> String? {
-  var work = Int.max
-  return nearest(to: word, in: candidates, work: &work)
-}
-
-/// Like `nearest(to:in:)`, but limited by the budget `work`.
-///
-/// Each character comparison costs one unit. Returns nil if the budget runs out.
-func nearest(to word: String, in candidates: some Sequence<String>, work: inout Int) -> String? {
   let letters = Array(word.lowercased().unicodeScalars)
   guard letters.count <= 100 else { return nil }
   let limit = max(1, letters.count / 3)
   var best: (candidate: String, distance: Int)?
-  for candidate in candidates {
-    work -= 1
-    if work < 0 { return nil }
+  for candidate in candidates.prefix(1_000) {
     if abs(candidate.unicodeScalars.count - letters.count) > limit { continue }
-    let others = Array(candidate.lowercased().unicodeScalars)
-    work -= letters.count * others.count
-    if work < 0 { return nil }
-    let distance = editDistance(letters, others)
+    let distance = editDistance(letters, Array(candidate.lowercased().unicodeScalars))
     if distance <= limit && distance < best?.distance ?? .max {
       best = (candidate, distance)
     }

@@ -76,11 +76,9 @@ import Testing
     #expect(diagnostics.nearest(to: "brokr", in: ["broker"], at: nil) == "broker")
   }
 
-  @Test func `spelling suggestions stop when the comparison budget runs out`() {
+  @Test func `spelling suggestions stop after 200 searches`() {
     var diagnostics = Diagnostics()
-    diagnostics.work = 100
-    #expect(diagnostics.nearest(to: "brokr", in: ["broker"], at: mark(1)) == "broker")
-    #expect(diagnostics.nearest(to: "brokr", in: ["listener", "nodes", "data", "node"], at: mark(2)) == nil)
-    #expect(diagnostics.nearest(to: "brokr", in: ["broker"], at: mark(3)) == nil)
+    let suggestions = (1...201).map { diagnostics.nearest(to: "brokr", in: ["broker"], at: mark($0)) }
+    #expect(suggestions == Array(repeating: "broker", count: 200) + [nil])
   }
 }
