@@ -16,43 +16,11 @@ struct ComposeFiles {
   /// The size limit for all of a cluster's compose files; a typical cluster of 1,000 nodes needs 4 MiB.
   private static let mostComposeBytes = 8 << 20
 
-  /// A lower bound on the total size of the compose files, computed without generating them.
-  ///
-  /// The bound counts only the listeners, the profile's environment variables, and the lines that every service has.
-  private static func leastComposeBytes(of cluster: Cluster) -> Int {
-    func size(_ name: String, _ value: String) -> Int { "      : \n".utf8.count + name.utf8.count + value.utf8.count }
-    let ofBroker =
-      cluster.brokerVariables.reduce(0) { $0 + size($1.name, $1.value.scalar?.text ?? "") }
-      + cluster.listeners.reduce(0) { $0 + 3 * ($1.name.value.utf8.count + ":SSL,".utf8.count) }
-    let sizes = cluster.services.map { placed in
-      "    container_name: \n    restart: unless-stopped\n".utf8.count
-        + placed.environment.reduce(0) { $0 + size($1.name.value, $1.value.value) }
-        + (placed.facts.service.name == Service.broker.name ? ofBroker : 0)
-    }
-    return cluster.nodes.reduce(0) { sum, node in
-      zip(cluster.services, sizes).reduce(sum) { $1.0.runs(on: node) ? $0 + $1.1 : $0 }
-    }
-  }
-
   /// Generates the files, or returns nil if there are errors.
   init?(of cluster: Cluster, upstream: Node?, carryover: Carryover, into diagnostics: inout Diagnostics) {
     // Start with an empty list of diagnostics, so that an unrelated earlier error does not stop these checks.
     var found = Diagnostics()
     defer { diagnostics.append(contentsOf: found) }
-    func reportSize() {
-      found.error(
-        .tooMuchOutput,
-        "the compose files of \(cluster.nodes.count) nodes total more than \(Self.mostComposeBytes) bytes",
-        at: cluster.nodes.first { $0.address != nil }?.mark ?? cluster.mark,
-        help: cluster.nodes.contains { $0.address != nil }
-          ? "remove the addresses and use DNS or `route53` instead; each node's compose file lists every node's address"
-          : "shorten or remove long values in the profile"
-      )
-    }
-    if Self.leastComposeBytes(of: cluster) > Self.mostComposeBytes {
-      reportSize()
-      return nil
-    }
     var size = 0
     for launch in cluster.launches {
       var nodes: [RenderedNode] = []
@@ -65,12 +33,25 @@ struct ComposeFiles {
         nodes.append(RenderedNode(node, composeFile: file, in: cluster))
         size += nodes[nodes.count - 1].composeFile.count
         if size > Self.mostComposeBytes {
-          reportSize()
+          found.append(Self.sizeError(for: cluster))
           return nil
         }
       }
       self.nodes.append(nodes)
     }
+  }
+
+  private static func sizeError(for cluster: Cluster) -> Diagnostic {
+    let nodeWithAddress = cluster.nodes.first { $0.address != nil }
+    return Diagnostic(
+      .error,
+      .tooMuchOutput,
+      "the compose files of \(cluster.nodes.count) nodes total more than \(mostComposeBytes) bytes",
+      at: nodeWithAddress?.mark ?? cluster.mark,
+      help: nodeWithAddress != nil
+        ? "remove the addresses and use DNS or `route53` instead; each node's compose file lists every node's address"
+        : "shorten or remove long values in the profile"
+    )
   }
 
   /// Adds what only the compose files can tell about a cluster: its private images and its number of networks.
