@@ -61,9 +61,10 @@ let package = Package(
       dependencies: rendering + ["Profile", "Verification", "Arguments", "CLinux", "CVersion", "CTexts"]
     ),
 
+    .systemLibrary(name: "CSpawn", path: "Tests/CSpawn"),
     .testTarget(
       name: "TestSupport",
-      dependencies: rendering + ["CLinux", "Profile"],
+      dependencies: rendering + ["CSpawn", "Profile"],
       path: "Tests/TestSupport",
       exclude: ["ReleaseParser.java", "local_aws.py", "release_parser.py"]
     ),

@@ -85,7 +85,6 @@ package struct Finding: Equatable, CustomStringConvertible {
   private var text: FindingText?
   package var message: String { text?.message ?? "" }
   package var help: String? { text?.help }
-  package var noteTexts: [String] { text?.notes ?? [] }
 
   init(_ finding: Diagnostic) {
     severity = finding.severity

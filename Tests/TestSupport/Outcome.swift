@@ -1,7 +1,7 @@
 package import Foundation
 
 #if os(Linux)
-  import CLinux
+  import CSpawn
 #endif
 
 /// The exit status and output of a process.
