@@ -121,7 +121,7 @@ lint: ## check the Swift format, the shell scripts and the Python scripts
 	Scripts/lint | tee .build/lint.log
 
 format: ## format the Swift sources
-	swift format --in-place --recursive Sources Tests Package.swift
+	swift format --in-place --recursive Plugins Sources Tests Package.swift
 
 schema: plain ## regenerate docs/profile.schema.json
 	$(plain) schema > docs/profile.schema.json

@@ -37,14 +37,15 @@ let package = Package(
     .systemLibrary(name: "CLinux"),
     .target(name: "CVersion"),
     .target(name: "CSteps"),
-    .target(name: "CTexts"),
+
+    .plugin(name: "EmbedFiles", capability: .buildTool(), exclude: ["generate.sh"]),
 
     .target(name: "Text"),
     .target(name: "Findings", dependencies: ["Text"]),
     .target(name: "YAML", dependencies: text + ["CLibYAML"]),
-    .target(name: "Catalog", dependencies: text + ["CTexts"], exclude: ["Tables"]),
+    .target(name: "Catalog", dependencies: text, exclude: ["Tables"], plugins: ["EmbedFiles"]),
     .target(name: "Services", dependencies: facts),
-    .target(name: "Profile", dependencies: facts + ["CTexts"]),
+    .target(name: "Profile", dependencies: facts, plugins: ["EmbedFiles"]),
     .target(name: "Cluster", dependencies: facts + ["Profile", "Services"]),
     .target(name: "Compose", dependencies: cluster),
     .target(name: "Bootstrap", dependencies: compose + ["CZlib", "CSteps"], exclude: ["Steps"]),
@@ -58,7 +59,8 @@ let package = Package(
     .target(name: "Arguments", dependencies: text),
     .executableTarget(
       name: "kafka-cloud-init",
-      dependencies: rendering + ["Profile", "Verification", "Arguments", "CLinux", "CVersion", "CTexts"]
+      dependencies: rendering + ["Profile", "Verification", "Arguments", "CLinux", "CVersion"],
+      plugins: ["EmbedFiles"]
     ),
 
     .systemLibrary(name: "CSpawn", path: "Tests/CSpawn"),
@@ -94,8 +96,8 @@ let package = Package(
   ]
 )
 
-let targetsOfC = ["CSteps", "CTexts", "CVersion"]
-for target in package.targets where target.type != .system && !targetsOfC.contains(target.name) {
+let targetsOfC = ["CSteps", "CVersion"]
+for target in package.targets where ![.system, .plugin].contains(target.type) && !targetsOfC.contains(target.name) {
   target.swiftSettings = settings
 }
 

@@ -1,4 +1,3 @@
-import CTexts
 import Text
 
 /// The descriptions of the profile keys, taken from docs/profile.md.
@@ -6,7 +5,7 @@ extension Schema {
   /// The Markdown table of keys in docs/profile.md.
   package static var reference: String {
     let heading = "| key | description | default |\n"
-    let parts = unsafe String(cString: profile_page()).split(at: heading, maxSplits: 1)
+    let parts = ProfileReference.profile.text.split(at: heading, maxSplits: 1)
     return heading + parts[parts.count - 1].before("\n\n") + "\n"
   }
 

@@ -1,5 +1,4 @@
 import Arguments
-import CTexts
 import Findings
 import Text
 import YAML
@@ -42,7 +41,7 @@ private struct Explanation {
   let remedy: String
 
   static var all: [Explanation] {
-    unsafe String(cString: findings_page()).split(at: "\n").compactMap { line in
+    DiagnosticReference.findings.text.split(at: "\n").compactMap { line in
       guard let row = line.rest(after: "| `") else { return nil }
       let cells = row.split(at: " | ")
       return Explanation(

@@ -1,0 +1,49 @@
+import Foundation
+import PackagePlugin
+
+/// Compiles text files into a target, so that the program needs no other files at run time.
+///
+/// Each file becomes a static property of a generated type, such as `StepFile.beforeBundle` for `before-bundle.sh`.
+/// SwiftPM's `embedInCode` generates array literals instead, which take much longer to compile than string literals.
+@main struct EmbedFiles: BuildToolPlugin {
+  /// For each target, the name of the type, and the file or directory to embed, relative to the package.
+  private static let embeddings = [
+    "Catalog": (type: "TableFile", path: "Sources/Catalog/Tables"),
+    "Profile": (type: "ProfileReference", path: "docs/profile.md"),
+    "Bootstrap": (type: "StepFile", path: "Sources/Bootstrap/Steps"),
+    "Operations": (type: "CommandFile", path: "Sources/Operations/Commands"),
+    "kafka-cloud-init": (type: "DiagnosticReference", path: "docs/findings.md"),
+  ]
+
+  func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {
+    guard let (type, path) = Self.embeddings[target.name] else {
+      Diagnostics.error("\(target.name) has no files to embed. Add it to EmbedFiles.embeddings.")
+      return []
+    }
+    let files = try files(at: context.package.directoryURL.appending(path: path))
+    let script = context.package.directoryURL.appending(path: "Plugins/EmbedFiles/generate.sh")
+    let output = context.pluginWorkDirectoryURL.appending(path: "\(type).swift")
+    // A shell script, because a Swift tool would have to be compiled and linked before anything else.
+    return [
+      .buildCommand(
+        displayName: "Embedding \(path)",
+        executable: URL(filePath: "/bin/sh"),
+        arguments: [script.path, type, output.path] + files.flatMap { [propertyName(of: $0), $0.path] },
+        inputFiles: [script] + files,
+        outputFiles: [output]
+      )
+    ]
+  }
+
+  /// The file itself, or the scripts and tables in a directory and its subdirectories.
+  private func files(at url: URL) throws -> [URL] {
+    guard url.pathExtension.isEmpty else { return [url] }
+    return try FileManager.default.subpathsOfDirectory(atPath: url.path).sorted().map { url.appending(path: $0) }
+      .filter { ["sh", "txt"].contains($0.pathExtension) && !$0.lastPathComponent.hasPrefix(".") }
+  }
+
+  private func propertyName(of file: URL) -> String {
+    let words = file.deletingPathExtension().lastPathComponent.split(separator: "-")
+    return words.prefix(1).joined() + words.dropFirst().map(\.capitalized).joined()
+  }
+}
