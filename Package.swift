@@ -36,7 +36,6 @@ let package = Package(
 
     .systemLibrary(name: "CLinux"),
     .target(name: "CVersion"),
-    .target(name: "CSteps"),
 
     .plugin(name: "EmbedFiles", capability: .buildTool(), exclude: ["generate.sh"]),
 
@@ -48,9 +47,9 @@ let package = Package(
     .target(name: "Profile", dependencies: facts, plugins: ["EmbedFiles"]),
     .target(name: "Cluster", dependencies: facts + ["Profile", "Services"]),
     .target(name: "Compose", dependencies: cluster),
-    .target(name: "Bootstrap", dependencies: compose + ["CZlib", "CSteps"], exclude: ["Steps"]),
+    .target(name: "Bootstrap", dependencies: compose + ["CZlib"], exclude: ["Steps"], plugins: ["EmbedFiles"]),
     .target(name: "Delivery", dependencies: bootstrap),
-    .target(name: "Operations", dependencies: delivery + ["CSteps"], exclude: ["Commands"]),
+    .target(name: "Operations", dependencies: delivery, exclude: ["Commands"], plugins: ["EmbedFiles"]),
     .target(name: "Pages", dependencies: delivery),
     .target(name: "State", dependencies: delivery + ["Operations"]),
     .target(name: "Change", dependencies: state),
@@ -96,8 +95,7 @@ let package = Package(
   ]
 )
 
-let targetsOfC = ["CSteps", "CVersion"]
-for target in package.targets where ![.system, .plugin].contains(target.type) && !targetsOfC.contains(target.name) {
+for target in package.targets where ![.system, .plugin].contains(target.type) && target.name != "CVersion" {
   target.swiftSettings = settings
 }
 

@@ -1,4 +1,3 @@
-import CSteps
 import Catalog
 import Cluster
 import Compose
@@ -22,8 +21,7 @@ struct BootScript {
   private struct Part: Sendable {
     typealias Condition = @Sendable (RenderedNode, Cluster) -> Bool
 
-    /// The file's name without `.sh`.
-    let name: String
+    let file: StepFile
     /// Whether the file is a boot step, which means that it defines the function `step_NAME`.
     var isStep = false
     /// Whether the boot continues if the step fails.
@@ -34,28 +32,26 @@ struct BootScript {
     let isNeeded: Condition
 
     static func step(
-      _ name: String,
+      _ file: StepFile,
       _ destination: Destination = .support,
       isOptional: Bool = false,
       isNeeded: @escaping Condition = { _, _ in true }
     ) -> Part {
-      Part(name: name, isStep: true, isOptional: isOptional, destination: destination, isNeeded: isNeeded)
+      Part(file: file, isStep: true, isOptional: isOptional, destination: destination, isNeeded: isNeeded)
     }
 
     static func functions(
-      _ name: String,
+      _ file: StepFile,
       _ destination: Destination = .support,
       isNeeded: @escaping Condition = { _, _ in true }
     ) -> Part {
-      Part(name: name, destination: destination, isNeeded: isNeeded)
+      Part(file: file, destination: destination, isNeeded: isNeeded)
     }
 
+    var name: String { file.name }
+
     /// The file's text without its `#!/bin/bash` line.
-    var text: Substring {
-      guard let file = unsafe boot_step(name) else { preconditionFailure("CSteps has no \(name).sh") }
-      let text = unsafe String(cString: file)
-      return text.rest(after: BootScript.shebang) ?? text[...]
-    }
+    var text: Substring { file.text.rest(after: BootScript.shebang) ?? file.text[...] }
   }
 
   private static let shebang = "#!/bin/bash\n"
@@ -64,84 +60,84 @@ struct BootScript {
   ///
   /// The steps are in boot order. A failing step blocks all later steps, so important steps come first.
   private static let parts: [Part] = [
-    .functions("head", .main),
-    .functions("devices"),
-    .functions("common"),
-    .functions("main"),
-    .functions("runner"),
-    .functions("docker"),
-    .functions("imds") { $1.callsAWS || !$1.instanceMetadataPaths.isEmpty },
-    .functions("aws") { $1.callsAWS },
-    .functions("guard") { $1.isSecured },
-    .step("packages"),
-    .functions("before-bundle") { $1.waitsForBundle },
-    .step("bundle") { $1.waitsForBundle },
-    .step("registries") { !$1.privateImages.isEmpty },
-    .step("hosts") { !$1.namedPeers(of: $0.node).isEmpty },
-    .step("claim") { $1.claimsVolumes },
-    .functions("volume-identity") { $1.hasVolumeIdentity },
-    .step("earlier-volume") { $1.givenID != nil },
-    .step("disk", .main),
-    .functions("format") { $1.data.format == .never },
-    .step("mount", .main),
-    .step("directories", .main),
-    .step("checkout", .main) { node, _ in node.needsCheckout },
-    .step("secrets") { hasVariables($0.node, $1) },
-    .step("metadata") { !$1.instanceMetadataPaths.isEmpty },
-    .step("keys") { $1.isSecured },
-    .functions("stores") { $1.isSecured },
-    .functions("renewal") { $1.isSecured },
-    .functions("ca-parameter") { $1.security?.parameter != nil },
-    .functions("ca-file") { $1.security?.file != nil },
-    .functions("ca-own") { $1.isSecured && !$1.sharesAuthority },
-    .functions("scram-logins") { $1.isSecured && $1.security?.mechanism != .plain },
-    .functions("plain-logins") { $1.security?.mechanism == .plain },
-    .functions("zookeeper-logins") { $1.isSecured && $1.hasZooKeeper },
-    .step("metrics-agent") { $1.hasMetrics && !$1.release.hasMetricsAgent },
+    .functions(.head, .main),
+    .functions(.devices),
+    .functions(.common),
+    .functions(.main),
+    .functions(.runner),
+    .functions(.docker),
+    .functions(.imds) { $1.callsAWS || !$1.instanceMetadataPaths.isEmpty },
+    .functions(.aws) { $1.callsAWS },
+    .functions(.guard) { $1.isSecured },
+    .step(.packages),
+    .functions(.beforeBundle) { $1.waitsForBundle },
+    .step(.bundle) { $1.waitsForBundle },
+    .step(.registries) { !$1.privateImages.isEmpty },
+    .step(.hosts) { !$1.namedPeers(of: $0.node).isEmpty },
+    .step(.claim) { $1.claimsVolumes },
+    .functions(.volumeIdentity) { $1.hasVolumeIdentity },
+    .step(.earlierVolume) { $1.givenID != nil },
+    .step(.disk, .main),
+    .functions(.format) { $1.data.format == .never },
+    .step(.mount, .main),
+    .step(.directories, .main),
+    .step(.checkout, .main) { node, _ in node.needsCheckout },
+    .step(.secrets) { hasVariables($0.node, $1) },
+    .step(.metadata) { !$1.instanceMetadataPaths.isEmpty },
+    .step(.keys) { $1.isSecured },
+    .functions(.stores) { $1.isSecured },
+    .functions(.renewal) { $1.isSecured },
+    .functions(.caParameter) { $1.security?.parameter != nil },
+    .functions(.caFile) { $1.security?.file != nil },
+    .functions(.caOwn) { $1.isSecured && !$1.sharesAuthority },
+    .functions(.scramLogins) { $1.isSecured && $1.security?.mechanism != .plain },
+    .functions(.plainLogins) { $1.security?.mechanism == .plain },
+    .functions(.zookeeperLogins) { $1.isSecured && $1.hasZooKeeper },
+    .step(.metricsAgent) { $1.hasMetrics && !$1.release.hasMetricsAgent },
     // Register the DNS record before the broker starts, because other nodes look up the broker's host name as soon as it joins.
-    .step("route53") { $1.hostedZone != nil },
-    .functions("leave") { $1.madeZone != nil },
-    .step("start", .main),
-    .step("verify"),
-    .functions("kafka"),
-    .step("alarms") { $1.alarmReceiver != nil },
-    .step("signal", isOptional: true) { $1.signalsStack && !$1.isSecured },
-    .functions("create-topic") { $0.firstTopic != nil || $1.createsTopics(on: $0.node) },
-    .step("schemas") { node, _ in node.firstTopic != nil },
-    .step("passwords") { $1.isSecured && $1.security?.mechanism != .certificates },
-    .step("user-certificates") { $1.hasUserCertificates },
-    .step("zookeeper") { $1.createsUsers(on: $0.node) && $1.mode == .zookeeper },
-    .step("new-users") { $1.createsUsers(on: $0.node) },
+    .step(.route53) { $1.hostedZone != nil },
+    .functions(.leave) { $1.madeZone != nil },
+    .step(.start, .main),
+    .step(.verify),
+    .functions(.kafka),
+    .step(.alarms) { $1.alarmReceiver != nil },
+    .step(.signal, isOptional: true) { $1.signalsStack && !$1.isSecured },
+    .functions(.createTopic) { $0.firstTopic != nil || $1.createsTopics(on: $0.node) },
+    .step(.schemas) { node, _ in node.firstTopic != nil },
+    .step(.passwords) { $1.isSecured && $1.security?.mechanism != .certificates },
+    .step(.userCertificates) { $1.hasUserCertificates },
+    .step(.zookeeper) { $1.createsUsers(on: $0.node) && $1.mode == .zookeeper },
+    .step(.newUsers) { $1.createsUsers(on: $0.node) },
     // In a secured cluster, signal CloudFormation only after the users and ACLs exist, because clients need them.
-    .step("signal", isOptional: true) { $1.signalsStack && $1.isSecured },
-    .functions("acls") { $1.canCreateUsers(on: $0.node) },
-    .functions("scram-users") {
+    .step(.signal, isOptional: true) { $1.signalsStack && $1.isSecured },
+    .functions(.acls) { $1.canCreateUsers(on: $0.node) },
+    .functions(.scramUsers) {
       $1.canCreateUsers(on: $0.node) && $1.security?.mechanism == .scramSHA512 && !$1.keepsUsersInZooKeeper
     },
-    .functions("zookeeper-users") { $1.canCreateUsers(on: $0.node) && $1.keepsUsersInZooKeeper },
-    .step("pem") { $1.isSecured && $1.hasMetrics },
-    .step("services") { node, _ in node.hasOtherServices },
-    .step("lifecycle-hook") { $1.hasLifecycleHook },
-    .step("topics", isOptional: true) { $1.createsTopics(on: $0.node) },
-    .step("bundle", isOptional: true) {
+    .functions(.zookeeperUsers) { $1.canCreateUsers(on: $0.node) && $1.keepsUsersInZooKeeper },
+    .step(.pem) { $1.isSecured && $1.hasMetrics },
+    .step(.services) { node, _ in node.hasOtherServices },
+    .step(.lifecycleHook) { $1.hasLifecycleHook },
+    .step(.topics, isOptional: true) { $1.createsTopics(on: $0.node) },
+    .step(.bundle, isOptional: true) {
       $1.bundle == .monitoring && $1.files(on: [$0.node]).contains(where: $1.isBundled)
     },
-    .step("kafka-manager") { node, cluster in
+    .step(.kafkaManager) { node, cluster in
       cluster.services(on: node.node).contains { $0.facts.service.bootStep == "kafka-manager" }
     },
-    .step("extra-packages") { !$1.packages.isEmpty },
-    .step("checkout", .main, isOptional: true) { node, _ in !node.needsCheckout },
-    .functions("room"),
-    .functions("status"),
-    .functions("tool"),
-    .functions("tool-settings") { $1.isSecured },
+    .step(.extraPackages) { !$1.packages.isEmpty },
+    .step(.checkout, .main, isOptional: true) { node, _ in !node.needsCheckout },
+    .functions(.room),
+    .functions(.status),
+    .functions(.tool),
+    .functions(.toolSettings) { $1.isSecured },
   ]
 
   /// The files that stay in the user-data when all others move to the bundle.
   ///
   /// They download the bundle. `guard` runs when `packages` first starts Docker.
-  private static let loader: Set = [
-    "head", "common", "main", "runner", "imds", "aws", "guard", "packages", "before-bundle", "bundle",
+  private static let loader: Set<StepFile> = [
+    .head, .common, .main, .runner, .imds, .aws, .guard, .packages, .beforeBundle, .bundle,
   ]
 
   /// Whether the node's compose file uses values that are known only at boot: generated passwords or instance metadata.
@@ -185,8 +181,8 @@ struct BootScript {
   init(for nodes: [RenderedNode], in cluster: Cluster) {
     let parts = Self.parts(of: nodes, in: cluster)
     func isBundled(_ part: Part) -> Bool {
-      if Self.loader.contains(part.name) { return false }
-      return part.destination == .main || part.name == "status"
+      if Self.loader.contains(part.file) { return false }
+      return part.destination == .main || part.file == .status
         ? cluster.bundle == .fullWithMainSteps : cluster.waitsForBundle
     }
     func text(where isIncluded: (Part) -> Bool) -> String {

@@ -5,13 +5,13 @@ import Text
 
 extension ClusterScript {
   /// The shell files that carry out the current stage of a multi-stage change, such as an upgrade.
-  static func partsOfStage(_ stage: Stage?) -> (commands: [String], onNode: [String]) {
+  static func partsOfStage(_ stage: Stage?) -> (commands: [CommandFile], onNode: [CommandFile]) {
     switch stage?.change {
     case nil: ([], [])
-    case .growth: (["stage", "stage-backups"], ["stage-growth"])
-    case .migration: (["stage", "stage-backups"], ["stage-settings", "stage-migration"])
-    case .security: (["stage", "stage-backups"], ["stage-settings", "stage-security"])
-    case .upgrade: (["stage", "stage-backups"], ["stage-settings"])
+    case .growth: ([.stage, .stageBackups], [.stageGrowth])
+    case .migration: ([.stage, .stageBackups], [.stageSettings, .stageMigration])
+    case .security: ([.stage, .stageBackups], [.stageSettings, .stageSecurity])
+    case .upgrade: ([.stage, .stageBackups], [.stageSettings])
     }
   }
 

@@ -5,15 +5,15 @@ extension ClusterScript {
   /// The shell files that list topics and apply topic changes.
   ///
   /// The files for topic changes are included only if the profile declares topics, or for an upgrade.
-  static func partsOfTopics(of cluster: Cluster, stage: Stage?) -> (commands: [String], onNode: [String]) {
-    var (commands, onNode) = (["topics"], ["topic-list"])
+  static func partsOfTopics(of cluster: Cluster, stage: Stage?) -> (commands: [CommandFile], onNode: [CommandFile]) {
+    var (commands, onNode): ([CommandFile], [CommandFile]) = ([.topics], [.topicList])
     if !cluster.topics.isEmpty || stage?.change == .upgrade {
-      commands.append("topic-changes")
-      onNode += ["create-topic", "topic-plan"]
+      commands.append(.topicChanges)
+      onNode += [.createTopic, .topicPlan]
     }
     if cluster.nodes.count > 1 && (!cluster.topics.isEmpty || stage?.change == .growth) {
-      commands.append("replicas")
-      onNode.append("replica-plan")
+      commands.append(.replicas)
+      onNode.append(.replicaPlan)
     }
     return (commands, onNode)
   }

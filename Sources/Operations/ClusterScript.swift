@@ -1,4 +1,3 @@
-import CSteps
 import Catalog
 package import Cluster
 import Delivery
@@ -34,13 +33,13 @@ package enum ClusterScript {
     let hashes = acceptedHashes.map { "\($0.broker):\($0.part):\($0.hash)" }.joined(separator: " ")
     let all =
       settings(of: cluster) + settings(of: stage)
-      + (parts.contains("topic-changes") ? topicSettings(of: cluster.release) : []) + [
+      + (parts.contains(.topicChanges) ? topicSettings(of: cluster.release) : []) + [
         ("PASTED", carryover.mayBeLaunchedManually ? "yes" : ""), (acceptedHashesName, hashes),
       ]
     let features = Set(
       ScriptFeature.allCases.filter { $0.holds(for: cluster, stage: stage, parts: parts, settings: all) }
     )
-    let commands = parts.map { select(text(ofPart: $0), for: features) }.joined(separator: "\n")
+    let commands = parts.map { select($0.code, for: features) }.joined(separator: "\n")
     let variables = variables(in: commands)
     // Write only the variables that the script uses.
     let settings = all.filter { variables.contains(Array($0.0.utf8)[...]) }
@@ -71,49 +70,47 @@ package enum ClusterScript {
   }
 
   /// The shell files in `Commands` that a cluster needs, in the order in which they appear in `cluster.sh`.
-  private static func parts(of cluster: Cluster, stage: Stage?, carryover: Carryover) -> [String] {
+  private static func parts(of cluster: Cluster, stage: Stage?, carryover: Carryover) -> [CommandFile] {
     let hasUI = cluster.services.contains { $0.facts.service.isUserInterface }
-    var parts = ["head", "lock", "cli", "plan", "destructive", "account", "resources", "checks", "set-aside"]
-    parts += ["rendered", "launch", "lost-volumes"]
-    parts += ["before-launch", "vpc"] + (cluster.isMadeByHand || carryover.mayBeLaunchedManually ? ["untagged"] : [])
-    if cluster.claimsVolumes && cluster.keepsState { parts.append("earlier-volumes") }
-    parts += partsOfForm(of: cluster) + (cluster.hostNamesFollowInstances ? [] : ["dns"])
-    parts += ["connect", "status", "logs", "stop", "shell"] + (hasUI ? ["ui"] : [])
-    parts += cluster.forwardedListener == nil ? ["no-tunnel"] : ["tunnel", "tunnel-sessions"]
-    if hasUI || cluster.forwardedListener != nil { parts.append("forward") }
-    if cluster.listeners.contains(where: \.isPublic) { parts.append("public-addresses") }
-    parts +=
-      ["replace", "backups", "backup-choice", "restore", "roll", "move", "delete"]
-      + (cluster.isSecured ? ["renew"] : [])
-    if cluster.security?.parameter != nil { parts.append("shared-authority") }
-    if cluster.bundlePath != nil { parts.append("bundle") }
-    if cluster.nodes.count > 1 && cluster.nodes.contains(where: { $0.zone != nil }) { parts.append("relocate") }
+    var parts: [CommandFile] = [.head, .lock, .cli, .plan, .destructive, .account, .resources, .checks, .setAside]
+    parts += [.rendered, .launch, .lostVolumes]
+    parts += [.beforeLaunch, .vpc] + (cluster.isMadeByHand || carryover.mayBeLaunchedManually ? [.untagged] : [])
+    if cluster.claimsVolumes && cluster.keepsState { parts.append(.earlierVolumes) }
+    parts += partsOfForm(of: cluster) + (cluster.hostNamesFollowInstances ? [] : [.dns])
+    parts += [.connect, .status, .logs, .stop, .shell] + (hasUI ? [.ui] : [])
+    parts += cluster.forwardedListener == nil ? [.noTunnel] : [.tunnel, .tunnelSessions]
+    if hasUI || cluster.forwardedListener != nil { parts.append(.forward) }
+    if cluster.listeners.contains(where: \.isPublic) { parts.append(.publicAddresses) }
+    parts += [.replace, .backups, .backupChoice, .restore, .roll, .move, .delete]
+    if cluster.isSecured { parts.append(.renew) }
+    if cluster.security?.parameter != nil { parts.append(.sharedAuthority) }
+    if cluster.bundlePath != nil { parts.append(.bundle) }
+    if cluster.nodes.count > 1 && cluster.nodes.contains(where: { $0.zone != nil }) { parts.append(.relocate) }
     let topics = partsOfTopics(of: cluster, stage: stage)
     let staged = partsOfStage(stage)
     parts += topics.commands + staged.commands
     // The order matters: the functions that run on the nodes must come between on-node.sh and health.sh.
     let watchesZooKeeper = cluster.mode == .zookeeper || cluster.hasMigratingControllers
-    parts += ["on-node", "node-changes", "placement", "kafka", watchesZooKeeper ? "zookeeper" : "controllers"]
-    parts += (cluster.hasZooKeeper ? ["zookeeper-tools"] : []) + topics.onNode + staged.onNode
-    return parts + ["first-record", "daily-on-node", "restored-data"]
-      + (cluster.isSecured ? ["authority", "access"] : []) + [
-        "health", "main",
-      ]
+    parts += [.onNode, .nodeChanges, .placement, .kafka, watchesZooKeeper ? .zookeeper : .controllers]
+    parts += (cluster.hasZooKeeper ? [.zookeeperTools] : []) + topics.onNode + staged.onNode
+    parts += [.firstRecord, .dailyOnNode, .restoredData]
+    if cluster.isSecured { parts += [.authority, .access] }
+    return parts + [.health, .main]
   }
 
-  private static func partsOfForm(of cluster: Cluster) -> [String] {
+  private static func partsOfForm(of cluster: Cluster) -> [CommandFile] {
     switch cluster.launchForm {
-    case .cloudformation: ["cloudformation", "volumes", "backup-tags", "parameters"]
-    case .terraform: ["terraform"]
-    case .autoscaling, .launchTemplate: ["by-hand"] + partsByHand(of: cluster) + ["backup-tags"]
+    case .cloudformation: [.cloudformation, .volumes, .backupTags, .parameters]
+    case .terraform: [.terraform]
+    case .autoscaling, .launchTemplate: [.byHand] + partsByHand(of: cluster) + [.backupTags]
     }
   }
 
   /// The shell files that create AWS resources for a cluster that uses neither CloudFormation nor Terraform.
-  private static func partsByHand(of cluster: Cluster) -> [String] {
+  private static func partsByHand(of cluster: Cluster) -> [CommandFile] {
     let hasGroups = cluster.launchForm == .autoscaling
-    return (cluster.makesSecurityGroup && !hasGroups ? ["security-group"] : []) + (cluster.makesRoles ? ["roles"] : [])
-      + ["volumes", hasGroups ? "groups" : "instances", "backup"]
+    return (cluster.makesSecurityGroup && !hasGroups ? [.securityGroup] : []) + (cluster.makesRoles ? [.roles] : [])
+      + [.volumes, hasGroups ? .groups : .instances, .backup]
   }
 
   /// Evaluates the directives `#if FEATURE`, `#if !FEATURE`, `#else` and `#endif` in a shell file.
@@ -138,14 +135,5 @@ package enum ClusterScript {
       }
     }
     return lines.joined(separator: "\n")
-  }
-
-  /// The text of a shell file from `Commands` or `Steps`, without its `#!` line.
-  private static func text(ofPart name: String) -> Substring {
-    guard let file = unsafe cluster_command(name) ?? boot_step(name) else {
-      preconditionFailure("CSteps has no \(name).sh")
-    }
-    let text = unsafe String(cString: file)
-    return text.rest(after: "#!/bin/bash\n") ?? text[...]
   }
 }

@@ -75,7 +75,7 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
   case vpc = "VPC"
 
   /// Whether the condition holds for a script with these shell files and settings.
-  func holds(for cluster: Cluster, stage: Stage?, parts: [String], settings: [ClusterScript.Setting]) -> Bool {
+  func holds(for cluster: Cluster, stage: Stage?, parts: [CommandFile], settings: [ClusterScript.Setting]) -> Bool {
     func value(of name: String) -> String { settings.first { $0.name.isSame(as: name) }?.value ?? "" }
     switch self {
     case .advertisesAddresses: return ClientExamples.listenerWithAddresses(of: cluster) != nil
@@ -91,7 +91,7 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
     case .clientUsers: return !ClusterScript.clientUsers(of: cluster).isEmpty
     case .clusterID: return cluster.givenID != nil
     case .createsVolumes: return cluster.claimsVolumes && cluster.launchForm != .terraform
-    case .deletesParameters: return parts.contains("bundle") || parts.contains("shared-authority")
+    case .deletesParameters: return parts.contains(.bundle) || parts.contains(.sharedAuthority)
     case .dynamicAddresses: return cluster.nodes.contains { $0.address == nil }
     case .dynamicQuorum: return cluster.hasDynamicQuorum
     case .findsClients:
@@ -122,7 +122,7 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
       .untagged,
       .zookeeper,
       .zookeeperTools:
-      return parts.contains(rawValue)
+      return parts.contains { $0.name == rawValue }
 
     case .backupKeyPolicy, .ebsKeys, .imageNames, .pasted, .privateZone, .profileAccount, .publicListener, .region,
       .registryPort, .stageNext,
