@@ -70,6 +70,7 @@ restart_kafka() {
 #if secured
 
 # Prints the name of the boot step that creates users and ACLs, if this node has it. The step is idempotent.
+# shellcheck disable=SC2153  # node.env sets STEPS.
 users_step() { grep -oE '[a-z-]*users\b' <<< "$STEPS" | tail -n 1; }
 create_users() { if [ "$(users_step)" ]; then [ -e /etc/kafka-node/acls ] && kafka-node "$(users_step)"; fi; }
 update_users() { if [ "$(users_step)" ]; then kafka-node users | sed -n '/no longer in the profile/Ip'; fi; }

@@ -67,14 +67,14 @@ run_step() {
 # Runs the next step of a CA rotation. Progress is stored with the CA: RENEWAL is `1` during step 1, then `2 next`, and so on.
 rotate_ca() {
   local progress step later hash broker instance restarted needs=('' ca.pem 'certificate, if they use one' password)
-  local steps=('' 'the nodes trust a second CA' "the new CA signs the nodes' certificates" 'the old CA is removed, and each user gets a new password')
+  local goals=('' 'the nodes trust a second CA' "the new CA signs the nodes' certificates" 'the old CA is removed, and each user gets a new password')
 #if !shared-authority
   [[ $BROKERS != *" "* ]] || fail "cannot rotate a CA that is stored in a file on each node. Replace the files manually," \
     "as described in docs/secure.md."
 #endif
   progress=$(edit_ca read_rotation_step)
   step=${progress% next}
-  plan_step "Step $step of 3: ${steps[step]}."
+  plan_step "Step $step of 3: ${goals[step]}."
 #if shared-authority
   plan_action overwrite "$AUTHORITY_PARAMETER" "Overwrite the CA in the parameter $AUTHORITY_PARAMETER."
 #else
@@ -84,11 +84,11 @@ rotate_ca() {
     instance=$(require_instance "$broker")
     plan_step "Restart broker $broker on $instance, unless it has loaded that CA."
   done
-  for ((later = step + 1; later <= 3; later++)); do plan_step "Not in this run: step $later, in which ${steps[later]}."; done
+  for ((later = step + 1; later <= 3; later++)); do plan_step "Not in this run: step $later, in which ${goals[later]}."; done
   review_plan
   wait_healthy
   if [[ $progress = *next ]]; then edit_ca change_authority "$step"; fi
-  log "Step $step of 3: ${steps[step]}"
+  log "Step $step of 3: ${goals[step]}"
   hash=$(edit_ca hash_certificates)
   for broker in $BROKERS; do
     instance=$(require_instance "$broker")

@@ -58,7 +58,7 @@ print_broker() {
   report=$(sed 1d <<< "$report")
   # A problem that all brokers report is printed once.
   grep . <<< "$report" | while read -r line; do log_once "  $line" 2>&1; done
-  if [ "$advice" ]; then sed 's/^/  /' <<< "$advice"; fi
+  if [ "$advice" ]; then awk '{print "  " $0}' <<< "$advice"; fi
   [ -z "$report$advice" ]
 }
 
