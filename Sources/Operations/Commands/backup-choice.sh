@@ -21,15 +21,16 @@ choose_backup() {
 # BACKUPS lists volumes before snapshots, so the volumes of an interrupted run are reused. A copy of a volume can have its tags (AWS Backup
 # copies them), and then its snapshots have them too.
 choose_sources() {
-  local broker kind tag
+  local broker kind tag candidates
   for broker in $BROKERS; do
     kind=$(backups kind "time=$time" "broker=$broker" "$@" | first)
     if (($(backups origin "time=$time" "broker=$broker" "kind=$kind" "$@" | sort -u | wc -l) > 1)); then
       tag=kafka-broker-id
       if [ "$kind" = volumes ]; then tag=kafka-restore; fi
-      fail "the backup of $time has data from more than one volume for broker $broker:" \
-        "$(backups source,origin "time=$time" "broker=$broker" "kind=$kind" "$@" | sed 's/\(snap-.*\) /\1 of /' | paste -sd , - | sed 's/,/, /g')." \
-        "Remove the tag $tag from the wrong ones, then run this command again."
+      candidates=$(backups source,origin "time=$time" "broker=$broker" "kind=$kind" "$@" |
+        awk '{printf "%s%s", separator, ($1 == $2 ? $1 : $1 " of " $2); separator = ", "}')
+      fail "the backup of $time has data from more than one volume for broker $broker: $candidates. Remove the tag $tag from the wrong" \
+        "ones, then run this command again."
     fi
     backups broker,source,size "time=$time" "broker=$broker" "$@" | first
   done

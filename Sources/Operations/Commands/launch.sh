@@ -84,6 +84,7 @@ plan_deployment() {
 #endif
   plan_deploy
   plan_requirements
+  plan_restore_tag_removal
   for broker in $(missing_brokers); do plan_step "Launch an instance of type $(node "$broker" type) for broker $broker."; done
 #if dns
   plan_dns
@@ -108,6 +109,7 @@ apply() {
   remember "up $BROKERS"
   load_resources
   record_requirements
+  remove_restore_tags
 }
 
 verify_deployment() {

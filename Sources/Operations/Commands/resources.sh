@@ -118,7 +118,6 @@ have_instances() {
 
 # shellcheck disable=SC2059  # The argument is the format of each row.
 print_rows() { while read -r row; do printf "  $1\n" $row; done | grep . || echo '  none'; }
-print_instances() { instances broker,id,type "$@" | print_rows 'broker %s: %s, %s'; }
 print_volumes() { select_rows "$VOLUME_COLUMNS" broker,id,size,created | print_rows 'broker %s: %s, %s GiB, created %.10s'; }
 
 warn_of_unknown_volumes() {

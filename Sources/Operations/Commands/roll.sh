@@ -93,7 +93,14 @@ plan_brokers() {
       restart) plan_step "Restart broker $broker on $(instance "$broker") with the new compose file." ;;
       grant) plan_step "Update the users and ACLs on broker $broker, without a restart." ;;
     esac
-    if [[ $action = replace || $action = restart ]]; then plan_outage "$broker"; fi
+    if [[ $action != replace && $action != restart ]]; then continue; fi
+#if stage-growth
+    if [[ $STAGE_NAME = add-nodes ]] && ! is_stage 'done'; then
+      plan_step "Broker $broker goes down only after the copy. Topics with \`replicas: 1\` in the profile can be offline meanwhile."
+      continue
+    fi
+#endif
+    plan_outage "$broker"
   done 3<<< "$1"
 }
 

@@ -34,6 +34,20 @@ check_no_pending_restore() {
   [ -z "$time" ] || fail "a restore was interrupted. To finish it, run: $self restore $time"
 }
 
+# A restore can be interrupted just before it removes its tags. Once another command deploys, the volumes are in ordinary use, and a later
+# restore of the same backup must not resume with them.
+plan_restore_tag_removal() {
+  local tagged
+  tagged=$(volumes id role!=None | xargs)
+  if [ "$name" != restore ]; then plan_action untag "$tagged" "Remove the tag kafka-restore, which an interrupted restore left on $tagged."; fi
+}
+
+remove_restore_tags() {
+  local tagged
+  tagged=$(volumes id role!=None "id=$(planned_ids untag vol-)")
+  if [ "$name" != restore ] && [ "$tagged" ]; then remove_tags "$tagged" kafka-restore; fi
+}
+
 # create_volume BROKER TAGS OPTION...: prints the new volume's ID.
 create_volume() {
   aws ec2 create-volume "${@:3}" --query VolumeId --tag-specifications "$(tag_specification volume Name "$(node "$1" host)" $2)"

@@ -60,7 +60,8 @@ esac""",
 WITHOUT_AWS = r"""
 for function in take_lock load_cluster finish_restore update_dns report_boot_errors check_successors check_replaceable \
   check_not_suspended check_templates check_capacity plan_deploy plan_dns verify_deployment have_volumes_attached \
-  load_deployment check_zones tag_cluster_id upload_bundle check_can_launch plan_requirements record_requirements; do eval "$function() { :; }"; done
+  load_deployment check_zones tag_cluster_id upload_bundle check_can_launch \
+  plan_requirements record_requirements plan_restore_tag_removal remove_restore_tags; do eval "$function() { :; }"; done
 load_resources() {
   INSTANCES=$(cd "$NODES_IN" && ls node-*/user-data | sed -E 's/node-([0-9]+).*/\1 \1 running - - group - - \1/')
   DATA_VOLUMES=$INSTANCES RESTORE_VOLUMES='' TERMINATING=''
