@@ -42,7 +42,7 @@ CLAIMED_BY=/etc/kafka-node/claimed-by
 
 # True if this instance has an id that is not in that file. False if the metadata service doesn't respond, so that a reboot does not
 # depend on it. A copy can't change a DNS record without that service either.
-is_copy() { instance_metadata instance-id | grep -qsvxFf $CLAIMED_BY; }
+is_copy() { [ -s $CLAIMED_BY ] && instance_metadata instance-id | grep -qvxFf $CLAIMED_BY; }
 
 # Keeps a copy from reporting metrics and from starting Docker, which restarts the containers before any boot step has run.
 check_claim() { ! is_copy || fail_as_copy; }
