@@ -1,6 +1,6 @@
 /// One stage of a multi-stage change, such as a migration to KRaft.
 ///
-/// `cluster.sh roll` applies one stage at a time (see docs/design/stages.md).
+/// `cluster.sh roll` applies one stage at a time (see DESIGN.md).
 package struct Stage: Sendable {
   /// When a step runs.
   package enum Phase: String, Sendable {

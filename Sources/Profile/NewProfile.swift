@@ -64,8 +64,8 @@ package struct NewProfile: Sendable {
 
     """
 
-  private static let topicsOfProduction = "# Brokers create no topics on their own. List yours here; see docs/topics.md.\n"
-  private static let topicsOfDevelopment = "# To choose a topic's settings, list it here; see docs/topics.md.\n"
+  private static let topicsOfProduction = "# Brokers create no topics on their own. List yours here; see docs/use.md.\n"
+  private static let topicsOfDevelopment = "# To choose a topic's settings, list it here; see docs/use.md.\n"
 
   private static let topicsExample = """
     # topics:

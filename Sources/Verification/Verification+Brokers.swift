@@ -85,7 +85,7 @@ extension Verification {
           if let outdated = outdatedClient(refusal) {
             let help =
               "\(outdated). Upgrade the package `librdkafka1` from Confluent's APT repository, or run "
-              + "`brew install kcat`; see docs/connect.md"
+              + "`brew install kcat`; see docs/use.md"
             return Check(
               what,
               of: named(node),

@@ -98,14 +98,14 @@ import Testing
   }
 
   @Test(arguments: [Machine.plain, Machine.secured])
-  func `the command in docs/boot.md finds no difference between support.sh and what the node gets`(profile: String)
+  func `the command in docs/node.md finds no difference between support.sh and what the node gets`(profile: String)
     throws
   {
     let scratch = try Scratch()
     for file in try rendering(profile: "cluster: prod\n" + profile).files {
       try scratch.write(String(decoding: file.bytes, as: UTF8.self), to: "output/orders/\(file.path)")
     }
-    let page = try String(contentsOf: Scratch.checkout.appending(path: "docs/boot.md"), encoding: .utf8)
+    let page = try String(contentsOf: Scratch.checkout.appending(path: "docs/node.md"), encoding: .utf8)
     let command = String(try #require(page.firstMatch(of: #/\n {4}(diff .*(?:\n {6}.*)*)/#)).output.1)
     #expect(try scratch.shell(command) == Outcome(status: 0, bytes: Data(), errors: ""))
     #expect(try scratch.shell("echo changed >> output/orders/support.sh; \(command)").status == 1)

@@ -1,14 +1,14 @@
 import Foundation
 import Testing
 
-/// docs/boot-stops.md, which people search for their instance's message, compared with the messages of the steps.
+/// docs/troubleshooting.md, which people search for their instance's message, compared with the messages of the steps.
 struct TroubleshootingPageTests {
   /// The messages in the first column of the page's tables, split at `…`.
   private let phrases: [[String]]
   private let script: String
 
   init() throws {
-    let page = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../docs/boot-stops.md")
+    let page = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../docs/troubleshooting.md")
     phrases = try String(contentsOf: page, encoding: .utf8).split(separator: "\n").filter { $0.hasPrefix("| `") }
       .flatMap { row in row.prefix(upTo: row.firstRange(of: " | ")?.lowerBound ?? row.endIndex).matches(of: /`([^`]+)`/)
       }

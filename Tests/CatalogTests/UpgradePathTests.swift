@@ -81,7 +81,7 @@ import Testing
 
   @Test func `the upgrade page lists every intermediate release`() throws {
     let page = try String(
-      contentsOf: URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../docs/upgrade.md"),
+      contentsOf: URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../docs/change.md"),
       encoding: .utf8
     )
     #expect(page.contains("| 5.3 | 7.5.3 and later | 7.5.2 | \(UpgradeStage.reason) |"))

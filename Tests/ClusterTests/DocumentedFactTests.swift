@@ -16,6 +16,6 @@ import Testing
   @Test func `the README has the oldest and the newest release`() throws {
     let text = try String(contentsOf: Scratch.checkout.appending(path: "README.md"), encoding: .utf8)
     let releases = Release.all.map(\.version)
-    #expect(text.contains("Every release from \(try #require(releases.last)) to \(releases[0]) is known"))
+    #expect(text.contains("Every release from \(try #require(releases.last)) to \(releases[0]) is accepted"))
   }
 }

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Compares the numbers of docs/cost.md with the program's output.
+/// Compares the numbers of docs/launch.md with the program's output.
 @Suite(.waiting) struct CostPageTests {
   /// The output of `init` and of `plan` for a new cluster in us-east-1.
   private func outputs(_ options: Substring, rate: Substring? = nil) throws -> (created: String, plan: String) {
@@ -18,7 +18,7 @@ import Testing
 
   /// The cells of the first table in a section, without the header and without backticks.
   private func rows(in section: String) throws -> [[Substring]] {
-    let sections = try MarkdownPage.read("docs/cost.md").replacing("`", with: "").split(separator: "\n## ")
+    let sections = try MarkdownPage.read("docs/launch.md").replacing("`", with: "").split(separator: "\n### ")
     let lines = try #require(sections.first { $0.hasPrefix(section) }).split(separator: "\n")
     let rows = lines.drop { !$0.hasPrefix("| ") }.prefix { $0.hasPrefix("| ") }.dropFirst(2).map {
       $0.dropFirst(2).dropLast(2).split(separator: " | ")
@@ -60,6 +60,6 @@ import Testing
 
   @Test func `the page and the README quote the default cluster's price`() throws {
     let price = try #require(try outputs("").created.firstMatch(of: /about \d+ USD a month/))
-    for path in ["docs/cost.md", "README.md"] { #expect(try MarkdownPage.read(path).contains(price.0), "\(path)") }
+    for path in ["docs/launch.md", "README.md"] { #expect(try MarkdownPage.read(path).contains(price.0), "\(path)") }
   }
 }

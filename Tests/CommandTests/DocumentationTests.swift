@@ -111,6 +111,19 @@ import Testing
     }
   }
 
+  @Test func `messages and generated pages refer to pages and sections that exist`() throws {
+    let pattern = #"("[A-Z][a-z ]+\\?" in )?(docs/[a-z/-]+|DESIGN)\.md"#
+    let search = ["/usr/bin/env", "grep", "-rhoE", pattern]
+    let found = try Scratch().execute(search + ["Sources", "profiles", "output"].map { "\(Scratch.checkout.path)/\($0)" })
+    let references = Set(found.output.split(separator: "\n"))
+    #expect(references.count > 10)
+    for reference in references {
+      let page = try? MarkdownPage.read(String(reference.split(separator: " ").last ?? ""))
+      let section = reference.firstMatch(of: /"([A-Za-z ]+)/).map { "# \($0.1)\n" } ?? "# "
+      #expect(page?.contains(section) == true, "\(reference)")
+    }
+  }
+
   @Test func `the README starts with the make commands, and shows fifteen lines of real user-data`() throws {
     let readme = try MarkdownPage("README.md")
     let firstScreen = readme.text.split(separator: "\n", omittingEmptySubsequences: false).prefix(24).joined()

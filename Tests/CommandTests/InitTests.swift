@@ -48,7 +48,7 @@ import Testing
           # log.retention.hours: 168
         # `cluster.sh launch` sets up daily snapshots of the data volumes; `plan` shows the cost.
         backup: {days: 7}
-        # Brokers create no topics on their own. List yours here; see docs/topics.md.
+        # Brokers create no topics on their own. List yours here; see docs/use.md.
         # topics:
         #   events: {partitions: 6, config: {retention.ms: 86400000}}
 

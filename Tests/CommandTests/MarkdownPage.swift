@@ -13,9 +13,9 @@ struct MarkdownPage {
     let text: String
   }
 
-  /// README.md and every page below docs/.
+  /// The pages for users and contributors, except those whose commands are not examples.
   static let paths =
-    ["README.md"]
+    ["README.md", "ARCHITECTURE.md", "DESIGN.md"]
     + ((try? FileManager.default.subpathsOfDirectory(atPath: Scratch.checkout.appending(path: "docs").path)) ?? [])
     .filter { $0.hasSuffix(".md") }.sorted().map { "docs/\($0)" }
 

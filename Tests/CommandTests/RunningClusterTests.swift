@@ -43,7 +43,7 @@ import Testing
     let refused = try outcome(six, then: profile(more))
     #expect(
       refused.status == 1
-        && refused.errors.contains("terminate their instances (see \"Fewer brokers\" in docs/grow.md)")
+        && refused.errors.contains("terminate their instances (see \"Fewer brokers\" in docs/change.md)")
     )
     let shrunk = try outcome(six, then: profile(more), "render") { scratch in
       _ = try scratch.shell("rm -r output/shop/broker-[456]")

@@ -38,7 +38,7 @@ import Testing
 
   @Test func `the upgrade page lists every variable and note`() throws {
     let page = try String(
-      contentsOf: URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../docs/upgrade.md"),
+      contentsOf: URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../docs/change.md"),
       encoding: .utf8
     )
     for (service, variable) in Service.upgradeVariables {

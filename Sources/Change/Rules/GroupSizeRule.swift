@@ -17,7 +17,7 @@ struct GroupSizeRule: ChangeRule {
     if gone.isEmpty { return .none }
     let brokers = "\(gone.count == 1 ? "broker" : "brokers") \(listed(gone))"
     let step =
-      "terminate the \(gone.count == 1 ? "instance" : "instances") of \(brokers) as described in docs/grow.md"
+      "terminate the \(gone.count == 1 ? "instance" : "instances") of \(brokers) as described in docs/change.md"
     var rollout = RolloutSteps()
     rollout.preparations.append(step)
     diagnostics.warning(

@@ -22,7 +22,7 @@ struct ModeRule: ChangeRule, Rule {
         message,
         at: change.releaseMark,
         help: change.oldNode.mode == .kraft
-          ? "stay on KRaft; Kafka can't migrate back to ZooKeeper" : "follow the migration steps in docs/upgrade.md",
+          ? "stay on KRaft; Kafka can't migrate back to ZooKeeper" : "follow the migration steps in docs/change.md",
         notes: [note]
       )
       return

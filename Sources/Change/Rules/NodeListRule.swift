@@ -17,7 +17,7 @@ struct NodeListRule: ChangeRule, Rule {
           + "partitions with no replica elsewhere would be lost",
         at: change.nodesMark,
         help:
-          "move \(their) partitions to other brokers and terminate \(their) \(instances) (see \"Fewer brokers\" in docs/grow.md); "
+          "move \(their) partitions to other brokers and terminate \(their) \(instances) (see \"Fewer brokers\" in docs/change.md); "
           + "then delete \(listed(folders))"
       )
     }

@@ -12,7 +12,7 @@ struct ReleaseRule: ChangeRule {
         .unknownEarlierRelease,
         "cannot determine the current release from \(change.before.folder), so the upgrade path is not checked",
         at: change.releaseMark,
-        help: "follow the upgrade steps in docs/upgrade.md"
+        help: "follow the upgrade steps in docs/change.md"
       )
       return .none
     }
@@ -47,7 +47,7 @@ struct ReleaseRule: ChangeRule {
         .releaseChange,
         "this upgrades \(change.before.folder) from release \(release.version) to \(target.version)",
         at: change.releaseMark,
-        help: "follow the steps below; docs/upgrade.md explains them",
+        help: "follow the steps below; docs/change.md explains them",
         notes: [note]
       )
     }

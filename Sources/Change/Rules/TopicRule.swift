@@ -25,7 +25,7 @@ struct TopicRule: ChangeRule {
         .removedTopic,
         "topic `\(name)` is no longer in the profile; Kafka keeps it, with its records and settings",
         at: change.cluster.mark,
-        help: "to delete it, see \"Delete a topic\" in docs/topics.md"
+        help: "to delete it, see \"Delete a topic\" in docs/use.md"
       )
     }
     return rollout

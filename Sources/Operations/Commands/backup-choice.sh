@@ -41,7 +41,7 @@ refuse_backup() {
   local commit
   log "The backup of $time $(describe_mismatch "$requires")."
   log "To restore it, return the profile and the output directory to their state of that time, but keep the current launched-in and any" \
-    "Terraform state. Then run $self restore $time (docs/backup.md)."
+    "Terraform state. Then run $self restore $time (docs/recover.md)."
   commit=$(find_fitting_commit 2> /dev/null) || true
   if [ "$commit" ]; then log "Commit $commit has such files: git -C $(printf %q "$PWD") restore --source $commit -- . ':!launched-in' ':!*.tfstate*'"; fi
   fail "the backup of $time does not fit the rendered files, so nothing was changed.${1:+ The newest backup that fits is $1.}"

@@ -34,7 +34,7 @@ plan_deploy() {
   local broker
   for broker in $(instances broker "broker!=$BROKERS None"); do
     plan_step "Broker $broker is no longer in the profile. Its instance $(instances id "broker=$broker" | xargs) keeps running until you" \
-      "terminate it (docs/grow.md)."
+      "terminate it (docs/change.md)."
   done
 #if roles
   plan_roles

@@ -12,7 +12,7 @@ check_zones() {
 #endif
     [ "${expected:-$zone}" = "$zone" ] ||
       fail "broker $broker is in $expected, but its data volume $volume is in $zone. Restore the previous zone in the profile, or" \
-        "see docs/backup.md to move the broker with $self relocate or $self restore."
+        "see docs/recover.md to move the broker with $self relocate or $self restore."
   done <<< "$1"
 }
 

@@ -24,7 +24,7 @@ plan_groups() {
       continue
     fi
     ((current <= size)) || fail "the Auto Scaling group $group has a capacity of $current, not $size, and Auto Scaling would choose which" \
-      "instance to terminate. Terminate the extra instance yourself (docs/grow.md), then run this command again."
+      "instance to terminate. Terminate the extra instance yourself (docs/change.md), then run this command again."
     plan_step "Update the Auto Scaling group $group, with a capacity of $size."
     existing_groups="$existing_groups $group"
   done <<< "$SCALING_GROUPS"

@@ -146,10 +146,10 @@ plan_removed_brokers() {
     instance=$(instances id "broker=$broker" | xargs)
 #if volume-identity
     fail "broker $broker is no longer in the profile, and Auto Scaling could terminate another instance than $instance. Terminate it" \
-      "yourself (docs/grow.md), then run this command again."
+      "yourself (docs/change.md), then run this command again."
 #else
     plan_action terminate "$instance" "Terminate $instance, because broker $broker is no longer in the profile. Its data volume is kept." \
-      "Partitions with no other replica go offline, unless you ran $self move ${BROKERS// /,} (docs/grow.md)."
+      "Partitions with no other replica go offline, unless you ran $self move ${BROKERS// /,} (docs/change.md)."
     needs_approval=yes
 #endif
   done

@@ -27,10 +27,10 @@ plan_lost_volumes() {
 #endif
 #if dynamic-quorum
   fail "no data volume found for broker ${lost// /, }, so the controller quorum is lost and cannot be re-created. Restore a backup" \
-    "(docs/backup.md). To start over, delete the cluster, remove this directory, and render again."
+    "(docs/recover.md). To start over, delete the cluster, remove this directory, and render again."
 #else
   log "No data volume found for broker ${lost// /, }, so the quorum is lost. With blank volumes the cluster starts without its" \
-    "topics and records. If the volumes exist but are untagged, or you have a backup, see docs/backup.md."
+    "topics and records. If the volumes exist but are untagged, or you have a backup, see docs/recover.md."
   remaining_volumes=$(volumes broker,id)
   if [ "$remaining_volumes" ]; then plan_step "Take a snapshot of each remaining data volume: $(volumes id | xargs)."; fi
   plan_step "Give broker ${lost// /, } a blank volume, and start an empty cluster."
@@ -49,7 +49,7 @@ save_remaining_volumes() {
 }
 
 plan_blank_volumes() {
-  log "No data volume found for broker ${1// /, }. If the volume exists but is untagged, cancel and tag it (docs/replace.md). With a" \
+  log "No data volume found for broker ${1// /, }. If the volume exists but is untagged, cancel and tag it (docs/recover.md). With a" \
     "blank volume the broker replicates from the others. Records with no other replica are lost, unless $self restore lists a backup."
   plan_step "Give broker ${1// /, } a blank volume. Partitions whose last in-sync replica was on the lost volume get an unclean election."
   plan_question "Give broker ${1// /, } a blank volume?" --blank-volumes

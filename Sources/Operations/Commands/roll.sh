@@ -207,7 +207,7 @@ check_same_quorum() {
 #endif
   [ "$(sed 1,2d <<< "$2" | quorum)" = "$(quorum < "broker-$1/docker-compose.yml")" ] ||
     fail "roll cannot change the ZooKeeper servers or KRaft voters that broker $1 uses. Follow the steps that render printed" \
-      "(docs/upgrade.md)."
+      "(docs/change.md)."
 }
 
 # Prints the quorum settings without ports. Enabling security changes the controller port, which is not a change of voters.

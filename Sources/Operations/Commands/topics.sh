@@ -4,7 +4,7 @@
 ##   List the topics, and how they differ from the profile. --apply changes them without a restart, as roll does.
 #else
 ## topics
-##   List the topics. To create a topic, add it to `topics` in the profile (docs/topics.md).
+##   List the topics. To create a topic, add it to `topics` in the profile (docs/use.md).
 #endif
 run_topics() {
 #if topic-changes

@@ -245,7 +245,7 @@ def power_cut(lab):
         machine.power_on()
         machine.wait_for_console(f"kafka-node: {step}")
         if step == "services":
-            # The first image pull takes a few seconds to reach the disk; docs/boot-stops.md describes this limitation.
+            # The first image pull takes a few seconds to reach the disk; docs/troubleshooting.md describes this limitation.
             machine.wait_for_agent()
             machine.out("sync")
         machine.kill()

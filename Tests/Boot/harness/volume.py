@@ -79,7 +79,7 @@ def no_signature(volume):
 
 
 def cluster_uuid(*names):
-    """The UUID by which a node recognizes its own volume, computed as described in docs/boot.md."""
+    """The UUID by which a node recognizes its own volume, computed as described in docs/node.md."""
     digits = hashlib.sha256(f"{' '.join(map(str, names))}\n".encode()).hexdigest()
     return "-".join(digits[start:end] for start, end in ((0, 8), (8, 12), (12, 16), (16, 20), (20, 32)))
 
