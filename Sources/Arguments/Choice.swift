@@ -31,7 +31,7 @@ extension Invocation {
 
 /// Splits a value at commas and removes the leading spaces of each item.
 func items(of text: String) -> [String] {
-  text.split(at: ",", omittingEmptySubsequences: false).map { item in
+  text.bytewise.split(separator: ",", omittingEmptySubsequences: false).map { item in
     String(Substring(item.utf8.drop { $0 == UInt8(ascii: " ") }))
   }
 }

@@ -31,7 +31,7 @@ extension Program {
     for word in words.dropLast() {
       if open != nil {
         open = nil
-      } else if optionsEnded || !word.begins(with: "-") || word == "-" {
+      } else if optionsEnded || !word.bytewise.hasPrefix("-") || word == "-" {
         if command != nil {
           completion.operands.append(word)
         } else {
@@ -40,16 +40,16 @@ extension Program {
         }
       } else if word == "--" {
         optionsEnded = true
-      } else if let option = options(of: command).first(where: { $0.forms.contains(String(word.before("="))) }) {
+      } else if let option = options(of: command).first(where: { $0.forms.contains(String(word.prefix(before: "="))) }) {
         given.append(option)
-        if option.value != nil && !word.includes("=") { open = option }
+        if option.value != nil && !word.bytewise.contains("=") { open = option }
       }
     }
     if let open {
       completion.kind = open.value?.kind
-    } else if !optionsEnded && completion.text.begins(with: "-") {
+    } else if !optionsEnded && completion.text.bytewise.hasPrefix("-") {
       let options = options(of: command).filter { !$0.isHidden && ($0.isRepeatable || !given.contains($0)) }
-      let name = String(completion.text.before("="))
+      let name = String(completion.text.prefix(before: "="))
       if name == completion.text {
         completion.names = options.map { ($0.dashed, $0.summary) }
       } else {
@@ -63,7 +63,7 @@ extension Program {
       completion.names = commands.map { ($0.name, $0.summary) }
     }
     if case .choices(let choices) = completion.kind {
-      let items = completion.text.split(at: ",", omittingEmptySubsequences: false).dropLast().map(String.init)
+      let items = completion.text.bytewise.split(separator: ",", omittingEmptySubsequences: false).dropLast().map(String.init)
       completion.kind = .choice(Kind.Words { choices.filter { !items.contains($0) } })
       completion.move(toPrefix: items.map { "\($0)," }.joined())
     }
@@ -91,7 +91,7 @@ extension Program {
   /// The script calls `NAME complete WORD…`, which prints one candidate per line, followed by a tab and its
   /// description. A candidate that ends in `/` or `=` is incomplete, so the shell adds no space after it.
   package func completionScript(for shell: Shell) -> String {
-    let function = name.putting("_", for: "-")
+    let function = name.bytewise.replacing("-", with: "_")
     let lines =
       switch shell {
       case .bash:

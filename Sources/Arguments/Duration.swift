@@ -8,7 +8,7 @@ func seconds(in text: String) -> Int? {
   var (sum, number, next) = (0, 0, 0)
   var hasDigit = false
   for byte in text.utf8 {
-    if byte.isDigit {
+    if byte.isASCIIDigit {
       number = number * 10 + Int(byte - UInt8(ascii: "0"))
       hasDigit = true
       if number > 604_800 { return nil }

@@ -89,12 +89,12 @@ private let helpWidth = 80
 ///
 /// If there are more than 12, lists only the first three. Shell completion still offers them all.
 func shortList(_ choices: [String]) -> String {
-  listed(choices.count > 12 ? choices.prefix(3) + ["one of \(choices.count - 3) others"] : choices, "or")
+  formattedList(choices.count > 12 ? choices.prefix(3) + ["one of \(choices.count - 3) others"] : choices, "or")
 }
 
 /// Splits text into paragraphs at empty lines.
 func paragraphs(_ text: String) -> [String] {
-  text.split(at: "\n\n").map(String.init)
+  text.bytewise.split(separator: "\n\n").map(String.init)
 }
 
 private func section(_ title: String, _ rows: [(label: String, text: String)]) -> String {
@@ -113,7 +113,7 @@ private func section(_ title: String, _ rows: [(label: String, text: String)]) -
 
 private func wrapped(_ text: String, width: Int, indentation: Int = 0) -> String {
   var lines: [String] = []
-  for word in text.putting(" ", for: "\n").split(at: " ") {
+  for word in text.bytewise.replacing("\n", with: " ").bytewise.split(separator: " ") {
     if let last = lines.last, last.count + 1 + word.count <= width {
       lines[lines.count - 1] += " " + word
     } else {

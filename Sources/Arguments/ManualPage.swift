@@ -52,9 +52,9 @@ private func entry(_ label: String, _ text: String) -> [String] { [".TP", label,
 
 /// Converts text to one line of roff, with text in backticks set in bold.
 private func roff(_ text: String) -> String {
-  let parts = text.split(at: "`", omittingEmptySubsequences: false).map { escaped(String($0)) }
+  let parts = text.bytewise.split(separator: "`", omittingEmptySubsequences: false).map { escaped(String($0)) }
   let line = parts.enumerated().map { $0.offset % 2 == 1 ? "\\fB\($0.element)\\fR" : $0.element }.joined()
-  return line.begins(with: ".") ? "\\&" + line : line
+  return line.bytewise.hasPrefix(".") ? "\\&" + line : line
 }
 
 /// Escapes the characters that roff would interpret or print differently (groff_char(7)).

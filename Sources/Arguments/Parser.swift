@@ -10,7 +10,7 @@ package enum Request: Sendable, Equatable {
 /// A command with its validated arguments.
 package struct Invocation: Sendable, Equatable {
   /// The command's index in `Program.commands`.
-  package let place: Int
+  package let commandIndex: Int
   /// The operands, in order; `-` stands for standard input or output.
   package let operands: [String]
   /// The values of each option on the command line, by option name.
@@ -59,14 +59,14 @@ private struct Parser {
   mutating func parse() throws(UsageError) -> Request {
     var optionsEnded = false
     while let argument = rest.popFirst() {
-      if optionsEnded || !argument.begins(with: "-") || argument == "-" {
-        try takeWord(argument)
+      if optionsEnded || !argument.bytewise.hasPrefix("-") || argument == "-" {
+        try consumeWord(argument)
       } else if argument == "--" {
         optionsEnded = true
-      } else if argument.begins(with: "--") {
-        try takeLong(argument)
+      } else if argument.bytewise.hasPrefix("--") {
+        try consumeLongOption(argument)
       } else {
-        try takeShort(argument)
+        try consumeShortOptions(argument)
       }
       if values[Option.help.name] != nil { return .help(command) }
       if values[Option.version.name] != nil { return .version }
@@ -77,12 +77,12 @@ private struct Parser {
     try checkOperands(of: command)
     for rule in command.rules { try check(rule) }
     if command.name == "help" { return .help(operands.first.flatMap(program.command(named:))) }
-    return .run(Invocation(place: place, operands: operands, values: values))
+    return .run(Invocation(commandIndex: place, operands: operands, values: values))
   }
 
   private func error(_ problem: UsageError.Problem) -> UsageError { UsageError(problem, in: command) }
 
-  private mutating func takeWord(_ word: String) throws(UsageError) {
+  private mutating func consumeWord(_ word: String) throws(UsageError) {
     if command != nil {
       operands.append(word)
     } else if let found = program.command(named: word) {
@@ -92,30 +92,30 @@ private struct Parser {
     }
   }
 
-  private mutating func takeLong(_ argument: String) throws(UsageError) {
-    let parts = argument.split(at: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
+  private mutating func consumeLongOption(_ argument: String) throws(UsageError) {
+    let parts = argument.bytewise.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
     guard let option = program.options(of: command).first(where: { $0.dashed == parts[0] }) else {
       throw error(.unknownOption(parts[0], argument: parts[0]))
     }
-    try take(option, attached: parts.count > 1 ? parts[1] : nil)
+    try consume(option, attached: parts.count > 1 ? parts[1] : nil)
   }
 
-  private mutating func takeShort(_ argument: String) throws(UsageError) {
+  private mutating func consumeShortOptions(_ argument: String) throws(UsageError) {
     var letters = argument.dropFirst()
     while let letter = letters.popFirst() {
       guard let option = program.options(of: command).first(where: { $0.short == letter }) else {
         throw error(.unknownOption("-\(letter)", argument: argument))
       }
       let value = option.value == nil || letters.isEmpty ? nil : String(letters)
-      try take(option, attached: value)
+      try consume(option, attached: value)
       if value != nil { return }
     }
   }
 
-  private mutating func take(_ option: Option, attached: String?) throws(UsageError) {
+  private mutating func consume(_ option: Option, attached: String?) throws(UsageError) {
     var text = attached
     if let value = option.value {
-      if text == nil, let next = rest.first, next == "-" || !next.begins(with: "-") {
+      if text == nil, let next = rest.first, next == "-" || !next.bytewise.hasPrefix("-") {
         text = rest.removeFirst()
       }
       // Treat an empty value as missing: it almost always comes from an unset variable in a script.

@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 import Text
 
 /// An invalid command line, which `Program.diagnostic(for:)` turns into a message.
@@ -68,7 +68,7 @@ extension Program {
       case .missingValue(let option):
         (
           "option `\(option.dashed)` requires a value",
-          "write `\(option.usage)`, or `\(option.usage.putting("=", for: " "))` if the value starts with a dash"
+          "write `\(option.usage)`, or `\(option.usage.bytewise.replacing(" ", with: "="))` if the value starts with a dash"
         )
       case .unexpectedValue(let option):
         ("option `\(option.dashed)` doesn't accept a value", nil)
@@ -99,7 +99,7 @@ extension Program {
 
   /// Suggests the closest name, or the only name that starts with `word`.
   private func suggestion(for word: String, among names: [String], prefix: String = "") -> String? {
-    let longer = names.filter { !word.isEmpty && $0.begins(with: word) }
+    let longer = names.filter { !word.isEmpty && $0.bytewise.hasPrefix(word) }
     let meant = nearest(to: word, in: names) ?? (longer.count == 1 ? longer.first : nil)
     return meant.map { "did you mean `\(prefix)\($0)`?" }
   }

@@ -1,7 +1,7 @@
 import Catalog
 import Cluster
 import Compose
-import Findings
+import Diagnostics
 import Services
 import Text
 
@@ -51,7 +51,7 @@ struct BootScript {
     var name: String { file.name }
 
     /// The file's text without its `#!/bin/bash` line.
-    var text: Substring { file.text.rest(after: BootScript.shebang) ?? file.text[...] }
+    var text: Substring { file.text.removingPrefix(BootScript.shebang) ?? file.text[...] }
   }
 
   private static let shebang = "#!/bin/bash\n"
@@ -76,7 +76,7 @@ struct BootScript {
     .step(.hosts) { !$1.namedPeers(of: $0.node).isEmpty },
     .step(.claim) { $1.claimsVolumes },
     .functions(.volumeIdentity) { $1.hasVolumeIdentity },
-    .step(.earlierVolume) { $1.givenID != nil },
+    .step(.earlierVolume) { $1.explicitClusterID != nil },
     .step(.disk, .main),
     .functions(.format) { $1.data.format == .never },
     .step(.mount, .main),
@@ -89,14 +89,14 @@ struct BootScript {
     .functions(.renewal) { $1.isSecured },
     .functions(.caParameter) { $1.security?.parameter != nil },
     .functions(.caFile) { $1.security?.file != nil },
-    .functions(.caOwn) { $1.isSecured && !$1.sharesAuthority },
+    .functions(.caOwn) { $1.isSecured && !$1.sharesCA },
     .functions(.scramLogins) { $1.isSecured && $1.security?.mechanism != .plain },
     .functions(.plainLogins) { $1.security?.mechanism == .plain },
     .functions(.zookeeperLogins) { $1.isSecured && $1.hasZooKeeper },
     .step(.metricsAgent) { $1.hasMetrics && !$1.release.hasMetricsAgent },
     // Register the DNS record before the broker starts, because other nodes look up the broker's host name as soon as it joins.
     .step(.route53) { $1.hostedZone != nil },
-    .functions(.leave) { $1.madeZone != nil },
+    .functions(.leave) { $1.managedZone != nil },
     .step(.start, .main),
     .step(.verify),
     .functions(.kafka),
@@ -161,7 +161,7 @@ struct BootScript {
   /// A step's description is the comment at the top of its shell file.
   static func descriptions(of nodes: [RenderedNode], in cluster: Cluster) -> [(step: String, text: String)] {
     parts(of: nodes, in: cluster).filter(\.isStep).map { part in
-      let lines = part.text.split(at: "\n").prefix { $0.begins(with: "# ") }
+      let lines = part.text.bytewise.split(separator: "\n").prefix { $0.bytewise.hasPrefix("# ") }
       return (part.name, lines.map { $0.dropFirst(2) }.joined(separator: " "))
     }
   }
@@ -200,15 +200,15 @@ struct BootScript {
   ///
   /// Only secured clusters have code whose indentation matters (Python), and their user-data is too large for that form.
   var packedSupport: [UInt8] {
-    let lines = support.split(at: "\n").map { $0.utf8.drop { $0 == UInt8(ascii: " ") } }
+    let lines = support.bytewise.split(separator: "\n").map { $0.utf8.drop { $0 == UInt8(ascii: " ") } }
     return gzip(lines.flatMap { Array($0) + [UInt8(ascii: "\n")] })
   }
 
   /// Removes each line `if is_defined NAME; then …; fi` whose function NAME none of `parts` defines.
   private static func withoutUnusedCalls(_ source: String, among parts: [Part]) -> String {
-    source.split(at: "\n", omittingEmptySubsequences: false).filter { line in
-      guard let call = line.rest(after: "  if is_defined "), call.ends(with: "; fi") else { return true }
-      return parts.contains { $0.text.includes("\(call.before(";"))() {") }
+    source.bytewise.split(separator: "\n", omittingEmptySubsequences: false).filter { line in
+      guard let call = line.removingPrefix("  if is_defined "), call.bytewise.hasSuffix("; fi") else { return true }
+      return parts.contains { $0.text.bytewise.contains("\(call.prefix(before: ";"))() {") }
     }.joined(separator: "\n")
   }
 

@@ -39,7 +39,7 @@ package func gzip(_ bytes: [UInt8]) -> [UInt8] {
 /// The base64 encoding of such a result has no `=` padding, so several encoded results can be concatenated. The extra
 /// bytes are a comment in the gzip header: an empty comment adds one byte, and a single space adds two (RFC 1952,
 /// section 2.3).
-package func gzipInThrees(_ bytes: [UInt8]) -> [UInt8] {
+package func gzipAlignedForBase64(_ bytes: [UInt8]) -> [UInt8] {
   var member = gzip(bytes)
   let missing = (3 - member.count % 3) % 3
   if missing == 0 { return member }

@@ -25,8 +25,8 @@ package struct NodeBundle: Sendable {
     var paths: Set<String> = []
     // Overwrite each file in place instead of replacing it, because a running container may have the file mounted.
     let commands = files.filter { paths.insert($0.path).inserted }.map { file in
-      let path = file.path.shellWord
-      return "  mkdir -p \"$(dirname \(path))\"\n  printf %s \(file.content.shellWord) > \(path)\n"
+      let path = file.path.shellQuoted
+      return "  mkdir -p \"$(dirname \(path))\"\n  printf %s \(file.content.shellQuoted) > \(path)\n"
     }
     text = """
       #!/bin/bash

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import Catalog
 package import Cluster
@@ -30,7 +30,7 @@ package enum NodeEnvironment {
   }
 
   private static func text(_ variables: [(name: String, value: String)]) -> String {
-    variables.map { "\($0.name)=\($0.value.shellWord)\n" }.joined()
+    variables.map { "\($0.name)=\($0.value.shellQuoted)\n" }.joined()
   }
 
   /// The variables in a node's node.env, in the order in which they are written.
@@ -43,7 +43,7 @@ package enum NodeEnvironment {
     let directory = rendered.needsCheckout ? "/opt/kafka-node/\(cluster.checkout.directory)" : "/etc/kafka-node"
     let variables: [(name: String, value: String?)] = [
       ("CLUSTER", cluster.name),
-      ("CLUSTER_ID", cluster.givenID?.value),
+      ("CLUSTER_ID", cluster.explicitClusterID?.value),
       ("BROKER_ID", String(node.id)),
       ("BOOTSTRAP", cluster.clientSettings.bootstrap),
       // Before Kafka 2.5, kafka-console-producer needs `--broker-list` instead of `--bootstrap-server` (KIP-499).
@@ -52,8 +52,8 @@ package enum NodeEnvironment {
       ("OPTIONAL_STEPS", words(steps.optional)),
       ("DEVICE", cluster.data.device),
       ("FORMAT", cluster.data.format == .never ? cluster.data.format.rawValue : nil),
-      ("VOLUME_UUID", volumeUUID([cluster.name, String(node.id)] + [cluster.givenID?.value].compactMap(\.self))),
-      ("EARLIER_UUID", cluster.givenID.map { _ in volumeUUID([cluster.name, String(node.id)]) }),
+      ("VOLUME_UUID", volumeUUID([cluster.name, String(node.id)] + [cluster.explicitClusterID?.value].compactMap(\.self))),
+      ("EARLIER_UUID", cluster.explicitClusterID.map { _ in volumeUUID([cluster.name, String(node.id)]) }),
       ("MOUNT", cluster.data.mount.value),
       ("FSTAB_OPTIONS", cluster.data.options),
       ("OWNER", "\(cluster.data.owner.uid):\(cluster.data.owner.gid)"),
@@ -77,7 +77,7 @@ package enum NodeEnvironment {
       (
         "GROUP",
         cluster.hasLifecycleHook
-          ? cluster.launches.first { $0.nodes.contains { $0.id == node.id } }?.name : nil
+          ? cluster.nodeGroups.first { $0.nodes.contains { $0.id == node.id } }?.name : nil
       ),
       ("NAMESPACE", cluster.alarmReceiver.map { _ in cluster.stackName }),
       ("HOSTS", hosts.isEmpty ? nil : hosts.joined(separator: "\n")),
@@ -111,7 +111,7 @@ package enum NodeEnvironment {
       ("CERTIFICATES", words(cluster.certificates(on: node))),
       (
         "KEY_STORE_OPTIONS",
-        cluster.release.readsAES && cluster.certified(on: node).allSatisfy(\.readsAES)
+        cluster.release.readsAES && cluster.servicesWithCertificates(on: node).allSatisfy(\.readsAES)
           ? "-keypbe AES-256-CBC -certpbe AES-256-CBC -macalg sha256"
           : "-keypbe PBE-SHA1-3DES -certpbe PBE-SHA1-3DES -macalg sha1"
       ),

@@ -13,7 +13,7 @@ struct NodeFile {
   var isBundled = false
 
   /// The file as an entry in cloud-init's `write_files`, with the default mode of 0644.
-  var item: Node { ["path": .string(path), "content": .literal(content)] }
+  var item: YAMLNode { ["path": .string(path), "content": .literal(content)] }
 
   /// The files that differ between launch templates.
   ///

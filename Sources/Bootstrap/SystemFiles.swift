@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Text
 import YAML
 
@@ -10,7 +10,7 @@ enum SystemFiles {
 
   static func all(of cluster: Cluster) -> [NodeFile] {
     var files = [
-      NodeFile(path: "\(units)/kafka-node.service", content: service(deletesRecord: cluster.madeZone != nil)),
+      NodeFile(path: "\(units)/kafka-node.service", content: service(deletesRecord: cluster.managedZone != nil)),
       NodeFile(path: "\(units)/kafka-node-boot.service", content: bootService),
       NodeFile(path: "\(units)/docker.service.d/kafka-node.conf", content: dockerDropIn(of: cluster)),
       NodeFile(path: "/etc/docker/daemon.json", content: dockerSettings(of: cluster)),
@@ -41,13 +41,13 @@ enum SystemFiles {
   /// Returns the profile's `write_files`, plus a copy of each kafka-node.service drop-in for kafka-node-boot.service.
   ///
   /// Such drop-ins typically set a proxy, which the boot steps need too.
-  static func withBootDropIns(_ files: [Node]) -> [Node] {
-    files.flatMap { file -> [Node] in
+  static func withBootDropIns(_ files: [YAMLNode]) -> [YAMLNode] {
+    files.flatMap { file -> [YAMLNode] in
       guard var copy = file.mapping, let path = copy["path"]?.scalar?.text,
-        path.includes("system/kafka-node.service.d/")
+        path.bytewise.contains("system/kafka-node.service.d/")
       else { return [file] }
-      copy["path"] = .string(path.putting("kafka-node-boot.service.d/", for: "kafka-node.service.d/"))
-      return [file, Node(.mapping(copy))]
+      copy["path"] = .string(path.bytewise.replacing("kafka-node.service.d/", with: "kafka-node-boot.service.d/"))
+      return [file, YAMLNode(.mapping(copy))]
     }
   }
 
@@ -112,7 +112,7 @@ enum SystemFiles {
   /// `live-restore` keeps the broker running during a Docker update, and the `local` driver rotates logs.
   private static func dockerSettings(of cluster: Cluster) -> String {
     let networks = cluster.network.containers
-    let pool = #"{"base": "\#(networks.others)", "size": \#(networks.length(of: cluster.networkCount))}"#
+    let pool = #"{"base": "\#(networks.composePool)", "size": \#(networks.length(of: cluster.networkCount))}"#
     let daemon = #"{"live-restore": true, "log-driver": "local", "bip": "\#(networks.bridge)""#
     return #"\#(daemon), "default-address-pools": [\#(pool)]}"# + "\n"
   }

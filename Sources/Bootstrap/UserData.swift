@@ -17,10 +17,10 @@ package struct UserData: Sendable {
   private let tree: Mapping
 
   /// Whether the user-data fits EC2's size limit.
-  package var fits: Bool { (gzip ?? document).count <= Self.limit }
+  package var isWithinSizeLimit: Bool { (gzip ?? document).count <= Self.limit }
 
   /// The size in bytes of each embedded file, and of each other top-level section of the user-data.
-  package var parts: [(name: String, size: Int)] {
+  package var sizesByPart: [(name: String, size: Int)] {
     (tree["write_files"]?.sequence ?? []).map { ($0.mapping?["path"]?.scalar?.text ?? "", $0.yamlBytes.count) }
       + tree.entries.dropFirst().map { ($0.key, $0.value.yamlBytes.count) }
   }
@@ -35,7 +35,7 @@ package struct UserData: Sendable {
   /// libyaml can't write comments, so the header comments are prepended to its output.
   fileprivate init(header: [String], tree: Mapping, isCompressed: Bool) {
     let comments = header + (isCompressed ? ["Too large for EC2 as text: paste user-data.gz.base64 instead."] : [])
-    document = Array("#cloud-config\n\(comments.map { "# \($0)\n" }.joined())".utf8) + Node(.mapping(tree)).yamlBytes
+    document = Array("#cloud-config\n\(comments.map { "# \($0)\n" }.joined())".utf8) + YAMLNode(.mapping(tree)).yamlBytes
     gzip = isCompressed ? Bootstrap.gzip(document) : nil
     self.tree = tree
   }
@@ -52,7 +52,7 @@ package struct UserDataBuilder: Sendable {
   private let script: BootScript
   private let isCompressed: Bool
   /// The files that are the same on all nodes.
-  private let commonFiles: [Node]
+  private let commonFiles: [YAMLNode]
 
   /// The source of support.sh, including its comments.
   package var supportSource: String { script.source }
@@ -71,10 +71,10 @@ package struct UserDataBuilder: Sendable {
       return NodeBundle(functions: script.bundled, files: files.filter(\.isBundled), below: cluster.bundlePath ?? "")
     }
     // cloud-init's schema requires the permissions as a string.
-    let main: Node = ["path": "/usr/sbin/kafka-node", "permissions": .string("0755"), "content": .literal(script.main)]
+    let main: YAMLNode = ["path": "/usr/sbin/kafka-node", "permissions": .string("0755"), "content": .literal(script.main)]
     let file = NodeFile(path: "/etc/kafka-node/\(Self.supportName)", content: script.support)
     // If the whole document is gzipped, embed support.sh as plain text. Text compresses better than base64.
-    let support: Node =
+    let support: YAMLNode =
       isCompressed
       ? file.item
       : ["path": .string(file.path), "encoding": "gz+b64", "content": .string(base64(script.packedSupport))]
@@ -84,15 +84,15 @@ package struct UserDataBuilder: Sendable {
 
   /// The user-data of a launch template, which may be too large for EC2.
   ///
-  /// `mark` is the hash by which `cluster.sh` recognises instances of this launch template.
-  package func userData(of launch: Launch, _ nodes: [RenderedNode], mark: String) -> UserData {
+  /// `launchHash` is the hash by which `cluster.sh` recognises instances of this launch template.
+  package func userData(of launch: NodeGroup, _ nodes: [RenderedNode], launchHash: String) -> UserData {
     let files = NodeFile.all(of: nodes, in: cluster).compactMap(item) + commonFiles
-    return UserData(header: header(of: launch, mark: mark), tree: tree(files), isCompressed: isCompressed)
+    return UserData(header: header(of: launch, launchHash: launchHash), tree: tree(files), isCompressed: isCompressed)
   }
 
-  private func item(_ file: NodeFile) -> Node? {
+  private func item(_ file: NodeFile) -> YAMLNode? {
     if let bundle, file.path == NodeFile.settingsPath {
-      return NodeFile(path: file.path, content: "BUNDLE=\(bundle.name.shellWord)\n\(file.content)").item
+      return NodeFile(path: file.path, content: "BUNDLE=\(bundle.name.shellQuoted)\n\(file.content)").item
     }
     guard file.isBundled else { return file.item }
     // The monitoring files are downloaded after the containers have started, so write a placeholder for each file.
@@ -101,13 +101,13 @@ package struct UserDataBuilder: Sendable {
   }
 
   /// The whole cloud-config document: the generated files and commands, followed by the profile's `cloud_config`.
-  private func tree(_ files: [Node]) -> Mapping {
+  private func tree(_ files: [YAMLNode]) -> Mapping {
     let config = cluster.cloudConfig
     let commands = config["runcmd"]?.sequence ?? []
     let start = SystemFiles.commands(of: cluster) + (commands.isEmpty ? [] : [SystemFiles.waitForBroker])
     var tree: Mapping = [
-      "write_files": Node(.sequence(files + SystemFiles.withBootDropIns(config["write_files"]?.sequence ?? []))),
-      "runcmd": Node(.sequence(start.map(Node.string) + commands)),
+      "write_files": YAMLNode(.sequence(files + SystemFiles.withBootDropIns(config["write_files"]?.sequence ?? []))),
+      "runcmd": YAMLNode(.sequence(start.map(YAMLNode.string) + commands)),
     ]
     tree.entries += config.entries.filter { tree[$0.key] == nil }
     return tree
@@ -116,7 +116,7 @@ package struct UserDataBuilder: Sendable {
   /// The comments at the top of the user-data.
   ///
   /// `cluster.sh` reads the first comment.
-  private func header(of launch: Launch, mark: String) -> [String] {
+  private func header(of launch: NodeGroup, launchHash: String) -> [String] {
     let broker =
       cluster.hasVolumeIdentity
       ? "any of the \(launch.nodes.count) brokers of \(cluster.name); a tag on its data volume sets the broker id"
@@ -124,7 +124,7 @@ package struct UserDataBuilder: Sendable {
     let id = cluster.hasVolumeIdentity ? "ID" : String(launch.nodes[0].id)
     let tags = Tag.identity(of: cluster).map { "\($0.key)=\($0.value)" } + ["\(Tag.brokerKey)=\(id)"]
     return [
-      "kafka-cloud-init: \(broker), launch \(mark)",
+      "kafka-cloud-init: \(broker), launch \(launchHash)",
       "Troubleshooting: sudo kafka-node status",
       cluster.claimsVolumes
         ? "Requires an existing data volume with the tags \(tags.joined(separator: " "))"
@@ -133,7 +133,7 @@ package struct UserDataBuilder: Sendable {
         ? launch.instanceProfile.map { "Requires the IAM role of instance profile \($0)." } : nil,
       cluster.hostedZone.map { "Requires the Route 53 hosted zone \($0)." },
       bundle.map { _ in
-        "Requires the bundle in Parameter Store\(cluster.isMadeByHand ? ": ./cluster.sh upload-bundle" : ".")"
+        "Requires the bundle in Parameter Store\(cluster.usesAWSCLI ? ": ./cluster.sh upload-bundle" : ".")"
       },
     ].compactMap(\.self)
   }

@@ -14,7 +14,7 @@ extension BrokerProperty {
     }
     guard let client = clientSettings.first(where: { $0.names.contains(name) })?.client else { return nil }
     return "this is a \(client) setting; set it in your application, or in the `environment` of a service, such as "
-      + "`CONNECT_\(client.uppercased())_\(name.uppercased().putting("_", for: "."))` for `connect`"
+      + "`CONNECT_\(client.uppercased())_\(name.uppercased().bytewise.replacing(".", with: "_"))` for `connect`"
   }
 
   /// Source: the Kafka documentation, "Producer Configs" and "Consumer Configs".

@@ -8,7 +8,7 @@ extension BrokerProperty {
   ]
 
   /// Describes the type that Kafka expects, or returns nil if `value` has that type.
-  package func typeWanted(insteadOf value: String) -> String? {
+  package func expectedType(for value: String) -> String? {
     let isOfType =
       switch type {
       case "boolean": value == "true" || value == "false"
@@ -26,7 +26,7 @@ extension BrokerProperty {
   /// Describes the allowed values, or returns nil if Kafka accepts `value`.
   ///
   /// The type of `value` must already be valid.
-  package func valueWanted(insteadOf value: String) -> String? {
+  package func expectedValues(for value: String) -> String? {
     // Kafka accepts a smaller index, but then fails every write, because an entry of the time index has 12 bytes.
     if ["segment.index.bytes", "log.index.size.max.bytes"].contains(name), let size = Int(value), size < 12 {
       return "at least 12"
@@ -37,14 +37,14 @@ extension BrokerProperty {
     case .ranges(let ranges):
       let number = Double(value) ?? 0
       let isTaken = ranges.contains { range in
-        (range.least.flatMap { Double($0) } ?? -.infinity) <= number
-          && number <= (range.most.flatMap { Double($0) } ?? .infinity)
+        (range.minimum.flatMap { Double($0) } ?? -.infinity) <= number
+          && number <= (range.maximum.flatMap { Double($0) } ?? .infinity)
       }
       return isTaken ? nil : ranges.map(\.text).joined(separator: " or ")
     case .choice(let words):
       // Kafka splits a list at commas and ignores the spaces around them (ConfigDef.parseType).
       let isList = type == "list"
-      let chosen = isList ? value.split(at: ",").map { $0.putting("", for: " ") } : [value]
+      let chosen = isList ? value.bytewise.split(separator: ",").map { $0.bytewise.replacing(" ", with: "") } : [value]
       if chosen.allSatisfy(words.contains) { return nil }
       return (isList ? "a list of " : "") + words.map { "`\($0)`" }.joined(separator: isList ? ", " : " or ")
     }
@@ -56,7 +56,7 @@ extension BrokerProperty.Values.Range {
   ///
   /// If the range has no minimum, only its maximum is shown. Such a range represents a special value that means "unlimited".
   fileprivate var text: String {
-    switch (least, most) {
+    switch (minimum, maximum) {
     case (let least?, let most?): least == most ? least : "\(least) to \(most)"
     case (let least?, nil): "at least \(least)"
     case (nil, let most): most ?? "any number"

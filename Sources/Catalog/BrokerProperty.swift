@@ -14,13 +14,13 @@ package struct BrokerProperty: Sendable {
     /// An inclusive numeric range.
     package struct Range: Sendable, Equatable {
       /// The minimum, or nil if there is none.
-      package let least: String?
+      package let minimum: String?
       /// The maximum, or nil if there is none.
-      package let most: String?
+      package let maximum: String?
 
       package init(least: String?, most: String?) {
-        self.least = least
-        self.most = most
+        self.minimum = least
+        self.maximum = most
       }
     }
   }
@@ -43,8 +43,8 @@ package struct KafkaVersion: Sendable, Comparable, CustomStringConvertible {
   /// Parses a version such as `2.3` or `2.3.1`.
   package init?(_ text: some StringProtocol) {
     let text = String(text)
-    let first = text.before(".")
-    guard let major = Int(first), let minor = text.rest(after: "\(first).").flatMap({ Int($0.before(".")) })
+    let first = text.prefix(before: ".")
+    guard let major = Int(first), let minor = text.removingPrefix("\(first).").flatMap({ Int($0.prefix(before: ".")) })
     else { return nil }
     self.major = major
     self.minor = minor
@@ -74,7 +74,7 @@ package struct KafkaVersion: Sendable, Comparable, CustomStringConvertible {
 
 extension BrokerProperty {
   /// The broker properties of one Kafka version.
-  package struct Known: Sendable {
+  package struct VersionCatalog: Sendable {
     private let version: KafkaVersion
 
     package init(to version: KafkaVersion) { self.version = version }
@@ -97,9 +97,9 @@ extension BrokerProperty {
   ///
   /// Only the matching lines are parsed, because parsing the whole table takes longer than reading a profile.
   package static func definitions(of name: String) -> [BrokerProperty] {
-    table.split(at: "\n\(name) ", omittingEmptySubsequences: false).dropFirst()
-      .compactMap { BrokerProperty(line: "\(name) \($0.before("\n"))") }
-      .filter { $0.name.isSame(as: name) }
+    table.bytewise.split(separator: "\n\(name) ", omittingEmptySubsequences: false).dropFirst()
+      .compactMap { BrokerProperty(line: "\(name) \($0.prefix(before: "\n"))") }
+      .filter { $0.name.bytewise.elementsEqual(name) }
   }
 
   /// Whether this definition applies to the given Kafka version.
@@ -109,7 +109,7 @@ extension BrokerProperty {
 
   /// All definitions: first those from KafkaConfig, sorted by name and version, then those from other broker
   /// components.
-  package static let all: [BrokerProperty] = table.split(at: "\n").compactMap(BrokerProperty.init)
+  package static let all: [BrokerProperty] = table.bytewise.split(separator: "\n").compactMap(BrokerProperty.init)
 
   private static let table = "\n\(Table.brokerProperties)\(definedElsewhere)\n"
 
@@ -133,7 +133,7 @@ extension BrokerProperty {
 
   /// Whether the property has a prefix, such as `config.providers.`, that Kafka passes to a plugin or other component.
   package static func hasPluginPrefix(_ name: String, byKafka version: KafkaVersion) -> Bool {
-    prefixes.contains { $0.isKnown(to: version) && name.begins(with: $0.name) && name != $0.name }
+    prefixes.contains { $0.isKnown(to: version) && name.bytewise.hasPrefix($0.name) && name != $0.name }
   }
 
   /// Property prefixes that Kafka passes to other components.
@@ -148,13 +148,13 @@ extension BrokerProperty {
     metrics.context. string 2.6-
     rlmm.config. string 3.6-
     rsm.config. string 3.6-
-    """.split(at: "\n").compactMap(BrokerProperty.init)
+    """.bytewise.split(separator: "\n").compactMap(BrokerProperty.init)
 
   /// Parses a table row: name, type, versions and allowed values.
   init?(line: Substring) {
-    let words = line.split(at: " ")
+    let words = line.bytewise.split(separator: " ")
     guard words.count >= 3 else { return nil }
-    let versions = words[2].split(at: "-")
+    let versions = words[2].bytewise.split(separator: "-")
     guard let first = versions.first.flatMap({ KafkaVersion($0) }) else { return nil }
     name = String(words[0])
     type = String(words[1])
@@ -164,12 +164,12 @@ extension BrokerProperty {
       values = .any
       return
     }
-    let choices = words[3].split(at: "|")
+    let choices = words[3].bytewise.split(separator: "|")
     values =
-      words[3].includes("...")
+      words[3].bytewise.contains("...")
       ? .ranges(
         choices.map { range in
-          let ends = range.split(at: "...", omittingEmptySubsequences: false).map { $0.isEmpty ? nil : String($0) }
+          let ends = range.bytewise.split(separator: "...", omittingEmptySubsequences: false).map { $0.isEmpty ? nil : String($0) }
           return Values.Range(least: ends[0], most: ends[ends.count - 1])
         }
       ) : .choice(choices.map(String.init))

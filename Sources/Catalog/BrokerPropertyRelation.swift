@@ -8,13 +8,13 @@ package struct BrokerPropertyRelation: Sendable {
   package struct Side: Sendable {
     package let name: String
     /// The default value.
-    package let standard: Int
+    package let defaultValue: Int
   }
 
   /// The property that must not be greater than `large`.
-  package let small: Side
+  package let lesser: Side
   /// The property that must not be less than `small`.
-  package let large: Side
+  package let greater: Side
   /// Whether equal values are also rejected.
   package let isStrict: Bool
   /// The value of `large` that means "unlimited", such as -1; nil if there is no such value.
@@ -24,7 +24,7 @@ package struct BrokerPropertyRelation: Sendable {
 
   /// Returns the given Kafka version's constraints on any of the properties in `names`.
   package static func relations(of names: [String], inKafka version: KafkaVersion) -> [BrokerPropertyRelation] {
-    Table.brokerPropertyRelations.split(at: "\n").filter { line in names.contains { line.includes($0) } }
+    Table.brokerPropertyRelations.bytewise.split(separator: "\n").filter { line in names.contains { line.bytewise.contains($0) } }
       .compactMap { BrokerPropertyRelation($0, ofKafka: version) }
   }
 
@@ -32,14 +32,14 @@ package struct BrokerPropertyRelation: Sendable {
   ///
   /// The operator is `<` or `<=`.
   private init?(_ line: Substring, ofKafka version: KafkaVersion) {
-    let words = line.split(at: " ")
-    let versions = words[0].split(at: "-").map { KafkaVersion($0) }
+    let words = line.bytewise.split(separator: " ")
+    let versions = words[0].bytewise.split(separator: "-").map { KafkaVersion($0) }
     guard words.count > 5, let first = versions[0], first <= version,
       versions.count < 2 || version <= versions[1] ?? version
     else { return nil }
-    small = Side(name: String(words[1]), standard: Int(words[2]) ?? 0)
+    lesser = Side(name: String(words[1]), defaultValue: Int(words[2]) ?? 0)
     isStrict = words[3] == "<"
-    large = Side(name: String(words[4]), standard: Int(words[5]) ?? 0)
+    greater = Side(name: String(words[4]), defaultValue: Int(words[5]) ?? 0)
     unbounded = words.count > 7 ? Int(words[7]) : nil
   }
 }

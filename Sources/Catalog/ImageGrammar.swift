@@ -8,15 +8,15 @@ package enum ImageGrammar {
   /// Explains how to fix an image reference that is invalid or has neither a tag nor a digest.
   ///
   /// Returns nil if there is nothing to fix.
-  package static func faultOrMissingTag(in text: String) -> String? {
-    if let fault = fault(in: text) { return fault }
+  package static func errorOrMissingTag(in text: String) -> String? {
+    if let fault = syntaxError(in: text) { return fault }
     let reference = ImageReference(text)
     return reference.tag == nil && reference.digest == nil
       ? "use the form repository:tag, such as confluentinc/cp-kafka:5.3.1" : nil
   }
 
   /// Explains how to fix an invalid image reference, or returns nil if the reference is valid.
-  package static func fault(in text: String) -> String? {
+  package static func syntaxError(in text: String) -> String? {
     let bytes = Array(text.utf8)
     guard bytes.allSatisfy({ (0x21...0x7E).contains($0) }) else { return "use only ASCII characters, with no spaces" }
     let atSigns = bytes.split(separator: UInt8(ascii: "@"), omittingEmptySubsequences: false)
@@ -29,12 +29,12 @@ package enum ImageGrammar {
       tag = name[(colon + 1)...]
       name = name[..<colon]
     }
-    if let fault = fault(inName: name) { return fault }
-    if let tag, let fault = fault(inTag: tag) { return fault }
-    return atSigns.count == 2 ? fault(inDigest: atSigns[1]) : nil
+    if let fault = syntaxError(inName: name) { return fault }
+    if let tag, let fault = syntaxError(inTag: tag) { return fault }
+    return atSigns.count == 2 ? syntaxError(inDigest: atSigns[1]) : nil
   }
 
-  private static func fault(inName name: ArraySlice<UInt8>) -> String? {
+  private static func syntaxError(inName name: ArraySlice<UInt8>) -> String? {
     if name.count > 255 { return "shorten the image name to at most 255 characters, not counting the tag and digest" }
     var parts = name.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
     if parts.contains(where: \.isEmpty) {
@@ -45,12 +45,12 @@ package enum ImageGrammar {
     // invalid image name.
     if parts.count > 1,
       parts[0].contains(where: { ".:[".utf8.contains($0) }) || parts[0].elementsEqual("localhost".utf8),
-      let fault = fault(inRegistry: parts.removeFirst())
+      let fault = syntaxError(inRegistry: parts.removeFirst())
     {
       return fault
     }
     for part in parts {
-      if part.contains(where: isCapital) {
+      if part.contains(where: isUppercase) {
         return "write the name in lowercase; only the registry and the tag can contain uppercase letters"
       }
       guard isPathComponent(part) else {
@@ -64,11 +64,11 @@ package enum ImageGrammar {
     return nil
   }
 
-  private static func fault(inRegistry registry: ArraySlice<UInt8>) -> String? {
+  private static func syntaxError(inRegistry registry: ArraySlice<UInt8>) -> String? {
     var host = registry
     if registry.first == UInt8(ascii: "[") {
       guard let end = registry.firstIndex(of: UInt8(ascii: "]")),
-        registry[..<end].dropFirst().allSatisfy({ isHexadecimal($0) || isCapital($0) || $0 == UInt8(ascii: ":") }),
+        registry[..<end].dropFirst().allSatisfy({ isHexadecimal($0) || isUppercase($0) || $0 == UInt8(ascii: ":") }),
         registry[end...].count == 1 || registry[registry.index(after: end)] == UInt8(ascii: ":")
       else { return "put the registry's IPv6 address in brackets, such as [2001:db8::1]:5000" }
       host = registry[registry.index(after: end)...]
@@ -97,7 +97,7 @@ package enum ImageGrammar {
     var separator: [UInt8] = []
     var isFirst = true
     for byte in part {
-      if isLower(byte) || isDigit(byte) {
+      if isLowercase(byte) || isDigit(byte) {
         let isKnown =
           separator.isEmpty || [[46], [95], [95, 95]].contains(separator) || separator.allSatisfy { $0 == 45 }
         if !isKnown || isFirst && !separator.isEmpty { return false }
@@ -111,7 +111,7 @@ package enum ImageGrammar {
     return separator.isEmpty
   }
 
-  private static func fault(inTag tag: ArraySlice<UInt8>) -> String? {
+  private static func syntaxError(inTag tag: ArraySlice<UInt8>) -> String? {
     if tag.contains(UInt8(ascii: ":")) { return "use a single colon, followed by the tag" }
     if tag.isEmpty { return "add a tag after the colon, such as 5.3.1" }
     if tag.count > 128 { return "shorten the tag to at most 128 characters" }
@@ -123,7 +123,7 @@ package enum ImageGrammar {
   /// The digest algorithms and their lengths in hexadecimal digits (OCI image specification, "Registered Algorithms").
   private static let algorithms = [("sha256", 64), ("sha384", 96), ("sha512", 128)]
 
-  private static func fault(inDigest digest: ArraySlice<UInt8>) -> String? {
+  private static func syntaxError(inDigest digest: ArraySlice<UInt8>) -> String? {
     let parts = digest.split(separator: UInt8(ascii: ":"), maxSplits: 1, omittingEmptySubsequences: false)
     guard parts.count == 2, let algorithm = algorithms.first(where: { Array($0.0.utf8) == Array(parts[0]) }) else {
       return "write the digest as `sha256:` followed by 64 hexadecimal digits, as printed by `docker images --digests`"
@@ -136,10 +136,10 @@ package enum ImageGrammar {
     return "use only 0 to 9 and lowercase a to f in the digest"
   }
 
-  private static func isLower(_ byte: UInt8) -> Bool { byte.isLetter && !byte.isCapital }
-  private static func isCapital(_ byte: UInt8) -> Bool { byte.isCapital }
-  private static func isDigit(_ byte: UInt8) -> Bool { byte.isDigit }
-  private static func isAlphanumeric(_ byte: UInt8) -> Bool { byte.isLetter || byte.isDigit }
+  private static func isLowercase(_ byte: UInt8) -> Bool { byte.isASCIILetter && !byte.isASCIIUppercase }
+  private static func isUppercase(_ byte: UInt8) -> Bool { byte.isASCIIUppercase }
+  private static func isDigit(_ byte: UInt8) -> Bool { byte.isASCIIDigit }
+  private static func isAlphanumeric(_ byte: UInt8) -> Bool { byte.isASCIILetter || byte.isASCIIDigit }
   private static func isHexadecimal(_ byte: UInt8) -> Bool {
     isDigit(byte) || (UInt8(ascii: "a")...UInt8(ascii: "f")).contains(byte)
   }

@@ -32,20 +32,20 @@ package struct ImageReference: Sendable {
   }
 
   /// The tag split at `.`, `-` and `_`.
-  private var words: [Substring.UTF8View] {
+  private var tagComponents: [Substring.UTF8View] {
     (tag ?? "")[...].utf8.split { ".-_".utf8.contains($0) }
   }
 
-  private func says(_ word: String) -> Bool { words.contains { $0.elementsEqual(word.utf8) } }
+  private func tagContains(_ word: String) -> Bool { tagComponents.contains { $0.elementsEqual(word.utf8) } }
 
   /// Whether the reference is a floating tag, which can point to a different image at any time.
   ///
   /// Sources: Docker's "docker image tag" reference for the default `latest`. The other tags are used by
   /// github.com/hleb-albau/kafka-manager-docker, github.com/provectus/kafka-ui and github.com/kafbat/kafka-ui.
-  package var isMoving: Bool {
+  package var hasFloatingTag: Bool {
     if digest != nil { return false }
     guard let tag else { return true }
-    return versions.isEmpty && says("latest") || ["stable", "main", "master", "edge", "nightly"].contains(tag)
+    return versions.isEmpty && tagContains("latest") || ["stable", "main", "master", "edge", "nightly"].contains(tag)
   }
 
   /// The three-part version numbers in the tag, such as 8.3.0 in `prod-8.3.0-1-ubi9.amd64`.
@@ -81,7 +81,7 @@ package struct ImageReference: Sendable {
 
   /// The architecture mentioned in the tag, if any.
   package var architecture: Architecture? {
-    if says("amd64") || says("x86_64") { return .x86_64 }
-    return says("arm64") || says("aarch64") ? .aarch64 : nil
+    if tagContains("amd64") || tagContains("x86_64") { return .x86_64 }
+    return tagContains("arm64") || tagContains("aarch64") ? .aarch64 : nil
   }
 }

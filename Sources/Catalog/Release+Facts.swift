@@ -8,9 +8,9 @@ extension Release {
   /// published at the same time as 7.5.3.
   ///
   /// Source: gradle/dependencies.gradle at the tags of github.com/confluentinc/kafka.
-  package var zooKeeperVersion: String? { modes.contains(.zookeeper) ? Self.zooKeepers.at(number) : nil }
+  package var zooKeeperVersion: String? { modes.contains(.zookeeper) ? Self.zooKeeperVersions.value(at: number) : nil }
 
-  private static let zooKeepers = History(
+  private static let zooKeeperVersions = History(
     (Version(5, 3, 1), "3.4.14"),
     (Version(5, 4, 0), "3.5.6"),
     (Version(5, 5, 0), "3.5.7"),
@@ -42,7 +42,7 @@ extension Release {
   /// 8.3.0-post.
   package var checkout: Checkout {
     let (repository, directory) =
-      Self.folders.at(number) ?? ("https://github.com/confluentinc/cp-all-in-one", "cp-all-in-one-community")
+      Self.checkoutDirectories.value(at: number) ?? ("https://github.com/confluentinc/cp-all-in-one", "cp-all-in-one-community")
     return Checkout(repository: repository, ref: "\(lastKnown)-post", directory: directory)
   }
 
@@ -51,11 +51,11 @@ extension Release {
 
   /// The full hash of the commit at the head of this release's branch in Confluent's cp-all-in-one or examples repository.
   package var commit: String? {
-    "\n\(Table.commits)".split(at: "\n\(lastKnown) ", maxSplits: 1, omittingEmptySubsequences: false).dropFirst().first
-      .map { String($0.before("\n")) }
+    "\n\(Table.commits)".bytewise.split(separator: "\n\(lastKnown) ", maxSplits: 1, omittingEmptySubsequences: false).dropFirst().first
+      .map { String($0.prefix(before: "\n")) }
   }
 
-  private static let folders = History<(repository: String, directory: String)>(
+  private static let checkoutDirectories = History<(repository: String, directory: String)>(
     (Version(5, 3, 1), ("https://github.com/confluentinc/examples", "cp-all-in-one")),
     (Version(5, 4, 0), ("https://github.com/confluentinc/examples", "cp-all-in-one-community")),
     (Version(5, 5, 0), ("https://github.com/confluentinc/cp-all-in-one", "cp-all-in-one-community"))
@@ -65,7 +65,7 @@ extension Release {
   ///
   /// Sources: the Dockerfiles in github.com/confluentinc/cp-docker-images and common-docker. The UID of `appuser` is as
   /// reported in github.com/confluentinc/kafka-images issue 118.
-  package var owner: Owner { Self.owners.at(number) ?? Owner(uid: 1000, gid: 1000) }
+  package var owner: Owner { Self.owners.value(at: number) ?? Owner(uid: 1000, gid: 1000) }
 
   private static let owners = History(
     (Version(5, 3, 1), Owner(uid: 0, gid: 0)),
@@ -85,7 +85,7 @@ extension Release {
   ///
   /// Sources: github.com/confluentinc/kafka-images pull request 209 for configuring KRaft through environment
   /// variables, and Confluent's 8.3 deprecations page for the removal of ZooKeeper.
-  package var modes: [Mode] { Self.modes.at(number) ?? [.kraft] }
+  package var modes: [Mode] { Self.modes.value(at: number) ?? [.kraft] }
 
   private static let modes = History<[Mode]>(
     (Version(5, 3, 1), [.zookeeper]),
@@ -107,7 +107,7 @@ extension Release {
   ///
   /// Sources: KafkaConfig.scala and KafkaRaftClient.java at each tag of github.com/confluentinc/kafka from v7.4.0 to
   /// v8.3.1; KAFKA-18281 and KAFKA-20380.
-  package var controllerAddress: ControllerAddress { Self.controllerAddresses.at(number) ?? .voter }
+  package var controllerAddress: ControllerAddress { Self.controllerAddresses.value(at: number) ?? .voter }
 
   private static let controllerAddresses = History<ControllerAddress>(
     (Version(7, 4, 0), .voter),
@@ -186,10 +186,10 @@ extension Release {
   /// Whether a Compose service is one of `droppedServices`, rather than a custom service with the same name.
   ///
   /// `image` is nil for a service that is built from source.
-  package func drops(_ name: String, image: String?) -> Bool {
+  package func dropsService(_ name: String, image: String?) -> Bool {
     guard let image, droppedServices.contains(name) else { return false }
     let samples = ["cp-", "ksqldb-", "ksql-", "flink-kafka", "flink-sql-client-kafka"]
-    return samples.contains { ImageReference(image).name.begins(with: $0) }
+    return samples.contains { ImageReference(image).name.bytewise.hasPrefix($0) }
   }
 
   private static let droppedServices: [String] = [

@@ -2,21 +2,21 @@ import Text
 
 extension Release {
   /// The major version of Java in the release's images.
-  package var java: Int { line.java.split(at: " ").last.flatMap { Int($0) } ?? 8 }
+  package var java: Int { line.java.bytewise.split(separator: " ").last.flatMap { Int($0) } ?? 8 }
 
   /// Finds the first JVM option in `text` that would prevent this release's Java from starting.
   ///
   /// If the option has a replacement, the result includes help text that names it.
-  package func refusedJavaOption(in text: String) -> (option: String, help: String?)? {
-    let options = text.split(at: " ")
+  package func rejectedJavaOption(in text: String) -> (option: String, help: String?)? {
+    let options = text.bytewise.split(separator: " ")
     // With this flag, the JVM ignores options it doesn't recognize.
     if options.contains(where: { $0 == "-XX:+IgnoreUnrecognizedVMOptions" }) { return nil }
     for option in options {
-      let word = option.before("=").putting("", for: "-XX:+").putting("", for: "-XX:-").putting("", for: "-XX:")
+      let word = option.prefix(before: "=").bytewise.replacing("-XX:+", with: "").bytewise.replacing("-XX:-", with: "").bytewise.replacing("-XX:", with: "")
       guard
-        let refusal = Self.refusals.first(where: { refusal in
+        let refusal = Self.rejectedJavaOptions.first(where: { refusal in
           refusal.first <= java
-            && refusal.names.contains { $0.ends(with: "*") ? word.begins(with: $0.before("*")) : word.isSame(as: $0) }
+            && refusal.names.contains { $0.bytewise.hasSuffix("*") ? word.bytewise.hasPrefix($0.prefix(before: "*")) : word.bytewise.elementsEqual($0) }
         })
       else { continue }
       return (String(option), refusal.help)
@@ -31,7 +31,7 @@ extension Release {
   ///
   /// Source: `special_jvm_flags` and the flag definitions in github.com/openjdk at 11, 17, 21 and 25. Each option was
   /// tested with Java 17 and 25.
-  private static let refusals: [(first: Int, names: [String], help: String?)] = [
+  private static let rejectedJavaOptions: [(first: Int, names: [String], help: String?)] = [
     (
       11,
       [

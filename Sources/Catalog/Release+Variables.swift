@@ -7,7 +7,7 @@ extension Release {
   /// If this is false, an environment variable can't set a property whose name contains `_` or `-`. Source: the
   /// docker-utils version in each base Dockerfile in github.com/confluentinc/cp-docker-images and common-docker;
   /// support was added in v0.0.37.
-  package var readsLongUnderscores: Bool { Self.longUnderscores.at(number) ?? true }
+  package var readsLongUnderscores: Bool { Self.longUnderscores.value(at: number) ?? true }
 
   private static let longUnderscores = History(
     (Version(5, 3, 1), false),
@@ -33,7 +33,7 @@ extension Release {
   /// Sources: env_to_props in dub.py in github.com/confluentinc/confluent-docker-utils; ConvertKey in ub.go.
   package func property(ofVariable name: String) -> String {
     let name = name.lowercased()
-    if !readsLongUnderscores { return name.putting(".", for: "_") }
+    if !readsLongUnderscores { return name.bytewise.replacing("_", with: ".") }
     let underscore = UInt8(ascii: "_")
     let bytes = Array(name.utf8)
     var property: [UInt8] = []
@@ -76,13 +76,13 @@ extension Release {
       }
     }
     let text = String(decoding: variable, as: UTF8.self)
-    return property(ofVariable: text).isSame(as: name) ? "KAFKA_" + text : nil
+    return property(ofVariable: text).bytewise.elementsEqual(name) ? "KAFKA_" + text : nil
   }
 
   /// Variables that other vendors' Kafka images use, but that make Confluent's broker image exit at startup.
   ///
   /// Source: `configure` in github.com/confluentinc/cp-docker-images and kafka-images.
-  package var refusedBrokerVariables: Set<String> {
+  package var rejectedBrokerVariables: Set<String> {
     ["KAFKA_ADVERTISED_HOST", "KAFKA_ADVERTISED_PORT", "KAFKA_HOST", "KAFKA_PORT"]
   }
 }

@@ -59,7 +59,7 @@ package struct Release: Sendable {
   package var isKnown: Bool { line.patches.contains(number.patch) }
   /// The end of Confluent's longest support period, as YYYY-MM-DD or YYYY-MM.
   package var endOfSupport: String { line.endOfSupport }
-  package var knownFaults: [KnownFault] { KnownFault.of(number) }
+  package var knownIssues: [KnownIssue] { KnownIssue.of(number) }
   /// The oldest librdkafka that can authenticate with SCRAM, or nil if all versions can.
   ///
   /// Older versions send the client nonce twice (confluentinc/librdkafka#4895). Kafka 4 rejects that as invalid credentials.
@@ -84,7 +84,7 @@ extension Release {
   ///
   /// A patch release that is newer than the catalog is also accepted, if its release line is known.
   package static func named(_ version: String) -> Release? {
-    let numbers = version.split(at: ".").compactMap { Int($0) }
+    let numbers = version.bytewise.split(separator: ".").compactMap { Int($0) }
     guard numbers.count == 3, Version(numbers[0], numbers[1], numbers[2]).text == version else { return nil }
     let line = ReleaseLine.all.first { $0.major == numbers[0] && $0.minor == numbers[1] }
     return line.flatMap { $0.patches.lowerBound <= numbers[2] ? Release($0, patch: numbers[2]) : nil }

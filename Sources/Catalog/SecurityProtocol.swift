@@ -10,10 +10,10 @@ package enum SecurityProtocol: String, Sendable, CaseIterable {
   case saslSSL = "SASL_SSL"
 
   /// Whether the protocol uses TLS, and so needs key stores.
-  package var hasKeys: Bool { self == .ssl || self == .saslSSL }
+  package var usesTLS: Bool { self == .ssl || self == .saslSSL }
 
   /// Whether the protocol uses SASL, and so needs users.
-  package var hasUsers: Bool { self == .saslPlaintext || self == .saslSSL }
+  package var usesSASL: Bool { self == .saslPlaintext || self == .saslSSL }
 }
 
 /// The connections that still use plaintext while a running cluster is being secured.

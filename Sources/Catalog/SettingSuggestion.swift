@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 import Text
 
 /// Suggests the broker property or topic setting that an unknown name was meant to be.
@@ -9,7 +9,7 @@ package struct SettingSuggestion {
   /// The words of the unknown name, in lowercase.
   private let words: [String]
   private let value: String
-  private let mark: SourceMark?
+  private let location: SourceRange?
   /// The text before the suggested name, such as a listener prefix.
   private let prefix: String
 
@@ -20,10 +20,10 @@ package struct SettingSuggestion {
     "time": .time, "period": .time, "duration": .time, "months": .time, "years": .time, "size": .size,
   ]
 
-  package init(for name: String, value: String, at mark: SourceMark?, prefix: String = "") {
+  package init(for name: String, value: String, at location: SourceRange?, prefix: String = "") {
     words = Self.words(of: name)
     self.value = value
-    self.mark = mark
+    self.location = location
     self.prefix = prefix
   }
 
@@ -31,14 +31,14 @@ package struct SettingSuggestion {
   private static func words(of name: String) -> [String] {
     var bytes: [UInt8] = []
     for byte in name.utf8 {
-      if byte.isCapital, let last = bytes.last, last.isLetter, !last.isCapital { bytes.append(UInt8(ascii: ".")) }
+      if byte.isASCIIUppercase, let last = bytes.last, last.isASCIILetter, !last.isASCIIUppercase { bytes.append(UInt8(ascii: ".")) }
       bytes.append(byte)
     }
     return bytes.split { "._-".utf8.contains($0) }.map { String(decoding: $0, as: UTF8.self).lowercased() }
   }
 
   /// Help text that names one of the known settings, or nil if none is safe to suggest.
-  package func help(among known: [BrokerProperty], using diagnostics: inout Diagnostics) -> String? {
+  package func help(among known: [BrokerProperty], using diagnostics: inout DiagnosticCollector) -> String? {
     guard let last = words.last else { return nil }
     let unit = SettingUnit.of(words.joined(separator: "."))
     if let dimension = unit?.dimension ?? Self.dimensions[last] {
@@ -65,16 +65,16 @@ package struct SettingSuggestion {
       return "use `\(prefix)\(setting.name): \(number)`, which is the same value in \(described(setting))"
     }
     let choices = settings.map { "`\(prefix)\($0.name)` (in \(described($0)))" }
-    return "convert the value, and use \(listed(choices, "or"))"
+    return "convert the value, and use \(formattedList(choices, "or"))"
   }
 
   /// The nearest name, if it differs from `written` only by misspelled or omitted words.
-  private func correction(of written: [String], among names: [String], using diagnostics: inout Diagnostics) -> String?
+  private func correction(of written: [String], among names: [String], using diagnostics: inout DiagnosticCollector) -> String?
   {
-    guard let name = diagnostics.nearest(to: written.joined(separator: "."), in: names, at: mark) else { return nil }
+    guard let name = diagnostics.nearest(to: written.joined(separator: "."), in: names, at: location) else { return nil }
     let meant = Self.words(of: name)
     func has(_ word: String, _ words: [String]) -> Bool {
-      words.joined().includes(word) || nearest(to: word, in: words) != nil
+      words.joined().bytewise.contains(word) || nearest(to: word, in: words) != nil
     }
     let keepsMeaning =
       written.allSatisfy { has($0, meant) } && meant.filter(Self.qualifiers.contains).allSatisfy { has($0, written) }
@@ -82,7 +82,7 @@ package struct SettingSuggestion {
   }
 
   /// Like `help(among:using:)` for topic settings, but also recognizes the broker property that provides a default.
-  package func help(forTopicAmong known: [BrokerProperty], using diagnostics: inout Diagnostics) -> String? {
+  package func help(forTopicAmong known: [BrokerProperty], using diagnostics: inout DiagnosticCollector) -> String? {
     let name = words.joined(separator: ".")
     let override = TopicSetting.overriding(name)
     guard let setting = known.last(where: { $0.name == override }) else {
@@ -96,5 +96,5 @@ package struct SettingSuggestion {
 
 extension BrokerProperty {
   /// The name without its last part.
-  fileprivate var stem: String { name.split(at: ".").dropLast().joined(separator: ".") }
+  fileprivate var stem: String { name.bytewise.split(separator: ".").dropLast().joined(separator: ".") }
 }

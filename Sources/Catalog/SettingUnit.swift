@@ -42,8 +42,8 @@ package struct SettingUnit: Sendable, Equatable {
 
   /// The unit of a setting, or nil if the setting is not a time or a size.
   package static func of(_ setting: String) -> Self? {
-    if setting.ends(with: ".per.second") { return nil }
-    return setting.split(at: ".").last.flatMap { named(String($0)) }
+    if setting.bytewise.hasSuffix(".per.second") { return nil }
+    return setting.bytewise.split(separator: ".").last.flatMap { named(String($0)) }
   }
 
   /// Converts a value such as `7d` or `1GB` to this unit, or returns nil if the result is not a whole number.
@@ -51,7 +51,7 @@ package struct SettingUnit: Sendable, Equatable {
   /// A value without a unit is read in `assumed`. The value -1 means "unlimited" in every unit.
   package func converting(_ text: String, assuming assumed: Self? = nil) -> Int? {
     if text == "-1" { return -1 }
-    let digits = text.utf8.prefix { $0.isDigit }
+    let digits = text.utf8.prefix { $0.isASCIIDigit }
     let letters = String(Substring(text.utf8.dropFirst(digits.count).drop { $0 == UInt8(ascii: " ") }))
     // A capital M may mean months. Reading it as minutes would delete records.
     if dimension == .time && letters == "M" { return nil }
@@ -67,7 +67,7 @@ extension BrokerProperty {
   /// Converts a value to the property's unit, or returns nil if the result does not have the property's type.
   func converting(_ text: String, assuming assumed: SettingUnit? = nil) -> Int? {
     SettingUnit.of(name)?.converting(text, assuming: assumed).flatMap {
-      typeWanted(insteadOf: "\($0)") == nil ? $0 : nil
+      expectedType(for: "\($0)") == nil ? $0 : nil
     }
   }
 

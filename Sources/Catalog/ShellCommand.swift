@@ -14,7 +14,7 @@ package struct ShellCommand {
   /// Splits a script into commands, leaving out comments and messages.
   package static func all(in script: String, image: String = "") -> [ShellCommand] {
     var lines: [String] = []
-    for line in script.putting(" ", for: "\\\n").split(at: "\n") {
+    for line in script.bytewise.replacing("\\\n", with: " ").bytewise.split(separator: "\n") {
       let first = line.utf8.first { !" \t".utf8.contains($0) }
       if first == UInt8(ascii: "#") { continue }
       // Compose splits a command that is a string at line breaks too, so an option may start a line.
@@ -24,18 +24,18 @@ package struct ShellCommand {
         lines.append(String(line))
       }
     }
-    let commands = lines.flatMap { $0.putting(";", for: "&&").putting(";", for: "||").split(at: ";") }
+    let commands = lines.flatMap { $0.bytewise.replacing("&&", with: ";").bytewise.replacing("||", with: ";").bytewise.split(separator: ";") }
     return commands.compactMap { ShellCommand($0, image: ImageReference(image).name) }
   }
 
   private init?(_ text: Substring, image: String) {
     let all = text.lowercased().utf8.split { " \t\r\"'`\\()[]{},=|&".utf8.contains($0) }.map { String(Substring($0)) }
     // Skip the `delete` of `cleanup.policy=compact,delete`.
-    words = zip([""] + all, all).filter { $1 != "delete" || !($0.ends(with: "policy") || $0 == "compact") }.map { $1 }
-    let names = words.map { String(($0.split(at: "/").last ?? "").before(".sh")) }
+    words = zip([""] + all, all).filter { $1 != "delete" || !($0.bytewise.hasSuffix("policy") || $0 == "compact") }.map { $1 }
+    let names = words.map { String(($0.bytewise.split(separator: "/").last ?? "").prefix(before: ".sh")) }
     programs = Set(names + [image])
-    let first = names.first { !["sh", "bash", "then", "else", "do"].contains($0) && !$0.begins(with: "-") }
-    let isMessage = ["echo", "printf"].contains(first) && !["|", ">", "$(", "`", "&"].contains { text.includes($0) }
+    let first = names.first { !["sh", "bash", "then", "else", "do"].contains($0) && !$0.bytewise.hasPrefix("-") }
+    let isMessage = ["echo", "printf"].contains(first) && !["|", ">", "$(", "`", "&"].contains { text.bytewise.contains($0) }
     if isMessage || words.contains("--help") || words.contains("--dry-run") { return nil }
   }
 
@@ -44,7 +44,7 @@ package struct ShellCommand {
   private func runs(_ candidates: String...) -> Bool { candidates.contains(where: programs.contains) }
 
   private func hasWord(containing parts: String...) -> Bool {
-    words.contains { word in parts.contains { word.includes($0) } }
+    words.contains { word in parts.contains { word.bytewise.contains($0) } }
   }
 
   /// Whether the command runs one of the Kafka clients that have subcommands such as `topic delete`.
@@ -79,7 +79,7 @@ package struct ShellCommand {
       return false
     }
     // Kafdrop and CMAK delete a topic with a POST request.
-    return has("delete", "-xdelete", "requests.delete") || words.contains { $0.ends(with: "/delete") }
+    return has("delete", "-xdelete", "requests.delete") || words.contains { $0.bytewise.hasSuffix("/delete") }
   }
 
   private var deletesRecords: Bool {

@@ -5,7 +5,7 @@ import Text
 /// Kafka defines topic settings in the same format as broker properties, so both use the type `BrokerProperty`.
 package enum TopicSetting {
   /// The topic setting definitions of all Kafka versions, sorted by name and version.
-  package static let all: [BrokerProperty] = Table.topicSettings.split(at: "\n").compactMap(BrokerProperty.init)
+  package static let all: [BrokerProperty] = Table.topicSettings.bytewise.split(separator: "\n").compactMap(BrokerProperty.init)
 
   /// The topic settings that exist in the given Kafka version.
   package static func known(to version: KafkaVersion) -> [BrokerProperty] { all.filter { $0.isKnown(to: version) } }
@@ -16,7 +16,7 @@ package enum TopicSetting {
   package static func overriding(_ property: String) -> String? {
     let name =
       otherUnits[property] ?? defaults.first { $0.value == property }?.key
-      ?? property.rest(after: "log.").map(String.init)
+      ?? property.removingPrefix("log.").map(String.init)
     return all.first { $0.name == name }?.name
   }
 

@@ -45,7 +45,7 @@ extension Release {
       let between = Self.all.first { $0.canMigrate && number <= $0.number && $0.number <= target.number }
       let last = [target, current].first(where: \.canMigrate) ?? between ?? Self.lastWithZooKeeper
       let goal = targetMode == .zookeeper ? target : last
-      if let stop = stop(before: goal) { go(to: stop) }
+      if let stop = intermediateRelease(before: goal) { go(to: stop) }
       go(to: goal)
       if targetMode == .kraft { steps.append(.migration) }
     }
@@ -56,9 +56,9 @@ extension Release {
   /// The intermediate release required before `goal`, if any.
   ///
   /// This is the newest release whose ZooKeeper is compatible with both this release and `goal`.
-  private func stop(before goal: Release) -> Release? {
+  private func intermediateRelease(before goal: Release) -> Release? {
     func has(_ zooKeeper: String, _ release: Release) -> Bool {
-      release.zooKeeperVersion?.begins(with: zooKeeper) == true
+      release.zooKeeperVersion?.bytewise.hasPrefix(zooKeeper) == true
     }
     guard has("3.4", self), has("3.8", goal) else { return nil }
     return Self.all.first { $0.number < goal.number && (has("3.5", $0) || has("3.6", $0)) }
@@ -93,7 +93,7 @@ extension TopicSetting {
   package static func raisedMinimums(in version: KafkaVersion) -> [(name: String, least: Int)] {
     func least(_ definition: BrokerProperty) -> Int? {
       guard case .ranges(let ranges) = definition.values else { return nil }
-      return ranges.first?.least.flatMap { Int($0) }
+      return ranges.first?.minimum.flatMap { Int($0) }
     }
     return known(to: version).compactMap { definition in
       guard let minimum = least(definition),

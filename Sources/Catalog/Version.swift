@@ -28,5 +28,5 @@ package struct History<Value: Sendable>: Sendable {
   package init(_ entries: (Version, Value)...) { self.entries = entries.map { (from: $0.0, value: $0.1) } }
 
   /// The value that applies to `version`, or nil if it is older than the first entry.
-  package func at(_ version: Version) -> Value? { entries.last { $0.from <= version }?.value }
+  package func value(at version: Version) -> Value? { entries.last { $0.from <= version }?.value }
 }

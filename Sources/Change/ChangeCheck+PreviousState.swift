@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 import Text
@@ -10,11 +10,11 @@ import YAML
 extension ChangeCheck {
   static func check(
     from state: PreviousState,
-    to composeFiles: [Int: Node],
+    to composeFiles: [Int: YAMLNode],
     of cluster: Cluster,
     allowedZoneChanges: [String],
-    into diagnostics: inout Diagnostics
-  ) -> ChangeOrder {
+    into diagnostics: inout DiagnosticCollector
+  ) -> RolloutPlan {
     switch state.content {
     case .damaged(let errors):
       diagnostics.append(contentsOf: errors)
@@ -34,7 +34,7 @@ extension ChangeCheck {
       )
       if let deployment { checkDraft(cluster, composeFiles, over: deployment, into: &diagnostics) }
     case .present(let deployment):
-      var found = Diagnostics()
+      var found = DiagnosticCollector()
       let after = nodes(of: cluster, composeFiles)
       var order = check(from: deployment, to: after, of: cluster, allowedZoneChanges: allowedZoneChanges, into: &found)
       order.route = UpgradeRoute(
@@ -61,12 +61,12 @@ extension ChangeCheck {
       if !found.hasErrors { reportStage(of: order, cluster, state, into: &diagnostics) }
       return order
     }
-    return ChangeOrder()
+    return RolloutPlan()
   }
 
-  private static func nodes(of cluster: Cluster, _ composeFiles: [Int: Node]) -> [NodeFacts] {
-    cluster.launches.flatMap(\.nodes).compactMap { node in
-      composeFiles[node.id].flatMap { NodeFacts(id: node.id, composeFile: $0) }
+  private static func nodes(of cluster: Cluster, _ composeFiles: [Int: YAMLNode]) -> [NodeSnapshot] {
+    cluster.nodeGroups.flatMap(\.nodes).compactMap { node in
+      composeFiles[node.id].flatMap { NodeSnapshot(id: node.id, composeFile: $0) }
     }
   }
 
@@ -74,13 +74,13 @@ extension ChangeCheck {
     ofNew cluster: Cluster,
     _ reason: String,
     help: String,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     guard let migration = cluster.migration else { return }
     diagnostics.error(
       .stageOrder,
       "`migration` is set, but \(reason)",
-      at: migration.mark,
+      at: migration.location,
       help: "\(help). For a new cluster, remove `migration` and `zookeeper`"
     )
   }
@@ -88,20 +88,20 @@ extension ChangeCheck {
   /// Warns once if the new files could not simply be rolled out, in case the user pasted the old ones and forgot the key.
   private static func checkDraft(
     _ cluster: Cluster,
-    _ composeFiles: [Int: Node],
+    _ composeFiles: [Int: YAMLNode],
     over deployment: Deployment,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
-    var found = Diagnostics()
+    var found = DiagnosticCollector()
     let order = check(from: deployment, to: nodes(of: cluster, composeFiles), of: cluster, into: &found)
     let error = found.all.first { $0.severity == .error }
     guard error != nil || order.isStagePending || !order.steps.isEmpty else { return }
     diagnostics.warning(
       .draftChange,
       "`draft: true` allows this change, which would \(error == nil ? "need several rollouts" : "be rejected") for a running cluster",
-      at: error?.mark ?? cluster.mark,
+      at: error?.location ?? cluster.location,
       help:
-        "if brokers already run from the previous files in \(deployment.folder), don't use the new ones: restore the "
+        "if brokers already run from the previous files in \(deployment.directory), don't use the new ones: restore the "
         + "previous files, delete `draft: true`, and render again",
       notes: error.map { [Diagnostic.Note("for a running cluster: \($0.message)", at: nil)] } ?? []
     )
@@ -109,20 +109,20 @@ extension ChangeCheck {
 
   /// Says which stage the files are, and what they leave out of the profile.
   private static func reportStage(
-    of order: ChangeOrder,
+    of order: RolloutPlan,
     _ cluster: Cluster,
     _ state: PreviousState,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     guard let stage = order.stage, let position = order.stagePosition else { return }
     let difference =
       cluster.postponed.isEmpty
-      ? "They match the profile" : "They leave out \(listed(cluster.postponed)), which the next stage adds"
+      ? "They match the profile" : "They leave out \(formattedList(cluster.postponed)), which the next stage adds"
     let script = ChangePlan.script(in: state.directory)
     diagnostics.note(
       .stage,
       "these files are \(position): they \(stage.purpose). \(difference)",
-      at: cluster.migration?.mark ?? (stage.change == .growth ? cluster.nodesMark : nil) ?? cluster.mark,
+      at: cluster.migration?.location ?? (stage.change == .growth ? cluster.nodesLocation : nil) ?? cluster.location,
       help: "apply the stage with `\(script) roll`\(stage.next.isEmpty ? "" : ", which then prints the next step")"
         + (state.isLaunched
           ? "" : ". If the cluster isn't running, add `draft: true` to the profile to get the final files at once")

@@ -1,5 +1,5 @@
 package import Cluster
-package import Findings
+package import Diagnostics
 import Services
 package import State
 import Text
@@ -17,30 +17,30 @@ package enum ChangeCheck {
   @discardableResult
   package static func check(
     from before: Deployment,
-    to after: [NodeFacts],
+    to after: [NodeSnapshot],
     of cluster: Cluster,
     allowedZoneChanges: [String] = [],
-    into diagnostics: inout Diagnostics
-  ) -> ChangeOrder {
-    let lost = Set(before.gone).intersection(after.map(\.id)).sorted()
+    into diagnostics: inout DiagnosticCollector
+  ) -> RolloutPlan {
+    let lost = Set(before.missingBrokerIDs).intersection(after.map(\.id)).sorted()
     for id in lost {
       diagnostics.error(
         .missingEarlierOutput,
-        "\(before.folder)/broker-\(id)/docker-compose.yml is missing, so the current state of node \(id) is unknown",
+        "\(before.directory)/broker-\(id)/docker-compose.yml is missing, so the current state of node \(id) is unknown",
         at: nil,
         help:
-          "restore it with `git checkout HEAD -- \(before.folder)` or from a backup. If you want a new cluster instead, "
-          + "rename the directory \(before.folder)"
+          "restore it with `git checkout HEAD -- \(before.directory)` or from a backup. If you want a new cluster instead, "
+          + "rename the directory \(before.directory)"
       )
     }
     guard lost.isEmpty,
       let change = ClusterChange(from: before, to: after, of: cluster, allowedZoneChanges: allowedZoneChanges)
-    else { return ChangeOrder() }
+    else { return RolloutPlan() }
     for rule in ChangeRules.prerequisites {
-      var errors = Diagnostics()
+      var errors = DiagnosticCollector()
       rule.check(change, into: &errors)
       diagnostics.append(contentsOf: errors)
-      if errors.hasErrors { return ChangeOrder() }
+      if errors.hasErrors { return RolloutPlan() }
     }
 
     let results = ChangeRules.applying(to: change).map { $0.plan(change, into: &diagnostics) }
@@ -50,7 +50,7 @@ package enum ChangeCheck {
     for steps in results { rollout.add(steps) }
     // The stage that adds the nodes launches them itself.
     if change.startingStage != .addNodes { rollout.addNewNodes(of: change) }
-    return ChangeOrder(rollout, stage)
+    return RolloutPlan(rollout, stage)
   }
 
   /// Rejects a render that contains several changes that each need their own sequence of steps.
@@ -60,7 +60,7 @@ package enum ChangeCheck {
     _ results: [RolloutSteps],
     _ stage: CurrentStage?,
     in change: ClusterChange,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     var names = (change.isMigrating ? [Stage.Change.migration.name] : []) + results.flatMap(\.orderedChanges)
     // An unfinished stage must not prevent leaving a zone that is down or has no capacity.
@@ -72,8 +72,8 @@ package enum ChangeCheck {
     if ordered.count < 2 { return }
     diagnostics.error(
       .severalOrders,
-      "\(listed(ordered)) can't change at the same time, because each change needs its own rollout",
-      at: change.nodesMark,
+      "\(formattedList(ordered)) can't change at the same time, because each change needs its own rollout",
+      at: change.nodesLocation,
       help: "make one change, complete its steps, and then make the next"
     )
   }

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 
@@ -11,18 +11,18 @@ struct ClusterChange {
   let before: Deployment
   let cluster: Cluster
   /// The nodes that the profile describes.
-  let after: [NodeFacts]
+  let after: [NodeSnapshot]
   /// The first node of `before`, which stands for the settings that all nodes share.
-  let oldNode: NodeFacts
+  let oldNode: NodeSnapshot
   /// The first node of `after`.
-  let newNode: NodeFacts
+  let newNode: NodeSnapshot
   /// The values of `--allow-zone-change`.
   let allowedZoneChanges: [String]
   /// The stage that this render starts, if any.
   private(set) var startingStage: StageKind?
 
   /// Returns nil if either side has no nodes.
-  init?(from before: Deployment, to after: [NodeFacts], of cluster: Cluster, allowedZoneChanges: [String]) {
+  init?(from before: Deployment, to after: [NodeSnapshot], of cluster: Cluster, allowedZoneChanges: [String]) {
     guard let oldNode = before.nodes.first, let newNode = after.first else { return nil }
     self.before = before
     self.cluster = cluster
@@ -36,13 +36,13 @@ struct ClusterChange {
   // MARK: What changes
 
   /// The nodes that exist both before and after the change.
-  var pairs: [(before: NodeFacts, after: NodeFacts)] {
+  var pairs: [(before: NodeSnapshot, after: NodeSnapshot)] {
     let ids = Dictionary(after.map { ($0.id, $0) }) { first, _ in first }
     return before.nodes.compactMap { node in ids[node.id].map { (node, $0) } }
   }
 
   /// The first node that runs the service both before and after the change.
-  func pair(with service: Service) -> (before: NodeFacts, after: NodeFacts)? {
+  func pair(with service: Service) -> (before: NodeSnapshot, after: NodeSnapshot)? {
     pairs.first { $0.before.running.contains(service) && $0.after.running.contains(service) }
   }
 
@@ -64,30 +64,30 @@ struct ClusterChange {
   /// Otherwise every new instance creates a new volume, and any change to the volume settings is safe.
   var keepsVolumes: Bool { cluster.claimsVolumes ? before.claimsVolumes != false : !cluster.hasGroups }
 
-  var removedDeliveryMethods: [DeliveryForm] { before.makers.filter { !cluster.delivers($0) } }
+  var removedDeliveryMethods: [DeliveryMethod] { before.deliveryMethods.filter { !cluster.delivers($0) } }
 
   /// The new `delivery` methods that create Auto Scaling groups.
-  var addedDeliveryMethods: [Sourced<DeliveryForm>] {
-    cluster.forms.filter { $0.value.hasGroups && !before.makers.contains($0.value) }
+  var addedDeliveryMethods: [Located<DeliveryMethod>] {
+    cluster.deliveryMethods.filter { $0.value.hasGroups && !before.deliveryMethods.contains($0.value) }
   }
 
   // MARK: Locations and phrases for messages
 
-  var releaseMark: SourceMark? { cluster.releaseMark ?? cluster.mark }
+  var releaseLocation: SourceRange? { cluster.releaseLocation ?? cluster.location }
 
-  var nodesMark: SourceMark? {
+  var nodesLocation: SourceRange? {
     let first = cluster.nodes[0]
-    return (before.nodes.first?.id == first.id ? nil : first.mark) ?? cluster.nodesMark
+    return (before.nodes.first?.id == first.id ? nil : first.location) ?? cluster.nodesLocation
   }
 
-  func serviceMark(_ service: Service) -> SourceMark? {
-    cluster.placement(of: service)?.mark ?? nodesMark
+  func serviceLocation(_ service: Service) -> SourceRange? {
+    cluster.placement(of: service)?.location ?? nodesLocation
   }
 
   /// Where the profile, or else the `--upstream` file, sets a broker property.
-  func propertyMark(_ name: String) -> SourceMark? {
-    cluster.brokerProperties.last { $0.name.value == name }?.value.mark
-      ?? cluster.release.variable(ofBrokerProperty: name).flatMap { after[0].variable($0)?.mark }
+  func propertyLocation(_ name: String) -> SourceRange? {
+    cluster.brokerProperties.last { $0.name.value == name }?.value.location
+      ?? cluster.release.variable(ofBrokerProperty: name).flatMap { after[0].variable($0)?.location }
   }
 
   /// The `--region` option for the AWS CLI commands in messages.
@@ -98,7 +98,7 @@ struct ClusterChange {
   /// If the profile has no `services` yet, the YAML also lists the default services. Otherwise adding `services` would remove them.
   func setting(_ service: Service, on ids: [String]) -> String {
     let own = "\(service.name): {on: [\(ids.joined(separator: ", "))]}"
-    if cluster.services.contains(where: { $0.mark != nil }) { return "`\(own)` under `services`" }
+    if cluster.services.contains(where: { $0.location != nil }) { return "`\(own)` under `services`" }
     let others = cluster.services.map(\.facts.service.name).filter { $0 != service.name }.map { ", \($0): " }
     return "`services: {\(own)\(others.joined())}`"
   }

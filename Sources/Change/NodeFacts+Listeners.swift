@@ -1,14 +1,14 @@
 import Catalog
-import Findings
+import Diagnostics
 import Services
 import State
 import Text
 
-extension NodeFacts {
+extension NodeSnapshot {
   /// The security protocol of each of the broker's listeners, by listener name.
   var protocols: [String: String] {
-    let items = variable("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP")?.text.split(at: ",") ?? []
-    let pairs = items.map { $0.split(at: ":") }.filter { $0.count == 2 }
+    let items = variable("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP")?.text.bytewise.split(separator: ",") ?? []
+    let pairs = items.map { $0.bytewise.split(separator: ":") }.filter { $0.count == 2 }
     return Dictionary(pairs.map { (String($0[0]), String($0[1])) }) { first, _ in first }
   }
 
@@ -18,18 +18,18 @@ extension NodeFacts {
     let text: String
     let port: String
     /// Where the security protocol is set.
-    let mark: SourceMark?
+    let location: SourceRange?
   }
 
   /// The broker's listeners, by name.
   var listeners: [String: Listener] {
-    let mark = variable("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP")?.mark
-    let addresses = variable("KAFKA_ADVERTISED_LISTENERS")?.text.split(at: ",") ?? []
+    let location = variable("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP")?.location
+    let addresses = variable("KAFKA_ADVERTISED_LISTENERS")?.text.bytewise.split(separator: ",") ?? []
     return Dictionary(
       uniqueKeysWithValues: protocols.map { name, text in
-        let address = addresses.first { $0.begins(with: "\(name)://") }
+        let address = addresses.first { $0.bytewise.hasPrefix("\(name)://") }
         return (
-          name, Listener(name: name, text: text, port: address?.split(at: ":").last.map(String.init) ?? "", mark: mark)
+          name, Listener(name: name, text: text, port: address?.bytewise.split(separator: ":").last.map(String.init) ?? "", location: location)
         )
       }
     )
@@ -38,7 +38,7 @@ extension NodeFacts {
   /// How many of the three stages from plaintext to fully secured this node has completed (0 to 3).
   var securingProgress: Int {
     if !isSecured { return 0 }
-    if variable("KAFKA_SUPER_USERS")?.text.includes("ANONYMOUS") != true { return 3 }
+    if variable("KAFKA_SUPER_USERS")?.text.bytewise.contains("ANONYMOUS") != true { return 3 }
     return interBrokerListener?.text == SecurityProtocol.plaintext.rawValue ? 1 : 2
   }
 

@@ -11,7 +11,7 @@ struct Retention {
   /// The values of `log.cleanup.policy`.
   let policies: [String]
 
-  init(of node: NodeFacts, in release: Release) {
+  init(of node: NodeSnapshot, in release: Release) {
     func value(_ property: String) -> String? {
       release.variable(ofBrokerProperty: property).flatMap { node.variable($0)?.text }
     }
@@ -25,7 +25,7 @@ struct Retention {
       amount("log.retention.ms") ?? amount("log.retention.minutes", of: Self.minute)
       ?? amount("log.retention.hours", of: Self.hour) ?? 168 * Self.hour
     bytes = amount("log.retention.bytes") ?? .max
-    policies = (value("log.cleanup.policy") ?? Self.byAge).split(at: ",").map { $0.putting("", for: " ") }
+    policies = (value("log.cleanup.policy") ?? Self.byAge).bytewise.split(separator: ",").map { $0.bytewise.replacing(" ", with: "") }
   }
 
   /// The cleanup policy that enforces the time and size limits, as opposed to `compact`.

@@ -13,14 +13,14 @@ package struct Alarm: Sendable {
   /// The name without the cluster prefix, such as `broker-1-down`.
   package let name: String
   /// The alarm description: what is wrong and what to do.
-  package let what: String
+  package let alarmDescription: String
   package let metric: String
   /// The broker that the alarm watches; nil for a cluster-wide metric, which every broker reports.
   package let brokerID: Int?
   /// Whether the alarm fires when the metric is below the threshold.
   ///
   /// Otherwise it fires at or above the threshold.
-  package let isLow: Bool
+  package let firesBelowThreshold: Bool
   package let threshold: Int
   /// How many minutes the condition must last before the alarm fires.
   package let minutes: Int
@@ -37,10 +37,10 @@ package struct Alarm: Sendable {
     self.name = name
     self.metric = metric
     self.brokerID = brokerID
-    isLow = below
+    firesBelowThreshold = below
     self.threshold = threshold
     self.minutes = minutes
-    self.what = what
+    self.alarmDescription = what
   }
 
   /// IAM wildcard patterns that together match every alarm's name.
@@ -67,7 +67,7 @@ package struct Alarm: Sendable {
           "DiskUsed",
           of: node.id,
           80,
-          minutes: AlertDelay.filling,
+          minutes: AlertDelay.diskUsage,
           "A disk of broker \(node.id) is 80% full. Brokers stop when their data volumes fill up. Enlarge the volumes."
         ),
         Alarm(

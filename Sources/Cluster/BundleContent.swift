@@ -21,13 +21,13 @@ extension Cluster {
   /// A cluster with `security` and `metrics` may need the path even if everything fits. Nodes launched by
   /// kafka-cloud-init 0.3 download their dashboard from this path at every boot.
   package var bundlePath: String? {
-    bundle != nil || (isSecured && hasMetrics && callsAWS && makesRoles) ? "/kafka-cloud-init/\(name)/board" : nil
+    bundle != nil || (isSecured && hasMetrics && callsAWS && createsIAMRoles) ? "/kafka-cloud-init/\(name)/board" : nil
   }
 
   /// Whether nodes download this file from Parameter Store instead of receiving it in the user-data.
   ///
   /// Files that the user wrote in the profile always stay in the user-data.
   package func isBundled(_ file: ServiceFile) -> Bool {
-    waitsForBundle ? file.choice != file.content : bundle == .monitoring && file.copy != nil
+    waitsForBundle ? file.profileDependentContent != file.content : bundle == .monitoring && file.outputName != nil
   }
 }

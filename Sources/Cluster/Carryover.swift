@@ -14,7 +14,7 @@ package struct Carryover: Sendable {
   // MARK: Defaults for the profile
 
   /// The default of `delivery`; nil for a new cluster, which gets CloudFormation where possible.
-  package var deliveryMethods: [DeliveryForm]?
+  package var deliveryMethods: [DeliveryMethod]?
   /// The services that ran on at least one node; nil for a new cluster.
   package var services: [Service]?
   package var migration: MigrationStage?
@@ -47,7 +47,7 @@ package struct Carryover: Sendable {
   /// Whether the cluster may have been launched by hand before `cluster.sh` existed, so that its resources have no tags.
   package var mayBeLaunchedManually = false
 
-  package init(deliveryMethods: [DeliveryForm]? = nil) { self.deliveryMethods = deliveryMethods }
+  package init(deliveryMethods: [DeliveryMethod]? = nil) { self.deliveryMethods = deliveryMethods }
 }
 
 extension Carryover {
@@ -82,9 +82,9 @@ extension Carryover {
   /// Settings that newer boot steps give to the Docker daemon: the `local` log driver, and the containers' address range.
   package struct LegacyComposeSettings: Sendable {
     /// The `networks` section of the node's previous compose file.
-    package let networks: Node?
+    package let networks: YAMLNode?
 
-    package init(networks: Node?) { self.networks = networks }
+    package init(networks: YAMLNode?) { self.networks = networks }
   }
 
   package struct TerraformModule: Sendable {

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import Catalog
 import Profile
@@ -45,7 +45,7 @@ extension Cluster {
   }
 
   /// The projected usage of the data volumes at a given write rate.
-  package enum Filling: Sendable, Equatable {
+  package enum DiskUsageForecast: Sendable, Equatable {
     /// Usage levels off, because retention deletes old records.
     case steady(percent: Int)
     /// The volumes fill up.
@@ -55,7 +55,7 @@ extension Cluster {
   /// Projects volume usage at `rate` bytes per second.
   ///
   /// `neededSize` is the size per volume in GiB that leaves 20% free, or nil if retention is unlimited.
-  package func filling(at rate: Int) -> (Filling, neededSize: Int?) {
+  package func diskUsageForecast(at rate: Int) -> (DiskUsageForecast, neededSize: Int?) {
     let room = Double(capacity) * 1_073_741_824
     let secondsUntilFull = Int(min(room / Double(rate), 1e15))
     guard case .seconds(let kept) = retention else { return (.full(afterSeconds: secondsUntilFull), nil) }
@@ -67,7 +67,7 @@ extension Cluster {
   }
 
   /// The `bootstrap.servers` value for a listener, limited to the first `most` brokers.
-  package func bootstrapServers(_ listener: Listener, most: Int = .max) -> String {
+  package func bootstrapServers(_ listener: Listener, limit most: Int = .max) -> String {
     nodes.prefix(most).map { node in
       // If the listener advertises an address from instance metadata, that address is unknown until boot. Use the
       // node's host name instead, which reaches the same instance.

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 package import Catalog
 package import Services
@@ -12,19 +12,19 @@ extension Cluster {
   package func subnet(of node: ClusterNode) -> String? { node.zone.flatMap { network.subnet(in: $0.value) } }
 
   /// Whether the profile's `delivery` includes `form`.
-  package func delivers(_ form: DeliveryForm) -> Bool { forms.contains { $0.value == form } }
+  package func delivers(_ form: DeliveryMethod) -> Bool { deliveryMethods.contains { $0.value == form } }
 
   /// The delivery method that `cluster.sh` uses: the first one listed under `delivery` in the profile.
-  package var launchForm: DeliveryForm { forms.first?.value ?? .launchTemplate }
+  package var launchMethod: DeliveryMethod { deliveryMethods.first?.value ?? .launchTemplate }
 
   /// Whether Terraform or CloudFormation creates the resources and tracks them.
-  package var keepsState: Bool { forms.contains(where: \.value.keepsState) }
+  package var tracksResources: Bool { deliveryMethods.contains(where: \.value.tracksResources) }
 
   /// Whether some resources are created with the AWS CLI or the console.
-  package var isMadeByHand: Bool { forms.contains { !$0.value.keepsState } }
+  package var usesAWSCLI: Bool { deliveryMethods.contains { !$0.value.tracksResources } }
 
   /// Whether the instances are launched by Auto Scaling groups.
-  package var hasGroups: Bool { forms.contains(where: \.value.hasGroups) }
+  package var hasGroups: Bool { deliveryMethods.contains(where: \.value.hasGroups) }
 
   /// Whether a booting instance finds its data volume by tag and attaches it.
   package var claimsVolumes: Bool { data.isClaimed.value }
@@ -33,13 +33,13 @@ extension Cluster {
   package var hasVolumeIdentity: Bool { identity.value == .volume }
 
   /// The domain of the hosted zone that is created with the cluster; nil if the cluster creates no zone.
-  package var madeZone: String? { hostedZone.flatMap { $0.includes(".") ? $0 : nil } }
+  package var managedZone: String? { hostedZone.flatMap { $0.bytewise.contains(".") ? $0 : nil } }
 
   /// The longest domain that all the nodes' host names share; nil if there is none.
   ///
   /// For a single node, this is the whole host name.
   package var commonDomain: String? {
-    let names = nodes.map { Array($0.host.split(at: ".").reversed()) }
+    let names = nodes.map { Array($0.host.bytewise.split(separator: ".").reversed()) }
     if names.count == 1 { return nodes[0].host }
     var common = names[0][...]
     for name in names { common = common.prefix(zip(common, name).prefix { $0 == $1 }.count) }
@@ -66,22 +66,22 @@ extension Cluster {
   /// Whether the nodes signal the CloudFormation stack when they are up.
   ///
   /// Signaling needs an IAM permission, so nodes signal only if the stack creates their IAM roles.
-  package var signalsStack: Bool { delivers(.cloudformation) && claimsVolumes && makesRoles }
+  package var signalsStack: Bool { delivers(.cloudformation) && claimsVolumes && createsIAMRoles }
 
   /// Whether IAM roles are created for the nodes.
   ///
   /// They are created if the nodes need permissions and the user supplies no IAM instance profile.
-  package var makesRoles: Bool { needsPermissions && instanceProfile == nil }
+  package var createsIAMRoles: Bool { needsPermissions && instanceProfile == nil }
 
   /// Whether a security group is created, which happens if the profile lists no existing one.
-  package var makesSecurityGroup: Bool { securityGroups.isEmpty }
+  package var createsSecurityGroup: Bool { securityGroups.isEmpty }
 
   /// The configuration files that the given nodes need in addition to their compose files.
   package func files(on nodes: [ClusterNode]) -> [ServiceFile] {
-    (hasMetrics ? [ServiceFile(path: MetricsAgent.rulesPlace, MetricsAgent.rules.yamlBytes)] : [])
+    (hasMetrics ? [ServiceFile(path: MetricsAgent.rulesHostPath, MetricsAgent.rules.yamlBytes)] : [])
       + services.filter { placed in nodes.contains(where: placed.runs(on:)) }.flatMap { placed in
         let service = placed.facts.service
-        return service.files(self).map { $0.moved(to: service.place(of: $0)) }
+        return service.files(self).map { $0.moved(to: service.hostPath(of: $0)) }
       }
   }
 
@@ -91,15 +91,15 @@ extension Cluster {
   /// Whether the `init` command generated the cluster id.
   ///
   /// Before `init` existed, cluster ids came from `kafka-storage random-uuid` or were derived from the cluster name.
-  package var hasIDOfInit: Bool {
-    givenID.map { !Self.isIDOfKafka($0.value) && $0.value != Self.id(ofName: name) } ?? false
+  package var hasGeneratedID: Bool {
+    explicitClusterID.map { !Self.isKafkaUUID($0.value) && $0.value != Self.id(ofName: name) } ?? false
   }
 
   /// Whether `kafka-storage random-uuid` could have printed this id.
   ///
   /// That command prints a version 4 UUID (RFC 9562, section 5.4). In base64, the version bits are in the ninth
   /// character and the variant bits in the eleventh.
-  package static func isIDOfKafka(_ id: String) -> Bool {
+  package static func isKafkaUUID(_ id: String) -> Bool {
     let characters = Array(id)
     return characters.count == 22 && "QRST".contains(characters[8]) && "CGKOSWaeimquy26-".contains(characters[10])
   }

@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Services
 
 /// How a cluster is launched with the commands in its README, and when `cluster.sh launch` is no alternative.
@@ -8,7 +8,7 @@ extension Cluster {
   ///
   /// Unless the profile asks for groups, they do so only if a replacement instance keeps both the data and the host name.
   package var isPastedIntoGroups: Bool {
-    isMadeByHand
+    usesAWSCLI
       && (delivers(.autoscaling) || hasVolumeIdentity
         || claimsVolumes && hostedZone != nil && nodes.allSatisfy { $0.address == nil })
   }
@@ -17,21 +17,21 @@ extension Cluster {
   ///
   /// by-hand.sh relies on this name.
   package var sessionRole: String? {
-    isMadeByHand && launches[0].instanceProfile == nil && operatingSystem.hasSystemsManagerAgent ? stackName : nil
+    usesAWSCLI && nodeGroups[0].instanceProfile == nil && operatingSystem.hasSystemsManagerAgent ? stackName : nil
   }
 
   /// Whether the profile describes one Auto Scaling group that nothing creates for the user.
-  package var needsOwnGroup: Bool { launchForm == .launchTemplate && hasVolumeIdentity }
+  package var needsUserManagedGroup: Bool { launchMethod == .launchTemplate && hasVolumeIdentity }
 
   /// Whether `launch` would use the default VPC, although the profile has resources that may be in another one.
   package var mayLaunchInWrongVPC: Bool {
     let hasNetwork = network.vpc != nil || !network.subnets.isEmpty
     // A stack or a module gets subnets of the profile's VPC. A single instance without a subnet gets a default subnet.
-    guard launchForm == .launchTemplate else { return !makesSecurityGroup && !hasNetwork }
-    return (hasNetwork || !makesSecurityGroup) && nodes.contains { subnet(of: $0) == nil }
+    guard launchMethod == .launchTemplate else { return !createsSecurityGroup && !hasNetwork }
+    return (hasNetwork || !createsSecurityGroup) && nodes.contains { subnet(of: $0) == nil }
   }
 
   /// Whether instances must be launched with the commands in the cluster's README, because `launch` would ignore the profile's
   /// Auto Scaling group or VPC.
-  package var isLaunchedOnlyByHand: Bool { needsOwnGroup || launchForm == .launchTemplate && mayLaunchInWrongVPC }
+  package var isLaunchedOnlyManually: Bool { needsUserManagedGroup || launchMethod == .launchTemplate && mayLaunchInWrongVPC }
 }

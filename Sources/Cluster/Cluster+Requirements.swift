@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Services
 import Text
 
@@ -12,7 +12,7 @@ extension Cluster {
     let members = quorum.map { String($0.id) }.joined(separator: "+")
     // A pin of the release's own protocol version changes nothing on disk.
     let pinned = brokerProperties.last { $0.name.value == "inter.broker.protocol.version" }
-      .map { $0.value.value.before("-").split(at: ".").prefix(2).joined(separator: ".") }
+      .map { $0.value.value.prefix(before: "-").bytewise.split(separator: ".").prefix(2).joined(separator: ".") }
     let fields: [(name: String, value: String?)] = [
       ("release", "\(release.number.major).\(release.number.minor)"),
       ("protocol", pinned == release.kafka.description ? nil : pinned),

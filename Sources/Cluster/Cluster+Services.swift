@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 package import Catalog
 package import Services
@@ -9,8 +9,8 @@ extension Cluster: ClusterContext {
   package var plaintext: PlaintextUse? { security?.plaintext }
   package var hasZooKeeperTLS: Bool { security?.hasZooKeeperTLS.value ?? false }
 
-  package func place(of service: Service) -> (on: Set<Int>?, firstHost: String, port: Int?)? {
-    placement(of: service).map { ($0.on, nodes[$0.firstIndex].host, $0.facts.port) }
+  package func placement(ofService service: Service) -> (on: Set<Int>?, firstHost: String, port: Int?)? {
+    placement(of: service).map { ($0.nodeIDs, nodes[$0.firstIndex].host, $0.facts.port) }
   }
 
   /// Collects the inputs needed to configure a service on one node.
@@ -20,11 +20,11 @@ extension Cluster: ClusterContext {
 
   /// How a node's services and health checks connect to Kafka.
   package var clientSettings: ClientSettings {
-    ClientSettings(securityProtocol: clientListener.securityProtocol.value, port: clientListener.port.value)
+    ClientSettings(securityProtocol: internalClientListener.securityProtocol.value, port: internalClientListener.port.value)
   }
 
   /// The value of `--bootstrap-server` for Kafka's tools on a node.
-  package var bootstrapOfTools: String { clientSettings.bootstrap }
+  package var toolBootstrapServer: String { clientSettings.bootstrap }
 
   /// The base URL of an HTTP service on a host.
   package func url(of placed: PlacedService, on host: String) -> String? {
@@ -32,24 +32,24 @@ extension Cluster: ClusterContext {
   }
 
   /// Whether the port carries only inter-broker traffic.
-  package func isOfBrokers(_ opening: Opening) -> Bool {
-    clientListeners.contains { $0.port.value == opening.port && isOfBrokers($0) }
+  package func isInterBroker(_ ingressPort: IngressPort) -> Bool {
+    clientListeners.contains { $0.port.value == ingressPort.port && isInterBroker($0) }
   }
 
   /// Whether this listener carries only inter-broker traffic.
-  package func isOfBrokers(_ listener: Listener) -> Bool {
+  package func isInterBroker(_ listener: Listener) -> Bool {
     listener.name.value == interBrokerListener.name.value && clientListeners.count > 1
   }
 
   /// The listener recommended to clients on other machines.
-  package var listenerOfClients: Listener {
-    clientListeners.first { !isOfBrokers($0) } ?? clientListeners.first ?? interBrokerListener
+  package var externalClientListener: Listener {
+    clientListeners.first { !isInterBroker($0) } ?? clientListeners.first ?? interBrokerListener
   }
 
   /// The ports that other hosts connect to.
-  package var openings: [Opening] { Opening.all(of: services.map(\.facts), in: self) }
+  package var ingressPorts: [IngressPort] { IngressPort.all(of: services.map(\.facts), in: self) }
 
-  package func openings(on node: ClusterNode) -> [Opening] {
-    Opening.all(of: services(on: node).map(\.facts), in: self)
+  package func ingressPorts(on node: ClusterNode) -> [IngressPort] {
+    IngressPort.all(of: services(on: node).map(\.facts), in: self)
   }
 }

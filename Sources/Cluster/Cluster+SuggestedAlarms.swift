@@ -1,14 +1,14 @@
-package import Findings
+package import Diagnostics
 
 extension Cluster {
   /// Suggests `alarms` for a secured cluster, whose brokers stop working when their certificates expire.
-  package func suggestAlarms(into diagnostics: inout Diagnostics) {
+  package func suggestAlarms(into diagnostics: inout DiagnosticCollector) {
     guard let security, alarmReceiver == nil else { return }
-    let delivery = keepsState ? "" : ", which needs `delivery: [cloudformation]` or `delivery: [terraform]`"
+    let delivery = tracksResources ? "" : ", which needs `delivery: [cloudformation]` or `delivery: [terraform]`"
     diagnostics.note(
       .securedWithoutAlarms,
       "the cluster has no `alarms`, so no alarm fires if certificate renewal fails, and Kafka stops when the certificates expire",
-      at: security.mark,
+      at: security.location,
       help:
         "add `alarms: {email: ops@example.com}`\(delivery); or schedule `cluster.sh status`, which fails in that case"
     )

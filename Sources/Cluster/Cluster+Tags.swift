@@ -1,5 +1,5 @@
 package import Catalog
-import Findings
+import Diagnostics
 
 extension Tag {
   /// The tag that holds the cluster name.
@@ -7,7 +7,7 @@ extension Tag {
 
   /// The tags that identify a resource's cluster, in output order.
   package static func identity(of cluster: Cluster) -> [Tag] {
-    [Self.cluster(cluster)] + (cluster.givenID.map { [Tag(key: clusterIDKey, value: $0.value)] } ?? [])
+    [Self.cluster(cluster)] + (cluster.explicitClusterID.map { [Tag(key: clusterIDKey, value: $0.value)] } ?? [])
   }
 
   /// The tag that selects data volumes for backup.
@@ -15,7 +15,7 @@ extension Tag {
   /// The tag's value must be unique to the cluster, because a lifecycle policy backs up every volume with a matching
   /// tag (Data Lifecycle Manager API reference, "PolicyDetails").
   package static func backup(of cluster: Cluster) -> Tag {
-    Tag(key: backupKey, value: cluster.givenID?.value ?? cluster.name)
+    Tag(key: backupKey, value: cluster.explicitClusterID?.value ?? cluster.name)
   }
 
   /// All tags for a resource of the cluster or of one broker.

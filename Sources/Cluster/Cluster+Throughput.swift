@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Services
 
 /// The write rates that the volumes and instances can sustain.

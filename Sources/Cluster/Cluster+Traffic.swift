@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Services
 
 /// The cost of traffic between Availability Zones, and the comparison with Amazon MSK.
@@ -27,7 +27,7 @@ extension Cluster {
   package func trafficCost(at rate: Int) -> TrafficCost { trafficCost(at: rate, zones: zoneCount) }
 
   private func trafficCost(at rate: Int, zones: Int) -> TrafficCost {
-    let once = Double(rate) * 3600 * PriceList.hours / 1_073_741_824 * PriceList.crossZoneTraffic
+    let once = Double(rate) * 3600 * PriceList.hoursPerMonth / 1_073_741_824 * PriceList.crossZoneTraffic
     let elsewhere = Double(zones - 1) / Double(zones)
     // Kafka places a partition's replicas in as many zones as possible (KIP-36).
     let followers = min(Double(defaultReplicationFactor - 1), Double(defaultReplicationFactor) * elsewhere)
@@ -40,14 +40,14 @@ extension Cluster {
   /// the cluster has only one broker (MSK needs at least two).
   ///
   /// Sources: Amazon MSK developer guide, "Create an MSK Provisioned cluster"; msk_sizing.py in github.com/aws/agent-toolkit-for-aws.
-  package func managedComparison(at rate: Int = 0) -> (own: Int?, managed: Int, types: [String])? {
+  package func mskComparison(at rate: Int = 0) -> (own: Int?, managed: Int, types: [String])? {
     let brokers = nodes.compactMap {
-      PriceList.managedBroker(like: $0.instanceType.value, storage: data.volume.size.value)
+      PriceList.mskBroker(closestTo: $0.instanceType.value, storage: data.volume.size.value)
     }
     if nodes.count < 2 || brokers.count < nodes.count { return nil }
     let clients = trafficCost(at: rate, zones: max(zoneCount, 2))
     let idle = Int(brokers.map { $0.monthly }.reduce(0, +).rounded())
-    let own = cost(at: .standard).total.map { $0 + trafficCost(at: rate).total }
+    let own = cost(at: .usEast1).total.map { $0 + trafficCost(at: rate).total }
     return (own, idle + clients.total - clients.replication, Set(brokers.map { $0.type }).sorted())
   }
 }

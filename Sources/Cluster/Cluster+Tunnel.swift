@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 package import Services
 import Text
@@ -22,12 +22,12 @@ extension Cluster {
   }
 
   /// A secured cluster demands the same credentials in the tunnel as on its client listener.
-  private var protocolOfTunnel: SecurityProtocol { isSecured ? listenerOfClients.securityProtocol.value : .plaintext }
+  private var protocolOfTunnel: SecurityProtocol { isSecured ? externalClientListener.securityProtocol.value : .plaintext }
 
   /// Adds the listener of the profile's `tunnel` key.
   mutating func add(_ tunnel: Profile.Tunnel) {
     tunnelListener = Listener(
-      tunnelAt: tunnel.basePort ?? Sourced(defaultBasePort, at: tunnel.mark),
+      tunnelAt: tunnel.basePort ?? Located(defaultBasePort, at: tunnel.location),
       securityProtocol: protocolOfTunnel,
       nodeCount: nodes.count
     )
@@ -41,14 +41,14 @@ extension Cluster {
   private var defaultBasePort: Int { 20_000 + (Int(name.sha256.prefix(6), radix: 16) ?? 0) % 90 * 100 }
 
   /// Repeats the client listener's own properties, such as a required client certificate, for the tunnel's listener.
-  private var variablesOfTunnel: [(name: String, value: Node)] {
+  private var variablesOfTunnel: [(name: String, value: YAMLNode)] {
     func prefix(_ listener: String) -> String { "\(ListenerProperty.prefix)\(listener.lowercased())." }
-    let ofClients = prefix(listenerOfClients.name.value)
+    let ofClients = prefix(externalClientListener.name.value)
     return brokerProperties.compactMap { property in
-      guard let rest = property.name.value.rest(after: ofClients),
+      guard let rest = property.name.value.removingPrefix(ofClients),
         let name = release.variable(ofBrokerProperty: prefix(Listener.tunnelName) + rest)
       else { return nil }
-      return (name, Node.number(or: property.value.value.composeText).marked(property.value.mark))
+      return (name, YAMLNode.number(or: property.value.value.composeEscaped).withLocation(property.value.location))
     }
   }
 }

@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 import Text
 package import Catalog
 package import Services
@@ -10,20 +10,20 @@ package import YAML
 package struct Cluster: Sendable {
   package let name: String
   /// The position of the `cluster` key in the profile, where diagnostics about the whole cluster are reported.
-  package let mark: SourceMark?
+  package let location: SourceRange?
   /// The profile's `cluster_id`; nil if volumes are identified by the cluster name alone.
-  package let givenID: Sourced<String>?
+  package let explicitClusterID: Located<String>?
   /// The id of the AWS account that the cluster must run in; nil for any account.
   package let account: String?
   package let release: Release
-  package let releaseMark: SourceMark?
+  package let releaseLocation: SourceRange?
   /// The nodes, in profile order.
   package let nodes: [ClusterNode]
   /// The source location of the node count, or of the first listed node.
-  package let nodesMark: SourceMark?
-  package let metadata: Metadata
+  package let nodesLocation: SourceRange?
+  package let metadata: MetadataQuorum
   /// The profile's `kafka_cluster_id`.
-  package let kafkaClusterID: Sourced<String>?
+  package let kafkaClusterID: Located<String>?
   package let migration: Migration?
   package let hasDynamicQuorum: Bool
   package let isAddingVoters: Bool
@@ -38,11 +38,11 @@ package struct Cluster: Sendable {
   /// The services that the cluster runs, in start order.
   package let services: [PlacedService]
   /// The built-in compose file for the release.
-  package let base: Node
+  package let baseComposeFile: YAMLNode
   /// The profile's broker properties, in profile order.
   package let brokerProperties: [Setting]
   /// The environment variables that set `brokerProperties`.
-  package internal(set) var brokerVariables: [(name: String, value: Node)]
+  package internal(set) var brokerVariables: [(name: String, value: YAMLNode)]
   /// The environment variables for broker properties that the user hasn't changed since `init` wrote the profile.
   ///
   /// A compose file given with `--upstream` may override these variables.
@@ -86,11 +86,11 @@ package struct Cluster: Sendable {
   /// The ids of existing security groups; empty if the program creates a security group.
   package let securityGroups: [String]
   /// The existing IAM instance profile to use; nil if the user did not specify one.
-  package let instanceProfile: Sourced<String>?
+  package let instanceProfile: Located<String>?
   /// The profile's tags for instances and volumes.
   package let tags: [Setting]
-  package let forms: [Sourced<DeliveryForm>]
-  package let identity: Sourced<BrokerIdentity>
+  package let deliveryMethods: [Located<DeliveryMethod>]
+  package let identity: Located<BrokerIdentity>
   /// The hosted zone in which each node writes its DNS record.
   ///
   /// For an existing zone, the value is the zone id. For a zone that is created with the cluster, it is the domain name.
@@ -101,7 +101,7 @@ package struct Cluster: Sendable {
   /// Days to keep daily snapshots; nil for no backups.
   package let backupDays: Int?
   /// The launch templates: one per node, or a single shared template with `identity: volume`.
-  package internal(set) var launches: [Launch] = []
+  package internal(set) var nodeGroups: [NodeGroup] = []
 
   package var mode: Release.Mode { metadata.mode }
   /// The nodes that store the metadata: the KRaft voters, or the ZooKeeper ensemble in server id order.
@@ -114,29 +114,29 @@ package struct Cluster: Sendable {
 package final class PlacedService: Sendable {
   package let facts: ServiceFacts
   /// The source location of the service's `on` list, or of the service name if it has no such list.
-  package let mark: SourceMark?
-  package let image: Sourced<String>
+  package let location: SourceRange?
+  package let image: Located<String>
   /// The ids of the nodes that run the service; nil for all nodes.
-  package let on: Set<Int>?
+  package let nodeIDs: Set<Int>?
   /// The index in `Cluster.nodes` of the first node that runs the service.
   package let firstIndex: Int
   /// The heap size set in the profile, in MiB.
-  package let heap: Sourced<Int>?
+  package let heap: Located<Int>?
   package let environment: [Setting]
 
   init(
     facts: ServiceFacts,
-    mark: SourceMark?,
-    image: Sourced<String>,
+    location: SourceRange?,
+    image: Located<String>,
     on: Set<Int>?,
     firstIndex: Int,
-    heap: Sourced<Int>?,
+    heap: Located<Int>?,
     environment: [Setting]
   ) {
     self.facts = facts
-    self.mark = mark
+    self.location = location
     self.image = image
-    self.on = on
+    self.nodeIDs = on
     self.firstIndex = firstIndex
     self.heap = heap
     self.environment = environment
@@ -147,10 +147,10 @@ package final class PlacedService: Sendable {
 
   /// The service's HTTP base path; empty if it is served at `/`.
   package var root: String {
-    environment.last { $0.name.value.isSame(as: Self.rootVariable) }?.value.value.composeText ?? ""
+    environment.last { $0.name.value.bytewise.elementsEqual(Self.rootVariable) }?.value.value.composeEscaped ?? ""
   }
 
-  package func runs(on node: ClusterNode) -> Bool { on?.contains(node.id) ?? true }
+  package func runs(on node: ClusterNode) -> Bool { nodeIDs?.contains(node.id) ?? true }
 
   /// The service's JVM heap size on a node, in MiB; nil if it has no heap.
   package func heap(on node: ClusterNode) -> Int? { heap?.value ?? facts.service.heap?.size(memory: node.memory) }
@@ -165,7 +165,7 @@ extension Cluster {
   /// Finds a built-in or custom service by name.
   package func placement(ofName name: String) -> PlacedService? {
     // Iterate over indices to avoid the cost of reference counting on each element.
-    services.indices.first { services[$0].facts.service.name.isSame(as: name) }.map { services[$0] }
+    services.indices.first { services[$0].facts.service.name.bytewise.elementsEqual(name) }.map { services[$0] }
   }
 
   package func runs(_ service: Service, on node: ClusterNode) -> Bool { placement(of: service)?.runs(on: node) == true }
@@ -199,7 +199,7 @@ extension Cluster {
   ///
   /// Sources: docs/operations/external-volumes.rst in github.com/confluentinc/cp-docker-images; kafka/Dockerfile.deb8
   /// in github.com/confluentinc/kafka-images.
-  package var userOfContainers: String? {
+  package var containerUser: String? {
     release.owner.uid == 0 && data.owner.uid != 0 ? "\(data.owner.uid):0" : nil
   }
 
@@ -224,7 +224,7 @@ extension Cluster {
   ///
   /// In a fully secured cluster, this is the inter-broker listener. Otherwise it is the first PLAINTEXT listener, preferably one that
   /// other hosts can reach.
-  package var clientListener: Listener {
+  package var internalClientListener: Listener {
     if isSecured && security?.plaintext == nil { return interBrokerListener }
     let plain = listeners.filter { $0.securityProtocol.value == .plaintext }
     return plain.first { !$0.isLocal } ?? plain.first ?? interBrokerListener

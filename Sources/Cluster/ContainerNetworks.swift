@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import Profile
 
@@ -14,17 +14,17 @@ package struct ContainerNetworks: Sendable, Equatable {
   /// `all` in CIDR notation.
   package var range: String { all.description }
   /// The instance's address on Docker's bridge, with its prefix length.
-  package var bridge: String { all.part(0, bits: 2).router }
+  package var bridge: String { all.subnet(0, bits: 2).gateway }
   /// The address pool for Compose networks, including any that an `--upstream` compose file declares.
-  package var others: String { all.part(1, bits: 1).description }
+  package var composePool: String { all.subnet(1, bits: 1).description }
   /// The prefix length to give each Docker network so that `count` networks fit in the pool.
   ///
   /// With up to four networks, each has at least 29 container addresses. With more networks, each has at least 13.
   package func length(of count: Int) -> Int {
-    (2...).lazy.map { all.length + 1 + $0 }.first { maxNetworks(of: $0) >= count } ?? 32
+    (2...).lazy.map { all.prefixLength + 1 + $0 }.first { maxNetworks(of: $0) >= count } ?? 32
   }
 
-  private func maxNetworks(of length: Int) -> Int { 1 << (length - all.length - 1) }
+  private func maxNetworks(of length: Int) -> Int { 1 << (length - all.prefixLength - 1) }
 
   /// The maximum number of networks in the pool.
   package var maxNetworks: Int { maxNetworks(of: 28) }
@@ -43,14 +43,14 @@ package struct ContainerNetworks: Sendable, Equatable {
   /// Prefer 198.18.0.0/16, which is reserved for benchmarking (RFC 2544) and rarely used by VPCs. Avoid 198.19.0.0/16,
   /// because AWS uses parts of it. Fall back to 100.127.0.0/16, in the shared address space (RFC 6598).
   private static let candidates = ["198.18.0.0/16", "100.127.0.0/16"].compactMap { AddressRange($0) }.flatMap { range in
-    (0..<256).map { ContainerNetworks(all: range.part($0, bits: 8)) }
+    (0..<256).map { ContainerNetworks(all: range.subnet($0, bits: 8)) }
   }
 
-  static var standard: Self { candidates[0] }
+  static var defaultNetworks: Self { candidates[0] }
 
   /// The first default container range that overlaps none of the `known` address ranges.
-  static func chosen(besides known: [AddressRange]) -> Self? {
-    candidates.first { networks in !known.contains { networks.all.touches($0) } }
+  static func firstAvailable(avoiding known: [AddressRange]) -> Self? {
+    candidates.first { networks in !known.contains { networks.all.overlaps($0) } }
   }
 }
 
@@ -58,16 +58,16 @@ extension Profile {
   /// The addresses of nodes, clients and administrators in the profile.
   ///
   /// Skip ranges wider than /8, such as 0.0.0.0/0: they are too broad to show which addresses are in use.
-  var knownAddresses: [Sourced<AddressRange>] {
-    var known: [Sourced<AddressRange>] = []
+  var knownAddresses: [Located<AddressRange>] {
+    var known: [Located<AddressRange>] = []
     if case .list(let nodes) = nodes {
       known += nodes.compactMap(\.address).compactMap { address in
-        AddressRange(address: address.value).map { Sourced($0, at: address.mark) }
+        AddressRange(address: address.value).map { Located($0, at: address.location) }
       }
     }
     for range in delivery.network.clients + delivery.network.administrators {
-      if let addresses = AddressRange(range.value), addresses.length >= 8 {
-        known.append(Sourced(addresses, at: range.mark))
+      if let addresses = AddressRange(range.value), addresses.prefixLength >= 8 {
+        known.append(Located(addresses, at: range.location))
       }
     }
     return known
@@ -78,6 +78,6 @@ extension Profile {
   /// If the profile doesn't set `network.containers`, use the first default range that overlaps no address in the profile.
   var containerNetworks: ContainerNetworks {
     delivery.network.containers.map { ContainerNetworks(all: $0.value) }
-      ?? ContainerNetworks.chosen(besides: knownAddresses.map(\.value)) ?? .standard
+      ?? ContainerNetworks.firstAvailable(avoiding: knownAddresses.map(\.value)) ?? .defaultNetworks
   }
 }

@@ -1,5 +1,5 @@
 package import Catalog
-import Findings
+import Diagnostics
 import Services
 import Text
 
@@ -34,7 +34,7 @@ extension Cluster {
   /// If a price for that region is unknown, the prices of us-east-1 are used instead.
   package var monthlyCost: MonthlyCost {
     let regional = PriceList.regional.filter { $0.region == region }.map { cost(at: $0) }
-    return regional.first { $0.total != nil } ?? cost(at: .standard)
+    return regional.first { $0.total != nil } ?? cost(at: .usEast1)
   }
 
   /// The words that must follow an amount of `monthlyCost` if it isn't at the prices of the cluster's region; otherwise empty.
@@ -48,7 +48,7 @@ extension Cluster {
   /// Instances get a public address if they run in a default subnet, or if a listener advertises a public address.
   package var hasPublicAddresses: Bool {
     (network.subnets.isEmpty && nodes[0].address == nil)
-      || instanceMetadataPaths.contains { $0.begins(with: "public-") }
+      || instanceMetadataPaths.contains { $0.bytewise.hasPrefix("public-") }
   }
 
   /// The monthly cost of snapshots in US dollars, assuming full volumes; nil if backups are off.
@@ -81,8 +81,8 @@ extension Cluster {
     // Root volumes are still charged after `cluster.sh stop`, because that command does not terminate the instances.
     add(rootVolume, "root", whileStopped: true)
     add(hasPublicAddresses ? nodes.count : 0, "public IPv4 address", each: PriceList.publicAddress, whileStopped: false)
-    add(madeZone == nil ? 0 : 1, "hosted zone", each: PriceList.hostedZone, whileStopped: true)
-    add(authorityAlias == nil ? 0 : 1, "KMS key", each: PriceList.key, whileStopped: true)
+    add(managedZone == nil ? 0 : 1, "hosted zone", each: PriceList.hostedZone, whileStopped: true)
+    add(caKeyAlias == nil ? 0 : 1, "KMS key", each: PriceList.key, whileStopped: true)
     let alarms = Alarm.all(of: self)
     let metrics = Set(alarms.map { "\($0.metric) \($0.brokerID ?? -1)" })
     add(alarms.count, "CloudWatch alarm", each: PriceList.alarm, whileStopped: true)

@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 import Profile
 
 /// The VPC settings of the instances, and the Docker networks on each instance.
@@ -6,7 +6,7 @@ package struct Network: Sendable {
   /// The CIDR block of every default VPC (Amazon VPC user guide, "Default VPCs").
   static let defaultVPC = "172.31.0.0/16"
 
-  package let vpc: Sourced<String>?
+  package let vpc: Located<String>?
   package let subnets: [(zone: String, subnet: String)]
   /// The CIDR blocks that clients connect from.
   package let clients: [String]
@@ -14,7 +14,7 @@ package struct Network: Sendable {
   package let administrators: [String]
   package let containers: ContainerNetworks
   /// The addresses of the nodes, clients and administrators.
-  let knownAddresses: [Sourced<AddressRange>]
+  let knownAddresses: [Located<AddressRange>]
 
   package func subnet(in zone: String) -> String? { subnets.first { $0.zone == zone }?.subnet }
 
@@ -22,17 +22,17 @@ package struct Network: Sendable {
   package var hasRemoteAdministrators: Bool {
     !administrators.isEmpty
       && !administrators.compactMap { AddressRange($0) }.contains { range in
-        ContainerNetworks.privateRanges.contains { $0.touches(range) }
+        ContainerNetworks.privateRanges.contains { $0.overlaps(range) }
       }
   }
 
   /// Finds the first entry of `knownAddresses` that overlaps the CIDR block in `text`.
   ///
   /// The result also contains the CIDR block in canonical notation.
-  package func hosts(within text: String) -> (range: String, hosts: Sourced<String>)? {
-    guard let range = AddressRange(text), let known = knownAddresses.first(where: { $0.value.touches(range) }) else {
+  package func hosts(within text: String) -> (range: String, hosts: Located<String>)? {
+    guard let range = AddressRange(text), let known = knownAddresses.first(where: { $0.value.overlaps(range) }) else {
       return nil
     }
-    return (range.description, Sourced(known.value.description, at: known.mark))
+    return (range.description, Located(known.value.description, at: known.location))
   }
 }

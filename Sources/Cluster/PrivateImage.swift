@@ -16,11 +16,11 @@ package struct PrivateImage: Sendable, Hashable {
   /// authentication").
   init?(_ reference: String) {
     let path = ImageReference(reference).repository
-    registry = String(path.before("/"))
-    name = path.rest(after: "\(registry)/").map(String.init) ?? ""
-    let labels = registry.split(at: ".")
-    guard labels.count > 5, labels[1].isSame(as: "dkr"), labels[2].begins(with: "ecr"),
-      labels[4].isSame(as: "amazonaws"),
+    registry = String(path.prefix(before: "/"))
+    name = path.removingPrefix("\(registry)/").map(String.init) ?? ""
+    let labels = registry.bytewise.split(separator: ".")
+    guard labels.count > 5, labels[1].bytewise.elementsEqual("dkr"), labels[2].bytewise.hasPrefix("ecr"),
+      labels[4].bytewise.elementsEqual("amazonaws"),
       !name.isEmpty
     else { return nil }
     account = String(labels[0])

@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 package import Catalog
 import Profile
 package import Services
@@ -16,7 +16,7 @@ package struct Security: Sendable {
   package static let aclsPath = "/etc/kafka-node/acls"
 
   /// The source location of `security` in the profile.
-  package let mark: SourceMark?
+  package let location: SourceRange?
   /// The Systems Manager parameter that holds the CA, if any.
   package let parameter: String?
   /// The user's own KMS key that encrypts the CA parameter, if any.
@@ -28,7 +28,7 @@ package struct Security: Sendable {
   /// The connections that still use plaintext while the cluster migrates to TLS; nil if there are none.
   package let plaintext: PlaintextUse?
   /// Whether ZooKeeper uses TLS, both between servers and with brokers.
-  package let hasZooKeeperTLS: Sourced<Bool>
+  package let hasZooKeeperTLS: Located<Bool>
   package let users: [User]
 }
 
@@ -57,13 +57,13 @@ extension Cluster {
   ///
   /// Only the Linux user with that UID can read the service's private key.
   package func certificates(on node: ClusterNode) -> [String] {
-    certified(on: node).map { service in
+    servicesWithCertificates(on: node).map { service in
       "\(service.name):\(service.uid ?? (service.isCoreService || service.alwaysRunsAsOwner ? data.owner.uid : release.owner.uid))"
     }
   }
 
   /// The services on a node that have a certificate.
-  package func certified(on node: ClusterNode) -> [Service] {
+  package func servicesWithCertificates(on node: ClusterNode) -> [Service] {
     if !isSecured { return [] }
     return services(on: node).map(\.facts.service).filter { $0.hasCertificate(self) }
   }
@@ -71,14 +71,14 @@ extension Cluster {
   /// Whether users get client certificates, because Kafka or another service requires them.
   package var hasUserCertificates: Bool {
     isSecured
-      && (protocolsOfUsers.contains(.ssl) || clientListeners.contains(where: requiresCertificate)
+      && (userProtocols.contains(.ssl) || clientListeners.contains(where: requiresCertificate)
         || services.contains { $0.facts.service.certificatePort(in: self) != nil })
   }
 
   /// Whether a SASL listener also requires a client certificate.
   package func requiresCertificate(_ listener: Listener) -> Bool {
     let name = "listener.name.\(listener.name.value.lowercased()).ssl.client.auth"
-    return isSecured && listener.securityProtocol.value.hasUsers
+    return isSecured && listener.securityProtocol.value.usesSASL
       && brokerProperties.contains { $0.name.value == name && $0.value.value == "required" }
   }
 
@@ -89,17 +89,17 @@ extension Cluster {
   }
 
   /// Whether the CA comes from Parameter Store or a file, instead of being generated on the node.
-  package var sharesAuthority: Bool { security.map { $0.parameter != nil || $0.file != nil } ?? false }
+  package var sharesCA: Bool { security.map { $0.parameter != nil || $0.file != nil } ?? false }
 
   /// The KMS key that encrypts the CA parameter: the user's key, or else a key created for the cluster.
   ///
   /// Nil means the AWS managed key `aws/ssm`, which gives no extra protection. Fall back to `aws/ssm` only if the user
   /// supplies the IAM role, because that role may not be allowed to use any other KMS key.
-  package var authorityKey: String? { security?.parameter == nil ? nil : security?.kmsKey ?? authorityAlias }
+  package var caKMSKey: String? { security?.parameter == nil ? nil : security?.kmsKey ?? caKeyAlias }
 
   /// The alias of the KMS key that is created for the CA; nil if none is created.
-  package var authorityAlias: String? {
-    security?.parameter != nil && security?.kmsKey == nil && makesRoles ? "alias/\(stackName)" : nil
+  package var caKeyAlias: String? {
+    security?.parameter != nil && security?.kmsKey == nil && createsIAMRoles ? "alias/\(stackName)" : nil
   }
 
   /// Whether SCRAM users are created through ZooKeeper instead of through the brokers.
@@ -129,15 +129,15 @@ extension Cluster {
   /// The security protocols that users connect with.
   ///
   /// If no client listener uses TLS, users are assumed to connect with SSL.
-  private var protocolsOfUsers: [SecurityProtocol] {
-    let protocols = clientListeners.map(\.securityProtocol.value).filter(\.hasKeys)
+  private var userProtocols: [SecurityProtocol] {
+    let protocols = clientListeners.map(\.securityProtocol.value).filter(\.usesTLS)
     return protocols.isEmpty ? [.ssl] : protocols
   }
 
   /// A user's Kafka principals: the user name for SASL listeners, and the certificate subject for SSL listeners.
   private func principals(of user: Security.User) -> [String] {
-    (protocolsOfUsers.contains(.saslSSL) ? ["User:\(user.name)"] : [])
-      + (protocolsOfUsers.contains(.ssl) ? [Certificate.principal(user.name)] : [])
+    (userProtocols.contains(.saslSSL) ? ["User:\(user.name)"] : [])
+      + (userProtocols.contains(.ssl) ? [Certificate.principal(user.name)] : [])
   }
 
   /// The host names to put in a node's certificate, excluding any that are unknown until boot.
@@ -180,14 +180,14 @@ extension Cluster {
   /// consumer group. An outside member of that consumer group would disrupt Schema Registry's leader election.
   private func arguments(for principal: String, _ acls: [ACL]) -> [String] {
     let all = ACL.arguments(for: principal, acls)
-    guard let keeper = Service.all.first(where: { $0.ownTopic != nil }), let topic = keeper.ownTopic,
+    guard let keeper = Service.all.first(where: { $0.privateTopic != nil }), let topic = keeper.privateTopic,
       let registry = placement(of: keeper)
     else { return all }
     let groups = keeper.acls(self).filter { $0.resource == .group }.map { ACL(.group, [.read], on: $0.name) }
     let reserved = ([ACL(.topic, [.alterConfigs, .delete, .write], on: topic)] + groups).map { $0.named(as: registry) }
     let denied = reserved.filter { reserved in
       acls.contains { acl in
-        acl.resource == reserved.resource && (acl.name == "*" || acl.isPrefix && reserved.name.begins(with: acl.name))
+        acl.resource == reserved.resource && (acl.name == "*" || acl.isPrefix && reserved.name.bytewise.hasPrefix(acl.name))
           && acl.operations.contains { $0 == .all || reserved.operations.contains($0) }
       }
     }
@@ -214,13 +214,13 @@ extension ACL {
 }
 
 /// Warnings about containers that could read a secured cluster's private keys.
-extension Diagnostics {
+extension DiagnosticCollector {
   /// Warns about a service on the host network, where the hop limit doesn't block access to instance metadata.
-  package mutating func warnAboutInstanceRole(in service: String, at mark: SourceMark?) {
+  package mutating func warnAboutInstanceRole(in service: String, at location: SourceRange?) {
     warning(
       .authorityInReach,
       "service `\(service)` uses the host network, so it can use the instance role and read the CA's private key",
-      at: mark,
+      at: location,
       help: "remove `network_mode`, unless you fully trust the image"
     )
   }
@@ -228,27 +228,27 @@ extension Diagnostics {
   /// Warns about a mount that exposes private keys or passwords.
   ///
   /// Mounting only the CA certificate is fine, because it is not secret.
-  package mutating func warnAboutKeys(in source: String, of service: String, mount: String, at mark: SourceMark?) {
-    let folder = source.ends(with: "/") ? source : "\(source)/"
+  package mutating func warnAboutKeys(in source: String, of service: String, mount: String, at location: SourceRange?) {
+    let directory = source.bytewise.hasSuffix("/") ? source : "\(source)/"
     // The Docker socket gives root access to the node. The `.env` file and Docker's data directory contain the passwords.
     if ["/run/docker.sock/", "/var/run/docker.sock/", "/var/lib/docker/", "/opt/kafka-node/"].contains(where: {
-      $0.begins(with: folder)
+      $0.bytewise.hasPrefix(directory)
     }) {
       warning(
         .authorityInReach,
         "service `\(service)` mounts \(quoted(source)), which gives it full access to the node and the cluster's private keys",
-        at: mark,
+        at: location,
         help: "mount only the paths that the service needs, unless you fully trust the image"
       )
       return
     }
-    let isAbove = "\(mount)/".begins(with: folder)
-    let isHidden = source.begins(with: "\(mount)/.") && source != "\(mount)/\(Certificate.directory)/ca.pem"
+    let isAbove = "\(mount)/".bytewise.hasPrefix(directory)
+    let isHidden = source.bytewise.hasPrefix("\(mount)/.") && source != "\(mount)/\(Certificate.directory)/ca.pem"
     if !isAbove && !isHidden { return }
     warning(
       .authorityInReach,
       "service `\(service)` could read the cluster's private keys and passwords in \(quoted(mount))",
-      at: mark,
+      at: location,
       help: "mount only the paths that the service needs, unless you fully trust the image"
     )
   }

@@ -6,30 +6,30 @@ package struct SecurityGroupRule: Sendable {
   /// The rule's description.
   ///
   /// EC2 accepts letters, digits, spaces and `._-:/()#,@[]+=&;{}!$*` (EC2 API, IpRange).
-  package let what: String
+  package let ruleDescription: String
   /// The source CIDR block; nil for the security group itself.
   package let range: String?
 
   package init(port: Int, what: String, range: String?) {
     self.port = port
-    self.what = what
+    self.ruleDescription = what
     self.range = range
   }
 
   /// A rule that keeps a port open for nodes that still run the previous configuration.
-  package static func kept(for port: Int) -> SecurityGroupRule {
+  package static func retained(for port: Int) -> SecurityGroupRule {
     SecurityGroupRule(port: port, what: "Nodes with earlier files", range: nil)
   }
 
   package static func all(of cluster: Cluster) -> [SecurityGroupRule] {
     let network = cluster.network
     var rules: [SecurityGroupRule] = []
-    for opening in cluster.openings {
-      if opening.forNodes { rules.append(SecurityGroupRule(port: opening.port, what: opening.what, range: nil)) }
-      let clients = opening.forClients ? network.clients : []
-      let administrators = opening.forAdministrators ? network.administrators : []
+    for ingressPort in cluster.ingressPorts {
+      if ingressPort.forNodes { rules.append(SecurityGroupRule(port: ingressPort.port, what: ingressPort.purpose, range: nil)) }
+      let clients = ingressPort.isForClients ? network.clients : []
+      let administrators = ingressPort.isForAdministrators ? network.administrators : []
       rules += (clients + administrators.filter { !clients.contains($0) }).map {
-        SecurityGroupRule(port: opening.port, what: opening.what, range: $0)
+        SecurityGroupRule(port: ingressPort.port, what: ingressPort.purpose, range: $0)
       }
     }
     rules += network.administrators.map { SecurityGroupRule(port: 22, what: "SSH", range: $0) }

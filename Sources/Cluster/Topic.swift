@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 import Profile
 package import Services
 import Text
@@ -10,15 +10,15 @@ package struct Topic: Sendable {
   /// The file on a node that lists the topics.
   package static let path = "/etc/kafka-node/\(fileName)"
 
-  package let name: Sourced<String>
-  package let partitions: Sourced<Int>
+  package let name: Located<String>
+  package let partitions: Located<Int>
   /// The replication factor.
-  package let replicas: Sourced<Int>
+  package let replicas: Located<Int>
   /// The settings that override the brokers' defaults.
   package let config: [Setting]
 
   /// The value of one of the topic's own settings.
-  package subscript(setting: String) -> Sourced<String>? { config.first { $0.name.value == setting }?.value }
+  package subscript(setting: String) -> Located<String>? { config.first { $0.name.value == setting }?.value }
 
   /// The topic's line in the `topics` file.
   ///
@@ -36,26 +36,26 @@ extension Topic {
   /// Diagnostics about a default value point to the topic's name.
   init(_ topic: Profile.Topic, partitions: Int, replicas: Int) {
     name = topic.name
-    self.partitions = topic.partitions ?? Sourced(partitions, at: topic.name.mark)
-    self.replicas = topic.replicas ?? Sourced(replicas, at: topic.name.mark)
+    self.partitions = topic.partitions ?? Located(partitions, at: topic.name.location)
+    self.replicas = topic.replicas ?? Located(replicas, at: topic.name.location)
     // Remove the spaces around commas, as in `compact, delete`. Kafka ignores them, but the `topics` file uses spaces
     // to separate arguments.
     config = topic.config.map { setting in
-      let items = setting.value.value.split(at: ",", omittingEmptySubsequences: false)
-      let text = items.map { $0.split(at: " ").joined(separator: " ") }.joined(separator: ",")
-      return Setting(setting.name, Sourced(text, at: setting.value.mark))
+      let items = setting.value.value.bytewise.split(separator: ",", omittingEmptySubsequences: false)
+      let text = items.map { $0.bytewise.split(separator: " ").joined(separator: " ") }.joined(separator: ",")
+      return Setting(setting.name, Located(text, at: setting.value.location))
     }
   }
 
   /// Parses a line of a previously generated `topics` file, or returns nil if the line describes no topic.
   package init?(line: Substring) {
-    let words = line.split(at: " ")
+    let words = line.bytewise.split(separator: " ")
     guard words.count >= 5, let partitions = Int(words[2]), let replicas = Int(words[4]) else { return nil }
-    name = Sourced(String(words[0]))
-    self.partitions = Sourced(partitions)
-    self.replicas = Sourced(replicas)
-    config = words.dropFirst(5).map { $0.split(at: "=", maxSplits: 1) }.filter { $0.count == 2 }.map {
-      Setting(Sourced(String($0[0])), Sourced(String($0[1])))
+    name = Located(String(words[0]))
+    self.partitions = Located(partitions)
+    self.replicas = Located(replicas)
+    config = words.dropFirst(5).map { $0.bytewise.split(separator: "=", maxSplits: 1) }.filter { $0.count == 2 }.map {
+      Setting(Located(String($0[0])), Located(String($0[1])))
     }
   }
 }

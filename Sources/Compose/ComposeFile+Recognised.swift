@@ -1,6 +1,6 @@
 import Catalog
 package import Cluster
-package import Findings
+package import Diagnostics
 import Services
 import Text
 package import YAML
@@ -13,7 +13,7 @@ extension ComposeFile {
   /// `ServiceRecognition` identifies each service by its image or its variables. References to a renamed service are
   /// updated in `depends_on` and similar YAML keys, in the environment and in commands. A file that already uses the
   /// service names of cp-all-in-one is returned unchanged. Returns nil if the services can't be identified.
-  package static func recognised(_ file: Node, in cluster: Cluster, into diagnostics: inout Diagnostics) -> Node? {
+  package static func recognized(_ file: YAMLNode, in cluster: Cluster, into diagnostics: inout DiagnosticCollector) -> YAMLNode? {
     let base = resolvingDefaults(in: file)
     guard var file = base.mapping, let services = file["services"]?.mapping else { return base }
     if reportIncludesAndExtends(file, services, &diagnostics) { return nil }
@@ -27,7 +27,7 @@ extension ComposeFile {
       let target = HostReferences.Target(service: group.service.name, ports: ports)
       for name in group.entries.flatMap(names(of:)) { references.hosts[name] = target }
     }
-    var groupOfFirst: [[UInt8]: RecognisedService] = [:]
+    var groupOfFirst: [[UInt8]: RecognizedService] = [:]
     var others: Set<[UInt8]> = []
     for group in groups {
       groupOfFirst[Array(group.first.key.utf8)] = group
@@ -52,18 +52,18 @@ extension ComposeFile {
       edited.entries.append(
         .init(
           key: name,
-          keyMark: entry.keyMark,
-          value: entry.value.holding(.mapping(rewritten))
+          keyLocation: entry.keyLocation,
+          value: entry.value.withContent(.mapping(rewritten))
         )
       )
     }
-    file["services"] = Node(.mapping(edited), mark: file["services"]?.mark)
+    file["services"] = YAMLNode(.mapping(edited), location: file["services"]?.location)
     // Rewrite host names in `configs` too, because inline `content` can mention hosts.
     file["configs"] = file["configs"].map(references.texts(in:))
     // Remove the `x-` extension fields, which still use the old service names. They only define YAML anchors, and the
     // aliases are already expanded.
-    if groups.contains(where: \.isRenamed) { file.entries.removeAll { $0.key.begins(with: "x-") } }
-    return base.holding(.mapping(file))
+    if groups.contains(where: \.isRenamed) { file.entries.removeAll { $0.key.bytewise.hasPrefix("x-") } }
+    return base.withContent(.mapping(file))
   }
 
   /// Reports that a service's own configuration files may still use the broker's old name.
@@ -71,13 +71,13 @@ extension ComposeFile {
     of entry: Mapping.Entry,
     naming broker: String,
     _ references: HostReferences,
-    _ diagnostics: inout Diagnostics
+    _ diagnostics: inout DiagnosticCollector
   ) {
     guard let target = references.hosts[broker], let service = entry.value.mapping else { return }
     let settings = (service["volumes"]?.sequence ?? []).first { item in
       let path = item.containerPath ?? ""
       return [".yml", ".yaml", ".json", ".properties", ".conf", ".cfg", ".ini", ".toml", ".xml", ".env"]
-        .contains { path.ends(with: $0) }
+        .contains { path.bytewise.hasSuffix($0) }
     }
     guard let file = service["env_file"] ?? settings else { return }
     let port = target.ports.keys.min()
@@ -86,28 +86,28 @@ extension ComposeFile {
     diagnostics.note(
       .nameInFiles,
       "service `\(entry.key)` reads a configuration file that is not updated automatically. If that file contains `\(old)`, replace it with `\(new)`",
-      at: file.mark ?? entry.keyMark
+      at: file.location ?? entry.keyLocation
     )
   }
 
   /// Rejects Compose's `include` and `extends` keys.
   ///
   /// These keys refer to other files, which this program doesn't read, or to services that this program may rename.
-  private static func reportIncludesAndExtends(_ file: Mapping, _ services: Mapping, _ diagnostics: inout Diagnostics)
+  private static func reportIncludesAndExtends(_ file: Mapping, _ services: Mapping, _ diagnostics: inout DiagnosticCollector)
     -> Bool
   {
-    let include = file.entry("include").map { ("`include` is not supported", $0.keyMark) }
+    let include = file.entry("include").map { ("`include` is not supported", $0.keyLocation) }
     let extending = services.entries.compactMap { entry in
       entry.value.mapping?.entry("extends").map {
-        ("`extends` in service `\(entry.key)` is not supported", $0.keyMark)
+        ("`extends` in service `\(entry.key)` is not supported", $0.keyLocation)
       }
     }
     let unsupported = [include].compactMap(\.self) + extending
-    for (what, mark) in unsupported {
+    for (what, location) in unsupported {
       diagnostics.error(
         .spreadComposeFile,
         what,
-        at: mark,
+        at: location,
         help: "use the output of `docker compose config --no-path-resolution` as the compose file"
       )
     }
@@ -120,29 +120,29 @@ extension ComposeFile {
   private static func groups(
     of services: Mapping,
     in cluster: Cluster,
-    _ diagnostics: inout Diagnostics
-  ) -> [RecognisedService]? {
+    _ diagnostics: inout DiagnosticCollector
+  ) -> [RecognizedService]? {
     let recognition = ServiceRecognition(release: cluster.release)
-    var groups: [RecognisedService] = []
+    var groups: [RecognizedService] = []
     for entry in services.entries where !isDropped(entry, cluster.release) {
       guard let service = Service.named(entry.key) ?? recognition.service(entry.value) else { continue }
       let entry = translatingVariables(entry, of: service, &diagnostics)
       if let index = groups.firstIndex(where: { $0.service == service }) {
         groups[index].entries.append(entry)
       } else {
-        groups.append(RecognisedService(service: service, entries: [entry]))
+        groups.append(RecognizedService(service: service, entries: [entry]))
       }
     }
     for group in groups where group.count > 1 {
-      if group.isRenamed, let outsider = group.entries.first(where: { recognition.isOther($0.value) }) {
-        let own = group.entries.first { !$0.key.isSame(as: outsider.key) }
+      if group.isRenamed, let outsider = group.entries.first(where: { recognition.isThirdParty($0.value) }) {
+        let own = group.entries.first { !$0.key.bytewise.elementsEqual(outsider.key) }
         diagnostics.error(
           .otherServiceOfName,
           "service `\(outsider.key)` has a reserved name: "
             + "`\(group.service.name)` is a built-in service that uses a different image",
-          at: outsider.keyMark,
+          at: outsider.keyLocation,
           help: "rename the service",
-          notes: own.map { [Diagnostic.Note("`\($0.key)` will be renamed to `\(group.service.name)`", at: $0.keyMark)] }
+          notes: own.map { [Diagnostic.Note("`\($0.key)` will be renamed to `\(group.service.name)`", at: $0.keyLocation)] }
             ?? []
         )
         return nil
@@ -152,9 +152,9 @@ extension ComposeFile {
           .severalClusters,
           "brokers `\(group.first.key)` and `\(outsider.key)` belong to different clusters, "
             + "but a profile describes only one",
-          at: outsider.keyMark,
+          at: outsider.keyLocation,
           help: "use a compose file that contains only one of the clusters",
-          notes: [Diagnostic.Note("the other broker is defined here", at: group.first.keyMark)]
+          notes: [Diagnostic.Note("the other broker is defined here", at: group.first.keyLocation)]
         )
         return nil
       }
@@ -163,7 +163,7 @@ extension ComposeFile {
           .otherNumberOfBrokers,
           "the compose file has \(group.count) brokers, "
             + "but the cluster will have \(cluster.nodes.count) (one per node)",
-          at: (group.others.first ?? group.first).keyMark,
+          at: (group.others.first ?? group.first).keyLocation,
           help: "set the number of brokers with `nodes` in the profile"
         )
       }
@@ -175,7 +175,7 @@ extension ComposeFile {
   ///
   /// Two brokers belong to different clusters if they share no ZooKeeper server or controller. Skips any broker whose
   /// servers are not all defined in the compose file.
-  private static func brokerOfOtherCluster(in brokers: RecognisedService, beside all: [RecognisedService]) -> Mapping
+  private static func brokerOfOtherCluster(in brokers: RecognizedService, beside all: [RecognizedService]) -> Mapping
     .Entry?
   {
     let names = [
@@ -191,8 +191,8 @@ extension ComposeFile {
     func metadataServers(of entry: Mapping.Entry) -> Set<String>? {
       let variables = variables(of: entry.value.mapping ?? Mapping())
       let text = names.lazy.compactMap { variables[$0]?.scalar?.text }.first ?? ""
-      let path = text.rest(after: text.before("/")) ?? ""
-      let hosts = text.before("/").split(at: ",").map { String(($0.split(at: "@").last ?? "").before(":")) }
+      let path = text.removingPrefix(text.prefix(before: "/")) ?? ""
+      let hosts = text.prefix(before: "/").bytewise.split(separator: ",").map { String(($0.bytewise.split(separator: "@").last ?? "").prefix(before: ":")) }
       // Services that use host networking all share one `localhost`. For any other service, `localhost` is its own container.
       let isOnHost = entry.value.mapping?["network_mode"]?.scalar?.text == "host"
       let metadataServers = hosts.compactMap { host in
@@ -213,36 +213,36 @@ extension ComposeFile {
   private static func translatingVariables(
     _ entry: Mapping.Entry,
     of service: Service,
-    _ diagnostics: inout Diagnostics
+    _ diagnostics: inout DiagnosticCollector
   ) -> Mapping.Entry {
     guard var mapping = entry.value.mapping, let environment = readableEnvironment(of: mapping),
       let variables = environment.mapping
     else { return entry }
-    let places = variables.places
+    let places = variables.keyIndices
     var own = Mapping()
     for var variable in variables.entries {
       if let help = service.replacement(ofVariable: variable.key) {
         diagnostics.warning(
           .unreadVariable,
           "the `\(service.name)` image on the nodes ignores `\(variable.key)`",
-          at: variable.keyMark ?? variable.value.mark,
+          at: variable.keyLocation ?? variable.value.location,
           help: help
         )
         continue
       }
-      let name = service.ownName(ofVariable: variable.key)
-      if !name.isSame(as: variable.key), places[Array(name.utf8)] != nil { continue }
+      let name = service.confluentName(ofVariable: variable.key)
+      if !name.bytewise.elementsEqual(variable.key), places[Array(name.utf8)] != nil { continue }
       variable.key = name
       own.entries.append(variable)
     }
-    mapping["environment"] = environment.holding(.mapping(own))
+    mapping["environment"] = environment.withContent(.mapping(own))
     var entry = entry
     entry.value.content = .mapping(mapping)
     return entry
   }
 
   /// All host names that refer to a service of the compose file or to the Docker host.
-  static func hosts(of file: Node, in cluster: Cluster) -> Set<String> {
+  static func hosts(of file: YAMLNode, in cluster: Cluster) -> Set<String> {
     let services = resolvingDefaults(in: file).mapping?["services"]?.mapping?.entries ?? []
     let advertised = services.flatMap { entry in
       let variables = variables(of: entry.value.mapping ?? Mapping())

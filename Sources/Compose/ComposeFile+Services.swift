@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -15,47 +15,47 @@ extension ComposeFile {
     _ own: IndexedMapping,
     on node: ClusterNode,
     in cluster: Cluster,
-    _ diagnostics: inout Diagnostics
+    _ diagnostics: inout DiagnosticCollector
   ) -> [(entry: Mapping.Entry, placed: PlacedService?)] {
     let release = cluster.release
     var kept: [(entry: Mapping.Entry, placed: PlacedService?)] = []
     for entry in services.entries {
       if let placed = cluster.placement(ofName: entry.key) {
-        if Service.named(entry.key) == nil && entry.value.mark != nil { reportDuplicate(placed, entry, &diagnostics) }
+        if Service.named(entry.key) == nil && entry.value.location != nil { reportDuplicate(placed, entry, &diagnostics) }
         if placed.runs(on: node) { kept.append((entry, placed)) }
       } else if isDropped(entry, release) || isLicensed(entry.value, release) {
-        if entry.keyMark == nil { continue }
+        if entry.keyLocation == nil { continue }
         diagnostics.warning(
           .licensedService,
           "service `\(entry.key)` in the compose file will not run on the nodes, because it "
             + (isLicensed(entry.value, release) ? "needs a Confluent licence" : "is one of Confluent's demo services"),
-          at: entry.keyMark,
+          at: entry.keyLocation,
           help: "remove the service, or give it a different name and image"
         )
       } else if Service.named(entry.key) == nil {
         kept.append((entry, nil))
-      } else if ServiceRecognition(release: release).isOther(entry.value) {
+      } else if ServiceRecognition(release: release).isThirdParty(entry.value) {
         diagnostics.warning(
           .serviceLeftOut,
           "service `\(entry.key)` in the compose file will not run on the nodes: its name is reserved for a built-in service",
-          at: entry.keyMark,
+          at: entry.keyLocation,
           help: "to run the service, rename it"
         )
-      } else if entry.keyMark != nil && Service.named(entry.key) != .zookeeper {
+      } else if entry.keyLocation != nil && Service.named(entry.key) != .zookeeper {
         diagnostics.note(
           .serviceLeftOut,
           "service `\(entry.key)` in the compose file will not run on the nodes, because the profile doesn't list it",
-          at: entry.keyMark,
+          at: entry.keyLocation,
           help:
             "to keep the service, list it under `services` in the profile, along with every other service that you want"
         )
       }
     }
-    if !cluster.hasZooKeeper, let keeper = services.entry(Service.zookeeper.name), keeper.keyMark != nil {
+    if !cluster.hasZooKeeper, let keeper = services.entry(Service.zookeeper.name), keeper.keyLocation != nil {
       diagnostics.warning(
         .serviceLeftOut,
         "service `zookeeper` in the compose file will not run on the nodes, because the cluster uses KRaft",
-        at: keeper.keyMark,
+        at: keeper.keyLocation,
         help: release.modes.contains(.zookeeper)
           ? "to keep ZooKeeper, add `zookeeper` to `services` in the profile" : "remove the service"
       )
@@ -64,11 +64,11 @@ extension ComposeFile {
     for placed in cluster.services(on: node) where found[placed.facts.service.name] == nil {
       let name = placed.facts.service.name
       guard let service = own[name] else { continue }
-      if placed.facts.service.isNeededInFile {
+      if placed.facts.service.isRequiredInUpstream {
         diagnostics.error(
           .noBroker,
           "the compose file has no service that runs a Kafka broker",
-          at: (services.entries.first { runsKafkaImage($0) } ?? services.entries.first)?.keyMark,
+          at: (services.entries.first { runsKafkaImage($0) } ?? services.entries.first)?.keyLocation,
           help: "use a compose file with a broker, such as docker-compose.yml from cp-all-in-one \(release.version)"
         )
       }
@@ -96,31 +96,31 @@ extension ComposeFile {
   ///
   /// The controller needs the properties because it creates and deletes topics and elects leaders.
   private static func adding(
-    propertiesOf broker: Node?,
-    to controller: Node,
+    propertiesOf broker: YAMLNode?,
+    to controller: YAMLNode,
     in cluster: Cluster,
-    _ diagnostics: inout Diagnostics
-  ) -> Node {
+    _ diagnostics: inout DiagnosticCollector
+  ) -> YAMLNode {
     guard let broker = broker?.mapping, var service = controller.mapping else { return controller }
     let release = cluster.release
-    let known = BrokerProperty.Known(to: release.kafka)
+    let known = BrokerProperty.VersionCatalog(to: release.kafka)
     var environment = variables(of: service)
-    for entry in variables(of: broker).entries where (entry.keyMark ?? entry.value.mark) != nil {
-      guard let variable = entry.key.rest(after: "KAFKA_"), !release.brokerVariables.contains(entry.key) else {
+    for entry in variables(of: broker).entries where (entry.keyLocation ?? entry.value.location) != nil {
+      guard let variable = entry.key.removingPrefix("KAFKA_"), !release.brokerVariables.contains(entry.key) else {
         continue
       }
       let name = release.property(ofVariable: String(variable))
       // Don't copy properties that refer to custom classes or to TLS and SASL files. Only the broker's container has
       // those classes and files.
-      let isOthers = known[name]?.type == "class" && entry.value.scalar?.text.begins(with: "org.apache.kafka.") != true
-      let isForFiles = name == "metric.reporters" || name.begins(with: "ssl.") || name.begins(with: "sasl.")
+      let isOthers = known[name]?.type == "class" && entry.value.scalar?.text.bytewise.hasPrefix("org.apache.kafka.") != true
+      let isForFiles = name == "metric.reporters" || name.bytewise.hasPrefix("ssl.") || name.bytewise.hasPrefix("sasl.")
       // Don't copy consumer group and transaction properties: only brokers run those coordinators.
-      let isForBrokers = ["offsets.", "transaction.", "group."].contains { name.begins(with: $0) }
+      let isForBrokers = ["offsets.", "transaction.", "group."].contains { name.bytewise.hasPrefix($0) }
       if isOthers && controllerClassProperties.contains(name) {
         diagnostics.warning(
           .replacedSetting,
           "`\(entry.key)` has no effect on the nodes. The controllers load this class, and the controller image does not contain it",
-          at: entry.keyMark ?? entry.value.mark,
+          at: entry.keyLocation ?? entry.value.location,
           help:
             "build an image that contains the class, and set it as `services.controller.image`. Then add `broker: {\(name): "
             + "…}` to the profile"
@@ -132,22 +132,22 @@ extension ComposeFile {
         environment[entry.key] = entry.value
       }
     }
-    service["environment"] = Node(.mapping(environment))
-    return Node(.mapping(service))
+    service["environment"] = YAMLNode(.mapping(environment))
+    return YAMLNode(.mapping(service))
   }
 
   /// Reports a service that both the compose file and the profile define.
-  private static func reportDuplicate(_ placed: PlacedService, _ entry: Mapping.Entry, _ diagnostics: inout Diagnostics)
+  private static func reportDuplicate(_ placed: PlacedService, _ entry: Mapping.Entry, _ diagnostics: inout DiagnosticCollector)
   {
-    let isOwn = placed.facts.service.isOwn
+    let isOwn = placed.facts.service.isCustom
     diagnostics.error(
       .serviceGivenTwice,
       "service `\(entry.key)` in the compose file has the same name as "
         + "\(isOwn ? "a custom service in the profile" : "a service that `metrics` adds")",
-      at: entry.keyMark,
+      at: entry.keyLocation,
       help: isOwn
         ? "rename or remove one of them" : "rename the service, or omit `\(entry.key)` from `metrics.services`",
-      notes: isOwn ? [Diagnostic.Note("the profile sets the service's image here", at: placed.image.mark)] : []
+      notes: isOwn ? [Diagnostic.Note("the profile sets the service's image here", at: placed.image.location)] : []
     )
   }
 }

@@ -11,12 +11,12 @@ extension ComposeFile {
   /// right type only when it substitutes the variable itself.
   ///
   /// Source: `interpolateTypeCastMapping` in github.com/compose-spec/compose-go.
-  static func resolvingDefaults(in node: Node) -> Node {
+  static func resolvingDefaults(in node: YAMLNode) -> YAMLNode {
     node.replacingScalars { node, scalar in
       let text = resolvingDefaults(scalar.text)
       let plain = Scalar(text, style: .plain)
-      if text.isSame(as: scalar.text) || plain.type != .string || plain.isAmbiguousBoolean { return node }
-      return Node.string(text).marked(node.mark)
+      if text.bytewise.elementsEqual(scalar.text) || plain.type != .string || plain.isAmbiguousBoolean { return node }
+      return YAMLNode.string(text).withLocation(node.location)
     }
   }
 
@@ -32,7 +32,7 @@ extension ComposeFile {
   private static let maximumDepth = 16
 
   private static func interpolated(_ text: String, depth: Int = 0) -> (text: String, unset: [String]) {
-    if !text.includes("$") || depth > maximumDepth { return (text, []) }
+    if !text.bytewise.contains("$") || depth > maximumDepth { return (text, []) }
     var names: [String] = []
     var result: [UInt8] = []
     var rest = Array(text.utf8)[...]
@@ -50,22 +50,22 @@ extension ComposeFile {
       rest.removeFirst()
       let isBraced = rest.first == UInt8(ascii: "{")
       if isBraced { rest.removeFirst() }
-      let name = rest.prefix { $0 == UInt8(ascii: "_") || $0.isLetter || $0.isDigit }
+      let name = rest.prefix { $0 == UInt8(ascii: "_") || $0.isASCIILetter || $0.isASCIIDigit }
       rest = rest[name.endIndex...]
-      guard let first = name.first, !first.isDigit else {
+      guard let first = name.first, !first.isASCIIDigit else {
         result += variable[..<rest.startIndex]
         continue
       }
-      let mark = [":-", "-"].first { rest.starts(with: $0.utf8) }
-      if isBraced, rest.startIndex <= lastBrace, let mark, let end = closingBrace(in: rest) {
-        let fallback = String(decoding: rest[..<end].dropFirst(mark.utf8.count), as: UTF8.self)
+      let location = [":-", "-"].first { rest.starts(with: $0.utf8) }
+      if isBraced, rest.startIndex <= lastBrace, let location, let end = closingBrace(in: rest) {
+        let fallback = String(decoding: rest[..<end].dropFirst(location.utf8.count), as: UTF8.self)
         let read = interpolated(fallback, depth: depth + 1)
         result += read.text.utf8
         names += read.unset
         rest = rest[end...].dropFirst()
         continue
       }
-      if !(isBraced && mark != nil) { names.append(String(decoding: name, as: UTF8.self)) }
+      if !(isBraced && location != nil) { names.append(String(decoding: name, as: UTF8.self)) }
       result += variable[..<rest.startIndex]
     }
     return (String(decoding: result + rest, as: UTF8.self), names)

@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 import Text
 import Catalog
 package import Cluster
@@ -20,27 +20,27 @@ package enum ComposeFile {
   /// listeners and replication, and each service's volumes, ports, restart policy and health check. Keeps everything
   /// else in its original order. Returns nil after reporting an error.
   package static func edited(
-    _ upstream: Node?,
+    _ upstream: YAMLNode?,
     for node: ClusterNode,
     in cluster: Cluster,
-    into diagnostics: inout Diagnostics
-  ) -> Node? {
-    var base = cluster.base
+    into diagnostics: inout DiagnosticCollector
+  ) -> YAMLNode? {
+    var base = cluster.baseComposeFile
     if let upstream {
-      guard let recognised = recognised(upstream, in: cluster, into: &diagnostics) else { return nil }
-      base = recognised
+      guard let recognized = recognized(upstream, in: cluster, into: &diagnostics) else { return nil }
+      base = recognized
     }
     guard var file = base.mapping, let services = file["services"]?.mapping else {
       diagnostics.error(
         .composeWithoutServices,
         "the compose file has no `services` mapping",
-        at: base.mark,
+        at: base.location,
         help: "use a compose file such as docker-compose.yml from cp-all-in-one \(cluster.release.version)"
       )
       return nil
     }
     let hosts = upstream.map { self.hosts(of: $0, in: cluster) } ?? []
-    let own = IndexedMapping(cluster.base.mapping?["services"]?.mapping ?? Mapping())
+    let own = IndexedMapping(cluster.baseComposeFile.mapping?["services"]?.mapping ?? Mapping())
     let kept = keptServices(services, own, on: node, in: cluster, &diagnostics)
     let known = Set((services.entries + own.mapping.entries).map(\.key))
     let dropped = known.subtracting(kept.map(\.entry.key))
@@ -51,7 +51,7 @@ package enum ComposeFile {
         diagnostics.error(
           .badService,
           "service `\(entry.key)` is not a mapping",
-          at: entry.value.mark,
+          at: entry.value.location,
           help: validateWithCompose
         )
         continue
@@ -71,14 +71,14 @@ package enum ComposeFile {
         edit.apply(to: &service)
       }
       var result = entry
-      result.value = Node(.mapping(service), mark: entry.value.mark, isFlow: placed == nil && entry.value.isFlow)
+      result.value = YAMLNode(.mapping(service), location: entry.value.location, isFlow: placed == nil && entry.value.isFlow)
       edited.entries.append(result)
       let context = EditedService(
         cluster: cluster,
         node: node,
         file: file,
         written: entry,
-        isFromUpstream: upstream != nil && entry.keyMark != nil,
+        isFromUpstream: upstream != nil && entry.keyLocation != nil,
         isAwaited: awaited.contains(entry.key),
         absentServices: dropped,
         edit: edit,
@@ -94,16 +94,16 @@ package enum ComposeFile {
     file["version"] = nil
     // Ignore the compose file's project name. If the project name ever changed, the old project's containers would
     // still occupy the container names and the subnet.
-    if let name = file.entry("name"), name.keyMark != nil {
+    if let name = file.entry("name"), name.keyLocation != nil {
       diagnostics.note(
         .nodesOwnSetting,
         "project name \(quoted(name.value.scalar?.text ?? "")) is ignored: "
           + "the nodes name the compose project after its directory",
-        at: name.keyMark
+        at: name.keyLocation
       )
     }
     file["name"] = nil
-    file["services"] = Node(.mapping(edited))
+    file["services"] = YAMLNode(.mapping(edited))
     dropUnusedVolumes(in: &file, services: edited)
     let context = EditedFile(
       cluster: cluster,
@@ -114,7 +114,7 @@ package enum ComposeFile {
       hasUpstream: upstream != nil
     )
     diagnostics.check(context, with: ComposeRules.file)
-    return diagnostics.hasErrors ? nil : Node(.mapping(file))
+    return diagnostics.hasErrors ? nil : YAMLNode(.mapping(file))
   }
 
   /// Makes a service depend on the ZooKeeper or controller service that this program added.
@@ -134,12 +134,12 @@ package enum ComposeFile {
   /// Adds the command and variables from the built-in compose file, wherever the user's service doesn't set them.
   ///
   /// The container may fail to start without these settings.
-  private static func addSettings(of own: Node?, to service: inout Mapping) {
+  private static func addSettings(of own: YAMLNode?, to service: inout Mapping) {
     if service["command"] == nil { service["command"] = own?.mapping?["command"] }
     guard let settings = own?.mapping?["environment"]?.mapping else { return }
     var variables = service["environment"]?.mapping ?? Mapping()
     variables.entries += settings.entries.filter { variables[$0.key] == nil }
-    service["environment"] = Node(.mapping(variables), mark: service["environment"]?.mark)
+    service["environment"] = YAMLNode(.mapping(variables), location: service["environment"]?.location)
   }
 
   /// Binds a published port to localhost if the compose file gives it no host address.
@@ -148,26 +148,26 @@ package enum ComposeFile {
   /// reach only the ports that the profile opens.
   private static func bindPortsToLocalhost(of service: inout Mapping) {
     guard let ports = service["ports"], let items = ports.sequence else { return }
-    service["ports"] = ports.holding(.sequence(items.map { PortMapping($0)?.boundToLocalhost ?? $0 }))
+    service["ports"] = ports.withContent(.sequence(items.map { PortMapping($0)?.boundToLocalhost ?? $0 }))
   }
 
-  static func isLicensed(_ service: Node, _ release: Release) -> Bool {
+  static func isLicensed(_ service: YAMLNode, _ release: Release) -> Bool {
     service.mapping?["image"]?.scalar.map { release.isLicensed($0.text) } ?? false
   }
 
   static func isDropped(_ entry: Mapping.Entry, _ release: Release) -> Bool {
-    release.drops(entry.key, image: entry.value.mapping?["image"]?.scalar?.text)
+    release.dropsService(entry.key, image: entry.value.mapping?["image"]?.scalar?.text)
   }
 
   /// The environment as a mapping, whether the file writes it as a mapping or as a list.
-  static func environment(of service: Mapping, _ diagnostics: inout Diagnostics) -> Node? {
+  static func environment(of service: Mapping, _ diagnostics: inout DiagnosticCollector) -> YAMLNode? {
     guard let environment = service["environment"] else { return nil }
     if environment.mapping != nil { return environment }
     guard let items = environment.scalar?.type == .null ? [] : environment.sequence else {
       diagnostics.error(
         .badEnvironment,
         "`environment` must be a mapping or a list",
-        at: environment.mark,
+        at: environment.location,
         help: validateWithCompose
       )
       return nil
@@ -175,17 +175,17 @@ package enum ComposeFile {
     var variables = Mapping()
     var places: [[UInt8]: Int] = [:]
     for item in items {
-      let parts = (item.scalar?.text ?? "").split(at: "=", maxSplits: 1, omittingEmptySubsequences: false)
+      let parts = (item.scalar?.text ?? "").bytewise.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
       guard let name = parts.first, !name.isEmpty else {
         diagnostics.error(
           .badEnvironment,
           "items in `environment` must have the form NAME=value",
-          at: item.mark,
+          at: item.location,
           help: validateWithCompose
         )
         continue
       }
-      let value = (parts.count == 2 ? Node.string(String(parts[1])) : .null).marked(item.mark)
+      let value = (parts.count == 2 ? YAMLNode.string(String(parts[1])) : .null).withLocation(item.location)
       if let place = places[Array(name.utf8)] {
         variables.entries[place].value = value
       } else {
@@ -193,7 +193,7 @@ package enum ComposeFile {
         variables.entries.append(Mapping.Entry(key: String(name), value: value))
       }
     }
-    return Node(.mapping(variables), mark: environment.mark)
+    return YAMLNode(.mapping(variables), location: environment.location)
   }
 
   static let validateWithCompose = "check the file with `docker compose config`"

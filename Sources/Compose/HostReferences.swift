@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import YAML
 
@@ -26,7 +26,7 @@ struct HostReferences {
   func rewriting(in service: Mapping, of name: String) -> Mapping {
     var aliases: [String: Target] = [:]
     for link in service["links"]?.sequence ?? [] {
-      let words = (link.scalar?.text ?? "").split(at: ":")
+      let words = (link.scalar?.text ?? "").bytewise.split(separator: ":")
       if words.count == 2, let target = hosts[String(words[0])] { aliases[String(words[1])] = target }
     }
     let known = HostReferences(hosts: hosts.merging(aliases) { own, _ in own }, published: published)
@@ -39,13 +39,13 @@ struct HostReferences {
       service[key] = service[key].flatMap { references(in: $0, of: name) }
     }
     for key in ["network_mode", "ipc", "pid"] {
-      guard let value = service[key], let host = value.scalar?.text.rest(after: "service:"),
+      guard let value = service[key], let host = value.scalar?.text.removingPrefix("service:"),
         let target = hosts[String(host)]
       else { continue }
-      service[key] = Node.string("service:\(target.service)").marked(value.mark)
+      service[key] = YAMLNode.string("service:\(target.service)").withLocation(value.location)
     }
     if let environment = ComposeFile.readableEnvironment(of: service), let variables = environment.mapping {
-      service["environment"] = environment.holding(.mapping(rewriting(inVariables: variables)))
+      service["environment"] = environment.withContent(.mapping(rewriting(inVariables: variables)))
     }
     for index in service.entries.indices where !Self.keysWithoutHosts.contains(service.entries[index].key) {
       service.entries[index].value = texts(in: service.entries[index].value)
@@ -61,26 +61,26 @@ struct HostReferences {
   /// Rewrites the service names in a list or mapping.
   ///
   /// List items can have the form `kafka1:alias`. Returns nil if no name remains.
-  private func references(in value: Node, of name: String) -> Node? {
+  private func references(in value: YAMLNode, of name: String) -> YAMLNode? {
     func target(_ text: some StringProtocol) -> String { hosts[String(text)]?.service ?? String(text) }
     switch value.content {
     case .scalar: return value
     case .sequence(let items):
       var seen = Set<String>()
-      let left = items.compactMap { item -> Node? in
+      let left = items.compactMap { item -> YAMLNode? in
         guard let text = item.scalar?.text else { return item }
-        let service = text.before(":")
-        let rest = text.rest(after: service) ?? ""
+        let service = text.prefix(before: ":")
+        let rest = text.removingPrefix(service) ?? ""
         if target(service) == name || !seen.insert(target(service) + rest).inserted { return nil }
-        return hosts[String(service)] == nil ? item : Node.string(target(service) + rest).marked(item.mark)
+        return hosts[String(service)] == nil ? item : YAMLNode.string(target(service) + rest).withLocation(item.location)
       }
-      return left.isEmpty ? nil : value.holding(.sequence(left))
+      return left.isEmpty ? nil : value.withContent(.sequence(left))
     case .mapping(let conditions):
       var left = Mapping()
       for entry in conditions.entries where target(entry.key) != name && left[target(entry.key)] == nil {
-        left.entries.append(.init(key: target(entry.key), keyMark: entry.keyMark, value: entry.value))
+        left.entries.append(.init(key: target(entry.key), keyLocation: entry.keyLocation, value: entry.value))
       }
-      return left.entries.isEmpty ? nil : value.holding(.mapping(left))
+      return left.entries.isEmpty ? nil : value.withContent(.mapping(left))
     }
   }
 
@@ -88,40 +88,40 @@ struct HostReferences {
   ///
   /// Also handles a host and port that are in two separate variables.
   private func rewriting(inVariables variables: Mapping) -> Mapping {
-    let places = variables.places
+    let places = variables.keyIndices
     var rewritten = variables
     for index in rewritten.entries.indices {
       rewritten.entries[index].value = texts(in: rewritten.entries[index].value)
     }
     for (index, entry) in variables.entries.enumerated() {
       // Skip variables such as `SERVER_NAME`, which hold a display name. Don't skip `HOST_NAME` and the like, which hold an address.
-      guard let word = Self.hostVariableWords.first(where: { entry.key.includes($0) }),
+      guard let word = Self.hostVariableWords.first(where: { entry.key.bytewise.contains($0) }),
         let text = entry.value.scalar?.text,
-        !entry.key.includes("NAME") || entry.key.includes("HOST")
+        !entry.key.bytewise.contains("NAME") || entry.key.bytewise.contains("HOST")
       else { continue }
-      let names = text.putting("", for: " ").split(at: ",")
+      let names = text.bytewise.replacing(" ", with: "").bytewise.split(separator: ",")
       let targets = names.compactMap { hosts[String($0)] }
       guard let target = targets.first, targets.count == names.count else { continue }
       var services: [String] = []
       for target in targets where !services.contains(target.service) { services.append(target.service) }
-      rewritten.entries[index].value = Node.string(services.joined(separator: ",")).marked(entry.value.mark)
+      rewritten.entries[index].value = YAMLNode.string(services.joined(separator: ",")).withLocation(entry.value.location)
       // Also rewrite the matching port variable: for `KAFKA_HOST`, that is `KAFKA_PORT` or `KAFKA_HOST_PORT`. Don't
       // rewrite a variable named just `PORT`, which is the service's own port.
-      let start = entry.key.before(word)
+      let start = entry.key.prefix(before: word)
       for name in [start.isEmpty ? nil : "\(start)PORT", "\(entry.key)_PORT"].compactMap(\.self) {
         guard let place = places[Array(name.utf8)], let value = variables.entries[place].value.scalar,
           let port = Int(value.text).flatMap({ target.ports[$0] })
         else { continue }
-        rewritten.entries[place].value = Node.string(String(port)).marked(variables.entries[place].value.mark)
+        rewritten.entries[place].value = YAMLNode.string(String(port)).withLocation(variables.entries[place].value.location)
       }
     }
     return rewritten
   }
 
   /// Rewrites the hosts and ports in every scalar of a YAML tree.
-  func texts(in node: Node) -> Node {
+  func texts(in node: YAMLNode) -> YAMLNode {
     node.replacingScalars { node, scalar in
-      rewriting(in: scalar.text).map { Node(.scalar(Scalar($0, style: scalar.style)), mark: node.mark) } ?? node
+      rewriting(in: scalar.text).map { YAMLNode(.scalar(Scalar($0, style: scalar.style)), location: node.location) } ?? node
     }
   }
 
@@ -132,7 +132,7 @@ struct HostReferences {
   func rewriting(in text: String) -> String? {
     var seen = Set<String>()
     var hasChanged = false
-    let items = text.split(at: ",", omittingEmptySubsequences: false).compactMap { item -> String? in
+    let items = text.bytewise.split(separator: ",", omittingEmptySubsequences: false).compactMap { item -> String? in
       let changed = rewriting(item)
       hasChanged = hasChanged || changed != nil
       let isRepeated = !seen.insert(changed ?? String(item)).inserted
@@ -152,8 +152,8 @@ struct HostReferences {
       let separator = rest.first
       // In `nc -z kafka 9092`, host and port are separate words.
       let hasPort = separator == UInt8(ascii: ":") || separator == UInt8(ascii: " ")
-      let port = hasPort ? rest.dropFirst().prefix(while: \.isDigit) : rest.prefix(0)
-      func follows(_ mark: String) -> Bool { result.suffix(mark.utf8.count).elementsEqual(mark.utf8) }
+      let port = hasPort ? rest.dropFirst().prefix(while: \.isASCIIDigit) : rest.prefix(0)
+      func follows(_ location: String) -> Bool { result.suffix(location.utf8.count).elementsEqual(location.utf8) }
       let isUser =
         follows("://") && rest.prefix { !" /?#".utf8.contains($0) }.contains(UInt8(ascii: "@"))
       if separator == UInt8(ascii: ":"), let number = Int(Substring(port)), let target = published[number],
@@ -194,6 +194,6 @@ struct HostReferences {
   private static let hostVariableWords = ["HOST", "SERVER", "BROKER", "ADDRESS"]
 
   static func isHostNameByte(_ byte: UInt8) -> Bool {
-    byte.isLetter || byte.isDigit || byte == UInt8(ascii: "-") || byte == UInt8(ascii: "_") || byte == UInt8(ascii: ".")
+    byte.isASCIILetter || byte.isASCIIDigit || byte == UInt8(ascii: "-") || byte == UInt8(ascii: "_") || byte == UInt8(ascii: ".")
   }
 }

@@ -1,5 +1,5 @@
 import Cluster
-import Findings
+import Diagnostics
 import Text
 import YAML
 
@@ -21,7 +21,7 @@ extension ComposeFile {
     }
   }
 
-  static func isInDefaultNetwork(_ service: Node) -> Bool {
+  static func isInDefaultNetwork(_ service: YAMLNode) -> Bool {
     guard let service = service.mapping, service["network_mode"] == nil else { return false }
     guard let networks = service["networks"] else { return true }
     return networks.mapping?["default"] != nil || networks.sequence?.contains { $0.scalar?.text == "default" } == true

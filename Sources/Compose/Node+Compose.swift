@@ -2,8 +2,8 @@ import Catalog
 import Text
 import YAML
 
-extension Node {
-  var leaves: [Node] {
+extension YAMLNode {
+  var leaves: [YAMLNode] {
     switch content {
     case .scalar: [self]
     case .sequence(let items): items.flatMap(\.leaves)
@@ -12,7 +12,7 @@ extension Node {
   }
 
   /// Whether this `image` value names one of Confluent's own images, whose contents this program knows.
-  var isConfluentImage: Bool { scalar.map { ImageReference($0.text).path.begins(with: "confluentinc/") } ?? false }
+  var isConfluentImage: Bool { scalar.map { ImageReference($0.text).path.bytewise.hasPrefix("confluentinc/") } ?? false }
 
   /// The named volume that an item of `volumes` mounts, or nil for a bind mount or an anonymous volume.
   var namedVolume: String? {

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import YAML
 
@@ -12,7 +12,7 @@ struct OpenedPort {
   /// If the service's own listener uses the service's standard port, that is not a port conflict.
   let isListener: Bool
   let variable: String
-  let mark: SourceMark?
+  let location: SourceRange?
 
   /// The ports that a container's environment variables open, without duplicates.
   ///
@@ -28,15 +28,15 @@ struct OpenedPort {
       guard let text = entry.value.scalar?.text else { continue }
       // Count a port variable only if the user set it. Values that this program generated have no source location, and
       // their ports are already published.
-      let isListener = listens(entry.key) || entry.value.mark != nil && portVariables.contains(entry.key)
+      let isListener = listens(entry.key) || entry.value.location != nil && portVariables.contains(entry.key)
       let ports =
         isListener
         ? listeners(in: text)
-        : entry.key == "JMX_PORT" || entry.key.ends(with: "_JMX_PORT")
+        : entry.key == "JMX_PORT" || entry.key.bytewise.hasSuffix("_JMX_PORT")
           ? [port(text.utf8[...])]
           : words(of: text).map(port(ofOption:))
       for port in ports.compactMap(\.self) where !found.contains(where: { $0.port == port }) {
-        found.append(OpenedPort(port: port, isListener: isListener, variable: entry.key, mark: entry.value.mark))
+        found.append(OpenedPort(port: port, isListener: isListener, variable: entry.key, location: entry.value.location))
       }
     }
     return found
@@ -46,7 +46,7 @@ struct OpenedPort {
   ///
   /// `KAFKA_LISTENERS` is excluded, because the broker's listeners come from `listeners` in the profile.
   private static func listens(_ name: String) -> Bool {
-    name.ends(with: "_LISTENERS") && name != "KAFKA_LISTENERS" && !name.ends(with: "ADVERTISED_LISTENERS")
+    name.bytewise.hasSuffix("_LISTENERS") && name != "KAFKA_LISTENERS" && !name.bytewise.hasSuffix("ADVERTISED_LISTENERS")
   }
 
   /// The ports in a list of addresses such as `http://0.0.0.0:8081`, or of bare port numbers.
@@ -58,7 +58,7 @@ struct OpenedPort {
 
   private static func words(of text: String) -> [Substring.UTF8View] {
     // Skip text without `=`, which can't contain an option that opens a port.
-    if !text.includes("=") { return [] }
+    if !text.bytewise.contains("=") { return [] }
     return text[...].utf8.split { byte in
       switch byte {
       case UInt8(ascii: " "), UInt8(ascii: "\t"), UInt8(ascii: "\n"), UInt8(ascii: "\""), UInt8(ascii: "'"): true

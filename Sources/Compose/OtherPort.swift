@@ -15,12 +15,12 @@ package struct OtherPort: Sendable, Equatable {
   /// The host address that the port is bound to.
   package let address: String
   /// The service's name, followed by the variable that opens the port, if any.
-  package let what: String
+  package let purpose: String
   /// Whether the port is bound to localhost.
   package let isLocal: Bool
 
   /// Lists the ports that a node's compose file publishes, except each service's standard ports.
-  package static func all(in file: Node, of node: ClusterNode, in cluster: Cluster) -> [OtherPort] {
+  package static func all(in file: YAMLNode, of node: ClusterNode, in cluster: Cluster) -> [OtherPort] {
     let services = file.mapping?["services"]?.mapping ?? Mapping()
     return services.entries.flatMap { entry -> [OtherPort] in
       let service = entry.value.mapping
@@ -28,8 +28,8 @@ package struct OtherPort: Sendable, Equatable {
       let placed = cluster.placement(ofName: entry.key)
       let own = placed.map { $0.facts.service.publishedPorts(cluster.context(of: $0, on: node)) } ?? []
       // If a custom service publishes a port only on localhost, list that port as an extra port.
-      let isOwn = placed?.facts.service.isOwn == true
-      let ownTexts = Set(own.map(\.composeText).filter { !isOwn || !$0.begins(with: "127.0.0.1:") })
+      let isOwn = placed?.facts.service.isCustom == true
+      let ownTexts = Set(own.map(\.composeText).filter { !isOwn || !$0.bytewise.hasPrefix("127.0.0.1:") })
       return ports.compactMap { item in
         guard item.scalar.map({ !ownTexts.contains($0.text) }) ?? true, let port = PortMapping(item) else { return nil }
         let opened = OpenedPort.all(
@@ -41,7 +41,7 @@ package struct OtherPort: Sendable, Equatable {
           port: port.published,
           target: port.target,
           address: port.address ?? "0.0.0.0",
-          what: [entry.key, variable].compactMap(\.self).joined(separator: ", "),
+          purpose: [entry.key, variable].compactMap(\.self).joined(separator: ", "),
           isLocal: port.isLocal
         )
       }

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import YAML
 
@@ -14,11 +14,11 @@ struct PortMapping {
   let transport: String
   /// The host ports in `published`, parsed as a numeric range.
   let range: ClosedRange<Int>?
-  private let mark: SourceMark?
+  private let location: SourceRange?
 
   /// Parses the short or the long syntax, and returns nil for anything else.
-  init?(_ item: Node) {
-    mark = item.mark
+  init?(_ item: YAMLNode) {
+    location = item.location
     if let mapping = item.mapping {
       func text(_ key: String) -> String? {
         mapping[key]?.scalar.map { ComposeFile.resolvingDefaults($0.text) }.flatMap { $0.isEmpty ? nil : $0 }
@@ -32,11 +32,11 @@ struct PortMapping {
       return
     }
     guard let scalar = item.scalar else { return nil }
-    let parts = ComposeFile.resolvingDefaults(scalar.text).split(at: "/", maxSplits: 1)
+    let parts = ComposeFile.resolvingDefaults(scalar.text).bytewise.split(separator: "/", maxSplits: 1)
     guard let ports = parts.first else { return nil }
     transport = parts.count > 1 ? String(parts[1]) : "tcp"
     // An IPv6 address contains colons, and its brackets are optional.
-    let words = ports.split(at: ":", omittingEmptySubsequences: false)
+    let words = ports.bytewise.split(separator: ":", omittingEmptySubsequences: false)
     target = String(words[words.count - 1])
     published = words.count > 1 && !words[words.count - 2].isEmpty ? String(words[words.count - 2]) : nil
     range = Self.range(of: published)
@@ -44,7 +44,7 @@ struct PortMapping {
       address = nil
     } else {
       let host = Substring(ports[..<words[words.count - 2].startIndex].utf8.dropLast())
-      let bare = host.putting("", for: "[").putting("", for: "]")
+      let bare = host.bytewise.replacing("[", with: "").bytewise.replacing("]", with: "")
       address = bare.isEmpty ? nil : bare
     }
   }
@@ -63,16 +63,16 @@ struct PortMapping {
   var isLocal: Bool { address.map { $0 == "::1" || $0.utf8.starts(with: "127.".utf8) } ?? false }
 
   /// The same mapping bound to localhost, or nil if it already has an address.
-  var boundToLocalhost: Node? {
+  var boundToLocalhost: YAMLNode? {
     if address != nil { return nil }
     let suffix = transport == "tcp" ? "" : "/\(transport)"
-    return Node.string("127.0.0.1:\(published ?? ""):\(target)\(suffix)").marked(mark)
+    return YAMLNode.string("127.0.0.1:\(published ?? ""):\(target)\(suffix)").withLocation(location)
   }
 
   private static func range(of published: String?) -> ClosedRange<Int>? {
     guard let published else { return nil }
     if let port = Int(published) { return port...port }
-    let ends = published.split(at: "-").map { Int($0) }
+    let ends = published.bytewise.split(separator: "-").map { Int($0) }
     guard let first = ends.first ?? nil, let last = ends.last ?? nil, first <= last else { return nil }
     return first...last
   }
@@ -87,7 +87,7 @@ struct PortMapping {
 
 /// Tracks which service has published each host port.
 struct PortOwners {
-  typealias Owner = (service: String, port: PortMapping, mark: SourceMark?)
+  typealias Owner = (service: String, port: PortMapping, location: SourceRange?)
 
   private var all: [Owner] = []
   /// Maps each host port to the indexes of its entries in `all`.
@@ -97,7 +97,7 @@ struct PortOwners {
   private var withLongRange: [Int] = []
 
   /// Records a port mapping, and returns the service that already publishes the same port, if any.
-  mutating func add(_ port: PortMapping, of service: String, at mark: SourceMark?) -> Owner? {
+  mutating func add(_ port: PortMapping, of service: String, at location: SourceRange?) -> Owner? {
     guard let range = port.range else { return nil }
     let isLong = range.count > 16
     let near = isLong ? Array(all.indices) : range.flatMap { byPort[$0] ?? [] } + withLongRange
@@ -107,12 +107,12 @@ struct PortOwners {
     } else {
       for number in range { byPort[number, default: []].append(all.count) }
     }
-    all.append((service, port, mark))
+    all.append((service, port, location))
     return owner
   }
 }
 
-extension Node {
+extension YAMLNode {
   /// The host ports that an item of `ports` exposes to other hosts.
   ///
   /// Nil if the item is bound to localhost, or if its host port is unknown.

@@ -1,24 +1,24 @@
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
 
 /// A built-in service such as the broker, together with the compose file entries that were identified as that service.
-struct RecognisedService {
+struct RecognizedService {
   let service: Service
   var entries: [Mapping.Entry]
 
   /// The compose file entry with the standard service name, or else the first entry.
-  var first: Mapping.Entry { entries.first { $0.key.isSame(as: service.name) } ?? entries[0] }
+  var first: Mapping.Entry { entries.first { $0.key.bytewise.elementsEqual(service.name) } ?? entries[0] }
 
   var others: [Mapping.Entry] {
     let name = first.key
-    return entries.filter { !$0.key.isSame(as: name) }
+    return entries.filter { !$0.key.bytewise.elementsEqual(name) }
   }
 
   /// Whether the file uses a different name for the service, or defines it more than once.
-  var isRenamed: Bool { !others.isEmpty || !first.key.isSame(as: service.name) }
+  var isRenamed: Bool { !others.isEmpty || !first.key.bytewise.elementsEqual(service.name) }
 
   /// The number of containers that the file runs for this service.
   var count: Int {
@@ -73,29 +73,29 @@ struct RecognisedService {
   ) -> [(port: Int, isForControllers: Bool, host: String?)] {
     let variables = ComposeFile.variables(of: entry.value.mapping ?? Mapping())
     func items(_ variable: String) -> [Substring] {
-      variables[variable]?.scalar.map { ComposeFile.resolvingDefaults($0.text).split(at: ",") } ?? []
+      variables[variable]?.scalar.map { ComposeFile.resolvingDefaults($0.text).bytewise.split(separator: ",") } ?? []
     }
     let addresses = service.portVariables.flatMap(items)
-    if addresses.isEmpty { return [service.usualPort(in: cluster.release)].compactMap(\.self).map { ($0, false, nil) } }
+    if addresses.isEmpty { return [service.defaultPort(in: cluster.release)].compactMap(\.self).map { ($0, false, nil) } }
     let named = items("KAFKA_CONTROLLER_LISTENER_NAMES")
     // If the variable is not set, assume that the controller listener has the conventional name.
     let controllers = named.isEmpty ? ["CONTROLLER"] : named
     let hosts = Dictionary(
-      items("KAFKA_ADVERTISED_LISTENERS").map { ($0.before("://"), ComposeFile.hosts(in: String($0)).first) }
+      items("KAFKA_ADVERTISED_LISTENERS").map { ($0.prefix(before: "://"), ComposeFile.hosts(in: String($0)).first) }
     ) { first, _ in first }
     return addresses.compactMap { address in
-      let name = address.before("://")
-      return address.split(at: ":").last.flatMap { Int($0) }.map {
+      let name = address.prefix(before: "://")
+      return address.bytewise.split(separator: ":").last.flatMap { Int($0) }.map {
         ($0, controllers.contains(name), hosts[name] ?? nil)
       }
     }
   }
 
   /// Replaces the host name and ports of a compose file service with the ones that the nodes use.
-  func adopt(_ rewritten: inout Mapping, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
+  func adopt(_ rewritten: inout Mapping, in cluster: Cluster, _ diagnostics: inout DiagnosticCollector) {
     let ports = ports(in: cluster)
     if isRenamed, let hostname = rewritten["hostname"] {
-      rewritten["hostname"] = Node.string(service.name).marked(hostname.mark)
+      rewritten["hostname"] = YAMLNode.string(service.name).withLocation(hostname.location)
     }
     if let items = rewritten["ports"], let sequence = items.sequence {
       // Remove the controller ports from `ports`. This program publishes the controller listener itself if other nodes need it.
@@ -103,38 +103,38 @@ struct RecognisedService {
       let left = sequence.filter { item in
         item.containerPort.flatMap { Int($0) }.map { ports[$0] == nil && !controllers.contains($0) } ?? true
       }
-      rewritten["ports"] = items.holding(.sequence(left))
+      rewritten["ports"] = items.withContent(.sequence(left))
     }
     guard let environment = rewritten["environment"], var variables = environment.mapping else { return }
     for name in service.portVariables(ofFilesIn: cluster.release) {
       guard let value = variables[name], let text = value.scalar?.text else { continue }
-      let items = text.split(at: ",", omittingEmptySubsequences: false).map { item in
-        let text = item.split(at: ":").last.map(String.init) ?? ""
+      let items = text.bytewise.split(separator: ",", omittingEmptySubsequences: false).map { item in
+        let text = item.bytewise.split(separator: ":").last.map(String.init) ?? ""
         guard let number = Int(text) else { return String(item) }
         // Bind to all interfaces. A service bound to a host name would be unreachable from its health check and through
         // the published port.
-        let start = item.includes("://") ? "\(item.before("://"))://0.0.0.0:" : String(item.before(text))
+        let start = item.bytewise.contains("://") ? "\(item.prefix(before: "://"))://0.0.0.0:" : String(item.prefix(before: text))
         guard let port = ports[number] else { return start + text }
         diagnostics.note(
           .otherPort,
           "`\(first.key)` listens on port \(number) in the compose file, "
             + "but `\(service.name)` listens on port \(port) on the nodes",
-          at: value.mark
+          at: value.location
         )
         return "\(start)\(port)"
       }
       // Remove duplicate addresses: rewriting can make two identical, and a port can't be bound twice.
       var seen = Set<String>()
       let left = items.filter { seen.insert($0).inserted }
-      variables[name] = Node.string(left.joined(separator: ",")).marked(value.mark)
+      variables[name] = YAMLNode.string(left.joined(separator: ",")).withLocation(value.location)
     }
-    rewritten["environment"] = environment.holding(.mapping(variables))
+    rewritten["environment"] = environment.withContent(.mapping(variables))
   }
 
   /// Reports client ports whose number on the nodes differs from the number in the user's compose file.
   ///
   /// `hosts` are the host names that the file's services use to reach each other.
-  func reportPublishedPorts(besides hosts: Set<String>, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
+  func reportPublishedPorts(besides hosts: Set<String>, in cluster: Cluster, _ diagnostics: inout DiagnosticCollector) {
     guard let placed = cluster.placement(of: service) else { return }
     let own = ServiceEdit(placed, on: cluster.nodes[placed.firstIndex], in: cluster).ports.compactMap {
       PortMapping($0)
@@ -162,7 +162,7 @@ struct RecognisedService {
           .otherPort,
           "clients connect to `\(entry.key)` on port \(published) in the compose file, "
             + "but must use port \(new) on the nodes",
-          at: item.mark,
+          at: item.location,
           help: service == .broker ? help : "update the clients"
         )
       }
@@ -172,14 +172,14 @@ struct RecognisedService {
   // MARK: Differences
 
   /// Reports conflicting settings in compose file services that will be merged into one, such as two brokers.
-  func reportDifferences(_ references: HostReferences, in cluster: Cluster, _ diagnostics: inout Diagnostics) {
+  func reportDifferences(_ references: HostReferences, in cluster: Cluster, _ diagnostics: inout DiagnosticCollector) {
     guard !others.isEmpty, let placed = cluster.placement(of: service) else { return }
-    let decided = ServiceEdit(placed, on: cluster.nodes[placed.firstIndex], in: cluster).decided
+    let decided = ServiceEdit(placed, on: cluster.nodes[placed.firstIndex], in: cluster).managedVariables
     let expected = comparable(first, references, without: decided, in: cluster)
     for other in others {
       let found = comparable(other, references, without: decided, in: cluster)
       for key in Set(expected.keys).union(found.keys).sorted() where expected[key]?.text != found[key]?.text {
-        let place = found[key]?.mark ?? expected[key]?.mark
+        let place = found[key]?.location ?? expected[key]?.location
         diagnostics.error(
           .differentServices,
           "services `\(first.key)` and `\(other.key)` have different values for `\(key)`, "
@@ -187,7 +187,7 @@ struct RecognisedService {
           at: place,
           help: "use the same value in both services, or move the setting to the profile",
           notes: found[key] == nil
-            ? [] : expected[key].map { [Diagnostic.Note("the other value is set here", at: $0.mark)] } ?? []
+            ? [] : expected[key].map { [Diagnostic.Note("the other value is set here", at: $0.location)] } ?? []
         )
       }
     }
@@ -199,25 +199,25 @@ struct RecognisedService {
     _ references: HostReferences,
     without decided: Set<String>,
     in cluster: Cluster
-  ) -> [String: (text: String, mark: SourceMark?)] {
+  ) -> [String: (text: String, location: SourceRange?)] {
     guard let service = entry.value.mapping else { return [:] }
     let rewritten = references.rewriting(in: service, of: self.service.name)
-    var parts: [String: (text: String, mark: SourceMark?)] = [:]
+    var parts: [String: (text: String, location: SourceRange?)] = [:]
     for part in rewritten.entries where !Self.perContainerKeys.contains(part.key) {
-      parts[part.key] = (text(of: part.value), part.keyMark)
+      parts[part.key] = (text(of: part.value), part.keyLocation)
     }
     for variable in ComposeFile.variables(of: rewritten).entries
     where !decided.contains(variable.key) && !self.service.replaces(variable.key, in: cluster)
-      && !Self.perContainerSuffixes.contains(where: { variable.key.ends(with: $0) })
+      && !Self.perContainerSuffixes.contains(where: { variable.key.bytewise.hasSuffix($0) })
     {
-      parts[variable.key] = (text(of: variable.value), variable.keyMark ?? variable.value.mark)
+      parts[variable.key] = (text(of: variable.value), variable.keyLocation ?? variable.value.location)
     }
     return parts
   }
 
-  private func text(of node: Node) -> String {
+  private func text(of node: YAMLNode) -> String {
     var bytes: [UInt8] = []
-    Node(node.content, isFlow: true).appendYAML(to: &bytes)
+    YAMLNode(node.content, isFlow: true).appendYAML(to: &bytes)
     return String(decoding: bytes, as: UTF8.self)
   }
 

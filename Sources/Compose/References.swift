@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import YAML
 
@@ -12,29 +12,29 @@ extension ComposeFile {
       switch value.content {
       case .sequence(let items):
         let left = items.filter { !dropped.contains(serviceName($0)) }
-        service[key] = left.isEmpty ? nil : value.holding(.sequence(left))
+        service[key] = left.isEmpty ? nil : value.withContent(.sequence(left))
       case .mapping(var conditions):
         conditions.entries.removeAll { dropped.contains($0.key) }
         service[key] =
-          conditions.entries.isEmpty ? nil : value.holding(.mapping(conditions))
+          conditions.entries.isEmpty ? nil : value.withContent(.mapping(conditions))
       case .scalar: break
       }
     }
     for key in ["network_mode", "ipc", "pid"] {
-      guard let value = service[key]?.scalar?.text, let other = value.rest(after: "service:") else { continue }
+      guard let value = service[key]?.scalar?.text, let other = value.removingPrefix("service:") else { continue }
       if dropped.contains(String(other)) { service[key] = nil }
     }
     guard let environment = service["environment"], var variables = environment.mapping else { return [] }
     let named = variables.entries.filter { entry in
       // Keep a multi-line variable even if it mentions a dropped service, because it usually holds an entire configuration file.
-      entry.value.scalar.map { !$0.text.includes("\n") && names(dropped, in: $0.text) } ?? false
+      entry.value.scalar.map { !$0.text.bytewise.contains("\n") && names(dropped, in: $0.text) } ?? false
     }.map(\.key)
     if named.isEmpty { return [] }
     // If a Connect converter loses its Schema Registry URL, remove the converter setting too: the converter can't start without the URL.
-    let left = Set(named + named.compactMap { $0.ends(with: registry) ? String($0.before(registry)) : nil })
+    let left = Set(named + named.compactMap { $0.bytewise.hasSuffix(registry) ? String($0.prefix(before: registry)) : nil })
     let gone = variables.entries.filter { left.contains($0.key) }
     variables.entries.removeAll { left.contains($0.key) }
-    service["environment"] = environment.holding(.mapping(variables))
+    service["environment"] = environment.withContent(.mapping(variables))
     return gone
   }
 
@@ -42,8 +42,8 @@ extension ComposeFile {
   private static let registry = "_SCHEMA_REGISTRY_URL"
 
   /// The service in an item such as `broker`, `broker:alias` or `broker:ro`.
-  private static func serviceName(_ item: Node) -> String {
-    String((item.scalar?.text ?? "").before(":"))
+  private static func serviceName(_ item: YAMLNode) -> String {
+    String((item.scalar?.text ?? "").prefix(before: ":"))
   }
 
   /// Whether the value contains one of these service names as a host name.
@@ -53,13 +53,13 @@ extension ComposeFile {
 
   /// The hosts in a value: names before a port or after a scheme, as in `connect:8083` and `http://connect/`.
   static func hosts(in value: String) -> [String] {
-    if !value.includes(":") { return [] }
-    return value.putting(" ", for: ",").putting(" ", for: ";").split(at: " ").compactMap { item in
-      let parts = item.split(at: "://", maxSplits: 1, omittingEmptySubsequences: false)
-      let authority = parts[parts.count - 1].before("/")
-      let address = authority.split(at: "@").last ?? ""
-      let host = address.before(":")
-      let hasPort = address.rest(after: "\(host):")?.utf8.first?.isDigit == true
+    if !value.bytewise.contains(":") { return [] }
+    return value.bytewise.replacing(",", with: " ").bytewise.replacing(";", with: " ").bytewise.split(separator: " ").compactMap { item in
+      let parts = item.bytewise.split(separator: "://", maxSplits: 1, omittingEmptySubsequences: false)
+      let certificateAuthority = parts[parts.count - 1].prefix(before: "/")
+      let address = certificateAuthority.bytewise.split(separator: "@").last ?? ""
+      let host = address.prefix(before: ":")
+      let hasPort = address.removingPrefix("\(host):")?.utf8.first?.isASCIIDigit == true
       return parts.count > 1 || hasPort ? String(host) : nil
     }
   }
@@ -75,6 +75,6 @@ extension ComposeFile {
       }
     )
     volumes.entries.removeAll { !used.contains($0.key) }
-    file["volumes"] = volumes.entries.isEmpty ? nil : Node(.mapping(volumes))
+    file["volumes"] = volumes.entries.isEmpty ? nil : YAMLNode(.mapping(volumes))
   }
 }

@@ -31,7 +31,7 @@ package final class RenderedNode: Sendable {
   package let firstTopic: (name: String, copies: String)?
 
   /// Serializes a node's compose file and summarizes its ports, services and images.
-  package init(_ node: ClusterNode, composeFile: Node, in cluster: Cluster) {
+  package init(_ node: ClusterNode, composeFile: YAMLNode, in cluster: Cluster) {
     self.node = node
     self.composeFile = composeFile.yamlBytes
     otherPorts = OtherPort.all(in: composeFile, of: node, in: cluster)
@@ -45,7 +45,7 @@ package final class RenderedNode: Sendable {
     }
     firstTopic =
       services.lazy.compactMap { name in
-        guard let state = Service.named(name)?.state, let copies = state.copies, let topic = state.names.first,
+        guard let state = Service.named(name)?.state, let copies = state.replicationVariable, let topic = state.names.first,
           let variables = composeFile.mapping?["services"]?.mapping?[name]?.mapping?["environment"]?.mapping,
           let number = variables[copies]?.scalar?.text
         else { return nil }
@@ -54,12 +54,12 @@ package final class RenderedNode: Sendable {
   }
 }
 
-extension Node {
+extension YAMLNode {
   /// Whether a compose file contains a relative path (the Compose specification, "Relative path values").
   fileprivate var namesRelativeFile: Bool {
     switch content {
     case .scalar(let scalar):
-      scalar.text.utf8.first == UInt8(ascii: ".") && (scalar.text.begins(with: "./") || scalar.text.begins(with: "../"))
+      scalar.text.utf8.first == UInt8(ascii: ".") && (scalar.text.bytewise.hasPrefix("./") || scalar.text.bytewise.hasPrefix("../"))
     case .sequence(let items): items.contains(where: \.namesRelativeFile)
     case .mapping(let mapping):
       ["build", "env_file", "file"].contains { mapping[$0] != nil }

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -15,23 +15,23 @@ extension ServiceEdit {
     file.entries = file.entries.compactMap(facts.service.withoutLicensedParts)
     let own = variables(beside: file)
     file.entries.removeAll { entry in
-      facts.service.replaces(entry.key, in: context.cluster) && !own.contains { $0.name.isSame(as: entry.key) }
+      facts.service.replaces(entry.key, in: context.cluster) && !own.contains { $0.name.bytewise.elementsEqual(entry.key) }
     }
     var variables = IndexedMapping(file)
     for variable in own {
       switch variable.value {
-      case .set where overridableByFile.contains(variable.name) && variables[variable.name]?.mark != nil: break
+      case .set where overridableByFile.contains(variable.name) && variables[variable.name]?.location != nil: break
       case .set(let value): variables[variable.name] = value
       case .address(let value) where !isExternalAddress(variables[variable.name]): variables[variable.name] = value
       case .unlessSet(let value) where variables[variable.name] == nil: variables[variable.name] = value
-      case .unlessUserSet(let value) where variables[variable.name]?.mark == nil: variables[variable.name] = value
+      case .unlessUserSet(let value) where variables[variable.name]?.location == nil: variables[variable.name] = value
       case .replacingIfSet(let value) where variables[variable.name] != nil: variables[variable.name] = value
       case .address, .unlessSet, .unlessUserSet, .replacingIfSet, .appended, .option: break
       }
     }
     if let name = facts.heapVariable, let heap { variables[name] = .string(facts.service.heapOptions(heap)) }
     for setting in placed.environment {
-      variables[setting.name.value] = Node.string(setting.value.value.composeText).marked(setting.value.mark)
+      variables[setting.name.value] = YAMLNode.string(setting.value.value.composeEscaped).withLocation(setting.value.location)
     }
     for variable in own {
       let said = variables[variable.name]?.scalar?.text
@@ -59,7 +59,7 @@ extension ServiceEdit {
     if elsewhere.isEmpty { return own }
     var isOfOtherKafka = false
     for case .address(let value?) in elsewhere.map(\.value) {
-      isOfOtherKafka = isOfOtherKafka || value.scalar?.text.includes(context.client.bootstrapServers) == true
+      isOfOtherKafka = isOfOtherKafka || value.scalar?.text.bytewise.contains(context.client.bootstrapServers) == true
     }
     var context = context
     if isOfOtherKafka { context.client = ClientSettings(securityProtocol: .plaintext, port: context.client.port) }
@@ -67,14 +67,14 @@ extension ServiceEdit {
       // The service connects to a host outside this cluster and may need variables that are normally removed, such as
       // the name of a Connect cluster. Keep those variables.
       if case .set(nil) = variable.value { return false }
-      return !isOfOtherKafka || !variable.name.includes("_REPLICA")
+      return !isOfOtherKafka || !variable.name.bytewise.contains("_REPLICA")
     }
   }
 
   /// Whether this program sets or removes the variable, whatever the user's compose file says.
   func sets(_ variable: Mapping.Entry) -> Bool {
     facts.service.withoutLicensedParts(variable) == nil || facts.service.replaces(variable.key, in: context.cluster)
-      || facts.service.variables(context).contains { $0.name.isSame(as: variable.key) }
+      || facts.service.variables(context).contains { $0.name.bytewise.elementsEqual(variable.key) }
   }
 
   /// The variables that hold the addresses of other services.
@@ -95,8 +95,8 @@ extension ServiceEdit {
   /// Whether a value from the compose file refers only to hosts outside that file.
   ///
   /// False if the value contains no host name.
-  private func isExternalAddress(_ value: Node?) -> Bool {
-    guard let value, value.mark != nil, let text = value.scalar?.text, ComposeFile.unsetVariables(in: text).isEmpty
+  private func isExternalAddress(_ value: YAMLNode?) -> Bool {
+    guard let value, value.location != nil, let text = value.scalar?.text, ComposeFile.unsetVariables(in: text).isEmpty
     else { return false }
     let named = ComposeFile.hosts(in: text)
     return !named.isEmpty && !named.contains(where: hosts.contains)

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import Catalog
 import Cluster
@@ -35,13 +35,13 @@ struct ServiceEdit {
     let owner = cluster.data.owner
     user =
       placed.facts.service.alwaysRunsAsOwner
-      ? "\(owner.uid):\(owner.gid)" : placed.facts.service.runsAsOwner ? cluster.userOfContainers : nil
+      ? "\(owner.uid):\(owner.gid)" : placed.facts.service.runsAsOwner ? cluster.containerUser : nil
   }
 
   var facts: ServiceFacts { placed.facts }
 
   /// The variables that this program or the profile always sets, overriding the user's compose file.
-  var decided: Set<String> {
+  var managedVariables: Set<String> {
     let own = facts.service.variables(context).filter { variable in
       switch variable.value {
       case .set, .replacingIfSet: true
@@ -55,7 +55,7 @@ struct ServiceEdit {
   /// Applies the generated settings, and leaves the rest of the service unchanged.
   func apply(to service: inout Mapping) {
     setImage(in: &service)
-    runOnce(&service)
+    removeScaling(from: &service)
     // Set the standard container name, which the boot steps and the README's commands use.
     if service["container_name"]?.scalar?.text != facts.service.name {
       service["container_name"] = .string(facts.service.name)
@@ -69,9 +69,9 @@ struct ServiceEdit {
     if facts.service.isCoreService || facts.service.alwaysRunsAsOwner {
       // Override `user` from the compose file, because the container must run as the owner of its data directories.
       // The directories belong to the image's default user, unless the profile sets `data.owner`.
-      service["user"] = user.map(Node.string)
+      service["user"] = user.map(YAMLNode.string)
     }
-    if !facts.service.isOwn {
+    if !facts.service.isCustom {
       // Remove `read_only`: the images' start scripts write configuration files on every start.
       service["read_only"] = nil
     }
@@ -80,13 +80,13 @@ struct ServiceEdit {
     // To unset a variable that the image defines, list its name without a value. Compose passes the bare name to
     // Docker, which removes the variable (`ReplaceOrAppendEnvVars` in github.com/moby/moby).
     for name in unwanted { environment[name] = .null }
-    service["environment"] = environment.entries.isEmpty ? nil : Node(.mapping(environment))
+    service["environment"] = environment.entries.isEmpty ? nil : YAMLNode(.mapping(environment))
     service["ports"] = merged(ports, into: service["ports"], containerPart: \.containerPort)
     addOpenedPorts(of: environment, to: &service)
     service["volumes"] = merged(volumes, into: service["volumes"], containerPart: \.containerPath)
     addHosts(to: &service)
-    keepRunning(&service)
-    if context.cluster.isSecured && !facts.service.isOwn { confine(&service) }
+    setLifecycle(of: &service)
+    if context.cluster.isSecured && !facts.service.isCustom { dropPrivileges(of: &service) }
     addComments(to: &service)
   }
 
@@ -103,8 +103,8 @@ struct ServiceEdit {
   }
 
   private func setImage(in service: inout Mapping) {
-    if placed.image.mark != nil || service["image"] == nil {
-      service["image"] = Node.string(placed.image.value).marked(placed.image.mark)
+    if placed.image.location != nil || service["image"] == nil {
+      service["image"] = YAMLNode.string(placed.image.value).withLocation(placed.image.location)
       // Remove `build`; otherwise Compose would build the image instead of pulling it.
       service["build"] = nil
     }
@@ -118,9 +118,9 @@ struct ServiceEdit {
     let release = context.cluster.release
     let image = service["image"]?.scalar?.text ?? placed.image.value
     // In a dynamic KRaft quorum, a controller can't start without the generated command. Set that command even for a custom image.
-    let required = context.commandOfDynamicController
-    let hasOwnImage = required == nil && !ImageReference(image).isPublished
-    if service["command"] != nil || service["entrypoint"] != nil || hasOwnImage {
+    let required = context.dynamicControllerCommand
+    let hasCustomImage = required == nil && !ImageReference(image).isPublished
+    if service["command"] != nil || service["entrypoint"] != nil || hasCustomImage {
       return facts.service.unwantedVariables(release)
     }
     service["command"] = required ?? facts.service.command(release)
@@ -128,7 +128,7 @@ struct ServiceEdit {
   }
 
   /// Ensures that the node always runs exactly one container of the service.
-  private func runOnce(_ service: inout Mapping) {
+  private func removeScaling(from service: inout Mapping) {
     service["scale"] = nil
     service["profiles"] = nil
     guard let deploy = service["deploy"], var settings = deploy.mapping else { return }
@@ -137,19 +137,19 @@ struct ServiceEdit {
     // Remove `restart_policy`, which would override `restart` (getRestartPolicy in github.com/docker/compose).
     settings["restart_policy"] = nil
     service["deploy"] =
-      settings.entries.isEmpty ? nil : deploy.holding(.mapping(settings))
+      settings.entries.isEmpty ? nil : deploy.withContent(.mapping(settings))
   }
 
   /// Adds the service to the default network, where the built-in services find each other.
   private func joinDefaultNetwork(_ service: inout Mapping) {
-    if facts.service.isOwn { return }
+    if facts.service.isCustom { return }
     if service["network_mode"]?.scalar?.text == "host" { service["network_mode"] = nil }
     guard let networks = service["networks"] else { return }
     if var named = networks.mapping, named["default"] == nil {
       named["default"] = .null
-      service["networks"] = networks.holding(.mapping(named))
+      service["networks"] = networks.withContent(.mapping(named))
     } else if let items = networks.sequence, !items.contains(where: { $0.scalar?.text == "default" }) {
-      service["networks"] = networks.holding(.sequence(items + ["default"]))
+      service["networks"] = networks.withContent(.sequence(items + ["default"]))
     }
   }
 
@@ -160,47 +160,47 @@ struct ServiceEdit {
     guard let items = service["tmpfs"] else { return }
     let paths = facts.volumes.map(\.path)
     let left = (items.sequence ?? [items]).filter { item in
-      !paths.contains { $0.isSame(as: (item.scalar?.text ?? "").before(":")) }
+      !paths.contains { $0.bytewise.elementsEqual((item.scalar?.text ?? "").prefix(before: ":")) }
     }
-    service["tmpfs"] = left.isEmpty ? nil : items.holding(.sequence(left))
+    service["tmpfs"] = left.isEmpty ? nil : items.withContent(.sequence(left))
   }
 
   private func setNames(_ names: HostNames, in service: inout Mapping) {
-    service["hostname"] = names.hostName.map(Node.string)
+    service["hostname"] = names.hostName.map(YAMLNode.string)
     // A container that shares another container's network can't have aliases.
     if names.aliases.isEmpty || service["network_mode"] != nil { return }
     let networkNames = (service["networks"]?.sequence ?? ["default"]).map {
-      Mapping.Entry(key: $0.scalar?.text ?? "", keyMark: $0.mark, value: .null)
+      Mapping.Entry(key: $0.scalar?.text ?? "", keyLocation: $0.location, value: .null)
     }
     var networks = service["networks"]?.mapping ?? Mapping(networkNames)
     for index in networks.entries.indices {
       var network = networks.entries[index].value.mapping ?? Mapping()
       let others = (network["aliases"]?.sequence ?? []).filter { !names.aliases.contains($0.scalar?.text ?? "") }
-      network["aliases"] = Node(.sequence(names.aliases.map(Node.string) + others))
-      networks.entries[index].value = Node(.mapping(network))
+      network["aliases"] = YAMLNode(.sequence(names.aliases.map(YAMLNode.string) + others))
+      networks.entries[index].value = YAMLNode(.mapping(network))
     }
-    service["networks"] = Node(.mapping(networks), isFlow: true)
+    service["networks"] = YAMLNode(.mapping(networks), isFlow: true)
   }
 
   private func addHosts(to service: inout Mapping) {
-    let own = context.resolvesNodeToInstance ? [Node.string("\(context.node.host):host-gateway")] : []
-    let hosts = peers.map { Node.string("\($0.host):\($0.address)") } + own
+    let own = context.resolvesNodeToInstance ? [YAMLNode.string("\(context.node.host):host-gateway")] : []
+    let hosts = peers.map { YAMLNode.string("\($0.host):\($0.address)") } + own
     if hosts.isEmpty { return }
     let others = service["extra_hosts"]?.mapping?.entries.map {
-      Node.string("\($0.key):\($0.value.scalar?.text ?? "")").marked($0.value.mark)
+      YAMLNode.string("\($0.key):\($0.value.scalar?.text ?? "")").withLocation($0.value.location)
     }
-    let base = others.map { Node(.sequence($0)) } ?? service["extra_hosts"]
+    let base = others.map { YAMLNode(.sequence($0)) } ?? service["extra_hosts"]
     service["extra_hosts"] = merged(hosts, into: base, containerPart: \.hostName)
   }
 
   /// Sets the restart policy, shutdown behaviour and health check for unattended operation.
-  private func keepRunning(_ service: inout Mapping) {
+  private func setLifecycle(of service: inout Mapping) {
     service["restart"] = "unless-stopped"
-    for (key, value) in facts.service.runtime where service[key] == nil { service[key] = value }
+    for (key, value) in facts.service.runtimeSettings where service[key] == nil { service[key] = value }
     if context.hasLocalController, service["depends_on"] == nil {
       // Make the broker depend on the controller, so that Compose stops the broker first. A broker needs a running
       // controller to hand over partition leadership during shutdown.
-      service["depends_on"] = ([.string(Service.controller.name)] as Node).inFlow
+      service["depends_on"] = ([.string(Service.controller.name)] as YAMLNode).inFlow
     }
     setHealthCheck(of: &service)
   }
@@ -212,19 +212,19 @@ struct ServiceEdit {
     var check = service["healthcheck"]?.mapping ?? Mapping()
     let isOff = check["disable"]?.scalar?.text == "true" || check["test"]?.sequence?.first?.scalar?.text == "NONE"
     if isOff || service["healthcheck"] == nil && !facts.service.hasFaultyHealthCheck { return }
-    guard let probe = facts.service.probe(context) else { return }
+    guard let probe = facts.service.healthCheck(context) else { return }
     // Replace only the test command. The interval still comes from the compose file, or else from the image.
     check["test"] = .string(probe)
-    service["healthcheck"] = Node(.mapping(check), isFlow: true)
+    service["healthcheck"] = YAMLNode(.mapping(check), isFlow: true)
   }
 
   /// Drops a container's privileges in a secured cluster, and runs it as the user that owns its TLS private keys.
-  private func confine(_ service: inout Mapping) {
+  private func dropPrivileges(of service: inout Mapping) {
     if !facts.service.isCoreService && !facts.service.alwaysRunsAsOwner {
       service["user"] = facts.service.uid.map { .string("\($0):\($0)") }
     }
-    if service["security_opt"] == nil { service["security_opt"] = (["no-new-privileges:true"] as Node).inFlow }
-    if service["cap_drop"] == nil { service["cap_drop"] = (["ALL"] as Node).inFlow }
+    if service["security_opt"] == nil { service["security_opt"] = (["no-new-privileges:true"] as YAMLNode).inFlow }
+    if service["cap_drop"] == nil { service["cap_drop"] = (["ALL"] as YAMLNode).inFlow }
   }
 
   // MARK: Ports and volumes
@@ -232,7 +232,7 @@ struct ServiceEdit {
   /// Publishes the ports that environment variables open, such as a JMX port, on localhost only.
   private func addOpenedPorts(of variables: Mapping, to service: inout Mapping) {
     // Skip custom services: the profile lists their ports.
-    if facts.service.isOwn { return }
+    if facts.service.isCustom { return }
     let all = OpenedPort.all(
       in: variables,
       portVariables: facts.service.portVariables(ofFilesIn: context.cluster.release)
@@ -244,18 +244,18 @@ struct ServiceEdit {
       // If a setting such as JMX opens the service's own port, deliberately publish that port twice, so that
       // `checkPorts` reports the conflict.
       !published.contains(String($0.port)) || !$0.isListener && own.contains(String($0.port))
-    }.map { Node.string("127.0.0.1:\($0.port):\($0.port)").marked($0.mark) }
+    }.map { YAMLNode.string("127.0.0.1:\($0.port):\($0.port)").withLocation($0.location) }
     if opened.isEmpty { return }
     let items = service["ports"]
-    service["ports"] = Node(.sequence((items?.sequence ?? []) + opened), isFlow: items?.isFlow ?? true)
+    service["ports"] = YAMLNode(.sequence((items?.sequence ?? []) + opened), isFlow: items?.isFlow ?? true)
   }
 
   /// The published ports, in Compose's short syntax.
-  var ports: [Node] {
-    facts.service.publishedPorts(context).map { Node.string($0.composeText).marked($0.mark) }
+  var ports: [YAMLNode] {
+    facts.service.publishedPorts(context).map { YAMLNode.string($0.composeText).withLocation($0.location) }
   }
 
-  private var volumes: [Node] {
+  private var volumes: [YAMLNode] {
     let service = facts.service
     let hasCertificate = context.cluster.isSecured && (service.hasCertificate(context.cluster) || service.readsJAASFile)
     return facts.volumes.map { .string("\(mount)/\($0.directory):\($0.path)") }
@@ -263,19 +263,19 @@ struct ServiceEdit {
         ? [.string("\(mount)/\(Certificate.directory)/\(service.name):\(Certificate.path):ro")] : [])
       + (service.metricsAgent(in: context.cluster) == nil ? [] : [MetricsAgent.mount])
       + service.mounts
-      + service.files(context.cluster).map { .string("\(service.place(of: $0)):\($0.path):ro") }
+      + service.files(context.cluster).map { .string("\(service.hostPath(of: $0)):\($0.path):ro") }
   }
 
   /// Merges generated ports or volumes with those from the compose file.
   ///
   /// The generated items come first. An item from the file is dropped if a generated item has the same container port or path.
-  private func merged(_ own: [Node], into base: Node?, containerPart: (Node) -> String?) -> Node? {
+  private func merged(_ own: [YAMLNode], into base: YAMLNode?, containerPart: (YAMLNode) -> String?) -> YAMLNode? {
     let taken = Set(own.compactMap(containerPart))
     let others = (base?.sequence ?? []).filter { item in containerPart(item).map { !taken.contains($0) } ?? true }
     let items = own + others
     return items.isEmpty
       ? nil
-      : Node(
+      : YAMLNode(
         .sequence(items),
         isFlow: base?.isFlow ?? own.allSatisfy { $0.scalar.map { $0.text.utf8.count < 20 } ?? false }
       )

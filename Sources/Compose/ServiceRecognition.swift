@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -11,26 +11,26 @@ struct ServiceRecognition {
   /// Command fragments that start an image's server.
   ///
   /// Any other command is treated as a one-off job, such as one that creates topics.
-  private static let starts =
+  private static let startCommands =
     [
       "/etc/confluent/docker/run", "/usr/bin/docker/run", "server-start", "connect-distributed", "/run.sh",
       "docker-entrypoint.sh zk",
-    ] + foreignStarts
+    ] + thirdPartyStartCommands
 
   /// Start commands that exist only in non-Confluent images.
   ///
   /// The commands come from the Dockerfiles of the Apache, Bitnami and wurstmeister images and of Docker Hub's official ZooKeeper image.
-  private static let foreignStarts =
+  private static let thirdPartyStartCommands =
     [
       "/etc/kafka/docker/run", "/opt/bitnami/scripts/kafka/run.sh", "/opt/bitnami/scripts/zookeeper/run.sh",
       "start-kafka.sh", "zkServer.sh",
-    ] + apacheStarts
+    ] + apacheStartCommands
 
   /// The start scripts of the Apache Kafka distribution, as used by images such as Strimzi's.
   ///
   /// Confluent's images have the same scripts without the `.sh` suffix.
-  private static let apacheStarts = ["", "bin/", "./bin/", "/opt/kafka/bin/"].flatMap { folder in
-    ["\(folder)kafka-server-start.sh", "\(folder)zookeeper-server-start.sh"]
+  private static let apacheStartCommands = ["", "bin/", "./bin/", "/opt/kafka/bin/"].flatMap { directory in
+    ["\(directory)kafka-server-start.sh", "\(directory)zookeeper-server-start.sh"]
   }
 
   private static let serverVariables = [
@@ -45,13 +45,13 @@ struct ServiceRecognition {
       "kafka-topics", "kafka-configs", "kafka-acls", "kafka-console", "kafka-consumer", "kafka-producer",
       "connect-standalone",
       "tail -f", "sleep",
-    ].contains { command.includes($0) }
+    ].contains { command.bytewise.contains($0) }
   }
 
   /// Works out which built-in service an entry of `services` is.
   ///
   /// Returns nil for a third-party service or a one-off job.
-  func service(_ entry: Node) -> Service? {
+  func service(_ entry: YAMLNode) -> Service? {
     guard let service = entry.mapping else { return nil }
     let variables = ComposeFile.variables(of: service)
     // Treat a service that sets an advertised address as a server, even if its command is a custom script.
@@ -62,15 +62,15 @@ struct ServiceRecognition {
     guard let found = release.service(ofImage: name, hasVariable: { variables[$0] != nil }) else { return nil }
     // Don't treat a broker image that runs `connect-distributed` as the built-in Connect service. Such a worker reads a
     // properties file, not environment variables.
-    if found == .broker && Self.command(of: service).includes("connect-distributed") { return nil }
+    if found == .broker && Self.command(of: service).bytewise.contains("connect-distributed") { return nil }
     // Every image that supports KRaft reads the roles from one of these variables.
     let roles = (variables["KAFKA_PROCESS_ROLES"] ?? variables["KAFKA_CFG_PROCESS_ROLES"])?.scalar?.text ?? ""
-    return found == .broker && roles.split(at: ",").allSatisfy { $0.isSame(as: "controller") } && !roles.isEmpty
+    return found == .broker && roles.bytewise.split(separator: ",").allSatisfy { $0.bytewise.elementsEqual("controller") } && !roles.isEmpty
       ? .controller : found
   }
 
   /// Whether the image name shows that this is a third-party service.
-  func isOther(_ entry: Node) -> Bool {
+  func isThirdParty(_ entry: YAMLNode) -> Bool {
     guard let image = entry.mapping?["image"]?.scalar, ComposeFile.unsetVariables(in: image.text).isEmpty else {
       return false
     }
@@ -80,15 +80,15 @@ struct ServiceRecognition {
 
   private func isJob(_ service: Mapping) -> Bool {
     let text = Self.command(of: service)
-    return !text.isEmpty && !Self.starts.contains { text.includes($0) }
+    return !text.isEmpty && !Self.startCommands.contains { text.bytewise.contains($0) }
   }
 
   /// Whether a service runs a start script that only non-Confluent images have.
   ///
   /// A script that the user mounts into the container doesn't count.
-  static func startsForeignServer(_ service: Mapping) -> Bool {
-    let words = command(of: service).utf8.split { !$0.isLetter && !$0.isDigit && !"/._-".utf8.contains($0) }
-    return words.contains { word in foreignStarts.contains { word.elementsEqual($0.utf8) } }
+  static func startsThirdPartyServer(_ service: Mapping) -> Bool {
+    let words = command(of: service).utf8.split { !$0.isASCIILetter && !$0.isASCIIDigit && !"/._-".utf8.contains($0) }
+    return words.contains { word in thirdPartyStartCommands.contains { word.elementsEqual($0.utf8) } }
   }
 
   static func command(of service: Mapping) -> String {
@@ -100,13 +100,13 @@ struct ServiceRecognition {
 extension ComposeFile {
   /// The valid variables of a service, whether the file writes them as a mapping or as a list.
   static func variables(of service: Mapping) -> Mapping {
-    var ignored = Diagnostics()
+    var ignored = DiagnosticCollector()
     return environment(of: service, &ignored)?.mapping ?? Mapping()
   }
 
   /// The environment as a mapping, or nil if it has errors.
-  static func readableEnvironment(of service: Mapping) -> Node? {
-    var found = Diagnostics()
+  static func readableEnvironment(of service: Mapping) -> YAMLNode? {
+    var found = DiagnosticCollector()
     let environment = environment(of: service, &found)
     return found.hasErrors ? nil : environment
   }

@@ -2,21 +2,21 @@ import Text
 package import YAML
 
 /// Accessors for Compose's short and long syntax.
-extension Node {
+extension YAMLNode {
   /// The name in an item of `extra_hosts`.
-  var hostName: String? { scalar.map { String($0.text.before(":").before("=")) } }
+  var hostName: String? { scalar.map { String($0.text.prefix(before: ":").prefix(before: "=")) } }
 
   /// The host path in an item of `volumes`: the first part of the short syntax, or `source`.
   package var hostPath: String? {
     if let source = mapping?["source"]?.scalar?.text { return cleaned(source[...]) }
-    let parts = scalar?.text.split(at: ":") ?? []
+    let parts = scalar?.text.bytewise.split(separator: ":") ?? []
     return parts.count > 1 ? cleaned(parts[0]) : nil
   }
 
   /// The container path in an item of `volumes`: the second part of the short syntax, or `target`.
   package var containerPath: String? {
     if let target = mapping?["target"]?.scalar?.text { return cleaned(target[...]) }
-    let parts = scalar?.text.split(at: ":") ?? []
+    let parts = scalar?.text.bytewise.split(separator: ":") ?? []
     return (parts.count > 1 ? parts[1] : parts.first).map(cleaned)
   }
 }
@@ -25,30 +25,30 @@ extension Node {
 ///
 /// Source: Go's `path.Clean`, which github.com/compose-spec/compose-go calls for every volume.
 private func cleaned(_ path: Substring) -> String {
-  if !path.begins(with: "/") || !path.ends(with: "/") && !path.includes("//") && !path.includes("/.") {
+  if !path.bytewise.hasPrefix("/") || !path.bytewise.hasSuffix("/") && !path.bytewise.contains("//") && !path.bytewise.contains("/.") {
     return String(path)
   }
   var names: [Substring] = []
-  for name in path.split(at: "/") where name != "." {
+  for name in path.bytewise.split(separator: "/") where name != "." {
     if name == ".." { _ = names.popLast() } else { names.append(name) }
   }
   return "/" + names.joined(separator: "/")
 }
 
-extension Node {
+extension YAMLNode {
   /// Whether an item of `volumes` is read-only.
   ///
   /// If it has both `ro` and `rw`, the last one wins.
   package var isMountedReadOnly: Bool {
     if let mapping { return mapping["read_only"]?.scalar?.text == "true" }
-    let options = scalar?.text.split(at: ":").dropFirst(2).last?.split(at: ",") ?? []
+    let options = scalar?.text.bytewise.split(separator: ":").dropFirst(2).last?.bytewise.split(separator: ",") ?? []
     return options.last { ["ro", "rw"].contains($0) } == "ro"
   }
 
   /// An amount of memory in bytes (the Compose specification, "Specifying byte values").
   var byteCount: Double? {
     guard let text = scalar.map({ ComposeFile.resolvingDefaults($0.text).lowercased() }) else { return nil }
-    let number = text.utf8.prefix { $0.isDigit || $0 == UInt8(ascii: ".") }
+    let number = text.utf8.prefix { $0.isASCIIDigit || $0 == UInt8(ascii: ".") }
     let shifts = ["": 0, "b": 0, "k": 10, "kb": 10, "m": 20, "mb": 20, "g": 30, "gb": 30]
     guard let shift = shifts[String(Substring(text.utf8[number.endIndex...]))] else { return nil }
     return Double(Substring(number)).map { $0 * Double(1 << shift) }

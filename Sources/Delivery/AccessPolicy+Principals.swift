@@ -4,7 +4,7 @@ package import YAML
 /// The resource-based policies, which specify who may use an IAM role or a KMS key.
 extension AccessPolicy {
   /// The trust policy that lets EC2 instances assume the role.
-  package static func trust(of cluster: Cluster) -> Node {
+  package static func trustPolicy(of cluster: Cluster) -> YAMLNode {
     let service = partition(of: cluster.region ?? "") == "aws-cn" ? "ec2.amazonaws.com.cn" : "ec2.amazonaws.com"
     return document([["Effect": "Allow", "Principal": ["Service": .string(service)], "Action": "sts:AssumeRole"]])
   }
@@ -16,15 +16,15 @@ extension AccessPolicy {
   /// lack that permission.
   ///
   /// Source: KMS developer guide, "Default key policy".
-  static func ofAuthorityKey(of cluster: Cluster, nodes: [Node], at place: Place) -> Node {
-    let account = Node.string("arn:\(place.partition):iam::\(place.account):root")
+  static func caKeyPolicy(of cluster: Cluster, nodes: [YAMLNode], at place: ARNScope) -> YAMLNode {
+    let account = YAMLNode.string("arn:\(place.partition):iam::\(place.account):root")
     return document([
       [
         "Sid": "Administrators", "Effect": "Allow", "Principal": ["AWS": account], "Action": "kms:*", "Resource": "*",
       ],
       [
-        "Sid": "Nodes", "Effect": "Allow", "Principal": ["AWS": Node(.sequence(nodes))], "Action": "kms:Decrypt",
-        "Resource": "*", "Condition": Node(.mapping(place.decrypts(cluster.security?.parameter ?? ""))),
+        "Sid": "Nodes", "Effect": "Allow", "Principal": ["AWS": YAMLNode(.sequence(nodes))], "Action": "kms:Decrypt",
+        "Resource": "*", "Condition": YAMLNode(.mapping(place.decrypts(cluster.security?.parameter ?? ""))),
       ],
     ])
   }

@@ -1,5 +1,5 @@
 import Services
-package import Findings
+package import Diagnostics
 import Text
 import Catalog
 package import Cluster
@@ -14,12 +14,12 @@ package struct AccessPolicy {
   /// The AWS partition, region and account to use in ARNs.
   ///
   /// Each value may be a placeholder or an expression for the tool that deploys the policy.
-  package struct Place {
+  package struct ARNScope {
     let partition: String
     let region: String?
     let account: String
     /// The id of the hosted zone that is created with the cluster.
-    let madeZone: String
+    let managedZone: String
     /// The ARN of the CloudFormation stack that waits for the nodes, if any.
     var stack: String? = nil
 
@@ -41,35 +41,35 @@ package struct AccessPolicy {
   private static let version = "2012-10-17"
 
   private let cluster: Cluster
-  private let launch: Launch
-  private let place: Place
+  private let launch: NodeGroup
+  private let scope: ARNScope
 
   /// The policy's path in the cluster's directory.
-  package static func path(of launch: Launch, in cluster: Cluster) -> String {
-    cluster.hasVolumeIdentity ? "iam/policy.json" : "iam/policy-\(launch.folder).json"
+  package static func path(of launch: NodeGroup, in cluster: Cluster) -> String {
+    cluster.hasVolumeIdentity ? "iam/policy.json" : "iam/policy-\(launch.directoryName).json"
   }
 
   /// The IAM policy document for the nodes of a launch template.
   ///
   /// If `place` is nil, the ARNs use the cluster's region, with placeholders for the account and the hosted zone.
-  package static func document(of launch: Launch, in cluster: Cluster, at place: Place? = nil) -> Node {
+  package static func document(of launch: NodeGroup, in cluster: Cluster, at place: ARNScope? = nil) -> YAMLNode {
     let place =
       place
-      ?? Place(
+      ?? ARNScope(
         partition: partition(of: cluster.region ?? ""),
         region: cluster.region,
         account: account,
-        madeZone: zone
+        managedZone: zone
       )
     return document(statements(of: launch, in: cluster, at: place))
   }
 
-  static func document(_ statements: [Node]) -> Node {
-    ["Version": .string(version), "Statement": Node(.sequence(statements))]
+  static func document(_ statements: [YAMLNode]) -> YAMLNode {
+    ["Version": .string(version), "Statement": YAMLNode(.sequence(statements))]
   }
 
-  static func statements(of launch: Launch, in cluster: Cluster, at place: Place) -> [Node] {
-    AccessPolicy(cluster: cluster, launch: launch, place: place).statements
+  static func statements(of launch: NodeGroup, in cluster: Cluster, at place: ARNScope) -> [YAMLNode] {
+    AccessPolicy(cluster: cluster, launch: launch, scope: place).statements
   }
 
   /// The maximum total length of an IAM role's inline policies, not counting white space.
@@ -77,22 +77,22 @@ package struct AccessPolicy {
   /// Source: IAM user guide, "IAM and AWS STS quotas".
   private static let sizeLimit = 10_240
 
-  package static func checkSize(in cluster: Cluster, into diagnostics: inout Diagnostics) {
+  package static func checkSize(in cluster: Cluster, into diagnostics: inout DiagnosticCollector) {
     // Check the size only if all brokers share one role. A policy for a single broker is always small enough.
-    guard cluster.makesRoles, cluster.hasVolumeIdentity else { return }
-    let size = document(of: cluster.launches[0], in: cluster).jsonBytes.count { $0 > UInt8(ascii: " ") }
+    guard cluster.createsIAMRoles, cluster.hasVolumeIdentity else { return }
+    let size = document(of: cluster.nodeGroups[0], in: cluster).jsonBytes.count { $0 > UInt8(ascii: " ") }
     if size <= sizeLimit { return }
     diagnostics.error(
       .tooMuchOutput,
       "the IAM policy for \(cluster.nodes.count) brokers has \(size) characters, but the limit is \(sizeLimit)",
-      at: cluster.identity.mark ?? cluster.mark,
+      at: cluster.identity.location ?? cluster.location,
       help: "use `identity: fixed`, which gives each broker its own role"
     )
   }
 
   /// The AWS partition of a region, such as `aws` or `aws-cn` (see `partitions.json` in github.com/boto/botocore).
   static func partition(of region: String) -> String {
-    partitions.first(where: { region.begins(with: $0.region) })?.name ?? "aws"
+    partitions.first(where: { region.bytewise.hasPrefix($0.region) })?.name ?? "aws"
   }
 
   private static let partitions: [(region: String, name: String)] = [
@@ -100,15 +100,15 @@ package struct AccessPolicy {
     ("us-isob-", "aws-iso-b"), ("eu-isoe-", "aws-iso-e"), ("us-isof-", "aws-iso-f"),
   ]
 
-  private func arn(_ service: String, _ resource: String) -> String { place.arn(service, resource) }
+  private func arn(_ service: String, _ resource: String) -> String { scope.arn(service, resource) }
 
-  private var statements: [Node] {
-    descriptions + (cluster.claimsVolumes ? dataVolumeAccess + volumeKey : [])
-      + (place.stack.map { [signal(to: $0)] } ?? [])
+  private var statements: [YAMLNode] {
+    describeAccess + (cluster.claimsVolumes ? dataVolumeAccess + volumeKey : [])
+      + (scope.stack.map { [signal(to: $0)] } ?? [])
       + (cluster.hostedZone.map { zone in
-        cluster.madeZone == nil ? [record(in: zone)] : [Self.zoneLookup, record(in: place.madeZone)]
+        cluster.managedZone == nil ? [record(in: zone)] : [Self.zoneLookup, record(in: scope.managedZone)]
       } ?? [])
-      + (cluster.hasLifecycleHook ? [hook] : []) + authority + bundle
+      + (cluster.hasLifecycleHook ? [hook] : []) + caAccess + bundle
       + (cluster.alarmReceiver == nil ? [] : [metrics]) + images
       + (cluster.operatingSystem.hasSystemsManagerAgent ? [Self.sessions] : [])
   }
@@ -118,7 +118,7 @@ package struct AccessPolicy {
   /// Don't use the managed policy AmazonSSMManagedInstanceCore instead: it allows reading every parameter in the account.
   ///
   /// `Resource` is `*` because none of these actions supports resource-level permissions.
-  private static var sessions: Node {
+  private static var sessions: YAMLNode {
     [
       "Effect": "Allow",
       "Action": [
@@ -130,34 +130,34 @@ package struct AccessPolicy {
   }
 
   /// The policy of a node that needs no permissions to boot.
-  package static var sessionsDocument: Node { document([sessions]) }
+  package static var sessionsDocument: YAMLNode { document([sessions]) }
 
   /// Allows finding the data volume, and checking whether the instance is terminating before its DNS record is deleted.
-  private var descriptions: [Node] {
-    let actions: [Node] =
-      (cluster.madeZone == nil ? [] : ["ec2:DescribeInstances"])
+  private var describeAccess: [YAMLNode] {
+    let actions: [YAMLNode] =
+      (cluster.managedZone == nil ? [] : ["ec2:DescribeInstances"])
       + (cluster.claimsVolumes ? ["ec2:DescribeTags", "ec2:DescribeVolumes"] : [])
     if actions.isEmpty { return [] }
     // The `Describe` actions don't support resource-level permissions.
     var statement: Mapping = ["Effect": "Allow", "Action": .sequence(actions), "Resource": "*"]
-    statement["Condition"] = place.region.map { ["StringEquals": ["aws:RequestedRegion": .string($0)]] }
-    return [Node(.mapping(statement))]
+    statement["Condition"] = scope.region.map { ["StringEquals": ["aws:RequestedRegion": .string($0)]] }
+    return [YAMLNode(.mapping(statement))]
   }
 
   /// Permissions to attach the data volume.
   ///
   /// The volume and the instance need separate statements, because they have different condition keys.
-  private var dataVolumeAccess: [Node] {
-    let ids = launch.nodes.map { Node.string(String($0.id)) }
-    let tags = Tag.identity(of: cluster).map { (key: $0.key, value: Node.string($0.value)) }
-    func condition(_ tags: [(key: String, value: Node)]) -> Node {
+  private var dataVolumeAccess: [YAMLNode] {
+    let ids = launch.nodes.map { YAMLNode.string(String($0.id)) }
+    let tags = Tag.identity(of: cluster).map { (key: $0.key, value: YAMLNode.string($0.value)) }
+    func condition(_ tags: [(key: String, value: YAMLNode)]) -> YAMLNode {
       .mapping(tags.map { ("aws:ResourceTag/\($0.key)", $0.value) })
     }
-    let volume = condition(tags + [(Tag.brokerKey, ids.count == 1 ? ids[0] : Node(.sequence(ids)))])
+    let volume = condition(tags + [(Tag.brokerKey, ids.count == 1 ? ids[0] : YAMLNode(.sequence(ids)))])
     // If several brokers share the launch template (`identity: volume`), their instances have no broker id tag to match.
     let instance = ids.count == 1 ? volume : condition(tags)
     // A node detaches its volume only to retry an attachment that is stuck.
-    let actions: Node = ["ec2:AttachVolume", "ec2:DetachVolume"]
+    let actions: YAMLNode = ["ec2:AttachVolume", "ec2:DetachVolume"]
     return [
       [
         "Effect": "Allow", "Action": actions, "Resource": .string(arn("ec2", "volume/*")),
@@ -175,12 +175,12 @@ package struct AccessPolicy {
   }
 
   /// Without this permission, a node can't attach a data volume that has a customer managed key.
-  private var volumeKey: [Node] { cluster.data.volume.customerKey.map(Self.useOfVolumeKey) ?? [] }
+  private var volumeKey: [YAMLNode] { cluster.data.volume.customerKey.map(Self.useOfVolumeKey) ?? [] }
 
   /// Allows using a KMS key through EBS.
   ///
   /// Source: Amazon EBS user guide, "Requirements for Amazon EBS encryption".
-  static func useOfVolumeKey(_ key: String) -> [Node] {
+  static func useOfVolumeKey(_ key: String) -> [YAMLNode] {
     [
       [
         "Effect": "Allow",
@@ -195,33 +195,33 @@ package struct AccessPolicy {
   }
 
   /// Allows PutMetricData, restricted by namespace because the action doesn't support resource-level permissions.
-  private var metrics: Node {
+  private var metrics: YAMLNode {
     [
       "Effect": "Allow", "Action": "cloudwatch:PutMetricData", "Resource": "*",
       "Condition": ["StringEquals": ["cloudwatch:namespace": .string(cluster.stackName)]],
     ]
   }
 
-  private func signal(to stack: String) -> Node {
+  private func signal(to stack: String) -> YAMLNode {
     ["Effect": "Allow", "Action": "cloudformation:SignalResource", "Resource": .string(stack)]
   }
 
   /// Allows finding the hosted zone by name; the action doesn't support resource-level permissions.
-  private static let zoneLookup: Node = ["Effect": "Allow", "Action": "route53:ListHostedZonesByName", "Resource": "*"]
+  private static let zoneLookup: YAMLNode = ["Effect": "Allow", "Action": "route53:ListHostedZonesByName", "Resource": "*"]
 
   /// Allows changing only the A records of this launch template's nodes.
   ///
   /// A node may delete its DNS record only if the hosted zone was created with the cluster.
-  private func record(in zone: String) -> Node {
-    let names = Node(.sequence(launch.nodes.map { .string($0.host.lowercased()) }))
-    let values: Node = [
+  private func record(in zone: String) -> YAMLNode {
+    let names = YAMLNode(.sequence(launch.nodes.map { .string($0.host.lowercased()) }))
+    let values: YAMLNode = [
       "route53:ChangeResourceRecordSetsNormalizedRecordNames": names,
       "route53:ChangeResourceRecordSetsRecordTypes": ["A"],
-      "route53:ChangeResourceRecordSetsActions": cluster.madeZone == nil ? ["UPSERT"] : ["UPSERT", "DELETE"],
+      "route53:ChangeResourceRecordSetsActions": cluster.managedZone == nil ? ["UPSERT"] : ["UPSERT", "DELETE"],
     ]
     return [
       "Effect": "Allow", "Action": "route53:ChangeResourceRecordSets",
-      "Resource": .string("arn:\(place.partition):route53:::hostedzone/\(zone)"),
+      "Resource": .string("arn:\(scope.partition):route53:::hostedzone/\(zone)"),
       "Condition": [
         "ForAllValues:StringEquals": values,
         // Require each condition key to be present in the request. On its own, ForAllValues also allows a request that
@@ -240,56 +240,56 @@ package struct AccessPolicy {
   ///
   /// Sources: Systems Manager user guide, "How AWS Systems Manager Parameter Store uses AWS KMS"; KMS developer guide,
   /// "Use aliases to control access to KMS keys".
-  private var authority: [Node] {
+  private var caAccess: [YAMLNode] {
     guard let parameter = cluster.security?.parameter else { return [] }
     return [
       [
         "Effect": "Allow", "Action": "ssm:GetParameter", "Resource": .string(arn("ssm", "parameter\(parameter)")),
       ]
-    ] + (cluster.authorityKey.map { [decryption(with: $0, parameter)] } ?? [])
+    ] + (cluster.caKMSKey.map { [decryption(with: $0, parameter)] } ?? [])
   }
 
   /// Allows reading the bundle: files that didn't fit in the user-data.
-  private var bundle: [Node] {
+  private var bundle: [YAMLNode] {
     cluster.bundlePath.map { path in
       [["Effect": "Allow", "Action": "ssm:GetParameter", "Resource": .string(arn("ssm", "parameter\(path)/*"))]]
     } ?? []
   }
 
   /// Allows decrypting a parameter with `key`, which is a KMS key id, an alias, or the ARN of either.
-  private func decryption(with key: String, _ parameter: String) -> Node {
-    let name = key.begins(with: "arn:") ? key.split(at: ":").last ?? key[...] : key[...]
-    let alias = name.begins(with: "alias/") ? name : nil
-    let id = name.rest(after: "key/") ?? name
-    var conditions = place.decrypts(parameter)
+  private func decryption(with key: String, _ parameter: String) -> YAMLNode {
+    let name = key.bytewise.hasPrefix("arn:") ? key.bytewise.split(separator: ":").last ?? key[...] : key[...]
+    let alias = name.bytewise.hasPrefix("alias/") ? name : nil
+    let id = name.removingPrefix("key/") ?? name
+    var conditions = scope.decrypts(parameter)
     conditions["ForAnyValue:StringEquals"] = alias.map { ["kms:ResourceAliases": .string(String($0))] }
     return [
       "Effect": "Allow", "Action": "kms:Decrypt",
       "Resource": .string(
-        key.begins(with: "arn:") && alias == nil ? key : arn("kms", "key/\(alias == nil ? id : "*")")
+        key.bytewise.hasPrefix("arn:") && alias == nil ? key : arn("kms", "key/\(alias == nil ? id : "*")")
       ),
-      "Condition": Node(.mapping(conditions)),
+      "Condition": YAMLNode(.mapping(conditions)),
     ]
   }
 
   /// Allows pulling the cluster's images from Amazon ECR.
   ///
   /// GetAuthorizationToken doesn't support resource-level permissions.
-  private var images: [Node] {
+  private var images: [YAMLNode] {
     if cluster.privateImages.isEmpty { return [] }
     let repositories = cluster.privateImages.map { image in
-      "arn:\(place.partition):ecr:\(image.region):\(image.account):repository/\(image.name)"
+      "arn:\(scope.partition):ecr:\(image.region):\(image.account):repository/\(image.name)"
     }
     return [
       ["Effect": "Allow", "Action": "ecr:GetAuthorizationToken", "Resource": "*"],
       [
         "Effect": "Allow", "Action": ["ecr:BatchGetImage", "ecr:GetDownloadUrlForLayer"],
-        "Resource": Node(.sequence(Set(repositories).sorted().map(Node.string))),
+        "Resource": YAMLNode(.sequence(Set(repositories).sorted().map(YAMLNode.string))),
       ],
     ]
   }
 
-  private var hook: Node {
+  private var hook: YAMLNode {
     [
       "Effect": "Allow",
       "Action": ["autoscaling:CompleteLifecycleAction", "autoscaling:RecordLifecycleActionHeartbeat"],

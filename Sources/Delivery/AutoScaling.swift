@@ -1,5 +1,5 @@
 import Services
-import Findings
+import Diagnostics
 import Catalog
 import Cluster
 package import YAML
@@ -7,14 +7,14 @@ package import YAML
 /// Auto Scaling groups for the AWS CLI: one per broker, or one for all with `identity: volume`.
 package enum AutoScaling {
   /// The input of `aws autoscaling create-auto-scaling-group` for each group.
-  package static func files(of stack: Stack) -> [(path: String, make: @Sendable () -> Node)] {
+  package static func files(of stack: Stack) -> [(path: String, make: @Sendable () -> YAMLNode)] {
     stack.groups.map { group in ("autoscaling/\(group.name).json", { request(of: group, in: stack.cluster) }) }
   }
 
   /// The request that creates an Auto Scaling group.
   ///
   /// Field names follow CreateAutoScalingGroupType in the Amazon EC2 Auto Scaling API reference.
-  private static func request(of group: AutoScalingGroup, in cluster: Cluster) -> Node {
+  private static func request(of group: AutoScalingGroup, in cluster: Cluster) -> YAMLNode {
     let subnets = group.launch.nodes.zones.compactMap(cluster.network.subnet)
     var request = Mapping()
     request["AutoScalingGroupName"] = .string(group.name)
@@ -28,12 +28,12 @@ package enum AutoScaling {
     request["AvailabilityZoneDistribution"] = group.distribution.map { ["CapacityDistributionStrategy": .string($0)] }
     request["LifecycleHookSpecificationList"] = group.hook.map { [$0.specification] }
     request["Tags"] = [Tag.cluster(cluster).ofGroup]
-    return Node(.mapping(request))
+    return YAMLNode(.mapping(request))
   }
 }
 
 extension LifecycleHook {
-  package var specification: Node {
+  package var specification: YAMLNode {
     [
       "LifecycleHookName": .string(Self.name), "LifecycleTransition": .string(transition),
       "HeartbeatTimeout": .integer(timeout), "DefaultResult": .string(result),
@@ -42,10 +42,10 @@ extension LifecycleHook {
 }
 
 extension Tag {
-  var pair: Node { ["Key": .string(key), "Value": .string(value)] }
+  var pair: YAMLNode { ["Key": .string(key), "Value": .string(value)] }
 
   /// The tag for an Auto Scaling group.
   ///
   /// Don't propagate the tag to instances: they get their tags from the launch template.
-  var ofGroup: Node { ["Key": .string(key), "Value": .string(value), "PropagateAtLaunch": false] }
+  var ofGroup: YAMLNode { ["Key": .string(key), "Value": .string(value), "PropagateAtLaunch": false] }
 }

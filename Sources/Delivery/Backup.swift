@@ -28,7 +28,7 @@ package struct Backup: Sendable {
   /// The schedule and retention of the snapshots (see "PolicyDetails" in the Data Lifecycle Manager API reference).
   ///
   /// Snapshots expire by age, not by count. Retention by count would never expire the last snapshots of a deleted volume.
-  var details: Node {
+  var details: YAMLNode {
     [
       "ResourceTypes": ["VOLUME"], "TargetTags": [Tag.backup(of: cluster).pair],
       "Schedules": [
@@ -42,25 +42,25 @@ package struct Backup: Sendable {
   }
 
   /// `details` as JSON on one line.
-  package var line: String { Self.line(of: details) }
+  package var compactJSON: String { Self.compactJSON(of: details) }
 
-  private static func line(of node: Node) -> String {
-    Terraform.text(of: node).putting(" ", for: "\n").split(at: " ").joined(separator: " ")
+  private static func compactJSON(of node: YAMLNode) -> String {
+    Terraform.text(of: node).bytewise.replacing("\n", with: " ").bytewise.split(separator: " ").joined(separator: " ")
   }
 
   /// The IAM policy that lets Data Lifecycle Manager's role use the data volumes' customer managed key; nil without such a key.
   ///
   /// Source: Amazon EBS user guide, "Control access to Amazon Data Lifecycle Manager using IAM".
-  static func keyPolicy(of cluster: Cluster) -> Node? {
+  static func keyPolicy(of cluster: Cluster) -> YAMLNode? {
     cluster.data.volume.customerKey.map { AccessPolicy.document(AccessPolicy.useOfVolumeKey($0)) }
   }
 
   /// `keyPolicy` as JSON on one line.
-  package static func keyPolicyLine(of cluster: Cluster) -> String? { keyPolicy(of: cluster).map(line) }
+  package static func keyPolicyLine(of cluster: Cluster) -> String? { keyPolicy(of: cluster).map(compactJSON) }
 
-  var keyPolicy: Node? { Self.keyPolicy(of: cluster) }
+  var keyPolicy: YAMLNode? { Self.keyPolicy(of: cluster) }
 
-  static let trust = AccessPolicy.document([
+  static let trustPolicy = AccessPolicy.document([
     ["Effect": "Allow", "Principal": ["Service": "dlm.amazonaws.com"], "Action": "sts:AssumeRole"]
   ])
 
@@ -73,11 +73,11 @@ package struct Backup: Sendable {
 extension CloudFormation {
   static func add(_ backup: Backup, to resources: inout Mapping) {
     var role: Mapping = [
-      "AssumeRolePolicyDocument": Backup.trust,
+      "AssumeRolePolicyDocument": Backup.trustPolicy,
       "ManagedPolicyArns": [["Fn::Sub": .string(Backup.policy(in: "${AWS::Partition}"))]],
     ]
     role["Policies"] = backup.keyPolicy.map { [["PolicyName": "volume-key", "PolicyDocument": $0]] }
-    resources["BackupRole"] = ["Type": "AWS::IAM::Role", "Properties": Node(.mapping(role))]
+    resources["BackupRole"] = ["Type": "AWS::IAM::Role", "Properties": YAMLNode(.mapping(role))]
     resources["Backup"] = [
       "Type": "AWS::DLM::LifecyclePolicy",
       "Properties": [
@@ -93,7 +93,7 @@ extension Terraform {
     resources.add(
       "aws_iam_role",
       "backup",
-      ["name": .string(backup.roleName), "assume_role_policy": .string(Self.text(of: Backup.trust))]
+      ["name": .string(backup.roleName), "assume_role_policy": .string(Self.text(of: Backup.trustPolicy))]
     )
     resources.add(
       "aws_iam_role_policy_attachment",

@@ -10,7 +10,7 @@ extension CloudFormation {
   static func addAlarms(of stack: Stack, to resources: inout Mapping) {
     let cluster = stack.cluster
     guard let receiver = cluster.alarmReceiver else { return }
-    let topic: Node
+    let topic: YAMLNode
     switch receiver {
     case .topic(let arn): topic = .string(arn)
     case .email(let address):
@@ -25,18 +25,18 @@ extension CloudFormation {
     }
     for alarm in Alarm.all(of: cluster) {
       var properties: Mapping = [
-        "AlarmName": .string("\(cluster.stackName)-\(alarm.name)"), "AlarmDescription": .string(alarm.what),
+        "AlarmName": .string("\(cluster.stackName)-\(alarm.name)"), "AlarmDescription": .string(alarm.alarmDescription),
         "Namespace": .string(cluster.stackName), "MetricName": .string(alarm.metric),
       ]
       properties["Dimensions"] = alarm.brokerID.map { [["Name": "Broker", "Value": .string(String($0))]] }
       for (name, value) in alarm.condition { properties[name] = value }
       properties["AlarmActions"] = [topic]
       properties["OKActions"] = [topic]
-      let groups = stack.groups(before: alarm).map { Node.string("\(key($0.launch))Group") }
-      let words = alarm.name.split(at: "-").map { $0.prefix(1).uppercased() + $0.dropFirst() }
+      let groups = stack.groups(before: alarm).map { YAMLNode.string("\(key($0.launch))Group") }
+      let words = alarm.name.bytewise.split(separator: "-").map { $0.prefix(1).uppercased() + $0.dropFirst() }
       resources["Alarm\(words.joined())"] = [
-        "Type": "AWS::CloudWatch::Alarm", "DependsOn": Node(.sequence(groups)),
-        "Properties": Node(.mapping(properties)),
+        "Type": "AWS::CloudWatch::Alarm", "DependsOn": YAMLNode(.sequence(groups)),
+        "Properties": YAMLNode(.mapping(properties)),
       ]
     }
   }
@@ -47,11 +47,11 @@ extension Alarm {
   ///
   /// Missing data triggers the alarm only if the alarm watches a single broker for a low value. A cluster-wide alarm
   /// can ignore missing data, because the other nodes keep reporting the metric when one node is down.
-  var condition: [(name: String, value: Node)] {
+  var condition: [(name: String, value: YAMLNode)] {
     [
-      ("Statistic", isLow ? "Minimum" : "Maximum"), ("Period", 60), ("EvaluationPeriods", .integer(minutes)),
-      ("ComparisonOperator", isLow ? "LessThanThreshold" : "GreaterThanOrEqualToThreshold"),
-      ("Threshold", .integer(threshold)), ("TreatMissingData", isLow && brokerID != nil ? "breaching" : "notBreaching"),
+      ("Statistic", firesBelowThreshold ? "Minimum" : "Maximum"), ("Period", 60), ("EvaluationPeriods", .integer(minutes)),
+      ("ComparisonOperator", firesBelowThreshold ? "LessThanThreshold" : "GreaterThanOrEqualToThreshold"),
+      ("Threshold", .integer(threshold)), ("TreatMissingData", firesBelowThreshold && brokerID != nil ? "breaching" : "notBreaching"),
     ]
   }
 }

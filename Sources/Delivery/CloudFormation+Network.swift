@@ -1,5 +1,5 @@
 import Services
-import Findings
+import Diagnostics
 import Catalog
 import Cluster
 import Text
@@ -9,35 +9,35 @@ extension CloudFormation {
   /// The logical id prefix for the ingress rules between nodes.
   ///
   /// The full logical id is this prefix followed by the port number.
-  package static let keyOfPort = "NodesPort"
+  package static let portKey = "NodesPort"
 
   static let zoneKey = "Zone"
 
-  /// The logical id of the wildcard DNS record; see `MissingName`.
-  static let missingKey = "\(zoneKey)Missing"
+  /// The logical id of the wildcard DNS record; see `WildcardDNSRecord`.
+  static let wildcardRecordKey = "\(zoneKey)Missing"
 
   package static func parameter(ofSubnetIn zone: String) -> String {
-    "Subnet" + zone.split(at: "-").map { $0.prefix(1).uppercased() + $0.dropFirst() }.joined()
+    "Subnet" + zone.bytewise.split(separator: "-").map { $0.prefix(1).uppercased() + $0.dropFirst() }.joined()
   }
 
   static func add(
     _ group: SecurityGroup,
-    openings: [SecurityGroupRule],
+    ingressPorts: [SecurityGroupRule],
     of cluster: Cluster,
     to resources: inout Mapping
   ) {
-    func ingress(_ rule: SecurityGroupRule, from range: Node) -> Node {
-      let ingress: Node = [
+    func ingress(_ rule: SecurityGroupRule, from range: YAMLNode) -> YAMLNode {
+      let ingress: YAMLNode = [
         "IpProtocol": "tcp", "FromPort": .integer(rule.port), "ToPort": .integer(rule.port), "CidrIp": range,
-        "Description": .string(rule.what),
+        "Description": .string(rule.ruleDescription),
       ]
       return ingress.inFlow
     }
-    var ranges = openings.map { ingress($0, from: ref("Clients")) }
+    var ranges = ingressPorts.map { ingress($0, from: ref("Clients")) }
     var peers: [(port: Int, what: String)] = []
     for rule in group.rules {
       guard let range = rule.range else {
-        peers.append((rule.port, rule.what))
+        peers.append((rule.port, rule.ruleDescription))
         continue
       }
       ranges.append(ingress(rule, from: .string(range)))
@@ -45,16 +45,16 @@ extension CloudFormation {
     var properties = Mapping()
     properties["GroupDescription"] = .string(group.description)
     properties["VpcId"] = ref("Vpc")
-    if !ranges.isEmpty { properties["SecurityGroupIngress"] = Node(.sequence(ranges)) }
+    if !ranges.isEmpty { properties["SecurityGroupIngress"] = YAMLNode(.sequence(ranges)) }
     properties["SecurityGroupEgress"] = [
       [
         "IpProtocol": "-1", "CidrIp": .string(SecurityGroup.anywhere), "Description": .string(SecurityGroup.egress),
       ]
     ]
     properties["Tags"] = tags(Tag.all(name: group.name, cluster))
-    resources["Nodes"] = ["Type": "AWS::EC2::SecurityGroup", "Properties": Node(.mapping(properties))]
-    if !openings.isEmpty { resources[moreClientsKey] = moreClientsList(of: cluster) }
-    for port in openings.map(\.port) {
+    resources["Nodes"] = ["Type": "AWS::EC2::SecurityGroup", "Properties": YAMLNode(.mapping(properties))]
+    if !ingressPorts.isEmpty { resources[moreClientsKey] = moreClientsList(of: cluster) }
+    for port in ingressPorts.map(\.port) {
       resources["\(moreClientsKey)\(port)"] = [
         "Type": "AWS::EC2::SecurityGroupIngress", "Condition": .string("Has\(moreClients[0])"),
         "Properties": [
@@ -64,7 +64,7 @@ extension CloudFormation {
       ]
     }
     for (port, what) in peers {
-      resources["\(keyOfPort)\(port)"] = [
+      resources["\(portKey)\(port)"] = [
         "Type": "AWS::EC2::SecurityGroupIngress",
         "Properties": [
           "GroupId": attribute("Nodes", "GroupId"), "SourceSecurityGroupId": attribute("Nodes", "GroupId"),
@@ -84,7 +84,7 @@ extension CloudFormation {
   /// A prefix list that contains the extra client CIDR blocks.
   ///
   /// With a prefix list, each port needs only one extra security group rule, instead of one rule for each of the four CIDR blocks.
-  private static func moreClientsList(of cluster: Cluster) -> Node {
+  private static func moreClientsList(of cluster: Cluster) -> YAMLNode {
     [
       "Type": "AWS::EC2::PrefixList", "Condition": .string("Has\(moreClients[0])"),
       "Properties": [
@@ -98,8 +98,8 @@ extension CloudFormation {
   }
 
   /// Includes a list item only if the given stack parameter is not empty.
-  private static func ifSet(_ parameter: String, _ item: Node) -> Node {
-    (["Fn::If": [.string("Has\(parameter)"), item, ref("AWS::NoValue")]] as Node).inFlow
+  private static func ifSet(_ parameter: String, _ item: YAMLNode) -> YAMLNode {
+    (["Fn::If": [.string("Has\(parameter)"), item, ref("AWS::NoValue")]] as YAMLNode).inFlow
   }
 
   static func addZone(_ name: String, of cluster: Cluster, to resources: inout Mapping) {
@@ -110,12 +110,12 @@ extension CloudFormation {
         "HostedZoneTags": tags(Tag.identity(of: cluster)),
       ],
     ]
-    resources[missingKey] = [
+    resources[wildcardRecordKey] = [
       "Type": "AWS::Route53::RecordSet",
       "Properties": [
         "HostedZoneId": ref(zoneKey), "Name": .string("*.\(name)"), "Type": "A",
-        "TTL": .string("\(MissingName.seconds)"), "ResourceRecords": [.string(MissingName.address)],
-        "Comment": .string(MissingName.reason),
+        "TTL": .string("\(WildcardDNSRecord.ttl)"), "ResourceRecords": [.string(WildcardDNSRecord.address)],
+        "Comment": .string(WildcardDNSRecord.reason),
       ],
     ]
   }

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -11,11 +11,11 @@ extension CloudFormation {
   /// The ids of an Auto Scaling group's data volumes.
   ///
   /// If the user passes a volume id as a stack parameter, that volume is used instead of a new one.
-  static func volumes(of group: AutoScalingGroup) -> [Node] {
+  static func volumes(of group: AutoScalingGroup) -> [YAMLNode] {
     group.volumes.map { volume in
       let key = volumeKey(volume.brokerID)
       if group.namedVolumes.isEmpty { return ref(key) }
-      return (["Fn::If": [.string("Makes\(key)"), ref(key), ref("\(key)Id")]] as Node).inFlow
+      return (["Fn::If": [.string("Makes\(key)"), ref(key), ref("\(key)Id")]] as YAMLNode).inFlow
     }
   }
 
@@ -27,7 +27,7 @@ extension CloudFormation {
   ) {
     let volume = dataVolume.volume
     var properties = Mapping()
-    properties["AvailabilityZone"] = dataVolume.zone.map(Node.string)
+    properties["AvailabilityZone"] = dataVolume.zone.map(YAMLNode.string)
     properties["VolumeType"] = .string(volume.type.value.rawValue)
     properties["Size"] = .integer(volume.size.value)
     properties["Iops"] = volume.iops.map { .integer($0.value) }
@@ -43,23 +43,23 @@ extension CloudFormation {
     // new broker serves clients, and can hold the only replica of a partition, before the stack update has succeeded.
     resource["DeletionPolicy"] = cluster.hasDynamicQuorum ? "Retain" : "RetainExceptOnCreate"
     resource["UpdateReplacePolicy"] = "Retain"
-    resource["Properties"] = Node(.mapping(properties))
-    resources[key] = Node(.mapping(resource))
+    resource["Properties"] = YAMLNode(.mapping(properties))
+    resources[key] = YAMLNode(.mapping(resource))
   }
 
   static func add(
     _ group: AutoScalingGroup,
     of cluster: Cluster,
-    _ userData: Node,
+    _ userData: YAMLNode,
     hasCommonPolicy: Bool,
     to resources: inout Mapping
   ) {
     let launch = group.launch
     let key = key(launch)
     var data = group.template.fields
-    let own = cluster.securityGroups.map(Node.string)
+    let own = cluster.securityGroups.map(YAMLNode.string)
     let groups = own.isEmpty ? [attribute("Nodes", "GroupId")] : own
-    if cluster.makesRoles {
+    if cluster.createsIAMRoles {
       data["IamInstanceProfile"] = ["Arn": attribute("\(roleKey(launch, cluster))Profile", "Arn")]
     }
     data["TagSpecifications"] = data["TagSpecifications"].map { adding(tags(of: group, in: cluster), to: $0) }
@@ -72,7 +72,7 @@ extension CloudFormation {
         "Type": "AWS::EC2::NetworkInterface",
         "Properties": [
           "SubnetId": ref(parameter(ofSubnetIn: interface.zone)), "PrivateIpAddress": .string(interface.address),
-          "GroupSet": Node(.sequence(groups)),
+          "GroupSet": YAMLNode(.sequence(groups)),
           "Tags": tags(interface.tags),
         ],
       ]
@@ -82,18 +82,18 @@ extension CloudFormation {
       ]
       network["AvailabilityZones"] = [.string(interface.zone)]
     } else {
-      data["SecurityGroupIds"] = Node(.sequence(groups))
-      network["VPCZoneIdentifier"] = Node(.sequence(launch.nodes.zones.map { ref(parameter(ofSubnetIn: $0)) }))
+      data["SecurityGroupIds"] = YAMLNode(.sequence(groups))
+      network["VPCZoneIdentifier"] = YAMLNode(.sequence(launch.nodes.zones.map { ref(parameter(ofSubnetIn: $0)) }))
       // List the zones as well as the subnets. Auto Scaling then rejects a subnet that is not in the data volume's zone
       // (Auto Scaling API, CreateAutoScalingGroup).
-      network["AvailabilityZones"] = Node(.sequence(launch.nodes.zones.map(Node.string)))
+      network["AvailabilityZones"] = YAMLNode(.sequence(launch.nodes.zones.map(YAMLNode.string)))
     }
     var template: Mapping = ["Type": "AWS::EC2::LaunchTemplate"]
     // Store a new bundle before any instance can launch with the user-data that needs it.
-    let bundle = resources.entries.map(\.key).filter { $0.begins(with: bundleKey) }
-    if !bundle.isEmpty { template["DependsOn"] = .sequence(bundle.map(Node.string)) }
-    template["Properties"] = ["LaunchTemplateName": .string(launch.name), "LaunchTemplateData": Node(.mapping(data))]
-    resources["\(key)Template"] = Node(.mapping(template))
+    let bundle = resources.entries.map(\.key).filter { $0.bytewise.hasPrefix(bundleKey) }
+    if !bundle.isEmpty { template["DependsOn"] = .sequence(bundle.map(YAMLNode.string)) }
+    template["Properties"] = ["LaunchTemplateName": .string(launch.name), "LaunchTemplateData": YAMLNode(.mapping(data))]
+    resources["\(key)Template"] = YAMLNode(.mapping(template))
 
     var resource = Mapping()
     resource["Type"] = "AWS::AutoScaling::AutoScalingGroup"
@@ -102,10 +102,10 @@ extension CloudFormation {
       // Add the data volumes to `DependsOn` only if the launch template doesn't refer to them in a tag. Such a
       // reference is already an implicit dependency.
       (group.namedVolumes.isEmpty ? group.volumes.map { volumeKey($0.brokerID) } : [])
-      + resources.entries.map(\.key).filter { $0.begins(with: keyOfPort) }
-      + (cluster.madeZone == nil ? [] : [missingKey])
+      + resources.entries.map(\.key).filter { $0.bytewise.hasPrefix(portKey) }
+      + (cluster.managedZone == nil ? [] : [wildcardRecordKey])
       + (hasCommonPolicy ? [commonPolicyKey] : [])
-    if !needed.isEmpty { resource["DependsOn"] = Node(.sequence(needed.map(Node.string))) }
+    if !needed.isEmpty { resource["DependsOn"] = YAMLNode(.sequence(needed.map(YAMLNode.string))) }
     if cluster.signalsStack, cluster.hostNamesFollowInstances {
       // Make CloudFormation wait until each node's `signal` boot step reports success. Don't wait if the DNS records
       // are written only after the launch, because the brokers can't start without them.
@@ -117,33 +117,33 @@ extension CloudFormation {
       ]
     }
     resource["Properties"] = properties(of: group, in: cluster, network: network)
-    resources["\(key)Group"] = Node(.mapping(resource))
+    resources["\(key)Group"] = YAMLNode(.mapping(resource))
   }
 
   /// The tags that tell an instance the ids of its data volumes and the name of its CloudFormation stack.
-  private static func tags(of group: AutoScalingGroup, in cluster: Cluster) -> [Node] {
-    var tags: [Node] = []
-    func add(_ key: String, _ value: Node) { tags.append(["Key": .string(key), "Value": value]) }
+  private static func tags(of group: AutoScalingGroup, in cluster: Cluster) -> [YAMLNode] {
+    var tags: [YAMLNode] = []
+    func add(_ key: String, _ value: YAMLNode) { tags.append(["Key": .string(key), "Value": value]) }
     let volumes = group.namedVolumes.isEmpty ? [] : volumes(of: group)
     if !volumes.isEmpty {
-      add(Tag.volumesKey, volumes.count == 1 ? volumes[0] : ["Fn::Join": [" ", Node(.sequence(volumes))]])
+      add(Tag.volumesKey, volumes.count == 1 ? volumes[0] : ["Fn::Join": [" ", YAMLNode(.sequence(volumes))]])
     }
     if cluster.signalsStack { add(Tag.stackKey, ["Fn::Sub": .string("${AWS::StackName} \(key(group.launch))Group")]) }
     return tags
   }
 
   /// Appends tags to the first tag specification, which applies to the instance.
-  private static func adding(_ tags: [Node], to specifications: Node) -> Node {
+  private static func adding(_ tags: [YAMLNode], to specifications: YAMLNode) -> YAMLNode {
     var items = specifications.sequence ?? []
     guard var instance = items.first?.mapping else { return specifications }
-    instance["Tags"] = Node(.sequence((instance["Tags"]?.sequence ?? []) + tags))
-    items[0] = Node(.mapping(instance))
-    return Node(.sequence(items))
+    instance["Tags"] = YAMLNode(.sequence((instance["Tags"]?.sequence ?? []) + tags))
+    items[0] = YAMLNode(.mapping(instance))
+    return YAMLNode(.sequence(items))
   }
 
-  private static func properties(of group: AutoScalingGroup, in cluster: Cluster, network: Mapping) -> Node {
+  private static func properties(of group: AutoScalingGroup, in cluster: Cluster, network: Mapping) -> YAMLNode {
     let template = "\(key(group.launch))Template"
-    let size = Node.string(String(group.size))
+    let size = YAMLNode.string(String(group.size))
     var properties = Mapping()
     properties["AutoScalingGroupName"] = .string(group.name)
     properties["MinSize"] = size
@@ -162,6 +162,6 @@ extension CloudFormation {
       ["CapacityDistributionStrategy": .string($0)]
     }
     properties["Tags"] = [Tag.cluster(cluster).ofGroup]
-    return Node(.mapping(properties))
+    return YAMLNode(.mapping(properties))
   }
 }

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Cluster
 import Services
 import YAML
@@ -13,23 +13,23 @@ extension CloudFormation {
   static let userInterface = "URL of the web UI, for administrators only; open it with cluster.sh ui"
   static let nextCommand = "Next command to run, in the directory where you ran render"
 
-  static func outputs(of stack: Stack) -> Node {
+  static func outputs(of stack: Stack) -> YAMLNode {
     let cluster = stack.cluster
     var outputs = Mapping()
-    func add(_ name: String, _ description: String, _ value: Node) {
+    func add(_ name: String, _ description: String, _ value: YAMLNode) {
       outputs[name] = ["Description": .string(description), "Value": value]
     }
-    func joined(_ values: [Node]) -> Node {
-      values.count == 1 ? values[0] : ["Fn::Join": [",", Node(.sequence(values))]]
+    func joined(_ values: [YAMLNode]) -> YAMLNode {
+      values.count == 1 ? values[0] : ["Fn::Join": [",", YAMLNode(.sequence(values))]]
     }
     for listener in cluster.clientListeners {
       // Name the output after the listener's port. The listener's name may not be alphanumeric, which CloudFormation requires.
       add(
         "BootstrapServers\(listener.port.value)",
-        cluster.isOfBrokers(listener)
+        cluster.isInterBroker(listener)
           ? "Bootstrap servers for brokers and companion services, listener \(listener.name.value)"
           : "Bootstrap servers for clients, listener \(listener.name.value)",
-        .string(cluster.bootstrapServers(listener, most: bootstrapServerLimit))
+        .string(cluster.bootstrapServers(listener, limit: bootstrapServerLimit))
       )
     }
     if let url = cluster.userInterfaceURL { add("UiUrl", userInterface, .string(url)) }
@@ -59,6 +59,6 @@ extension CloudFormation {
     if stack.securityGroup != nil {
       add("SecurityGroupId", "Security group of the nodes", attribute("Nodes", "GroupId"))
     }
-    return Node(.mapping(outputs))
+    return YAMLNode(.mapping(outputs))
   }
 }

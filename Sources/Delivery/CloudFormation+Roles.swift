@@ -1,5 +1,5 @@
 import Services
-import Findings
+import Diagnostics
 import Cluster
 import Text
 import YAML
@@ -10,7 +10,7 @@ extension CloudFormation {
   static let commonPolicyKey = "NodesPolicy"
 
   /// The logical id prefix for a launch template's IAM role and instance profile.
-  static func roleKey(_ launch: Launch, _ cluster: Cluster) -> String {
+  static func roleKey(_ launch: NodeGroup, _ cluster: Cluster) -> String {
     cluster.hasVolumeIdentity ? "" : key(launch)
   }
 
@@ -29,7 +29,7 @@ extension CloudFormation {
       resources["\(key)Role"] = [
         "Type": "AWS::IAM::Role",
         "Properties": [
-          "AssumeRolePolicyDocument": AccessPolicy.trust(of: cluster),
+          "AssumeRolePolicyDocument": AccessPolicy.trustPolicy(of: cluster),
           "Policies": [["PolicyName": "boot", "PolicyDocument": AccessPolicy.document(own.map(\.node))]],
         ],
       ]
@@ -41,7 +41,7 @@ extension CloudFormation {
     resources[commonPolicyKey] = [
       "Type": "AWS::IAM::Policy",
       "Properties": [
-        "PolicyName": "nodes", "Roles": Node(.sequence(launches.map { ref("\(roleKey($0, cluster))Role") })),
+        "PolicyName": "nodes", "Roles": YAMLNode(.sequence(launches.map { ref("\(roleKey($0, cluster))Role") })),
         "PolicyDocument": AccessPolicy.document(common.map(\.node)),
       ],
     ]
@@ -51,16 +51,16 @@ extension CloudFormation {
   /// Adds the KMS key that encrypts the CA.
   ///
   /// All roles that were added before this call may decrypt with the key.
-  static func addAuthorityKey(_ alias: String, of cluster: Cluster, to resources: inout Mapping) {
+  static func addCAKey(_ alias: String, of cluster: Cluster, to resources: inout Mapping) {
     let roles = resources.entries.filter { $0.value.mapping?["Type"]?.scalar?.text == "AWS::IAM::Role" }
     resources["AuthorityKey"] = [
       "Type": "AWS::KMS::Key", "Condition": "MakesAuthorityKey", "DeletionPolicy": "RetainExceptOnCreate",
       "UpdateReplacePolicy": "Retain",
       "Properties": [
-        "Description": .string(AuthorityKey.description(cluster)), "EnableKeyRotation": true,
-        "PendingWindowInDays": .integer(AuthorityKey.daysToDelete),
+        "Description": .string(CAKey.description(cluster)), "EnableKeyRotation": true,
+        "PendingWindowInDays": .integer(CAKey.daysToDelete),
         "KeyPolicy": substituted(
-          AccessPolicy.ofAuthorityKey(of: cluster, nodes: roles.map { attribute($0.key, "Arn") }, at: place)
+          AccessPolicy.caKeyPolicy(of: cluster, nodes: roles.map { attribute($0.key, "Arn") }, at: arnScope)
         ),
       ],
     ]
@@ -68,17 +68,17 @@ extension CloudFormation {
       "Type": "AWS::KMS::Alias",
       "Properties": [
         "AliasName": .string(alias),
-        "TargetKeyId": (["Fn::If": ["MakesAuthorityKey", ref("AuthorityKey"), ref("AuthorityKeyId")]] as Node).inFlow,
+        "TargetKeyId": (["Fn::If": ["MakesAuthorityKey", ref("AuthorityKey"), ref("AuthorityKeyId")]] as YAMLNode).inFlow,
       ],
     ]
   }
 
   /// A policy statement, compared by its text.
   private struct Statement: Equatable {
-    let node: Node
+    let node: YAMLNode
     private let text: [UInt8]
 
-    init(_ node: Node) {
+    init(_ node: YAMLNode) {
       self.node = node
       text = node.yamlBytes
     }
@@ -86,27 +86,27 @@ extension CloudFormation {
     static func == (one: Statement, other: Statement) -> Bool { one.text == other.text }
   }
 
-  private static func statements(of launch: Launch, in cluster: Cluster) -> [Statement] {
-    var place = place
+  private static func statements(of launch: NodeGroup, in cluster: Cluster) -> [Statement] {
+    var place = arnScope
     // A node signals by the stack's name, for which AWS may check `stack/NAME/*` instead of the stack's id
     // (github.com/awslabs/ecs-refarch-continuous-deployment, issue 21). This pattern matches both.
     place.stack = cluster.signalsStack ? place.arn("cloudformation", "stack/${AWS::StackName}/*") : nil
     return AccessPolicy.statements(of: launch, in: cluster, at: place).map { Statement(substituted($0)) }
   }
 
-  private static let place = AccessPolicy.Place(
+  private static let arnScope = AccessPolicy.ARNScope(
     partition: "${AWS::Partition}",
     region: "${AWS::Region}",
     account: "${AWS::AccountId}",
-    madeZone: "${\(zoneKey)}"
+    managedZone: "${\(zoneKey)}"
   )
 
   /// Wraps a string in `Fn::Sub` if it contains a pseudo parameter such as `${AWS::Region}`.
   ///
   /// IAM policy variables are escaped, so that `Fn::Sub` leaves them unchanged.
-  private static func substituted(_ node: Node) -> Node {
+  private static func substituted(_ node: YAMLNode) -> YAMLNode {
     node.replacingScalars { node, scalar in
-      scalar.text.includes("${AWS::") ? ["Fn::Sub": .string(scalar.text.putting("${!ec2:", for: "${ec2:"))] : node
+      scalar.text.bytewise.contains("${AWS::") ? ["Fn::Sub": .string(scalar.text.bytewise.replacing("${ec2:", with: "${!ec2:"))] : node
     }
   }
 
@@ -114,22 +114,22 @@ extension CloudFormation {
   ///
   /// A running instance needs its old role until the instance is replaced.
   static func keepRoles(_ before: [Mapping.Entry]?, of cluster: Cluster, to resources: inout Mapping) {
-    let keys = ([""] + cluster.launches.map(key)).flatMap { ["\($0)Role", "\($0)Profile"] }
+    let keys = ([""] + cluster.nodeGroups.map(key)).flatMap { ["\($0)Role", "\($0)Profile"] }
     for entry in before ?? [] where keys.contains(entry.key) && resources[entry.key] == nil {
       resources[entry.key] = entry.value
     }
     // kafka-cloud-init 0.1 created one IAM role for all nodes, and running instances may still use it. Without the
     // previous CloudFormation template (in CI, for example) there is no way to tell, so keep that role.
-    guard before == nil, !cluster.hasIDOfInit, cluster.makesRoles, !cluster.hasVolumeIdentity, !cluster.isSecured
+    guard before == nil, !cluster.hasGeneratedID, cluster.createsIAMRoles, !cluster.hasVolumeIdentity, !cluster.isSecured
     else { return }
-    var launch = cluster.launches[0]
+    var launch = cluster.nodeGroups[0]
     launch.nodes = cluster.nodes
     let policy = AccessPolicy.document(statements(of: launch, in: cluster).map(\.node))
     resources["Role"] = [
       "Type": "AWS::IAM::Role",
       "Properties": [
         "Description": "Used by instances from version 0.1 until they are replaced",
-        "AssumeRolePolicyDocument": AccessPolicy.trust(of: cluster),
+        "AssumeRolePolicyDocument": AccessPolicy.trustPolicy(of: cluster),
         "Policies": [["PolicyName": "boot", "PolicyDocument": policy]],
       ],
     ]

@@ -10,11 +10,11 @@ extension CloudFormation {
   /// A reference to the shared suffix of the nodes' user-data.
   ///
   /// The suffix is stored once, in the CloudFormation template's `Mappings` section.
-  private static func common(asGzip: Bool) -> Node {
+  private static func common(asGzip: Bool) -> YAMLNode {
     ["Fn::FindInMap": ["UserData", "OfAllNodes", .string(key(asGzip: asGzip))]]
   }
 
-  private static func mapping(_ value: Node, asGzip: Bool) -> Node {
+  private static func mapping(_ value: YAMLNode, asGzip: Bool) -> YAMLNode {
     ["UserData": ["OfAllNodes": .mapping([(key(asGzip: asGzip), value)])]]
   }
 
@@ -23,9 +23,9 @@ extension CloudFormation {
   /// The user-data of all launch templates, split into a prefix for each launch template and one shared suffix.
   struct Documents {
     /// The `UserData` value of each launch template, in the order of the documents.
-    let ofLaunches: [Node]
+    let ofLaunches: [YAMLNode]
     /// The `Mappings` section that contains the shared suffix; nil if the user-data was not split.
-    let mapping: Node?
+    let mapping: YAMLNode?
   }
 
   /// Embeds the user-data documents as plain text or as base64-encoded gzip.
@@ -35,10 +35,10 @@ extension CloudFormation {
     if asGzip || documents.contains(where: { String(decoding: $0, as: UTF8.self).hasDynamicReference }) {
       return packed(documents, asGzip: asGzip)
     }
-    let shared = commonEnd(of: documents)
+    let shared = commonSuffix(of: documents)
     let text = String(decoding: shared, as: UTF8.self)
-    let nodes = documents.map { document -> Node in
-      let own = Node.literal(String(decoding: document.dropLast(shared.count), as: UTF8.self))
+    let nodes = documents.map { document -> YAMLNode in
+      let own = YAMLNode.literal(String(decoding: document.dropLast(shared.count), as: UTF8.self))
       return ["Fn::Base64": shared.isEmpty ? own : ["Fn::Join": ["", [own, common(asGzip: false)]]]]
     }
     return Documents(ofLaunches: nodes, mapping: shared.isEmpty ? nil : mapping(.literal(text), asGzip: false))
@@ -49,9 +49,9 @@ extension CloudFormation {
   /// With gzip, each document's prefix and the shared suffix are compressed separately, and CloudFormation concatenates
   /// them. Concatenated gzip streams decompress to a single text (RFC 1952, section 2.2).
   private static func packed(_ documents: [[UInt8]], asGzip: Bool) -> Documents {
-    let shared = asGzip ? commonEnd(of: documents) : []
+    let shared = asGzip ? commonSuffix(of: documents) : []
     let end = gzip(shared)
-    let beginnings = shared.isEmpty ? [] : documents.map { gzipInThrees(Array($0.dropLast(shared.count))) }
+    let beginnings = shared.isEmpty ? [] : documents.map { gzipAlignedForBase64(Array($0.dropLast(shared.count))) }
     if shared.isEmpty || beginnings.contains(where: { $0.count + end.count > UserData.limit }) {
       return Documents(ofLaunches: documents.map { .string(base64(asGzip ? gzip($0) : $0)) }, mapping: nil)
     }
@@ -65,13 +65,13 @@ extension CloudFormation {
   ///
   /// Compressing a document in two parts costs up to 1 KB, which may exceed EC2's limit.
   package static func canShareText(of documents: [[UInt8]]) -> Bool {
-    commonEnd(of: documents).isEmpty || packed(documents, asGzip: true).mapping != nil
+    commonSuffix(of: documents).isEmpty || packed(documents, asGzip: true).mapping != nil
   }
 
   /// The longest suffix that all documents share, starting at an unindented line.
   ///
   /// The result is empty if the suffix is too short to save space.
-  private static func commonEnd(of documents: [[UInt8]]) -> [UInt8] {
+  private static func commonSuffix(of documents: [[UInt8]]) -> [UInt8] {
     guard documents.count > 1, var shared = documents.first?[...] else { return [] }
     for document in documents.dropFirst() {
       let length = zip(shared.reversed(), document.reversed()).prefix { $0 == $1 }.count

@@ -1,5 +1,5 @@
 import Services
-import Findings
+import Diagnostics
 import Text
 import Catalog
 package import Cluster
@@ -38,11 +38,11 @@ package enum CloudFormation {
       rest["Parameters"] = parameters(of: stack)
       rest["Conditions"] = conditions(of: stack)
       rest["Mappings"] = documents.mapping
-      rest["Resources"] = Node(.mapping(resources)).laidOut(from: 3)
+      rest["Resources"] = YAMLNode(.mapping(resources)).laidOut(from: 3)
       rest["Outputs"] = outputs(of: stack)
       sections = rest
-      self.head = Node(.mapping(head)).yamlBytes
-      self.rest = Node(.mapping(rest)).yamlBytes
+      self.head = YAMLNode(.mapping(head)).yamlBytes
+      self.rest = YAMLNode(.mapping(rest)).yamlBytes
       self.stack = stack
       self.asGzip = asGzip
     }
@@ -51,8 +51,8 @@ package enum CloudFormation {
     ///
     /// `reading` adds a readable copy of the compressed user-data. A compact layout is used if it makes the template
     /// small enough to deploy without an S3 bucket.
-    package func bytes(with reading: Reading? = nil) -> [UInt8] {
-      let start = head + (["Metadata": metadata(of: stack, reading)] as Node).yamlBytes
+    package func bytes(with reading: ReadableUserData? = nil) -> [UInt8] {
+      let start = head + (["Metadata": metadata(of: stack, reading)] as YAMLNode).yamlBytes
       let size = start.count + rest.count
       guard asGzip, reading == nil, size > Self.inlineLimit, size < 2 * Self.inlineLimit else { return start + rest }
       let dense = start + denseSections.yamlBytes
@@ -62,14 +62,14 @@ package enum CloudFormation {
     /// The template's sections in a compact layout, with one line per parameter, resource and output.
     ///
     /// Descriptions of parameters and outputs are left out, because only the console shows them.
-    private var denseSections: Node {
+    private var denseSections: YAMLNode {
       .mapping(
         sections.entries.map { section in
           let isDescribed = ["Parameters", "Outputs"].contains(section.key)
           let entries = (section.value.mapping?.entries ?? []).map { entry in
             var fields = entry.value.mapping ?? Mapping()
             if isDescribed { fields["Description"] = nil }
-            return (entry.key, Node(.mapping(fields)).inFlow)
+            return (entry.key, YAMLNode(.mapping(fields)).inFlow)
           }
           return (section.key, .mapping(entries))
         }
@@ -80,15 +80,15 @@ package enum CloudFormation {
   /// The logical id prefix for the parameters that hold the bundle.
   static let bundleKey = "Bundle"
 
-  private static func resources(of stack: Stack, userData: [Node]) -> Mapping {
+  private static func resources(of stack: Stack, userData: [YAMLNode]) -> Mapping {
     var resources = Mapping()
     let cluster = stack.cluster
-    if let group = stack.securityGroup { add(group, openings: stack.openings, of: cluster, to: &resources) }
-    if let zone = cluster.madeZone { addZone(zone, of: cluster, to: &resources) }
-    let hasCommonPolicy = cluster.makesRoles && addRoles(of: stack, to: &resources)
+    if let group = stack.securityGroup { add(group, ingressPorts: stack.clientRules, of: cluster, to: &resources) }
+    if let zone = cluster.managedZone { addZone(zone, of: cluster, to: &resources) }
+    let hasCommonPolicy = cluster.createsIAMRoles && addRoles(of: stack, to: &resources)
     for (index, parameter) in stack.bundleParameters.enumerated() {
       resources["\(bundleKey)\(index + 1)"] = [
-        "Type": Node(.scalar(Scalar("AWS::SSM::Parameter", style: .singleQuoted))),
+        "Type": YAMLNode(.scalar(Scalar("AWS::SSM::Parameter", style: .singleQuoted))),
         "Properties": ["Name": .string(parameter.name), "Type": "String", "Value": .string(parameter.value)],
       ]
     }
@@ -98,13 +98,13 @@ package enum CloudFormation {
     }
     addAlarms(of: stack, to: &resources)
     keepRoles(stack.carryover.cloudFormationRoles, of: cluster, to: &resources)
-    if let alias = cluster.authorityAlias { addAuthorityKey(alias, of: cluster, to: &resources) }
+    if let alias = cluster.caKeyAlias { addCAKey(alias, of: cluster, to: &resources) }
     if let backup = Backup(of: cluster) { add(backup, to: &resources) }
     return resources
   }
 
   /// A readable copy of compressed user-data, for the template's metadata.
-  package enum Reading {
+  package enum ReadableUserData {
     /// The complete user-data of the first launch template.
     case document([UInt8])
     /// The purpose of each boot step, and the first node's compose file.
@@ -118,16 +118,16 @@ package enum CloudFormation {
     }
   }
 
-  private static func metadata(of stack: Stack, _ reading: Reading?) -> Node {
+  private static func metadata(of stack: Stack, _ reading: ReadableUserData?) -> YAMLNode {
     // Suppress cfn-lint's W3010 (hard-coded zones), because a volume must stay in its zone.
     var metadata: Mapping = ["cfn-lint": ["config": ["ignore_checks": ["W3010"]]]]
     guard let reading, !reading.hasDynamicReference, let launch = stack.groups.first?.launch else {
-      return Node(.mapping(metadata))
+      return YAMLNode(.mapping(metadata))
     }
     var node = Mapping()
     node["About"] = .string(
       "For reference only. The launch templates hold the user-data as gzip, because EC2 limits it to 16,384 bytes. The full text is in "
-        + "\(launch.folder)/user-data.yaml. To read the deployed copy: aws ec2 describe-launch-template-versions\(stack.cluster.region.map { " --region \($0)" } ?? "") --launch-template-name "
+        + "\(launch.directoryName)/user-data.yaml. To read the deployed copy: aws ec2 describe-launch-template-versions\(stack.cluster.region.map { " --region \($0)" } ?? "") --launch-template-name "
         + "\(launch.name) --versions \"\\$Latest\" --query \"LaunchTemplateVersions[].LaunchTemplateData.UserData\" --output text | "
         + "base64 --decode | gunzip"
     )
@@ -137,39 +137,39 @@ package enum CloudFormation {
       node["Steps"] = .mapping(steps.map { ($0.step, .string($0.text)) })
       node["ComposeFileOfBroker\(launch.nodes[0].id)"] = .literal(String(decoding: composeFile, as: UTF8.self))
     }
-    metadata["Nodes"] = Node(.mapping(node))
-    return Node(.mapping(metadata))
+    metadata["Nodes"] = YAMLNode(.mapping(node))
+    return YAMLNode(.mapping(metadata))
   }
 
   /// The logical id prefix for a launch template and its related resources, such as `Broker1`.
-  static func key(_ launch: Launch) -> String {
-    launch.nodes.count == 1 && launch.folder != "brokers" ? "Broker\(launch.nodes[0].id)" : "Brokers"
+  static func key(_ launch: NodeGroup) -> String {
+    launch.nodes.count == 1 && launch.directoryName != "brokers" ? "Broker\(launch.nodes[0].id)" : "Brokers"
   }
 
-  static func ref(_ name: String) -> Node { (["Ref": .string(name)] as Node).inFlow }
+  static func ref(_ name: String) -> YAMLNode { (["Ref": .string(name)] as YAMLNode).inFlow }
 
-  static func attribute(_ name: String, _ attribute: String) -> Node {
-    (["Fn::GetAtt": [.string(name), .string(attribute)]] as Node).inFlow
+  static func attribute(_ name: String, _ attribute: String) -> YAMLNode {
+    (["Fn::GetAtt": [.string(name), .string(attribute)]] as YAMLNode).inFlow
   }
 
-  private static func parameters(of stack: Stack) -> Node {
+  private static func parameters(of stack: Stack) -> YAMLNode {
     var parameters = Mapping()
     let network = stack.cluster.network
     for zone in stack.cluster.nodes.zones {
       var parameter = Mapping()
       parameter["Type"] = "AWS::EC2::Subnet::Id"
       parameter["Description"] = .string("Subnet in \(zone)")
-      parameter["Default"] = network.subnet(in: zone).map(Node.string)
-      parameters[Self.parameter(ofSubnetIn: zone)] = Node(.mapping(parameter))
+      parameter["Default"] = network.subnet(in: zone).map(YAMLNode.string)
+      parameters[Self.parameter(ofSubnetIn: zone)] = YAMLNode(.mapping(parameter))
     }
     if stack.securityGroup != nil {
       var parameter = Mapping()
       parameter["Type"] = "AWS::EC2::VPC::Id"
       parameter["Description"] = "VPC of the subnets"
       parameter["Default"] = network.vpc.map { .string($0.value) }
-      parameters["Vpc"] = Node(.mapping(parameter))
+      parameters["Vpc"] = YAMLNode(.mapping(parameter))
     }
-    if !stack.openings.isEmpty {
+    if !stack.clientRules.isEmpty {
       parameters["Clients"] = [
         "Type": "String",
         "Description": "CIDR block that clients connect from; the default is that of a default VPC",
@@ -177,7 +177,7 @@ package enum CloudFormation {
       ]
       for name in moreClients {
         let description = name == moreClients[0] ? "Second client CIDR block" : "Further block; needs Clients2"
-        parameters[name] = (["Type": "String", "Default": "", "Description": .string(description)] as Node).inFlow
+        parameters[name] = (["Type": "String", "Default": "", "Description": .string(description)] as YAMLNode).inFlow
       }
     }
     for volume in stack.groups.flatMap(\.namedVolumes) {
@@ -188,7 +188,7 @@ package enum CloudFormation {
         ),
       ]
     }
-    if stack.cluster.authorityAlias != nil {
+    if stack.cluster.caKeyAlias != nil {
       parameters["AuthorityKeyId"] = [
         "Type": "String", "Default": "", "AllowedPattern": "[0-9a-f-]*",
         "Description":
@@ -209,51 +209,51 @@ package enum CloudFormation {
         "Description": .string("Pins the AMI of new instances, for example to the output \(key)Id"),
       ]
     }
-    return Node(.mapping(parameters))
+    return YAMLNode(.mapping(parameters))
   }
 
   /// The name of the parameter that resolves to the newest AMI.
-  package static func imageKey(of launch: Launch) -> String {
+  package static func imageKey(of launch: NodeGroup) -> String {
     launch.nodes[0].architecture == .aarch64 ? "ImageForArm" : "Image"
   }
 
   /// An expression for the AMI id: the pinned AMI if one is set, otherwise the newest AMI.
-  static func image(of launch: Launch) -> Node {
+  static func image(of launch: NodeGroup) -> YAMLNode {
     let key = imageKey(of: launch)
-    return (["Fn::If": [.string("Has\(key)Id"), ref("\(key)Id"), ref(key)]] as Node).inFlow
+    return (["Fn::If": [.string("Has\(key)Id"), ref("\(key)Id"), ref(key)]] as YAMLNode).inFlow
   }
 
-  private static func conditions(of stack: Stack) -> Node? {
+  private static func conditions(of stack: Stack) -> YAMLNode? {
     var conditions = Mapping()
     for key in stack.groups.flatMap(\.namedVolumes).map({ volumeKey($0.brokerID) }) {
-      conditions["Makes\(key)"] = (["Fn::Equals": [ref("\(key)Id"), ""]] as Node).inFlow
+      conditions["Makes\(key)"] = (["Fn::Equals": [ref("\(key)Id"), ""]] as YAMLNode).inFlow
     }
-    if stack.cluster.authorityAlias != nil {
-      conditions["MakesAuthorityKey"] = (["Fn::Equals": [ref("AuthorityKeyId"), ""]] as Node).inFlow
+    if stack.cluster.caKeyAlias != nil {
+      conditions["MakesAuthorityKey"] = (["Fn::Equals": [ref("AuthorityKeyId"), ""]] as YAMLNode).inFlow
     }
     let images = stack.groups.map(\.launch).filter { $0.imageParameter != nil }.map { "\(imageKey(of: $0))Id" }
-    for key in (stack.openings.isEmpty ? [] : moreClients) + images {
-      conditions["Has\(key)"] = (["Fn::Not": [["Fn::Equals": [ref(key), ""]]]] as Node).inFlow
+    for key in (stack.clientRules.isEmpty ? [] : moreClients) + images {
+      conditions["Has\(key)"] = (["Fn::Not": [["Fn::Equals": [ref(key), ""]]]] as YAMLNode).inFlow
     }
-    return conditions.entries.isEmpty ? nil : Node(.mapping(conditions))
+    return conditions.entries.isEmpty ? nil : YAMLNode(.mapping(conditions))
   }
 
-  static func tags(_ tags: [Tag]) -> Node { Node(.sequence(tags.map(\.pair.inFlow))) }
+  static func tags(_ tags: [Tag]) -> YAMLNode { YAMLNode(.sequence(tags.map(\.pair.inFlow))) }
 }
 
-extension Node {
+extension YAMLNode {
   /// The maximum length of a YAML list or mapping that is written on one line, not counting its indentation and key.
   private static let longestLine = 125
 
   /// Shortens the CloudFormation template by writing small lists and mappings on one line.
   ///
   /// The outermost `depth` levels keep the block style.
-  fileprivate func laidOut(from depth: Int) -> Node {
+  fileprivate func laidOut(from depth: Int) -> YAMLNode {
     if depth == 0, scalar == nil, inFlow.yamlBytes.count <= Self.longestLine { return inFlow }
     let next = max(0, depth - 1)
     return switch content {
     case .scalar: self
-    case .sequence(let items): Node(.sequence(items.map { $0.laidOut(from: next) }))
+    case .sequence(let items): YAMLNode(.sequence(items.map { $0.laidOut(from: next) }))
     case .mapping(let mapping): .mapping(mapping.entries.map { ($0.key, $0.value.laidOut(from: next)) })
     }
   }

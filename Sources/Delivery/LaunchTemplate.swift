@@ -1,5 +1,5 @@
 import Services
-import Findings
+import Diagnostics
 import Bootstrap
 package import Catalog
 package import Cluster
@@ -7,33 +7,33 @@ package import YAML
 
 /// A launch template, which each `delivery` method converts to its own syntax.
 package struct LaunchTemplate: Sendable {
-  package let launch: Launch
+  package let launch: NodeGroup
   /// The launch template data without the user-data.
   let fields: Mapping
 
   /// The input of `aws ec2 create-launch-template --launch-template-data`.
-  package func data(userData: [UInt8]) -> Node {
+  package func data(userData: [UInt8]) -> YAMLNode {
     var data = fields
     data["UserData"] = .string(base64(userData))
-    return Node(.mapping(data))
+    return YAMLNode(.mapping(data))
   }
 
   /// Builds the launch template data for one or more nodes.
   ///
   /// Field names and defaults follow RequestLaunchTemplateData in the Amazon EC2 API reference.
-  package init(of launch: Launch, in cluster: Cluster) {
+  package init(of launch: NodeGroup, in cluster: Cluster) {
     let node = launch.nodes[0]
     var data = Mapping()
     data["ImageId"] = .string(launch.image)
     data["InstanceType"] = .string(node.instanceType.value)
-    data["KeyName"] = cluster.keyName.map(Node.string)
+    data["KeyName"] = cluster.keyName.map(YAMLNode.string)
     data["IamInstanceProfile"] = launch.instanceProfile.map { ["Name": .string($0)] }
     data["MetadataOptions"] = [
       // A hop limit of 1 keeps containers from reading the role's credentials.
       "HttpEndpoint": "enabled", "HttpTokens": "required",
       "HttpPutResponseHopLimit": .integer(launch.metadataHopLimit),
     ]
-    var devices: [Node] = [
+    var devices: [YAMLNode] = [
       ["DeviceName": .string(launch.rootDevice), "Ebs": Self.volume(cluster.rootVolume, deleteOnTermination: true)]
     ]
     if !cluster.claimsVolumes {
@@ -45,17 +45,17 @@ package struct LaunchTemplate: Sendable {
         ]
       )
     }
-    data["BlockDeviceMappings"] = Node(.sequence(devices))
-    let groups = cluster.makesSecurityGroup ? nil : Node(.sequence(cluster.securityGroups.map(Node.string)))
+    data["BlockDeviceMappings"] = YAMLNode(.sequence(devices))
+    let groups = cluster.createsSecurityGroup ? nil : YAMLNode(.sequence(cluster.securityGroups.map(YAMLNode.string)))
     // Define a network interface only if the node has a fixed address. If a launch template defines an interface, EC2
     // rejects a subnet or security group that is passed at launch.
     if let address = node.address {
       var interface = Mapping()
       interface["DeviceIndex"] = 0
       interface["PrivateIpAddress"] = .string(address)
-      interface["SubnetId"] = cluster.subnet(of: node).map(Node.string)
+      interface["SubnetId"] = cluster.subnet(of: node).map(YAMLNode.string)
       interface["Groups"] = groups
-      data["NetworkInterfaces"] = [Node(.mapping(interface))]
+      data["NetworkInterfaces"] = [YAMLNode(.mapping(interface))]
     } else {
       data["SecurityGroupIds"] = groups
     }
@@ -69,7 +69,7 @@ package struct LaunchTemplate: Sendable {
   }
 
   /// The `Ebs` field of a block device mapping.
-  package static func volume(_ volume: Volume, deleteOnTermination: Bool?) -> Node {
+  package static func volume(_ volume: Volume, deleteOnTermination: Bool?) -> YAMLNode {
     var fields = Mapping()
     fields["VolumeType"] = .string(volume.type.value.rawValue)
     fields["VolumeSize"] = .integer(volume.size.value)
@@ -77,15 +77,15 @@ package struct LaunchTemplate: Sendable {
     fields["Throughput"] = volume.throughput.map { .integer($0.value) }
     fields["Encrypted"] = .boolean(volume.encrypted.value)
     fields["KmsKeyId"] = volume.kmsKey.map { .string($0.value) }
-    fields["DeleteOnTermination"] = deleteOnTermination.map(Node.boolean)
-    return Node(.mapping(fields))
+    fields["DeleteOnTermination"] = deleteOnTermination.map(YAMLNode.boolean)
+    return YAMLNode(.mapping(fields))
   }
 
   /// The tags that a launch template puts on an instance or volume.
   ///
   /// If nodes find their data volumes by the broker id tag, the root volume doesn't get that tag. Otherwise a node
   /// could mistake a root volume for a data volume.
-  private static func tags(of resource: String, _ launch: Launch, _ cluster: Cluster) -> [Tag] {
+  private static func tags(of resource: String, _ launch: NodeGroup, _ cluster: Cluster) -> [Tag] {
     let isClaimed = cluster.claimsVolumes && resource == "volume"
     let node = launch.nodes.count == 1 ? launch.nodes[0] : nil
     let name = node?.host ?? cluster.name

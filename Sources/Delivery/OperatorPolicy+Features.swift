@@ -22,13 +22,13 @@ extension OperatorPolicy {
       switch self {
       case .stack: cluster.delivers(.cloudformation)
       case .groups: cluster.hasGroups || cluster.isPastedIntoGroups
-      case .securityGroup: cluster.makesSecurityGroup
-      case .interfaces: cluster.keepsState && cluster.nodes.contains { $0.address != nil }
-      case .roles: cluster.makesRoles
-      case .dns: cluster.madeZone != nil || !cluster.hostNamesFollowInstances
+      case .securityGroup: cluster.createsSecurityGroup
+      case .interfaces: cluster.tracksResources && cluster.nodes.contains { $0.address != nil }
+      case .roles: cluster.createsIAMRoles
+      case .dns: cluster.managedZone != nil || !cluster.hostNamesFollowInstances
       case .alarms: cluster.alarmReceiver != nil
       case .backup: cluster.backupDays != nil
-      case .authorityKey: cluster.authorityAlias != nil
+      case .authorityKey: cluster.caKeyAlias != nil
       }
     }
 
@@ -49,7 +49,7 @@ extension OperatorPolicy {
     /// The features of the previous render.
     ///
     /// Its policy lists them. Earlier versions of this program wrote none, so the template and the module are searched too.
-    package static func all(inPolicy policy: Node?, cloudFormation: Node?, terraform: [Node]) -> Set<Feature> {
+    package static func all(inPolicy policy: YAMLNode?, cloudFormation: YAMLNode?, terraform: [YAMLNode]) -> Set<Feature> {
       let names = (policy?.mapping?["Statement"]?.sequence ?? []).compactMap { $0.mapping?["Sid"]?.scalar?.text }
       let resources = cloudFormation?.mapping?["Resources"]?.mapping?.entries ?? []
       var types = Set(resources.compactMap { $0.value.mapping?["Type"]?.scalar?.text })
@@ -58,7 +58,7 @@ extension OperatorPolicy {
     }
   }
 
-  func statements(of feature: Feature) -> [Node] {
+  func statements(of feature: Feature) -> [YAMLNode] {
     let name = feature.rawValue
     switch feature {
     case .stack: return stack(name)
@@ -80,7 +80,7 @@ extension OperatorPolicy {
     }
   }
 
-  private func stack(_ name: String) -> [Node] {
+  private func stack(_ name: String) -> [YAMLNode] {
     let bucket = "arn:\(partition):s3:::kafka-templates-\(cluster.region ?? "*")-${aws:PrincipalAccount}"
     return [
       allow(
@@ -98,7 +98,7 @@ extension OperatorPolicy {
     ]
   }
 
-  private func groups(_ name: String) -> [Node] {
+  private func groups(_ name: String) -> [YAMLNode] {
     [
       allow(
         name,
@@ -125,7 +125,7 @@ extension OperatorPolicy {
   }
 
   /// Whether resources can have the names that Terraform and `cluster.sh` choose, instead of generated ones.
-  private var hasFixedNames: Bool { cluster.isMadeByHand || cluster.delivers(.terraform) }
+  private var hasFixedNames: Bool { cluster.usesAWSCLI || cluster.delivers(.terraform) }
 
   /// The nodes' roles and instance profiles.
   ///
@@ -142,9 +142,9 @@ extension OperatorPolicy {
   /// Allows managing a hosted zone, and the DNS records of the cluster's domain.
   ///
   /// The condition holds for the other actions, whose requests lack its key. Route 53 deletes only empty zones.
-  private func dns(_ name: String) -> Node {
-    let domains = (cluster.madeZone ?? cluster.commonDomain).map { [$0.lowercased(), "*.\($0.lowercased())"] }
-    let ofZone = cluster.keepsState ? ["route53:ChangeTagsForResource", "route53:DeleteHostedZone"] : []
+  private func dns(_ name: String) -> YAMLNode {
+    let domains = (cluster.managedZone ?? cluster.commonDomain).map { [$0.lowercased(), "*.\($0.lowercased())"] }
+    let ofZone = cluster.tracksResources ? ["route53:ChangeTagsForResource", "route53:DeleteHostedZone"] : []
     return allow(
       name,
       ["route53:ChangeResourceRecordSets", "route53:CreateHostedZone", "route53:Get*", "route53:List*"] + ofZone,
@@ -156,7 +156,7 @@ extension OperatorPolicy {
     )
   }
 
-  private func alarms(_ name: String) -> Node {
+  private func alarms(_ name: String) -> YAMLNode {
     let topics = (features.contains(.stack) ? ["AlarmTopic-*"] : []) + (hasFixedNames ? ["alarms"] : [])
     return allow(
       name,
@@ -166,24 +166,24 @@ extension OperatorPolicy {
     )
   }
 
-  private func backup(_ name: String) -> [Node] {
+  private func backup(_ name: String) -> [YAMLNode] {
     var roles: [String] = []
     if features.contains(.stack) { roles.append("role/\(generatedPrefix)-BackupRole-*") }
     if cluster.delivers(.terraform) { roles.append("role/\(cluster.stackName)-backup") }
     // `aws dlm create-default-role` reads the managed policy. If the console created the role, its path is service-role/.
-    if cluster.isMadeByHand {
+    if cluster.usesAWSCLI {
       roles += ["role/*AWSDataLifecycleManagerDefaultRole", "policy/*/AWSDataLifecycleManager*"]
     }
     return [
       allow(name, ["dlm:*"], on: ["*"]),
-      allow("BackupRole", Self.roleActions + (cluster.isMadeByHand ? ["iam:GetPolicy*"] : []), on: roles.map(iam)),
+      allow("BackupRole", Self.roleActions + (cluster.usesAWSCLI ? ["iam:GetPolicy*"] : []), on: roles.map(iam)),
     ]
   }
 
   /// Allows managing the CA's KMS key, but no key that has another alias.
   ///
   /// The condition can't require the alias: the key has none while it is created, or after its stack is deleted.
-  private func authorityKey(_ name: String) -> Node {
+  private func authorityKey(_ name: String) -> YAMLNode {
     allow(
       name,
       [

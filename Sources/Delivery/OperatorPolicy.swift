@@ -17,7 +17,7 @@ package struct OperatorPolicy {
   /// The IAM policy document.
   ///
   /// `deployed` lists the features whose resources may still exist, so that the operator can delete them.
-  package static func document(of cluster: Cluster, deployed: Set<Feature>) -> Node {
+  package static func document(of cluster: Cluster, deployed: Set<Feature>) -> YAMLNode {
     let policy = OperatorPolicy(
       cluster: cluster,
       features: deployed.union(Feature.allCases.filter { $0.isUsed(by: cluster) })
@@ -28,8 +28,8 @@ package struct OperatorPolicy {
   }
 
   /// The statements that every cluster needs.
-  private var core: [Node] {
-    let hasOwnTag: Node = ["StringEquals": ["aws:ResourceTag/\(Tag.clusterKey)": .string(cluster.name)]]
+  private var core: [YAMLNode] {
+    let hasOwnTag: YAMLNode = ["StringEquals": ["aws:ResourceTag/\(Tag.clusterKey)": .string(cluster.name)]]
     let parameters = ["/kafka-cloud-init/\(cluster.name)/*"] + [cluster.security?.parameter].compactMap(\.self)
     return [
       allow("Read", reads, on: ["*"]),
@@ -69,7 +69,7 @@ package struct OperatorPolicy {
         on: ["*"],
         if: [
           "StringLike": [
-            "kms:ViaService": list((cluster.authorityKey == nil ? ["ec2"] : ["ec2", "ssm"]).map { "\($0).*" })
+            "kms:ViaService": list((cluster.caKMSKey == nil ? ["ec2"] : ["ec2", "ssm"]).map { "\($0).*" })
           ]
         ]
       ),
@@ -89,9 +89,9 @@ package struct OperatorPolicy {
   }
 
   /// Allows looking up the latest AMI.
-  private var images: Node {
+  private var images: YAMLNode {
     // A deployed launch template or stack may still refer to the public parameter of another operating system.
-    let own = Set(cluster.launches.compactMap(\.imageParameter)).filter { !$0.begins(with: "/aws/service/") }
+    let own = Set(cluster.nodeGroups.compactMap(\.imageParameter)).filter { !$0.bytewise.hasPrefix("/aws/service/") }
     return allow(
       "Images",
       ["ssm:GetParameter*"],
@@ -100,21 +100,21 @@ package struct OperatorPolicy {
   }
 
   /// Allows launching instances with the profile's `instance.profile`, whose role can have any name, or with the README's role.
-  private var ownRole: [Node] {
+  private var ownRole: [YAMLNode] {
     guard let role = cluster.instanceProfile == nil ? cluster.sessionRole : "*" else { return [] }
-    let toEC2: Node = ["StringLike": ["iam:PassedToService": "ec2.amazonaws.com*"]]
+    let toEC2: YAMLNode = ["StringLike": ["iam:PassedToService": "ec2.amazonaws.com*"]]
     return [allow("PassRole", ["iam:PassRole"], on: [iam("role/\(role)")], if: toEC2)]
   }
 
-  func allow(_ name: String, _ actions: [String], on resources: [String], if condition: Node? = nil) -> Node {
+  func allow(_ name: String, _ actions: [String], on resources: [String], if condition: YAMLNode? = nil) -> YAMLNode {
     var statement: Mapping = [
       "Sid": .string(name), "Effect": "Allow", "Action": list(actions), "Resource": list(resources),
     ]
     statement["Condition"] = condition
-    return Node(.mapping(statement))
+    return YAMLNode(.mapping(statement))
   }
 
-  func list(_ texts: [String]) -> Node { texts.count == 1 ? .string(texts[0]) : .sequence(texts.map(Node.string)) }
+  func list(_ texts: [String]) -> YAMLNode { texts.count == 1 ? .string(texts[0]) : .sequence(texts.map(YAMLNode.string)) }
 
   var partition: String { AccessPolicy.partition(of: cluster.region ?? "") }
 

@@ -1,6 +1,6 @@
 package import Bootstrap
 import Services
-import Findings
+import Diagnostics
 import Catalog
 package import Cluster
 
@@ -27,7 +27,7 @@ package struct Stack: Sendable {
 
   /// The generated security group; nil if the profile specifies existing security groups.
   var securityGroup: SecurityGroup? {
-    cluster.makesSecurityGroup ? SecurityGroup(of: cluster, earlierPorts: carryover.peerPorts) : nil
+    cluster.createsSecurityGroup ? SecurityGroup(of: cluster, earlierPorts: carryover.peerPorts) : nil
   }
 
   /// The Auto Scaling groups that must be up before an alarm is created.
@@ -38,16 +38,16 @@ package struct Stack: Sendable {
   }
 
   /// Whether Terraform admits clients from the VPC's secondary CIDR blocks; never true for a cluster that was rendered without them.
-  var admitsSecondaryBlocks: Bool { !openings.isEmpty && !carryover.admitsOnlyPrimaryBlock }
+  var admitsSecondaryBlocks: Bool { !clientRules.isEmpty && !carryover.admitsOnlyPrimaryBlock }
 
   /// The security group rules that open the client ports if the profile doesn't set `network.clients`.
   ///
   /// The clients' CIDR block is then an input at deployment, and defaults to the VPC's block. These rules are never
   /// added to a cluster that was deployed without them.
-  var openings: [SecurityGroupRule] {
-    guard cluster.makesSecurityGroup, cluster.network.clients.isEmpty, !carryover.lacksClientInput
+  var clientRules: [SecurityGroupRule] {
+    guard cluster.createsSecurityGroup, cluster.network.clients.isEmpty, !carryover.lacksClientInput
     else { return [] }
-    return cluster.openings.filter(\.forClients).map { SecurityGroupRule(port: $0.port, what: $0.what, range: nil) }
+    return cluster.ingressPorts.filter(\.isForClients).map { SecurityGroupRule(port: $0.port, what: $0.purpose, range: nil) }
   }
 }
 
@@ -58,7 +58,7 @@ package struct AutoScalingGroup: Sendable {
   let hook: LifecycleHook?
   let volumes: [DataVolume]
   /// The network interface that keeps a node's IP address when its instance is replaced.
-  let interface: Interface?
+  let interface: NetworkInterface?
 
   /// Seconds after a launch during which failed health checks are ignored.
   static let gracePeriod = 900
@@ -70,7 +70,7 @@ package struct AutoScalingGroup: Sendable {
   /// AZRebalance launches a new instance before it terminates the old one. The new instance would find no free data volume.
   package static let suspendedProcess = "AZRebalance"
 
-  var launch: Launch { template.launch }
+  var launch: NodeGroup { template.launch }
   var name: String { launch.name }
   var size: Int { launch.nodes.count }
   /// The data volumes that are listed by id in an instance tag.
@@ -90,14 +90,14 @@ package struct AutoScalingGroup: Sendable {
     volumes = cluster.claimsVolumes ? template.launch.nodes.map { DataVolume(of: $0, in: cluster) } : []
     let node = template.launch.nodes[0]
     if let address = node.address, let zone = node.zone?.value {
-      interface = Interface(address: address, zone: zone, tags: Tag.all(name: node.host, brokerID: node.id, cluster))
+      interface = NetworkInterface(address: address, zone: zone, tags: Tag.all(name: node.host, brokerID: node.id, cluster))
     } else {
       interface = nil
     }
   }
 }
 
-extension Launch {
+extension NodeGroup {
   /// Whether the ids of all the nodes' data volumes fit in one tag value.
   ///
   /// A volume id takes 21 characters plus a separator. A tag value is limited to 256 characters (Amazon EC2 user guide,
@@ -108,7 +108,7 @@ extension Launch {
 /// The KMS key that encrypts the certificate authority (CA) in Parameter Store.
 ///
 /// Both the KMS key and the parameter are kept when the stack is deleted.
-enum AuthorityKey {
+enum CAKey {
   /// The number of days that KMS waits before it deletes the key; 30 is the maximum.
   static let daysToDelete = 30
 
@@ -117,7 +117,7 @@ enum AuthorityKey {
 }
 
 /// A network interface that outlives its instance.
-struct Interface: Sendable {
+struct NetworkInterface: Sendable {
   let address: String
   let zone: String
   let tags: [Tag]
@@ -178,6 +178,6 @@ struct SecurityGroup: Sendable {
     description = "Nodes of the Kafka cluster \(cluster.name)"
     let own = SecurityGroupRule.all(of: cluster)
     let ports = own.filter { $0.range == nil }.map(\.port)
-    rules = own + earlierPorts.filter { !ports.contains($0) }.map(SecurityGroupRule.kept)
+    rules = own + earlierPorts.filter { !ports.contains($0) }.map(SecurityGroupRule.retained)
   }
 }

@@ -7,7 +7,7 @@ extension Terraform {
   func addAlarms(to resources: inout Resources) {
     let cluster = stack.cluster
     guard let receiver = cluster.alarmReceiver else { return }
-    let topic: Node
+    let topic: YAMLNode
     switch receiver {
     case .topic(let arn): topic = .string(arn)
     case .email(let address):
@@ -28,16 +28,16 @@ extension Terraform {
     }
     for alarm in Alarm.all(of: cluster) {
       var arguments: Mapping = [
-        "alarm_name": .string("\(cluster.stackName)-\(alarm.name)"), "alarm_description": .string(alarm.what),
+        "alarm_name": .string("\(cluster.stackName)-\(alarm.name)"), "alarm_description": .string(alarm.alarmDescription),
         "namespace": .string(cluster.stackName), "metric_name": .string(alarm.metric),
       ]
       arguments["dimensions"] = alarm.brokerID.map { ["Broker": .string(String($0))] }
       for (name, value) in alarm.condition { arguments[Self.snakeCase(name)] = value }
       arguments["alarm_actions"] = [topic]
       arguments["ok_actions"] = [topic]
-      let groups = stack.groups(before: alarm).map { Node.string("aws_autoscaling_group.\(Self.key($0.launch))") }
-      arguments["depends_on"] = Node(.sequence(groups))
-      resources.add("aws_cloudwatch_metric_alarm", alarm.name.putting("_", for: "-"), Node(.mapping(arguments)))
+      let groups = stack.groups(before: alarm).map { YAMLNode.string("aws_autoscaling_group.\(Self.key($0.launch))") }
+      arguments["depends_on"] = YAMLNode(.sequence(groups))
+      resources.add("aws_cloudwatch_metric_alarm", alarm.name.bytewise.replacing("-", with: "_"), YAMLNode(.mapping(arguments)))
     }
   }
 }

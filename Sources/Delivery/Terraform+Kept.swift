@@ -1,6 +1,6 @@
 import Catalog
 package import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 package import YAML
@@ -13,7 +13,7 @@ extension Terraform {
   package static let volumeType = "aws_ebs_volume"
 
   /// The address of the KMS key that encrypts the CA.
-  static let authorityKey = "aws_kms_key.authority"
+  static let caKeyAddress = "aws_kms_key.authority"
 
   package static func volumeKey(_ brokerID: Int) -> String { "broker_\(brokerID)" }
 
@@ -22,42 +22,42 @@ extension Terraform {
   /// The Terraform addresses of resources that must survive being removed from the module.
   ///
   /// These are the data volumes, the KMS key that encrypts the CA, and the roles that instances still use.
-  static func forgotten(by cluster: Cluster, before: Carryover.TerraformModule?) -> [String] {
-    let roleKeys = [sharedRoleKey] + (cluster.hasVolumeIdentity ? [] : cluster.launches.map(key))
+  static func retainedAddresses(by cluster: Cluster, before: Carryover.TerraformModule?) -> [String] {
+    let roleKeys = [sharedRoleKey] + (cluster.hasVolumeIdentity ? [] : cluster.nodeGroups.map(key))
     let roles = ["aws_iam_role", "aws_iam_role_policy", "aws_iam_instance_profile"].flatMap { type in
       roleKeys.map { "\(type).\($0)" }
     }
     // Protect these resources even if no previous render lists them. In CI, the previous render may not be available.
     let had =
       (cluster.claimsVolumes ? [] : cluster.nodes.map { volumeAddress($0.id) })
-      + (cluster.security?.kmsKey == nil ? [] : [authorityKey])
-      + (before == nil && cluster.makesRoles && !cluster.hasIDOfInit ? roles : [])
-    let kept = (before?.addresses ?? []).filter { isKept($0) || roles.contains($0) }
+      + (cluster.security?.kmsKey == nil ? [] : [caKeyAddress])
+      + (before == nil && cluster.createsIAMRoles && !cluster.hasGeneratedID ? roles : [])
+    let kept = (before?.addresses ?? []).filter { isRetained($0) || roles.contains($0) }
     return had + kept.filter { !had.contains($0) }
   }
 
-  static func removed(_ addresses: [String]) -> Node? {
+  static func removed(_ addresses: [String]) -> YAMLNode? {
     addresses.isEmpty
       ? nil
-      : Node(.sequence(addresses.map { ["from": .string($0), "lifecycle": ["destroy": false]] }))
+      : YAMLNode(.sequence(addresses.map { ["from": .string($0), "lifecycle": ["destroy": false]] }))
   }
 
   /// The root module to write after the user removes `terraform` from `delivery`.
   ///
   /// Applying this module leaves the data volumes and the CA's KMS key in place. Returns nil if the previous render had no such resources.
-  package static func remainder(of before: Carryover.TerraformModule?, _ cluster: Cluster) -> Node? {
+  package static func retentionOnlyModule(of before: Carryover.TerraformModule?, _ cluster: Cluster) -> YAMLNode? {
     // List each resource twice, with its module address and with its root address. The Terraform state may still use
     // the root address from kafka-cloud-init 0.1.
-    let kept = (before?.addresses ?? []).filter(isKept).flatMap { [inModule($0), $0] }
+    let kept = (before?.addresses ?? []).filter(isRetained).flatMap { [inModule($0), $0] }
     guard let removed = removed(kept) else { return nil }
     var root = Mapping()
     root["terraform"] = requirements(forgets: true)
     root["provider"] = provider(of: cluster)
     root["removed"] = removed
-    return Node(.mapping(root))
+    return YAMLNode(.mapping(root))
   }
 
-  static func provider(of cluster: Cluster) -> Node? {
+  static func provider(of cluster: Cluster) -> YAMLNode? {
     // Skip region validation, because the region may be newer than the provider.
     cluster.region.map { ["aws": ["region": .string($0), "skip_region_validation": true]] }
   }
@@ -65,7 +65,7 @@ extension Terraform {
   /// Adds the `module.kafka.` prefix that the root module needs to address a resource.
   package static func inModule(_ address: String) -> String { "module.\(moduleName).\(address)" }
 
-  private static func isKept(_ address: String) -> Bool {
-    address.begins(with: "\(volumeType).") || address == authorityKey
+  private static func isRetained(_ address: String) -> Bool {
+    address.bytewise.hasPrefix("\(volumeType).") || address == caKeyAddress
   }
 }

@@ -1,20 +1,20 @@
 import Services
-import Findings
+import Diagnostics
 import Cluster
 import YAML
 
 extension Terraform {
-  func makeOutputs() -> Node {
+  func makeOutputs() -> YAMLNode {
     let cluster = stack.cluster
     var outputs = Mapping()
-    func add(_ name: String, _ description: String, _ value: Node) {
+    func add(_ name: String, _ description: String, _ value: YAMLNode) {
       outputs[name] = ["description": .string(description), "value": value]
     }
-    func byBroker(_ value: (DataVolume) -> String) -> Node {
+    func byBroker(_ value: (DataVolume) -> String) -> YAMLNode {
       let volumes = stack.groups.flatMap(\.volumes)
       return .mapping(volumes.map { (String($0.brokerID), .string(value($0))) })
     }
-    let ofClients = cluster.clientListeners.filter { !cluster.isOfBrokers($0) }.map(\.name.value)
+    let ofClients = cluster.clientListeners.filter { !cluster.isInterBroker($0) }.map(\.name.value)
     add(
       "bootstrap_servers",
       "Bootstrap servers by listener\(ofClients.isEmpty ? "" : "; clients use \(ofClients.joined(separator: " or "))")",
@@ -38,28 +38,28 @@ extension Terraform {
       add(
         "images",
         "The pinned AMI and the newest one. To pin the newest, run `terraform apply -replace=ADDRESS`",
-        Node(.mapping(Mapping(images)))
+        YAMLNode(.mapping(Mapping(images)))
       )
     }
     if stack.securityGroup != nil {
       add("security_group_id", "Security group of the nodes", "${aws_security_group.nodes.id}")
     }
-    if !stack.openings.isEmpty {
+    if !stack.clientRules.isEmpty {
       add(
         "secondary_cidr_blocks",
         "The VPC's CIDR blocks other than the primary one",
         "${[for block in data.aws_vpc.nodes.cidr_block_associations : block.cidr_block if block.state == \"associated\" && block.cidr_block != data.aws_vpc.nodes.cidr_block]}"
       )
     }
-    return Node(.mapping(outputs))
+    return YAMLNode(.mapping(outputs))
   }
 
   /// Terraform expressions for the names of the brokers' Auto Scaling groups or launch templates, depending on `type`.
-  private func names(of type: String) -> Node {
-    Node(.sequence(stack.groups.map { .string("${\(type).\(Self.key($0.launch)).name}") }))
+  private func names(of type: String) -> YAMLNode {
+    YAMLNode(.sequence(stack.groups.map { .string("${\(type).\(Self.key($0.launch)).name}") }))
   }
 
-  private var bootstrapServers: Node {
+  private var bootstrapServers: YAMLNode {
     let cluster = stack.cluster
     return .mapping(cluster.clientListeners.map { ($0.name.value, Self.literal(cluster.bootstrapServers($0))) })
   }

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Services
 import Catalog
 import Cluster
@@ -9,13 +9,13 @@ import YAML
 struct Resources {
   private var types: [(type: String, entries: [Mapping.Entry])] = []
 
-  var tree: Node {
-    .mapping(types.map { ($0.type, Node(.mapping(Mapping($0.entries)))) })
+  var tree: YAMLNode {
+    .mapping(types.map { ($0.type, YAMLNode(.mapping(Mapping($0.entries)))) })
   }
 
   var addresses: [String] { types.flatMap { type in type.entries.map { "\(type.type).\($0.key)" } } }
 
-  mutating func add(_ type: String, _ name: String, _ arguments: Node) {
+  mutating func add(_ type: String, _ name: String, _ arguments: YAMLNode) {
     let entry = Mapping.Entry(key: name, value: arguments)
     if let index = types.firstIndex(where: { $0.type == type }) {
       types[index].entries.append(entry)
@@ -29,7 +29,7 @@ extension Terraform {
   func makeResources() -> Resources {
     var resources = Resources()
     if let group = stack.securityGroup { add(group, to: &resources) }
-    if let zone = stack.cluster.madeZone {
+    if let zone = stack.cluster.managedZone {
       resources.add(
         "aws_route53_zone",
         "nodes",
@@ -41,13 +41,13 @@ extension Terraform {
           "lifecycle": ["ignore_changes": ["vpc"]],
         ]
       )
-      // Add a wildcard record, so that resolvers never cache a negative answer for a broker's name (see `MissingName`).
+      // Add a wildcard record, so that resolvers never cache a negative answer for a broker's name (see `WildcardDNSRecord`).
       resources.add(
         "aws_route53_record",
         "missing",
         [
           "zone_id": "${aws_route53_zone.nodes.zone_id}", "name": .string("*.\(zone)"), "type": "A",
-          "ttl": .integer(MissingName.seconds), "records": [.string(MissingName.address)],
+          "ttl": .integer(WildcardDNSRecord.ttl), "records": [.string(WildcardDNSRecord.address)],
           // Allow overwriting the DNS record, which an interrupted apply may have created already.
           "allow_overwrite": true,
         ]
@@ -60,7 +60,7 @@ extension Terraform {
       // Linux 2023: existing clusters have no trigger, and adding one would change their AMI.
       let system = stack.cluster.operatingSystem
       if system != .amazonLinux2023 { pin["triggers_replace"] = .string(system.rawValue) }
-      resources.add(Self.imageType, image.key, Node(.mapping(pin)))
+      resources.add(Self.imageType, image.key, YAMLNode(.mapping(pin)))
     }
     for (index, parameter) in stack.bundleParameters.enumerated() {
       resources.add(
@@ -74,11 +74,11 @@ extension Terraform {
       )
     }
     for (group, userData) in zip(stack.groups, userData) {
-      if stack.cluster.makesRoles { addRole(of: group.launch, to: &resources) }
+      if stack.cluster.createsIAMRoles { addRole(of: group.launch, to: &resources) }
       add(group, userData, to: &resources)
       for volume in group.volumes { add(volume, of: group.launch, to: &resources) }
     }
-    if let alias = stack.cluster.authorityAlias { addAuthorityKey(alias, to: &resources) }
+    if let alias = stack.cluster.caKeyAlias { addCAKey(alias, to: &resources) }
     if let backup = Backup(of: stack.cluster) { add(backup, to: &resources) }
     addAlarms(to: &resources)
     return resources
@@ -86,22 +86,22 @@ extension Terraform {
 
   private static let bundleType = "aws_ssm_parameter"
 
-  static func key(_ launch: Launch) -> String { launch.folder.putting("_", for: "-") }
+  static func key(_ launch: NodeGroup) -> String { launch.directoryName.bytewise.replacing("-", with: "_") }
 
-  static func roleKey(_ launch: Launch, _ cluster: Cluster) -> String {
+  static func roleKey(_ launch: NodeGroup, _ cluster: Cluster) -> String {
     cluster.hasVolumeIdentity ? sharedRoleKey : key(launch)
   }
 
   /// The resource name of the role that all instances share.
   static let sharedRoleKey = "nodes"
 
-  private func addRole(of launch: Launch, to resources: inout Resources) {
+  private func addRole(of launch: NodeGroup, to resources: inout Resources) {
     let key = Self.roleKey(launch, stack.cluster)
-    let name = launch.instanceProfile.map(Node.string) ?? .null
+    let name = launch.instanceProfile.map(YAMLNode.string) ?? .null
     resources.add(
       "aws_iam_role",
       key,
-      ["name": name, "assume_role_policy": Self.json(AccessPolicy.trust(of: stack.cluster))]
+      ["name": name, "assume_role_policy": Self.json(AccessPolicy.trustPolicy(of: stack.cluster))]
     )
     resources.add(
       "aws_iam_role_policy",
@@ -121,30 +121,30 @@ extension Terraform {
   /// Adds the KMS key that encrypts the CA.
   ///
   /// All roles that were added before this call may decrypt with the key.
-  private func addAuthorityKey(_ alias: String, to resources: inout Resources) {
+  private func addCAKey(_ alias: String, to resources: inout Resources) {
     let cluster = stack.cluster
-    let roles = resources.addresses.filter { $0.begins(with: "aws_iam_role.") }.map { Node.string("${\($0).arn}") }
-    let place = AccessPolicy.Place(
+    let roles = resources.addresses.filter { $0.bytewise.hasPrefix("aws_iam_role.") }.map { YAMLNode.string("${\($0).arn}") }
+    let place = AccessPolicy.ARNScope(
       partition: AccessPolicy.partition(of: cluster.region ?? ""),
       region: cluster.region,
       account: "${data.aws_caller_identity.current.account_id}",
-      madeZone: ""
+      managedZone: ""
     )
     resources.add(
       "aws_kms_key",
       "authority",
       [
         "//": "Nodes need this key to read the cluster's CA, so it is protected from `terraform destroy`.",
-        "description": .string(AuthorityKey.description(cluster)), "enable_key_rotation": true,
-        "deletion_window_in_days": .integer(AuthorityKey.daysToDelete),
-        "policy": .string(Self.text(of: AccessPolicy.ofAuthorityKey(of: cluster, nodes: roles, at: place))),
+        "description": .string(CAKey.description(cluster)), "enable_key_rotation": true,
+        "deletion_window_in_days": .integer(CAKey.daysToDelete),
+        "policy": .string(Self.text(of: AccessPolicy.caKeyPolicy(of: cluster, nodes: roles, at: place))),
         "lifecycle": ["prevent_destroy": true],
       ]
     )
     resources.add(
       "aws_kms_alias",
       "authority",
-      ["name": .string(alias), "target_key_id": .string("${\(Self.authorityKey).key_id}")]
+      ["name": .string(alias), "target_key_id": .string("${\(Self.caKeyAddress).key_id}")]
     )
   }
 
@@ -163,8 +163,8 @@ extension Terraform {
     template["vpc_security_group_ids"] = securityGroups
     template["security_group_ids"] = nil
     template["iam_instance_profile"] = group.launch.instanceProfile.map { name in
-      let made = Node.string("${aws_iam_instance_profile.\(Self.roleKey(group.launch, stack.cluster)).name}")
-      return ["name": stack.cluster.makesRoles ? made : Self.literal(name)]
+      let made = YAMLNode.string("${aws_iam_instance_profile.\(Self.roleKey(group.launch, stack.cluster)).name}")
+      return ["name": stack.cluster.createsIAMRoles ? made : Self.literal(name)]
     }
     template["tag_specifications"] = .sequence(
       (group.template.fields["TagSpecifications"]?.sequence ?? []).compactMap {
@@ -192,12 +192,12 @@ extension Terraform {
       ]
       network["availability_zones"] = [.string(interface.zone)]
     } else {
-      network["vpc_zone_identifier"] = Node(.sequence(group.launch.nodes.zones.map(subnet)))
+      network["vpc_zone_identifier"] = YAMLNode(.sequence(group.launch.nodes.zones.map(subnet)))
     }
     // Store a new bundle before any instance can launch with the user-data that needs it.
-    let bundle = resources.addresses.filter { $0.begins(with: "\(Self.bundleType).") }
-    if !bundle.isEmpty { template["depends_on"] = .sequence(bundle.map(Node.string)) }
-    resources.add("aws_launch_template", key, Node(.mapping(template)))
+    let bundle = resources.addresses.filter { $0.bytewise.hasPrefix("\(Self.bundleType).") }
+    if !bundle.isEmpty { template["depends_on"] = .sequence(bundle.map(YAMLNode.string)) }
+    resources.add("aws_launch_template", key, YAMLNode(.mapping(template)))
     resources.add("aws_autoscaling_group", key, arguments(of: group, network: network))
     guard let hook = group.hook else { return }
     // Also declare the lifecycle hook as a separate resource, because `initial_lifecycle_hook` has no effect on an
@@ -215,7 +215,7 @@ extension Terraform {
     )
   }
 
-  private func arguments(of group: AutoScalingGroup, network: Mapping) -> Node {
+  private func arguments(of group: AutoScalingGroup, network: Mapping) -> YAMLNode {
     let template = "aws_launch_template.\(Self.key(group.launch))"
     var arguments = Mapping()
     arguments["name"] = .string(group.name)
@@ -260,20 +260,20 @@ extension Terraform {
       group.volumes.map { Self.volumeAddress($0.brokerID) }
       + (stack.securityGroup == nil ? [] : ["aws_vpc_security_group_egress_rule.all"])
       + (stack.securityGroup?.rules.filter { $0.range == nil }.map { "\(Self.ruleType).\(Self.name(of: $0))" } ?? [])
-      + (stack.cluster.makesRoles ? ["aws_iam_role_policy.\(Self.roleKey(group.launch, stack.cluster))"] : [])
-      + (stack.cluster.madeZone == nil ? [] : ["aws_route53_record.missing"])
-    if !needed.isEmpty { arguments["depends_on"] = Node(.sequence(needed.map(Node.string))) }
-    return Node(.mapping(arguments))
+      + (stack.cluster.createsIAMRoles ? ["aws_iam_role_policy.\(Self.roleKey(group.launch, stack.cluster))"] : [])
+      + (stack.cluster.managedZone == nil ? [] : ["aws_route53_record.missing"])
+    if !needed.isEmpty { arguments["depends_on"] = YAMLNode(.sequence(needed.map(YAMLNode.string))) }
+    return YAMLNode(.mapping(arguments))
   }
 
-  private var securityGroups: Node {
+  private var securityGroups: YAMLNode {
     if stack.securityGroup != nil { return ["${aws_security_group.nodes.id}"] }
-    return Node(.sequence(stack.cluster.securityGroups.map(Node.string)))
+    return YAMLNode(.sequence(stack.cluster.securityGroups.map(YAMLNode.string)))
   }
 
-  private func add(_ volume: DataVolume, of launch: Launch, to resources: inout Resources) {
+  private func add(_ volume: DataVolume, of launch: NodeGroup, to resources: inout Resources) {
     var arguments = Mapping()
-    arguments["availability_zone"] = volume.zone.map(Node.string)
+    arguments["availability_zone"] = volume.zone.map(YAMLNode.string)
     arguments["type"] = .string(volume.volume.type.value.rawValue)
     arguments["size"] = .integer(volume.volume.size.value)
     arguments["iops"] = volume.volume.iops.map { .integer($0.value) }
@@ -291,17 +291,17 @@ extension Terraform {
     //   github.com/hashicorp/terraform-provider-aws).
     // - The `kafka-restore` tag: `cluster.sh restore` records its progress there.
     // - The KMS key: a volume's key can't be changed, and an imported or restored volume may use a different key.
-    let ignored: [Node] =
+    let ignored: [YAMLNode] =
       ["final_snapshot", #"tags["kafka-restore"]"#, #"tags_all["kafka-restore"]"#]
       + (volume.volume.kmsKey == nil ? [] : ["kms_key_id"])
     arguments["lifecycle"] = ["prevent_destroy": true, "ignore_changes": .sequence(ignored)]
     // Make the volume depend on a resource that has a fixed name. If the Terraform state is lost, the apply then fails
     // with a name conflict before it can create a duplicate volume.
     let named =
-      stack.cluster.makesRoles
+      stack.cluster.createsIAMRoles
       ? "aws_iam_role.\(Self.roleKey(launch, stack.cluster))"
       : stack.securityGroup == nil ? nil : "aws_security_group.nodes"
     arguments["depends_on"] = named.map { [.string($0)] }
-    resources.add(Self.volumeType, Self.volumeKey(volume.brokerID), Node(.mapping(arguments)))
+    resources.add(Self.volumeType, Self.volumeKey(volume.brokerID), YAMLNode(.mapping(arguments)))
   }
 }

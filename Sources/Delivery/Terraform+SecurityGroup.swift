@@ -5,7 +5,7 @@ import YAML
 
 extension Terraform {
   func add(_ group: SecurityGroup, to resources: inout Resources) {
-    let id: Node = "${aws_security_group.nodes.id}"
+    let id: YAMLNode = "${aws_security_group.nodes.id}"
     resources.add(
       "aws_security_group",
       "nodes",
@@ -24,19 +24,19 @@ extension Terraform {
       arguments["from_port"] = .integer(rule.port)
       arguments["to_port"] = .integer(rule.port)
       if let range = rule.range {
-        arguments["description"] = .string(rule.what)
+        arguments["description"] = .string(rule.ruleDescription)
         arguments["cidr_ipv4"] = .string(range)
       } else {
         arguments["referenced_security_group_id"] = id
       }
-      resources.add(Self.ruleType, Self.name(of: rule), Node(.mapping(arguments)))
+      resources.add(Self.ruleType, Self.name(of: rule), YAMLNode(.mapping(arguments)))
     }
-    for rule in stack.openings {
+    for rule in stack.clientRules {
       resources.add(
         Self.ruleType,
         "port_\(rule.port)_from_clients",
         [
-          "security_group_id": id, "description": .string(rule.what), "ip_protocol": "tcp",
+          "security_group_id": id, "description": .string(rule.ruleDescription), "ip_protocol": "tcp",
           "from_port": .integer(rule.port),
           "to_port": .integer(rule.port), "cidr_ipv4": "${coalesce(var.clients, data.aws_vpc.nodes.cidr_block)}",
         ]
@@ -45,7 +45,7 @@ extension Terraform {
         Self.ruleType,
         "port_\(rule.port)_from_more_clients",
         [
-          "for_each": "${toset(var.more_clients)}", "security_group_id": id, "description": .string(rule.what),
+          "for_each": "${toset(var.more_clients)}", "security_group_id": id, "description": .string(rule.ruleDescription),
           "ip_protocol": "tcp", "from_port": .integer(rule.port), "to_port": .integer(rule.port),
           "cidr_ipv4": "${each.value}",
         ]
@@ -64,11 +64,11 @@ extension Terraform {
   package static let ruleType = "aws_vpc_security_group_ingress_rule"
 
   static func name(of rule: SecurityGroupRule) -> String {
-    "port_\(rule.port)_from_\(rule.range ?? "nodes")".putting("_", for: ".").putting("_", for: "/")
+    "port_\(rule.port)_from_\(rule.range ?? "nodes")".bytewise.replacing(".", with: "_").bytewise.replacing("/", with: "_")
   }
 
   /// The port of a node-to-node rule; nil for any other rule.
   package static func portAmongNodes(ofRule name: String) -> Int? {
-    name.rest(after: "port_").flatMap { $0.ends(with: "_from_nodes") ? Int($0.before("_")) : nil }
+    name.removingPrefix("port_").flatMap { $0.bytewise.hasSuffix("_from_nodes") ? Int($0.prefix(before: "_")) : nil }
   }
 }

@@ -5,12 +5,12 @@ import YAML
 /// Converts values to Terraform's JSON syntax.
 extension Terraform {
   /// Escapes `${` and `%{`, which Terraform would otherwise interpret.
-  static func literal(_ text: String) -> Node { .string(text.terraformText) }
+  static func literal(_ text: String) -> YAMLNode { .string(text.terraformEscaped) }
 
   /// The ARN of the AWS managed KMS key for EBS.
   package static let managedKeyARN = "${data.aws_kms_key.ebs.arn}"
 
-  func subnet(in zone: String) -> Node {
+  func subnet(in zone: String) -> YAMLNode {
     .string("${\(asksForSubnets ? "local" : "var").subnets[\"\(zone)\"]}")
   }
 
@@ -18,35 +18,35 @@ extension Terraform {
   ///
   /// Don't compress the file with Terraform's `base64gzip`. Its output differs from this program's gzip output, so
   /// every launch template would get a new version.
-  static func content(of file: UserDataFile) -> Node {
+  static func content(of file: UserDataFile) -> YAMLNode {
     .string("${\(file.isBase64 ? "file" : "filebase64")(\"${path.module}/\(file.path)\")}")
   }
 
   /// Converts an IAM policy to a JSON string for Terraform.
   ///
   /// Terraform references replace the placeholders for the account id and the hosted zone id.
-  static func json(_ document: Node) -> Node {
+  static func json(_ document: YAMLNode) -> YAMLNode {
     .string(
-      text(of: document).terraformText.putting(
-        ":${data.aws_caller_identity.current.account_id}:",
-        for: ":\(AccessPolicy.account):"
+      text(of: document).terraformEscaped.bytewise.replacing(
+        ":\(AccessPolicy.account):",
+        with: ":${data.aws_caller_identity.current.account_id}:"
       )
-      .putting("hostedzone/${aws_route53_zone.nodes.zone_id}\"", for: "hostedzone/\(AccessPolicy.zone)\"")
+      .bytewise.replacing("hostedzone/\(AccessPolicy.zone)\"", with: "hostedzone/${aws_route53_zone.nodes.zone_id}\"")
     )
   }
 
   /// JSON on one line.
-  static func text(of document: Node) -> String {
+  static func text(of document: YAMLNode) -> String {
     var bytes: [UInt8] = []
     document.appendJSON(to: &bytes)
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  static func tags(_ tags: [Tag]) -> Node {
+  static func tags(_ tags: [Tag]) -> YAMLNode {
     .mapping(tags.map { ($0.key, literal($0.value)) })
   }
 
-  static func tagSpecification(_ specification: Mapping, volumes: [DataVolume]) -> Node {
+  static func tagSpecification(_ specification: Mapping, volumes: [DataVolume]) -> YAMLNode {
     let tags = (specification["Tags"]?.sequence ?? []).compactMap(\.mapping).map {
       Tag(key: $0["Key"]?.scalar?.text ?? "", value: $0["Value"]?.scalar?.text ?? "")
     }
@@ -54,11 +54,11 @@ extension Terraform {
     if specification["ResourceType"]?.scalar?.text == "instance", !volumes.isEmpty {
       map[Tag.volumesKey] = .string(volumes.map { "${\(volumeAddress($0.brokerID)).id}" }.joined(separator: " "))
     }
-    return ["resource_type": specification["ResourceType"] ?? .null, "tags": Node(.mapping(map))]
+    return ["resource_type": specification["ResourceType"] ?? .null, "tags": YAMLNode(.mapping(map))]
   }
 
   /// Converts the fields of an EC2 request to provider arguments, which are the same names in snake case.
-  static func arguments(_ node: Node) -> Node {
+  static func arguments(_ node: YAMLNode) -> YAMLNode {
     switch node.content {
     // Replace the alias of the AWS managed KMS key with the key's ARN, because the provider doesn't accept an alias.
     case .scalar(let scalar) where scalar.text == Volume.managedKey: .string(managedKeyARN)
@@ -72,7 +72,7 @@ extension Terraform {
   static func snakeCase(_ name: String) -> String {
     var text = ""
     for byte in name.utf8 {
-      if byte.isCapital && !text.isEmpty { text += "_" }
+      if byte.isASCIIUppercase && !text.isEmpty { text += "_" }
       text += String(Unicode.Scalar(byte)).lowercased()
     }
     return text

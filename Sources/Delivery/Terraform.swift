@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Catalog
 package import Cluster
 import Services
@@ -27,7 +27,7 @@ package struct Terraform: Sendable {
     package var path: String { "terraform/\(rawValue)" }
   }
 
-  package static let folder = "terraform/\(moduleName)"
+  package static let directory = "terraform/\(moduleName)"
 
   /// A file with the exact user-data that EC2 gets.
   package struct UserDataFile: Sendable {
@@ -48,7 +48,7 @@ package struct Terraform: Sendable {
   let stack: Stack
   let userData: [UserDataFile]
   private(set) var resources = Resources()
-  private(set) var outputs = Node.null
+  private(set) var outputs = YAMLNode.null
 
   /// Builds the Terraform module for a stack.
   ///
@@ -60,13 +60,13 @@ package struct Terraform: Sendable {
     outputs = makeOutputs()
   }
 
-  package var files: [(path: String, make: @Sendable () -> Node)] {
+  package var files: [(path: String, make: @Sendable () -> YAMLNode)] {
     File.allCases.filter { $0 != .moved || !(moved.mapping?.entries.isEmpty ?? true) }.map { file in
       (file.path, { tree(of: file) })
     }
   }
 
-  private func tree(of file: File) -> Node {
+  private func tree(of file: File) -> YAMLNode {
     switch file {
     case .root: root
     case .variables: ["variable": moduleVariables]
@@ -78,7 +78,7 @@ package struct Terraform: Sendable {
     case .versions:
       [
         "terraform": Self.requirements(
-          forgets: !forgotten.isEmpty,
+          forgets: !retainedAddresses.isEmpty,
           keepsImages: !newestImages.entries.isEmpty,
           hasDistribution: stack.groups.contains { $0.distribution != nil }
         )
@@ -88,13 +88,13 @@ package struct Terraform: Sendable {
 
   // MARK: The module
 
-  private var module: Node {
+  private var module: YAMLNode {
     var module = Mapping()
     module["data"] = data
     if asksForSubnets { module["locals"] = ["subnets": Self.subnets] }
     module["resource"] = resources.tree
-    module["removed"] = Self.removed(forgotten)
-    return Node(.mapping(module))
+    module["removed"] = Self.removed(retainedAddresses)
+    return YAMLNode(.mapping(module))
   }
 
   /// Whether the module must look up a subnet.
@@ -103,15 +103,15 @@ package struct Terraform: Sendable {
   /// A Terraform expression for the subnet in each zone.
   ///
   /// A zone that is missing from the `subnets` variable gets the VPC's default subnet.
-  private static let subnets: Node =
+  private static let subnets: YAMLNode =
     "${merge({ for zone, subnet in data.aws_subnet.default : zone => subnet.id }, var.subnets)}"
 
-  private var data: Node? {
+  private var data: YAMLNode? {
     let cluster = stack.cluster
     var data = Mapping()
-    if cluster.makesRoles { data["aws_caller_identity"] = ["current": [:]] }
+    if cluster.createsIAMRoles { data["aws_caller_identity"] = ["current": [:]] }
     var subnets = Mapping()
-    if stack.securityGroup != nil, cluster.network.vpc == nil || !stack.openings.isEmpty {
+    if stack.securityGroup != nil, cluster.network.vpc == nil || !stack.clientRules.isEmpty {
       subnets["chosen"] = [
         "count": "${var.vpc == null && length(var.subnets) > 0 ? 1 : 0}", "id": "${values(var.subnets)[0]}",
       ]
@@ -129,14 +129,14 @@ package struct Terraform: Sendable {
       subnet["availability_zone"] = "${each.value}"
       subnet["default_for_az"] = true
       if stack.securityGroup != nil { subnet["vpc_id"] = vpc }
-      subnets["default"] = Node(.mapping(subnet))
+      subnets["default"] = YAMLNode(.mapping(subnet))
     }
-    if !subnets.entries.isEmpty { data["aws_subnet"] = Node(.mapping(subnets)) }
-    if !newestImages.entries.isEmpty { data["aws_ssm_parameter"] = Node(.mapping(newestImages)) }
+    if !subnets.entries.isEmpty { data["aws_subnet"] = YAMLNode(.mapping(subnets)) }
+    if !newestImages.entries.isEmpty { data["aws_ssm_parameter"] = YAMLNode(.mapping(newestImages)) }
     if [cluster.data.volume, cluster.rootVolume].contains(where: { $0.kmsKey?.value == Volume.managedKey }) {
       data["aws_kms_key"] = ["ebs": ["key_id": .string(Volume.managedKey)]]
     }
-    return data.entries.isEmpty ? nil : Node(.mapping(data))
+    return data.entries.isEmpty ? nil : YAMLNode(.mapping(data))
   }
 
   /// The SSM parameters that hold the newest AMI ids, keyed by Terraform resource name.
@@ -149,22 +149,22 @@ package struct Terraform: Sendable {
     return parameters
   }
 
-  package static func imageKey(of launch: Launch) -> String { "image_\(launch.nodes[0].architecture.rawValue)" }
+  package static func imageKey(of launch: NodeGroup) -> String { "image_\(launch.nodes[0].architecture.rawValue)" }
 
   /// The type of the Terraform resource that stores the AMI id, so that later applies keep the same AMI.
   package static let imageType = "terraform_data"
 
   static func newestImage(_ key: String) -> String { "${data.aws_ssm_parameter.\(key).insecure_value}" }
 
-  var vpc: Node { stack.cluster.network.vpc == nil ? "${data.aws_vpc.nodes.id}" : "${var.vpc}" }
+  var vpc: YAMLNode { stack.cluster.network.vpc == nil ? "${data.aws_vpc.nodes.id}" : "${var.vpc}" }
 
   /// The addresses of resources that were removed from the module and must not be destroyed.
-  private var forgotten: [String] {
+  private var retainedAddresses: [String] {
     let addresses = Set(resources.addresses)
-    return Self.forgotten(by: stack.cluster, before: stack.carryover.terraform).filter { !addresses.contains($0) }
+    return Self.retainedAddresses(by: stack.cluster, before: stack.carryover.terraform).filter { !addresses.contains($0) }
   }
 
-  static func requirements(forgets: Bool, keepsImages: Bool = false, hasDistribution: Bool = false) -> Node {
+  static func requirements(forgets: Bool, keepsImages: Bool = false, hasDistribution: Bool = false) -> YAMLNode {
     [
       // `removed` blocks need Terraform 1.7, and `terraform_data` needs 1.4 (Terraform, "Upgrade guides").
       "required_version": forgets ? ">= 1.7" : keepsImages ? ">= 1.4" : ">= 1.3",
@@ -179,7 +179,7 @@ package struct Terraform: Sendable {
     ]
   }
 
-  private var variables: Node {
+  private var variables: YAMLNode {
     let network = stack.cluster.network
     var subnets = Mapping()
     subnets["description"] = "Subnet ID for each Availability Zone"
@@ -189,7 +189,7 @@ package struct Terraform: Sendable {
     }
     subnets["default"] = .mapping(network.subnets.map { ($0.zone, .string($0.subnet)) })
     var variables = Mapping()
-    variables["subnets"] = Node(.mapping(subnets))
+    variables["subnets"] = YAMLNode(.mapping(subnets))
     if stack.securityGroup != nil {
       var vpc = Mapping()
       vpc["description"] = .string(
@@ -198,9 +198,9 @@ package struct Terraform: Sendable {
       )
       vpc["type"] = "string"
       vpc["default"] = network.vpc.map { .string($0.value) } ?? .null
-      variables["vpc"] = Node(.mapping(vpc))
+      variables["vpc"] = YAMLNode(.mapping(vpc))
     }
-    if !stack.openings.isEmpty {
+    if !stack.clientRules.isEmpty {
       variables["clients"] = [
         "description": .string(
           "CIDR block that clients connect from; defaults to \(stack.admitsSecondaryBlocks ? "all blocks" : "the primary block") of the VPC. "
@@ -209,27 +209,27 @@ package struct Terraform: Sendable {
         "type": "string", "default": .null,
       ]
     }
-    return Node(.mapping(variables))
+    return YAMLNode(.mapping(variables))
   }
 
   /// The module's input variables.
   ///
   /// The caller must pass in the VPC's secondary CIDR blocks. The module can't use its own lookup, because `for_each`
   /// needs the blocks at plan time, when the VPC may not exist yet.
-  private var moduleVariables: Node {
+  private var moduleVariables: YAMLNode {
     var all = variables.mapping ?? Mapping()
-    if !stack.openings.isEmpty {
+    if !stack.clientRules.isEmpty {
       all["more_clients"] = [
         "description": "More CIDR blocks that clients connect from, such as the output secondary_cidr_blocks",
         "type": "list(string)", "default": [],
       ]
     }
-    return Node(.mapping(all))
+    return YAMLNode(.mapping(all))
   }
 
   // MARK: The root module
 
-  private var root: Node {
+  private var root: YAMLNode {
     var call = Mapping()
     if stack.cluster.claimsVolumes {
       call["//"] =
@@ -242,15 +242,15 @@ package struct Terraform: Sendable {
     }
     var root = Mapping()
     root["provider"] = Self.provider(of: stack.cluster)
-    root["module"] = .mapping([(Self.moduleName, Node(.mapping(call)))])
-    return Node(.mapping(root))
+    root["module"] = .mapping([(Self.moduleName, YAMLNode(.mapping(call)))])
+    return YAMLNode(.mapping(root))
   }
 
-  private var passedOutputs: Node {
+  private var passedOutputs: YAMLNode {
     .mapping(
       (outputs.mapping?.entries ?? []).map { output in
         let description = output.value.mapping?["description"] ?? .null
-        let value = Node.string("${module.\(Self.moduleName).\(output.key)}")
+        let value = YAMLNode.string("${module.\(Self.moduleName).\(output.key)}")
         return (output.key, ["description": description, "value": value])
       }
     )
@@ -259,17 +259,17 @@ package struct Terraform: Sendable {
   /// `moved` blocks for the resources that kafka-cloud-init 0.1 declared in the root module.
   ///
   /// Without these blocks, Terraform would destroy and recreate the resources.
-  private var moved: Node {
+  private var moved: YAMLNode {
     var moved = Mapping()
     // Skip the `moved` blocks if `init` generated the cluster id. kafka-cloud-init 0.1 had no `init` command, so it
     // can't have created such a cluster.
-    if stack.carryover.terraform?.wasInRootModule == true || !stack.cluster.hasIDOfInit {
+    if stack.carryover.terraform?.wasInRootModule == true || !stack.cluster.hasGeneratedID {
       moved["//"] =
         "Version 0.1 created these resources in the root module, and these blocks move them. They have no effect on newer clusters."
-      let addresses = resources.addresses.filter { !$0.ends(with: "_from_more_clients") }
+      let addresses = resources.addresses.filter { !$0.bytewise.hasSuffix("_from_more_clients") }
       moved["moved"] = .sequence(addresses.map { ["from": .string($0), "to": .string(Self.inModule($0))] })
     }
-    moved["removed"] = Self.removed(forgotten)
-    return Node(.mapping(moved))
+    moved["removed"] = Self.removed(retainedAddresses)
+    return YAMLNode(.mapping(moved))
   }
 }

@@ -12,11 +12,11 @@ package struct Diagnostic: Error, Sendable {
   /// A related source location, such as the first of two duplicate keys.
   package struct Note: Sendable {
     package let message: String
-    package let mark: SourceMark?
+    package let location: SourceRange?
 
-    package init(_ message: String, at mark: SourceMark?) {
+    package init(_ message: String, at location: SourceRange?) {
       self.message = message
-      self.mark = mark
+      self.location = location
     }
   }
 
@@ -25,7 +25,7 @@ package struct Diagnostic: Error, Sendable {
   /// One sentence with no final period, with keys and values in backticks.
   package let message: String
   /// The source location, or nil if the diagnostic isn't about a position in a file.
-  package let mark: SourceMark?
+  package let location: SourceRange?
   /// An instruction that tells the user how to fix the problem.
   package let help: String?
   /// Suggested lines of YAML, printed below the help.
@@ -36,7 +36,7 @@ package struct Diagnostic: Error, Sendable {
     _ severity: Severity,
     _ id: ID,
     _ message: String,
-    at mark: SourceMark?,
+    at location: SourceRange?,
     help: String? = nil,
     example: [String] = [],
     notes: [Note] = []
@@ -44,7 +44,7 @@ package struct Diagnostic: Error, Sendable {
     self.severity = severity
     self.id = id
     self.message = message
-    self.mark = mark
+    self.location = location
     self.help = help
     self.example = example
     self.notes = notes
@@ -55,7 +55,7 @@ package struct Diagnostic: Error, Sendable {
 ///
 /// Only the first 100 of each severity are kept for each file, and the rest are counted. This keeps the output and the
 /// run time reasonable when a whole file is wrong.
-package struct Diagnostics: Sendable {
+package struct DiagnosticCollector: Sendable {
   private struct Key: Hashable {
     let id: Diagnostic.ID
     let message: String
@@ -69,8 +69,8 @@ package struct Diagnostics: Sendable {
     let file: String?
     let severity: Diagnostic.Severity
 
-    init(_ severity: Diagnostic.Severity, _ mark: SourceMark?) {
-      file = mark?.source.name
+    init(_ severity: Diagnostic.Severity, _ location: SourceRange?) {
+      file = location?.source.name
       self.severity = severity
     }
   }
@@ -79,7 +79,7 @@ package struct Diagnostics: Sendable {
   private struct Count {
     var kept = 0
     var omitted = 0
-    var firstOmitted: SourceMark?
+    var firstOmitted: SourceRange?
   }
 
   /// The maximum number of diagnostics kept per severity and file.
@@ -106,7 +106,7 @@ package struct Diagnostics: Sendable {
         let noun = group.severity.rawValue + (count.omitted == 1 ? "" : "s")
         return Diagnostic(
           group.severity,
-          .moreFindings,
+          .moreDiagnostics,
           "\(count.omitted) more \(noun) not shown, starting at this line",
           at: count.firstOmitted,
           help: "fix the first \(Self.limit) and run the command again"
@@ -117,14 +117,14 @@ package struct Diagnostics: Sendable {
   /// The diagnostics sorted by file and position.
   ///
   /// Diagnostics without a location come first.
-  package var inReadingOrder: Diagnostics {
+  package var sortedByLocation: DiagnosticCollector {
     var files = ["": 0]
     let ranks = kept.enumerated().map { index, diagnostic in
-      let mark = diagnostic.mark
-      let name = mark?.source.name ?? ""
+      let location = diagnostic.location
+      let name = location?.source.name ?? ""
       let file = files[name] ?? files.count
       files[name] = file
-      return (file, mark?.line ?? 0, mark?.column ?? 0, index)
+      return (file, location?.line ?? 0, location?.column ?? 0, index)
     }
     var ordered = self
     ordered.kept = ranks.sorted(by: <).map { kept[$0.3] }
@@ -137,15 +137,15 @@ package struct Diagnostics: Sendable {
   }
 
   /// The diagnostics that satisfy a predicate.
-  package func keeping(_ holds: (Diagnostic) -> Bool) -> Diagnostics {
-    var rest = Diagnostics()
+  package func filter(_ holds: (Diagnostic) -> Bool) -> DiagnosticCollector {
+    var rest = DiagnosticCollector()
     for diagnostic in kept where holds(diagnostic) { rest.append(diagnostic) }
     return rest
   }
 
   /// The diagnostics with every error lowered to a warning.
-  package var asWarnings: Diagnostics {
-    var lowered = Diagnostics()
+  package var asWarnings: DiagnosticCollector {
+    var lowered = DiagnosticCollector()
     for var diagnostic in all {
       if diagnostic.severity == .error { diagnostic.severity = .warning }
       lowered.append(diagnostic)
@@ -163,27 +163,27 @@ package struct Diagnostics: Sendable {
   ///
   /// Duplicates occur because some checks run once for each node of the cluster.
   package mutating func append(_ diagnostic: Diagnostic) {
-    let mark = diagnostic.mark
+    let location = diagnostic.location
     let key = Key(
       id: diagnostic.id,
       message: diagnostic.message,
-      source: mark.map { ObjectIdentifier($0.source) },
-      line: mark?.line ?? 0,
-      column: mark?.column ?? 0
+      source: location.map { ObjectIdentifier($0.source) },
+      line: location?.line ?? 0,
+      column: location?.column ?? 0
     )
     if !keys.insert(key).inserted { return }
     if diagnostic.severity == .error { hasErrors = true }
-    let group = Group(diagnostic.severity, mark)
+    let group = Group(diagnostic.severity, location)
     if counts[group] == nil { groups.append(group) }
     if isFull(group) {
-      omit(1, of: group, from: mark)
+      omit(1, of: group, from: location)
     } else {
       kept.append(diagnostic.withLookalikeHelp)
       counts[group, default: Count()].kept += 1
     }
   }
 
-  package mutating func append(contentsOf other: Diagnostics) {
+  package mutating func append(contentsOf other: DiagnosticCollector) {
     for diagnostic in other.kept { append(diagnostic) }
     for group in other.groups {
       if let count = other.counts[group], count.omitted > 0 { omit(count.omitted, of: group, from: count.firstOmitted) }
@@ -193,8 +193,8 @@ package struct Diagnostics: Sendable {
 
   private func isFull(_ group: Group) -> Bool { counts[group]?.kept ?? 0 >= Self.limit }
 
-  private mutating func omit(_ number: Int, of group: Group, from mark: SourceMark?) {
-    if counts[group]?.omitted ?? 0 == 0 { counts[group, default: Count()].firstOmitted = mark }
+  private mutating func omit(_ number: Int, of group: Group, from location: SourceRange?) {
+    if counts[group]?.omitted ?? 0 == 0 { counts[group, default: Count()].firstOmitted = location }
     counts[group, default: Count()].omitted += number
   }
 
@@ -205,34 +205,34 @@ package struct Diagnostics: Sendable {
   package mutating func nearest(
     to word: String,
     in candidates: some Sequence<String>,
-    at mark: SourceMark?
+    at location: SourceRange?
   ) -> String? {
-    guard !isFull(Group(.error, mark)), spellingSearchCount < 2 * Self.limit else { return nil }
+    guard !isFull(Group(.error, location)), spellingSearchCount < 2 * Self.limit else { return nil }
     spellingSearchCount += 1
-    return Findings.nearest(to: word, in: candidates)
+    return Diagnostics.nearest(to: word, in: candidates)
   }
 
   package mutating func error(
     _ id: Diagnostic.ID,
     _ message: String,
-    at mark: SourceMark?,
+    at location: SourceRange?,
     help: String? = nil,
     notes: [Diagnostic.Note] = []
   ) {
-    append(Diagnostic(.error, id, message, at: mark, help: help, notes: notes))
+    append(Diagnostic(.error, id, message, at: location, help: help, notes: notes))
   }
 
   package mutating func warning(
     _ id: Diagnostic.ID,
     _ message: String,
-    at mark: SourceMark?,
+    at location: SourceRange?,
     help: String? = nil,
     notes: [Diagnostic.Note] = []
   ) {
-    append(Diagnostic(.warning, id, message, at: mark, help: help, notes: notes))
+    append(Diagnostic(.warning, id, message, at: location, help: help, notes: notes))
   }
 
-  package mutating func note(_ id: Diagnostic.ID, _ message: String, at mark: SourceMark?, help: String? = nil) {
-    append(Diagnostic(.note, id, message, at: mark, help: help))
+  package mutating func note(_ id: Diagnostic.ID, _ message: String, at location: SourceRange?, help: String? = nil) {
+    append(Diagnostic(.note, id, message, at: location, help: help))
   }
 }

@@ -6,34 +6,34 @@ extension Diagnostic {
   /// The result ends with a line feed and contains no control characters from the input. Without a source location, the
   /// heading starts with the program name. The heading of an error or warning ends with the id listed in
   /// docs/findings.md.
-  package func text(colour: Bool, program: String) -> String {
-    let ink: Ink =
+  package func text(color: Bool, program: String) -> String {
+    let style: ANSIStyle =
       switch severity {
       case .error: .error
       case .warning: .warning
       case .note: .note
       }
     let id = severity == .note ? "" : " [\(id.rawValue)]"
-    var text = paragraph(severity.rawValue, message + id, at: mark, program, ink: colour ? ink : nil)
+    var text = paragraph(severity.rawValue, message + id, at: location, program, style: color ? style : nil)
     if let help {
-      text += "  \(paint("help:", colour ? .note : nil)) \(printable(help))\n"
+      text += "  \(styled("help:", color ? .note : nil)) \(printable(help))\n"
     }
     for line in example { text += "    \(printable(line))\n" }
     for note in notes {
-      text += paragraph("note", note.message, at: note.mark, program, ink: colour ? .note : nil)
+      text += paragraph("note", note.message, at: note.location, program, style: color ? .note : nil)
     }
     return text
   }
 }
 
 /// A heading, followed by the underlined source line if there is one.
-private func paragraph(_ label: String, _ message: String, at mark: SourceMark?, _ program: String, ink: Ink?) -> String
+private func paragraph(_ label: String, _ message: String, at location: SourceRange?, _ program: String, style: ANSIStyle?) -> String
 {
-  let place = mark.map { "\(printable($0.source.name)):\($0.line):\($0.column)" } ?? program
-  let heading = "\(place): \(paint(label + ":", ink)) \(printable(message))\n"
-  guard let mark, let line = mark.source.bytes(ofLine: mark.line) else { return heading }
-  let excerpt = Excerpt(of: line, column: mark.column, length: mark.length)
-  return heading + "  \(excerpt.line)\n  \(excerpt.indentation)\(paint(excerpt.underline, ink))\n"
+  let place = location.map { "\(printable($0.source.name)):\($0.line):\($0.column)" } ?? program
+  let heading = "\(place): \(styled(label + ":", style)) \(printable(message))\n"
+  guard let location, let line = location.source.bytes(ofLine: location.line) else { return heading }
+  let excerpt = Excerpt(of: line, column: location.column, length: location.length)
+  return heading + "  \(excerpt.line)\n  \(excerpt.indentation)\(styled(excerpt.underline, style))\n"
 }
 
 /// A source line truncated to fit a terminal, and its underline.

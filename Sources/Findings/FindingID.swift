@@ -172,7 +172,7 @@ extension Diagnostic {
     case missingValue = "missing-value"
     case missingZone = "missing-zone"
     case modeChanged = "mode-changed"
-    case moreFindings = "more-findings"
+    case moreDiagnostics = "more-findings"
     case movingCheckout = "moving-checkout"
     case movingImage = "moving-image"
     case nameInFiles = "name-in-files"

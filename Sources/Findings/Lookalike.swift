@@ -6,17 +6,17 @@ extension Diagnostic {
   ///
   /// If the underlined text has no such character, the diagnostic is unchanged.
   var withLookalikeHelp: Diagnostic {
-    guard severity == .error, !id.rawValue.begins(with: "yaml-"), let mark, let line = mark.source.line(mark.line)
+    guard severity == .error, !id.rawValue.bytewise.hasPrefix("yaml-"), let location, let line = location.source.line(location.line)
     else { return self }
-    let text = String(String.UnicodeScalarView(line.unicodeScalars.dropFirst(mark.column - 1).prefix(mark.length)))
+    let text = String(String.UnicodeScalarView(line.unicodeScalars.dropFirst(location.column - 1).prefix(location.length)))
     guard let help = lookalikeHelp(in: text) else { return self }
-    return Diagnostic(severity, id, message, at: mark, help: help, notes: notes)
+    return Diagnostic(severity, id, message, at: location, help: help, notes: notes)
   }
 }
 
 /// Help text for the first lookalike character in `text`, or nil if there is none.
 package func lookalikeHelp(in text: String) -> String? {
-  if text.includes(" //") { return "start comments with `#`, not `//`" }
+  if text.bytewise.contains(" //") { return "start comments with `#`, not `//`" }
   for character in text.unicodeScalars where !character.isASCII {
     for (ordinary, signs) in lookalikes where signs.unicodeScalars.contains(character) {
       return "replace the lookalike character `\(character)` with ASCII `\(ordinary)`"

@@ -4,10 +4,10 @@
 package protocol Rule<Context>: Sendable {
   associatedtype Context
 
-  func check(_ context: Context, into diagnostics: inout Diagnostics)
+  func check(_ context: Context, into diagnostics: inout DiagnosticCollector)
 }
 
-extension Diagnostics {
+extension DiagnosticCollector {
   /// Runs the rules in order.
   package mutating func check<Context>(_ context: Context, with rules: [any Rule<Context>]) {
     for rule in rules { rule.check(context, into: &self) }

@@ -36,7 +36,7 @@ package final class Source: Sendable {
 }
 
 /// The location of a value in its source.
-package struct SourceMark: Sendable {
+package struct SourceRange: Sendable {
   package let source: Source
   /// The 1-based line number.
   package let line: Int
@@ -53,9 +53,9 @@ package struct SourceMark: Sendable {
   }
 }
 
-extension SourceMark {
+extension SourceRange {
   /// The location of the first character only.
   ///
   /// Use it for a diagnostic about a whole mapping.
-  package var firstCharacter: SourceMark { SourceMark(source: source, line: line, column: column) }
+  package var firstCharacter: SourceRange { SourceRange(source: source, line: line, column: column) }
 }

@@ -1,21 +1,21 @@
 /// A value and its location in the profile.
-package struct Sourced<Value: Sendable>: Sendable {
+package struct Located<Value: Sendable>: Sendable {
   package let value: Value
   /// The source location, or nil for a default value.
-  package let mark: SourceMark?
+  package let location: SourceRange?
 
-  package init(_ value: Value, at mark: SourceMark? = nil) {
+  package init(_ value: Value, at location: SourceRange? = nil) {
     self.value = value
-    self.mark = mark
+    self.location = location
   }
 }
 
 /// A user-defined name and its value, such as an environment variable, a broker property or a tag.
 package struct Setting: Sendable {
-  package let name: Sourced<String>
-  package let value: Sourced<String>
+  package let name: Located<String>
+  package let value: Located<String>
 
-  package init(_ name: Sourced<String>, _ value: Sourced<String>) {
+  package init(_ name: Located<String>, _ value: Located<String>) {
     self.name = name
     self.value = value
   }

@@ -1,24 +1,24 @@
 import Catalog
 import Cluster
 import Delivery
-import Findings
+import Diagnostics
 
 /// The `cluster.sh` variables that are used for pre-launch checks and AMI selection.
 enum AccountSettings {
   static func all(of cluster: Cluster) -> [(name: String, value: String)] {
     let keys = [cluster.data.volume, cluster.rootVolume].filter(\.encrypted.value).map { $0.kmsKey?.value ?? "default" }
-    let images = cluster.launches.compactMap { launch in
+    let images = cluster.nodeGroups.compactMap { launch in
       launch.imageParameter.map { path in
         let address = Terraform.inModule("\(Terraform.imageType).\(Terraform.imageKey(of: launch))")
         return "\(CloudFormation.imageKey(of: launch)) \(path) \(address)"
       }
     }
     let names = Architecture.allCases.map { MachineImage.of(cluster.operatingSystem, $0) }
-      .filter { image in cluster.launches.contains { $0.imageParameter == image.parameter } }.map(\.names)
+      .filter { image in cluster.nodeGroups.contains { $0.imageParameter == image.parameter } }.map(\.nameFilter)
     return [
       ("EBS_KEYS", Set(keys).sorted().joined(separator: " ")),
       ("IMAGE_NAMES", names.joined(separator: ",")),
-      ("PRIVATE_ZONE", cluster.madeZone ?? ""),
+      ("PRIVATE_ZONE", cluster.managedZone ?? ""),
       ("IMAGES", Set(images).sorted().joined(separator: "\n")),
     ]
   }

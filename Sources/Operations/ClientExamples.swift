@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 
@@ -13,7 +13,7 @@ enum ClientExamples {
   /// Only listeners with the default client listener's security protocol are considered, because the saved client
   /// settings work with no other protocol.
   static func listenerWithAddresses(of cluster: Cluster) -> (port: Int, field: String)? {
-    let standard = cluster.listenerOfClients
+    let standard = cluster.externalClientListener
     let listener =
       cluster.clientListeners.first { $0.isPublic && $0.securityProtocol.value == standard.securityProtocol.value }
       ?? standard

@@ -1,7 +1,7 @@
 import Catalog
 import Cluster
 import Delivery
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -14,11 +14,11 @@ extension ClusterScript {
 
   static func settings(of cluster: Cluster) -> [Setting] {
     let network = cluster.network
-    let nodes = cluster.launches.flatMap { launch in
+    let nodes = cluster.nodeGroups.flatMap { launch in
       launch.nodes.map { node in
         [
           String(node.id), node.host, node.zone?.value ?? "-", cluster.subnet(of: node) ?? "-", node.address ?? "-",
-          node.instanceType.value, launch.folder, launch.image,
+          node.instanceType.value, launch.directoryName, launch.image,
         ].joined(separator: " ")
       }
     }
@@ -29,7 +29,7 @@ extension ClusterScript {
       ("NODES", nodes.joined(separator: "\n")),
       ("VOTERS", cluster.quorum.map { String($0.id) }.joined(separator: " ")),
       ("CLUSTER", cluster.name),
-      ("CLUSTER_ID", cluster.givenID?.value ?? ""),
+      ("CLUSTER_ID", cluster.explicitClusterID?.value ?? ""),
       ("PROFILE_ACCOUNT", cluster.account ?? ""),
       ("REGION", cluster.region ?? ""),
       ("VPC", network.vpc?.value ?? ""),
@@ -40,25 +40,25 @@ extension ClusterScript {
       ("REQUIRES", cluster.dataRequirements),
       ("COST", cluster.monthlyCost.total.map(String.init) ?? ""),
       ("PRICE_CAVEAT", cluster.priceCaveat),
-      ("BOOTSTRAP_SERVERS", cluster.bootstrapServers(cluster.listenerOfClients, most: 3)),
+      ("BOOTSTRAP_SERVERS", cluster.bootstrapServers(cluster.externalClientListener, limit: 3)),
       ("STOPPED_COST", cluster.monthlyCost.whileStopped.map(String.init) ?? ""),
       ("ALARMS", Alarm.all(of: cluster).map { "\(cluster.stackName)-\($0.name)" }.joined(separator: " ")),
       ("ADVERTISED_PORT", ClientExamples.listenerWithAddresses(of: cluster).map { String($0.port) } ?? ""),
       ("ADVERTISED_FIELD", ClientExamples.listenerWithAddresses(of: cluster)?.field ?? ""),
       ("CLIENT_EXAMPLES", ClientExamples.text(of: cluster)),
       ("CLIENT_USERS", clientUsers(of: cluster)),
-      ("CLIENT_PROTOCOL", cluster.listenerOfClients.securityProtocol.value.rawValue),
+      ("CLIENT_PROTOCOL", cluster.externalClientListener.securityProtocol.value.rawValue),
       ("SSH_USER", cluster.operatingSystem.user),
       ("SSH_ADDRESS", usesPublicAddress ? "PublicIpAddress" : "PrivateIpAddress"),
       ("PUBLIC_LISTENER", cluster.listeners.first(where: \.isPublic)?.name.value ?? ""),
     ] + userInterfaces(of: cluster) + settingsOfTunnel(of: cluster)
       + (cluster.security.map {
         [("AUTHORITY_PARAMETER", $0.parameter ?? ""), ("CLIENT_MECHANISM", $0.mechanism.rawValue)]
-          + ($0.parameter == nil ? [] : [("AUTHORITY_KEY", cluster.authorityKey ?? "alias/aws/ssm")])
+          + ($0.parameter == nil ? [] : [("AUTHORITY_KEY", cluster.caKMSKey ?? "alias/aws/ssm")])
       } ?? [])
-      + (cluster.bundlePath.map { [("BUNDLE_PATH", $0), ("UPLOADS_BUNDLE", cluster.isMadeByHand ? "yes" : "")] } ?? [])
-      + (cluster.launchForm == .cloudformation ? [("PARAMETERS", parameters(of: cluster))] : [])
-      + settingsByHand(of: cluster) + AccountSettings.all(of: cluster)
+      + (cluster.bundlePath.map { [("BUNDLE_PATH", $0), ("UPLOADS_BUNDLE", cluster.usesAWSCLI ? "yes" : "")] } ?? [])
+      + (cluster.launchMethod == .cloudformation ? [("PARAMETERS", parameters(of: cluster))] : [])
+      + awsCLISettings(of: cluster) + AccountSettings.all(of: cluster)
   }
 
   /// One row for each user, with the user name and the name of the test topic (`first`).
@@ -66,11 +66,11 @@ extension ClusterScript {
   /// If the user isn't allowed to read the test topic, the row has a hyphen instead. The result is empty if clients
   /// don't authenticate.
   static func clientUsers(of cluster: Cluster) -> String {
-    guard let security = cluster.security, cluster.listenerOfClients.securityProtocol.value.hasKeys else { return "" }
+    guard let security = cluster.security, cluster.externalClientListener.securityProtocol.value.usesTLS else { return "" }
     return security.users.map { user in
       let reads = user.acls.contains { acl in
         acl.resource == .topic && acl.operations.contains { [.read, .all].contains($0) }
-          && (["*", "first"].contains(acl.name) || acl.isPrefix && "first".begins(with: acl.name))
+          && (["*", "first"].contains(acl.name) || acl.isPrefix && "first".bytewise.hasPrefix(acl.name))
       }
       return "\(user.name) \(reads ? "first" : "-")"
     }.joined(separator: "\n")
@@ -98,35 +98,35 @@ extension ClusterScript {
   /// A subnet parameter has the suffix `:ZONE`, and a volume parameter has the suffix `:BROKER`.
   private static func parameters(of cluster: Cluster) -> String {
     let zones = cluster.nodes.zones.filter { cluster.network.subnet(in: $0) == nil }
-    let ofGroup = cluster.makesSecurityGroup ? (cluster.network.vpc == nil ? ["Vpc"] : []) : []
-    let clients = cluster.makesSecurityGroup && cluster.network.clients.isEmpty ? ["Clients"] : []
+    let ofGroup = cluster.createsSecurityGroup ? (cluster.network.vpc == nil ? ["Vpc"] : []) : []
+    let clients = cluster.createsSecurityGroup && cluster.network.clients.isEmpty ? ["Clients"] : []
     let subnets = zones.map { "\(CloudFormation.parameter(ofSubnetIn: $0)):\($0)" }
-    let volumes = (cluster.claimsVolumes ? cluster.launches : []).filter(\.canNameVolumes).flatMap(\.nodes).map {
+    let volumes = (cluster.claimsVolumes ? cluster.nodeGroups : []).filter(\.canNameVolumes).flatMap(\.nodes).map {
       "\(CloudFormation.volumeKey($0.id))Id:\($0.id)"
     }
-    let key = cluster.authorityAlias == nil ? [] : ["AuthorityKeyId:key"]
+    let key = cluster.caKeyAlias == nil ? [] : ["AuthorityKeyId:key"]
     return (ofGroup + clients + subnets + volumes + key).joined(separator: " ")
   }
 
   /// The settings for the AWS resources that `cluster.sh` creates directly with the AWS CLI.
-  private static func settingsByHand(of cluster: Cluster) -> [Setting] {
+  private static func awsCLISettings(of cluster: Cluster) -> [Setting] {
     let volume = cluster.data.volume
     let type = volume.type.value
     // Pass even default values, because ModifyVolume leaves omitted settings unchanged. Keep `--size` last, where
     // restore.sh expects it.
     let options = [
-      "--volume-type \(type.rawValue)", (volume.iops?.value ?? type.standardOperations).map { "--iops \($0)" },
-      (volume.throughput?.value ?? type.standardThroughput).map { "--throughput \($0)" },
+      "--volume-type \(type.rawValue)", (volume.iops?.value ?? type.baselineIOPS).map { "--iops \($0)" },
+      (volume.throughput?.value ?? type.baselineThroughput).map { "--throughput \($0)" },
       "--size \(volume.size.value)",
     ]
     let key = volume.kmsKey.map { " --kms-key-id \($0.value)" } ?? ""
     let own = cluster.tags.map { Tag(key: $0.name.value, value: $0.value.value) }
     let tags = (Tag.identity(of: cluster) + own).map {
-      "{\"Key\": \($0.key.jsonText), \"Value\": \($0.value.jsonText)}"
+      "{\"Key\": \($0.key.jsonQuoted), \"Value\": \($0.value.jsonQuoted)}"
     }
     // The volume types are listed from slowest to fastest (Amazon EBS user guide, "Amazon EBS volume types").
     let slowerTypes = ["standard", "sc1", "st1", "gp2", "gp3", "io1", "io2"].prefix { $0 != type.rawValue }
-    let groups = cluster.launches.map { launch in
+    let groups = cluster.nodeGroups.map { launch in
       let subnets = launch.nodes.zones.compactMap(cluster.network.subnet)
       return "\(launch.name) \(launch.nodes.count) \(subnets.joined(separator: ","))"
     }
@@ -142,20 +142,20 @@ extension ClusterScript {
       ("BACKUP_KEY_POLICY", Backup.keyPolicyLine(of: cluster) ?? ""),
     ]
       + (Backup(of: cluster).map {
-        [("BACKUP_TAG", Tag.backup(of: cluster).value), ("BACKUP_NAME", $0.description), ("LIFECYCLE", $0.line)]
+        [("BACKUP_TAG", Tag.backup(of: cluster).value), ("BACKUP_NAME", $0.description), ("LIFECYCLE", $0.compactJSON)]
       } ?? [])
   }
 
   /// Whether `cluster.sh` must allow SSH from the machine that runs it.
   ///
   /// SSH is needed if the nodes have no IAM role, because Systems Manager then can't reach them.
-  static func needsSSH(_ cluster: Cluster) -> Bool { !cluster.makesRoles && cluster.network.administrators.isEmpty }
+  static func needsSSH(_ cluster: Cluster) -> Bool { !cluster.createsIAMRoles && cluster.network.administrators.isEmpty }
 
   /// The security group's rules, one row for each source with its ports.
   ///
   /// Empty if the profile specifies an existing security group.
   private static func rules(of cluster: Cluster) -> [String] {
-    if !cluster.makesSecurityGroup { return [] }
+    if !cluster.createsSecurityGroup { return [] }
     let rules = Ingress.all(of: cluster).map { rule in
       let source =
         switch rule.source {

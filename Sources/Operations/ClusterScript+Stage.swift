@@ -32,7 +32,7 @@ extension ClusterScript {
   /// One row for each step that changes something: its phase, and its sentence in the plan of `roll`.
   private static func plan(of stage: Stage) -> [String] {
     stage.steps.compactMap { step in
-      let words = step.command.split(at: " ").map(String.init)
+      let words = step.command.bytewise.split(separator: " ").map(String.init)
       guard let sentence = sentence(ofFunction: words[0], argument: words.last ?? "") else { return nil }
       return "\(step.phase.rawValue) \(sentence)"
     }

@@ -1,5 +1,5 @@
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 
@@ -13,7 +13,7 @@ extension ClusterScript {
     let settings: [Setting] = [
       ("TUNNEL_PORT", String(listener.port.value)),
       ("TUNNEL_BROKERS", brokers.joined(separator: "\n")),
-      ("TUNNEL_SERVERS", cluster.bootstrapServers(listener, most: 3)),
+      ("TUNNEL_SERVERS", cluster.bootstrapServers(listener, limit: 3)),
       ("CREATES_TOPICS", cluster.createsTopicsOnUse ? "yes" : ""),
       ("LIBRDKAFKA_NOTE", ClientExamples.librdkafkaNote(for: cluster)),
     ]

@@ -1,7 +1,7 @@
 import Catalog
 package import Cluster
 import Delivery
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -14,7 +14,7 @@ package enum ClusterScript {
   package static let path = "cluster.sh"
 
   /// The file in which the script records the account and region of the first launch.
-  package static let placeOfLaunch = "launched-in"
+  package static let launchLogPath = "launched-in"
 
   /// A hash that `cluster.sh roll` accepts as up to date for one part of a node.
   package typealias AcceptedHash = (broker: Int, part: String, hash: String)
@@ -50,7 +50,7 @@ package enum ClusterScript {
       # shellcheck disable=SC2013,SC2016,SC2029,SC2046,SC2086  # JMESPath queries, remote commands, and intended word splitting
 
       # NODES has the columns broker, host, zone, subnet, address, type, directory and image. A hyphen leaves the choice to AWS.
-      \(settings.map { "\($0.0)=\($0.1.shellWord)\n" }.joined())
+      \(settings.map { "\($0.0)=\($0.1.shellQuoted)\n" }.joined())
       """ + commands
   }
 
@@ -63,8 +63,8 @@ package enum ClusterScript {
 
   /// The names of the upper-case variables that the given shell code reads.
   private static func variables(in commands: String) -> Set<ArraySlice<UInt8>> {
-    let names = Array(commands.utf8).pieces(between: UInt8(ascii: "$")).dropFirst().lazy.map { piece in
-      piece.drop { $0 == UInt8(ascii: "{") }.prefix { $0.isCapital || $0 == UInt8(ascii: "_") }
+    let names = Array(commands.utf8).components(separatedBy: UInt8(ascii: "$")).dropFirst().lazy.map { piece in
+      piece.drop { $0 == UInt8(ascii: "{") }.prefix { $0.isASCIIUppercase || $0 == UInt8(ascii: "_") }
     }
     return Set(names.filter { !$0.isEmpty })
   }
@@ -74,8 +74,8 @@ package enum ClusterScript {
     let hasUI = cluster.services.contains { $0.facts.service.isUserInterface }
     var parts: [CommandFile] = [.head, .lock, .cli, .plan, .destructive, .account, .resources, .checks, .setAside]
     parts += [.rendered, .launch, .lostVolumes]
-    parts += [.beforeLaunch, .vpc] + (cluster.isMadeByHand || carryover.mayBeLaunchedManually ? [.untagged] : [])
-    if cluster.claimsVolumes && cluster.keepsState { parts.append(.earlierVolumes) }
+    parts += [.beforeLaunch, .vpc] + (cluster.usesAWSCLI || carryover.mayBeLaunchedManually ? [.untagged] : [])
+    if cluster.claimsVolumes && cluster.tracksResources { parts.append(.earlierVolumes) }
     parts += partsOfForm(of: cluster) + (cluster.hostNamesFollowInstances ? [] : [.dns])
     parts += [.connect, .status, .logs, .stop, .shell] + (hasUI ? [.ui] : [])
     parts += cluster.forwardedListener == nil ? [.noTunnel] : [.tunnel, .tunnelSessions]
@@ -83,7 +83,7 @@ package enum ClusterScript {
     if cluster.listeners.contains(where: \.isPublic) { parts.append(.publicAddresses) }
     parts += [.replace, .backups, .backupChoice, .restore, .roll, .move, .delete]
     if cluster.isSecured { parts.append(.renew) }
-    if cluster.security?.parameter != nil { parts.append(.sharedAuthority) }
+    if cluster.security?.parameter != nil { parts.append(.sharedCA) }
     if cluster.bundlePath != nil { parts.append(.bundle) }
     if cluster.nodes.count > 1 && cluster.nodes.contains(where: { $0.zone != nil }) { parts.append(.relocate) }
     let topics = partsOfTopics(of: cluster, stage: stage)
@@ -94,22 +94,22 @@ package enum ClusterScript {
     parts += [.onNode, .nodeChanges, .placement, .kafka, watchesZooKeeper ? .zookeeper : .controllers]
     parts += (cluster.hasZooKeeper ? [.zookeeperTools] : []) + topics.onNode + staged.onNode
     parts += [.firstRecord, .dailyOnNode, .restoredData]
-    if cluster.isSecured { parts += [.authority, .access] }
+    if cluster.isSecured { parts += [.certificateAuthority, .access] }
     return parts + [.health, .main]
   }
 
   private static func partsOfForm(of cluster: Cluster) -> [CommandFile] {
-    switch cluster.launchForm {
+    switch cluster.launchMethod {
     case .cloudformation: [.cloudformation, .volumes, .backupTags, .parameters]
     case .terraform: [.terraform]
-    case .autoscaling, .launchTemplate: [.byHand] + partsByHand(of: cluster) + [.backupTags]
+    case .autoscaling, .launchTemplate: [.byHand] + awsCLIParts(of: cluster) + [.backupTags]
     }
   }
 
   /// The shell files that create AWS resources for a cluster that uses neither CloudFormation nor Terraform.
-  private static func partsByHand(of cluster: Cluster) -> [CommandFile] {
-    let hasGroups = cluster.launchForm == .autoscaling
-    return (cluster.makesSecurityGroup && !hasGroups ? [.securityGroup] : []) + (cluster.makesRoles ? [.roles] : [])
+  private static func awsCLIParts(of cluster: Cluster) -> [CommandFile] {
+    let hasGroups = cluster.launchMethod == .autoscaling
+    return (cluster.createsSecurityGroup && !hasGroups ? [.securityGroup] : []) + (cluster.createsIAMRoles ? [.roles] : [])
       + [.volumes, hasGroups ? .groups : .instances, .backup]
   }
 
@@ -119,16 +119,16 @@ package enum ClusterScript {
   private static func select(_ text: Substring, for features: Set<ScriptFeature>) -> String {
     var conditions: [Bool] = []
     var lines: [Substring] = []
-    for line in text.split(at: "\n", omittingEmptySubsequences: false) {
-      if let condition = line.rest(after: "#if ") {
-        let negated = condition.rest(after: "!")
+    for line in text.bytewise.split(separator: "\n", omittingEmptySubsequences: false) {
+      if let condition = line.removingPrefix("#if ") {
+        let negated = condition.removingPrefix("!")
         guard let feature = ScriptFeature(rawValue: String(negated ?? condition)) else {
           preconditionFailure("ScriptFeature has no case for `\(line)`")
         }
         conditions.append(features.contains(feature) == (negated == nil))
-      } else if line.isSame(as: "#else") {
+      } else if line.bytewise.elementsEqual("#else") {
         conditions[conditions.count - 1].toggle()
-      } else if line.isSame(as: "#endif") {
+      } else if line.bytewise.elementsEqual("#endif") {
         conditions.removeLast()
       } else if !conditions.contains(false) {
         lines.append(line)

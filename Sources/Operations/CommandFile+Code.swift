@@ -12,5 +12,5 @@ extension CommandFile {
   }
 
   /// The file's text without its `#!` line.
-  var code: Substring { text.rest(after: "#!/bin/bash\n") ?? text[...] }
+  var code: Substring { text.removingPrefix("#!/bin/bash\n") ?? text[...] }
 }

@@ -11,7 +11,7 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
   case alarms
   case allZones = "all-zones"
   case altersQuorum = "alters-quorum"
-  case cannotHold = "cannot-hold"
+  case deployRecreatesLostVolumes = "cannot-hold"
   case claims
   case clientUsers = "client-users"
   case clusterID = "cluster-id"
@@ -49,7 +49,7 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
   case replicas
   case roles
   case securityGroup = "security-group"
-  case sharedAuthority = "shared-authority"
+  case sharedCA = "shared-authority"
   case stage
   case stageGrowth = "stage-growth"
   case stageMigration = "stage-migration"
@@ -76,49 +76,49 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
 
   /// Whether the condition holds for a script with these shell files and settings.
   func holds(for cluster: Cluster, stage: Stage?, parts: [CommandFile], settings: [ClusterScript.Setting]) -> Bool {
-    func value(of name: String) -> String { settings.first { $0.name.isSame(as: name) }?.value ?? "" }
+    func value(of name: String) -> String { settings.first { $0.name.bytewise.elementsEqual(name) }?.value ?? "" }
     switch self {
     case .advertisesAddresses: return ClientExamples.listenerWithAddresses(of: cluster) != nil
     case .alarms: return cluster.alarmReceiver != nil
     case .allZones: return cluster.nodes.allSatisfy { $0.zone != nil }
     case .altersQuorum: return stage?.change.altersQuorum == true
-    case .cannotHold:
+    case .deployRecreatesLostVolumes:
       // Deploying would replace a lost volume with a blank volume while other brokers are still down.
-      if cluster.launchForm == .terraform { return cluster.hasVolumeIdentity }
-      return cluster.launchForm == .cloudformation && cluster.claimsVolumes
-        && !cluster.launches.allSatisfy(\.canNameVolumes)
+      if cluster.launchMethod == .terraform { return cluster.hasVolumeIdentity }
+      return cluster.launchMethod == .cloudformation && cluster.claimsVolumes
+        && !cluster.nodeGroups.allSatisfy(\.canNameVolumes)
     case .claims: return cluster.claimsVolumes
     case .clientUsers: return !ClusterScript.clientUsers(of: cluster).isEmpty
-    case .clusterID: return cluster.givenID != nil
-    case .createsVolumes: return cluster.claimsVolumes && cluster.launchForm != .terraform
-    case .deletesParameters: return parts.contains(.bundle) || parts.contains(.sharedAuthority)
+    case .clusterID: return cluster.explicitClusterID != nil
+    case .createsVolumes: return cluster.claimsVolumes && cluster.launchMethod != .terraform
+    case .deletesParameters: return parts.contains(.bundle) || parts.contains(.sharedCA)
     case .dynamicAddresses: return cluster.nodes.contains { $0.address == nil }
     case .dynamicQuorum: return cluster.hasDynamicQuorum
     case .findsClients:
-      return cluster.makesSecurityGroup && [.cloudformation, .launchTemplate].contains(cluster.launchForm)
+      return cluster.createsSecurityGroup && [.cloudformation, .launchTemplate].contains(cluster.launchMethod)
         && cluster.network.clients.isEmpty
     case .fixedAddresses: return cluster.nodes.contains { $0.address != nil }
     case .givenNetwork: return cluster.network.vpc != nil || cluster.nodes.contains { cluster.subnet(of: $0) != nil }
     case .hasBackup: return cluster.backupDays != nil
-    case .hasGroups: return cluster.launchForm != .launchTemplate
-    case .kafka23: return cluster.release.version.begins(with: "5.3.")
-    case .latestImage: return cluster.launches.contains { $0.imageParameter != nil }
+    case .hasGroups: return cluster.launchMethod != .launchTemplate
+    case .kafka23: return cluster.release.version.bytewise.hasPrefix("5.3.")
+    case .latestImage: return cluster.nodeGroups.contains { $0.imageParameter != nil }
     case .migrating: return cluster.migration.map { $0.stage >= .brokers } ?? false
     case .oldHashes:
       let hashes = value(of: ClusterScript.acceptedHashesName)
-      return hashes.includes(":launch:none") || hashes.includes(":launch:old-")
-    case .ownGroup: return cluster.needsOwnGroup
+      return hashes.bytewise.contains(":launch:none") || hashes.bytewise.contains(":launch:old-")
+    case .ownGroup: return cluster.needsUserManagedGroup
     case .restartsOnlyBroker: return stage?.restartsOnlyBroker == true
     case .secured: return cluster.isSecured
     case .severalBrokers: return cluster.nodes.count > 1
     case .sshFromHere: return ClusterScript.needsSSH(cluster)
     case .suspendsRebalancing:
-      return cluster.launchForm == .autoscaling || cluster.launchForm == .cloudformation && cluster.hasVolumeIdentity
+      return cluster.launchMethod == .autoscaling || cluster.launchMethod == .cloudformation && cluster.hasVolumeIdentity
     case .volumeIdentity: return cluster.hasVolumeIdentity
 
     case .backup, .bundle, .byHand, .cloudformation, .dns, .earlierVolumes, .groups, .instances, .relocate, .replicas,
       .roles,
-      .securityGroup, .sharedAuthority, .stage, .stageGrowth, .stageMigration, .terraform, .topicChanges, .tunnel,
+      .securityGroup, .sharedCA, .stage, .stageGrowth, .stageMigration, .terraform, .topicChanges, .tunnel,
       .untagged,
       .zookeeper,
       .zookeeperTools:

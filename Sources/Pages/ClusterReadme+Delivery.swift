@@ -1,7 +1,7 @@
 import Catalog
 import Cluster
 import Delivery
-import Findings
+import Diagnostics
 import Services
 import Text
 
@@ -9,13 +9,13 @@ import Text
 extension ClusterReadme {
   /// The section on IAM permissions; empty if the instances need no role.
   static func permissions(_ cluster: Cluster) -> String {
-    if !cluster.makesRoles {
+    if !cluster.createsIAMRoles {
       guard cluster.needsPermissions, let profile = cluster.instanceProfile?.value else { return "" }
-      let paths = cluster.launches.map {
+      let paths = cluster.nodeGroups.map {
         "[`\(AccessPolicy.path(of: $0, in: cluster))`](\(AccessPolicy.path(of: $0, in: cluster)))"
       }
       return """
-        You manage the role of instance profile \(profile.markdownCode). It needs the permissions in \(listed(paths)), with \
+        You manage the role of instance profile \(profile.markdownCode). It needs the permissions in \(formattedList(paths)), with \
         `\(AccessPolicy.account)` replaced by your AWS account id. Without them, no node starts.
         """
     }
@@ -42,7 +42,7 @@ extension ClusterReadme {
       " An instance could therefore take another broker's free volume or host name. `identity: fixed` gives each broker its own role."
     return
       "\(isShared ? "All instances share one role, which lets each of them" : "Each broker has a role, which lets its instance") "
-      + "\(listed(actions)).\(isShared ? shared : "")\(volumes) To use your own role, set `instance.profile` in the profile."
+      + "\(formattedList(actions)).\(isShared ? shared : "")\(volumes) To use your own role, set `instance.profile` in the profile."
   }
 
   static func terraform(_ cluster: Cluster) -> String {

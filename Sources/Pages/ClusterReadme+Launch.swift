@@ -1,7 +1,7 @@
 import Bootstrap
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 
@@ -17,25 +17,25 @@ extension ClusterReadme {
       "Run all commands in one shell with the AWS CLI signed in, in the directory that contains `\(recipe.directory)`. Stop at the first error."
     let files = filesToPaste(cluster, encodings)
     let pasting = [
-      details(pasteTitle, cluster.isMadeByHand ? ownTemplate(cluster, encodings) : ""),
-      cluster.isMadeByHand ? recipe.text : "",
+      details(pasteTitle, cluster.usesAWSCLI ? ownTemplate(cluster, encodings) : ""),
+      cluster.usesAWSCLI ? recipe.text : "",
       details("The same in your own Terraform configuration", recipe.terraform),
     ]
     let stack = details(
       "Create the stack in the AWS console instead",
       cluster.delivers(.cloudformation) ? paths(stackSteps(cluster)) : ""
     )
-    var parts = ["## 1. Launch", place, paths(authority(of: cluster))]
-    if cluster.launchForm == .launchTemplate {
+    var parts = ["## 1. Launch", place, paths(certificateAuthority(of: cluster))]
+    if cluster.launchMethod == .launchTemplate {
       let shortcut =
         "To skip the steps, run `./cluster.sh launch`. It creates no Auto Scaling group, only launch templates, instances and "
         + "their resources\(inDefaultVPC(cluster)), and waits until every broker is up."
       parts += [
         "The user-data is \(files). These steps create all that it needs.",
-        cluster.isLaunchedOnlyByHand ? "" : paths(shortcut),
+        cluster.isLaunchedOnlyManually ? "" : paths(shortcut),
       ]
       parts += pasting
-    } else if cluster.isMadeByHand {
+    } else if cluster.usesAWSCLI {
       parts += [paths(launchCommand(cluster)), details("Launch with the AWS CLI instead", pasting[1]), pasting[0]]
     } else {
       parts += [
@@ -53,7 +53,7 @@ extension ClusterReadme {
 
   private static func launchCommand(_ cluster: Cluster) -> String {
     let effect =
-      switch cluster.launchForm {
+      switch cluster.launchMethod {
       case .cloudformation: "creates the whole cluster as one CloudFormation stack"
       case .terraform: "shows the plan of the Terraform module, applies it"
       case .autoscaling, .launchTemplate: "creates the Auto Scaling groups and the resources that they need"
@@ -69,7 +69,7 @@ extension ClusterReadme {
       `launch` \(effect)\(inDefaultVPC(cluster)), and waits until every broker is up, which takes about ten minutes. To \
       follow the progress, run `./cluster.sh status` in a second terminal. If the launch fails, fix the error shown and run it again.
 
-      \(cluster.security?.parameter == nil ? "" : "It also creates \(sharedAuthority(of: cluster))")
+      \(cluster.security?.parameter == nil ? "" : "It also creates \(sharedCA(of: cluster))")
       """
   }
 
@@ -100,8 +100,8 @@ extension ClusterReadme {
   }
 
   private static func deletion(_ cluster: Cluster) -> String {
-    let isPasted = cluster.launchForm == .launchTemplate
-    let groups = cluster.launches.map {
+    let isPasted = cluster.launchMethod == .launchTemplate
+    let groups = cluster.nodeGroups.map {
       "    aws autoscaling delete-auto-scaling-group\(cluster.region.map { " --region \($0)" } ?? "") "
         + "--auto-scaling-group-name \($0.name) --force-delete"
     }
@@ -113,7 +113,7 @@ extension ClusterReadme {
     let hasCA = cluster.security?.parameter != nil
     let remaining = [
       cluster.backupDays == nil ? nil : "the daily snapshots",
-      cluster.madeZone == nil ? "the DNS records with their hosted zone" : nil,
+      cluster.managedZone == nil ? "the DNS records with their hosted zone" : nil,
       isPasted ? cluster.sessionRole.map { "the IAM role `\($0)`, if you created it" } : nil,
     ].compactMap(\.self)
     return """
@@ -125,7 +125,7 @@ extension ClusterReadme {
       | `./cluster.sh delete --and-data` | a final snapshot of each data volume, which never expires\(hasCA ? ", and the CA" : "") |
       | `./cluster.sh delete --and-data --no-snapshot` | no data volume and no final snapshot |
 
-      \(remaining.isEmpty ? "" : "All three keep \(listed(remaining)). ")If snapshots remain, `delete` prints the command that deletes them.
+      \(remaining.isEmpty ? "" : "All three keep \(formattedList(remaining)). ")If snapshots remain, `delete` prints the command that deletes them.
       """
   }
 }

@@ -1,13 +1,13 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 
 /// The section on host names and DNS.
 extension ClusterReadme {
   static func names(of cluster: Cluster) -> String {
-    if let zone = cluster.madeZone {
+    if let zone = cluster.managedZone {
       return "The launch creates a private hosted zone for `\(zone)`. Each node updates its DNS record there at boot."
     }
     if let zone = cluster.hostedZone { return "Each node updates its DNS record in hosted zone \(zone) at boot." }

@@ -2,7 +2,7 @@ import Bootstrap
 import Catalog
 import Cluster
 import Delivery
-import Findings
+import Diagnostics
 import Services
 import Text
 
@@ -14,13 +14,13 @@ extension ClusterReadme {
   /// The path of each node's user-data file.
   static func userDataPaths(_ cluster: Cluster, _ encodings: [Encoding]) -> [String] {
     zip(cluster.nodes, encodings).map { node, encoding in
-      "\(cluster.hasVolumeIdentity ? cluster.launches[0].folder : "broker-\(node.id)")/user-data.\(encoding.fileExtension)"
+      "\(cluster.hasVolumeIdentity ? cluster.nodeGroups[0].directoryName : "broker-\(node.id)")/user-data.\(encoding.fileExtension)"
     }
   }
 
   static func filesToPaste(_ cluster: Cluster, _ encodings: [Encoding]) -> String {
     let paths = userDataPaths(cluster, encodings)
-    if cluster.launches.count == 1 { return "`\(paths[0])`" }
+    if cluster.nodeGroups.count == 1 { return "`\(paths[0])`" }
     return Set(encodings).count == 1
       ? "each broker's `broker-ID/user-data.\(encodings[0].fileExtension)`"
       : "each broker's user-data (the file listed under Nodes)"
@@ -30,7 +30,7 @@ extension ClusterReadme {
     numbered([
       "Open CloudFormation › Create stack › Upload a template file, and choose `DIRECTORY/cloudformation.yaml`.",
       "Name the stack `\(cluster.stackName)`, choose the VPC and subnets, and acknowledge that it creates IAM resources.",
-      authorityStep(cluster), "Wait for `CREATE_COMPLETE`.", PasteRecipe.endOfDraft,
+      caStep(cluster), "Wait for `CREATE_COMPLETE`.", PasteRecipe.endOfDraft,
     ])
   }
 
@@ -38,7 +38,7 @@ extension ClusterReadme {
     steps.compactMap(\.self).enumerated().map { "\($0 + 1). \($1)" }.joined(separator: "\n")
   }
 
-  private static func authorityStep(_ cluster: Cluster) -> String? {
+  private static func caStep(_ cluster: Cluster) -> String? {
     cluster.security?.parameter.map { _ in
       "**Certificates.** Run `./cluster.sh authority` to create the certificate authority. The nodes wait for it."
     }
@@ -46,8 +46,8 @@ extension ClusterReadme {
 
   /// The settings of launch-template.json and of the recipe's Auto Scaling groups, as tables.
   static func ownTemplate(_ cluster: Cluster, _ encodings: [Encoding]) -> String {
-    let first = cluster.launches[0]
-    let isShared = cluster.launches.count == 1
+    let first = cluster.nodeGroups[0]
+    let isShared = cluster.nodeGroups.count == 1
     let types = Set(cluster.nodes.map(\.instanceType.value))
     let profile = (first.instanceProfile ?? cluster.sessionRole)?.markdownCode
     let dataVolume =
@@ -70,12 +70,12 @@ extension ClusterReadme {
         ("Data volume", cluster.claimsVolumes ? "none: the node attaches its own" : dataVolume),
         (
           "Security groups",
-          listed((cluster.makesSecurityGroup ? [cluster.stackName] : cluster.securityGroups).map(\.markdownCode))
+          formattedList((cluster.createsSecurityGroup ? [cluster.stackName] : cluster.securityGroups).map(\.markdownCode))
         ),
-        ("Instance profile", profile.map { cluster.makesRoles && !isShared ? "\($0) and so on" : $0 }),
-        ("Metadata", "IMDSv2 required, hop limit \(cluster.launches.map(\.metadataHopLimit).max() ?? 1)"),
+        ("Instance profile", profile.map { cluster.createsIAMRoles && !isShared ? "\($0) and so on" : $0 }),
+        ("Metadata", "IMDSv2 required, hop limit \(cluster.nodeGroups.map(\.metadataHopLimit).max() ?? 1)"),
         // A root volume with the broker id tag would look like a data volume to a node that claims one.
-        (cluster.claimsVolumes ? "Tags of instances" : "Tags of instances and volumes", listed(tags)),
+        (cluster.claimsVolumes ? "Tags of instances" : "Tags of instances and volumes", formattedList(tags)),
       ]
     )
     let zones = first.nodes.zones
@@ -83,7 +83,7 @@ extension ClusterReadme {
       isShared ? "In the Auto Scaling group" : "In each broker's Auto Scaling group",
       [
         ("Launch template version", "Latest"),
-        ("Subnets", isShared ? "one in each zone: \(listed(zones))" : "one in the broker's zone"),
+        ("Subnets", isShared ? "one in each zone: \(formattedList(zones))" : "one in the broker's zone"),
         ("Availability Zone distribution", zones.count > 1 ? "Balanced only" : nil),
         ("Suspended processes", "`\(AutoScalingGroup.suspendedProcess)`"),
         ("Launch lifecycle hook", cluster.hasLifecycleHook ? "`\(LifecycleHook.name)`" : nil),
@@ -136,8 +136,8 @@ extension ClusterReadme {
       let ids = cluster.nodes.filter { $0.architecture == architecture }.map { String($0.id) }
       if ids.isEmpty { return nil }
       return ids.count == cluster.nodes.count
-        ? architecture.rawValue : "\(architecture.rawValue) (\(ids.count == 1 ? "broker" : "brokers") \(listed(ids)))"
+        ? architecture.rawValue : "\(architecture.rawValue) (\(ids.count == 1 ? "broker" : "brokers") \(formattedList(ids)))"
     }
-    return listed(all, "or")
+    return formattedList(all, "or")
   }
 }

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Catalog
 import Cluster
 import Services
@@ -7,7 +7,7 @@ import Text
 /// The sections on secured clusters.
 extension ClusterReadme {
   /// How to create the certificate authority (CA), if the user supplies it as a file.
-  static func authority(of cluster: Cluster) -> String {
+  static func certificateAuthority(of cluster: Cluster) -> String {
     guard let file = cluster.security?.file else { return "" }
     // The CA file has four parts: the private key, the certificate, the secret for user passwords, and the ZooKeeper password.
     let ofZooKeeper = cluster.mode == .zookeeper ? "\n        echo ZOOKEEPER_PASSWORD=$(openssl rand -hex 16)" : ""
@@ -28,8 +28,8 @@ extension ClusterReadme {
   }
 
   /// Describes the CA that the nodes share, as the object of "creates".
-  static func sharedAuthority(of cluster: Cluster) -> String {
-    let key = cluster.authorityAlias == nil ? "" : ", encrypted with a dedicated KMS key"
+  static func sharedCA(of cluster: Cluster) -> String {
+    let key = cluster.caKeyAlias == nil ? "" : ", encrypted with a dedicated KMS key"
     return """
       the certificate authority (CA) that signs all nodes' certificates, in the Systems Manager parameter \
       `\(cluster.security?.parameter ?? "")`\(key). Anyone who can read that parameter can impersonate any user or node. That includes the \

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 
@@ -10,8 +10,8 @@ extension ClusterReadme {
   static let secrets = "secrets"
 
   static func connect(_ cluster: Cluster) -> String {
-    let listener = cluster.listenerOfClients
-    let isOpen = !listener.securityProtocol.value.hasKeys
+    let listener = cluster.externalClientListener
+    let isOpen = !listener.securityProtocol.value.usesTLS
     let condition = isOpen ? ", without TLS or a password" : ""
     let place = cluster.network.clients.isEmpty ? "the VPC" : "`network.clients`"
     let creation =
@@ -26,7 +26,7 @@ extension ClusterReadme {
         : """
         Applications \(listener.isLocal ? "on the instance itself" : "in \(place)") use these bootstrap servers\(condition):
 
-            \(cluster.bootstrapServers(listener, most: 3))
+            \(cluster.bootstrapServers(listener, limit: 3))
         """
     return """
       ## 2. Connect
@@ -56,14 +56,14 @@ extension ClusterReadme {
 
           ./cluster.sh tunnel
 
-      This forwards the cluster to `\(cluster.bootstrapServers(listener, most: 3))` until you press Ctrl-C, and prints client \
+      This forwards the cluster to `\(cluster.bootstrapServers(listener, limit: 3))` until you press Ctrl-C, and prints client \
       settings. It needs no VPN or open port, and carries less than 1 MB/s.
       """
   }
 
   /// `kafka-node tool` adds no address on nodes that an earlier release launched, and Kafka 2.3 has no default sizes (KIP-464).
   private static func creationOptions(_ cluster: Cluster) -> String {
-    "--partitions 6 --replication-factor \(cluster.replicationFactor) --bootstrap-server \(cluster.bootstrapOfTools)"
+    "--partitions 6 --replication-factor \(cluster.replicationFactor) --bootstrap-server \(cluster.toolBootstrapServer)"
   }
 
   private static func settings(for cluster: Cluster) -> String {
@@ -83,9 +83,9 @@ extension ClusterReadme {
         let url = cluster.url(of: placed, on: cluster.nodes[placed.firstIndex].host)
       else { return nil }
       return """
-        \(request.remark.map { "\n    # \($0)" } ?? "")
+        \(request.prerequisite.map { "\n    # \($0)" } ?? "")
             curl -H 'Content-Type: \(request.type)' \\
-              -d \(request.body.shellWord) \(url)/\(request.path)
+              -d \(request.body.shellQuoted) \(url)/\(request.path)
         """
     }
     return requests.isEmpty ? "" : "From a machine in the VPC:\n\(requests.joined())"

@@ -2,7 +2,7 @@ package import Bootstrap
 import Catalog
 package import Cluster
 package import Compose
-import Findings
+import Diagnostics
 import Services
 import Text
 
@@ -58,15 +58,15 @@ package enum ClusterReadme {
       \(reference.joined(separator: "\n\n"))
       """
     var whole = "\(title)\n\n\(launch(recipe, encodings))\n\n\(withPaths(rest, in: directory))\n\n"
-    while whole.includes("\n\n\n") { whole = whole.putting("\n\n", for: "\n\n\n") }
+    while whole.bytewise.contains("\n\n\n") { whole = whole.bytewise.replacing("\n\n\n", with: "\n\n") }
     return String(Substring(whole.utf8.dropLast()))
   }
 
   /// Replaces `./cluster.sh` and `DIRECTORY` with paths in the output directory.
   static func withPaths(_ text: String, in directory: String) -> String {
-    text.putting("\(directory)/cluster.sh".command, for: "./cluster.sh").putting(
-      directory.shellWordIfNeeded,
-      for: "DIRECTORY"
+    text.bytewise.replacing("./cluster.sh", with: "\(directory)/cluster.sh".asShellCommand).bytewise.replacing(
+      "DIRECTORY",
+      with: directory.shellQuotedIfNeeded
     )
   }
 
@@ -96,7 +96,7 @@ package enum ClusterReadme {
 
           ./cluster.sh ui
 
-      This prints the address\(first.login == nil ? "" : " and the login"), and forwards it until you press Ctrl-C.\(others.isEmpty ? "" : " Use \(listed(others)).")
+      This prints the address\(first.login == nil ? "" : " and the login"), and forwards it until you press Ctrl-C.\(others.isEmpty ? "" : " Use \(formattedList(others)).")
 
       """
   }
@@ -127,8 +127,8 @@ package enum ClusterReadme {
 
   private static func ports(of cluster: Cluster, _ others: [OtherPort]) -> String {
     let rows =
-      cluster.openings.map { opening in
-        "| \(opening.port) | \(opening.what) | \(cluster.isOfBrokers(opening) ? "nodes (optional for clients)" : opening.who) |"
+      cluster.ingressPorts.map { ingressPort in
+        "| \(ingressPort.port) | \(ingressPort.purpose) | \(cluster.isInterBroker(ingressPort) ? "nodes (optional for clients)" : ingressPort.audienceDescription) |"
       }
       + [cluster.tunnelListener].compactMap(\.self).map {
         "| \($0.port.value) | Kafka, listener \($0.name.value) | localhost only, for `cluster.sh tunnel` |"
@@ -137,12 +137,12 @@ package enum ClusterReadme {
       + others.map { port in
         let number = port.port ?? "any, for container port \(port.target)"
         let who = port.isLocal ? "localhost only" : "anyone who can reach \(port.address), if you open the port"
-        return "| \(number) | \(port.what) | \(who) |"
+        return "| \(number) | \(port.purpose) | \(who) |"
       }
     let allowed =
       cluster.network.clients.isEmpty ? "the nodes and clients in the VPC" : "the nodes and `network.clients`"
     let access =
-      cluster.makesSecurityGroup
+      cluster.createsSecurityGroup
       ? "The cluster's security group allows \(allowed). To allow others, add their CIDR blocks under `network` in the profile"
       : "Your security groups must allow these connections"
     return """
@@ -160,13 +160,13 @@ package enum ClusterReadme {
   /// registry is Docker Hub.
   static func outboundHosts(of cluster: Cluster) -> String {
     let registries = cluster.services.map { placed in
-      let first = placed.image.value.split(at: "/").first ?? ""
-      let isHost = placed.image.value.includes("/") && (first.includes(".") || first.includes(":"))
+      let first = placed.image.value.bytewise.split(separator: "/").first ?? ""
+      let isHost = placed.image.value.bytewise.contains("/") && (first.bytewise.contains(".") || first.bytewise.contains(":"))
       return isHost ? String(first) : "Docker Hub"
     }
-    let repository = (cluster.checkout.repository.rest(after: "https://") ?? "").before("/")
-    let aws = cluster.needsPermissions || cluster.isMadeByHand ? ["the AWS APIs"] : []
-    return listed(["package mirrors", String(repository)] + Set(registries).sorted() + aws)
+    let repository = (cluster.checkout.repository.removingPrefix("https://") ?? "").prefix(before: "/")
+    let aws = cluster.needsPermissions || cluster.usesAWSCLI ? ["the AWS APIs"] : []
+    return formattedList(["package mirrors", String(repository)] + Set(registries).sorted() + aws)
   }
 
   private static func disks(of cluster: Cluster) -> String {

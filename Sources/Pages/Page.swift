@@ -8,9 +8,9 @@ import YAML
 /// Each command and each user-data file has a copy button.
 ///
 /// The page is one self-contained file. Its Content-Security-Policy blocks all network requests.
-package struct Page {
+package struct HTMLPage {
   /// The user-data of one launch template.
-  package struct Pasted: Sendable {
+  package struct UserDataFile: Sendable {
     /// The file's path, relative to the cluster's directory.
     package let path: String
     /// The text to copy; nil if the user-data is binary or the cluster has too many launch templates.
@@ -28,7 +28,7 @@ package struct Page {
   }
 
   private let cluster: Cluster
-  private let pasted: [Pasted]
+  private let userDataFiles: [UserDataFile]
   private let limit: Int
   private let readme: String
   private let picture: Element
@@ -36,9 +36,9 @@ package struct Page {
   /// Builds the page.
   ///
   /// `limit` is EC2's size limit for user-data, in bytes.
-  package init(of cluster: Cluster, picture: TopologyPicture, pasted: [Pasted], limit: Int, readme: String) {
+  package init(of cluster: Cluster, picture: TopologyDiagram, pasted: [UserDataFile], limit: Int, readme: String) {
     self.cluster = cluster
-    self.pasted = cluster.isMadeByHand ? pasted : []
+    self.userDataFiles = cluster.usesAWSCLI ? pasted : []
     self.limit = limit
     self.readme = readme
     self.picture = Element(.div, [("class", "picture"), ("tabindex", "0")], [picture.element])
@@ -86,7 +86,7 @@ package struct Page {
 
   /// A copy button for each user-data file.
   private var files: Element {
-    let items = pasted.enumerated().map { index, file in
+    let items = userDataFiles.enumerated().map { index, file in
       let name = Element(.code, [], file.path)
       let size =
         "\(file.size) of \(limit) bytes"
@@ -103,8 +103,8 @@ package struct Page {
   /// The user-data as JSON, with `<` escaped so that no text can close the script element.
   private var texts: String {
     var bytes: [UInt8] = []
-    Node(.sequence(pasted.map { file in file.text.map(Node.string) ?? .null })).appendJSON(to: &bytes)
-    return String(decoding: bytes, as: UTF8.self).putting("\\u003c", for: "<")
+    YAMLNode(.sequence(userDataFiles.map { file in file.text.map(YAMLNode.string) ?? .null })).appendJSON(to: &bytes)
+    return String(decoding: bytes, as: UTF8.self).bytewise.replacing("<", with: "\\u003c")
   }
 
   private static let script = """

@@ -1,7 +1,7 @@
 import Catalog
 import Cluster
 import Delivery
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -18,12 +18,12 @@ extension PasteRecipe {
       : "This operating system has no Systems Manager agent, so `cluster.sh` reaches the nodes over SSH, "
         + (cluster.keyName.map { "with the key pair \($0.markdownCode) in your SSH agent." }
           ?? "with a key in your SSH agent. Set `instance.key_name` in the profile first, and render again.")
-    let sessions = Self.line(AccessPolicy.sessionsDocument).shellWord
+    let sessions = Self.line(AccessPolicy.sessionsDocument).shellQuoted
     func policy(in file: String) -> String {
       "\"$(sed \"s/:\(AccessPolicy.account):/:${ACCOUNT}:/\" \(path("iam"))/\(file))\""
     }
-    func file(of launch: Launch) -> String {
-      String(AccessPolicy.path(of: launch, in: cluster).rest(after: "iam/") ?? "")
+    func file(of launch: NodeGroup) -> String {
+      String(AccessPolicy.path(of: launch, in: cluster).removingPrefix("iam/") ?? "")
     }
     var commands =
       cluster.needsPermissions ? ["ACCOUNT=$(aws sts get-caller-identity --query Account --output text)"] : []
@@ -33,13 +33,13 @@ extension PasteRecipe {
       }
       commands.append(
         """
-        ROLE=$(aws iam get-instance-profile --instance-profile-name \(profile.shellWordIfNeeded) \\
+        ROLE=$(aws iam get-instance-profile --instance-profile-name \(profile.shellQuotedIfNeeded) \\
           --query 'InstanceProfile.Roles[0].RoleName' --output text)
         """
       )
       let policies =
         cluster.needsPermissions
-        ? cluster.launches.map { ("kafka-\($0.name)", policy(in: file(of: $0))) } : [(cluster.stackName, sessions)]
+        ? cluster.nodeGroups.map { ("kafka-\($0.name)", policy(in: file(of: $0))) } : [(cluster.stackName, sessions)]
       commands += policies.map {
         "aws iam put-role-policy --role-name $ROLE --policy-name \($0) \\\n  --policy-document \($1)"
       }
@@ -47,15 +47,15 @@ extension PasteRecipe {
       return Step(title: "IAM", text: text, commands: commands)
     }
     if let sessionRole = cluster.sessionRole {
-      let trust = Self.line(AccessPolicy.trust(of: cluster)).shellWord
+      let trust = Self.line(AccessPolicy.trustPolicy(of: cluster)).shellQuoted
       return Step(
         title: "IAM",
         text: "\(access) The role allows nothing else.",
         commands: [creating(role: sessionRole, trust: trust, policy: sessions), Self.waitForIAM]
       )
     }
-    guard cluster.makesRoles else { return Step(title: "IAM", text: "The nodes need no role. \(access)") }
-    commands += repeating("create_role", for: cluster.launches.map { [$0.instanceProfile ?? "", file(of: $0)] }) {
+    guard cluster.createsIAMRoles else { return Step(title: "IAM", text: "The nodes need no role. \(access)") }
+    commands += repeating("create_role", for: cluster.nodeGroups.map { [$0.instanceProfile ?? "", file(of: $0)] }) {
       row in
       creating(role: row[0], trust: "file://\(path("iam/trust.json"))", policy: policy(in: row[1]))
     }
@@ -81,7 +81,7 @@ extension PasteRecipe {
   }
 
   /// The node as JSON on one line.
-  private static func line(_ node: Node) -> String {
+  private static func line(_ node: YAMLNode) -> String {
     var bytes: [UInt8] = []
     node.inFlow.appendJSON(to: &bytes, keepsFlow: true)
     return String(decoding: bytes.dropLast(), as: UTF8.self)
@@ -115,19 +115,19 @@ extension PasteRecipe {
       title: "Data volumes",
       text:
         "At boot, a node finds its volume by these tags. Skip this step if the volumes exist, such as after `cluster.sh delete`: a broker with two data volumes doesn't boot.",
-      commands: ["TAGS=\(tags.shellWord)"] + commands
+      commands: ["TAGS=\(tags.shellQuoted)"] + commands
     )
   }
 
   var templates: Step {
     // A template with a network interface takes its security groups there, which `instances` does at launch.
-    let addsGroup = cluster.makesSecurityGroup && cluster.nodes.allSatisfy { $0.address == nil }
+    let addsGroup = cluster.createsSecurityGroup && cluster.nodes.allSatisfy { $0.address == nil }
     let members = [
       addsGroup ? #"\"SecurityGroupIds\": [\"$GROUP\"],"# : nil,
       cluster.sessionRole.map { #"\"IamInstanceProfile\": {\"Name\": \"\#($0)\"},"# },
     ].compactMap(\.self).joined(separator: " ")
-    let commands = repeating("create_template", for: cluster.launches.map { [$0.folder] }) { row in
-      let file = "\(directory.shellWordIfNeeded)/\(row[0])/launch-template.json"
+    let commands = repeating("create_template", for: cluster.nodeGroups.map { [$0.directoryName] }) { row in
+      let file = "\(directory.shellQuotedIfNeeded)/\(row[0])/launch-template.json"
       return """
         aws ec2 create-launch-template --launch-template-name \(cluster.name)-\(row[0]) --query LaunchTemplate.LaunchTemplateId \\
           --launch-template-data \(members.isEmpty ? "file://\(file)" : "\"$(sed \"1s/{/{\(members)/\" \(file))\"")
@@ -136,17 +136,17 @@ extension PasteRecipe {
     let volumes = cluster.claimsVolumes ? "root volume" : "root and data volumes"
     let added = [addsGroup ? "the security group" : nil, cluster.sessionRole.map { _ in "the role" }].compactMap(\.self)
     return Step(
-      title: cluster.launches.count == 1 ? "Launch template" : "Launch templates",
+      title: cluster.nodeGroups.count == 1 ? "Launch template" : "Launch templates",
       text: "`launch-template.json` has the user-data, AMI, instance type, \(volumes), and tags."
-        + (added.isEmpty ? "" : " `sed` adds \(listed(added))."),
+        + (added.isEmpty ? "" : " `sed` adds \(formattedList(added))."),
       commands: commands
     )
   }
 
   var instances: Step {
     let hasAddresses = cluster.nodes.contains { $0.address != nil }
-    let groups = cluster.makesSecurityGroup ? ["$GROUP"] : cluster.securityGroups
-    let commands = cluster.launches.map { launch in
+    let groups = cluster.createsSecurityGroup ? ["$GROUP"] : cluster.securityGroups
+    let commands = cluster.nodeGroups.map { launch in
       let subnet = subnet(of: launch.nodes[0])
       let network =
         launch.nodes[0].address.map {
@@ -168,10 +168,10 @@ extension PasteRecipe {
   }
 
   var groups: Step {
-    let first = cluster.launches[0]
+    let first = cluster.nodeGroups[0]
     let spansZones = first.nodes.zones.count > 1
     let hasFiles = cluster.delivers(.autoscaling)
-    let rows = cluster.launches.map { [$0.name] + (hasFiles ? [] : [subnets(of: $0.nodes).joined(separator: ",")]) }
+    let rows = cluster.nodeGroups.map { [$0.name] + (hasFiles ? [] : [subnets(of: $0.nodes).joined(separator: ",")]) }
     let commands = repeating("create_group", for: rows) { row in
       let options: [String?] =
         hasFiles
@@ -181,7 +181,7 @@ extension PasteRecipe {
           "--launch-template \"LaunchTemplateName=\(row[0]),Version=\\$Latest\" --vpc-zone-identifier \(row[1])",
           spansZones ? "--availability-zone-distribution CapacityDistributionStrategy=balanced-only" : nil,
           LifecycleHook(of: cluster).map {
-            "--lifecycle-hook-specification-list \(Self.line([$0.specification]).shellWord)"
+            "--lifecycle-hook-specification-list \(Self.line([$0.specification]).shellQuoted)"
           },
         ]
       return """
@@ -194,7 +194,7 @@ extension PasteRecipe {
       ? "A replacement instance starts in the zone that lost one, and attaches the data volume there."
       : "**A replacement instance starts with an empty data volume.**"
     return Step(
-      title: cluster.launches.count == 1 ? "Auto Scaling group" : "Auto Scaling groups",
+      title: cluster.nodeGroups.count == 1 ? "Auto Scaling group" : "Auto Scaling groups",
       text:
         "\(replacement) Don't add scaling policies, and don't use an instance refresh: it doesn't wait until replicas are in sync.",
       commands: commands
@@ -213,15 +213,15 @@ extension PasteRecipe {
     // The names are those of backup.sh, which removes the key policy with the cluster.
     let role = "--role-name AWSDataLifecycleManagerDefaultRole"
     let key = Backup.keyPolicyLine(of: cluster).map {
-      "aws iam put-role-policy \(role) --policy-name \(cluster.stackName)-$AWS_REGION \\\n  --policy-document \($0.shellWord)"
+      "aws iam put-role-policy \(role) --policy-name \(cluster.stackName)-$AWS_REGION \\\n  --policy-document \($0.shellQuoted)"
     }
     let policy = """
       aws dlm create-default-role --resource-type snapshot
       \(key ?? "")
       \(Self.waitForIAM)
-      aws dlm create-lifecycle-policy --description \(backup.description.shellWord) --state ENABLED \\
+      aws dlm create-lifecycle-policy --description \(backup.description.shellQuoted) --state ENABLED \\
         --execution-role-arn "$(aws iam get-role \(role) --query Role.Arn --output text)" \\
-        --policy-details \(backup.line.shellWord)
+        --policy-details \(backup.compactJSON.shellQuoted)
       """
     return Step(
       title: "Backups",
@@ -235,6 +235,6 @@ extension PasteRecipe {
 extension String {
   /// The string as a value in the AWS CLI's shorthand syntax (awscli/shorthand.py of github.com/aws/aws-cli).
   fileprivate var shorthandValue: String {
-    shellWordIfNeeded == self ? self : "\"\(putting(#"\\"#, for: #"\"#).putting(#"\""#, for: "\""))\""
+    shellQuotedIfNeeded == self ? self : "\"\(bytewise.replacing(#"\"#, with: #"\\"#).bytewise.replacing("\"", with: #"\""#))\""
   }
 }

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 
@@ -11,8 +11,8 @@ extension PasteRecipe {
 
   /// A name such as SUBNET_A for us-east-1a.
   private func subnetVariable(of node: ClusterNode) -> String {
-    let suffix = node.zone?.value.rest(after: cluster.region ?? "") ?? ""
-    return (["SUBNET"] + suffix.split(at: "-").map { $0.uppercased() }).joined(separator: "_")
+    let suffix = node.zone?.value.removingPrefix(cluster.region ?? "") ?? ""
+    return (["SUBNET"] + suffix.bytewise.split(separator: "-").map { $0.uppercased() }).joined(separator: "_")
   }
 
   /// The distinct subnets of the nodes.
@@ -29,7 +29,7 @@ extension PasteRecipe {
     var text = "The cluster runs in \(place)\(cluster.account.map { " of account \($0)" } ?? "")."
     var commands = ["export AWS_REGION=\(region)", "export AWS_DEFAULT_REGION=$AWS_REGION AWS_PAGER=", "VPC=\(vpc)"]
     if !unplaced.isEmpty {
-      let isPublic = cluster.instanceMetadataPaths.contains { $0.begins(with: "public-") }
+      let isPublic = cluster.instanceMetadataPaths.contains { $0.bytewise.hasPrefix("public-") }
       let preferred = "Subnets[?DefaultForAz] || Subnets[?\(isPublic ? "" : "!")MapPublicIpOnLaunch] || Subnets"
       text +=
         " These commands choose default subnets, or else \(isPublic ? "public" : "private") ones. To choose your own, set "
@@ -77,21 +77,21 @@ extension PasteRecipe {
       }
     }
     if needsSSH { rules.append(Ingress(from: .range("$(curl -sS https://checkip.amazonaws.com)/32"), ports: [22])) }
-    let allowed = listed(sources + (needsSSH ? ["SSH from this machine"] : []))
-    let opening = rules.flatMap { $0.commands() }
+    let allowed = formattedList(sources + (needsSSH ? ["SSH from this machine"] : []))
+    let ingressPort = rules.flatMap { $0.commands() }
     if let group = cluster.securityGroups.first {
       return Step(
         title: "Security group",
         text:
           "This adds rules for \(allowed) to `\(group)`. Skip the loops if your security groups already allow these ports.",
-        commands: ["GROUP=\(group)"] + opening
+        commands: ["GROUP=\(group)"] + ingressPort
       )
     }
     let creation = """
       GROUP=$(aws ec2 create-security-group --group-name \(cluster.stackName) --description 'Kafka cluster \(cluster.name)' \\
         --vpc-id $VPC --query GroupId --output text)
       """
-    return Step(title: "Security group", text: "It allows \(allowed).", commands: [creation] + opening)
+    return Step(title: "Security group", text: "It allows \(allowed).", commands: [creation] + ingressPort)
   }
 
   // MARK: DNS

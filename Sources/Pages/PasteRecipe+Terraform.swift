@@ -1,7 +1,7 @@
 import Catalog
 import Cluster
 import Delivery
-import Findings
+import Diagnostics
 import Services
 import Text
 
@@ -10,10 +10,10 @@ extension PasteRecipe {
   ///
   /// Empty unless the brokers share one group, and the role is ours to describe.
   var terraform: String {
-    guard cluster.needsOwnGroup, cluster.makesRoles else { return "" }
-    func literal(_ text: String) -> String { text.terraformText.jsonText }
+    guard cluster.needsUserManagedGroup, cluster.createsIAMRoles else { return "" }
+    func literal(_ text: String) -> String { text.terraformEscaped.jsonQuoted }
     func file(_ path: String) -> String { "file(\(literal("\(directory)/\(path)")))" }
-    let launch = cluster.launches[0]
+    let launch = cluster.nodeGroups[0]
     let role = literal(launch.instanceProfile ?? "")
     let volume = cluster.data.volume
     let settings = [
@@ -29,8 +29,8 @@ extension PasteRecipe {
 
       ```hcl
       variable "subnets" { type = list(string) }
-      \(cluster.makesSecurityGroup ? "variable \"security_group\" { type = string }\n" : "")\
-      locals { kafka = jsondecode(\(file("\(launch.folder)/launch-template.json"))) }
+      \(cluster.createsSecurityGroup ? "variable \"security_group\" { type = string }\n" : "")\
+      locals { kafka = jsondecode(\(file("\(launch.directoryName)/launch-template.json"))) }
       data "aws_caller_identity" "current" {}
       resource "aws_iam_role" "kafka" {
         name = \(role)
@@ -58,7 +58,7 @@ extension PasteRecipe {
         image_id = local.kafka.ImageId
         instance_type = local.kafka.InstanceType
         key_name = try(local.kafka.KeyName, null)
-        vpc_security_group_ids = \(cluster.makesSecurityGroup ? "[var.security_group]" : "local.kafka.SecurityGroupIds")
+        vpc_security_group_ids = \(cluster.createsSecurityGroup ? "[var.security_group]" : "local.kafka.SecurityGroupIds")
         iam_instance_profile { name = aws_iam_instance_profile.kafka.name }
         metadata_options {
           http_tokens = "required"
@@ -92,7 +92,7 @@ extension PasteRecipe {
       ```
 
           terraform init
-          terraform apply\(cluster.makesSecurityGroup ? " -var security_group=$GROUP" : "") \
+          terraform apply\(cluster.createsSecurityGroup ? " -var security_group=$GROUP" : "") \
       -var "subnets=[\(subnets(of: cluster.nodes).map { "\\\"\($0)\\\"" }.joined(separator: ", "))]"
       """
   }

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 
@@ -27,24 +27,24 @@ struct PasteRecipe {
   /// The numbered steps in Markdown.
   var text: String {
     steps.enumerated().map { index, step in
-      let code = step.commands.flatMap { $0.split(at: "\n") }.map { "\n    \($0)" }.joined()
+      let code = step.commands.flatMap { $0.bytewise.split(separator: "\n") }.map { "\n    \($0)" }.joined()
       return "**Step \(index + 1): \(step.title).** \(step.text)\(code.isEmpty ? "" : "\n")\(code)"
     }.joined(separator: "\n\n")
   }
 
   private var steps: [Step] {
     let steps: [Step?] = [
-      network, securityGroup, role, hostedZone, authority, bundle, volumes, templates,
+      network, securityGroup, role, hostedZone, certificateAuthority, bundle, volumes, templates,
       cluster.isPastedIntoGroups ? groups : instances,
-      records, authorityFile, backups, check, Step(title: "Profile", text: Self.endOfDraft),
+      records, caFile, backups, check, Step(title: "Profile", text: Self.endOfDraft),
     ]
     return steps.compactMap(\.self)
   }
 
-  private var script: String { "\(directory)/cluster.sh".command }
+  private var script: String { "\(directory)/cluster.sh".asShellCommand }
 
   /// The path of a generated file, as a shell word.
-  func path(_ file: String) -> String { "\(directory)/\(file)".shellWordIfNeeded }
+  func path(_ file: String) -> String { "\(directory)/\(file)".shellQuotedIfNeeded }
 
   /// The AWS CLI's filters for the cluster's resources.
   var filters: String { Tag.identity(of: cluster).map(\.filter).joined(separator: " ") }
@@ -54,20 +54,20 @@ struct PasteRecipe {
   /// An argument must need no quotes. `body` may use it inside double quotes.
   func repeating(_ function: String, for rows: [[String]], _ body: ([String]) -> String) -> [String] {
     if rows.count == 1 { return [body(rows[0])] }
-    let lines = body(rows[0].indices.map { "$\($0 + 1)" }).split(at: "\n").map { "  \($0)" }
+    let lines = body(rows[0].indices.map { "$\($0 + 1)" }).bytewise.split(separator: "\n").map { "  \($0)" }
     return ["\(function)() {"] + lines + ["}"] + rows.map { ([function] + $0).joined(separator: " ") }
   }
 
-  private var authority: Step? {
+  private var certificateAuthority: Step? {
     if cluster.security?.parameter == nil { return nil }
     return Step(
       title: "Certificates",
-      text: "The nodes wait for this command. It creates \(ClusterReadme.sharedAuthority(of: cluster))",
+      text: "The nodes wait for this command. It creates \(ClusterReadme.sharedCA(of: cluster))",
       commands: ["\(script) authority"]
     )
   }
 
-  private var authorityFile: Step? {
+  private var caFile: Step? {
     cluster.security?.file.map { file in
       Step(
         title: "Certificates",

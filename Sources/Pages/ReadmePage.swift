@@ -20,10 +20,10 @@ struct ReadmePage {
   init(_ markdown: String, picture: Element? = nil, files: Element? = nil) {
     self.picture = picture
     self.files = files
-    lines = markdown.split(at: "\n", omittingEmptySubsequences: false)[...]
+    lines = markdown.bytewise.split(separator: "\n", omittingEmptySubsequences: false)[...]
     while let line = lines.popFirst() {
       if line.isEmpty { continue }
-      if let title = line.rest(after: "# ") ?? line.rest(after: "## ") {
+      if let title = line.removingPrefix("# ") ?? line.removingPrefix("## ") {
         sections.append(Section(title: String(title), content: []))
       } else if let block = block(from: line), !sections.isEmpty {
         sections[sections.count - 1].content.append(block)
@@ -32,20 +32,20 @@ struct ReadmePage {
   }
 
   private mutating func block(from line: Substring) -> Element? {
-    if let title = line.rest(after: "### ") { return Element(.h3, [], Line.parts(of: title)) }
-    if line.begins(with: "    ") { return code(from: line) }
-    if line.begins(with: "![") { return picture }
-    if let title = line.rest(after: "<details><summary>") { return details(String(title.before("</summary>"))) }
-    if line.begins(with: "```") { return fence() }
-    if line.begins(with: "| ") { return table(from: line) }
-    if line.begins(with: "1. ") { return steps(from: line) }
+    if let title = line.removingPrefix("### ") { return Element(.h3, [], Line.parts(of: title)) }
+    if line.bytewise.hasPrefix("    ") { return code(from: line) }
+    if line.bytewise.hasPrefix("![") { return picture }
+    if let title = line.removingPrefix("<details><summary>") { return details(String(title.prefix(before: "</summary>"))) }
+    if line.bytewise.hasPrefix("```") { return fence() }
+    if line.bytewise.hasPrefix("| ") { return table(from: line) }
+    if line.bytewise.hasPrefix("1. ") { return steps(from: line) }
     return Element(.p, [], Line.parts(of: line))
   }
 
   /// Consumes consecutive lines that start with `beginning`, and returns them with that prefix removed.
   private mutating func rows(from line: Substring, _ beginning: String) -> [Substring] {
-    var rows = [line.rest(after: beginning) ?? line]
-    while let row = lines.first?.rest(after: beginning) {
+    var rows = [line.removingPrefix(beginning) ?? line]
+    while let row = lines.first?.removingPrefix(beginning) {
       rows.append(row)
       lines.removeFirst()
     }
@@ -59,7 +59,7 @@ struct ReadmePage {
   /// A fenced code block.
   private mutating func fence() -> Element {
     var rows: [Substring] = []
-    while let row = lines.popFirst(), !row.begins(with: "```") { rows.append(row) }
+    while let row = lines.popFirst(), !row.bytewise.hasPrefix("```") { rows.append(row) }
     return Self.code(rows)
   }
 
@@ -76,8 +76,8 @@ struct ReadmePage {
   }
 
   private mutating func table(from line: Substring) -> Element {
-    let rows = rows(from: line, "| ").filter { !$0.begins(with: "---") }.map { row in
-      row.split(at: " | ").map { cell in cell.ends(with: " |") ? Substring(cell.utf8.dropLast(2)) : cell }
+    let rows = rows(from: line, "| ").filter { !$0.bytewise.hasPrefix("---") }.map { row in
+      row.bytewise.split(separator: " | ").map { cell in cell.bytewise.hasSuffix(" |") ? Substring(cell.utf8.dropLast(2)) : cell }
     }
     return Element(
       .table,
@@ -90,21 +90,21 @@ struct ReadmePage {
 
   private mutating func steps(from line: Substring) -> Element {
     var items = [line]
-    while let item = lines.first, item.begins(with: "\(items.count + 1). ") { items.append(lines.removeFirst()) }
+    while let item = lines.first, item.bytewise.hasPrefix("\(items.count + 1). ") { items.append(lines.removeFirst()) }
     return Element(
       .ol,
       [],
-      items.enumerated().map { Element(.li, [], Line.parts(of: $1.rest(after: "\($0 + 1). ") ?? $1)) }
+      items.enumerated().map { Element(.li, [], Line.parts(of: $1.removingPrefix("\($0 + 1). ") ?? $1)) }
     )
   }
 
   /// A `<details>` element.
   private mutating func details(_ title: String) -> Element {
     var blocks = [Element(.summary, [], title)]
-    while let line = lines.popFirst(), !line.begins(with: "</details>") {
+    while let line = lines.popFirst(), !line.bytewise.hasPrefix("</details>") {
       if !line.isEmpty, let block = block(from: line) { blocks.append(block) }
     }
-    if title.isSame(as: ClusterReadme.pasteTitle), let files { blocks.append(files) }
+    if title.bytewise.elementsEqual(ClusterReadme.pasteTitle), let files { blocks.append(files) }
     return Element(.details, [], blocks)
   }
 }
@@ -114,7 +114,7 @@ private struct Line {
   private let bytes: [UInt8]
   private var parts: [Element.Content] = []
   /// The offset of the first byte that is not yet in `parts`.
-  private var taken = 0
+  private var consumedCount = 0
 
   private init(_ text: Substring) {
     bytes = Array(text.utf8)
@@ -143,11 +143,11 @@ private struct Line {
         place += 1
         guard let start = label else { continue }
         takeText(to: place - 1)
-        let end = self.place(of: UInt8(ascii: ")"), times: 1, from: place)
+        let end = self.offset(of: UInt8(ascii: ")"), count: 1, from: place)
         let link = Element(.a, [("href", text(place + 1..<end))], Array(parts[(start + 1)...]))
         parts.replaceSubrange(start..., with: [.element(link)])
         place = min(end + 1, bytes.count)
-        taken = place
+        consumedCount = place
         label = nil
       default: place += 1
       }
@@ -160,21 +160,21 @@ private struct Line {
   /// If the closing delimiter is missing, the span runs to the end of the line.
   private mutating func take(_ name: Element.Name, at start: Int) -> Int {
     takeText(to: start)
-    let mark = bytes[start]
-    let length = bytes[start...].prefix { $0 == mark }.count
-    let end = place(of: mark, times: length, from: start + length)
+    let location = bytes[start]
+    let length = bytes[start...].prefix { $0 == location }.count
+    let end = offset(of: location, count: length, from: start + length)
     let inside = start + length..<end
     // A code span with several backticks is padded with one space on each side.
     let isPadded = name == .code && length > 1
     parts.append(.element(Element(name, [], text(isPadded ? inside.dropFirst().dropLast() : inside))))
-    taken = min(end + length, bytes.count)
-    return taken
+    consumedCount = min(end + length, bytes.count)
+    return consumedCount
   }
 
   private func has(_ byte: UInt8, at place: Int) -> Bool { place < bytes.count && bytes[place] == byte }
 
   /// The offset of the next run of `count` occurrences of `byte`, or the end of the line.
-  private func place(of byte: UInt8, times count: Int, from start: Int) -> Int {
+  private func offset(of byte: UInt8, count: Int, from start: Int) -> Int {
     var row = 0
     for place in start..<bytes.count {
       row = bytes[place] == byte ? row + 1 : 0
@@ -186,7 +186,7 @@ private struct Line {
   private func text(_ range: Range<Int>) -> String { String(decoding: bytes[range], as: UTF8.self) }
 
   private mutating func takeText(to place: Int) {
-    if taken < place { parts.append(.text(text(taken..<place))) }
-    taken = place
+    if consumedCount < place { parts.append(.text(text(consumedCount..<place))) }
+    consumedCount = place
   }
 }

@@ -1,10 +1,10 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 
-/// The content of a cluster's diagram, which `TopologyPicture` draws.
+/// The content of a cluster's diagram, which `TopologyDiagram` draws.
 struct Topology {
   /// A box in the diagram, which represents one node or several similar nodes in the same zone.
   ///
@@ -25,7 +25,7 @@ struct Topology {
 
   /// A group of users, such as clients or administrators, and the ports that they connect to.
   struct Audience {
-    let who: String
+    let name: String
     let ports: [(what: String, port: Int)]
   }
 
@@ -104,28 +104,28 @@ struct Topology {
   }
 
   private static func audiences(of cluster: Cluster) -> [Audience] {
-    let openings = cluster.openings
+    let ingressPorts = cluster.ingressPorts
     let network = cluster.network
-    func audience(_ who: String, _ otherwise: String, _ ranges: [String], _ openings: [Opening]) -> Audience? {
-      if openings.isEmpty { return nil }
+    func audience(_ who: String, _ otherwise: String, _ ranges: [String], _ ingressPorts: [IngressPort]) -> Audience? {
+      if ingressPorts.isEmpty { return nil }
       let from =
         !ranges.isEmpty
         ? " from \(ranges.joined(separator: ", "))"
-        : cluster.makesSecurityGroup ? otherwise : " allowed by your security groups"
-      return Audience(who: who + from, ports: openings.map { ($0.what, $0.port) })
+        : cluster.createsSecurityGroup ? otherwise : " allowed by your security groups"
+      return Audience(name: who + from, ports: ingressPorts.map { ($0.purpose, $0.port) })
     }
     return [
       audience(
         "Clients",
         " in the VPC",
         network.clients,
-        openings.filter { $0.forClients && !cluster.isOfBrokers($0) }
+        ingressPorts.filter { $0.isForClients && !cluster.isInterBroker($0) }
       ),
       audience(
         "Administrators",
         ", through cluster.sh ui",
         network.administrators,
-        openings.filter(\.forAdministrators)
+        ingressPorts.filter(\.isForAdministrators)
       ),
     ].compactMap(\.self)
   }
@@ -139,12 +139,12 @@ struct Topology {
     let ids = cluster.quorum.map { "\($0.id)" }
     let spare = (cluster.quorum.count - 1) / 2
     return
-      "\(cluster.quorum.count) \(keepers) run with brokers \(listed(ids)); \(spare == 1 ? "one" : "\(spare)") may be down"
+      "\(cluster.quorum.count) \(keepers) run with brokers \(formattedList(ids)); \(spare == 1 ? "one" : "\(spare)") may be down"
   }
 
   private static func parts(of cluster: Cluster) -> [String] {
     var parts: [String] = []
-    let count = cluster.launches.count
+    let count = cluster.nodeGroups.count
     if cluster.hasGroups {
       parts.append(
         count == 1
@@ -156,7 +156,7 @@ struct Topology {
     parts.append(
       "\(cluster.nodes.count == 1 ? "one data volume" : "\(cluster.nodes.count) data volumes")\(cluster.claimsVolumes ? ", claimed by their tags at boot" : ", created with the instances and kept")"
     )
-    if cluster.makesRoles { parts.append(count == 1 ? "an instance role" : "one instance role per broker") }
+    if cluster.createsIAMRoles { parts.append(count == 1 ? "an instance role" : "one instance role per broker") }
     if let zone = cluster.hostedZone { parts.append("Route 53 records in \(zone), written at boot") }
     if cluster.hasLifecycleHook { parts.append("a lifecycle hook that waits for replicas") }
     return parts

@@ -1,10 +1,10 @@
 import Services
-import Findings
+import Diagnostics
 package import Cluster
 package import Text
 
 /// A cluster's diagram as SVG, with light and dark styles and selectable text.
-package struct TopologyPicture: Sendable {
+package struct TopologyDiagram: Sendable {
   package let element: Element
 
   package init(of cluster: Cluster) { element = Drawing(topology: Topology(of: cluster)).element }
@@ -29,12 +29,12 @@ private struct Drawing {
     self.topology = topology
     let metrics = metrics
     let boxes = topology.zones.flatMap(\.boxes).map { (box: $0, lines: Self.lines(of: $0)) }
-    let texts = boxes.flatMap { $0.lines.map(\.text) + [$0.box.volume, Self.alike($0.box.others)] }
+    let texts = boxes.flatMap { $0.lines.map(\.text) + [$0.box.volume, Self.similarBrokersLabel($0.box.others)] }
     let widest = (topology.zones.map(\.name) + texts).map { metrics.width(of: $0) }.max() ?? 0
-    let column = min(max(widest, 180), metrics.widest) + 4 * metrics.padding
+    let column = min(max(widest, 180), metrics.maxWidth) + 4 * metrics.padding
     // If there are only one or two zones, widen their columns to fill the diagram's minimum width.
     let count = topology.zones.count
-    let width = max(column, (metrics.leastWidth - (count - 1) * metrics.margin) / count)
+    let width = max(column, (metrics.minWidth - (count - 1) * metrics.margin) / count)
     columnWidth = width
     lines = Dictionary(
       uniqueKeysWithValues: boxes.map { box, lines in
@@ -56,8 +56,8 @@ private struct Drawing {
     let line = 18
     let margin = 16
     let padding = 10
-    let widest = 340
-    let leastWidth = 420
+    let maxWidth = 340
+    let minWidth = 420
 
     /// Estimates the width of a text in pixels, erring on the wide side.
     ///
@@ -71,9 +71,9 @@ private struct Drawing {
     func wrapped(_ text: String, within width: Int, isTitle: Bool = false) -> [String] {
       if self.width(of: text, isTitle: isTitle) <= width { return [text] }
       var lines = [""]
-      for word in text.split(at: " ", omittingEmptySubsequences: false) {
+      for word in text.bytewise.split(separator: " ", omittingEmptySubsequences: false) {
         let isLong = self.width(of: word, isTitle: isTitle) > width
-        let parts = isLong ? word.split(at: ".", omittingEmptySubsequences: false) : [word]
+        let parts = isLong ? word.bytewise.split(separator: ".", omittingEmptySubsequences: false) : [word]
         for (index, part) in parts.enumerated() {
           let part = part + (index < parts.count - 1 ? "." : "")
           let last = lines[lines.count - 1]
@@ -92,7 +92,7 @@ private struct Drawing {
   /// The symbol for a quorum member.
   ///
   /// A star is used because filled and empty circles would suggest "up" and "down".
-  private static let quorumMark = "\u{2605}"
+  private static let quorumSymbol = "\u{2605}"
 
   private struct Line {
     let text: String
@@ -107,7 +107,7 @@ private struct Drawing {
       Line(text: [node.instanceType.value, node.address].compactMap(\.self).joined(separator: ", "), style: "weak")
     )
     for service in box.services {
-      let words = [service.name] + service.ports + (service.isVoter ? [quorumMark] : [])
+      let words = [service.name] + service.ports + (service.isVoter ? [quorumSymbol] : [])
       lines.append(Line(text: words.joined(separator: " "), style: "plain"))
     }
     return lines
@@ -132,7 +132,7 @@ private struct Drawing {
     }
     y += line / 2 + padding
     for audience in topology.audiences {
-      let who = metrics.wrapped(audience.who, within: inner - 2 * padding)
+      let who = metrics.wrapped(audience.name, within: inner - 2 * padding)
       let rows = who + audience.ports.map { "\u{2193} \($0.what) :\($0.port)" }
       let height = rows.count * line + padding
       drawn.append(rectangle(x: margin, y: y, width: inner, height: height, "audience"))
@@ -158,7 +158,7 @@ private struct Drawing {
     }
     y += tallest + padding
     let rows =
-      ["\(Self.quorumMark) Quorum member", topology.quorum, topology.replication] + topology.parts.map { "AWS: \($0)" }
+      ["\(Self.quorumSymbol) Quorum member", topology.quorum, topology.replication] + topology.parts.map { "AWS: \($0)" }
     for row in rows.flatMap({ metrics.wrapped($0, within: inner) }) {
       y += line
       drawn.append(text(row, x: margin, y: y, within: inner, "weak"))
@@ -214,7 +214,7 @@ private struct Drawing {
       if !box.others.isEmpty {
         baseline += line + padding
         drawn.append(
-          text(Self.alike(box.others), x: left + padding, y: baseline + 4, within: inner - 2 * padding, "strong")
+          text(Self.similarBrokersLabel(box.others), x: left + padding, y: baseline + 4, within: inner - 2 * padding, "strong")
         )
       }
       top += height + padding
@@ -223,11 +223,11 @@ private struct Drawing {
   }
 
   /// The label for the other brokers that a box represents, such as `and 32 similar brokers, 4 to 97`.
-  private static func alike(_ ids: [Int]) -> String {
+  private static func similarBrokersLabel(_ ids: [Int]) -> String {
     guard let first = ids.first, let last = ids.last else { return "" }
     if ids.count == 1 { return "and broker \(first), similar" }
     return ids.count < 4
-      ? "and brokers \(listed(ids.map { "\($0)" })), similar"
+      ? "and brokers \(formattedList(ids.map { "\($0)" })), similar"
       : "and \(ids.count) similar brokers, \(first) to \(last)"
   }
 

@@ -3,18 +3,18 @@ import Text
 /// A range of IPv4 addresses in CIDR notation.
 package struct AddressRange: Sendable, Equatable, CustomStringConvertible {
   /// The network address as an integer.
-  private let first: UInt32
+  private let networkAddress: UInt32
   /// The prefix length in bits.
-  package let length: Int
+  package let prefixLength: Int
 
   private init(first: UInt32, length: Int) {
-    self.first = first
-    self.length = length
+    self.networkAddress = first
+    self.prefixLength = length
   }
 
   /// Parses a range such as `10.0.0.0/16`, whose host bits must be zero.
   package init?(_ text: String) {
-    let halves = text.split(at: "/", omittingEmptySubsequences: false)
+    let halves = text.bytewise.split(separator: "/", omittingEmptySubsequences: false)
     guard halves.count == 2, let length = Int(halves[1]), (0...32).contains(length), halves[1] == String(length),
       let first = Self.number(String(halves[0])), first & ~Self.mask(length) == 0
     else { return nil }
@@ -29,7 +29,7 @@ package struct AddressRange: Sendable, Equatable, CustomStringConvertible {
 
   /// Parses a dotted-decimal address, rejecting non-canonical forms such as leading zeros.
   static func number(_ address: String) -> UInt32? {
-    let parts = address.split(at: ".", omittingEmptySubsequences: false)
+    let parts = address.bytewise.split(separator: ".", omittingEmptySubsequences: false)
     let numbers = parts.compactMap { UInt8($0) }
     guard parts.count == 4, numbers.count == 4, zip(parts, numbers).allSatisfy({ $0 == String($1) }) else { return nil }
     return numbers.reduce(0) { $0 << 8 | UInt32($1) }
@@ -37,29 +37,29 @@ package struct AddressRange: Sendable, Equatable, CustomStringConvertible {
 
   private static func mask(_ length: Int) -> UInt32 { length == 0 ? 0 : ~0 << UInt32(32 - length) }
 
-  package var description: String { "\(Self.text(first))/\(length)" }
+  package var description: String { "\(Self.text(networkAddress))/\(prefixLength)" }
 
   /// The gateway address (the second address of the range), with the prefix length.
-  package var router: String { "\(Self.text(first + 1))/\(length)" }
+  package var gateway: String { "\(Self.text(networkAddress + 1))/\(prefixLength)" }
 
   private static func text(_ address: UInt32) -> String {
     stride(from: 24, through: 0, by: -8).map { String(address >> UInt32($0) & 0xFF) }.joined(separator: ".")
   }
 
   /// All addresses in the range, as integers.
-  package var addresses: Range<Int> { Int(first)..<Int(first) + (1 << (32 - length)) }
+  package var addresses: Range<Int> { Int(networkAddress)..<Int(networkAddress) + (1 << (32 - prefixLength)) }
 
   package func contains(_ other: Self) -> Bool {
-    length <= other.length && other.first & Self.mask(length) == first
+    prefixLength <= other.prefixLength && other.networkAddress & Self.mask(prefixLength) == networkAddress
   }
 
   /// Whether the two ranges overlap.
-  package func touches(_ other: Self) -> Bool { contains(other) || other.contains(self) }
+  package func overlaps(_ other: Self) -> Bool { contains(other) || other.contains(self) }
 
   /// Splits the range into equal subnets, and returns the subnet at index `number`.
   ///
   /// Each subnet's prefix is `bits` bits longer than the prefix of the range.
-  package func part(_ number: Int, bits: Int) -> Self {
-    Self(first: first | UInt32(number) << UInt32(32 - length - bits), length: length + bits)
+  package func subnet(_ number: Int, bits: Int) -> Self {
+    Self(first: networkAddress | UInt32(number) << UInt32(32 - prefixLength - bits), length: prefixLength + bits)
   }
 }

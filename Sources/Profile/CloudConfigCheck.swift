@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import YAML
 
@@ -9,8 +9,8 @@ extension Reader {
   /// that it is not validated.
   mutating func checkCloudConfig(_ entry: Mapping.Entry, mount: String) {
     let path = "cloud_config.\(entry.key)"
-    if let reason = CloudConfigKey.reasonToRefuse(entry.key) {
-      refuseKey(path, at: entry.keyMark, reason)
+    if let reason = CloudConfigKey.rejectionReason(entry.key) {
+      rejectKey(path, at: entry.keyLocation, reason)
       return
     }
     if let type = CloudConfigKey.harmless(entry.key) {
@@ -21,7 +21,7 @@ extension Reader {
       check(entry.value, type, path: path, mount: mount)
       warnUnchecked(
         path,
-        at: entry.keyMark,
+        at: entry.keyLocation,
         help: "make sure that this key doesn't interfere with the data volume, Docker or the boot steps"
       )
       return
@@ -32,44 +32,44 @@ extension Reader {
 
   /// Reports an error if the key looks like a misspelled cloud-init key, and otherwise a warning.
   private mutating func checkUnknown(_ entry: Mapping.Entry, _ known: [String], path: String) {
-    if let near = diagnostics.nearest(to: entry.key, in: known, at: entry.keyMark) {
+    if let near = diagnostics.nearest(to: entry.key, in: known, at: entry.keyLocation) {
       diagnostics.error(
         .unknownKey,
         "unknown key \(quoted(entry.key))",
-        at: entry.keyMark,
+        at: entry.keyLocation,
         help: "did you mean `\(near)`?"
       )
     } else {
-      warnUnchecked(path, at: entry.keyMark, help: "check the spelling: cloud-init has no such key and may ignore it")
+      warnUnchecked(path, at: entry.keyLocation, help: "check the spelling: cloud-init has no such key and may ignore it")
     }
   }
 
-  private mutating func warnUnchecked(_ path: String, at mark: SourceMark?, help: String) {
+  private mutating func warnUnchecked(_ path: String, at location: SourceRange?, help: String) {
     diagnostics.warning(
       .uncheckedKey,
       "\(quoted(path)) is passed to cloud-init without validation",
-      at: mark,
+      at: location,
       help: help
     )
   }
 
-  private mutating func refuseKey(_ path: String, at mark: SourceMark?, _ reason: String) {
-    diagnostics.error(.refusedKey, "`\(path)` is not allowed", at: mark, help: "remove the key: \(reason)")
+  private mutating func rejectKey(_ path: String, at location: SourceRange?, _ reason: String) {
+    diagnostics.error(.refusedKey, "`\(path)` is not allowed", at: location, help: "remove the key: \(reason)")
   }
 
   /// Validates a value against cloud-init's schema.
-  mutating func check(_ node: Node, _ type: CloudConfigType, path: String, mount: String) {
+  mutating func check(_ node: YAMLNode, _ type: CloudConfigType, path: String, mount: String) {
     switch type {
     case .anything:
       // Any value is valid here, but still reject forbidden nested keys such as `lxd.preseed`.
       for entry in node.mapping?.entries ?? [] { checkRefused(entry, path: path) }
       return
     case .either(let types):
-      if let type = types.first(where: { node.hasForm(of: $0) }) {
+      if let type = types.first(where: { node.matches($0) }) {
         check(node, type, path: path, mount: mount)
         return
       }
-    case _ where !node.hasForm(of: type): break
+    case _ where !node.matches(type): break
     case .list(let type):
       for (index, item) in (node.sequence ?? []).enumerated() {
         check(item, type, path: "\(path)[\(index)]", mount: mount)
@@ -92,12 +92,12 @@ extension Reader {
       return
     case .text, .boolean, .integer, .null, .choice: return
     }
-    let isText = node.scalar.map { $0.type != .null } == true && type.takesText
-    wrongType(node, path, type.description, help: isText ? "put it in quotes: '\(node.scalar?.text ?? "")'" : nil)
+    let isText = node.scalar.map { $0.type != .null } == true && type.acceptsString
+    reportWrongType(node, path, type.description, help: isText ? "put it in quotes: '\(node.scalar?.text ?? "")'" : nil)
   }
 
   private mutating func checkFields(
-    _ node: Node,
+    _ node: YAMLNode,
     _ fields: [String: CloudConfigType],
     _ required: [[String]],
     path: String,
@@ -108,7 +108,7 @@ extension Reader {
     for entry in entries {
       if checkRefused(entry, path: path) { continue }
       // Also accept hyphens in place of underscores in a key name, because older versions of cloud-init use hyphens.
-      if let type = fields[entry.key] ?? fields[entry.key.putting("_", for: "-")] {
+      if let type = fields[entry.key] ?? fields[entry.key.bytewise.replacing("-", with: "_")] {
         check(entry.value, type, path: "\(path).\(entry.key)", mount: mount)
       } else {
         checkUnknown(entry, fields.keys.sorted(), path: "\(path).\(entry.key)")
@@ -120,7 +120,7 @@ extension Reader {
       diagnostics.error(
         .missingKey,
         "missing required key `\(path).\(group[0])`",
-        at: node.mark.map(\.firstCharacter),
+        at: node.location.map(\.firstCharacter),
         help: "add `\(group[0])`; otherwise cloud-init skips this entry"
       )
     }
@@ -130,10 +130,10 @@ extension Reader {
   private mutating func checkRefused(_ entry: Mapping.Entry, path: String) -> Bool {
     let prefix = "cloud_config."
     let path = "\(path).\(entry.key)"
-    guard let reason = CloudConfigKey.reasonToRefuse(path.rest(after: prefix).map(String.init) ?? "") else {
+    guard let reason = CloudConfigKey.rejectionReason(path.removingPrefix(prefix).map(String.init) ?? "") else {
       return false
     }
-    refuseKey(path, at: entry.keyMark, reason)
+    rejectKey(path, at: entry.keyLocation, reason)
     return true
   }
 
@@ -142,7 +142,7 @@ extension Reader {
   /// Checks the file path in an output redirection such as `>> /var/log/boot.log`.
   ///
   /// A pipe to a command (`| command`) has no file path to check.
-  private mutating func checkRedirection(_ node: Node, path: String, mount: String) {
+  private mutating func checkRedirection(_ node: YAMLNode, path: String, mount: String) {
     let text = node.scalar?.text ?? ""
     var rest = text.utf8[...]
     while let first = rest.first, first == UInt8(ascii: ">") || first == UInt8(ascii: " ") { rest.removeFirst() }
@@ -152,30 +152,30 @@ extension Reader {
 
   /// Checks that a user-supplied path is allowed, and returns whether it is.
   @discardableResult
-  mutating func checkPath(_ node: Node, _ text: String, path: String, mount: String) -> Bool {
+  mutating func checkPath(_ node: YAMLNode, _ text: String, path: String, mount: String) -> Bool {
     let place = NodePath(text, mount: mount)
     if place.hasParentReference {
       diagnostics.error(
         .badPath,
         "invalid path \(quoted(text)) for `\(path)`: it contains `..`",
-        at: node.mark,
+        at: node.location,
         help: "write the path without `..`"
       )
       return false
     }
-    switch place.fault {
-    case .own:
+    switch place.restriction {
+    case .generated:
       diagnostics.error(
         .takenPath,
         "path \(quoted(text)) in `\(path)` is reserved for kafka-cloud-init's own files",
-        at: node.mark,
+        at: node.location,
         help: "choose another path"
       )
     case .belowMount:
       diagnostics.error(
         .pathBelowMount,
         "`\(path)` is inside the data volume's mount point `\(mount)`",
-        at: node.mark,
+        at: node.location,
         help:
           "create the file in `runcmd` instead. Otherwise cloud-init writes it before the data volume is mounted, and "
           + "the mount hides the file"
@@ -184,7 +184,7 @@ extension Reader {
       diagnostics.error(
         .refusedPath,
         "path \(quoted(text)) is not allowed in `\(path)`",
-        at: node.mark,
+        at: node.location,
         help: "choose another path: \(reason)"
       )
     case nil: return true
@@ -193,11 +193,11 @@ extension Reader {
   }
 }
 
-extension Node {
+extension YAMLNode {
   /// Whether cloud-init would read this YAML value as `type`.
   ///
   /// The contents of a list or mapping are not checked.
-  fileprivate func hasForm(of type: CloudConfigType) -> Bool {
+  fileprivate func matches(_ type: CloudConfigType) -> Bool {
     switch type {
     case .text, .path, .redirection: return pyYAMLType == .text
     case .boolean: return pyYAMLType == .boolean
@@ -206,7 +206,7 @@ extension Node {
     case .choice(let texts): return pyYAMLType == .text && texts.contains(scalar?.text ?? "")
     case .list: return sequence != nil
     case .fields, .names: return mapping != nil
-    case .either(let types): return types.contains { hasForm(of: $0) }
+    case .either(let types): return types.contains { matches($0) }
     case .anything: return true
     }
   }
@@ -220,10 +220,10 @@ extension CloudConfigType {
   /// Whether the type accepts a string, and doesn't accept a list or mapping.
   ///
   /// For such a type, the user can fix a type error by quoting the value.
-  fileprivate var takesText: Bool {
+  fileprivate var acceptsString: Bool {
     switch self {
     case .text, .path, .redirection: true
-    case .either(let types): types.contains { $0.takesText } && types.allSatisfy(\.isScalar)
+    case .either(let types): types.contains { $0.acceptsString } && types.allSatisfy(\.isScalar)
     default: false
     }
   }

@@ -16,10 +16,10 @@ enum CloudConfigKey {
   static func unassessed(_ name: String) -> CloudConfigType? { unassessed[name] }
 
   /// The reason that the key at `path` is forbidden, or nil if it is allowed.
-  static func reasonToRefuse(_ path: String) -> String? { refused[path] }
+  static func rejectionReason(_ path: String) -> String? { refused[path] }
 
   /// All top-level cloud-init keys.
-  static let names = (Array(harmless.keys) + unassessed.keys + refused.keys.filter { !$0.includes(".") }).sorted()
+  static let names = (Array(harmless.keys) + unassessed.keys + refused.keys.filter { !$0.bytewise.contains(".") }).sorted()
 
   private static let modules =
     "it would replace cloud-init's default list of modules, and the node needs those modules to boot"
@@ -43,7 +43,7 @@ enum CloudConfigKey {
     "system_info.paths": "cloud-init would lose its saved state and run every module again",
   ]
 
-  private static let settingsOfUser: [String: CloudConfigType] =
+  private static let userSettings: [String: CloudConfigType] =
     [
       "name": .text, "snapuser": .text, "doas": .texts, "expiredate": .text, "gecos": .text,
       "groups": .either([.text, .texts, .names(.null)]), "homedir": .path, "inactive": .text, "lock_passwd": .boolean,
@@ -53,7 +53,7 @@ enum CloudConfigKey {
       "ssh_redirect_user": .boolean, "system": .boolean, "sudo": .either([.text, .texts, .boolean, .null]),
       "uid": .either([.integer, .text]),
     ]
-  private static let user: CloudConfigType = .fields(settingsOfUser, required: [["name", "snapuser"]])
+  private static let user: CloudConfigType = .fields(userSettings, required: [["name", "snapuser"]])
 
   private static let group: CloudConfigType = .names(.either([.text, .texts]))
 
@@ -147,7 +147,7 @@ enum CloudConfigKey {
     ]),
     "timezone": .text, "user": .either([.text, user]),
     "users": .either([
-      .text, .list(.either([.text, .texts, user])), .names(.either([.fields(settingsOfUser), .anything])),
+      .text, .list(.either([.text, .texts, user])), .names(.either([.fields(userSettings), .anything])),
     ]),
     "vendor_data": .fields(["enabled": .either([.boolean, .text]), "prefix": .either([.text, .list(.anything)])]),
     "yum_repo_dir": .path, "yum_repos": .names(.names(.either([.text, .integer, .boolean]))),

@@ -32,10 +32,10 @@ indirect enum CloudConfigType: Sendable {
     case .boolean: "`true` or `false`"
     case .integer: "an integer"
     case .null: "empty"
-    case .choice(let texts): listed(texts.map { "`\($0)`" }, "or")
+    case .choice(let texts): formattedList(texts.map { "`\($0)`" }, "or")
     case .list: "a list"
     case .fields, .names: "a mapping of keys to values"
-    case .either(let types): listed(types.map(\.description), "or")
+    case .either(let types): formattedList(types.map(\.description), "or")
     case .anything: "anything"
     }
   }

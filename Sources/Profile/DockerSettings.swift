@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Text
 import YAML
 
@@ -62,7 +62,7 @@ extension Reader {
       "an object",
       "builder cluster-store-opts default-network-opts default-ulimits features log-opts proxies runtimes"
     ),
-  ].map { ($0.0, $0.1.split(at: " ").map(String.init)) }
+  ].map { ($0.0, $0.1.bytewise.split(separator: " ").map(String.init)) }
 
   /// The settings that only some major versions of Docker accept (the flags in each release branch of moby).
   private static let versions: [(range: Range<Int>, names: [String])] = [
@@ -77,7 +77,7 @@ extension Reader {
   /// The settings in the generated daemon.json.
   ///
   /// Each value describes what goes wrong if a user-supplied daemon.json omits that setting.
-  private static let own: KeyValuePairs = [
+  private static let generatedSettings: KeyValuePairs = [
     "live-restore": "a Docker upgrade stops the broker", "log-driver": "container logs fill the root volume",
     "default-address-pools": "containers can't reach hosts whose addresses overlap Docker's default networks",
   ]
@@ -87,26 +87,26 @@ extension Reader {
     #""live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "#
     + #""default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]"#
 
-  mutating func checkDockerSettings(_ file: Node, path: String, on instance: Mapping?) {
+  mutating func checkDockerSettings(_ file: YAMLNode, path: String, on instance: Mapping?) {
     guard let file = file.mapping else { return }
     if let append = file["append"], append.scalar?.type == .boolean(true) {
       diagnostics.error(
         .badFile,
         "`\(path)` would append a second JSON object to the generated daemon.json, which prevents Docker from starting",
-        at: append.mark,
+        at: append.location,
         help: "remove `append` and provide the whole file"
       )
       return
     }
     guard let content = file["content"], let text = content.scalar?.text, file["encoding"] == nil else { return }
-    var found = Diagnostics()
-    guard let settings = Node.parse(Source(name: path, text: text), into: &found)?.mapping, !found.hasErrors,
+    var found = DiagnosticCollector()
+    guard let settings = YAMLNode.parse(Source(name: path, text: text), into: &found)?.mapping, !found.hasErrors,
       text.isJSON
     else {
       diagnostics.error(
         .badFile,
         "`\(path).content` is not a valid JSON object, so Docker won't start",
-        at: content.mark,
+        at: content.location,
         help:
           #"use Docker's `daemon.json` format, such as {"registry-mirrors": ["https://mirror.example"]}"#
       )
@@ -116,8 +116,8 @@ extension Reader {
     let system =
       instance?["operating_system"]?.scalar.flatMap { OperatingSystem(rawValue: $0.text) } ?? .amazonLinux2023
     for entry in settings.entries {
-      check(entry, path: path, at: content.mark)
-      checkVersion(of: entry.key, on: system, hasOwnImage: instance?["image"] != nil, path: path, at: content.mark)
+      check(entry, path: path, at: content.location)
+      checkVersion(of: entry.key, on: system, hasCustomImage: instance?["image"] != nil, path: path, at: content.location)
     }
     // Reject `default-ulimits` on Amazon Linux, whose docker.service passes the `--default-ulimit` flag. Docker refuses
     // to start if the same option is set both on its command line and in daemon.json (`findConfigurationConflicts` in
@@ -127,18 +127,18 @@ extension Reader {
         .dockerSettings,
         "`default-ulimits` in `\(path).content` conflicts with the `--default-ulimit` flag that Amazon Linux "
           + "passes to Docker",
-        at: content.mark,
+        at: content.location,
         help:
           "remove the setting; brokers set their own limits, and other services can set `ulimits` in the compose file"
       )
     }
-    let lost = Self.own.filter { settings[$0.key] == nil }
+    let lost = Self.generatedSettings.filter { settings[$0.key] == nil }
     if lost.isEmpty || diagnostics.count != count { return }
     diagnostics.warning(
       .dockerSettings,
-      "`\(path)` replaces the generated daemon.json but omits \(listed(lost.map { "`\($0.key)`" })). As a result, "
-        + listed(lost.map(\.value)),
-      at: content.mark,
+      "`\(path)` replaces the generated daemon.json but omits \(formattedList(lost.map { "`\($0.key)`" })). As a result, "
+        + formattedList(lost.map(\.value)),
+      at: content.location,
       help: "add the missing settings from this list: \(Self.settings)"
     )
   }
@@ -147,38 +147,38 @@ extension Reader {
   private mutating func checkVersion(
     of setting: String,
     on system: OperatingSystem,
-    hasOwnImage: Bool,
+    hasCustomImage: Bool,
     path: String,
-    at mark: SourceMark?
+    at location: SourceRange?
   ) {
     let version = system.dockerVersion
     guard Self.versions.contains(where: { $0.names.contains(setting) && !$0.range.contains(version) }) else { return }
     let message =
       "Docker \(version), which `\(system.rawValue)` installs, won't start with `\(setting)` in `\(path).content`"
-    if hasOwnImage {
+    if hasCustomImage {
       let help = "remove the setting, unless your AMI includes a version of Docker that supports it"
-      diagnostics.warning(.dockerSettings, message, at: mark, help: help)
+      diagnostics.warning(.dockerSettings, message, at: location, help: help)
     } else {
-      diagnostics.error(.dockerSettings, message, at: mark, help: "remove the setting")
+      diagnostics.error(.dockerSettings, message, at: location, help: "remove the setting")
     }
   }
 
-  private mutating func check(_ entry: Mapping.Entry, path: String, at mark: SourceMark?) {
+  private mutating func check(_ entry: Mapping.Entry, path: String, at location: SourceRange?) {
     if let reason = Self.refused[entry.key] {
       diagnostics.error(
         .refusedKey,
         "`\(entry.key)` is not allowed in `\(path).content`",
-        at: mark,
+        at: location,
         help: "remove the setting: \(reason)"
       )
       return
     }
     guard let type = Self.types.first(where: { $0.names.contains(entry.key) })?.type else {
-      let near = diagnostics.nearest(to: entry.key, in: Self.types.flatMap(\.names), at: mark)
+      let near = diagnostics.nearest(to: entry.key, in: Self.types.flatMap(\.names), at: location)
       diagnostics.error(
         .dockerSettings,
         "unknown Docker setting \(quoted(entry.key)) in `\(path).content`; Docker won't start with it",
-        at: mark,
+        at: location,
         help: near.map { "did you mean `\($0)`?" } ?? "remove the setting"
       )
       return
@@ -200,7 +200,7 @@ extension Reader {
     diagnostics.error(
       .dockerSettings,
       "`\(entry.key)` in `\(path).content` must be \(type), or Docker won't start",
-      at: mark,
+      at: location,
       help: "see Docker's `daemon.json` reference for the format"
     )
   }

@@ -9,9 +9,9 @@ struct Key: Sendable {
   let name: String
   let shape: Shape
   /// The default value; nil if there is none or if it depends on other keys.
-  let standard: Node?
+  let defaultValue: YAMLNode?
   /// The help text shown when the key is missing; nil if the key is optional.
-  let need: String?
+  let missingKeyHelp: String?
   /// An example value in YAML flow style.
   let example: String?
   /// The unit of a numeric value.
@@ -20,15 +20,15 @@ struct Key: Sendable {
   init(
     _ name: String,
     _ shape: Shape,
-    default standard: Node? = nil,
+    default standard: YAMLNode? = nil,
     needed need: String? = nil,
     example: String? = nil,
     unit: String? = nil
   ) {
     self.name = name
     self.shape = shape
-    self.standard = standard
-    self.need = need
+    self.defaultValue = standard
+    self.missingKeyHelp = need
     self.example = example
     self.unit = unit
   }
@@ -37,9 +37,9 @@ struct Key: Sendable {
 /// The type and range of values that a profile key accepts.
 indirect enum Shape: Sendable {
   /// A string, optionally validated by a rule.
-  case text(NameRule?)
+  case text(StringFormat?)
   /// A string, number or boolean, which is converted to a string.
-  case setting(NameRule?)
+  case setting(StringFormat?)
   /// One of a fixed set of strings.
   case choice([String])
   case integer(ClosedRange<Int>)
@@ -54,7 +54,7 @@ indirect enum Shape: Sendable {
   /// `wanted` describes both types in error messages.
   case either(Shape, Shape, wanted: String)
   /// A value of the given type, or an empty value.
-  case orNothing(Shape)
+  case optional(Shape)
   /// A multi-line string.
   case content
   /// Any value, passed through to another program.
@@ -69,7 +69,7 @@ indirect enum Shape: Sendable {
     switch self {
     case .mapping(let section): section
     case .either(let first, let second, _): first.section ?? second.section
-    case .orNothing(let shape): shape.section
+    case .optional(let shape): shape.section
     default: nil
     }
   }
@@ -87,7 +87,7 @@ indirect enum Shape: Sendable {
   var isCollection: Bool { section != nil || item != nil }
 
   /// The validation rule for a string value, if there is one.
-  var rule: NameRule? {
+  var rule: StringFormat? {
     switch self {
     case .text(let rule), .setting(let rule): rule
     default: nil
@@ -103,7 +103,7 @@ indirect enum Shape: Sendable {
     case .list: "a list"
     case .mapping: "a mapping of keys to values"
     case .either(_, _, let wanted): wanted
-    case .orNothing(let shape): shape.description
+    case .optional(let shape): shape.description
     }
   }
 }
@@ -113,15 +113,15 @@ struct Section: Sendable {
   let keys: [Key]
   /// The schema of the entries that the user names, such as those under `services`.
   ///
-  /// The names must satisfy `nameRule`. If `others` is nil, the mapping allows only the keys in `keys`.
-  let others: Key?
-  let nameRule: NameRule?
+  /// The names must satisfy `nameFormat`. If `others` is nil, the mapping allows only the keys in `keys`.
+  let additionalKeys: Key?
+  let nameFormat: StringFormat?
   let isEmptyAllowed: Bool
 
-  init(_ keys: [Key], others: Key? = nil, names nameRule: NameRule? = nil, isEmptyAllowed: Bool = true) {
+  init(_ keys: [Key], others: Key? = nil, names nameFormat: StringFormat? = nil, isEmptyAllowed: Bool = true) {
     self.keys = keys
-    self.others = others
-    self.nameRule = nameRule
+    self.additionalKeys = others
+    self.nameFormat = nameFormat
     self.isEmptyAllowed = isEmptyAllowed
   }
 
@@ -134,33 +134,33 @@ struct Section: Sendable {
   }
 
   /// Whether `name` is one of this section's predefined keys.
-  func has(_ name: String) -> Bool { keys.contains { $0.name.isSame(as: name) } }
+  func has(_ name: String) -> Bool { keys.contains { $0.name.bytewise.elementsEqual(name) } }
 
   /// Splits a dotted path such as `instance.type` into nested keys, or returns nil if the schema has no such path.
   func keys(on path: String) -> [String]? {
-    let name = String(path.before("."))
-    guard let rest = path.rest(after: "\(name).").map(String.init), !rest.isEmpty else {
+    let name = String(path.prefix(before: "."))
+    guard let rest = path.removingPrefix("\(name).").map(String.init), !rest.isEmpty else {
       return has(path) ? [path] : nil
     }
-    guard let key = keys.first(where: { $0.name.isSame(as: name) }) else {
+    guard let key = keys.first(where: { $0.name.bytewise.elementsEqual(name) }) else {
       // Treat `name` as user-defined, like `broker` in `services.broker.heap`, and look up the rest of the path under it.
-      return others?.shape.section.flatMap { $0.keys(on: rest) }.map { [name] + $0 }
+      return additionalKeys?.shape.section.flatMap { $0.keys(on: rest) }.map { [name] + $0 }
     }
     guard let inner = key.shape.section else { return nil }
     if let keys = inner.keys(on: rest) { return [name] + keys }
-    return inner.others != nil && inner.others?.shape.section == nil ? [name, rest] : nil
+    return inner.additionalKeys != nil && inner.additionalKeys?.shape.section == nil ? [name, rest] : nil
   }
 }
 
 extension Key {
   /// Help text that shows the key with its example value.
-  var form: String? { example.map { "write it in the form `\(name == "*" ? "" : "\(name): ")\($0)`" } }
+  var usageHelp: String? { example.map { "write it in the form `\(name == "*" ? "" : "\(name): ")\($0)`" } }
 
   /// Returns the key's default value, parsed with `read`.
   ///
   /// Calling this for a key without a default is a programming error.
-  func standard<Value>(_ read: (String) -> Value?) -> Value {
-    guard let value = standard?.scalar.flatMap({ read($0.text) }) else {
+  func parsedDefault<Value>(_ read: (String) -> Value?) -> Value {
+    guard let value = defaultValue?.scalar.flatMap({ read($0.text) }) else {
       preconditionFailure("the schema has no valid default for `\(name)`")
     }
     return value

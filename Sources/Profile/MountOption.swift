@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import YAML
 
@@ -95,8 +95,8 @@ private enum MountOption {
 
   /// Whether mount and systemd ignore the option (see `x-*` in mount(8), "FILESYSTEM-INDEPENDENT MOUNT OPTIONS").
   static func isComment(_ name: String) -> Bool {
-    ["x-", "X-"].contains { name.begins(with: $0) }
-      && !["x-systemd.", "x-initrd.", "x-mount.", "X-mount."].contains { name.begins(with: $0) }
+    ["x-", "X-"].contains { name.bytewise.hasPrefix($0) }
+      && !["x-systemd.", "x-initrd.", "x-mount.", "X-mount."].contains { name.bytewise.hasPrefix($0) }
   }
 
   /// Whether `text` is a valid value of the given kind.
@@ -144,7 +144,7 @@ private enum MountOption {
 
 extension Reader {
   /// Reads the data volume's mount options, rejecting harmful ones and warning about unrecognized ones.
-  mutating func mountOptions(_ name: String, in object: Object) -> Sourced<String> {
+  mutating func mountOptions(_ name: String, in object: Object) -> Located<String> {
     let options = textOrDefault(name, in: object)
     let path = object.path(of: name)
     let text = options.value.utf8
@@ -152,8 +152,8 @@ extension Reader {
       let parts = option.split(separator: UInt8(ascii: "="), maxSplits: 1, omittingEmptySubsequences: false)
         .map { String(decoding: $0, as: UTF8.self) }
       let start = text.distance(from: text.startIndex, to: option.startIndex)
-      let mark = options.mark?.part(start, option.count, of: text.count)
-      checkMountOption(parts[0], parts.count > 1 ? parts[1] : nil, path: path, at: mark)
+      let location = options.location?.part(start, option.count, of: text.count)
+      checkMountOption(parts[0], parts.count > 1 ? parts[1] : nil, path: path, at: location)
     }
     checkStripes(options, path: path)
     return options
@@ -162,10 +162,10 @@ extension Reader {
   /// Checks that the stripe options `sunit` and `swidth` are consistent.
   ///
   /// XFS requires both options to be set together (`xfs_fs_validate_params` in the kernel's fs/xfs/xfs_super.c).
-  private mutating func checkStripes(_ options: Sourced<String>, path: String) {
-    let items = options.value.split(at: ",")
+  private mutating func checkStripes(_ options: Located<String>, path: String) {
+    let items = options.value.bytewise.split(separator: ",")
     let sizes = ["sunit=", "swidth="].map { name in
-      items.last { $0.begins(with: name) }?.rest(after: name).flatMap { Int($0) }
+      items.last { $0.bytewise.hasPrefix(name) }?.removingPrefix(name).flatMap { Int($0) }
     }
     guard let unit = sizes[0] ?? sizes[1] else { return }
     let fits = sizes.allSatisfy { $0 != nil } && (sizes[1] ?? 0).isMultiple(of: max(unit, 1))
@@ -173,20 +173,20 @@ extension Reader {
     diagnostics.error(
       .badOption,
       "XFS rejects the combination of `sunit` and `swidth` in `\(path)`",
-      at: options.mark,
+      at: options.location,
       help: "set both options or neither. If you set them, make `swidth` a multiple of `sunit` and don't use `noalign`"
     )
   }
 
-  private mutating func checkMountOption(_ name: String, _ value: String?, path: String, at mark: SourceMark?) {
+  private mutating func checkMountOption(_ name: String, _ value: String?, path: String, at location: SourceRange?) {
     // `comment=systemd.NAME` is the old spelling of `x-systemd.NAME` (systemd-fstab-generator).
-    if name == "comment", let option = value?.rest(after: "systemd.") {
-      checkMountOption("x-systemd.\(option)", nil, path: path, at: mark)
+    if name == "comment", let option = value?.removingPrefix("systemd.") {
+      checkMountOption("x-systemd.\(option)", nil, path: path, at: location)
     } else if let reason = MountOption.refused[name] {
       diagnostics.error(
         .refusedOption,
         "mount option `\(name)` is not allowed in `\(path)`",
-        at: mark,
+        at: location,
         help: "remove the option: \(reason)"
       )
     } else if let known = MountOption.harmless[name] {
@@ -199,23 +199,23 @@ extension Reader {
         }
       var help = "write the option without `=`"
       if case .none = known {} else { help = "set the option to \(known.description)" }
-      diagnostics.error(.badOption, message, at: mark, help: help)
+      diagnostics.error(.badOption, message, at: location, help: help)
     } else if MountOption.isComment(name) {
       return
     } else if !MountOption.unassessed.contains(name),
-      let near = diagnostics.nearest(to: name, in: MountOption.harmless.keys.sorted(), at: mark)
+      let near = diagnostics.nearest(to: name, in: MountOption.harmless.keys.sorted(), at: location)
     {
       diagnostics.error(
         .unknownOption,
         "unknown mount option `\(name)` in `\(path)`",
-        at: mark,
+        at: location,
         help: "did you mean `\(near)`?"
       )
     } else {
       diagnostics.warning(
         .uncheckedOption,
         "mount option `\(quoted(name).dropFirst().dropLast())` in `\(path)` is used without validation",
-        at: mark,
+        at: location,
         help:
           "make sure that the node's operating system supports the option; otherwise the volume will fail to mount"
       )
@@ -223,13 +223,13 @@ extension Reader {
   }
 }
 
-extension SourceMark {
+extension SourceRange {
   /// The source location of part of a YAML value, which must be ASCII.
   ///
   /// If the source text contains escapes, returns the location of the whole value.
-  fileprivate func part(_ start: Int, _ count: Int, of whole: Int) -> SourceMark {
+  fileprivate func part(_ start: Int, _ count: Int, of whole: Int) -> SourceRange {
     let quotes = length - whole
     if quotes != 0 && quotes != 2 { return self }
-    return SourceMark(source: source, line: line, column: column + quotes / 2 + start, length: count)
+    return SourceRange(source: source, line: line, column: column + quotes / 2 + start, length: count)
   }
 }

@@ -1,17 +1,17 @@
 import Catalog
-import Findings
+import Diagnostics
 import Text
 
-extension NameRule {
+extension StringFormat {
   /// An EC2 resource id: a prefix and 8 or 17 hexadecimal digits (Amazon EC2 user guide, "Resource IDs").
-  private static func resource(_ id: Diagnostic.ID, _ noun: String, prefix: String) -> NameRule {
-    NameRule(
+  private static func resource(_ id: Diagnostic.ID, _ noun: String, prefix: String) -> StringFormat {
+    StringFormat(
       id: id,
       noun: noun,
       pattern: "^\(prefix)-(?:[0-9a-f]{8}|[0-9a-f]{17})$",
       help: "use an ID such as \(prefix)-0123456789abcdef0"
     ) { text in
-      guard let digits = text.rest(after: "\(prefix)-")?.utf8 else { return false }
+      guard let digits = text.removingPrefix("\(prefix)-")?.utf8 else { return false }
       return [8, 17].contains(digits.count)
         && digits.allSatisfy { (48...57).contains($0) || (97...102).contains($0) }
     }
@@ -23,23 +23,23 @@ extension NameRule {
   static let machineImage = resource(.badImageID, "AMI ID", prefix: "ami")
 
   /// An AWS account id (AWS Account Management reference guide, "View AWS account identifiers").
-  static let account = NameRule(
+  static let account = StringFormat(
     id: .badAccount,
     noun: "AWS account ID",
     pattern: "^[0-9]{12}$",
     help: "write the 12-digit account ID in quotes; to find it, run `aws sts get-caller-identity --query Account`",
-    allows: isAccount
+    isValid: isAccount
   )
 
   @Sendable private static func isAccount(_ text: String) -> Bool {
-    text.utf8.count == 12 && text.utf8.allSatisfy(\.isDigit)
+    text.utf8.count == 12 && text.utf8.allSatisfy(\.isASCIIDigit)
   }
 
   /// The KMS key that encrypts an EBS volume.
   ///
   /// A customer managed key must be given as an ARN, because IAM policies and Terraform need the ARN. The AWS managed
   /// key may be given as `alias/aws/ebs`.
-  static let volumeKey = NameRule(
+  static let volumeKey = StringFormat(
     id: .badKMSKey,
     noun: "KMS key for EBS",
     pattern:
@@ -48,29 +48,29 @@ extension NameRule {
       "write `alias/aws/ebs`, or the key ARN that `aws kms describe-key --key-id KEY --query KeyMetadata.Arn` prints"
   ) { text in
     if text == Volume.managedKey { return true }
-    let parts = text.split(at: ":", omittingEmptySubsequences: false)
-    return isARN(parts, of: "kms") && parts[5].rest(after: "key/").map { kmsKey.allows(String($0)) } == true
+    let parts = text.bytewise.split(separator: ":", omittingEmptySubsequences: false)
+    return isARN(parts, of: "kms") && parts[5].removingPrefix("key/").map { kmsKey.isValid(String($0)) } == true
   }
 
   private static func isARN(_ parts: [Substring], of service: Substring) -> Bool {
-    parts.count == 6 && parts[0] == "arn" && parts[1].begins(with: "aws") && parts[1].isMade(3...20, with: "-")
-      && parts[2] == service && parts[3].isMade(1...30, with: "-") && isAccount(String(parts[4]))
+    parts.count == 6 && parts[0] == "arn" && parts[1].bytewise.hasPrefix("aws") && parts[1].hasValidCharacters(3...20, allowing: "-")
+      && parts[2] == service && parts[3].hasValidCharacters(1...30, allowing: "-") && isAccount(String(parts[4]))
   }
 
   /// The name of an Availability Zone, such as `us-east-1a`, or of a Local Zone, such as `us-west-2-lax-1a`.
-  static let zone = NameRule(
+  static let zone = StringFormat(
     id: .badZone,
     noun: "Availability Zone",
     pattern:
       #"^[a-z]{2,5}(?:-[a-z]{2,5})?-(?:\#(directions.joined(separator: "|")))-[0-9]{1,2}(?:-[a-z]{3}-[0-9]{1,2})?[a-z]$"#,
     help: "use a region followed by a zone letter, such as ap-northeast-2a",
-    allows: isZone,
+    isValid: isZone,
     advice: { text in
       if isZone(text + "a") && Region.ofZone(text + "a") == text {
         return "the value is a Region; add a zone letter, as in `\(text)a`"
       }
       let plain = text.lowercased()
-      let letter = plain.utf8.last.flatMap { $0.isLetter ? String(Unicode.Scalar($0)) : nil } ?? "a"
+      let letter = plain.utf8.last.flatMap { $0.isASCIILetter ? String(Unicode.Scalar($0)) : nil } ?? "a"
       let region = Region.ofZone(plain) ?? plain
       // Suggest a similar zone only if at most two characters follow the Region name. A longer suffix is unlikely to be
       // a mistyped zone letter.
@@ -88,65 +88,65 @@ extension NameRule {
   @Sendable private static func isZone(_ text: String) -> Bool {
     guard let region = Region.ofZone(text) else { return false }
     func isWord(_ part: Substring, _ lengths: ClosedRange<Int>) -> Bool {
-      lengths.contains(part.utf8.count) && part.utf8.allSatisfy { $0.isLetter && !$0.isCapital }
+      lengths.contains(part.utf8.count) && part.utf8.allSatisfy { $0.isASCIILetter && !$0.isASCIIUppercase }
     }
-    let parts = region.split(at: "-", omittingEmptySubsequences: false)
+    let parts = region.bytewise.split(separator: "-", omittingEmptySubsequences: false)
     guard (3...4).contains(parts.count), parts[parts.count - 1].utf8.count <= 2,
       directions.contains(String(parts[parts.count - 2])), parts.dropLast(2).allSatisfy({ isWord($0, 2...5) })
     else { return false }
-    let rest = text.rest(after: region)?.split(at: "-", omittingEmptySubsequences: false) ?? []
+    let rest = text.removingPrefix(region)?.bytewise.split(separator: "-", omittingEmptySubsequences: false) ?? []
     if rest.count == 1 { return isWord(rest[0], 1...1) }
     guard rest.count == 3, rest[0].isEmpty, isWord(rest[1], 3...3) else { return false }
-    let digits = rest[2].utf8.prefix(while: \.isDigit)
+    let digits = rest[2].utf8.prefix(while: \.isASCIIDigit)
     return (1...2).contains(digits.count) && isWord(Substring(rest[2].utf8.dropFirst(digits.count)), 1...1)
   }
 
-  static let email = NameRule(
+  static let email = StringFormat(
     id: .badEmail,
     noun: "email address",
     pattern: #"^[A-Za-z0-9._%+-]{1,64}@[A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)+$"#,
     help: "use a single address, such as ops@example.com"
   ) { text in
-    let parts = text.split(at: "@", omittingEmptySubsequences: false)
-    guard parts.count == 2, parts[0].isMade(1...64, with: "._%+-") else { return false }
-    let labels = parts[1].split(at: ".", omittingEmptySubsequences: false)
-    return labels.count > 1 && labels.allSatisfy { $0.isMade(1...63, with: "-") }
+    let parts = text.bytewise.split(separator: "@", omittingEmptySubsequences: false)
+    guard parts.count == 2, parts[0].hasValidCharacters(1...64, allowing: "._%+-") else { return false }
+    let labels = parts[1].bytewise.split(separator: ".", omittingEmptySubsequences: false)
+    return labels.count > 1 && labels.allSatisfy { $0.hasValidCharacters(1...63, allowing: "-") }
   }
 
   /// The ARN of an SNS topic (Service Authorization Reference, "Amazon SNS").
-  static let snsTopic = NameRule(
+  static let snsTopic = StringFormat(
     id: .badSNSTopic,
     noun: "SNS topic ARN",
     pattern: #"^arn:aws[a-z-]*:sns:[a-z0-9-]+:[0-9]{12}:[A-Za-z0-9_-]{1,256}$"#,
     help: "use an ARN such as arn:aws:sns:eu-west-1:123456789012:ops"
   ) { text in
-    let parts = text.split(at: ":", omittingEmptySubsequences: false)
-    return isARN(parts, of: "sns") && parts[5].isMade(1...256, with: "_-")
+    let parts = text.bytewise.split(separator: ":", omittingEmptySubsequences: false)
+    return isARN(parts, of: "sns") && parts[5].hasValidCharacters(1...256, allowing: "_-")
   }
 
   /// An instance profile's name (IAM API, CreateInstanceProfile).
-  static let instanceProfile = NameRule(
+  static let instanceProfile = StringFormat(
     id: .badInstanceProfile,
     noun: "instance profile name",
     pattern: #"^(?!-)[A-Za-z0-9+=,.@_-]{1,128}$"#,
     help: "use the name, not the ARN: up to 128 letters, digits and + = , . @ _ -, not starting with -"
   ) { text in
-    text.isMade(1...128, with: "+=,.@_-") && !text.begins(with: "-")
+    text.hasValidCharacters(1...128, allowing: "+=,.@_-") && !text.bytewise.hasPrefix("-")
   }
 
   /// A hosted zone's id (Route 53 API, ResourceId: up to 32 characters).
-  static let hostedZone = NameRule(
+  static let hostedZone = StringFormat(
     id: .badHostedZone,
     noun: "hosted zone ID",
     pattern: #"^Z[0-9A-Z]{1,31}$"#,
     help: "use an ID such as Z0123456789ABCDEFGHIJ"
   ) { text in
-    (2...32).contains(text.utf8.count) && text.begins(with: "Z")
+    (2...32).contains(text.utf8.count) && text.bytewise.hasPrefix("Z")
       && text.utf8.allSatisfy { (48...57).contains($0) || (65...90).contains($0) }
   }
 
   /// The name of an EC2 key pair (EC2 API, CreateKeyPair: up to 255 ASCII characters).
-  static let keyName = NameRule(
+  static let keyName = StringFormat(
     id: .badKeyName,
     noun: "key pair name",
     pattern: #"^[ -~]{1,255}$"#,
@@ -156,19 +156,19 @@ extension NameRule {
   }
 
   /// A tag key, limited to the characters that all AWS services accept (Amazon EC2 user guide, "Tag restrictions").
-  static let tagKey = NameRule(
+  static let tagKey = StringFormat(
     id: .badTagKey,
     noun: "tag key",
     pattern: #"^(?![Aa][Ww][Ss]:)(?! )(?!.* $)[^\x00-\x1F!-*;<>?\[-^`{-\x7F]{1,128}$"#,
     help: "use up to 128 letters, digits, spaces and + - = . , _ : / @, not starting with aws:"
   ) { text in
-    (1...128).contains(text.unicodeScalars.count) && !text.lowercased().begins(with: "aws:")
-      && !text.begins(with: " ") && !text.ends(with: " ")
-      && text.utf8.allSatisfy { $0 >= 0x80 || $0.isLetter || $0.isDigit || " +-=.,_:/@".utf8.contains($0) }
+    (1...128).contains(text.unicodeScalars.count) && !text.lowercased().bytewise.hasPrefix("aws:")
+      && !text.bytewise.hasPrefix(" ") && !text.bytewise.hasSuffix(" ")
+      && text.utf8.allSatisfy { $0 >= 0x80 || $0.isASCIILetter || $0.isASCIIDigit || " +-=.,_:/@".utf8.contains($0) }
   }
 
   /// A tag's value (Amazon EC2 user guide, "Tag restrictions").
-  static let tagValue = NameRule(
+  static let tagValue = StringFormat(
     id: .badTagValue,
     noun: "tag value",
     pattern: #"^.{0,256}$"#,
@@ -176,14 +176,14 @@ extension NameRule {
   ) { text in text.unicodeScalars.count <= 256 }
 
   /// An IPv4 CIDR block with no host bits set.
-  static let addressRange = NameRule(
+  static let addressRange = StringFormat(
     id: .badAddressRange,
     noun: "IPv4 CIDR block",
     pattern: #"^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])(?:\.|(?=/))){4}/(?:3[0-2]|[12]?[0-9])$"#,
     help: "use a network address and a prefix length, such as 10.0.0.0/16",
-    allows: { AddressRange($0) != nil },
+    isValid: { AddressRange($0) != nil },
     advice: { text in
-      AddressRange.number(text) == nil || text.ends(with: ".0") ? nil : "for a single address, use `\(text)/32`"
+      AddressRange.number(text) == nil || text.bytewise.hasSuffix(".0") ? nil : "for a single address, use `\(text)/32`"
     }
   )
 }

@@ -1,33 +1,33 @@
-import Findings
+import Diagnostics
 import Text
 
-extension NameRule {
+extension StringFormat {
   /// The name of a custom service, which is also its container name and its host name on the Compose network.
   ///
   /// See the Compose specification, "Services top-level element". Docker requires at least two characters.
-  package static let service = NameRule(
+  package static let service = StringFormat(
     id: .badServiceName,
     noun: "service name",
     pattern: "^[a-z][a-z0-9-]*[a-z0-9]$",
     help: "use 2 to 63 lowercase letters, digits and hyphens, starting with a letter"
   ) { text in
-    (2...63).contains(text.utf8.count) && text.utf8.first.map { $0.isLetter } == true && text.utf8.last != hyphen
-      && text.utf8.allSatisfy { $0.isLetter && !$0.isCapital || $0.isDigit || $0 == hyphen }
+    (2...63).contains(text.utf8.count) && text.utf8.first.map { $0.isASCIILetter } == true && text.utf8.last != hyphen
+      && text.utf8.allSatisfy { $0.isASCIILetter && !$0.isASCIIUppercase || $0.isASCIIDigit || $0 == hyphen }
   }
 
-  static let serviceUser = NameRule(
+  static let serviceUser = StringFormat(
     id: .badUser,
     noun: "user and group ID",
     pattern: "^[0-9]{1,10}(:[0-9]{1,10})?$",
     help: "use a numeric UID or UID:GID, such as '1000:1000'"
   ) { text in
-    let ids = text.split(at: ":", omittingEmptySubsequences: false)
+    let ids = text.bytewise.split(separator: ":", omittingEmptySubsequences: false)
     return (1...2).contains(ids.count)
-      && ids.allSatisfy { id in id.utf8.allSatisfy { $0.isDigit } && Int32(id) != nil }
+      && ids.allSatisfy { id in id.utf8.allSatisfy { $0.isASCIIDigit } && Int32(id) != nil }
   }
 
   /// A container path that needs no escaping in Compose's short syntax.
-  static let containerPath = NameRule(
+  static let containerPath = StringFormat(
     id: .badContainerPath,
     noun: "container path",
     pattern: "^/[A-Za-z0-9._/-]+$",
@@ -37,28 +37,28 @@ extension NameRule {
   }
 
   /// A file path on the instance, with the same restrictions as `containerPath`.
-  static let instanceFile = NameRule(
+  static let instanceFile = StringFormat(
     id: .badPath,
     noun: "file path",
     pattern: containerPath.pattern,
     help: containerPath.help,
-    allows: containerPath.allows
+    isValid: containerPath.isValid
   )
 
   /// A volume mount in the form `SOURCE:TARGET[:OPTIONS]` (Compose specification, "volumes", short syntax).
-  static let serviceVolume = NameRule(
+  static let serviceVolume = StringFormat(
     id: .badVolume,
     noun: "volume mount",
     pattern: "^[A-Za-z0-9._/-]+:/[A-Za-z0-9._/-]+(:[a-z,]+)?$",
     help: "use SOURCE:TARGET or SOURCE:TARGET:ro. SOURCE is a volume name or an absolute path; TARGET is an "
       + "absolute path"
   ) { text in
-    let parts = text.split(at: ":", omittingEmptySubsequences: false)
+    let parts = text.bytewise.split(separator: ":", omittingEmptySubsequences: false)
     guard (2...3).contains(parts.count), text.utf8.count <= 400 else { return false }
-    let options = parts.count == 3 ? parts[2].split(at: ",", omittingEmptySubsequences: false) : []
+    let options = parts.count == 3 ? parts[2].bytewise.split(separator: ",", omittingEmptySubsequences: false) : []
     // Reject a volume name that starts with a dot. Such names are reserved for kafka-cloud-init's files on the data volume.
     let isSource =
-      parts[0] == "/" || isAbsolute(String(parts[0])) || isPathName(parts[0]) && !parts[0].begins(with: ".")
+      parts[0] == "/" || isAbsolute(String(parts[0])) || isPathName(parts[0]) && !parts[0].bytewise.hasPrefix(".")
     return isSource && isAbsolute(String(parts[1])) && options.allSatisfy(volumeOptions.contains)
   }
 
@@ -68,7 +68,7 @@ extension NameRule {
   private static let hyphen = UInt8(ascii: "-")
 
   private static func isAbsolute(_ path: String) -> Bool {
-    let names = path.split(at: "/", omittingEmptySubsequences: false)
+    let names = path.bytewise.split(separator: "/", omittingEmptySubsequences: false)
     return names.first?.isEmpty == true && names.count > 1 && names.dropFirst().allSatisfy(isPathName)
   }
 }

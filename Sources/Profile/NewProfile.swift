@@ -19,7 +19,7 @@ package struct NewProfile: Sendable {
   package var volumeSize: String?
   package var keyName: String?
   package var securityGroups: [String] = []
-  package var delivery: [DeliveryForm] = []
+  package var delivery: [DeliveryMethod] = []
   /// Whether all brokers share one launch template and one Auto Scaling group.
   package var isForOneGroup = false
   package var vpc: String?
@@ -49,7 +49,7 @@ package struct NewProfile: Sendable {
     var bytes: [UInt8] = []
     for (comment, entry) in parts {
       if let comment { bytes += "# \(comment)\n".utf8 }
-      Node(.mapping(Mapping([entry]))).appendYAML(to: &bytes)
+      YAMLNode(.mapping(Mapping([entry]))).appendYAML(to: &bytes)
       if entry.key == "broker" { bytes += Self.retentionExample.utf8 }
     }
     return bytes + (isForDevelopment ? Self.topicsOfDevelopment : Self.topicsOfProduction).utf8 + Self.topicsExample.utf8
@@ -77,8 +77,8 @@ package struct NewProfile: Sendable {
   ///
   /// They can do so only if the host names end in `CLUSTER.internal`.
   private var createsHostedZone: Bool {
-    !delivery.isEmpty && delivery.allSatisfy(\.keepsState) && addresses.isEmpty && securityGroups.isEmpty
-      && host.ends(with: ".\(cluster).internal")
+    !delivery.isEmpty && delivery.allSatisfy(\.tracksResources) && addresses.isEmpty && securityGroups.isEmpty
+      && host.bytewise.hasSuffix(".\(cluster).internal")
   }
 
   /// Whether the user must supply a hosted zone so that a replacement instance keeps its host name.
@@ -120,33 +120,33 @@ package struct NewProfile: Sendable {
       )
     }
     if brokers == 1, !isSecured {
-      let listener: Node = ["name": "PLAINTEXT", "port": 9092]
-      parts.append((nil, .init(key: "listeners", value: Node(.sequence([listener.inFlow])))))
+      let listener: YAMLNode = ["name": "PLAINTEXT", "port": 9092]
+      parts.append((nil, .init(key: "listeners", value: YAMLNode(.sequence([listener.inFlow])))))
     }
     parts.append(
       (
         "`cluster.sh tunnel` forwards the brokers to localhost on your machine. No port is opened to the network.",
-        .init(key: "tunnel", value: Node(.mapping(Mapping())))
+        .init(key: "tunnel", value: YAMLNode(.mapping(Mapping())))
       )
     )
     parts.append(broker)
     if isForDevelopment { parts.append(servicesOfDevelopment) }
     if brokers > 1, !isSecured, let services { parts.append(services) }
-    let rootVolume: Node = ["size": .integer(Self.smallRootVolume)]
+    let rootVolume: YAMLNode = ["size": .integer(Self.smallRootVolume)]
     let instance = entries([
-      ("type", (instanceType ?? (isForDevelopment ? smallInstanceType : nil)).map(Node.string)),
-      ("root_volume", isForDevelopment ? rootVolume.inFlow : nil), ("key_name", keyName.map(Node.string)),
+      ("type", (instanceType ?? (isForDevelopment ? smallInstanceType : nil)).map(YAMLNode.string)),
+      ("root_volume", isForDevelopment ? rootVolume.inFlow : nil), ("key_name", keyName.map(YAMLNode.string)),
       ("security_groups", list(securityGroups)),
     ])
     if let instance { parts.append((nil, .init(key: "instance", value: instance))) }
     if let size = volumeSize ?? (isForDevelopment ? String(Self.smallDataVolume) : nil) {
-      let data: Node = ["volume": ["size": .plain(size)]]
+      let data: YAMLNode = ["volume": ["size": .plain(size)]]
       parts.append(("Size in GiB. You can increase it later.", .init(key: "data", value: data)))
     }
     let subnets = Mapping(zip(zones, self.subnets).map { .init(key: $0, value: .string($1)) })
     let network = entries([
-      ("vpc", vpc.map(Node.string)),
-      ("subnets", subnets.entries.isEmpty ? nil : Node(.mapping(subnets))),
+      ("vpc", vpc.map(YAMLNode.string)),
+      ("subnets", subnets.entries.isEmpty ? nil : YAMLNode(.mapping(subnets))),
       ("clients", list(clients)), ("administrators", list(administrators)),
     ])
     if let network {
@@ -176,18 +176,18 @@ package struct NewProfile: Sendable {
       parts.append(
         (
           "Each node updates its DNS record in this hosted zone at boot.",
-          .init(key: "route53", value: (["zone_id": .string(hostedZone)] as Node).inFlow)
+          .init(key: "route53", value: (["zone_id": .string(hostedZone)] as YAMLNode).inFlow)
         )
       )
     }
-    if let email { parts.append((nil, .init(key: "alarms", value: (["email": .string(email)] as Node).inFlow))) }
+    if let email { parts.append((nil, .init(key: "alarms", value: (["email": .string(email)] as YAMLNode).inFlow))) }
     // Omit `backup` if the user will paste the user-data into a launch template by hand. In that case, nothing would
     // create the snapshot policy.
     if !isForDevelopment, !isForOneGroup || delivery != [.launchTemplate] {
       parts.append(
         (
           "`cluster.sh launch` sets up daily snapshots of the data volumes; `plan` shows the cost.",
-          .init(key: "backup", value: (["days": 7] as Node).inFlow)
+          .init(key: "backup", value: (["days": 7] as YAMLNode).inFlow)
         )
       )
     }
@@ -215,17 +215,17 @@ package struct NewProfile: Sendable {
     )
   }
 
-  private var security: Node {
-    if users.isEmpty { return Node(.mapping(Mapping())) }
+  private var security: YAMLNode {
+    if users.isEmpty { return YAMLNode(.mapping(Mapping())) }
     let users = users.map { name -> Mapping.Entry in
-      let prefix = Node.string("\(name)-")
-      let topics: Node = [
+      let prefix = YAMLNode.string("\(name)-")
+      let topics: YAMLNode = [
         "topic": prefix, "prefix": true, "operations": ["Create", "DescribeConfigs", "Read", "Write"],
       ]
       let acls = [topics, ["group": prefix, "prefix": true], ["transactional_id": prefix, "prefix": true]]
-      return .init(key: name, value: Node(.sequence(acls.map(\.inFlow))))
+      return .init(key: name, value: YAMLNode(.sequence(acls.map(\.inFlow))))
     }
-    return ["users": Node(.mapping(Mapping(users)))]
+    return ["users": YAMLNode(.mapping(Mapping(users)))]
   }
 
   /// The `broker` section of a new profile, with properties that improve on Kafka's defaults.
@@ -259,7 +259,7 @@ package struct NewProfile: Sendable {
       // The default of 128 MiB would take half of the broker's heap.
       properties["log.cleaner.dedupe.buffer.size"] = .integer(16 << 20)
     }
-    return (reasons, .init(key: "broker", value: Node(.mapping(properties))))
+    return (reasons, .init(key: "broker", value: YAMLNode(.mapping(properties))))
   }
 
   private static let brokerProperties: Mapping = ["num.partitions": 3, "offsets.retention.minutes": 43_200]
@@ -281,7 +281,7 @@ package struct NewProfile: Sendable {
   /// omits the section, because it doesn't run these two services.
   private var services: Part? {
     guard let release = Release.named(release), release.number < Version(7, 0, 0) else { return nil }
-    func settings(_ variable: String) -> Node { (["environment": [variable: "all"]] as Node).inFlow }
+    func settings(_ variable: String) -> YAMLNode { (["environment": [variable: "all"]] as YAMLNode).inFlow }
     let ksql = release.number < Version(5, 5, 0) ? "ksql-server" : "ksqldb-server"
     let services = Mapping([
       .init(key: "rest-proxy", value: settings("KAFKA_REST_PRODUCER_ACKS")),
@@ -291,21 +291,21 @@ package struct NewProfile: Sendable {
     ])
     return (
       "acks=all, so that records written through these services survive the loss of a broker.",
-      .init(key: "services", value: Node(.mapping(services)))
+      .init(key: "services", value: YAMLNode(.mapping(services)))
     )
   }
 
-  private var nodes: Node {
-    func zone(_ index: Int) -> Node? { zones.isEmpty ? nil : .string(zones[index % zones.count]) }
+  private var nodes: YAMLNode {
+    func zone(_ index: Int) -> YAMLNode? { zones.isEmpty ? nil : .string(zones[index % zones.count]) }
     if addresses.isEmpty {
       let pattern = entries([("count", .integer(brokers)), ("host", .string(host)), ("zones", list(zones))])
       return pattern ?? .null
     }
-    return Node(
+    return YAMLNode(
       .sequence(
         addresses.enumerated().map { index, address in
           let node = entries([
-            ("id", .integer(index + 1)), ("host", .string(host.putting("\(index + 1)", for: "{id}"))),
+            ("id", .integer(index + 1)), ("host", .string(host.bytewise.replacing("{id}", with: "\(index + 1)"))),
             ("zone", zone(index)), ("address", .plain(address)),
           ])
           return node?.inFlow ?? .null
@@ -314,13 +314,13 @@ package struct NewProfile: Sendable {
     )
   }
 
-  private func list(_ items: [String]) -> Node? {
-    items.isEmpty ? nil : Node(.sequence(items.map(Node.string)), isFlow: true)
+  private func list(_ items: [String]) -> YAMLNode? {
+    items.isEmpty ? nil : YAMLNode(.sequence(items.map(YAMLNode.string)), isFlow: true)
   }
 
   /// A mapping in block style, so that the user can add a key as a line of its own.
-  private func entries(_ entries: [(key: String, value: Node?)]) -> Node? {
+  private func entries(_ entries: [(key: String, value: YAMLNode?)]) -> YAMLNode? {
     let present = entries.compactMap { entry in entry.value.map { Mapping.Entry(key: entry.key, value: $0) } }
-    return present.isEmpty ? nil : Node(.mapping(Mapping(present)))
+    return present.isEmpty ? nil : YAMLNode(.mapping(Mapping(present)))
   }
 }

@@ -5,9 +5,9 @@ import Text
 /// Paths are compared byte by byte, as the file system does.
 struct NodePath {
   /// The reason that users can't write to a path.
-  enum Fault {
+  enum Restriction {
     /// The path is reserved for a generated file.
-    case own
+    case generated
     /// The path is the data volume's mount point or is inside it.
     case belowMount
     /// The path is forbidden because the broker depends on it; the string gives the reason.
@@ -26,10 +26,10 @@ struct NodePath {
     self.mount = Self.names(in: mount)
   }
 
-  var hasParentReference: Bool { names.contains { $0.isSame(as: "..") } }
+  var hasParentReference: Bool { names.contains { $0.bytewise.elementsEqual("..") } }
 
   private static func names(in path: String) -> [String] {
-    path.split(at: "/").map(String.init).filter { !$0.isSame(as: ".") }
+    path.bytewise.split(separator: "/").map(String.init).filter { !$0.bytewise.elementsEqual(".") }
   }
 
   /// Resolves the standard symbolic links of the supported operating systems, such as /bin to /usr/bin and /var/run to /run.
@@ -47,7 +47,7 @@ struct NodePath {
   ]
 
   /// Files written by the user-data (Bootstrap/NodeFiles.swift) or by the boot steps.
-  private static let ownFiles = [
+  private static let generatedFiles = [
     ["etc", "systemd", "system", "kafka-node.service"],
     ["etc", "systemd", "system", "kafka-node-boot.service"],
     ["etc", "systemd", "system", "docker.service.d", "kafka-node.conf"],
@@ -75,23 +75,23 @@ struct NodePath {
   /// Paths that users may write to although their parent directory is forbidden.
   ///
   /// These are Docker's registry certificates and the kernel's random number devices.
-  private static let free = [["etc", "docker", "certs.d"], ["dev", "random"], ["dev", "urandom"]]
+  private static let writablePaths = [["etc", "docker", "certs.d"], ["dev", "random"], ["dev", "urandom"]]
 
   /// The reason that users can't write to this path, or nil if they can.
-  var fault: Fault? {
+  var restriction: Restriction? {
     if names.isEmpty { return nil }
     let isProgram = names.last == "kafka-node" && Self.programDirectories.contains(Array(names.dropLast()))
     let isOwnDirectory =
       names.starts(with: ["etc", "kafka-node"])
-      || names.first == "opt" && names.dropFirst().first?.begins(with: "kafka-node") == true
+      || names.first == "opt" && names.dropFirst().first?.bytewise.hasPrefix("kafka-node") == true
     let isOwnState = names.starts(with: ["run", "kafka-node"])
-    if isProgram || isOwnDirectory || isOwnState || Self.ownFiles.contains(names) { return .own }
+    if isProgram || isOwnDirectory || isOwnState || Self.generatedFiles.contains(names) { return .generated }
     if names.starts(with: mount) { return .belowMount }
     // Also reject the parent directories of generated files. A user's file at such a path would prevent cloud-init from
     // creating the directory.
-    if Self.ownFiles.contains(where: { $0.starts(with: names) }) { return .own }
+    if Self.generatedFiles.contains(where: { $0.starts(with: names) }) { return .generated }
     if mount.starts(with: names) { return .refused("this path is a parent directory of the mount point") }
-    if Self.free.contains(where: { names.starts(with: $0) && names.count >= $0.count }) { return nil }
+    if Self.writablePaths.contains(where: { names.starts(with: $0) && names.count >= $0.count }) { return nil }
     if let entry = Self.refused.first(where: { names.starts(with: $0.names) }) { return .refused(entry.reason) }
     if unit != nil {
       return .refused(
@@ -118,15 +118,15 @@ struct NodePath {
   ///
   /// The essential units are kafka-node, Docker, containerd and the data volume's mount unit.
   private var unit: String? {
-    guard let folder = Self.unitDirectories.first(where: names.starts(with:)) else { return nil }
-    let names = names.dropFirst(folder.count)
+    guard let directory = Self.unitDirectories.first(where: names.starts(with:)) else { return nil }
+    let names = names.dropFirst(directory.count)
     return names.first { name in
       // Match all three kinds of systemd drop-in directory: per type (`service.d`), per unit (`docker.service.d`) and
       // per name prefix (`kafka-.service.d`).
       Self.unitTypes.contains { "\($0).d" == name }
         || (["kafka-node", "docker", "containerd", mountUnit].flatMap(Self.withPrefixes)).contains { unit in
           Self.unitTypes.contains { type in
-            name == "\(unit).\(type)" || name.begins(with: "\(unit).\(type).")
+            name == "\(unit).\(type)" || name.bytewise.hasPrefix("\(unit).\(type).")
           }
         }
     }
@@ -135,7 +135,7 @@ struct NodePath {
   /// The name of the data volume's mount unit, escaped as in systemd-escape(1).
   private var mountUnit: String {
     mount.map { $0.utf8.first == UInt8(ascii: ".") && $0 == mount[0] ? "\\x2e\($0.dropFirst())" : $0 }
-      .map { $0.putting("\\x2d", for: "-") }.joined(separator: "-")
+      .map { $0.bytewise.replacing("-", with: "\\x2d") }.joined(separator: "-")
   }
 
   /// Returns a systemd unit's name and its prefixes, such as `kafka-node` and `kafka-`.
@@ -153,7 +153,7 @@ struct NodePath {
   ///
   /// Users may need such a file to configure a proxy.
   var isServiceDropIn: Bool {
-    guard let unit, names.count >= 2, names.last?.ends(with: ".conf") == true else {
+    guard let unit, names.count >= 2, names.last?.bytewise.hasSuffix(".conf") == true else {
       return false
     }
     return names[names.count - 2] == unit

@@ -1,49 +1,49 @@
 package import Catalog
-package import Findings
+package import Diagnostics
 import Text
 package import YAML
 
-extension Node {
+extension YAMLNode {
   /// Merges this base profile with `upper`, the profile that extends it.
-  package func extended(by upper: Node) -> Node { taken(by: upper).overlaid(with: upper) }
+  package func extended(by upper: YAMLNode) -> YAMLNode { inherited(by: upper).overlaid(with: upper) }
 
   /// Returns the values that the profile `upper` inherits from this base profile.
   ///
   /// If `upper` defines a different cluster, it doesn't inherit the cluster ids or `migration`.
-  fileprivate func taken(by upper: Node) -> Node {
-    guard var taken = mapping, upper.mapping?["cluster"] != nil, !upper.isOfSameCluster(as: self) else { return self }
+  fileprivate func inherited(by upper: YAMLNode) -> YAMLNode {
+    guard var taken = mapping, upper.mapping?["cluster"] != nil, !upper.describesSameCluster(as: self) else { return self }
     for key in ["cluster_id", "kafka_cluster_id", "migration"] { taken[key] = nil }
-    return holding(.mapping(taken))
+    return withContent(.mapping(taken))
   }
 
-  private func isOfSameCluster(as other: Node) -> Bool {
+  private func describesSameCluster(as other: YAMLNode) -> Bool {
     let names = [self, other].map { $0.mapping?["cluster"]?.scalar?.text ?? "" }
-    return names[0].isSame(as: names[1])
+    return names[0].bytewise.elementsEqual(names[1])
   }
 
   /// Whether this profile defines a different cluster from `base` but uses some of the same host names.
-  package func sharesHosts(with base: Node) -> Bool {
-    func hosts(_ profile: Node) -> [String] {
+  package func sharesHosts(with base: YAMLNode) -> Bool {
+    func hosts(_ profile: YAMLNode) -> [String] {
       let nodes = profile.mapping?["nodes"]
       return (nodes?.sequence ?? [nodes].compactMap(\.self)).compactMap { $0.mapping?["host"]?.scalar?.text }
     }
-    return base.mapping?["cluster"] != nil && !isOfSameCluster(as: base)
+    return base.mapping?["cluster"] != nil && !describesSameCluster(as: base)
       && !Set(hosts(self)).isDisjoint(with: hosts(base))
   }
 
   /// Merges `upper` into this YAML value: mappings are merged key by key, and all other values are replaced.
-  package func overlaid(with upper: Node) -> Node {
+  package func overlaid(with upper: YAMLNode) -> YAMLNode {
     guard var mapping, let changes = upper.mapping else { return upper }
-    let places = mapping.places
+    let places = mapping.keyIndices
     for entry in changes.entries {
       if let index = places[Array(entry.key.utf8)] {
         let merged = mapping.entries[index].value.overlaid(with: entry.value)
-        mapping.entries[index] = Mapping.Entry(key: entry.key, keyMark: entry.keyMark, value: merged)
+        mapping.entries[index] = Mapping.Entry(key: entry.key, keyLocation: entry.keyLocation, value: merged)
       } else {
         mapping.entries.append(entry)
       }
     }
-    return Node(.mapping(mapping), mark: upper.mark, isFlow: isFlow)
+    return YAMLNode(.mapping(mapping), location: upper.location, isFlow: isFlow)
   }
 }
 
@@ -56,22 +56,22 @@ package struct Override: Sendable {
   }
 
   private let steps: [Step]
-  private let value: Node
-  private let mark: SourceMark
+  private let value: YAMLNode
+  private let location: SourceRange
 
   /// Parses `PATH=VALUE`, where PATH is a dotted path such as `nodes[0].host` and VALUE is YAML.
   ///
   /// Kafka property names contain dots, so the path is not split after `broker.` or after a topic's `config.`. Reports
   /// an error and returns nil if the argument is invalid.
-  package init?(_ argument: String, into diagnostics: inout Diagnostics) {
+  package init?(_ argument: String, into diagnostics: inout DiagnosticCollector) {
     let source = Source(name: "--set", text: argument)
-    mark = SourceMark(source: source, line: 1, column: 1, length: argument.unicodeScalars.count)
-    let parts = argument.split(at: "=", maxSplits: 1, omittingEmptySubsequences: false)
+    location = SourceRange(source: source, line: 1, column: 1, length: argument.unicodeScalars.count)
+    let parts = argument.bytewise.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     guard parts.count == 2, let steps = Self.steps(parts[0]) else {
       diagnostics.error(
         .badOverride,
         "\(quoted("--set \(argument)")) is not in the form PATH=VALUE",
-        at: mark,
+        at: location,
         help: "write, for example, `--set nodes.count=3` or `--set nodes[0].host=kafka.example.com`"
       )
       return nil
@@ -80,7 +80,7 @@ package struct Override: Sendable {
       diagnostics.error(
         .badOverride,
         "`extends` can't be changed with `--set`",
-        at: mark,
+        at: location,
         help: "put `extends` in a profile and pass that profile instead"
       )
       return nil
@@ -91,20 +91,20 @@ package struct Override: Sendable {
   }
 
   /// Replaces the profile's `delivery` with the value of `--delivery`.
-  package init(delivery forms: [DeliveryForm]) {
+  package init(delivery forms: [DeliveryMethod]) {
     let names = forms.map(\.rawValue)
     let text = names.joined(separator: ",")
     let source = Source(name: "--delivery", text: text)
-    mark = SourceMark(source: source, line: 1, column: 1, length: text.unicodeScalars.count)
+    location = SourceRange(source: source, line: 1, column: 1, length: text.unicodeScalars.count)
     steps = [.key("delivery")]
     var column = 1
-    var items: [Node] = []
+    var items: [YAMLNode] = []
     for name in names {
       let length = name.unicodeScalars.count
-      items.append(.string(name).marked(SourceMark(source: source, line: 1, column: column, length: length)))
+      items.append(.string(name).withLocation(SourceRange(source: source, line: 1, column: column, length: length)))
       column += length + 1
     }
-    value = Node(.sequence(items), mark: mark)
+    value = YAMLNode(.sequence(items), location: location)
   }
 
   /// Parses the value as YAML, except that `#` is an ordinary character and doesn't start a comment.
@@ -112,44 +112,44 @@ package struct Override: Sendable {
     _ text: Substring,
     behind path: Substring,
     in source: Source,
-    into diagnostics: inout Diagnostics
-  ) -> Node? {
+    into diagnostics: inout DiagnosticCollector
+  ) -> YAMLNode? {
     // Replace the path with spaces so that diagnostics point at the right column of the argument.
     let column = path.unicodeScalars.count + 1
     let blanks = String(repeating: " ", count: column)
-    let mark = SourceMark(source: source, line: 1, column: column + 1, length: text.unicodeScalars.count)
-    if text.isEmpty { return .string("").marked(mark) }
-    let hasLines = text.includes("\n")
-    var found = Diagnostics()
-    let yaml = Source(name: "--set", text: blanks + (hasLines ? String(text) : text.putting(noComment, for: "#")))
-    let node = Node.parse(yaml, into: &found)?.moved(to: source)
-    for finding in found.all { diagnostics.append(finding.moved(to: source)) }
+    let location = SourceRange(source: source, line: 1, column: column + 1, length: text.unicodeScalars.count)
+    if text.isEmpty { return .string("").withLocation(location) }
+    let hasLines = text.bytewise.contains("\n")
+    var found = DiagnosticCollector()
+    let yaml = Source(name: "--set", text: blanks + (hasLines ? String(text) : text.bytewise.replacing("#", with: hashPlaceholder)))
+    let node = YAMLNode.parse(yaml, into: &found)?.moved(to: source)
+    for diagnostic in found.all { diagnostics.append(diagnostic.moved(to: source)) }
     // Keep a multi-line value as written, because YAML would fold the lines of a plain scalar into one.
-    return hasLines && node?.scalar?.style == .plain ? .string(String(text)).marked(mark) : node
+    return hasLines && node?.scalar?.style == .plain ? .string(String(text)).withLocation(location) : node
   }
 
   /// A placeholder for `#` during parsing.
   ///
   /// This code point never occurs in text (Unicode 16, 23.7, "Noncharacters").
-  fileprivate static let noComment = "\u{10FFFF}"
+  fileprivate static let hashPlaceholder = "\u{10FFFF}"
 
   private static func steps(_ path: Substring) -> [Step]? {
-    if let property = path.rest(after: "broker."), !property.isEmpty {
+    if let property = path.removingPrefix("broker."), !property.isEmpty {
       return [.key("broker"), .key(String(property))]
     }
-    if let rest = path.rest(after: "topics."), rest.includes(".config.") {
-      let topic = String(rest.before(".config."))
-      if let setting = rest.rest(after: "\(topic).config."), !topic.isEmpty, !setting.isEmpty {
+    if let rest = path.removingPrefix("topics."), rest.bytewise.contains(".config.") {
+      let topic = String(rest.prefix(before: ".config."))
+      if let setting = rest.removingPrefix("\(topic).config."), !topic.isEmpty, !setting.isEmpty {
         return [.key("topics"), .key(topic), .key("config"), .key(String(setting))]
       }
     }
     var steps: [Step] = []
-    for part in path.split(at: ".", omittingEmptySubsequences: false) {
-      let pieces = part.split(at: "[", omittingEmptySubsequences: false)
+    for part in path.bytewise.split(separator: ".", omittingEmptySubsequences: false) {
+      let pieces = part.bytewise.split(separator: "[", omittingEmptySubsequences: false)
       guard let key = pieces.first, !key.isEmpty else { return nil }
       steps.append(.key(String(key)))
       for piece in pieces.dropFirst() {
-        guard piece.ends(with: "]"), let index = Int(Substring(piece.utf8.dropLast())), index >= 0 else { return nil }
+        guard piece.bytewise.hasSuffix("]"), let index = Int(Substring(piece.utf8.dropLast())), index >= 0 else { return nil }
         steps.append(.index(index))
       }
     }
@@ -165,18 +165,18 @@ package struct Override: Sendable {
   }
 
   /// Returns the profile with this value set, or reports an error if the path is invalid.
-  package func applied(to profile: Node, into diagnostics: inout Diagnostics) -> Node {
-    set(steps[...], in: isName ? profile.taken(by: ["cluster": value]) : profile, path: "", &diagnostics)
+  package func applied(to profile: YAMLNode, into diagnostics: inout DiagnosticCollector) -> YAMLNode {
+    set(steps[...], in: isName ? profile.inherited(by: ["cluster": value]) : profile, path: "", &diagnostics)
   }
 
-  private func set(_ steps: ArraySlice<Step>, in node: Node?, path: String, _ diagnostics: inout Diagnostics) -> Node {
+  private func set(_ steps: ArraySlice<Step>, in node: YAMLNode?, path: String, _ diagnostics: inout DiagnosticCollector) -> YAMLNode {
     guard let step = steps.first else { return value }
     let rest = steps.dropFirst()
     switch step {
     case .key(let key):
       guard var mapping = node.map({ $0.scalar?.type == .null ? Mapping() : $0.mapping }) ?? Mapping() else {
         let kind = node?.sequence == nil ? "a single value" : "a list"
-        return refused(
+        return rejection(
           node,
           "can't set key \(quoted(key)) because `\(path)` is \(kind)",
           "set the entire value of `\(path)` instead",
@@ -188,12 +188,12 @@ package struct Override: Sendable {
       if mapping[key] != nil {
         mapping[key] = changed
       } else {
-        mapping.entries.append(Mapping.Entry(key: key, keyMark: mark, value: changed))
+        mapping.entries.append(Mapping.Entry(key: key, keyLocation: location, value: changed))
       }
-      return Node(.mapping(mapping), mark: node?.mark ?? mark)
+      return YAMLNode(.mapping(mapping), location: node?.location ?? location)
     case .index(let index):
       guard var items = node?.sequence else {
-        return refused(
+        return rejection(
           node,
           "can't set item \(index) because `\(path)` is not a list",
           "set the entire value of `\(path)` instead",
@@ -202,7 +202,7 @@ package struct Override: Sendable {
       }
       guard items.indices.contains(index) else {
         let help = "use the index of an existing item; the first is 0"
-        return refused(
+        return rejection(
           node,
           "index \(index) is out of range for `\(path)`: the length of the list is \(items.count)",
           help,
@@ -210,50 +210,50 @@ package struct Override: Sendable {
         )
       }
       items[index] = set(rest, in: items[index], path: "\(path)[\(index)]", &diagnostics)
-      return Node(.sequence(items), mark: node?.mark)
+      return YAMLNode(.sequence(items), location: node?.location)
     }
   }
 
-  private func refused(_ node: Node?, _ message: String, _ help: String, _ diagnostics: inout Diagnostics) -> Node {
-    diagnostics.error(.badOverride, message, at: mark, help: help)
+  private func rejection(_ node: YAMLNode?, _ message: String, _ help: String, _ diagnostics: inout DiagnosticCollector) -> YAMLNode {
+    diagnostics.error(.badOverride, message, at: location, help: help)
     return node ?? .null
   }
 }
 
-extension Node {
+extension YAMLNode {
   /// Turns each `noComment` placeholder back into `#`, and makes all locations refer to `source`.
-  fileprivate func moved(to source: Source) -> Node {
+  fileprivate func moved(to source: Source) -> YAMLNode {
     let content: Content =
       switch self.content {
       case .scalar(let scalar):
-        .scalar(Scalar(scalar.text.putting("#", for: Override.noComment), style: scalar.style))
+        .scalar(Scalar(scalar.text.bytewise.replacing(Override.hashPlaceholder, with: "#"), style: scalar.style))
       case .sequence(let items): .sequence(items.map { $0.moved(to: source) })
       case .mapping(let mapping):
         .mapping(
           Mapping(
             mapping.entries.map { entry in
               Mapping.Entry(
-                key: entry.key.putting("#", for: Override.noComment),
-                keyMark: entry.keyMark?.moved(to: source),
+                key: entry.key.bytewise.replacing(Override.hashPlaceholder, with: "#"),
+                keyLocation: entry.keyLocation?.moved(to: source),
                 value: entry.value.moved(to: source)
               )
             }
           )
         )
       }
-    return Node(content, mark: mark?.moved(to: source), isFlow: isFlow)
+    return YAMLNode(content, location: location?.moved(to: source), isFlow: isFlow)
   }
 }
 
-extension SourceMark {
-  fileprivate func moved(to source: Source) -> SourceMark {
-    SourceMark(source: source, line: line, column: column, length: length)
+extension SourceRange {
+  fileprivate func moved(to source: Source) -> SourceRange {
+    SourceRange(source: source, line: line, column: column, length: length)
   }
 }
 
 extension Diagnostic {
   fileprivate func moved(to source: Source) -> Diagnostic {
-    let notes = notes.map { Note($0.message, at: $0.mark?.moved(to: source)) }
-    return Diagnostic(severity, id, message, at: mark?.moved(to: source), help: help, example: example, notes: notes)
+    let notes = notes.map { Note($0.message, at: $0.location?.moved(to: source)) }
+    return Diagnostic(severity, id, message, at: location?.moved(to: source), help: help, example: example, notes: notes)
   }
 }

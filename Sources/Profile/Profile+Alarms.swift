@@ -1,5 +1,5 @@
 import YAML
-package import Findings
+package import Diagnostics
 
 extension Schema {
   /// Where alarm notifications go: an email address or an SNS topic.
@@ -18,16 +18,16 @@ extension Profile {
   /// Where alarm notifications go.
   package struct Alarms: Sendable {
     /// The location of the `alarms` section.
-    package let mark: SourceMark?
-    package let email: Sourced<String>?
+    package let location: SourceRange?
+    package let email: Located<String>?
     /// The ARN of an SNS topic.
-    package let topic: Sourced<String>?
+    package let topic: Located<String>?
   }
 }
 
 extension Reader {
   mutating func alarms(in top: Object) -> Profile.Alarms? {
     guard let object = section("alarms", in: top) else { return nil }
-    return Profile.Alarms(mark: object.mark, email: text("email", in: object), topic: text("sns", in: object))
+    return Profile.Alarms(location: object.location, email: text("email", in: object), topic: text("sns", in: object))
   }
 }

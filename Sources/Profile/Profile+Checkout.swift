@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 
 extension Schema {
   /// The profile keys that say where nodes download Confluent's cp-all-in-one repository from.
@@ -15,13 +15,13 @@ extension Profile {
   ///
   /// If a field is nil, the default for the Confluent Platform release applies.
   package struct Checkout: Sendable {
-    package let repository: Sourced<String>?
+    package let repository: Located<String>?
     /// The branch or tag.
-    package let ref: Sourced<String>?
+    package let ref: Located<String>?
     /// The directory that contains docker-compose.yml.
-    package let directory: Sourced<String>?
+    package let directory: Located<String>?
     /// The full hash of the commit that the checkout must match.
-    package let commit: Sourced<String>?
+    package let commit: Located<String>?
   }
 }
 

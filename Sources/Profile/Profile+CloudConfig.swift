@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 import Text
 package import YAML
 
@@ -18,7 +18,7 @@ extension Profile {
   /// The user's additions to the user-data.
   package struct CloudConfig: Sendable {
     /// Extra packages to install at boot.
-    package let packages: [Sourced<String>]
+    package let packages: [Located<String>]
     /// All `cloud_config` keys except `packages`.
     ///
     /// The user's `write_files` and `runcmd` entries are added to the generated ones.
@@ -50,19 +50,19 @@ extension Reader {
     var others = object.mapping
     others["packages"] = nil
     for index in others.entries.indices {
-      let isCommands = others.entries[index].key.isSame(as: "runcmd")
+      let isCommands = others.entries[index].key.bytewise.elementsEqual("runcmd")
       others.entries[index].value = others.entries[index].value.quotedForPyYAML(isText: isCommands)
     }
     return Profile.CloudConfig(packages: packages, others: others)
   }
 
   /// Checks a `write_files` entry against cloud-init's schema and our restrictions on paths.
-  private mutating func checkFile(_ file: Node, path: String, _ mount: String) {
+  private mutating func checkFile(_ file: YAMLNode, path: String, _ mount: String) {
     guard let mapping = file.mapping, let target = mapping["path"] else {
       diagnostics.error(
         .badFile,
         "`\(path)` must be a mapping with a `path`",
-        at: file.mark.map(\.firstCharacter),
+        at: file.location.map(\.firstCharacter),
         help: "use cloud-init's `write_files` format"
       )
       return
@@ -70,20 +70,20 @@ extension Reader {
     check(file, CloudConfigKey.file, path: path, mount: mount)
     if let content = mapping["content"] { warnAboutPrivateKey(content, path: "\(path).content") }
     guard let text = string(target, path: "\(path).path") else { return }
-    let names = text.value.split(at: "/", omittingEmptySubsequences: false)
+    let names = text.value.bytewise.split(separator: "/", omittingEmptySubsequences: false)
     if names.first != "" || names.count < 2 || names.dropFirst().contains(where: { ["", ".", ".."].contains($0) }) {
       diagnostics.error(
         .badPath,
         "invalid path \(quoted(text.value)) for `\(path).path`",
-        at: text.mark,
+        at: text.location,
         help: "use an absolute path with no `.`, `..` or empty components"
       )
       return
     }
     let place = NodePath(text.value, mount: mount)
     // Allow a systemd drop-in file if it only sets environment variables. Users need such a file to configure a proxy.
-    if place.isServiceDropIn, case .refused = place.fault, setsOnlyEnvironment(mapping) { return }
-    if text.value.isSame(as: Self.dockerSettings) { return }
+    if place.isServiceDropIn, case .refused = place.restriction, setsOnlyEnvironment(mapping) { return }
+    if text.value.bytewise.elementsEqual(Self.dockerSettings) { return }
     checkPath(target, text.value, path: "\(path).path", mount: mount)
   }
 
@@ -93,12 +93,12 @@ extension Reader {
   private mutating func checkParentDirectories(of config: Mapping) {
     let paths = (config["write_files"]?.sequence ?? []).compactMap { $0.mapping?["path"] }
     for (path, file) in nestedFilePaths(
-      paths.compactMap { path in path.scalar.map { Sourced($0.text, at: path.mark) } }
+      paths.compactMap { path in path.scalar.map { Located($0.text, at: path.location) } }
     ) {
       diagnostics.error(
         .badPath,
         "`\(path.value)` is inside `\(file.value)`, which is a file, not a directory",
-        at: path.mark,
+        at: path.location,
         help: "change one of the two paths"
       )
     }
@@ -112,14 +112,14 @@ extension Reader {
     let named = (config["users"]?.sequence ?? []).compactMap { ($0.mapping?["name"] ?? $0).scalar?.text }
     let users = Set(named + ["ec2-user", "ubuntu", "admin", "debian"])
     for file in config["write_files"]?.sequence ?? [] {
-      guard let owner = file.mapping?["owner"], let text = owner.scalar?.text, users.contains(String(text.before(":"))),
+      guard let owner = file.mapping?["owner"], let text = owner.scalar?.text, users.contains(String(text.prefix(before: ":"))),
         file.mapping?["defer"]?.scalar?.type != .boolean(true)
       else { continue }
       diagnostics.warning(
         .lateUser,
-        "user \(quoted(String(text.before(":")))) doesn't exist yet when cloud-init writes files, so "
+        "user \(quoted(String(text.prefix(before: ":")))) doesn't exist yet when cloud-init writes files, so "
           + "cloud-init would fail here and skip the remaining files",
-        at: owner.mark,
+        at: owner.location,
         help:
           "add `defer: true` (not supported on Amazon Linux 2), or remove `owner` and run `chown` in `runcmd`"
       )
@@ -129,12 +129,12 @@ extension Reader {
   /// Warns if a file in the user-data contains a private key.
   ///
   /// Every process on the instance can read the user-data, and so can anyone with the `ec2:DescribeInstanceAttribute` permission.
-  mutating func warnAboutPrivateKey(_ content: Node, path: String) {
-    guard content.scalar?.text.includes("PRIVATE KEY-----") == true else { return }
+  mutating func warnAboutPrivateKey(_ content: YAMLNode, path: String) {
+    guard content.scalar?.text.bytewise.contains("PRIVATE KEY-----") == true else { return }
     diagnostics.warning(
       .secretsInUserData,
       "`\(path)` contains a private key. Anyone with permission to read the instances' user-data can read the key",
-      at: content.mark,
+      at: content.location,
       help: "put the private key in the AMI, or download it at boot using the instance's IAM role"
     )
   }
@@ -156,13 +156,13 @@ extension Reader {
   }
 
   /// Checks that a `runcmd` entry is a string or a list of strings, as cloud-init's schema requires.
-  private mutating func checkCommand(_ command: Node, path: String) {
+  private mutating func checkCommand(_ command: YAMLNode, path: String) {
     let words = command.sequence ?? [command]
     if words.isEmpty || !words.allSatisfy({ $0.scalar.map { $0.type == .string } == true }) {
       diagnostics.error(
         .badCommand,
         "`\(path)` must be a string or a list of strings",
-        at: command.mark,
+        at: command.location,
         help: command.mapping == nil
           ? "put numbers and booleans in quotes"
           : "put the whole command in quotes: YAML reads a colon followed by a space as a mapping"
@@ -174,57 +174,57 @@ extension Reader {
     let names: [String]
     switch entry.value.content {
     case .scalar(let scalar):
-      names = scalar.text.split(at: ",").flatMap { $0.split(at: " ") }.map(String.init)
+      names = scalar.text.bytewise.split(separator: ",").flatMap { $0.bytewise.split(separator: " ") }.map(String.init)
     case .sequence(let items): names = items.compactMap { $0.scalar?.text }
     case .mapping(let mapping): names = mapping.entries.map(\.key)
     }
-    if names.contains(where: { $0.isSame(as: "default") }) { return }
+    if names.contains(where: { $0.bytewise.elementsEqual("default") }) { return }
     diagnostics.error(
       .noDefaultUser,
       "`cloud_config.users` omits `default`, so cloud-init would not create the default login user for your SSH key",
-      at: entry.keyMark,
+      at: entry.keyLocation,
       help: "add `default` as the first item"
     )
   }
 }
 
 /// Finds pairs of conflicting file paths, such as `/etc/app/config` and `/etc/app`.
-package func nestedFilePaths(_ paths: [Sourced<String>]) -> [(path: Sourced<String>, file: Sourced<String>)] {
+package func nestedFilePaths(_ paths: [Located<String>]) -> [(path: Located<String>, file: Located<String>)] {
   let files = Dictionary(paths.map { (Array($0.value.utf8), $0) }) { first, _ in first }
   return paths.compactMap { path in
     let bytes = Array(path.value.utf8)
-    let folders = bytes.indices.filter { bytes[$0] == UInt8(ascii: "/") }
-    return folders.lazy.compactMap { files[Array(bytes[..<$0])] }.first.map { (path, $0) }
+    let directories = bytes.indices.filter { bytes[$0] == UInt8(ascii: "/") }
+    return directories.lazy.compactMap { files[Array(bytes[..<$0])] }.first.map { (path, $0) }
   }
 }
 
-extension Node {
+extension YAMLNode {
   /// Quotes the strings that PyYAML can't parse without quotes.
   ///
   /// cloud-init parses the user-data with PyYAML. If `isText` is set, also quotes strings that PyYAML would read as
   /// another type, such as `yes`.
-  fileprivate func quotedForPyYAML(isText: Bool) -> Node {
+  fileprivate func quotedForPyYAML(isText: Bool) -> YAMLNode {
     switch content {
     case .mapping(var mapping):
       for index in mapping.entries.indices {
         // Always write `permissions` as a string, so that cloud-init reads the mode as octal whether or not the user quoted it.
-        let isMode = mapping.entries[index].key.isSame(as: "permissions")
+        let isMode = mapping.entries[index].key.bytewise.elementsEqual("permissions")
         let value = mapping.entries[index].value
         mapping.entries[index].value =
           isMode
-          ? value.scalar.map { Node.string($0.text).marked(value.mark) } ?? value
+          ? value.scalar.map { YAMLNode.string($0.text).withLocation(value.location) } ?? value
           : value.quotedForPyYAML(isText: isText)
       }
-      return holding(.mapping(mapping))
+      return withContent(.mapping(mapping))
     case .sequence(let items):
-      return holding(.sequence(items.map { $0.quotedForPyYAML(isText: isText) }))
+      return withContent(.sequence(items.map { $0.quotedForPyYAML(isText: isText) }))
     case .scalar(let scalar):
       let type = PyYAMLType(plain: scalar.text)
       // Quote every string that looks like a date, because PyYAML fails on an invalid date such as `2024-13-01`.
       guard scalar.style == .plain, scalar.type == .string, isText || type == .date || type == .unreadable else {
         return self
       }
-      return Node.string(scalar.text).marked(mark)
+      return YAMLNode.string(scalar.text).withLocation(location)
     }
   }
 }

@@ -1,6 +1,6 @@
 import Text
 package import Catalog
-package import Findings
+package import Diagnostics
 import YAML
 
 extension Schema {
@@ -29,15 +29,15 @@ extension Schema {
 
 extension Profile {
   package struct DataVolume: Sendable {
-    package let device: Sourced<String>
-    package let mount: Sourced<String>
+    package let device: Located<String>
+    package let mount: Located<String>
     /// The owner of the data directories; nil for the release's default.
-    package let owner: Sourced<Release.Owner>?
+    package let owner: Located<Release.Owner>?
     /// The mount options for the data volume in /etc/fstab.
-    package let options: Sourced<String>
+    package let options: Located<String>
     /// Whether a booting instance finds the volume by its tags and attaches it; nil for the default.
-    package let claim: Sourced<Bool>?
-    package let format: Sourced<FormatPolicy>
+    package let claim: Located<Bool>?
+    package let format: Located<FormatPolicy>
     package let volume: Volume
   }
 }
@@ -62,7 +62,7 @@ extension Reader {
   mutating func volume(_ name: String, in parent: Object) -> Volume {
     guard let section = parent.section[name].shape.section else { preconditionFailure("`\(name)` is no section") }
     let nothing = Object.empty(section, parent.path(of: name))
-    return ifClean { $0.volume(in: $0.section(name, in: parent) ?? nothing) } ?? volume(in: nothing)
+    return discardingIfInvalid { $0.volume(in: $0.section(name, in: parent) ?? nothing) } ?? volume(in: nothing)
   }
 
   private mutating func volume(in object: Object) -> Volume {
@@ -76,10 +76,10 @@ extension Reader {
     )
   }
 
-  private mutating func owner(in data: Object) -> Sourced<Release.Owner>? {
+  private mutating func owner(in data: Object) -> Located<Release.Owner>? {
     guard let text = text("owner", in: data) else { return nil }
-    let ids = text.value.split(at: ":").compactMap { Int($0) }
+    let ids = text.value.bytewise.split(separator: ":").compactMap { Int($0) }
     guard let uid = ids.first, let gid = ids.last else { return nil }
-    return Sourced(Release.Owner(uid: uid, gid: gid), at: text.mark)
+    return Located(Release.Owner(uid: uid, gid: gid), at: text.location)
   }
 }

@@ -1,5 +1,5 @@
 package import Catalog
-package import Findings
+package import Diagnostics
 import YAML
 
 extension Schema {
@@ -28,37 +28,37 @@ extension Schema {
 extension Profile {
   /// How the cluster is deployed to EC2.
   package struct Delivery: Sendable {
-    package var forms: [Sourced<DeliveryForm>]
+    package var methods: [Located<DeliveryMethod>]
     /// Whether the profile omits `delivery`.
-    package let isOpen: Bool
-    package let identity: Sourced<BrokerIdentity>
+    package let isUnspecified: Bool
+    package let identity: Located<BrokerIdentity>
     /// The id of the hosted zone in which each node writes its DNS record.
-    package let hostedZone: Sourced<String>?
+    package let hostedZone: Located<String>?
     /// Whether the Auto Scaling groups wait until a new broker is in sync; nil for the default.
-    package let hasLifecycleHook: Sourced<Bool>?
+    package let hasLifecycleHook: Located<Bool>?
     package let network: Network
   }
 
   package struct Network: Sendable {
-    package let vpc: Sourced<String>?
-    package let subnets: [(zone: Sourced<String>, subnet: Sourced<String>)]
+    package let vpc: Located<String>?
+    package let subnets: [(zone: Located<String>, subnet: Located<String>)]
     /// The CIDR blocks that clients connect from.
-    package let clients: [Sourced<String>]
+    package let clients: [Located<String>]
     /// The CIDR blocks that administrators connect from.
-    package let administrators: [Sourced<String>]
+    package let administrators: [Located<String>]
     /// The CIDR block for Docker's networks on each node; nil for the default.
-    package let containers: Sourced<AddressRange>?
+    package let containers: Located<AddressRange>?
   }
 }
 
 extension Reader {
   mutating func delivery(in top: Object) -> Profile.Delivery {
     let forms = (list("delivery", in: top) ?? []).compactMap { item in
-      string(item.node, path: item.path).flatMap { choice($0, path: item.path, as: DeliveryForm.self) }
+      string(item.node, path: item.path).flatMap { choice($0, path: item.path, as: DeliveryMethod.self) }
     }
     return Profile.Delivery(
-      forms: forms.isEmpty ? [Sourced(.launchTemplate)] : forms,
-      isOpen: forms.isEmpty,
+      methods: forms.isEmpty ? [Located(.launchTemplate)] : forms,
+      isUnspecified: forms.isEmpty,
       identity: choiceOrDefault("identity", in: top, as: BrokerIdentity.self),
       hostedZone: section("route53", in: top).flatMap { text("zone_id", in: $0) },
       hasLifecycleHook: boolean("lifecycle_hook", in: top),
@@ -74,12 +74,12 @@ extension Reader {
       clients: texts("clients", in: object),
       administrators: texts("administrators", in: object),
       containers: text("containers", in: object).flatMap { text in
-        AddressRange(text.value).map { Sourced($0, at: text.mark) }
+        AddressRange(text.value).map { Located($0, at: text.location) }
       }
     )
   }
 
-  private mutating func subnets(in object: Object) -> [(zone: Sourced<String>, subnet: Sourced<String>)] {
+  private mutating func subnets(in object: Object) -> [(zone: Located<String>, subnet: Located<String>)] {
     entries(of: object).compactMap { entry in
       let zone = check(entry.name, .zone, path: object.path)
       let subnet = string(entry.value, path: entry.path).flatMap { check($0, .subnet, path: entry.path) }

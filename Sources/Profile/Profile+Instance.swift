@@ -1,5 +1,5 @@
 package import Catalog
-package import Findings
+package import Diagnostics
 import YAML
 
 extension Schema {
@@ -35,20 +35,20 @@ extension Schema {
 
 extension Profile {
   package struct Instance: Sendable {
-    package let type: Sourced<String>
+    package let type: Located<String>
     /// The instance's memory in MiB.
     ///
     /// Required for an instance type that the program doesn't know.
-    package let memory: Sourced<Int>?
-    package let operatingSystem: Sourced<OperatingSystem>
+    package let memory: Located<Int>?
+    package let operatingSystem: Located<OperatingSystem>
     /// The AMI id; nil for the operating system's latest AMI.
-    package let image: Sourced<String>?
-    package let instanceProfile: Sourced<String>?
+    package let image: Located<String>?
+    package let instanceProfile: Located<String>?
     /// The container image that provides the Docker Compose binary; nil for the default.
-    package let composeImage: Sourced<String>?
-    package let metadataHopLimit: Sourced<Int>?
-    package let securityGroups: [Sourced<String>]
-    package let keyName: Sourced<String>?
+    package let composeImage: Located<String>?
+    package let metadataHopLimit: Located<Int>?
+    package let securityGroups: [Located<String>]
+    package let keyName: Located<String>?
     package let rootVolume: Volume
     package let tags: [Setting]
   }
@@ -74,21 +74,21 @@ extension Reader {
 
   private mutating func tags(in instance: Object, hasClusterID: Bool) -> [Setting] {
     guard let object = section("tags", in: instance) else { return [] }
-    let count = hasClusterID ? Tag.ownKeys.count : Tag.ownKeys.count - 1
+    let count = hasClusterID ? Tag.reservedKeys.count : Tag.reservedKeys.count - 1
     if object.mapping.entries.count > 50 - count {
       diagnostics.error(
         .tooManyTags,
         "`instance.tags` has \(object.mapping.entries.count) tags",
-        at: object.mapping.entries[50 - count].keyMark,
+        at: object.mapping.entries[50 - count].keyLocation,
         help:
           "use at most \(50 - count) tags: EC2 allows 50 per instance, and kafka-cloud-init adds \(count) of its own"
       )
     }
-    for entry in object.mapping.entries where (Tag.ownKeys + [Tag.backupKey, Tag.requirementsKey]).contains(entry.key) {
+    for entry in object.mapping.entries where (Tag.reservedKeys + [Tag.backupKey, Tag.requirementsKey]).contains(entry.key) {
       diagnostics.error(
         .ownedTag,
         "tag `\(entry.key)` is reserved by kafka-cloud-init",
-        at: entry.keyMark,
+        at: entry.keyLocation,
         help: "choose another tag key"
       )
     }

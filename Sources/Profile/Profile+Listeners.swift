@@ -1,5 +1,5 @@
 package import Catalog
-package import Findings
+package import Diagnostics
 import Text
 import YAML
 
@@ -35,18 +35,18 @@ extension Profile {
     }
 
     /// The listener name, in uppercase.
-    package let name: Sourced<String>
+    package let name: Located<String>
     /// The port, which is the same in the container and on the host.
-    package let port: Sourced<Int>
-    package let securityProtocol: Sourced<SecurityProtocol>
-    package let advertise: Sourced<Advertise>
+    package let port: Located<Int>
+    package let securityProtocol: Located<SecurityProtocol>
+    package let advertise: Located<Advertise>
   }
 }
 
 extension Profile.Listener {
   /// Whether the two listeners have the same port or the same name.
-  fileprivate func isLike(_ other: Profile.Listener) -> Bool {
-    port.value == other.port.value || name.value.isSame(as: other.name.value)
+  fileprivate func conflicts(with other: Profile.Listener) -> Bool {
+    port.value == other.port.value || name.value.bytewise.elementsEqual(other.name.value)
   }
 }
 
@@ -65,7 +65,7 @@ extension Reader {
       diagnostics.error(
         .noListeners,
         "`listeners` is an empty list",
-        at: top.mapping["listeners"]?.mark,
+        at: top.mapping["listeners"]?.location,
         help: "add at least one listener, or remove `listeners`"
       )
     }
@@ -78,25 +78,25 @@ extension Reader {
       let advertise = advertise(in: object)
       guard let name, let port else { return nil }
       // If the name and port match a built-in listener (INTERNAL or CLIENT), use the built-in listener's protocol as the default.
-      let own = secured.first { $0.name.value.isSame(as: name.value) && $0.port.value == port.value }
+      let own = secured.first { $0.name.value.bytewise.elementsEqual(name.value) && $0.port.value == port.value }
       let securityProtocol =
-        written ?? own.map { Sourced($0.securityProtocol.value, at: name.mark) } ?? Sourced(standard)
+        written ?? own.map { Located($0.securityProtocol.value, at: name.location) } ?? Located(standard)
       return Profile.Listener(name: name, port: port, securityProtocol: securityProtocol, advertise: advertise)
     }
     if listeners.isEmpty { return listeners }
-    let isNew = keepsPlaintext && !listeners.contains { $0.securityProtocol.value.hasKeys }
+    let isNew = keepsPlaintext && !listeners.contains { $0.securityProtocol.value.usesTLS }
     if isNew { return secured + listeners }
     guard let forNodes = secured.first, let forClients = secured.last else { return listeners }
     // Look for an SSL listener that can serve as the inter-broker listener. Prefer one with the default port or name.
     // Otherwise try the first listener that uses TLS. All other listeners are for clients.
-    let first = listeners.firstIndex { $0.securityProtocol.value.hasKeys }
+    let first = listeners.firstIndex { $0.securityProtocol.value.usesTLS }
     let candidates = listeners.indices.filter { index in
       let listener = listeners[index]
-      return listener.securityProtocol.value == .ssl && listener.securityProtocol.mark != nil
-        && listener.advertise.value == .host && !listener.isLike(forClients)
+      return listener.securityProtocol.value == .ssl && listener.securityProtocol.location != nil
+        && listener.advertise.value == .host && !listener.conflicts(with: forClients)
     }
     guard
-      let own = candidates.first(where: { listeners[$0].isLike(forNodes) }) ?? candidates.first(where: { $0 == first })
+      let own = candidates.first(where: { listeners[$0].conflicts(with: forNodes) }) ?? candidates.first(where: { $0 == first })
     else { return [forNodes] + listeners }
     // Brokers connect to each other on the first SSL listener in the list, so move the inter-broker listener to the front if needed.
     let isFirst = !listeners[..<own].contains { $0.securityProtocol.value == .ssl }
@@ -112,16 +112,16 @@ extension Reader {
   static func defaultListeners(isSingle: Bool) -> [Profile.Listener] {
     [
       Profile.Listener(
-        name: Sourced("PLAINTEXT"),
-        port: Sourced(29092),
-        securityProtocol: Sourced(.plaintext),
-        advertise: Sourced(.host)
+        name: Located("PLAINTEXT"),
+        port: Located(29092),
+        securityProtocol: Located(.plaintext),
+        advertise: Located(.host)
       ),
       Profile.Listener(
-        name: Sourced("PLAINTEXT_HOST"),
-        port: Sourced(9092),
-        securityProtocol: Sourced(.plaintext),
-        advertise: Sourced(isSingle ? .localhost : .host)
+        name: Located("PLAINTEXT_HOST"),
+        port: Located(9092),
+        securityProtocol: Located(.plaintext),
+        advertise: Located(isSingle ? .localhost : .host)
       ),
     ]
   }
@@ -131,10 +131,10 @@ extension Reader {
   /// A client with a node's certificate can also use this listener. It has its own port, so that it can run alongside
   /// the plaintext listeners during a migration to TLS.
   private static let internalListener = Profile.Listener(
-    name: Sourced("INTERNAL"),
-    port: Sourced(29094),
-    securityProtocol: Sourced(.ssl),
-    advertise: Sourced(.host)
+    name: Located("INTERNAL"),
+    port: Located(29094),
+    securityProtocol: Located(.ssl),
+    advertise: Located(.host)
   )
 
   /// The default listeners of a secured cluster: the inter-broker listener, then the client listener.
@@ -142,24 +142,24 @@ extension Reader {
     [
       internalListener,
       Profile.Listener(
-        name: Sourced("CLIENT"),
-        port: Sourced(9094),
-        securityProtocol: Sourced((security?.mechanism.value ?? .scramSHA512).securityProtocol),
-        advertise: Sourced(.host)
+        name: Located("CLIENT"),
+        port: Located(9094),
+        securityProtocol: Located((security?.mechanism.value ?? .scramSHA512).securityProtocol),
+        advertise: Located(.host)
       ),
     ]
   }
 
-  private mutating func advertise(in listener: Object) -> Sourced<Profile.Listener.Advertise> {
-    let text = string("advertise", in: listener) ?? Sourced(listener.section["advertise"].standard { $0 })
+  private mutating func advertise(in listener: Object) -> Located<Profile.Listener.Advertise> {
+    let text = string("advertise", in: listener) ?? Located(listener.section["advertise"].parsedDefault { $0 })
     switch text.value {
-    case "host": return Sourced(.host, at: text.mark)
-    case "localhost": return Sourced(.localhost, at: text.mark)
+    case "host": return Located(.host, at: text.location)
+    case "localhost": return Located(.localhost, at: text.location)
     case _ where Profile.Listener.Advertise.categories.contains(text.value):
-      return Sourced(.instanceMetadata(text.value), at: text.mark)
+      return Located(.instanceMetadata(text.value), at: text.location)
     default:
       let name = hostPattern(text, path: listener.path(of: "advertise"))
-      return Sourced(name.map { .name($0.value) } ?? .host, at: text.mark)
+      return Located(name.map { .name($0.value) } ?? .host, at: text.location)
     }
   }
 }

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 
 extension Schema {
   static let metrics = Section([

@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 import Text
 import YAML
 
@@ -42,24 +42,24 @@ extension Profile {
 
   /// Nodes that differ only in ID and zone.
   package struct NodePattern: Sendable {
-    package let count: Sourced<Int>
+    package let count: Located<Int>
     /// The ID of the first node; the others are numbered consecutively.
-    package let firstID: Sourced<Int>
+    package let firstID: Located<Int>
     /// The host name, in which `{id}` is replaced by the broker ID.
-    package let host: Sourced<String>
+    package let host: Located<String>
     /// Availability Zones, assigned round-robin.
-    package let zones: [Sourced<String>]
+    package let zones: [Located<String>]
   }
 
   /// One entry in the list form of `nodes`.
   package struct ListedNode: Sendable {
-    package let id: Sourced<Int>
-    package let host: Sourced<String>
-    package let zone: Sourced<String>?
+    package let id: Located<Int>
+    package let host: Located<String>
+    package let zone: Located<String>?
     /// The fixed private IPv4 address.
-    package let address: Sourced<String>?
+    package let address: Located<String>?
     /// Overrides the profile's EC2 instance type for this node.
-    package let instanceType: Sourced<String>?
+    package let instanceType: Located<String>?
   }
 }
 
@@ -78,18 +78,18 @@ extension Reader {
     guard let items = node.sequence else { return nodePattern(node, in: top) }
     // Users often write `- count: 3` instead of `count: 3`, which makes `nodes` a list by mistake. Report a single
     // error for this.
-    let entries = items.prefix(Schema.mostItems).flatMap { $0.mapping?.entries ?? [] }
-    guard let count = entries.first(where: { $0.key.isSame(as: "count") }) else { return nodeList(node, in: top) }
+    let entries = items.prefix(Schema.maxItems).flatMap { $0.mapping?.entries ?? [] }
+    guard let count = entries.first(where: { $0.key.bytewise.elementsEqual("count") }) else { return nodeList(node, in: top) }
     diagnostics.error(
       .wrongType,
       "`nodes` is a list, but `count` is allowed only when `nodes` is a mapping",
-      at: count.keyMark,
+      at: count.keyLocation,
       help: "remove the `-` at the start of the lines under `nodes`"
     )
-    return nodePattern(Node(.mapping(Mapping(entries)), mark: node.mark), in: top)
+    return nodePattern(YAMLNode(.mapping(Mapping(entries)), location: node.location), in: top)
   }
 
-  private mutating func nodePattern(_ node: Node, in top: Object) -> Profile.Nodes? {
+  private mutating func nodePattern(_ node: YAMLNode, in top: Object) -> Profile.Nodes? {
     let shape = top.section["nodes"].shape
     guard let section = shape.section,
       let object = open(node, section, path: "nodes", place: "nodes", shape: shape)
@@ -102,10 +102,10 @@ extension Reader {
     return .pattern(Profile.NodePattern(count: count, firstID: firstID, host: host, zones: zones))
   }
 
-  private mutating func nodeList(_ node: Node, in top: Object) -> Profile.Nodes? {
+  private mutating func nodeList(_ node: YAMLNode, in top: Object) -> Profile.Nodes? {
     guard let items = list("nodes", in: top) else { return nil }
     if items.isEmpty {
-      diagnostics.error(.noNodes, "`nodes` is an empty list", at: node.mark, help: "add at least one node")
+      diagnostics.error(.noNodes, "`nodes` is an empty list", at: node.location, help: "add at least one node")
     }
     var nodes: [Profile.ListedNode] = []
     for item in items {
@@ -122,27 +122,27 @@ extension Reader {
     return nodes.isEmpty ? nil : .list(nodes)
   }
 
-  private mutating func host(_ name: String, in object: Object) -> Sourced<String>? {
+  private mutating func host(_ name: String, in object: Object) -> Located<String>? {
     string(name, in: object).flatMap { hostPattern($0, path: object.path(of: name)) }
   }
 
   /// Validates a host name that may contain `{id}`.
-  mutating func hostPattern(_ text: Sourced<String>, path: String) -> Sourced<String>? {
-    if text.value.includes("${") {
+  mutating func hostPattern(_ text: Located<String>, path: String) -> Located<String>? {
+    if text.value.bytewise.contains("${") {
       diagnostics.error(
         .unknownPlaceholder,
         "`\(path)` contains a shell variable, which is not expanded",
-        at: text.mark,
+        at: text.location,
         help: "for the broker ID, write {id} without a dollar sign"
       )
       return nil
     }
-    let sample = text.value.putting("1", for: "{id}")
-    if sample.includes("{") || sample.includes("}") {
+    let sample = text.value.bytewise.replacing("{id}", with: "1")
+    if sample.bytewise.contains("{") || sample.bytewise.contains("}") {
       diagnostics.error(
         .unknownPlaceholder,
         "`\(path)` has an unknown placeholder",
-        at: text.mark,
+        at: text.location,
         help: "use {id} for the broker ID; no other placeholder is supported in host names"
       )
       return nil
@@ -151,7 +151,7 @@ extension Reader {
       diagnostics.error(
         .localhostName,
         "`\(path)` can't be `\(text.value)`: clients and other nodes would connect to themselves",
-        at: text.mark,
+        at: text.location,
         help: "use a host name that clients and the other nodes resolve to this node"
       )
       return nil

@@ -1,10 +1,10 @@
-package import Findings
+package import Diagnostics
 import Text
 import YAML
 
 extension Profile {
   /// The settings that only a custom service has.
-  package struct OwnService: Sendable {
+  package struct CustomService: Sendable {
     /// Who may connect to a port.
     package enum Audience: String, Sendable, CaseIterable {
       /// The sources listed in `network.clients`.
@@ -18,11 +18,11 @@ extension Profile {
     /// A port published on the instance.
     package struct Port: Sendable {
       /// The host port.
-      package let port: Sourced<Int>
+      package let port: Located<Int>
       /// The container port.
       package let target: Int
       /// Who may connect, in addition to the instance itself.
-      package let openTo: [Sourced<Audience>]
+      package let openTo: [Located<Audience>]
     }
 
     /// A directory that is mounted into the container, either from the instance or from the data volume.
@@ -30,7 +30,7 @@ extension Profile {
       /// An absolute path on the instance, or the name of a directory on the data volume.
       package let source: String
       /// The path in the container.
-      package let target: Sourced<String>
+      package let target: Located<String>
       /// Mount options, such as `ro`.
       package let options: [String]
 
@@ -43,14 +43,14 @@ extension Profile {
     /// A file whose content is given in the profile.
     package struct File: Sendable {
       /// The path in the container.
-      package let path: Sourced<String>
+      package let path: Located<String>
       package let content: String
     }
 
     /// Overrides the image's command, either as a list of arguments or as one string that Compose splits.
     package enum Command: Sendable {
-      case words([Sourced<String>])
-      case line(Sourced<String>)
+      case words([Located<String>])
+      case line(Located<String>)
     }
 
     package var ports: [Port] = []
@@ -58,14 +58,14 @@ extension Profile {
     package var files: [File] = []
     package var command: Command?
     /// The services that must start before this one.
-    package var dependsOn: [Sourced<String>] = []
-    package var user: Sourced<String>?
+    package var dependsOn: [Located<String>] = []
+    package var user: Located<String>?
     /// Whether `network_mode` is `host`.
     package var usesHostNetwork = false
     /// Whether `pid` is `host`.
     package var usesHostProcesses = false
     /// The names and locations of the settings that the profile gives for this custom service.
-    package var keys: [Sourced<String>] = []
+    package var keys: [Located<String>] = []
   }
 }
 
@@ -76,13 +76,13 @@ private enum Host: String, CaseIterable {
 
 extension Schema {
   /// The keys that only a custom service accepts.
-  static let ownService: [Key] = [
+  static let customService: [Key] = [
     Key(
       "ports",
       .list(
         .either(
           ports,
-          .mapping(ownPort),
+          .mapping(customPort),
           wanted: "a port, or a mapping such as `{port: 9100, open_to: [administrators]}`"
         )
       ),
@@ -105,21 +105,21 @@ extension Schema {
     Key("pid", .choice(of: Host.self), example: "host"),
   ]
 
-  private static let ownPort = Section([
+  private static let customPort = Section([
     Key("port", ports, needed: "add a port, such as 9100", example: "9100"),
     Key("target", ports, example: "80"),
-    Key("open_to", .list(.choice(of: Profile.OwnService.Audience.self)), example: "[administrators]"),
+    Key("open_to", .list(.choice(of: Profile.CustomService.Audience.self)), example: "[administrators]"),
   ])
 }
 
 extension Reader {
   /// Reads the settings that only a custom service has.
-  mutating func ownService(_ object: Object) -> Profile.OwnService {
-    var own = Profile.OwnService()
-    let names = Schema.ownService.map(\.name)
-    own.keys = object.mapping.entries.filter { names.contains($0.key) }.map { Sourced($0.key, at: $0.keyMark) }
+  mutating func customService(_ object: Object) -> Profile.CustomService {
+    var own = Profile.CustomService()
+    let names = Schema.customService.map(\.name)
+    own.keys = object.mapping.entries.filter { names.contains($0.key) }.map { Located($0.key, at: $0.keyLocation) }
     own.ports = (list("ports", in: object) ?? []).compactMap { port($0, in: object) }
-    own.volumes = texts("volumes", in: object).map(Profile.OwnService.Volume.init)
+    own.volumes = texts("volumes", in: object).map(Profile.CustomService.Volume.init)
     own.files = section("files", in: object).map { files(in: $0) } ?? []
     own.command = command(in: object)
     own.dependsOn = texts("depends_on", in: object)
@@ -129,37 +129,37 @@ extension Reader {
     return own
   }
 
-  private mutating func port(_ item: (node: Node, path: String), in object: Object) -> Profile.OwnService.Port? {
+  private mutating func port(_ item: (node: YAMLNode, path: String), in object: Object) -> Profile.CustomService.Port? {
     if item.node.mapping == nil {
       guard item.node.scalar.map({ if case .integer = $0.type { true } else { false } }) == true else {
-        wrongType(item.node, item.path, object.section["ports"].shape.item?.description ?? "")
+        reportWrongType(item.node, item.path, object.section["ports"].shape.item?.description ?? "")
         return nil
       }
       return integer(item.node, path: item.path, 1...65_535).map {
-        Profile.OwnService.Port(port: $0, target: $0.value, openTo: [])
+        Profile.CustomService.Port(port: $0, target: $0.value, openTo: [])
       }
     }
     guard let mapping = self.item(item, of: "ports", in: object) else { return nil }
     let port = integer("port", in: mapping)
     let target = integer("target", in: mapping)
     let openTo = texts("open_to", in: mapping).compactMap {
-      choice($0, path: mapping.path(of: "open_to"), as: Profile.OwnService.Audience.self)
+      choice($0, path: mapping.path(of: "open_to"), as: Profile.CustomService.Audience.self)
     }
-    return port.map { Profile.OwnService.Port(port: $0, target: target?.value ?? $0.value, openTo: openTo) }
+    return port.map { Profile.CustomService.Port(port: $0, target: target?.value ?? $0.value, openTo: openTo) }
   }
 
-  private mutating func files(in object: Object) -> [Profile.OwnService.File] {
+  private mutating func files(in object: Object) -> [Profile.CustomService.File] {
     entries(of: object).compactMap { entry in
-      let path = object.section.nameRule.map { check(entry.name, $0, path: object.path) } ?? entry.name
+      let path = object.section.nameFormat.map { check(entry.name, $0, path: object.path) } ?? entry.name
       guard let path, let content = content(entry.value, path: entry.path) else { return nil }
-      return Profile.OwnService.File(path: path, content: content)
+      return Profile.CustomService.File(path: path, content: content)
     }
   }
 
   /// Reads a multi-line string, rejecting control characters that a terminal or YAML parser could misinterpret.
-  private mutating func content(_ node: Node, path: String) -> String? {
+  private mutating func content(_ node: YAMLNode, path: String) -> String? {
     guard let scalar = node.scalar, scalar.type != .null else {
-      wrongType(node, path, "a string", help: "write `|` and put the content on indented lines below it")
+      reportWrongType(node, path, "a string", help: "write `|` and put the content on indented lines below it")
       return nil
     }
     let isReadable = scalar.text.unicodeScalars.allSatisfy {
@@ -172,30 +172,30 @@ extension Reader {
     diagnostics.error(
       .controlCharacter,
       "`\(path)` contains a control character",
-      at: node.mark,
+      at: node.location,
       help: "remove the character; line breaks and tabs are the only control characters allowed in file content"
     )
     return nil
   }
 
-  private mutating func command(in object: Object) -> Profile.OwnService.Command? {
+  private mutating func command(in object: Object) -> Profile.CustomService.Command? {
     guard let node = node("command", in: object) else { return nil }
     let path = object.path(of: "command")
     if node.sequence != nil { return .words(texts("command", in: object)) }
     if node.mapping != nil {
-      wrongType(node, path, object.section["command"].shape.description)
+      reportWrongType(node, path, object.section["command"].shape.description)
       return nil
     }
     return string(node, path: path).map { .line($0) }
   }
 }
 
-extension Profile.OwnService.Volume {
-  /// Parses a volume mount that has already passed `NameRule.serviceVolume`.
-  fileprivate init(_ text: Sourced<String>) {
-    let parts = text.value.split(at: ":").map(String.init)
+extension Profile.CustomService.Volume {
+  /// Parses a volume mount that has already passed `StringFormat.serviceVolume`.
+  fileprivate init(_ text: Located<String>) {
+    let parts = text.value.bytewise.split(separator: ":").map(String.init)
     source = parts[0]
-    target = Sourced(parts[1], at: text.mark)
-    options = parts.count > 2 ? parts[2].split(at: ",").map(String.init) : []
+    target = Located(parts[1], at: text.location)
+    options = parts.count > 2 ? parts[2].bytewise.split(separator: ",").map(String.init) : []
   }
 }

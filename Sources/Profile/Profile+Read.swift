@@ -1,5 +1,5 @@
 import Catalog
-package import Findings
+package import Diagnostics
 import Text
 package import YAML
 
@@ -7,7 +7,7 @@ extension Profile {
   /// Reads a profile and validates each value separately.
   ///
   /// Invalid values are reported and left out, so that the rest can still be checked. Returns nil if the document isn't a mapping.
-  package static func read(_ document: Node, into diagnostics: inout Diagnostics) -> Profile? {
+  package static func read(_ document: YAMLNode, into diagnostics: inout DiagnosticCollector) -> Profile? {
     var reader = Reader()
     reader.diagnostics = diagnostics
     defer { diagnostics = reader.diagnostics }
@@ -16,57 +16,57 @@ extension Profile {
 }
 
 extension Reader {
-  fileprivate mutating func profile(_ document: Node) -> Profile? {
+  fileprivate mutating func profile(_ document: YAMLNode) -> Profile? {
     guard let top = open(document, Schema.profile, path: "", place: "") else { return nil }
     // Ignore the value of `extends`, because the base profile has already been merged into this one.
     _ = node("extends", in: top)
-    let cluster = noting("cluster") { $0.text("cluster", in: top) }
-    let release = noting("release") { $0.text("release", in: top) }
-    let nodes = noting("nodes") { $0.nodes(in: top) }
-    let security = noting("security") { $0.security(in: top) }
+    let cluster = trackingErrors(forKey: "cluster") { $0.text("cluster", in: top) }
+    let release = trackingErrors(forKey: "release") { $0.text("release", in: top) }
+    let nodes = trackingErrors(forKey: "nodes") { $0.nodes(in: top) }
+    let security = trackingErrors(forKey: "security") { $0.security(in: top) }
     let isSecured = top.mapping["security"] != nil
     let keepsPlaintext = security?.plaintext != nil
     let standard =
       (isSecured ? Self.securedListeners(security) : [])
       + (isSecured && !keepsPlaintext ? [] : Self.defaultListeners(isSingle: nodes.map { $0.count == 1 } ?? true))
     let listeners =
-      noting("listeners") { $0.listeners(in: top, isSecured ? Self.securedListeners(security) : [], keepsPlaintext) }
+      trackingErrors(forKey: "listeners") { $0.listeners(in: top, isSecured ? Self.securedListeners(security) : [], keepsPlaintext) }
       ?? standard
-    let services = noting("services") { $0.services(in: top) }
-    let data = noting("data") { $0.dataVolume(in: top) }
+    let services = trackingErrors(forKey: "services") { $0.services(in: top) }
+    let data = trackingErrors(forKey: "data") { $0.dataVolume(in: top) }
     return Profile(
-      cluster: cluster ?? Sourced("cluster"),
-      release: release ?? Sourced(""),
-      isDraft: noting("draft") { $0.booleanOrDefault("draft", in: top) },
-      clusterID: noting("cluster_id") { $0.text("cluster_id", in: top) },
-      kafkaClusterID: noting("kafka_cluster_id") { $0.text("kafka_cluster_id", in: top) },
-      migration: noting("migration") { $0.choice("migration", in: top, as: MigrationStage.self) },
-      account: noting("account") { $0.text("account", in: top) },
+      cluster: cluster ?? Located("cluster"),
+      release: release ?? Located(""),
+      isDraft: trackingErrors(forKey: "draft") { $0.booleanOrDefault("draft", in: top) },
+      clusterID: trackingErrors(forKey: "cluster_id") { $0.text("cluster_id", in: top) },
+      kafkaClusterID: trackingErrors(forKey: "kafka_cluster_id") { $0.text("kafka_cluster_id", in: top) },
+      migration: trackingErrors(forKey: "migration") { $0.choice("migration", in: top, as: MigrationStage.self) },
+      account: trackingErrors(forKey: "account") { $0.text("account", in: top) },
       nodes: nodes
         ?? .pattern(
-          Profile.NodePattern(count: Sourced(1), firstID: Sourced(1), host: Sourced("kafka.example"), zones: [])
+          Profile.NodePattern(count: Located(1), firstID: Located(1), host: Located("kafka.example"), zones: [])
         ),
       listeners: listeners.isEmpty ? standard : listeners,
-      tunnel: noting("tunnel") { $0.tunnel(in: top) },
+      tunnel: trackingErrors(forKey: "tunnel") { $0.tunnel(in: top) },
       security: security,
-      metrics: noting("metrics") { $0.metrics(in: top) },
+      metrics: trackingErrors(forKey: "metrics") { $0.metrics(in: top) },
       services: services?.isEmpty == true ? nil : services,
-      leavesServices: top.mapping["services"]?.mapping?.entries.allSatisfy {
+      keepsUnlistedServices: top.mapping["services"]?.mapping?.entries.allSatisfy {
         $0.value.mapping?.entries.isEmpty == false
       }
         ?? false,
-      broker: noting("broker") { $0.brokerProperties(in: top) },
-      topics: noting("topics") { $0.topics(in: top) },
+      broker: trackingErrors(forKey: "broker") { $0.brokerProperties(in: top) },
+      topics: trackingErrors(forKey: "topics") { $0.topics(in: top) },
       data: data,
-      checkout: noting("checkout") { $0.checkout(in: top) },
-      instance: noting("instance") { $0.instance(in: top) },
-      delivery: noting("delivery") { $0.delivery(in: top) },
-      alarms: noting("alarms") { $0.alarms(in: top) },
-      backupDays: noting("backup") { reader in
+      checkout: trackingErrors(forKey: "checkout") { $0.checkout(in: top) },
+      instance: trackingErrors(forKey: "instance") { $0.instance(in: top) },
+      delivery: trackingErrors(forKey: "delivery") { $0.delivery(in: top) },
+      alarms: trackingErrors(forKey: "alarms") { $0.alarms(in: top) },
+      backupDays: trackingErrors(forKey: "backup") { reader in
         reader.section("backup", in: top).map { reader.integerOrDefault("days", in: $0).value }
       },
       cloudConfig: cloudConfig(in: top, mount: data.mount.value),
-      doubts: doubts
+      invalidKeys: invalidKeys
     )
   }
 }

@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 import Text
 package import Catalog
 import YAML
@@ -41,24 +41,24 @@ extension Profile {
   package struct Security: Sendable {
     /// A Kafka user that clients authenticate as.
     package struct User: Sendable {
-      package let name: Sourced<String>
-      package let acls: [Sourced<ACL>]
+      package let name: Located<String>
+      package let acls: [Located<ACL>]
     }
 
     /// The location of the `security` section.
-    package let mark: SourceMark?
+    package let location: SourceRange?
     /// The Systems Manager parameter that stores the CA.
-    package let parameter: Sourced<String>?
+    package let parameter: Located<String>?
     /// The KMS key that encrypts the CA's Systems Manager parameter.
-    package let kmsKey: Sourced<String>?
+    package let kmsKey: Located<String>?
     /// The path of the CA file on the instance.
-    package let file: Sourced<String>?
+    package let file: Located<String>?
     /// How clients authenticate.
-    package let mechanism: Sourced<ClientMechanism>
+    package let mechanism: Located<ClientMechanism>
     /// The connections that still use plaintext; nil if plaintext is disabled.
-    package let plaintext: Sourced<PlaintextUse>?
+    package let plaintext: Located<PlaintextUse>?
     /// How ZooKeeper is protected, in addition to authentication.
-    package let zookeeper: Sourced<ZooKeeperProtection>?
+    package let zookeeper: Located<ZooKeeperProtection>?
     /// The Kafka users for clients; if nil, the cluster has one default user.
     package let users: [User]?
   }
@@ -68,7 +68,7 @@ extension Reader {
   mutating func security(in top: Object) -> Profile.Security? {
     guard let object = section("security", in: top) else { return nil }
     return Profile.Security(
-      mark: object.mark,
+      location: object.location,
       parameter: text("authority_parameter", in: object),
       kmsKey: text("kms_key", in: object),
       file: text("authority_file", in: object),
@@ -83,31 +83,31 @@ extension Reader {
     entries(of: object).compactMap { entry in
       let name = check(entry.name, .user, path: object.path)
       guard let items = items(of: entry.value, path: entry.path),
-        let section = object.section.others?.shape.item?.section
+        let section = object.section.additionalKeys?.shape.item?.section
       else { return nil }
       let acls = items.compactMap { item in
-        open(item.node, section, path: item.path, place: object.place(of: "*") + "[]").flatMap { acl(in: $0) }
+        open(item.node, section, path: item.path, place: object.schemaPath(of: "*") + "[]").flatMap { acl(in: $0) }
       }
       return name.map { Profile.Security.User(name: $0, acls: acls) }
     }
   }
 
-  private mutating func items(of node: Node, path: String) -> [(node: Node, path: String)]? {
+  private mutating func items(of node: YAMLNode, path: String) -> [(node: YAMLNode, path: String)]? {
     guard let items = node.sequence else {
-      wrongType(node, path, "a list", help: "list the user's ACLs, such as `[{topic: orders}, {group: orders}]`")
+      reportWrongType(node, path, "a list", help: "list the user's ACLs, such as `[{topic: orders}, {group: orders}]`")
       return nil
     }
-    return bounded(items, of: node, path: path)?.enumerated().map { ($1, "\(path)[\($0)]") }
+    return limitingCount(items, of: node, path: path)?.enumerated().map { ($1, "\(path)[\($0)]") }
   }
 
   /// Reads one ACL entry, which must specify exactly one resource.
-  private mutating func acl(in object: Object) -> Sourced<ACL>? {
-    var resources: [(resource: ACL.Resource, name: Sourced<String>)] = []
+  private mutating func acl(in object: Object) -> Located<ACL>? {
+    var resources: [(resource: ACL.Resource, name: Located<String>)] = []
     for resource in ACL.Resource.allCases where resource != .cluster {
       if let name = text(resource.rawValue, in: object) { resources.append((resource, name)) }
     }
     if let cluster = boolean(ACL.Resource.cluster.rawValue, in: object), cluster.value {
-      resources.append((.cluster, Sourced("", at: cluster.mark)))
+      resources.append((.cluster, Located("", at: cluster.location)))
     }
     let isPrefix = booleanOrDefault("prefix", in: object)
     let operations = (list("operations", in: object) ?? []).compactMap { item in
@@ -119,7 +119,7 @@ extension Reader {
       diagnostics.error(
         .aclResource,
         "the ACL `\(object.path)` doesn't specify a resource",
-        at: object.mark,
+        at: object.location,
         help: "add `topic`, `group`, `transactional_id` or `cluster: true`"
       )
       return nil
@@ -129,7 +129,7 @@ extension Reader {
         .aclResource,
         "the ACL `\(object.path)` specifies both `\(first.resource.rawValue)` and "
           + "`\(resources[1].resource.rawValue)`",
-        at: resources[1].name.mark,
+        at: resources[1].name.location,
         help: "write a separate entry for each resource"
       )
     }
@@ -138,8 +138,8 @@ extension Reader {
       diagnostics.error(
         .aclOperation,
         "invalid operation `\(operation.value.rawValue)` for a `\(resource.rawValue)` ACL",
-        at: operation.mark,
-        help: "use \(listed(resource.operations.map { "`\($0.rawValue)`" }, "or"))"
+        at: operation.location,
+        help: "use \(formattedList(resource.operations.map { "`\($0.rawValue)`" }, "or"))"
       )
     }
     // Report an empty `operations` list. Otherwise the ACL would silently grant the default operations.
@@ -147,7 +147,7 @@ extension Reader {
       diagnostics.error(
         .aclOperation,
         "the `\(resource.rawValue)` ACL `\(object.path)` lists no operations",
-        at: name.mark,
+        at: name.location,
         help:
           "set `operations`, such as "
           + "`[Describe]`\(resource == .cluster ? "" : ", or remove `operations` to use the defaults")"
@@ -157,18 +157,18 @@ extension Reader {
       diagnostics.error(
         .aclPrefix,
         "the ACL `\(object.path)` sets `prefix` but has no resource name to use as the prefix",
-        at: isPrefix.mark,
+        at: isPrefix.location,
         help: "remove `prefix`"
       )
     }
-    return Sourced(
+    return Located(
       ACL(
         resource,
         operations.isEmpty ? resource.defaultOperations : operations.map(\.value),
         on: name.value,
         isPrefix: isPrefix.value
       ),
-      at: name.mark
+      at: name.location
     )
   }
 }

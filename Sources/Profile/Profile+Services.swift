@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 import Text
 import Catalog
 import YAML
@@ -6,7 +6,7 @@ import YAML
 extension Schema {
   static let services = Section(
     [],
-    others: Key("*", .orNothing(.mapping(service)), example: "{heap: 1g}"),
+    others: Key("*", .optional(.mapping(service)), example: "{heap: 1g}"),
     isEmptyAllowed: false
   )
 
@@ -20,7 +20,7 @@ extension Schema {
         .mapping(Section([], others: Key("*", .setting(nil), example: "'10000'"), names: .variable)),
         example: "{KAFKA_JMX_PORT: '9101'}"
       ),
-    ] + ownService
+    ] + customService
   )
 }
 
@@ -28,17 +28,17 @@ extension Profile {
   /// A service listed in the profile.
   package struct ServiceSettings: Sendable {
     /// The service name in the compose file.
-    package let name: Sourced<String>
+    package let name: Located<String>
     /// The IDs of the nodes that run the service; nil means automatic placement.
-    package let on: [Sourced<Int>]?
+    package let nodeIDs: [Located<Int>]?
     /// Overrides the default image.
-    package let image: Sourced<String>?
+    package let image: Located<String>?
     /// The JVM heap size in MiB.
-    package let heap: Sourced<Int>?
+    package let heap: Located<Int>?
     /// Extra environment variables for the container.
     package let environment: [Setting]
     /// The settings that only a custom service has.
-    package let own: OwnService
+    package let custom: CustomService
   }
 }
 
@@ -49,7 +49,7 @@ extension Reader {
       diagnostics.error(
         .noServices,
         "`services` is empty",
-        at: node.mark,
+        at: node.location,
         help: "remove `services` to run the release's default services"
       )
     }
@@ -58,24 +58,24 @@ extension Reader {
         return texts("services", in: top).map { Profile.ServiceSettings(name: $0) }
       }
       let help = "write `services` as a mapping, with each service name followed by a colon and any settings"
-      wrongType(items[index], "services[\(index)]", "a service name", help: help)
+      reportWrongType(items[index], "services[\(index)]", "a service name", help: help)
       return []
     }
     let shape = top.section["services"].shape
     guard let section = shape.section,
       let object = open(node, section, path: "services", place: "services", shape: shape)
     else { return [] }
-    let settings = section.others?.shape.section
+    let settings = section.additionalKeys?.shape.section
     return object.mapping.entries.compactMap { entry in
       // Detect mistakes such as `services: {heap: 4g}`, where a setting is not nested under a service name.
       let isSetting =
         settings?.has(entry.key) == true && entry.value.mapping == nil && entry.value.scalar?.type != .null
       if isSetting && isMisplaced(entry, at: "services", among: "a service") { return nil }
-      return service(Sourced(entry.key, at: entry.keyMark), entry.value, in: object)
+      return service(Located(entry.key, at: entry.keyLocation), entry.value, in: object)
     }
   }
 
-  private mutating func service(_ name: Sourced<String>, _ settings: Node, in services: Object)
+  private mutating func service(_ name: Located<String>, _ settings: YAMLNode, in services: Object)
     -> Profile.ServiceSettings
   {
     if settings.scalar?.type == .null { return Profile.ServiceSettings(name: name) }
@@ -84,25 +84,25 @@ extension Reader {
         value
         ? "remove the value after the colon"
         : "to disable a service, list only the ones you want, such as `services: [broker, schema-registry]`"
-      wrongType(settings, services.path(of: name.value), "a mapping of keys to values", help: help)
+      reportWrongType(settings, services.path(of: name.value), "a mapping of keys to values", help: help)
       return Profile.ServiceSettings(name: name)
     }
-    guard let section = services.section.others?.shape.section,
-      let object = open(settings, section, path: services.path(of: name.value), place: services.place(of: "*"))
+    guard let section = services.section.additionalKeys?.shape.section,
+      let object = open(settings, section, path: services.path(of: name.value), place: services.schemaPath(of: "*"))
     else { return Profile.ServiceSettings(name: name) }
-    var on: [Sourced<Int>]?
+    var on: [Located<Int>]?
     if let items = list("on", in: object), case .integer(let range) = object.section["on"].shape.item {
-      on = ifClean { reader in
+      on = discardingIfInvalid { reader in
         items.compactMap { reader.integer($0.node, path: $0.path, range) }
       }
     }
     return Profile.ServiceSettings(
       name: name,
-      on: on,
+      nodeIDs: on,
       image: text("image", in: object),
       heap: memory("heap", in: object),
       environment: environment(in: object),
-      own: ownService(object)
+      custom: customService(object)
     )
   }
 
@@ -112,7 +112,7 @@ extension Reader {
       diagnostics.warning(
         .misplacedKey,
         "`\(object.path(of: entry.key))` sets an environment variable, not the service setting of the same name",
-        at: entry.keyMark,
+        at: entry.keyLocation,
         help: "if you meant the setting, move `\(entry.key)` to the same indentation level as `environment`"
       )
     }
@@ -132,16 +132,16 @@ extension Reader {
 
   /// Reads a mapping with user-defined keys, validating names and values against the schema.
   mutating func settings(in object: Object) -> [Setting] {
-    let rule = object.section.others?.shape.rule
+    let rule = object.section.additionalKeys?.shape.rule
     return entries(of: object).compactMap { entry in
-      let name = object.section.nameRule.map { check(entry.name, $0, path: object.path) } ?? entry.name
+      let name = object.section.nameFormat.map { check(entry.name, $0, path: object.path) } ?? entry.name
       guard let name, let text = settingText(entry.value, path: entry.path) else { return nil }
       let value = rule.map { check(text, $0, path: entry.path) } ?? text
-      if entry.value.scalar?.style == .plain, ["“", "”", "„", "‘", "’", "«"].contains(where: text.value.begins) {
+      if entry.value.scalar?.style == .plain, ["“", "”", "„", "‘", "’", "«"].contains(where: text.value.bytewise.hasPrefix) {
         diagnostics.warning(
           .typographicQuotes,
           "`\(entry.path)` starts with a curly quote, which YAML treats as part of the value",
-          at: text.mark,
+          at: text.location,
           help:
             "use straight quotes (`'` or `\"`); to keep the curly quotes, put straight quotes around the whole value"
         )
@@ -153,14 +153,14 @@ extension Reader {
   /// Reads the value of an environment variable or Kafka property as a string.
   ///
   /// A boolean becomes lowercase `true` or `false`.
-  private mutating func settingText(_ node: Node, path: String) -> Sourced<String>? {
+  private mutating func settingText(_ node: YAMLNode, path: String) -> Located<String>? {
     if let scalar = node.scalar, case .boolean(let value) = scalar.type {
-      return Sourced(value ? "true" : "false", at: node.mark)
+      return Located(value ? "true" : "false", at: node.location)
     }
-    if node.mapping != nil, var name = path.rest(after: "broker.").map(String.init) {
+    if node.mapping != nil, var name = path.removingPrefix("broker.").map(String.init) {
       var value = node
       while let inner = value.mapping?.entries.first { (name, value) = ("\(name).\(inner.key)", inner.value) }
-      wrongType(node, path, "a string", help: "write the full property name as one key, such as `\(name)`")
+      reportWrongType(node, path, "a string", help: "write the full property name as one key, such as `\(name)`")
       return nil
     }
     return string(node, path: path)
@@ -169,12 +169,12 @@ extension Reader {
 
 extension Profile.ServiceSettings {
   /// A copy of the service that runs on the given nodes.
-  package func placed(on: [Sourced<Int>]?) -> Self {
-    Self(name: name, on: on, image: image, heap: heap, environment: environment, own: own)
+  package func placed(on: [Located<Int>]?) -> Self {
+    Self(name: name, nodeIDs: on, image: image, heap: heap, environment: environment, custom: custom)
   }
 
   /// A service with default settings.
-  package init(name: Sourced<String>, on: [Sourced<Int>]? = nil, image: Sourced<String>? = nil) {
-    self.init(name: name, on: on, image: image, heap: nil, environment: [], own: Profile.OwnService())
+  package init(name: Located<String>, on: [Located<Int>]? = nil, image: Located<String>? = nil) {
+    self.init(name: name, on: on, image: image, heap: nil, environment: [], own: Profile.CustomService())
   }
 }

@@ -1,11 +1,11 @@
-package import Findings
+package import Diagnostics
 import Text
 import YAML
 
 extension Schema {
   static let topics = Section(
     [],
-    others: Key("*", .orNothing(.mapping(topic)), example: "{partitions: 6}"),
+    others: Key("*", .optional(.mapping(topic)), example: "{partitions: 6}"),
     names: .declaredTopic
   )
 
@@ -21,26 +21,26 @@ extension Schema {
   ])
 }
 
-extension NameRule {
+extension StringFormat {
   /// The name of a topic to create.
   ///
   /// The wildcard `*` is valid in an ACL, but not here.
-  fileprivate static let declaredTopic = NameRule(
+  fileprivate static let declaredTopic = StringFormat(
     id: .badTopic,
     noun: "topic name",
     pattern: #"^(?!\.{1,2}$)[A-Za-z0-9._][A-Za-z0-9._-]{0,248}$"#,
     help: "use up to 249 letters, digits, `.`, `_` and `-`, with no leading `-`"
-  ) { !$0.isSame(as: "*") && topic.allows($0) }
+  ) { !$0.bytewise.elementsEqual("*") && topic.isValid($0) }
 }
 
 extension Profile {
   /// A topic declared under `topics` in the profile.
   package struct Topic: Sendable {
-    package let name: Sourced<String>
+    package let name: Located<String>
     /// The number of partitions; nil for the brokers' default.
-    package var partitions: Sourced<Int>?
+    package var partitions: Located<Int>?
     /// The replication factor; nil for the brokers' default.
-    package var replicas: Sourced<Int>?
+    package var replicas: Located<Int>?
     /// Topic configuration properties, such as `retention.ms`.
     package var config: [Setting] = []
   }
@@ -48,12 +48,12 @@ extension Profile {
 
 extension Reader {
   mutating func topics(in top: Object) -> [Profile.Topic] {
-    guard let topics = section("topics", in: top), let section = topics.section.others?.shape.section else { return [] }
+    guard let topics = section("topics", in: top), let section = topics.section.additionalKeys?.shape.section else { return [] }
     return entries(of: topics).compactMap { entry in
       let name = check(entry.name, .declaredTopic, path: topics.path)
       var topic = Profile.Topic(name: entry.name)
       if entry.value.scalar?.type != .null {
-        guard let object = open(entry.value, section, path: entry.path, place: topics.place(of: "*")) else {
+        guard let object = open(entry.value, section, path: entry.path, place: topics.schemaPath(of: "*")) else {
           return nil
         }
         topic.partitions = integer("partitions", in: object)

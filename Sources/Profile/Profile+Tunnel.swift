@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 import YAML
 
 extension Schema {
@@ -9,15 +9,15 @@ extension Schema {
 extension Profile {
   /// The listener that `cluster.sh tunnel` forwards to the user's machine.
   package struct Tunnel: Sendable {
-    package let mark: SourceMark?
+    package let location: SourceRange?
     /// The port to which each broker adds its id; nil for the default.
-    package let basePort: Sourced<Int>?
+    package let basePort: Located<Int>?
   }
 }
 
 extension Reader {
   mutating func tunnel(in top: Object) -> Profile.Tunnel? {
     guard let object = section("tunnel", in: top) else { return nil }
-    return Profile.Tunnel(mark: top.mapping["tunnel"]?.mark, basePort: integer("base_port", in: object))
+    return Profile.Tunnel(location: top.mapping["tunnel"]?.location, basePort: integer("base_port", in: object))
   }
 }

@@ -1,23 +1,23 @@
 package import Catalog
-package import Findings
+package import Diagnostics
 
 /// A parsed profile.
 ///
 /// Each value is valid on its own, but none has been checked against the others.
 package struct Profile: Sendable {
-  package let cluster: Sourced<String>
-  package let release: Sourced<String>
+  package let cluster: Located<String>
+  package let release: Located<String>
   /// Whether the cluster has not been launched yet, so that any change is allowed.
-  package let isDraft: Sourced<Bool>
+  package let isDraft: Located<Bool>
   /// The profile's `cluster_id`, if any.
-  package let clusterID: Sourced<String>?
+  package let clusterID: Located<String>?
   /// The cluster ID that Kafka generated, for a cluster that was created in ZooKeeper mode.
   ///
   /// Kafka's ID differs from `clusterID`, which identifies the data volumes.
-  package let kafkaClusterID: Sourced<String>?
-  package let migration: Sourced<MigrationStage>?
+  package let kafkaClusterID: Located<String>?
+  package let migration: Located<MigrationStage>?
   /// The id of the AWS account that the cluster must run in; nil for any.
-  package let account: Sourced<String>?
+  package let account: Located<String>?
   package let nodes: Nodes
   package let listeners: [Listener]
   package let tunnel: Tunnel?
@@ -30,7 +30,7 @@ package struct Profile: Sendable {
   ///
   /// This is true if every entry under `services` has settings. In that case, the section configures the listed
   /// services but doesn't disable the others.
-  package let leavesServices: Bool
+  package let keepsUnlistedServices: Bool
   /// Broker properties, such as `log.retention.hours`.
   package var broker: [Setting]
   package let topics: [Topic]
@@ -45,5 +45,5 @@ package struct Profile: Sendable {
   /// The top-level profile keys that are missing or invalid.
   ///
   /// For each of these keys, the profile contains either the valid part of the value or a default.
-  package let doubts: Set<String>
+  package let invalidKeys: Set<String>
 }

@@ -43,10 +43,10 @@ enum PyYAMLType {
   private static let colon = UInt8(ascii: ":")
   private static let dot = UInt8(ascii: ".")
 
-  private static func isDigitOrUnderscore(_ byte: UInt8) -> Bool { byte.isDigit || byte == UInt8(ascii: "_") }
+  private static func isDigitOrUnderscore(_ byte: UInt8) -> Bool { byte.isASCIIDigit || byte == UInt8(ascii: "_") }
 
   private static func isInteger(_ number: ArraySlice<UInt8>) -> Bool {
-    guard let first = number.first, first.isDigit else { return false }
+    guard let first = number.first, first.isASCIIDigit else { return false }
     if first != UInt8(ascii: "0") {
       let parts = number.split(separator: colon, omittingEmptySubsequences: false)
       return parts[0].allSatisfy(isDigitOrUnderscore) && parts.dropFirst().allSatisfy(isBase60Component)
@@ -63,7 +63,7 @@ enum PyYAMLType {
 
   /// Whether `part` is one component of a base-60 number, such as the minutes in `1:30`.
   private static func isBase60Component(_ part: ArraySlice<UInt8>) -> Bool {
-    (1...2).contains(part.count) && part.allSatisfy(\.isDigit)
+    (1...2).contains(part.count) && part.allSatisfy(\.isASCIIDigit)
       && (part.count == 1 || part.first.map { $0 < 54 } == true)
   }
 
@@ -73,10 +73,10 @@ enum PyYAMLType {
     guard let point = number.firstIndex(of: dot) else { return false }
     let parts = number[..<point].split(separator: colon, omittingEmptySubsequences: false)
     let isWhole =
-      parts[0].first.map(\.isDigit) == true && parts[0].allSatisfy(isDigitOrUnderscore)
+      parts[0].first.map(\.isASCIIDigit) == true && parts[0].allSatisfy(isDigitOrUnderscore)
       && parts.dropFirst().allSatisfy(isBase60Component)
     var fraction = number[(point + 1)...]
-    if !isWhole && !(number.startIndex == point && fraction.first.map(\.isDigit) == true) { return false }
+    if !isWhole && !(number.startIndex == point && fraction.first.map(\.isASCIIDigit) == true) { return false }
     fraction = fraction.drop(while: isDigitOrUnderscore)
     // YAML 1.1 requires a sign in the exponent.
     guard let e = fraction.first else { return true }
@@ -85,16 +85,16 @@ enum PyYAMLType {
     else {
       return false
     }
-    return fraction.count > 1 && fraction.dropFirst().allSatisfy(\.isDigit)
+    return fraction.count > 1 && fraction.dropFirst().allSatisfy(\.isASCIIDigit)
   }
 
   /// Whether the text is a date, optionally followed by a time.
   private static func isDate(_ text: ArraySlice<UInt8>) -> Bool {
     let parts = text.split(separator: minus, maxSplits: 2, omittingEmptySubsequences: false)
     guard parts.count == 3, parts[0].count == 4, (1...2).contains(parts[1].count),
-      (parts[0] + parts[1]).allSatisfy(\.isDigit)
+      (parts[0] + parts[1]).allSatisfy(\.isASCIIDigit)
     else { return false }
-    let day = parts[2].prefix(while: \.isDigit)
+    let day = parts[2].prefix(while: \.isASCIIDigit)
     let time = parts[2].dropFirst(day.count)
     if time.isEmpty { return parts[1].count == 2 && day.count == 2 }
     return (1...2).contains(day.count) && "Tt \t".utf8.contains(time[time.startIndex]) && time.contains(colon)

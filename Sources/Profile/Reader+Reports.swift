@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Text
 import YAML
 
@@ -8,7 +8,7 @@ extension Reader {
   /// Reports keys that should be nested under another key.
   ///
   /// Also moves those keys to the right place in `mapping`, so that validation can continue.
-  mutating func indent(_ mapping: inout Mapping, in section: Section) {
+  mutating func reportMissingIndentation(_ mapping: inout Mapping, in section: Section) {
     var index = 0
     while index < mapping.entries.count {
       let entry = mapping.entries[index]
@@ -21,50 +21,50 @@ extension Reader {
       let names = misplaced.map { "`\($0.key)`" }
       diagnostics.error(
         .badIndentation,
-        "\(listed(names)) must be nested under `\(entry.key)`",
-        at: first.keyMark,
+        "\(formattedList(names)) must be nested under `\(entry.key)`",
+        at: first.keyLocation,
         help: "indent \(names.count == 1 ? "it" : "them") by two spaces"
       )
-      mapping.entries[index - 1].value = Node(.mapping(Mapping(Array(misplaced))), mark: first.keyMark)
+      mapping.entries[index - 1].value = YAMLNode(.mapping(Mapping(Array(misplaced))), location: first.keyLocation)
       mapping.entries.removeSubrange(index..<(index + misplaced.count))
     }
-    for key in section.keys where key.need != nil && mapping[key.name] == nil {
+    for key in section.keys where key.missingKeyHelp != nil && mapping[key.name] == nil {
       guard let inner = key.shape.section else { continue }
       let misplaced = mapping.entries.filter { !section.has($0.key) && inner.has($0.key) }
       guard let first = misplaced.first else { continue }
-      let names = listed(misplaced.map { "`\($0.key)`" })
+      let names = formattedList(misplaced.map { "`\($0.key)`" })
       diagnostics.error(
         .badIndentation,
         "\(names) must be nested under `\(key.name)`, which is missing",
-        at: first.keyMark,
+        at: first.keyLocation,
         help: "add a `\(key.name):` line above, and indent the keys under it by two spaces"
       )
-      mapping.entries.removeAll { entry in misplaced.contains { $0.key.isSame(as: entry.key) } }
+      mapping.entries.removeAll { entry in misplaced.contains { $0.key.bytewise.elementsEqual(entry.key) } }
       mapping.entries.append(
-        Mapping.Entry(key: key.name, value: Node(.mapping(Mapping(misplaced)), mark: first.keyMark))
+        Mapping.Entry(key: key.name, value: YAMLNode(.mapping(Mapping(misplaced)), location: first.keyLocation))
       )
     }
   }
 
   /// Reports dotted keys such as `instance.type` in a single error, and expands them into nested mappings.
-  mutating func unfold(_ mapping: inout Mapping, in section: Section) {
+  mutating func reportDottedKeys(_ mapping: inout Mapping, in section: Section) {
     let folded = mapping.entries.filter { !section.has($0.key) && section.keys(on: $0.key) != nil }
     guard let first = folded.first else { return }
-    mapping.entries.removeAll { entry in folded.contains { $0.key.isSame(as: entry.key) } }
-    let unfolded = folded.reduce(Node(.mapping(Mapping()))) {
+    mapping.entries.removeAll { entry in folded.contains { $0.key.bytewise.elementsEqual(entry.key) } }
+    let unfolded = folded.reduce(YAMLNode(.mapping(Mapping()))) {
       $0.overlaid(with: $1.unfolded(section.keys(on: $1.key) ?? []))
     }
     diagnostics.append(
       Diagnostic(
         .error,
         .unknownKey,
-        "unknown \(folded.count == 1 ? "key" : "keys") \(listed(folded.map { quoted($0.key) }))",
-        at: first.keyMark,
+        "unknown \(folded.count == 1 ? "key" : "keys") \(formattedList(folded.map { quoted($0.key) }))",
+        at: first.keyLocation,
         help: "use nested keys instead of dots:",
         example: unfolded.yamlLines
       )
     )
-    mapping = Node(.mapping(mapping)).overlaid(with: unfolded).mapping ?? mapping
+    mapping = YAMLNode(.mapping(mapping)).overlaid(with: unfolded).mapping ?? mapping
   }
 
   /// Reports a profile key in the wrong section, such as among the Kafka properties.
@@ -76,14 +76,14 @@ extension Reader {
     at place: String,
     among others: String
   ) -> Bool {
-    let isPath = entry.key.includes(".") && Schema.profile.keys(on: entry.key) != nil
-    let home = isPath ? "to the top level of the profile" : Schema.home(of: entry.key, seenFrom: place)
+    let isPath = entry.key.bytewise.contains(".") && Schema.profile.keys(on: entry.key) != nil
+    let home = isPath ? "to the top level of the profile" : Schema.sectionDescription(of: entry.key, relativeTo: place)
     guard let help = home.map({ "move the key \($0)" }) ?? Self.synonym(entry, at: place).map({ "use `\($0)` instead" })
     else { return false }
     diagnostics.error(
       .misplacedKey,
       "\(quoted(entry.key)) is a profile key, not \(others)",
-      at: entry.keyMark,
+      at: entry.keyLocation,
       help: Schema.advice(on: entry.key, at: section ?? place) ?? help
     )
     return true
@@ -92,11 +92,11 @@ extension Reader {
   /// Guesses which profile key the user meant by an unknown key.
   ///
   /// The guess is based on the spelling and on other tools' key names.
-  mutating func meant(by entry: Mapping.Entry, in section: Section, from absent: [String], at place: String) -> String?
+  mutating func intendedKey(by entry: Mapping.Entry, in section: Section, from absent: [String], at place: String) -> String?
   {
     if Schema.advice(on: entry.key, at: place) != nil { return nil }
     if let path = Self.synonym(entry, at: place) {
-      let name = path.rest(after: place.isEmpty ? "" : place + ".").map(String.init)
+      let name = path.removingPrefix(place.isEmpty ? "" : place + ".").map(String.init)
       // Use the synonym only if it accepts a single value. A list or mapping from another tool probably has a different
       // structure.
       if let name, absent.contains(name), !section[name].shape.isCollection { return name }
@@ -104,15 +104,15 @@ extension Reader {
       // not `broker`.
       if place.isEmpty { return nil }
     }
-    return diagnostics.nearest(to: entry.key, in: absent, at: entry.keyMark)
+    return diagnostics.nearest(to: entry.key, in: absent, at: entry.keyLocation)
   }
 
   /// Translates a key name from another tool, such as a Helm chart, into the path of the equivalent profile key.
   ///
   /// Returns nil if the value is a mapping but the profile key accepts only a scalar.
   private static func synonym(_ entry: Mapping.Entry, at place: String) -> String? {
-    guard let path = Schema.synonym(entry.key, at: place), !path.isSame(as: place) else { return nil }
-    let shape = Schema.entries.first { $0.path.isSame(as: path) }?.key.shape
+    guard let path = Schema.synonym(entry.key, at: place), !path.bytewise.elementsEqual(place) else { return nil }
+    let shape = Schema.entries.first { $0.path.bytewise.elementsEqual(path) }?.key.shape
     return entry.value.mapping != nil && shape?.isCollection == false ? nil : path
   }
 
@@ -124,7 +124,7 @@ extension Reader {
     if let nodes = Self.namedNodes(entry) {
       let message = "unknown key \(quoted(entry.key))"
       let help = "to give each node its own host name, write `nodes` as a list:"
-      diagnostics.append(Diagnostic(.error, .unknownKey, message, at: entry.keyMark, help: help, example: nodes))
+      diagnostics.append(Diagnostic(.error, .unknownKey, message, at: entry.keyLocation, help: help, example: nodes))
       return
     }
     // Check for well-known unsupported keys, such as `secure`, before suggesting a spelling. They have more specific help text.
@@ -139,15 +139,15 @@ extension Reader {
     } else if let synonym, place.isEmpty {
       help = "use `\(synonym)` instead"
       suggestsSynonym = true
-    } else if let near = diagnostics.nearest(to: entry.key, in: known, at: entry.keyMark) {
+    } else if let near = diagnostics.nearest(to: entry.key, in: known, at: entry.keyLocation) {
       help = Self.suggestion(of: section[near])
-    } else if place == "nodes", let synonym, synonym.begins(with: "instance.") {
+    } else if place == "nodes", let synonym, synonym.bytewise.hasPrefix("instance.") {
       // Suggest the cluster-wide setting, such as `instance.type`. Per-node settings are available only when `nodes` is a list.
       help = "use `\(synonym)` instead"
       suggestsSynonym = true
-    } else if let elsewhere = Schema.home(of: entry.key, seenFrom: place) {
+    } else if let elsewhere = Schema.sectionDescription(of: entry.key, relativeTo: place) {
       help = "move the key \(elsewhere)"
-    } else if entry.key.includes("."), !BrokerProperty.definitions(of: entry.key).isEmpty {
+    } else if entry.key.bytewise.contains("."), !BrokerProperty.definitions(of: entry.key).isEmpty {
       help = "move the key under `broker`"
     } else if let advice = Self.advice(onSetting: entry.key) {
       help = advice
@@ -155,21 +155,21 @@ extension Reader {
       help = "use `\(synonym)` instead"
       suggestsSynonym = true
     } else {
-      help = "use one of the keys allowed here: \(listed(known.map { "`\($0)`" }, "or"))"
+      help = "use one of the keys allowed here: \(formattedList(known.map { "`\($0)`" }, "or"))"
     }
     // Also show the suggested key as nested YAML, which is easier to follow than a dotted path.
     let keys = suggestsSynonym ? synonym.flatMap(Schema.profile.keys) ?? [] : []
-    let synonymHasName = keys.contains { $0.isSame(as: "*") }
+    let synonymHasName = keys.contains { $0.bytewise.elementsEqual("*") }
     let isScalar = entry.value.scalar.map { $0.type != .null } ?? false
     // Some keys, such as `network.subnets`, need a name for each value. Use the placeholder `ZONE` as that name in the example.
     let wantsName =
       keys.isEmpty
-      ? false : Schema.entries.first { $0.path.isSame(as: synonym ?? "") }?.key.shape.section?.others != nil
+      ? false : Schema.entries.first { $0.path.bytewise.elementsEqual(synonym ?? "") }?.key.shape.section?.additionalKeys != nil
     var entry = entry
     if wantsName, isScalar { entry.value = ["ZONE": entry.value] }
     let lines = keys.count > 1 && !synonymHasName && isScalar ? entry.unfolded(keys).yamlLines : []
     let message = "unknown key \(quoted(entry.key))"
-    diagnostics.append(Diagnostic(.error, .unknownKey, message, at: entry.keyMark, help: help, example: lines))
+    diagnostics.append(Diagnostic(.error, .unknownKey, message, at: entry.keyLocation, help: help, example: lines))
   }
 
   /// Suggests a key together with its unit, because the unknown key may have implied another one, as `size_mb` does.
@@ -182,7 +182,7 @@ extension Reader {
     if TopicSetting.all.contains(where: { $0.name == entry.key }) {
       return "move the setting under the topic's `config`"
     }
-    let suggestion = SettingSuggestion(for: entry.key, value: entry.value.scalar?.text ?? "", at: entry.keyMark)
+    let suggestion = SettingSuggestion(for: entry.key, value: entry.value.scalar?.text ?? "", at: entry.keyLocation)
     let help =
       suggestion.help(forTopicAmong: TopicSetting.all.filter { $0.last == nil }, using: &diagnostics)
     return help.map { "topic settings go under the topic's `config`; \($0)" }
@@ -190,8 +190,8 @@ extension Reader {
 
   /// Returns help text for a misplaced topic setting, client setting or environment variable; nil for any other key.
   private static func advice(onSetting key: String) -> String? {
-    guard key.includes("_"), key == key.uppercased() else { return BrokerProperty.advice(onMisplaced: key) }
-    let property = key.rest(after: "KAFKA_")?.lowercased().putting(".", for: "_")
+    guard key.bytewise.contains("_"), key == key.uppercased() else { return BrokerProperty.advice(onMisplaced: key) }
+    let property = key.removingPrefix("KAFKA_")?.lowercased().bytewise.replacing("_", with: ".")
     if let property, !BrokerProperty.definitions(of: property).isEmpty { return "set `\(property)` under `broker`" }
     return "move the variable under the `environment` of its service, such as `services.broker.environment`"
   }
@@ -206,49 +206,49 @@ extension Reader {
   }
 
   /// Help for a value of the wrong type, if the intended value can be inferred.
-  func hint(_ node: Node, for key: Key) -> String? {
-    guard let scalar = node.scalar else { return key.form }
-    if scalar.type == .null, key.shape.isCollection { return key.form }
+  func hint(_ node: YAMLNode, for key: Key) -> String? {
+    guard let scalar = node.scalar else { return key.usageHelp }
+    if scalar.type == .null, key.shape.isCollection { return key.usageHelp }
     if scalar.type == .null || scalar.text.utf8.count > 60 { return nil }
     let text = scalar.text
     switch key.shape {
     case .list(.choice(let known), _):
-      let words = text.putting(" ", for: ",").split(at: " ").compactMap { nearest(to: String($0), in: known) }
-      return words.isEmpty ? key.form : "write it as `\(key.name): [\(words.joined(separator: ", "))]`"
+      let words = text.bytewise.replacing(",", with: " ").bytewise.split(separator: " ").compactMap { nearest(to: String($0), in: known) }
+      return words.isEmpty ? key.usageHelp : "write it as `\(key.name): [\(words.joined(separator: ", "))]`"
     case .list(.text(let rule?), _)
-    where !text.putting(" ", for: ",").split(at: " ").allSatisfy({ rule.allows(String($0)) }):
-      return key.form
-    case .list(.integer, _) where text.includes("-"):
+    where !text.bytewise.replacing(",", with: " ").bytewise.split(separator: " ").allSatisfy({ rule.isValid(String($0)) }):
+      return key.usageHelp
+    case .list(.integer, _) where text.bytewise.contains("-"):
       return "write it as a list, such as `\(key.name): [1, 2, 3]`"
     case .list(.text, _), .list(.integer, _):
       if text.utf8.allSatisfy({ $0 >= 0x20 && $0 < 0x7F && !"[]{}#&*!|>'\"%@`:".utf8.contains($0) }), !text.isEmpty {
         return "write it as `\(key.name): [\(text)]`"
       }
-      return key.form
-    case .list, .either: return key.form
+      return key.usageHelp
+    case .list, .either: return key.usageHelp
     case .mapping(let section):
-      if let form = key.form { return form }
+      if let form = key.usageHelp { return form }
       // Find a nested key that would accept the value.
       for inner in section.keys {
         let value =
           switch inner.shape {
           // Don't interpret a one-digit number as a size in GiB. The user more likely meant a count.
           case .integer: inner.unit == "GiB" && text.utf8.count < 2 ? nil : Self.number(text, for: inner)
-          case .text(let rule?): text.utf8.first?.isDigit == false && rule.allows(text) ? text : nil
+          case .text(let rule?): text.utf8.first?.isASCIIDigit == false && rule.isValid(text) ? text : nil
           default: nil as String?
           }
         if let value { return "write it as `\(key.name): {\(inner.name): \(value)}`" }
       }
-      return section.keys.isEmpty ? nil : "use the keys \(listed(section.keys.map { "`\($0.name)`" }))"
+      return section.keys.isEmpty ? nil : "use the keys \(formattedList(section.keys.map { "`\($0.name)`" }))"
     case .integer:
-      let digits = text.utf8.prefix { $0.isDigit }
+      let digits = text.utf8.prefix { $0.isASCIIDigit }
       let rest = text.utf8.dropFirst(digits.count).drop { $0 == UInt8(ascii: " ") }
       if digits.isEmpty { return nil }
       if rest.isEmpty {
         return scalar.style == .plain ? nil : "write it without quotes: `\(key.name): \(Substring(digits))`"
       }
-      guard rest.allSatisfy(\.isLetter) else { return nil }
-      guard let number = Self.number(text, for: key) else { return key.form }
+      guard rest.allSatisfy(\.isASCIILetter) else { return nil }
+      guard let number = Self.number(text, for: key) else { return key.usageHelp }
       return "remove the unit `\(Substring(rest))` and write `\(key.name): \(number)`"
         + (key.unit.map { "; the value is in \($0)" } ?? "")
     case .boolean:
@@ -266,7 +266,7 @@ extension Reader {
   /// Returns nil if the result is out of range.
   private static func number(_ text: String, for key: Key) -> String? {
     guard case .integer(let range) = key.shape else { return nil }
-    let digits = text.utf8.prefix { $0.isDigit }
+    let digits = text.utf8.prefix { $0.isASCIIDigit }
     guard let amount = Int(Substring(digits)), amount <= range.upperBound << 30 else { return nil }
     let letters = text.utf8.dropFirst(digits.count).drop { $0 == UInt8(ascii: " ") }
     let powers = Array("kmgtp".utf8)
@@ -281,7 +281,7 @@ extension Reader {
     return range.contains(number) ? String(number) : nil
   }
 
-  mutating func wrongType(_ node: Node, _ path: String, _ expected: String, help: String? = nil) {
+  mutating func reportWrongType(_ node: YAMLNode, _ path: String, _ expected: String, help: String? = nil) {
     let found =
       switch node.content {
       case .mapping: "a mapping"
@@ -289,7 +289,7 @@ extension Reader {
       case .scalar(let scalar): scalar.type == .null ? "empty" : quoted(scalar.text)
       }
     let place = path.isEmpty ? "a profile" : "`\(path)`"
-    diagnostics.error(.wrongType, "\(place) must be \(expected), not \(found)", at: node.mark, help: help)
+    diagnostics.error(.wrongType, "\(place) must be \(expected), not \(found)", at: node.location, help: help)
   }
 }
 
@@ -297,17 +297,17 @@ extension Mapping.Entry {
   /// Nests the entry's value under the given keys.
   ///
   /// For example, `["instance", "type"]` gives `instance: {type: VALUE}`.
-  fileprivate func unfolded(_ keys: [String]) -> Node {
+  fileprivate func unfolded(_ keys: [String]) -> YAMLNode {
     keys.reversed().reduce(value) { inner, key in
-      Node(.mapping(Mapping([Mapping.Entry(key: key, keyMark: keyMark, value: inner)])), mark: keyMark)
+      YAMLNode(.mapping(Mapping([Mapping.Entry(key: key, keyLocation: keyLocation, value: inner)])), location: keyLocation)
     }
   }
 }
 
-extension Node {
+extension YAMLNode {
   fileprivate var yamlLines: [String] {
     var bytes: [UInt8] = []
     appendYAML(to: &bytes)
-    return String(decoding: bytes, as: UTF8.self).split(at: "\n").map(String.init)
+    return String(decoding: bytes, as: UTF8.self).bytewise.split(separator: "\n").map(String.init)
   }
 }

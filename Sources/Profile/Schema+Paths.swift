@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 
 extension Schema {
@@ -14,7 +14,7 @@ extension Schema {
     func add(_ shape: Shape, at path: String) {
       switch shape {
       case .mapping(let section):
-        for key in section.keys + [section.others].compactMap(\.self) {
+        for key in section.keys + [section.additionalKeys].compactMap(\.self) {
           let path = path.isEmpty ? key.name : "\(path).\(key.name)"
           entries.append(Entry(path: path, key: key))
           add(key.shape, at: path)
@@ -23,7 +23,7 @@ extension Schema {
       case .either(let first, let second, _):
         add(first, at: path)
         add(second, at: path)
-      case .orNothing(let shape): add(shape, at: path)
+      case .optional(let shape): add(shape, at: path)
       case .text, .setting, .choice, .integer, .boolean, .memory, .content, .anything: break
       }
     }
@@ -37,13 +37,13 @@ extension Schema {
   ///
   /// Paths that contain a user-defined name are left out.
   package static var concretePaths: [String] {
-    paths.filter { $0 != "extends" && !$0.includes("*") }.map { $0.putting("[0]", for: "[]") }
+    paths.filter { $0 != "extends" && !$0.bytewise.contains("*") }.map { $0.bytewise.replacing("[]", with: "[0]") }
   }
 
   package static var topLevel: [String] { profile.keys.map(\.name) }
 
   /// For each key name, the paths of the sections that define it.
-  private static let homes: [String: [String]] = {
+  private static let sectionsByKey: [String: [String]] = {
     var homes: [String: [String]] = [:]
     for entry in entries where entry.key.name != "*" {
       homes[entry.key.name, default: []].append(
@@ -56,18 +56,18 @@ extension Schema {
   /// Where a misplaced key belongs, as a phrase for a message, such as "under `instance`".
   ///
   /// Sections nested inside `place` are preferred.
-  static func home(of name: String, seenFrom place: String) -> String? {
-    guard let homes = homes[name] else { return nil }
+  static func sectionDescription(of name: String, relativeTo place: String) -> String? {
+    guard let homes = sectionsByKey[name] else { return nil }
     // Prefer sections that are nested in the current one. Make an exception for `instance`: a user who writes
     // `instance.size` could mean either the root volume or the data volume.
-    let near = place.isEmpty || place == "instance" ? [] : homes.filter { $0.begins(with: place + ".") }
+    let near = place.isEmpty || place == "instance" ? [] : homes.filter { $0.bytewise.hasPrefix(place + ".") }
     let chosen = near.isEmpty ? homes : near
     func words(_ home: String) -> String {
       if home.isEmpty { return "to the top level of the profile" }
       if home == "services.*" { return "under a service, such as `services.broker`" }
-      return home.ends(with: "[]")
+      return home.bytewise.hasSuffix("[]")
         ? "into an item of `\(Substring(home.utf8.dropLast(2)))`" : "under `\(home)`"
     }
-    return listed(chosen.map(words), "or")
+    return formattedList(chosen.map(words), "or")
   }
 }

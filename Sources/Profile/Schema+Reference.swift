@@ -5,24 +5,24 @@ extension Schema {
   /// The Markdown table of keys in docs/profile.md.
   package static var reference: String {
     let heading = "| key | description | default |\n"
-    let parts = ProfileReference.profile.text.split(at: heading, maxSplits: 1)
-    return heading + parts[parts.count - 1].before("\n\n") + "\n"
+    let parts = ProfileReference.profile.text.bytewise.split(separator: heading, maxSplits: 1)
+    return heading + parts[parts.count - 1].prefix(before: "\n\n") + "\n"
   }
 
   /// The description of each key, by key path.
   ///
   /// Markdown links are removed, because they work only in docs/profile.md.
   static let descriptions: [String: String] = {
-    let rows = reference.split(at: "\n").compactMap { $0.rest(after: "| `")?.split(at: " | ") }
-    return Dictionary(uniqueKeysWithValues: rows.map { (String($0[0].before("`")), plain($0[1])) })
+    let rows = reference.bytewise.split(separator: "\n").compactMap { $0.removingPrefix("| `")?.bytewise.split(separator: " | ") }
+    return Dictionary(uniqueKeysWithValues: rows.map { (String($0[0].prefix(before: "`")), plain($0[1])) })
   }()
 
   private static func plain(_ words: Substring) -> String {
-    let parts = words.split(at: "](#", omittingEmptySubsequences: false).map(String.init)
+    let parts = words.bytewise.split(separator: "](#", omittingEmptySubsequences: false).map(String.init)
     var text = parts[0]
     for part in parts.dropFirst() {
-      let pieces = part.split(at: ")", maxSplits: 1, omittingEmptySubsequences: false)
-      let halves = text.split(at: "[", omittingEmptySubsequences: false)
+      let pieces = part.bytewise.split(separator: ")", maxSplits: 1, omittingEmptySubsequences: false)
+      let halves = text.bytewise.split(separator: "[", omittingEmptySubsequences: false)
       let shown = halves[halves.count - 1]
       let before = halves.dropLast().joined(separator: "[")
       text = before + (shown == "see below" ? "see docs/profile.md#\(pieces[0])" : shown)

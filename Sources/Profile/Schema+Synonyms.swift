@@ -13,14 +13,14 @@ extension Schema {
 
   /// A key name in lowercase and without separators.
   private static func plain(_ word: String) -> String {
-    String(decoding: word.lowercased().utf8.filter { $0.isLetter || $0.isDigit }, as: UTF8.self)
+    String(decoding: word.lowercased().utf8.filter { $0.isASCIILetter || $0.isASCIIDigit }, as: UTF8.self)
   }
 
   /// Help text for a key that means something else in the section `place` than the profile key of that name.
   static func advice(on word: String, at place: String) -> String? {
     let word = plain(word)
     return contextualAdvice.first { advice in
-      advice.places.contains(place) && advice.words.split(at: " ").contains { $0.isSame(as: word) }
+      advice.places.contains(place) && advice.words.bytewise.split(separator: " ").contains { $0.bytewise.elementsEqual(word) }
     }?.help
   }
 
@@ -77,7 +77,7 @@ extension Schema {
   private static let synonyms: [String: [String]] = {
     var synonyms: [String: [String]] = [:]
     for (path, words) in synonymTable {
-      for word in words.split(at: " ") { synonyms[String(word), default: []].append(path) }
+      for word in words.bytewise.split(separator: " ") { synonyms[String(word), default: []].append(path) }
     }
     return synonyms
   }()

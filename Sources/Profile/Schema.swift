@@ -9,9 +9,9 @@ package enum Schema {
   /// The maximum number of items in a list, or in a mapping with user-defined keys.
   ///
   /// No cluster needs more, and a longer list would not fit in the user-data.
-  static let mostItems = 1_000
+  static let maxItems = 1_000
 
-  package static let brokerCounts = 1...mostItems
+  package static let brokerCounts = 1...maxItems
 
   /// The valid range of broker ids, which Kafka stores as 32-bit integers (`broker.id` in KafkaConfig).
   static let brokerIDs = Shape.integer(0...Int(Int32.max))
@@ -60,7 +60,7 @@ package enum Schema {
     Key("checkout", .mapping(checkout)),
     Key("instance", .mapping(instance)),
     Key("network", .mapping(network)),
-    Key("delivery", .list(.choice(of: DeliveryForm.self)), example: "[terraform]"),
+    Key("delivery", .list(.choice(of: DeliveryMethod.self)), example: "[terraform]"),
     Key("identity", .choice(of: BrokerIdentity.self), default: "fixed", example: "volume"),
     Key("route53", .mapping(route53)),
     Key("lifecycle_hook", .boolean, example: "true"),

@@ -11,7 +11,7 @@ extension ReleaseLine {
     guard let newest = releases.first else { return "" }
     let rows = newest.services.map { facts in
       let name = facts.service.name
-      return "  \(name)\(String(repeating: " ", count: 17 - name.count))\(facts.image), \(facts.licence)\n"
+      return "  \(name)\(String(repeating: " ", count: 17 - name.count))\(facts.image), \(facts.license)\n"
     }
     return """
       \(versions): \(newest.summary)
@@ -19,16 +19,16 @@ extension ReleaseLine {
         commit           \(newest.commit ?? "")
         architectures    \(newest.architectures.map(\.rawValue).joined(separator: ", "))
         data owner       \(newest.owner.uid):\(newest.owner.gid)
-      \(rows.joined())\(faults(of: releases).joined())
+      \(rows.joined())\(issues(of: releases).joined())
       """
   }
 
   /// Formats each known fault as one line, which includes the affected releases.
-  private func faults(of releases: [Release]) -> [String] {
+  private func issues(of releases: [Release]) -> [String] {
     var versions: [String: (versions: [String], remedy: String)] = [:]
     for release in releases.reversed() {
-      for fault in release.knownFaults {
-        versions[fault.description, default: ([], fault.remedy)].versions.append(release.version)
+      for fault in release.knownIssues {
+        versions[fault.description, default: ([], fault.workaround)].versions.append(release.version)
       }
     }
     return versions.sorted { ($0.value.versions[0], $0.key) < ($1.value.versions[0], $1.key) }.map { fault in
@@ -49,35 +49,35 @@ extension Release {
   }
 
   /// The release's details as JSON.
-  package var json: Node {
-    let services = services.map { facts -> Node in
+  package var json: YAMLNode {
+    let services = services.map { facts -> YAMLNode in
       [
         "name": .string(facts.service.name),
         "image": .string(facts.image),
-        "licence": .string(facts.licence),
-        "port": facts.port.map(Node.integer) ?? .null,
-        "architectures": Node(.sequence(facts.architectures.map { .string($0.rawValue) })),
+        "licence": .string(facts.license),
+        "port": facts.port.map(YAMLNode.integer) ?? .null,
+        "architectures": YAMLNode(.sequence(facts.architectures.map { .string($0.rawValue) })),
       ]
     }
-    let faults = knownFaults.map { fault -> Node in
-      ["description": .string(fault.description), "remedy": .string(fault.remedy)]
+    let issues = knownIssues.map { fault -> YAMLNode in
+      ["description": .string(fault.description), "remedy": .string(fault.workaround)]
     }
     return [
       "release": .string(version),
       "kafka": .string(kafkaVersion),
-      "zookeeper": zooKeeperVersion.map(Node.string) ?? .null,
+      "zookeeper": zooKeeperVersion.map(YAMLNode.string) ?? .null,
       "java": .string(line.java),
-      "modes": Node(.sequence(modes.map { .string($0.rawValue) })),
+      "modes": YAMLNode(.sequence(modes.map { .string($0.rawValue) })),
       "end_of_support": .string(endOfSupport),
       "supported": .boolean(line.isSupported),
       "checkout": [
         "repository": .string(checkout.repository), "ref": .string(checkout.ref),
-        "directory": .string(checkout.directory), "commit": commit.map(Node.string) ?? .null,
+        "directory": .string(checkout.directory), "commit": commit.map(YAMLNode.string) ?? .null,
       ],
-      "architectures": Node(.sequence(architectures.map { .string($0.rawValue) })),
+      "architectures": YAMLNode(.sequence(architectures.map { .string($0.rawValue) })),
       "owner": .string("\(owner.uid):\(owner.gid)"),
-      "services": Node(.sequence(services)),
-      "faults": Node(.sequence(faults)),
+      "services": YAMLNode(.sequence(services)),
+      "faults": YAMLNode(.sequence(issues)),
     ]
   }
 }

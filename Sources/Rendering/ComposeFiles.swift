@@ -1,7 +1,7 @@
 import Catalog
 import Cluster
 import Compose
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -11,18 +11,18 @@ struct ComposeFiles {
   /// The nodes, grouped by launch template.
   private(set) var nodes: [[RenderedNode]] = []
   /// The compose files by broker id.
-  private(set) var trees: [Int: Node] = [:]
+  private(set) var trees: [Int: YAMLNode] = [:]
 
   /// The size limit for all of a cluster's compose files; a typical cluster of 1,000 nodes needs 4 MiB.
-  private static let mostComposeBytes = 8 << 20
+  private static let maxComposeBytes = 8 << 20
 
   /// Generates the files, or returns nil if there are errors.
-  init?(of cluster: Cluster, upstream: Node?, carryover: Carryover, into diagnostics: inout Diagnostics) {
+  init?(of cluster: Cluster, upstream: YAMLNode?, carryover: Carryover, into diagnostics: inout DiagnosticCollector) {
     // Start with an empty list of diagnostics, so that an unrelated earlier error does not stop these checks.
-    var found = Diagnostics()
+    var found = DiagnosticCollector()
     defer { diagnostics.append(contentsOf: found) }
     var size = 0
-    for launch in cluster.launches {
+    for launch in cluster.nodeGroups {
       var nodes: [RenderedNode] = []
       for node in launch.nodes {
         guard var file = ComposeFile.edited(upstream, for: node, in: cluster, into: &found) else {
@@ -32,7 +32,7 @@ struct ComposeFiles {
         trees[node.id] = file
         nodes.append(RenderedNode(node, composeFile: file, in: cluster))
         size += nodes[nodes.count - 1].composeFile.count
-        if size > Self.mostComposeBytes {
+        if size > Self.maxComposeBytes {
           found.append(Self.sizeError(for: cluster))
           return nil
         }
@@ -46,8 +46,8 @@ struct ComposeFiles {
     return Diagnostic(
       .error,
       .tooMuchOutput,
-      "the compose files of \(cluster.nodes.count) nodes total more than \(mostComposeBytes) bytes",
-      at: nodeWithAddress?.mark ?? cluster.mark,
+      "the compose files of \(cluster.nodes.count) nodes total more than \(maxComposeBytes) bytes",
+      at: nodeWithAddress?.location ?? cluster.location,
       help: nodeWithAddress != nil
         ? "remove the addresses and use DNS or `route53` instead; each node's compose file lists every node's address"
         : "shorten or remove long values in the profile"
@@ -57,7 +57,7 @@ struct ComposeFiles {
   /// Adds what only the compose files can tell about a cluster: its private images and its number of networks.
   func completing(_ cluster: Cluster) -> Cluster {
     var cluster = cluster
-    cluster.pull(nodes.joined().flatMap(\.images))
+    cluster.registerPrivateImages(nodes.joined().flatMap(\.images))
     cluster.networkCount = nodes.joined().map(\.networkCount).max() ?? 1
     return cluster
   }

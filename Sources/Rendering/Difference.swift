@@ -2,7 +2,7 @@ import Text
 
 /// A run of changed lines with their context, as in a unified diff.
 struct Hunk {
-  enum Mark: String {
+  enum LineKind: String {
     case kept = " "
     case removed = "-"
     case added = "+"
@@ -13,18 +13,18 @@ struct Hunk {
   /// The line number of the first change.
   let line: Int
   /// The lines of the hunk, without line feeds.
-  let lines: [(mark: Mark, text: ArraySlice<UInt8>)]
+  let lines: [(kind: LineKind, text: ArraySlice<UInt8>)]
 
   /// The fingerprints of this hunk, used to recognize the same change in other files.
   ///
   /// A fingerprint consists of the enclosing YAML keys and the changed lines, without indentation. A hunk in a broker's
   /// file gets a second fingerprint, in which `{id}` replaces the broker id.
   func changes(of broker: Int?) -> [[[UInt8]]] {
-    let changed = lines.filter { $0.mark != .kept }.map { mark, text in
-      Array(mark.rawValue.utf8) + text.drop { $0 == UInt8(ascii: " ") }
+    let changed = lines.filter { $0.kind != .kept }.map { kind, text in
+      Array(kind.rawValue.utf8) + text.drop { $0 == UInt8(ascii: " ") }
     }
     let texts = [Array(keys.utf8)] + changed
-    return broker.map { id in [texts, texts.map { $0.putting("{id}", forNumber: Array(String(id).utf8)) }] } ?? [texts]
+    return broker.map { id in [texts, texts.map { $0.replacingNumber(Array(String(id).utf8), with: "{id}") }] } ?? [texts]
   }
 }
 
@@ -33,7 +33,7 @@ func hunks(from old: [UInt8], to new: [UInt8]) -> [Hunk] {
   let lines = script(from: split(old), to: split(new))
   let context = 3
   var ranges: [Range<Int>] = []
-  for index in lines.indices where lines[index].mark != .kept {
+  for index in lines.indices where lines[index].kind != .kept {
     let range = max(0, index - context)..<min(lines.count, index + context + 1)
     if let last = ranges.last, range.lowerBound <= last.upperBound {
       ranges[ranges.count - 1] = last.lowerBound..<range.upperBound
@@ -42,16 +42,16 @@ func hunks(from old: [UInt8], to new: [UInt8]) -> [Hunk] {
     }
   }
   return ranges.map { range in
-    let first = lines[range].firstIndex { $0.mark != .kept } ?? range.lowerBound
+    let first = lines[range].firstIndex { $0.kind != .kept } ?? range.lowerBound
     return Hunk(
       keys: keys(above: first, in: lines),
-      line: lines[..<first].count { $0.mark != .removed } + 1,
+      line: lines[..<first].count { $0.kind != .removed } + 1,
       lines: Array(lines[range])
     )
   }
 }
 
-private typealias Line = (mark: Hunk.Mark, text: ArraySlice<UInt8>)
+private typealias Line = (kind: Hunk.LineKind, text: ArraySlice<UInt8>)
 
 /// Splits text into lines, ignoring the final line feed.
 private func split(_ bytes: [UInt8]) -> [ArraySlice<UInt8>] {
@@ -95,20 +95,20 @@ private func keys(above index: Int, in lines: [Line]) -> String {
   for line in lines[..<index].reversed() where margin > 0 {
     if line.text.isEmpty || indentation(line) >= margin { continue }
     margin = indentation(line)
-    let text = String(decoding: line.text.dropFirst(margin), as: UTF8.self).putting("", for: "\"")
-    if text.includes(":") { keys.insert(String((text.rest(after: "- ") ?? text[...]).before(":")), at: 0) }
+    let text = String(decoding: line.text.dropFirst(margin), as: UTF8.self).bytewise.replacing("\"", with: "")
+    if text.bytewise.contains(":") { keys.insert(String((text.removingPrefix("- ") ?? text[...]).prefix(before: ":")), at: 0) }
   }
   return keys.joined(separator: ": ")
 }
 
 extension [UInt8] {
   /// Replaces a number, except where it is part of a longer number.
-  fileprivate func putting(_ replacement: String, forNumber number: [UInt8]) -> [UInt8] {
+  fileprivate func replacingNumber(_ number: [UInt8], with replacement: String) -> [UInt8] {
     var result: [UInt8] = []
     var rest = self[...]
-    while let start = rest.firstIndex(where: \.isDigit) {
+    while let start = rest.firstIndex(where: \.isASCIIDigit) {
       result += rest[..<start]
-      let digits = rest[start...].prefix(while: \.isDigit)
+      let digits = rest[start...].prefix(while: \.isASCIIDigit)
       result += digits.elementsEqual(number) ? Array(replacement.utf8)[...] : digits
       rest = rest[digits.endIndex...]
     }

@@ -7,7 +7,7 @@ import Text
 /// One change usually appears in many files. For example, every broker's user-data embeds a compose file, and the
 /// launch templates and the HTML page embed the user-data. A file that only repeats a change is listed by name, without
 /// a diff.
-package struct DirectoryDifference {
+package struct DirectoryDiff {
   /// The diff of one file, or of a file that is embedded in another file.
   private struct Section {
     let path: String
@@ -17,7 +17,7 @@ package struct DirectoryDifference {
     /// If the same change occurs elsewhere in the file, `others` has the YAML keys of those places.
     let hunks: [(hunk: Hunk, others: [String])]
     /// The other brokers that have the same changes in this file.
-    var others: [Int] = []
+    var additionalKeys: [Int] = []
   }
 
   private let directory: String
@@ -43,26 +43,26 @@ package struct DirectoryDifference {
   package init(of files: [FileChange], in directory: String) {
     self.directory = directory
     let isSupportShown = files.contains { file in
-      guard case .other = file.content else { return false }
+      guard case .modified = file.content else { return false }
       return file.path == "support.sh"
     }
     // These four files are derived from the other output files. Never show a diff of index.html or topology.svg. Show a
     // diff of the README or the render manifest only if nothing else changed.
     let derived = ["index.html", "topology.svg", "README.md", RenderManifest.path]
-    let composeFiles = files.filter { $0.path.ends(with: ".yml") }
-    let others = files.filter { !$0.path.ends(with: ".yml") }
+    let composeFiles = files.filter { $0.path.bytewise.hasSuffix(".yml") }
+    let others = files.filter { !$0.path.bytewise.hasSuffix(".yml") }
     for file in composeFiles + others.filter({ !derived.contains($0.path) })
       + others.filter({ derived.contains($0.path) })
     {
       switch file.content {
       case .new: new.append(file.path)
-      case .gone: removed.append(file.path)
-      case .other where derived.prefix(2).contains(file.path): repeated.append(file.path)
-      case .other
+      case .deleted: removed.append(file.path)
+      case .modified where derived.prefix(2).contains(file.path): repeated.append(file.path)
+      case .modified
       where derived.contains(file.path)
         && !(sections.isEmpty && repeatedEntries.isEmpty && new.isEmpty && removed.isEmpty):
         repeated.append(file.path)
-      case .other(let old, let new): add(file.path, from: old, to: new, isSupportShown: isSupportShown)
+      case .modified(let old, let new): add(file.path, from: old, to: new, isSupportShown: isSupportShown)
       }
     }
   }
@@ -73,8 +73,8 @@ package struct DirectoryDifference {
     let names = newFile.removeRepeatedEntries(of: oldFile) + oldFile.removeRepeatedEntries(of: whole)
     if !names.isEmpty { repeatedEntries.append((path, names)) }
     let (before, after) = (oldFile.parts, newFile.parts)
-    let broker = PathPattern("broker-{id}").id(in: String(path.before("/")))
-    let name = broker == nil ? path : String(path.rest(after: path.before("/")) ?? "")
+    let broker = PathPattern("broker-{id}").id(in: String(path.prefix(before: "/")))
+    let name = broker == nil ? path : String(path.removingPrefix(path.prefix(before: "/")) ?? "")
     var isShown = !names.isEmpty
     var seen: Set<String> = []
     for part in after.map(\.path) + before.map(\.path).filter({ path in !after.contains { $0.path == path } }) {
@@ -90,8 +90,8 @@ package struct DirectoryDifference {
       // Build two fingerprints for the whole file: one from the changes as written, and one with `{id}` in place of the broker id.
       let wholes = [found.compactMap(\.changes.first), found.compactMap(\.changes.last)]
       if let broker, let place = wholes.compactMap({ files[file]?[$0] }).first {
-        if !sections[place].path.begins(with: "broker-\(broker)/"), !sections[place].others.contains(broker) {
-          sections[place].others.append(broker)
+        if !sections[place].path.bytewise.hasPrefix("broker-\(broker)/"), !sections[place].additionalKeys.contains(broker) {
+          sections[place].additionalKeys.append(broker)
         }
         isShown = true
         continue
@@ -102,14 +102,14 @@ package struct DirectoryDifference {
       if own.isEmpty { continue }
       for change in own.flatMap(\.changes) { shown[change] = file }
       for whole in wholes { files[file, default: [:]][whole] = sections.count }
-      sections.append(Section(path: path, part: part, hunks: Self.eachOnce(own.map(\.hunk))))
+      sections.append(Section(path: path, part: part, hunks: Self.deduplicated(own.map(\.hunk))))
       isShown = true
     }
     if !isShown { repeated.append(path) }
   }
 
   /// Merges identical hunks, which occur once per broker in Terraform and CloudFormation files.
-  private static func eachOnce(_ hunks: [Hunk]) -> [(hunk: Hunk, others: [String])] {
+  private static func deduplicated(_ hunks: [Hunk]) -> [(hunk: Hunk, others: [String])] {
     var all: [(hunk: Hunk, others: [String])] = []
     for hunk in hunks {
       let changes = hunk.changes(of: nil)[0].dropFirst()
@@ -127,24 +127,24 @@ package struct DirectoryDifference {
   }
 
   /// The changes in the style of diff(1); empty if there are none.
-  package func text(colour: Bool) -> String {
+  package func text(color: Bool) -> String {
     var text = ""
     for section in sections {
       let others =
-        section.others.isEmpty ? "" : " (same for \(Self.summary(ofBrokers: section.others)))"
+        section.additionalKeys.isEmpty ? "" : " (same for \(Self.summary(ofBrokers: section.additionalKeys)))"
       let part = section.part.map { ", \($0)" } ?? ""
-      text += paint("\(directory)/\(section.path)\(part)", colour ? .heading : nil) + others + "\n"
+      text += styled("\(directory)/\(section.path)\(part)", color ? .heading : nil) + others + "\n"
       for (hunk, others) in section.hunks {
         let place = hunk.keys.isEmpty ? "line \(hunk.line)" : ([hunk.keys] + others).joined(separator: ", ")
-        text += paint("@@ \(place) @@", colour ? .note : nil) + "\n"
+        text += styled("@@ \(place) @@", color ? .note : nil) + "\n"
         for line in hunk.lines {
-          let ink: Ink? =
-            switch line.mark {
+          let style: ANSIStyle? =
+            switch line.kind {
             case .kept: nil
             case .removed: .removed
             case .added: .added
             }
-          text += paint(line.mark.rawValue + visible(line.text), colour ? ink : nil) + "\n"
+          text += styled(line.kind.rawValue + escapingControlCharacters(line.text), color ? style : nil) + "\n"
         }
       }
       text += "\n"
@@ -164,23 +164,23 @@ package struct DirectoryDifference {
     var names: [String] = []
     var brokers: [Int] = []
     for path in paths {
-      let directory = path.before("/")
+      let directory = path.prefix(before: "/")
       let broker = PathPattern("broker-{id}").id(in: String(directory))
       if let broker, !brokers.contains(broker) { brokers.append(broker) }
-      let name = broker == nil ? path : "broker-ID" + (path.rest(after: directory) ?? "")
+      let name = broker == nil ? path : "broker-ID" + (path.removingPrefix(directory) ?? "")
       if !names.contains(name) { names.append(name) }
     }
-    return listed(names) + (brokers.isEmpty ? "" : " (\(summary(ofBrokers: brokers)))")
+    return formattedList(names) + (brokers.isEmpty ? "" : " (\(summary(ofBrokers: brokers)))")
   }
 
   private static func summary(ofBrokers brokers: [Int]) -> String {
     if brokers.count > 10 { return "\(brokers.count) brokers" }
-    return "\(brokers.count == 1 ? "broker" : "brokers") \(listed(brokers.map(String.init)))"
+    return "\(brokers.count == 1 ? "broker" : "brokers") \(formattedList(brokers.map(String.init)))"
   }
 }
 
 /// Makes a line safe for a terminal by replacing control characters with Unicode Control Pictures.
-private func visible(_ line: ArraySlice<UInt8>) -> String {
+private func escapingControlCharacters(_ line: ArraySlice<UInt8>) -> String {
   var text = ""
   for character in String(decoding: line, as: UTF8.self).unicodeScalars {
     let picture = character.value < 0x20 ? Unicode.Scalar(0x2400 + character.value) : nil

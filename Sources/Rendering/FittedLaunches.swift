@@ -4,7 +4,7 @@ import Change
 import Cluster
 import Compose
 import Delivery
-import Findings
+import Diagnostics
 import Services
 import State
 import Text
@@ -13,11 +13,11 @@ import YAML
 /// A cluster's launch templates with their user-data.
 ///
 /// To fit EC2's size limit, the user-data may be compressed, or some files may move to a bundle that nodes download at boot.
-struct FittedLaunches {
+struct UserDataPacker {
   /// The limit in bytes on the total size of a cluster's user-data.
   ///
   /// For comparison, a secured cluster of 1,000 nodes needs 43 MiB.
-  private static let mostDocumentBytes = 64 << 20
+  private static let maxDocumentBytes = 64 << 20
 
   /// The cluster.
   ///
@@ -25,27 +25,27 @@ struct FittedLaunches {
   let cluster: Cluster
   let builder: UserDataBuilder
   /// Each node's entry in the render manifest, by broker id.
-  private(set) var given: [Int: Mapping] = [:]
+  private(set) var manifestEntries: [Int: Mapping] = [:]
   /// The hash of each launch template's settings.
-  private(set) var marks: [String] = []
-  private(set) var launches: [RenderedLaunch] = []
+  private(set) var launchHashes: [String] = []
+  private(set) var launches: [RenderedNodeGroup] = []
   /// The errors that make the user-data unusable.
   ///
   /// If there are errors, `launches` is incomplete.
-  private(set) var errors = Diagnostics()
+  private(set) var errors = DiagnosticCollector()
 
   /// Builds user-data that fits EC2's size limit.
   ///
   /// Takes the first form that fits for every node: plain, gzip, then gzip with more and more files in a bundle. If none
   /// fits, the result contains the error from the last attempt.
-  static func first(
+  static func smallestForm(
     of cluster: Cluster,
     nodes: [[RenderedNode]],
-    composeFiles: [Int: Node],
+    composeFiles: [Int: YAMLNode],
     encoding: Encoding
-  ) -> FittedLaunches {
-    func attempt(_ cluster: Cluster, isCompressed: Bool) -> FittedLaunches {
-      FittedLaunches(
+  ) -> UserDataPacker {
+    func attempt(_ cluster: Cluster, isCompressed: Bool) -> UserDataPacker {
+      UserDataPacker(
         of: cluster,
         nodes: nodes,
         composeFiles: composeFiles,
@@ -59,7 +59,7 @@ struct FittedLaunches {
       var cluster = cluster
       cluster.bundle = content
       // Update the instance profiles, because nodes need an IAM role to download the bundle.
-      cluster.pull(nodes.joined().flatMap(\.images))
+      cluster.registerPrivateImages(nodes.joined().flatMap(\.images))
       fitted = attempt(cluster, isCompressed: true)
     }
     return fitted
@@ -68,50 +68,50 @@ struct FittedLaunches {
   private var needsSmallerForm: Bool {
     if errors.hasErrors { return errors.all.first?.id == .userDataTooLarge }
     // A template that repeats the user-data for each node needs an S3 bucket. Prefer a bundle if it asks nothing of the user.
-    return cluster.delivers(.cloudformation) && !cluster.isMadeByHand && cluster.instanceProfile == nil
+    return cluster.delivers(.cloudformation) && !cluster.usesAWSCLI && cluster.instanceProfile == nil
       && launches.first?.userData.gzip != nil && !CloudFormation.canShareText(of: launches.map(\.document))
   }
 
   private init(
     of cluster: Cluster,
     nodes: [[RenderedNode]],
-    composeFiles: [Int: Node],
+    composeFiles: [Int: YAMLNode],
     encoding: Encoding,
     isCompressed: Bool
   ) {
     self.cluster = cluster
     builder = UserDataBuilder(for: nodes, in: cluster, isCompressed: isCompressed)
     var total = 0
-    for (launch, nodes) in zip(cluster.launches, nodes) {
+    for (launch, nodes) in zip(cluster.nodeGroups, nodes) {
       let template = LaunchTemplate(of: launch, in: cluster)
-      let facts = nodes.map { Rendering.given(to: $0, of: nodes, by: template, in: cluster) }
-      for (node, facts) in zip(nodes, facts) { given[node.node.id] = facts }
-      let mark = AcceptedHashes.mark(ofLaunch: zip(nodes, facts).map { ($1, composeFiles[$0.node.id]) })
-      marks.append(mark)
-      let userData = builder.userData(of: launch, nodes, mark: mark)
+      let facts = nodes.map { Rendering.manifestEntry(for: $0, of: nodes, by: template, in: cluster) }
+      for (node, facts) in zip(nodes, facts) { manifestEntries[node.node.id] = facts }
+      let location = AcceptedHashes.launchHash(of: zip(nodes, facts).map { ($1, composeFiles[$0.node.id]) })
+      launchHashes.append(location)
+      let userData = builder.userData(of: launch, nodes, location: location)
       total += userData.document.count
-      if total * cluster.launches.count > Self.mostDocumentBytes * marks.count {
+      if total * cluster.nodeGroups.count > Self.maxDocumentBytes * launchHashes.count {
         reportTotal()
         return
       }
-      guard userData.fits else {
+      guard userData.isWithinSizeLimit else {
         reportSize(of: userData, node: launch.nodes[0].id)
         return
       }
-      launches.append(RenderedLaunch(template: template, nodes: nodes, userData: userData, encoding: encoding))
+      launches.append(RenderedNodeGroup(template: template, nodes: nodes, userData: userData, encoding: encoding))
     }
   }
 
   /// The nodes whose user-data was built.
   var nodes: [Rollout.NewNode] {
-    zip(launches, marks).flatMap { launch, mark in
+    zip(launches, launchHashes).flatMap { launch, location in
       launch.nodes.map { node in
         let id = node.node.id
         return Rollout.NewNode(
           id: id,
           composeFile: node.composeFile,
-          launchHash: mark,
-          manifestEntry: given[id] ?? Mapping()
+          launchHash: location,
+          manifestEntry: manifestEntries[id] ?? Mapping()
         )
       }
     }
@@ -120,19 +120,19 @@ struct FittedLaunches {
   private mutating func reportTotal() {
     errors.error(
       .tooMuchOutput,
-      "the user-data of \(cluster.launches.count) nodes exceeds \(Self.mostDocumentBytes) bytes",
-      at: cluster.mark,
+      "the user-data of \(cluster.nodeGroups.count) nodes exceeds \(Self.maxDocumentBytes) bytes",
+      at: cluster.location,
       help: "shorten or remove long values in the profile"
     )
   }
 
   private mutating func reportSize(of userData: UserData, node: Int) {
-    let parts = userData.parts
+    let parts = userData.sizesByPart
     let largest = parts.count <= 30 ? parts : Array(parts.sorted { $0.size > $1.size }.prefix(30))
     errors.error(
       .userDataTooLarge,
       "the user-data of node \(node) is \(userData.gzip?.count ?? 0) bytes even as gzip; EC2's limit is \(UserData.limit)",
-      at: cluster.mark,
+      at: cluster.location,
       help:
         "shorten `cloud_config` or the files of your own services, or download large files in `cloud_config.runcmd`",
       notes: largest.map { Diagnostic.Note("\($0.size) bytes before gzip: \($0.name)", at: nil) }

@@ -4,7 +4,7 @@ import Change
 import Cluster
 import Compose
 import Delivery
-package import Findings
+package import Diagnostics
 import Operations
 import Pages
 import Services
@@ -32,34 +32,34 @@ package struct OutputFile: Sendable {
 }
 
 extension OutputFile {
-  fileprivate static func json(path: String, make: @escaping @Sendable () -> Node) -> OutputFile {
+  fileprivate static func json(path: String, make: @escaping @Sendable () -> YAMLNode) -> OutputFile {
     OutputFile(path) { make().jsonBytes }
   }
 }
 
-extension RenderedLaunch {
+extension RenderedNodeGroup {
   /// The user-data file that Terraform reads: the compressed file if there is one, otherwise the YAML.
   fileprivate var terraformFile: Terraform.UserDataFile {
     let name = form.isCompressed ? "user-data.\(form.fileExtension)" : "user-data.yaml"
-    return Terraform.UserDataFile(path: "\(launch.folder)/\(name)", isBase64: form == .gzipBase64)
+    return Terraform.UserDataFile(path: "\(launch.directoryName)/\(name)", isBase64: form == .gzipBase64)
   }
 }
 
 extension Rendering {
   /// Lists the output files: the render manifest, the files of each launch template, then the cluster-wide files.
   func makeFiles() -> [OutputFile] {
-    let files = launches.flatMap(files) + scripts + filesOfAWS + filesOfMetrics + filesForPeople
+    let files = launches.flatMap(files) + scripts + awsFiles + metricsFiles + operatorFiles
     let paths = files.map(\.path)
-    return [.json(path: RenderManifest.path) { record(of: paths).document }] + files
+    return [.json(path: RenderManifest.path) { manifest(of: paths).document }] + files
   }
 
-  private func files(of launch: RenderedLaunch) -> [OutputFile] {
-    let folder = launch.launch.folder
-    return [OutputFile("\(folder)/user-data.yaml") { launch.document }]
+  private func files(of launch: RenderedNodeGroup) -> [OutputFile] {
+    let directory = launch.launch.directoryName
+    return [OutputFile("\(directory)/user-data.yaml") { launch.document }]
       + (launch.form == .plain
-        ? [] : [OutputFile("\(folder)/user-data.\(launch.form.fileExtension)") { launch.encoded(launch.form) }])
+        ? [] : [OutputFile("\(directory)/user-data.\(launch.form.fileExtension)") { launch.encoded(launch.form) }])
       + launch.nodes.map { node in OutputFile("broker-\(node.node.id)/docker-compose.yml") { node.composeFile } }
-      + [.json(path: "\(folder)/launch-template.json") { launch.template.data(userData: launch.launched) }]
+      + [.json(path: "\(directory)/launch-template.json") { launch.template.data(userData: launch.launchedBytes) }]
   }
 
   /// A readable copy of support.sh, and the bundle that nodes download at boot.
@@ -69,7 +69,7 @@ extension Rendering {
   }
 
   /// Input files for the AWS CLI, Terraform and CloudFormation.
-  private var filesOfAWS: [OutputFile] {
+  private var awsFiles: [OutputFile] {
     var files: [OutputFile] = []
     if cluster.isSecured { files.append(OutputFile("acls") { Array(cluster.aclsFile.utf8) }) }
     if !cluster.topics.isEmpty { files.append(OutputFile(Topic.fileName) { Array(cluster.topicsFile.utf8) }) }
@@ -83,21 +83,21 @@ extension Rendering {
       }
     )
     // Skip the nodes' IAM policy files if only Terraform or CloudFormation creates the roles. Their own files contain the policies.
-    if cluster.needsPermissions, !cluster.makesRoles || cluster.isMadeByHand {
+    if cluster.needsPermissions, !cluster.createsIAMRoles || cluster.usesAWSCLI {
       files += launches.map(\.launch).map { launch in
         .json(path: AccessPolicy.path(of: launch, in: cluster)) { AccessPolicy.document(of: launch, in: cluster) }
       }
-      if cluster.makesRoles { files.append(.json(path: "iam/trust.json") { AccessPolicy.trust(of: cluster) }) }
+      if cluster.createsIAMRoles { files.append(.json(path: "iam/trust.json") { AccessPolicy.trustPolicy(of: cluster) }) }
     }
     if cluster.delivers(.terraform) {
       // Copy the user-data into the Terraform directory, because a Terraform run may only have access to that directory.
       files += launches.map { launch in
-        OutputFile("\(Terraform.folder)/\(launch.terraformFile.path)") {
+        OutputFile("\(Terraform.directory)/\(launch.terraformFile.path)") {
           launch.form.isCompressed ? launch.encoded(launch.form) : launch.document
         }
       }
       files += terraform.files.map(OutputFile.json)
-    } else if let rest = Terraform.remainder(of: carryover.terraform, cluster) {
+    } else if let rest = Terraform.retentionOnlyModule(of: carryover.terraform, cluster) {
       // The profile no longer uses Terraform. Write a root module that stops `terraform apply` from destroying the data
       // volumes and the CA's KMS key.
       files.append(.json(path: Terraform.File.root.path) { rest })
@@ -109,7 +109,7 @@ extension Rendering {
   }
 
   /// Configuration for Prometheus and Grafana.
-  private var filesOfMetrics: [OutputFile] {
+  private var metricsFiles: [OutputFile] {
     if !cluster.hasMetrics { return [] }
     let metrics = Metrics(of: cluster)
     return [
@@ -120,8 +120,8 @@ extension Rendering {
   }
 
   /// The files for operators: `cluster.sh`, the diagram, the HTML page and the README.
-  private var filesForPeople: [OutputFile] {
-    let picture = TopologyPicture(of: cluster)
+  private var operatorFiles: [OutputFile] {
+    let picture = TopologyDiagram(of: cluster)
     let readme = readme
     return [
       OutputFile(ClusterScript.path, isExecutable: true) {
@@ -153,7 +153,7 @@ extension Rendering {
   }
 
   /// Reports conflicts between the generated Terraform module and a user's own file in the same directory.
-  package func checkTerraform(_ file: Source, into diagnostics: inout Diagnostics) {
+  package func checkTerraform(_ file: Source, into diagnostics: inout DiagnosticCollector) {
     if cluster.delivers(.terraform) { terraform.check(file, into: &diagnostics) }
   }
 
@@ -172,7 +172,7 @@ extension Rendering {
       if text.count <= Self.largestTemplate { return text }
     }
     let nodes = launches.flatMap(\.nodes)
-    let readings: [CloudFormation.Reading] = [
+    let readings: [CloudFormation.ReadableUserData] = [
       .document(launches[0].document),
       .summary(steps: UserData.steps(of: nodes, in: cluster), composeFile: nodes[0].composeFile),
     ]
@@ -194,29 +194,29 @@ extension Rendering {
   /// Such a group uses the `AvailabilityZoneDistribution` setting, which requires an AWS CLI from November 2024 or
   /// later (Amazon EC2 Auto Scaling release notes).
   package var spreadsGroups: Bool {
-    cluster.delivers(.autoscaling) && cluster.launches.contains { $0.nodes.zones.count > 1 }
+    cluster.delivers(.autoscaling) && cluster.nodeGroups.contains { $0.nodes.zones.count > 1 }
   }
 
   /// The HTML page embeds user-data only if the cluster has at most this many launch templates.
   ///
   /// Each launch template adds about 16 KiB to the page.
-  private static let mostOfPage = 120
+  private static let maxEmbeddedBytes = 120
 
   /// The topology diagram as an SVG document.
-  package var picture: [UInt8] { TopologyPicture(of: cluster).bytes }
+  package var diagram: [UInt8] { TopologyDiagram(of: cluster).bytes }
 
   /// The HTML page from which users copy user-data into the EC2 console.
-  fileprivate func page(_ picture: TopologyPicture, readme: String) -> [UInt8] {
+  fileprivate func page(_ picture: TopologyDiagram, readme: String) -> [UInt8] {
     let pasted = launches.map { launch in
-      let hasText = launch.form != .gzip && launches.count <= Self.mostOfPage
-      return Page.Pasted(
-        path: "\(launch.launch.folder)/user-data.\(launch.form.fileExtension)",
+      let hasText = launch.form != .gzip && launches.count <= Self.maxEmbeddedBytes
+      return HTMLPage.UserDataFile(
+        path: "\(launch.launch.directoryName)/user-data.\(launch.form.fileExtension)",
         text: hasText ? String(decoding: launch.encoded(launch.form), as: UTF8.self) : nil,
-        size: launch.launched.count,
+        size: launch.launchedBytes.count,
         isBase64: launch.form == .base64 || launch.form == .gzipBase64
       )
     }
-    return Page(of: cluster, picture: picture, pasted: pasted, limit: UserData.limit, readme: readme).bytes
+    return HTMLPage(of: cluster, picture: picture, pasted: pasted, limit: UserData.limit, readme: readme).bytes
   }
 
   fileprivate var readme: String {
@@ -225,7 +225,7 @@ extension Rendering {
     return ClusterReadme.text(
       of: cluster,
       // Use only the last two components of the path, so that the README is the same wherever the program runs.
-      in: folder.split(at: "/").suffix(2).joined(separator: "/"),
+      in: directory.bytewise.split(separator: "/").suffix(2).joined(separator: "/"),
       encodings: launches.flatMap { launch in launch.nodes.map { _ in launch.form } },
       otherPorts: otherPorts,
       upstream: upstream.map(Self.fileName)

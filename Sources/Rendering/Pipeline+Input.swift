@@ -1,5 +1,5 @@
 import Cluster
-package import Findings
+package import Diagnostics
 import Services
 package import YAML
 
@@ -7,31 +7,31 @@ extension Pipeline {
   /// A parsed document with the diagnostics from parsing it.
   package struct Document: Sendable {
     /// The parsed YAML; nil if the document can't be parsed.
-    let tree: Node?
-    let findings: Diagnostics
+    let tree: YAMLNode?
+    let diagnostics: DiagnosticCollector
 
     /// Wraps a document that is already parsed.
-    package init(_ tree: Node?, findings: Diagnostics) {
+    package init(_ tree: YAMLNode?, diagnostics: DiagnosticCollector) {
       self.tree = tree
-      self.findings = findings
+      self.diagnostics = diagnostics
     }
 
     /// Parses a source file.
     package init(_ source: Source) {
-      var findings = Diagnostics()
-      tree = Node.parse(source, into: &findings)
-      self.findings = findings
+      var diagnostics = DiagnosticCollector()
+      tree = YAMLNode.parse(source, into: &diagnostics)
+      self.diagnostics = diagnostics
     }
   }
 
   /// Rejects clusters that would overwrite each other's output or DNS records.
-  static func checkConflicts(among clusters: [Cluster], into diagnostics: inout Diagnostics) {
+  static func checkConflicts(among clusters: [Cluster], into diagnostics: inout DiagnosticCollector) {
     var names: Set<String> = []
     for cluster in clusters where !names.insert(cluster.name).inserted {
       diagnostics.error(
         .duplicateCluster,
         "two profiles have the cluster name `\(cluster.name)`",
-        at: cluster.mark,
+        at: cluster.location,
         help: "set a different `cluster` in each profile"
       )
     }
@@ -45,7 +45,7 @@ extension Pipeline {
         diagnostics.error(
           .sharedHosts,
           "clusters `\(owner.name)` and `\(cluster.name)` both use the host name `\(node.host)` in hosted zone \(zone)",
-          at: node.mark ?? cluster.nodesMark ?? cluster.mark,
+          at: node.location ?? cluster.nodesLocation ?? cluster.location,
           help: "give each cluster its own host names"
         )
         break

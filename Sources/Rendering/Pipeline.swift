@@ -1,7 +1,7 @@
 package import Bootstrap
 import Change
 package import Cluster
-package import Findings
+package import Diagnostics
 package import State
 import YAML
 
@@ -32,13 +32,13 @@ package struct Pipeline {
   package init(profiles: [Document]) { self.profiles = profiles }
 
   /// The clusters whose profiles have no errors.
-  package func clusters(into diagnostics: inout Diagnostics) -> [Cluster] { resolve(into: &diagnostics).map(\.cluster) }
+  package func clusters(into diagnostics: inout DiagnosticCollector) -> [Cluster] { resolve(into: &diagnostics).map(\.cluster) }
 
   /// Renders the clusters, as version `program` of this program.
   ///
   /// Returns nil if a profile has errors, or if a cluster can't be rendered. A rejected change is an error, but its files
   /// can still be generated.
-  package func renderings(by program: String, into diagnostics: inout Diagnostics) -> [Rendering]? {
+  package func renderings(by program: String, into diagnostics: inout DiagnosticCollector) -> [Rendering]? {
     let clusters = resolve(into: &diagnostics)
     if diagnostics.hasErrors { return nil }
     let renderings = clusters.compactMap { render($0, by: program, into: &diagnostics) }
@@ -47,19 +47,19 @@ package struct Pipeline {
     return renderings.count == clusters.count ? renderings : nil
   }
 
-  private func resolve(into diagnostics: inout Diagnostics) -> [ResolvedProfile] {
+  private func resolve(into diagnostics: inout DiagnosticCollector) -> [ResolvedProfile] {
     let resolved = profiles.compactMap { ResolvedProfile($0, for: purpose, loadState: loadState, into: &diagnostics) }
-    if let upstream { diagnostics.append(contentsOf: upstream.findings) }
+    if let upstream { diagnostics.append(contentsOf: upstream.diagnostics) }
     Self.checkConflicts(among: resolved.map(\.cluster), into: &diagnostics)
     return resolved
   }
 
-  private func render(_ profile: ResolvedProfile, by program: String, into diagnostics: inout Diagnostics) -> Rendering?
+  private func render(_ profile: ResolvedProfile, by program: String, into diagnostics: inout DiagnosticCollector) -> Rendering?
   {
     let (cluster, state, upstream) = (profile.cluster, profile.state, upstream?.tree)
     guard let compose = ComposeFiles(of: cluster, upstream: upstream, carryover: profile.carryover, into: &diagnostics)
     else { return nil }
-    let userData = FittedLaunches.first(
+    let userData = UserDataPacker.smallestForm(
       of: compose.completing(cluster),
       nodes: compose.nodes,
       composeFiles: compose.trees,
@@ -67,7 +67,7 @@ package struct Pipeline {
     )
 
     if purpose == .write { profile.checkName(into: &diagnostics) }
-    var ofChange = Diagnostics()
+    var ofChange = DiagnosticCollector()
     let rollout = Rollout(
       from: state,
       to: userData.cluster,
@@ -86,7 +86,7 @@ package struct Pipeline {
       userData: userData,
       rollout: rollout,
       program: program,
-      upstream: upstream?.mark?.source
+      upstream: upstream?.location?.source
     )
     rendering.checkLimits(into: &diagnostics)
     return rendering

@@ -1,17 +1,17 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 
-extension Plan {
+extension ClusterSummary {
   /// The plan's `capacity` section, which shows the disk space for records and how full it gets at the given write rate.
   var capacity: [String] {
     let longer = cluster.topics.filter { topic in
       topic["retention.ms"].flatMap { Int($0.value) }.map { $0 < 0 || $0 > cluster.retention.milliseconds } ?? false
     }
-    let topics = longer.count > 3 ? "\(longer.count) topics" : listed(longer.map(\.name.value))
-    return [space] + (rate.map { [filling(at: $0)] } ?? [])
+    let topics = longer.count > 3 ? "\(longer.count) topics" : formattedList(longer.map(\.name.value))
+    return [space] + (rate.map { [diskUsageForecast(at: $0)] } ?? [])
       + (longer.isEmpty
         ? [] : ["the volumes will fill up sooner than estimated, because of the longer retention of \(topics)"])
   }
@@ -23,7 +23,7 @@ extension Plan {
     let limits = cluster.throughputLimits
     var lines = ["at most \(limits[0].rate / 1000) kB/s across the cluster, limited by \(name(of: limits[0]))"]
     let unknown = cluster.typesWithUnknownBandwidth
-    if !unknown.isEmpty { lines.append("the bandwidth of \(listed(unknown)) is unknown, so the limit may be lower") }
+    if !unknown.isEmpty { lines.append("the bandwidth of \(formattedList(unknown)) is unknown, so the limit may be lower") }
     guard let rate else { return lines }
     return lines
       + limits.filter { $0.rate < rate }.map {
@@ -61,8 +61,8 @@ extension Plan {
   }
 
   /// How full the volumes get at a given rate, with advice if they are too small.
-  private func filling(at rate: Int) -> String {
-    let (filling, size) = cluster.filling(at: rate)
+  private func diskUsageForecast(at rate: Int) -> String {
+    let (filling, size) = cluster.diskUsageForecast(at: rate)
     let words =
       switch filling {
       case .steady(let percent): "at most \(percent)% full"

@@ -1,17 +1,17 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 
-extension Plan {
+extension ClusterSummary {
   /// The itemized monthly cost, and a comparison with Amazon MSK.
   var cost: [String] {
     let cost = cluster.monthlyCost
     let prices = cost.prices
     let other = cluster.region.flatMap { $0 == prices.region ? nil : "; no prices are known for \($0)" } ?? ""
     let total = cost.total.map { "about \($0) USD a month" } ?? "unknown, because the price of an item is unknown"
-    var lines = ["\(total) (list prices in \(prices.place), \(prices.date)\(other))"]
+    var lines = ["\(total) (list prices in \(prices.regionName), \(prices.date)\(other))"]
     for item in cost.items {
       let amount = item.usd.map(Self.dollars) ?? "unknown"
       lines.append("\(String(repeating: " ", count: max(8 - amount.utf8.count, 0)))\(amount)  \(item.name)")
@@ -41,18 +41,18 @@ extension Plan {
         + "(assuming brokers and clients in \(zones))",
     ]
     var caveat: String?
-    if case (.full, let size?) = cluster.filling(at: rate), size <= cluster.data.volume.type.value.sizes.upperBound {
+    if case (.full, let size?) = cluster.diskUsageForecast(at: rate), size <= cluster.data.volume.type.value.sizes.upperBound {
       caveat = "the volumes are too small for this rate; for the real cost, add --set data.volume.size=\(size)"
     }
     return lines + [comparison(at: rate), caveat].compactMap(\.self)
   }
 
   private func comparison(at rate: Int) -> String? {
-    guard let (own, managed, types) = cluster.managedComparison(at: rate) else { return nil }
-    let standard = PriceList.standard
-    let place = cluster.monthlyCost.prices.region == standard.region ? "" : " (at the prices of \(standard.place))"
+    guard let (own, managed, types) = cluster.mskComparison(at: rate) else { return nil }
+    let standard = PriceList.usEast1
+    let place = cluster.monthlyCost.prices.region == standard.region ? "" : " (at the prices of \(standard.regionName))"
     let basis =
-      rate == 0 ? "for \(listed(types)) brokers and the same storage" : "at this rate, with no charge for replication"
+      rate == 0 ? "for \(formattedList(types)) brokers and the same storage" : "at this rate, with no charge for replication"
     if let own, managed < own {
       return "Amazon MSK is cheaper: about \(managed) USD \(basis), against \(own) USD\(place)"
     }

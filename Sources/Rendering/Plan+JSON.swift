@@ -2,58 +2,58 @@ import Bootstrap
 import Catalog
 import Cluster
 import Compose
-import Findings
+import Diagnostics
 import Services
 package import YAML
 
-extension Plan {
+extension ClusterSummary {
   /// The plan as JSON.
-  package var json: Node {
+  package var json: YAMLNode {
     var plan: Mapping = [
       "cluster": .string(cluster.name),
       "release": .string(cluster.release.version),
       "mode": .string(cluster.mode.rawValue),
-      "cluster_id": (cluster.metadata.id ?? cluster.givenID?.value).map(Node.string) ?? .null,
+      "cluster_id": (cluster.metadata.id ?? cluster.explicitClusterID?.value).map(YAMLNode.string) ?? .null,
       "secured": .boolean(cluster.isSecured),
       "replication_factor": .integer(cluster.defaultReplicationFactor),
       "min_insync_replicas": .integer(cluster.minInSyncReplicas),
       "bootstrap_servers": .mapping(servers),
-      "ports": Node(.sequence(cluster.openings.map(json))),
+      "ports": YAMLNode(.sequence(cluster.ingressPorts.map(json))),
       "capacity_gib": .integer(cluster.capacity),
       "retention_seconds": retention,
-      "average_bytes_per_second": cluster.averageRate.map(Node.integer) ?? .null,
-      "throughput_limits": Node(.sequence(cluster.throughputLimits.map(json))),
+      "average_bytes_per_second": cluster.averageRate.map(YAMLNode.integer) ?? .null,
+      "throughput_limits": YAMLNode(.sequence(cluster.throughputLimits.map(json))),
       "monthly_cost": monthlyCost,
-      "monthly_cost_items": Node(.sequence(cluster.monthlyCost.items.map(json))),
+      "monthly_cost_items": YAMLNode(.sequence(cluster.monthlyCost.items.map(json))),
       "backup": backup,
       "user_data_limit": .integer(UserData.limit),
-      "nodes": Node(.sequence(entries.map(json))),
+      "nodes": YAMLNode(.sequence(entries.map(json))),
     ]
     if let rate {
-      let (filling, size) = cluster.filling(at: rate)
+      let (filling, size) = cluster.diskUsageForecast(at: rate)
       var facts: Mapping = ["bytes_per_second": .integer(rate)]
       switch filling {
       case .steady(let percent): facts["used_percent"] = .integer(percent)
       case .full(let seconds): facts["full_after_seconds"] = .integer(seconds)
       }
-      facts["needed_size_gib"] = size.map(Node.integer)
+      facts["needed_size_gib"] = size.map(YAMLNode.integer)
       facts["exceeds_throughput"] = .boolean(rate > cluster.throughputLimits[0].rate)
-      plan["filling"] = Node(.mapping(facts))
+      plan["filling"] = YAMLNode(.mapping(facts))
       plan["traffic"] = traffic(at: rate)
     }
-    return Node(.mapping(plan))
+    return YAMLNode(.mapping(plan))
   }
 
   /// The bootstrap servers of each listener, except listeners that are reachable only from localhost.
-  private var servers: [(String, Node)] {
+  private var servers: [(String, YAMLNode)] {
     cluster.listeners.filter { !$0.isLocal }.map { ($0.name.value, .string(cluster.bootstrapServers($0))) }
   }
 
-  private var retention: Node {
+  private var retention: YAMLNode {
     if case .seconds(let seconds) = cluster.retention { .integer(seconds) } else { .null }
   }
 
-  private func json(_ limit: Cluster.ThroughputLimit) -> Node {
+  private func json(_ limit: Cluster.ThroughputLimit) -> YAMLNode {
     [
       "resource": .string(limit.resource.rawValue),
       "type": .string(limit.type),
@@ -62,13 +62,13 @@ extension Plan {
     ]
   }
 
-  private var monthlyCost: Node {
+  private var monthlyCost: YAMLNode {
     let cost = cluster.monthlyCost
     guard let own = cost.total else { return .null }
     return [
       "usd": .integer(own),
-      "while_stopped_usd": cost.whileStopped.map(Node.integer) ?? .null,
-      "managed_usd": managedCost(at: 0),
+      "while_stopped_usd": cost.whileStopped.map(YAMLNode.integer) ?? .null,
+      "managed_usd": mskCost(at: 0),
       "region": .string(cost.prices.region),
       "prices_of": .string(cost.prices.date),
     ]
@@ -77,46 +77,46 @@ extension Plan {
   /// The monthly cost of a comparable Amazon MSK cluster.
   ///
   /// MSK prices are known only for us-east-1, so this is null if the cluster is priced for another region.
-  private func managedCost(at rate: Int) -> Node {
-    guard cluster.monthlyCost.prices.region == PriceList.standard.region,
-      let comparison = cluster.managedComparison(at: rate)
+  private func mskCost(at rate: Int) -> YAMLNode {
+    guard cluster.monthlyCost.prices.region == PriceList.usEast1.region,
+      let comparison = cluster.mskComparison(at: rate)
     else { return .null }
     return .integer(comparison.managed)
   }
 
-  private func json(_ item: MonthlyCost.Item) -> Node {
-    ["name": .string(item.name), "usd": item.usd.map { Node.plain(Self.dollars($0)) } ?? .null]
+  private func json(_ item: MonthlyCost.Item) -> YAMLNode {
+    ["name": .string(item.name), "usd": item.usd.map { YAMLNode.plain(Self.dollars($0)) } ?? .null]
   }
 
-  private func traffic(at rate: Int) -> Node {
+  private func traffic(at rate: Int) -> YAMLNode {
     let traffic = cluster.trafficCost(at: rate)
     return [
       "replication_usd": .integer(traffic.replication),
       "producers_usd": .integer(traffic.producers),
       "consumer_group_usd": .integer(traffic.producers),
-      "total_monthly_usd": cluster.monthlyCost.total.map { Node.integer($0 + traffic.total) } ?? .null,
-      "managed_monthly_usd": managedCost(at: rate),
+      "total_monthly_usd": cluster.monthlyCost.total.map { YAMLNode.integer($0 + traffic.total) } ?? .null,
+      "managed_monthly_usd": mskCost(at: rate),
     ]
   }
 
-  private var backup: Node {
+  private var backup: YAMLNode {
     guard let days = cluster.backupDays, let cost = cluster.backupCost else { return .null }
     return ["days": .integer(days), "most_monthly_usd": .integer(cost)]
   }
 
-  private func json(_ opening: Opening) -> Node {
+  private func json(_ ingressPort: IngressPort) -> YAMLNode {
     [
-      "port": .integer(opening.port),
-      "what": .string(opening.what),
-      "who": .string(opening.who),
+      "port": .integer(ingressPort.port),
+      "what": .string(ingressPort.purpose),
+      "who": .string(ingressPort.audienceDescription),
     ]
   }
 
-  private func json(_ port: OtherPort) -> Node {
+  private func json(_ port: OtherPort) -> YAMLNode {
     [
-      "port": port.port.map(Node.string) ?? .null,
+      "port": port.port.map(YAMLNode.string) ?? .null,
       "address": .string(port.address),
-      "what": .string(port.what),
+      "what": .string(port.purpose),
     ]
   }
 
@@ -129,27 +129,27 @@ extension Plan {
     return "\(listener.name.value)://\(host):\(listener.advertisedPort(on: node))"
   }
 
-  private func json(_ entry: Entry) -> Node {
+  private func json(_ entry: Entry) -> YAMLNode {
     let node = entry.node
-    let services = cluster.services(on: node).map { placed -> Node in
+    let services = cluster.services(on: node).map { placed -> YAMLNode in
       [
         "name": .string(placed.facts.service.name),
         "image": .string(placed.image.value),
-        "heap_mib": placed.heap(on: node).map(Node.integer) ?? .null,
+        "heap_mib": placed.heap(on: node).map(YAMLNode.integer) ?? .null,
       ]
     }
     return [
       "id": .integer(node.id),
       "host": .string(node.host),
       "zone": node.zone.map { .string($0.value) } ?? .null,
-      "address": node.address.map(Node.string) ?? .null,
+      "address": node.address.map(YAMLNode.string) ?? .null,
       "instance_type": .string(node.instanceType.value),
       "memory_mib": .integer(node.memory),
-      "zookeeper_server_id": node.zooKeeperServerID.map(Node.integer) ?? .null,
-      "controller_id": node.controllerID.map(Node.integer) ?? .null,
-      "advertised_listeners": Node(.sequence(cluster.advertisedListeners.map { .string(advertised($0, on: node)) })),
-      "services": Node(.sequence(services)),
-      "other_ports": Node(.sequence(entry.otherPorts.map(json))),
+      "zookeeper_server_id": node.zooKeeperServerID.map(YAMLNode.integer) ?? .null,
+      "controller_id": node.controllerID.map(YAMLNode.integer) ?? .null,
+      "advertised_listeners": YAMLNode(.sequence(cluster.advertisedListeners.map { .string(advertised($0, on: node)) })),
+      "services": YAMLNode(.sequence(services)),
+      "other_ports": YAMLNode(.sequence(entry.otherPorts.map(json))),
       "user_data_bytes": .integer(entry.size),
       "user_data_gzip_bytes": .integer(entry.compressed),
     ]

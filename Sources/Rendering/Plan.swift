@@ -1,13 +1,13 @@
 import Bootstrap
 import Text
 import Services
-import Findings
+import Diagnostics
 import Catalog
 import Cluster
 import Compose
 
 /// The summary of a cluster that `plan` prints.
-package struct Plan {
+package struct ClusterSummary {
   /// A node with the plain and compressed sizes of its user-data, in bytes.
   struct Entry {
     let node: ClusterNode
@@ -73,10 +73,10 @@ package struct Plan {
   /// The bootstrap servers of each client listener, limited to the first three brokers.
   private var clients: [String] {
     let listeners = cluster.advertisedListeners.filter {
-      $0.name.value != cluster.nodesListener?.name.value && !cluster.isOfBrokers($0)
+      $0.name.value != cluster.nodesListener?.name.value && !cluster.isInterBroker($0)
     }
     return listeners.map { listener in
-      let servers = cluster.bootstrapServers(listener, most: 3)
+      let servers = cluster.bootstrapServers(listener, limit: 3)
       var remarks = [listener.name.value]
       if listener.securityProtocol.value != .plaintext { remarks.append(listener.securityProtocol.value.rawValue) }
       if listener.name.value == cluster.tunnelListener?.name.value {
@@ -92,7 +92,7 @@ package struct Plan {
   }
 
   private var ports: [String] {
-    cluster.openings.map { "\($0.port) for \(cluster.isOfBrokers($0) ? "nodes" : $0.who): \($0.what)" }
+    cluster.ingressPorts.map { "\($0.port) for \(cluster.isInterBroker($0) ? "nodes" : $0.audienceDescription): \($0.purpose)" }
   }
 
   /// The encryption, users and unauthenticated ports of a secured cluster.
@@ -136,7 +136,7 @@ package struct Plan {
       heaps: placed.compactMap { service in service.heap(on: node).map { "\(service.facts.service.name) \($0)" } },
       heapSum: cluster.heapSum(on: node),
       memory: node.memory,
-      otherPorts: entry.otherPorts.map { "\($0.port ?? $0.target) on \($0.address) (\($0.what))" }
+      otherPorts: entry.otherPorts.map { "\($0.port ?? $0.target) on \($0.address) (\($0.purpose))" }
     )
   }
 
@@ -197,7 +197,7 @@ package struct Plan {
   private func services(_ details: Details, on entries: [Entry]) -> [String] {
     let remarks = entries.map { entry in
       cluster.services(on: entry.node).map { placed in
-        placed.facts.service.remark(cluster.context(of: placed, on: entry.node))
+        placed.facts.service.summaryNote(cluster.context(of: placed, on: entry.node))
       }
     }
     return details.services.enumerated().map { index, name in

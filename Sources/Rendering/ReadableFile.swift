@@ -1,6 +1,6 @@
 import Bootstrap
 import Delivery
-import Findings
+import Diagnostics
 import Operations
 import Text
 import YAML
@@ -15,15 +15,15 @@ struct ReadablePart {
 /// A generated file prepared for comparison: gzip and base64 are decoded, and embedded files are split out.
 struct ReadableFile {
   /// The parsed launch template, Terraform module or CloudFormation template, with the user-data removed.
-  private var template: Node?
+  private var template: YAMLNode?
   private let isJSON: Bool
   private let others: [ReadablePart]
 
   init(_ bytes: [UInt8], at path: String) {
     let text = unpacked(bytes)
-    isJSON = path.ends(with: ".json")
+    isJSON = path.bytewise.hasSuffix(".json")
     let isTemplate =
-      path.ends(with: "/launch-template.json") || path.ends(with: ".tf.json")
+      path.bytewise.hasSuffix("/launch-template.json") || path.bytewise.hasSuffix(".tf.json")
       || path == CloudFormation.path
     if text.starts(with: userDataHeader) {
       others = partsOfUserData(text)
@@ -55,11 +55,11 @@ struct ReadableFile {
   }
 }
 
-extension Node {
+extension YAMLNode {
   /// Removes each new entry that is a near copy of an entry in `other`.
   ///
   /// A near copy differs only in one number, such as the broker id.
-  fileprivate func withoutRepeatedEntries(of other: Node, _ names: inout [String]) -> Node {
+  fileprivate func withoutRepeatedEntries(of other: YAMLNode, _ names: inout [String]) -> YAMLNode {
     guard var mapping, let others = other.mapping else { return self }
     mapping.entries = mapping.entries.compactMap { entry in
       var entry = entry
@@ -70,14 +70,14 @@ extension Node {
       let isRepeated = others.entries.contains { other in
         differInOneNumber(Array(entry.key.utf8), Array(other.key.utf8))
           && differInOneNumber(
-            ([entry.key: entry.value] as Node).jsonBytes,
-            ([other.key: other.value] as Node).jsonBytes
+            ([entry.key: entry.value] as YAMLNode).jsonBytes,
+            ([other.key: other.value] as YAMLNode).jsonBytes
           )
       }
       if isRepeated { names.append(entry.key) }
       return isRepeated ? nil : entry
     }
-    return Node(.mapping(mapping))
+    return YAMLNode(.mapping(mapping))
   }
 }
 
@@ -86,13 +86,13 @@ func differInOneNumber(_ one: [UInt8], _ other: [UInt8]) -> Bool {
   var pair: (one: ArraySlice<UInt8>, other: ArraySlice<UInt8>)?
   var (rest, others) = (one[...], other[...])
   while let byte = rest.first, let second = others.first {
-    guard byte.isDigit, second.isDigit else {
+    guard byte.isASCIIDigit, second.isASCIIDigit else {
       if byte != second { return false }
       rest.removeFirst()
       others.removeFirst()
       continue
     }
-    let (number, next) = (rest.prefix(while: \.isDigit), others.prefix(while: \.isDigit))
+    let (number, next) = (rest.prefix(while: \.isASCIIDigit), others.prefix(while: \.isASCIIDigit))
     if number != next {
       if let pair, pair.one != number || pair.other != next { return false }
       pair = (number, next)
@@ -105,9 +105,9 @@ func differInOneNumber(_ one: [UInt8], _ other: [UInt8]) -> Bool {
 
 private let userDataHeader = Array("#cloud-config\n".utf8)
 
-private func tree(_ text: [UInt8]) -> Node? {
-  var ignored = Diagnostics()
-  return Node.parse(Source(name: "", bytes: text), into: &ignored)
+private func tree(_ text: [UInt8]) -> YAMLNode? {
+  var ignored = DiagnosticCollector()
+  return YAMLNode.parse(Source(name: "", bytes: text), into: &ignored)
 }
 
 /// Decodes base64, gzip or both.
@@ -126,7 +126,7 @@ private func unpacked(_ bytes: [UInt8]) -> [UInt8] {
 private func decoded(_ content: String, encoding: String?) -> [UInt8] {
   let bytes = Array(content.utf8)
   // Remove spaces before decoding, because YAML turns the line breaks in a long unquoted value into spaces.
-  guard encoding?.ends(with: "64") == true, let inner = decodedBase64(bytes.filter { $0 != UInt8(ascii: " ") })
+  guard encoding?.bytewise.hasSuffix("64") == true, let inner = decodedBase64(bytes.filter { $0 != UInt8(ascii: " ") })
   else { return bytes }
   return gunzipped(inner) ?? inner
 }
@@ -134,52 +134,52 @@ private func decoded(_ content: String, encoding: String?) -> [UInt8] {
 private func partsOfUserData(_ text: [UInt8]) -> [ReadablePart] {
   guard var document = tree(text)?.mapping else { return [ReadablePart(path: nil, text: text)] }
   var parts: [ReadablePart] = []
-  let files = (document["write_files"]?.sequence ?? []).map { item -> Node in
+  let files = (document["write_files"]?.sequence ?? []).map { item -> YAMLNode in
     guard var file = item.mapping, let path = file["path"]?.scalar, let content = file["content"]?.scalar else {
       return item
     }
     file["content"] = nil
     parts.append(ReadablePart(path: path.text, text: decoded(content.text, encoding: file["encoding"]?.scalar?.text)))
-    return Node(.mapping(file))
+    return YAMLNode(.mapping(file))
   }
-  if !files.isEmpty { document["write_files"] = Node(.sequence(files)) }
-  return [ReadablePart(path: nil, text: Node(.mapping(document)).yamlBytes)] + parts
+  if !files.isEmpty { document["write_files"] = YAMLNode(.sequence(files)) }
+  return [ReadablePart(path: nil, text: YAMLNode(.mapping(document)).yamlBytes)] + parts
 }
 
-extension Node {
+extension YAMLNode {
   /// Replaces all embedded user-data with a placeholder, and appends the files in that user-data to `parts`.
-  fileprivate func withoutUserData(in template: Node, _ parts: inout [ReadablePart]) -> Node {
+  fileprivate func withoutUserData(in template: YAMLNode, _ parts: inout [ReadablePart]) -> YAMLNode {
     if let text = decodedText(in: template), text.starts(with: userDataHeader) {
       parts += partsOfUserData(text)
       return .string("user-data")
     }
     // The diff of bundle.sh shows what the parameters hold.
-    if (mapping?["Name"] ?? mapping?["name"])?.scalar?.text.includes("/board/") == true {
+    if (mapping?["Name"] ?? mapping?["name"])?.scalar?.text.bytewise.contains("/board/") == true {
       return .string("part of \(NodeBundle.path)")
     }
     switch content {
     case .scalar: return self
-    case .sequence(let items): return Node(.sequence(items.map { $0.withoutUserData(in: template, &parts) }))
+    case .sequence(let items): return YAMLNode(.sequence(items.map { $0.withoutUserData(in: template, &parts) }))
     case .mapping(var mapping):
       for index in mapping.entries.indices {
         mapping.entries[index].value = mapping.entries[index].value.withoutUserData(in: template, &parts)
       }
-      return Node(.mapping(mapping))
+      return YAMLNode(.mapping(mapping))
     }
   }
 
   /// The CloudFormation template without `Mappings.UserData`, which holds the user-data text that all nodes share.
-  fileprivate var withoutSharedUserData: Node {
+  fileprivate var withoutSharedUserData: YAMLNode {
     guard var template = mapping, var mappings = template["Mappings"]?.mapping else { return self }
     mappings["UserData"] = nil
-    template["Mappings"] = mappings.entries.isEmpty ? nil : Node(.mapping(mappings))
-    return Node(.mapping(template))
+    template["Mappings"] = mappings.entries.isEmpty ? nil : YAMLNode(.mapping(mappings))
+    return YAMLNode(.mapping(template))
   }
 
   /// Decodes a YAML value that may contain user-data.
   ///
   /// The value is either a string, or CloudFormation functions that assemble the user-data from pieces.
-  private func decodedText(in template: Node) -> [UInt8]? {
+  private func decodedText(in template: YAMLNode) -> [UInt8]? {
     if let scalar { return unpacked(Array(scalar.text.utf8)) }
     if let argument = mapping?["Fn::Base64"] { return argument.decodedText(in: template) }
     if let pieces = mapping?["Fn::Join"]?.sequence?.last?.sequence {

@@ -4,7 +4,7 @@ import Change
 import Cluster
 import Compose
 import Delivery
-import Findings
+import Diagnostics
 import Services
 import State
 import Text
@@ -14,26 +14,26 @@ extension Rendering {
   /// Builds the render manifest, which later runs use to detect changes.
   ///
   /// `paths` lists all generated files.
-  func record(of paths: [String]) -> RenderManifest {
-    func list(_ texts: [String]) -> Node { Node(.sequence(Set(texts).sorted().map(Node.string))) }
+  func manifest(of paths: [String]) -> RenderManifest {
+    func list(_ texts: [String]) -> YAMLNode { YAMLNode(.sequence(Set(texts).sorted().map(YAMLNode.string))) }
     let names = launches.map(\.launch.name)
-    let ranges = cluster.makesSecurityGroup ? SecurityGroupRule.all(of: cluster) : []
+    let ranges = cluster.createsSecurityGroup ? SecurityGroupRule.all(of: cluster) : []
     var facts: Mapping = [
       "program": .string(program), "cluster": .string(cluster.name), "release": .string(cluster.release.version),
       "identity": .string(cluster.identity.value.rawValue), "claims_volumes": .boolean(cluster.claimsVolumes),
-      "delivery": list(cluster.forms.map(\.value.rawValue)), "launch_templates": list(names), "files": list(paths),
+      "delivery": list(cluster.deliveryMethods.map(\.value.rawValue)), "launch_templates": list(names), "files": list(paths),
       "openings": list(ranges.compactMap { rule in rule.range.map { "\(rule.port) \($0)" } }),
     ]
-    facts["cluster_id"] = (cluster.metadata.id ?? cluster.givenID?.value).map(Node.string)
+    facts["cluster_id"] = (cluster.metadata.id ?? cluster.explicitClusterID?.value).map(YAMLNode.string)
     facts["kafka_cluster_id"] = cluster.kafkaClusterID.map { .string($0.value) }
     facts["migration"] = cluster.migration.map { .string($0.stage.rawValue) }
     facts[StageRecord.key] = rollout.order.stage.map { ["name": .string($0.name), "number": .integer($0.number)] }
-    facts[RenderManifest.upgradeOriginKey] = rollout.order.route?.originToRecord.map(Node.string)
+    facts[RenderManifest.upgradeOriginKey] = rollout.order.route?.originToRecord.map(YAMLNode.string)
     if carryover.mayBeLaunchedManually { facts[RenderManifest.launchedManuallyKey] = true }
-    facts["region"] = cluster.region.map(Node.string)
+    facts["region"] = cluster.region.map(YAMLNode.string)
     if cluster.hasGroups { facts["groups"] = list(names) }
-    if cluster.makesRoles { facts["roles"] = list(launches.compactMap(\.launch.instanceProfile)) }
-    if cluster.makesSecurityGroup { facts["security_group"] = .string(cluster.stackName) }
+    if cluster.createsIAMRoles { facts["roles"] = list(launches.compactMap(\.launch.instanceProfile)) }
+    if cluster.createsSecurityGroup { facts["security_group"] = .string(cluster.stackName) }
     if let security = cluster.security, security.parameter != nil { facts["kms_key"] = .string(security.kmsKey ?? "") }
     if let upstream {
       let text = String(decoding: upstream.bytes, as: UTF8.self)
@@ -45,8 +45,8 @@ extension Rendering {
   /// Builds one node's entry in the render manifest.
   ///
   /// `nodes` lists all the nodes that share this node's launch template.
-  static func given(
-    to rendered: RenderedNode,
+  static func manifestEntry(
+    for rendered: RenderedNode,
     of nodes: [RenderedNode],
     by template: LaunchTemplate,
     in cluster: Cluster
@@ -56,16 +56,16 @@ extension Rendering {
       "host": .string(node.host), NodeEntry.stepsKey: .integer(NodeEntry.steps),
     ]
     facts["zone"] = node.zone.map { .string($0.value) }
-    facts["address"] = node.address.map(Node.string)
-    facts["instance_profile"] = template.launch.instanceProfile.map(Node.string)
+    facts["address"] = node.address.map(YAMLNode.string)
+    facts["instance_profile"] = template.launch.instanceProfile.map(YAMLNode.string)
     facts["volume"] = LaunchTemplate.volume(cluster.data.volume, deleteOnTermination: nil)
     facts.add(template: template.data(userData: []), isProfileGiven: cluster.instanceProfile != nil)
     let variables = NodeEnvironment.variables(for: rendered, in: cluster)
     facts.add(settings: variables.map { ($0.name, $0.value) }, createsUsers: cluster.createsUsers(on: node))
     let own =
-      cluster.files(on: nodes.map(\.node)).map { ($0.path, $0.choice) }
+      cluster.files(on: nodes.map(\.node)).map { ($0.path, $0.profileDependentContent) }
       + (cluster.isSecured ? [(Security.aclsPath, cluster.aclsFile)] : [])
-    let files: [Node] = own.map { ["path": .string($0.0), "content": .string($0.1)] }
+    let files: [YAMLNode] = own.map { ["path": .string($0.0), "content": .string($0.1)] }
     facts.add(files: files + (cluster.cloudConfig["write_files"]?.sequence ?? []))
     facts.add(userData: cluster.cloudConfig)
     return facts

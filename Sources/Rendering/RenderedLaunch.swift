@@ -4,7 +4,7 @@ package import Compose
 package import Delivery
 
 /// A launch template with its nodes and its user-data.
-package struct RenderedLaunch: Sendable {
+package struct RenderedNodeGroup: Sendable {
   /// The launch template, without user-data.
   package let template: LaunchTemplate
   /// The nodes that use the launch template.
@@ -24,13 +24,13 @@ package struct RenderedLaunch: Sendable {
   }
 
   /// The launch template's name, directory and image.
-  package var launch: Launch { template.launch }
+  package var launch: NodeGroup { template.launch }
 
   /// The user-data, as cloud-init reads it.
   package var document: [UInt8] { userData.document }
 
   /// The bytes that count towards EC2's size limit: the user-data after any compression, but before base64.
-  package var launched: [UInt8] { form.isCompressed ? compressed : document }
+  package var launchedBytes: [UInt8] { form.isCompressed ? compressed : document }
 
   var compressed: [UInt8] { userData.gzip ?? gzip(document) }
 

@@ -2,20 +2,20 @@ import Bootstrap
 import Catalog
 import Cluster
 import Delivery
-package import Findings
+package import Diagnostics
 import Text
 
 /// Diagnostics about the form of the user-data: plain, gzip, or gzip with a bundle.
 extension Rendering {
-  func reportBundle(into diagnostics: inout Diagnostics) {
+  func reportBundle(into diagnostics: inout DiagnosticCollector) {
     let what = cluster.waitsForBundle ? "part of their configuration" : "the dashboard and alerts"
     diagnostics.note(
       .bundleNeeded,
       "the user-data is too large even as gzip, so the nodes download \(what) from Parameter Store. "
-        + (cluster.isMadeByHand
+        + (cluster.usesAWSCLI
           ? "Before they boot, upload \(NodeBundle.path) with `cluster.sh launch` or `cluster.sh upload-bundle`"
-          : "Deploying the \(cluster.launchForm == .terraform ? "module" : "stack") stores it there"),
-      at: cluster.mark,
+          : "Deploying the \(cluster.launchMethod == .terraform ? "module" : "stack") stores it there"),
+      at: cluster.location,
       help: roleAdvice
     )
   }
@@ -23,9 +23,9 @@ extension Rendering {
   /// Reports that the user-data has another form than the files in the output directory.
   ///
   /// `exists` looks up a path in that directory. The files alone decide, so this also covers a draft and the output of any release.
-  package func reportFormChange(in directory: String, exists: (String) -> Bool, into diagnostics: inout Diagnostics) {
-    let old = launches.map(\.launch.folder).filter { exists("\($0)/user-data.yaml") }.map { folder in
-      Encoding.allCases.last { exists("\(folder)/user-data.\($0.fileExtension)") } ?? .plain
+  package func reportFormChange(in directory: String, exists: (String) -> Bool, into diagnostics: inout DiagnosticCollector) {
+    let old = launches.map(\.launch.directoryName).filter { exists("\($0)/user-data.yaml") }.map { groupDirectory in
+      Encoding.allCases.last { exists("\(groupDirectory)/user-data.\($0.fileExtension)") } ?? .plain
     }
     let (encoding, hadBundle, hasBundle) = (launches[0].form, exists(NodeBundle.path), cluster.bundle != nil)
     guard let before = old.first(where: { $0 != encoding }) ?? (hadBundle == hasBundle ? nil : old.first) else {
@@ -37,16 +37,16 @@ extension Rendering {
     let message =
       "the user-data of `\(cluster.name)` changes from \(name(before, hadBundle)) to \(name(encoding, hasBundle))"
     let file =
-      "\(directory)/\(launches.count == 1 ? launches[0].launch.folder : "broker-ID")/user-data.\(encoding.fileExtension)"
+      "\(directory)/\(launches.count == 1 ? launches[0].launch.directoryName : "broker-ID")/user-data.\(encoding.fileExtension)"
     let checkbox = encoding == .base64 || encoding == .gzipBase64 ? "select" : "clear"
     let paste = "if you paste it, use \(file) and \(checkbox) \"User data has already been base64 encoded\""
     let upload =
-      cluster.isMadeByHand ? "run `cluster.sh upload-bundle` first, and give the instances the role in iam/" : nil
+      cluster.usesAWSCLI ? "run `cluster.sh upload-bundle` first, and give the instances the role in iam/" : nil
     let actions = hasBundle && !hadBundle ? [upload, roleAdvice].compactMap(\.self) : []
     if actions.isEmpty {
       diagnostics.note(.formChanged, message, at: nil, help: paste)
     } else {
-      diagnostics.warning(.formChanged, message, at: cluster.mark, help: ([paste] + actions).joined(separator: "; "))
+      diagnostics.warning(.formChanged, message, at: cluster.location, help: ([paste] + actions).joined(separator: "; "))
     }
   }
 

@@ -4,7 +4,7 @@ package import Change
 package import Cluster
 import Compose
 import Delivery
-import Findings
+import Diagnostics
 import Services
 package import State
 import Text
@@ -16,7 +16,7 @@ import YAML
 package struct Rendering: Sendable {
   package let cluster: Cluster
   /// The rendered launch templates, in the same order as `cluster.launches`.
-  package let launches: [RenderedLaunch]
+  package let launches: [RenderedNodeGroup]
   package let rollout: Rollout
   /// The files in the output directory that the previous render generated; nil if the directory was not read.
   package let previousFiles: GeneratedFileSet?
@@ -29,9 +29,9 @@ package struct Rendering: Sendable {
   /// The compose file passed with `--upstream`, if any.
   let upstream: Source?
   /// The output directory's path, as shown to the user.
-  let folder: String
+  let directory: String
 
-  init(_ resolved: ResolvedProfile, userData: FittedLaunches, rollout: Rollout, program: String, upstream: Source?) {
+  init(_ resolved: ResolvedProfile, userData: UserDataPacker, rollout: Rollout, program: String, upstream: Source?) {
     cluster = userData.cluster
     launches = userData.launches
     builder = userData.builder
@@ -40,30 +40,30 @@ package struct Rendering: Sendable {
     carryover = resolved.carryover
     self.program = program
     self.upstream = upstream
-    folder = resolved.state?.directory ?? "output/\(cluster.name)"
+    directory = resolved.state?.directory ?? "output/\(cluster.name)"
     files = makeFiles()
   }
 
   /// Reports what the files need from AWS, and the limits of AWS that they exceed.
-  func checkLimits(into diagnostics: inout Diagnostics) {
+  func checkLimits(into diagnostics: inout DiagnosticCollector) {
     if cluster.bundle != nil { reportBundle(into: &diagnostics) }
     checkTemplate(into: &diagnostics)
     AccessPolicy.checkSize(in: cluster, into: &diagnostics)
   }
 
   /// The last component of the source's path.
-  static func fileName(of source: Source) -> String { String(source.name.split(at: "/").last ?? "") }
+  static func fileName(of source: Source) -> String { String(source.name.bytewise.split(separator: "/").last ?? "") }
 
   /// CloudFormation's size limit in bytes for a template stored in S3 (AWS CloudFormation user guide, "Quotas").
   private static let largestStoredTemplate = 1 << 20
   /// The maximum number of entries that CloudFormation allows in each section of a template.
-  private static let mostEntries = [("Resources", 500), ("Parameters", 200), ("Outputs", 200)]
+  private static let maxEntries = [("Resources", 500), ("Parameters", 200), ("Outputs", 200)]
 
-  private func checkTemplate(into diagnostics: inout Diagnostics) {
+  private func checkTemplate(into diagnostics: inout DiagnosticCollector) {
     // Check only clusters with more than 16 launch templates, or with a bundle. Others never reach CloudFormation's limits.
     guard cluster.delivers(.cloudformation), launches.count > 16 || cluster.bundle != nil else { return }
     let template = template(asGzip: true)
-    let excess = Self.mostEntries.compactMap { section, most -> (what: String, most: Int)? in
+    let excess = Self.maxEntries.compactMap { section, most -> (what: String, most: Int)? in
       let count = template.sections[section]?.mapping?.entries.count ?? 0
       return count > most ? ("\(count) \(section.lowercased())", most) : nil
     }
@@ -75,7 +75,7 @@ package struct Rendering: Sendable {
     diagnostics.error(
       .templateTooLarge,
       "the CloudFormation template has \(what), but the AWS limit is \(most)",
-      at: cluster.forms.first { $0.value == .cloudformation }?.mark ?? cluster.mark,
+      at: cluster.deliveryMethods.first { $0.value == .cloudformation }?.location ?? cluster.location,
       help: "use `terraform` instead, or set `identity: volume` so that all nodes share the same user-data"
     )
   }
@@ -85,7 +85,7 @@ package struct Rendering: Sendable {
   /// The launch template with the largest user-data; nil if there are no launch templates.
   ///
   /// In a tie, the first one wins.
-  package var largest: RenderedLaunch? {
+  package var largest: RenderedNodeGroup? {
     launches.max { $0.document.count < $1.document.count }
   }
 

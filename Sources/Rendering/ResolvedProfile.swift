@@ -1,7 +1,7 @@
 import Catalog
 import Change
 import Cluster
-import Findings
+import Diagnostics
 import State
 import YAML
 
@@ -19,13 +19,13 @@ struct ResolvedProfile {
     _ profile: Pipeline.Document,
     for purpose: Pipeline.Purpose,
     loadState: (String) -> PreviousState?,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     // Keep each profile's errors separate, so that one run reports the errors of all profiles.
-    var found = profile.findings
+    var found = profile.diagnostics
     var route: UpgradeRoute?
     defer {
-      diagnostics.append(contentsOf: found.inReadingOrder)
+      diagnostics.append(contentsOf: found.sortedByLocation)
       route?.report(into: &diagnostics)
     }
     var state: PreviousState?
@@ -52,15 +52,15 @@ struct ResolvedProfile {
   /// Warns if the cluster uses the name of a built-in profile.
   ///
   /// The warning appears only on the first render, because a running cluster cannot be renamed.
-  func checkName(into diagnostics: inout Diagnostics) {
-    guard case .absent = state?.content, cluster.givenID == nil, Cluster.shippedNames.contains(cluster.name) else {
+  func checkName(into diagnostics: inout DiagnosticCollector) {
+    guard case .absent = state?.content, cluster.explicitClusterID == nil, Cluster.shippedNames.contains(cluster.name) else {
       return
     }
     diagnostics.warning(
       .sharedName,
       "`\(cluster.name)` is the name of an example profile; two clusters with the same name in one AWS account can "
         + "claim each other's volumes",
-      at: cluster.mark,
+      at: cluster.location,
       help: "choose another name"
     )
   }
@@ -68,12 +68,12 @@ struct ResolvedProfile {
   /// Warns if the previous render used `--upstream`, for a render that doesn't.
   ///
   /// The nodes would lose the settings from the upstream compose file, such as retention.
-  func checkDroppedUpstream(into diagnostics: inout Diagnostics) {
-    guard let name = state?.deployment?.manifest.facts["upstream"]?.mapping?["name"]?.scalar?.text else { return }
+  func checkDroppedUpstream(into diagnostics: inout DiagnosticCollector) {
+    guard let name = state?.deployment?.manifest.settings["upstream"]?.mapping?["name"]?.scalar?.text else { return }
     diagnostics.warning(
       .upstreamGone,
       "the previous render used `\(name)`; without `--upstream`, the nodes lose that file's settings",
-      at: cluster.mark,
+      at: cluster.location,
       help: "pass the file again with `--upstream FILE`"
     )
   }

@@ -9,5 +9,5 @@ package enum AlertDelay {
   /// Minutes before alerting that partitions are under-replicated.
   package static let lagging = 15
   /// Minutes before alerting that disk usage is above the warning threshold.
-  package static let filling = 5
+  package static let diskUsage = 5
 }

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 package import Catalog
 import YAML
@@ -13,7 +13,7 @@ extension Service {
         .broker,
         in: release,
         image: "cp-kafka",
-        licence: ServiceFacts.Licence.apache,
+        license: ServiceFacts.License.apache,
         port: 29092,
         volumes: [ServiceFacts.Volume(directory: "kafka-data", path: "/var/lib/kafka/data")]
       )
@@ -23,7 +23,7 @@ extension Service {
     // documentation, "Java Version" and "OS").
     heap: Heap(divisor: 8, bounds: 256...6144, isPreallocated: true),
     isClient: false,
-    isNeededInFile: true,
+    isRequiredInUpstream: true,
     images: KRaft.images(
       names: ["cp-kafka", "cp-server", "cp-enterprise-kafka", "kafka", "kafka-native", "confluent-local"]
     ),
@@ -32,20 +32,20 @@ extension Service {
     settings: { release in
       if release.modes == [.kraft] { return [] }
       return [
-        ("depends_on", (["zookeeper"] as Node).inFlow),
+        ("depends_on", (["zookeeper"] as YAMLNode).inFlow),
         ("environment", ["KAFKA_BROKER_ID": 1, "KAFKA_ZOOKEEPER_CONNECT": "zookeeper:2181"]),
       ]
     },
-    runtime: [
+    runtimeSettings: [
       // Allow time for a controlled shutdown, which first moves all partition leaders to other brokers. Docker's
       // default of 10 seconds is too short.
       ("stop_grace_period", "6m"),
       // A broker needs at least 100,000 file descriptors (Kafka documentation, "OS").
-      ("ulimits", (["nofile": 100_000] as Node).inFlow),
+      ("ulimits", (["nofile": 100_000] as YAMLNode).inFlow),
     ],
     licensedVariables: KRaft.licensedVariables,
     variableOwner: { variable, release in
-      let setsProperty = variable.begins(with: "KAFKA_") && !release.brokerVariables.contains(variable)
+      let setsProperty = variable.bytewise.hasPrefix("KAFKA_") && !release.brokerVariables.contains(variable)
       return KRaft.ownerOfClusterID(variable) ?? (setsProperty ? .brokerProperty : nil)
     },
     replacesVariable: KRaft.replacesVariable,
@@ -56,20 +56,20 @@ extension Service {
     comments: brokerComments,
     ports: { context in
       let ports = context.cluster.advertisedListeners.map {
-        PublishedPort(port: $0.port.value, isLocal: context.cluster.isForInstance($0), mark: $0.port.mark)
+        PublishedPort(port: $0.port.value, isLocal: context.cluster.isForInstance($0), location: $0.port.location)
       }
       let isVoter = context.node.isBrokerController && context.cluster.hasPeers
       return ports + (isVoter ? context.cluster.controllerListeners.map { PublishedPort(port: $0.port) } : [])
     },
-    openings: { _, cluster in
+    ingressPorts: { _, cluster in
       let listeners = cluster.listeners.filter { !cluster.isForInstance($0) }.map { listener in
-        Opening(
+        IngressPort(
           port: listener.port.value,
-          what: "Kafka, listener \(listener.name.value)",
+          purpose: "Kafka, listener \(listener.name.value)",
           forNodes: cluster.hasPeers
             && (!cluster.isSecured || cluster.isForNodes(listener) || listener.securityProtocol.value == .plaintext),
-          forClients: !cluster.isForNodes(listener),
-          forAdministrators: false
+          isForClients: !cluster.isForNodes(listener),
+          isForAdministrators: false
         )
       }
       // Open the controller ports here too, even if the controllers run in separate containers.
@@ -78,8 +78,8 @@ extension Service {
     },
     agent: MetricsAgent(port: MetricsAgent.brokerPort, process: "kafkaServer"),
     runsAsOwner: true,
-    probe: { $0.portProbe($0.cluster.interBrokerListener.port.value) },
-    remark: { $0.node.isBrokerController ? "and controller, one of \($0.cluster.quorum.count)" : nil },
+    healthCheck: { $0.portProbe($0.cluster.interBrokerListener.port.value) },
+    summaryNote: { $0.node.isBrokerController ? "and controller, one of \($0.cluster.quorum.count)" : nil },
     upgradeNotes: [
       // Kafka 4.0 removed old protocol versions (KIP-896, and the upgrade notes of Kafka 4.0).
       UpgradeNote(
@@ -108,7 +108,7 @@ private func brokerNames(_ context: ServiceContext) -> HostNames {
   for case .name(let name) in context.advertisedHosts where name != "localhost" && !aliases.contains(name) {
     aliases.append(name)
   }
-  return HostNames(hostName: context.node.isBrokerController ? context.hostNameOfController : nil, aliases: aliases)
+  return HostNames(hostName: context.node.isBrokerController ? context.controllerHostName : nil, aliases: aliases)
 }
 
 private func brokerComments(_ context: ServiceContext) -> [String: String] {
@@ -116,7 +116,7 @@ private func brokerComments(_ context: ServiceContext) -> [String: String] {
   let remote = cluster.listeners.filter { !$0.isLocal && !cluster.isForNodes($0) }.map(\.name.value)
   let clients = remote.count > 1 ? remote.filter { $0 != cluster.interBrokerListener.name.value } : remote
   return [
-    "KAFKA_LISTENERS": cluster.listeners.count == 1 || clients.isEmpty ? nil : "Clients use \(listed(clients)).",
+    "KAFKA_LISTENERS": cluster.listeners.count == 1 || clients.isEmpty ? nil : "Clients use \(formattedList(clients)).",
     "extra_hosts": context.resolvesNodeToInstance ? "Lets the broker reach its controller." : nil,
   ].compactMapValues(\.self)
 }
@@ -136,7 +136,7 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
   let (cluster, node) = (context.cluster, context.node)
   let listeners = cluster.advertisedListeners
   let between = cluster.interBrokerListener
-  let factor = Node.integer(cluster.replicationFactor)
+  let factor = YAMLNode.integer(cluster.replicationFactor)
   let isController = node.isBrokerController
   let isKRaft = cluster.mode == .kraft
   let bound = listeners.map { "\($0.name.value)://0.0.0.0:\($0.port.value)" }
@@ -144,8 +144,8 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
     "\($0.name.value)://\($0.advertisedHost(on: node).composeText):\($0.advertisedPort(on: node))"
   }
   let protocols = listeners.map { "\($0.name.value):\($0.securityProtocol.value.rawValue)" }
-  func list(_ items: [String]) -> Node {
-    Node.string(items.joined(separator: ",")).marked(listeners.first?.name.mark)
+  func list(_ items: [String]) -> YAMLNode {
+    YAMLNode.string(items.joined(separator: ",")).withLocation(listeners.first?.name.location)
   }
   var variables: [Variable] = [
     .set("KAFKA_BROKER_ID", isKRaft ? nil : .integer(node.id)),
@@ -166,9 +166,9 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
   variables += [
     .set("KAFKA_BROKER_RACK", text: node.zone?.value),
     .set("KAFKA_ZOOKEEPER_CONNECT", text: isKRaft ? nil : context.zooKeeperConnect),
-    .set("KAFKA_LISTENERS", list(bound + (isController ? controllers.map(\.bound) : []))),
+    .set("KAFKA_LISTENERS", list(bound + (isController ? controllers.map(\.listenersEntry) : []))),
     .set("KAFKA_ADVERTISED_LISTENERS", list(advertised)),
-    .set("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP", list(protocols + controllers.map(\.mapped))),
+    .set("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP", list(protocols + controllers.map(\.protocolMapEntry))),
     // Omit `inter.broker.listener.name` if Kafka's default is correct: a plaintext listener named PLAINTEXT.
     .set(
       "KAFKA_INTER_BROKER_LISTENER_NAME",
@@ -179,9 +179,9 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
     .set("KAFKA_MIN_INSYNC_REPLICAS", .integer(cluster.minInSyncReplicas)),
   ]
   for (name, standard) in BrokerProperty.defaultReplication {
-    let copies = name.ends(with: "_MIN_ISR") ? cluster.transactionMinInSyncReplicas : cluster.replicationFactor
+    let copies = name.bytewise.hasSuffix("_MIN_ISR") ? cluster.transactionMinInSyncReplicas : cluster.replicationFactor
     let isNeeded =
-      name.includes("_SHARE_") ? cluster.release.hasShareGroups && cluster.nodeCount < 3 : copies != standard
+      name.bytewise.contains("_SHARE_") ? cluster.release.hasShareGroups && cluster.nodeCount < 3 : copies != standard
     variables.append(Variable(name: name, value: isNeeded ? .set(.integer(copies)) : .replacingIfSet(.integer(copies))))
   }
   variables += [
@@ -197,7 +197,7 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
       ]
       + (mechanism.loginModule == nil
         ? []
-        : [Variable(name: BrokerProperty.session.name, value: .unlessSet(.string(BrokerProperty.session.standard)))])
+        : [Variable(name: BrokerProperty.reauthenticationInterval.name, value: .unlessSet(.string(BrokerProperty.reauthenticationInterval.standard)))])
       + [
         // Protect the znodes with ACLs only after all brokers authenticate to ZooKeeper. A broker that doesn't
         // authenticate yet would be unable to update protected znodes.
@@ -233,7 +233,7 @@ extension BrokerProperty {
   ///
   /// A deleted user loses access within an hour. Kafka's Java clients re-authenticate automatically; other clients
   /// reconnect.
-  package static let session = (name: "KAFKA_CONNECTIONS_MAX_REAUTH_MS", standard: "3600000")
+  package static let reauthenticationInterval = (name: "KAFKA_CONNECTIONS_MAX_REAUTH_MS", standard: "3600000")
 
   /// Kafka's default replication factor and min ISR for its internal topics, keyed by environment variable.
   ///
@@ -258,7 +258,7 @@ extension BrokerProperty {
 
   /// The profile key that controls a broker's environment variable, or nil if the user may set the variable directly.
   static func owner(ofVariable variable: String, in release: Release) -> String? {
-    guard let name = variable.rest(after: "KAFKA_") else { return nil }
+    guard let name = variable.removingPrefix("KAFKA_") else { return nil }
     let property = release.property(ofVariable: String(name))
     guard let key = owned[property] else { return nil }
     return release.variable(ofBrokerProperty: property) == variable ? key : nil
@@ -267,12 +267,12 @@ extension BrokerProperty {
   /// Whether the profile's `security` section controls this broker property, with or without a listener prefix.
   package static func isOwnedBySecurity(_ name: String) -> Bool {
     ownedBySecurity.contains(name)
-      || name.begins(with: "listener.name.") && ownedBySecurity.contains { name.ends(with: ".\($0)") }
+      || name.bytewise.hasPrefix("listener.name.") && ownedBySecurity.contains { name.bytewise.hasSuffix(".\($0)") }
   }
 
   /// Whether the profile's `security` section controls the broker property that this environment variable sets.
   package static func isOwnedBySecurity(variable: String, in release: Release) -> Bool {
-    variable.rest(after: "KAFKA_").map { isOwnedBySecurity(release.property(ofVariable: String($0))) } ?? false
+    variable.removingPrefix("KAFKA_").map { isOwnedBySecurity(release.property(ofVariable: String($0))) } ?? false
   }
 
   /// The broker properties that the profile's `security` section controls, including the authorizer settings.

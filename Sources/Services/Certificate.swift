@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Catalog
 import Text
 import YAML
@@ -74,7 +74,7 @@ package enum Certificate {
 extension ClusterContext {
   /// Whether this is the mutual TLS listener that is reserved for the cluster's nodes.
   func isForNodes(_ listener: Listener) -> Bool {
-    nodesListener.map { listener.name.value.isSame(as: $0.name.value) } ?? false
+    nodesListener.map { listener.name.value.bytewise.elementsEqual($0.name.value) } ?? false
   }
 
   /// Whether the listener is reachable only from the instance itself.

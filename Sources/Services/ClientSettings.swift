@@ -21,7 +21,7 @@ package struct ClientSettings: Sendable {
 
   /// The arguments that follow `--bootstrap-server` when a Kafka tool runs in the broker's container.
   package var bootstrap: String {
-    securityProtocol.hasKeys
+    securityProtocol.usesTLS
       ? "\(bootstrapServers) --command-config \(Certificate.path)/client.properties" : "localhost:\(port)"
   }
 
@@ -32,7 +32,7 @@ package struct ClientSettings: Sendable {
 
   /// The TLS variables for a service; empty for plaintext.
   func securityVariables(prefix: String) -> [Variable] {
-    if !securityProtocol.hasKeys { return [] }
+    if !securityProtocol.usesTLS { return [] }
     return [.set("\(prefix)SECURITY_PROTOCOL", text: securityProtocol.rawValue)] + Certificate.variables(prefix: prefix)
   }
 }

@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 package import Catalog
 
 /// A node: one EC2 instance with one broker.
@@ -8,14 +8,14 @@ package struct ClusterNode: Sendable {
   /// The broker id.
   package let id: Int
   /// Where the profile sets the broker id.
-  package let mark: SourceMark?
+  package let location: SourceRange?
   /// The host name that clients and other nodes connect to.
   package let host: String
   /// The Availability Zone, which is the broker's rack.
-  package let zone: Sourced<String>?
+  package let zone: Located<String>?
   /// The fixed private address, if the profile gives one.
   package let address: String?
-  package let instanceType: Sourced<String>
+  package let instanceType: Located<String>
   /// The instance's memory in MiB.
   package let memory: Int
   /// The ZooKeeper server id (the 1-based position in the ensemble), or nil if the node runs no ZooKeeper server.
@@ -28,18 +28,18 @@ package struct ClusterNode: Sendable {
   package init(
     index: Int,
     id: Int,
-    mark: SourceMark?,
+    location: SourceRange?,
     host: String,
-    zone: Sourced<String>?,
+    zone: Located<String>?,
     address: String?,
-    instanceType: Sourced<String>,
+    instanceType: Located<String>,
     memory: Int,
     zooKeeperServerID: Int?,
     controllerID: Int?
   ) {
     self.index = index
     self.id = id
-    self.mark = mark
+    self.location = location
     self.host = host
     self.zone = zone
     self.address = address

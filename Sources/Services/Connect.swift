@@ -1,6 +1,6 @@
 import Text
 import Catalog
-import Findings
+import Diagnostics
 import YAML
 
 extension Service {
@@ -20,7 +20,7 @@ extension Service {
     heap: Heap(divisor: 8, bounds: 512...4096),
     // Give Connect the instance's IAM role, because connectors may call AWS services.
     usesInstanceRole: true,
-    images: Images(
+    images: ImageRules(
       names: [
         "cp-kafka-connect", "cp-kafka-connect-base", "cp-server-connect", "cp-server-connect-base",
         "cp-server-connect-datagen", "kafka-connect-datagen",
@@ -35,7 +35,7 @@ extension Service {
       ],
       // Debezium's image reads its settings from variables without the CONNECT_ prefix (docker-entrypoint.sh of
       // github.com/debezium/container-images).
-      foreign: ["debezium/connect"]
+      thirdParty: ["debezium/connect"]
     ),
     identifyingVariables: ["CONNECT_BOOTSTRAP_SERVERS"],
     portVariables: ["CONNECT_REST_PORT", "CONNECT_LISTENERS"],
@@ -49,7 +49,7 @@ extension Service {
     variables: connectVariables,
     // Connectors may read, write and create any topic.
     acls: { _ in [ACL(.topic, [.all]), ACL(.group, [.all]), ACL(.transactionalID, [.all])] },
-    probe: { $0.portProbe($0.port) },
+    healthCheck: { $0.portProbe($0.port) },
     // The image's built-in health check always fails on a node. The check connects to Connect's advertised host name,
     // but that name resolves to the broker's container. The check also needs curl, which release 8.3 lacks. Source:
     // healthcheck.sh of kafka-connect-base in github.com/confluentinc/kafka-images.
@@ -65,23 +65,23 @@ extension Service {
       body:
         #"{"name": "first", "config": {"connector.class": "FileStreamSource", "file": "/etc/services", "topic": "first", "#
         + #""topic.creation.default.partitions": "-1", "topic.creation.default.replication.factor": "-1"}}"#,
-      remark: "on release 7.2 and later, first add /usr/share/filestream-connectors to CONNECT_PLUGIN_PATH"
+      prerequisite: "on release 7.2 and later, first add /usr/share/filestream-connectors to CONNECT_PLUGIN_PATH"
     ),
     state: State(
       names: ["GROUP_ID", "CONFIG_STORAGE_TOPIC", "OFFSET_STORAGE_TOPIC", "STATUS_STORAGE_TOPIC"].map {
         ("CONNECT_\($0)", nil)
       },
-      earlierNames: earlierNames,
-      loss:
+      legacyNames: legacyNames,
+      dataLossMessage:
         "Connect would start with no connectors, because its group id or the names of its storage topics would change",
-      finding: .connectChanged,
-      plugins: Plugins(noun: "connectors", finding: .connectImageChanged)
+      diagnosticID: .connectChanged,
+      plugins: Plugins(noun: "connectors", diagnosticID: .connectImageChanged)
     )
   )
 }
 
 /// The group id and topic names that kafka-cloud-init 0.1 used, in the order of `State.names`.
-private let earlierNames = [
+private let legacyNames = [
   "compose-connect-group", "docker-connect-configs", "docker-connect-offsets", "docker-connect-status",
 ]
 
@@ -106,21 +106,21 @@ private let start = """
 
   """
 
-private func converterSettings(in release: Release) -> Node {
+private func converterSettings(in release: Release) -> YAMLNode {
   var environment: Mapping = [
     "CONNECT_KEY_CONVERTER": "org.apache.kafka.connect.storage.StringConverter",
     "CONNECT_VALUE_CONVERTER": "io.confluent.connect.avro.AvroConverter",
   ]
   if release.needsInternalConverters {
-    let converter: Node = "org.apache.kafka.connect.json.JsonConverter"
+    let converter: YAMLNode = "org.apache.kafka.connect.json.JsonConverter"
     environment["CONNECT_INTERNAL_KEY_CONVERTER"] = converter
     environment["CONNECT_INTERNAL_VALUE_CONVERTER"] = converter
   }
-  return Node(.mapping(environment))
+  return YAMLNode(.mapping(environment))
 }
 
 private func connectVariables(_ context: ServiceContext) -> [Variable] {
-  let factor = Node.integer(context.cluster.replicationFactor)
+  let factor = YAMLNode.integer(context.cluster.replicationFactor)
   let registry = context.url(of: .schemaRegistry)
   // The group id and storage topics identify a Connect cluster. Keep any names that the compose file sets, because
   // Connect would start with no connectors under new names.
@@ -172,7 +172,7 @@ extension Release {
   ///
   /// In a tag such as `0.6.4-7.6.0`, the second version is the Confluent Platform release that the image is built on.
   package var sampleConnect: String {
-    let (connector, base) = Self.connectImages.at(number) ?? ("0.6.4", Version(7, 6, 0))
+    let (connector, base) = Self.connectImages.value(at: number) ?? ("0.6.4", Version(7, 6, 0))
     return "cnfldemos/kafka-connect-datagen:\(connector)-\(base.text)"
   }
 

@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import YAML
 
 extension Service {
@@ -14,7 +14,7 @@ extension Service {
         .controller,
         in: release,
         image: "cp-kafka",
-        licence: ServiceFacts.Licence.apache,
+        license: ServiceFacts.License.apache,
         port: KRaft.plain.port,
         volumes: [ServiceFacts.Volume(directory: "controller-data", path: "/var/lib/kafka/data")]
       )
@@ -30,7 +30,7 @@ extension Service {
       let options = release.emptyControllerVariables.flatMap { ["-u", $0] }
       if options.isEmpty { return nil }
       let words = ["env"] + options + [Service.startScript]
-      var command = Node(.sequence(words.map(Node.string)), isFlow: true)
+      var command = YAMLNode(.sequence(words.map(YAMLNode.string)), isFlow: true)
       command.comment = "The image sets this variable to an empty value, which Kafka rejects."
       return command
     },
@@ -42,7 +42,7 @@ extension Service {
     replacesVariable: KRaft.replacesVariable,
     variables: controllerVariables,
     certificateName: Certificate.kafka,
-    hostNames: { HostNames(hostName: $0.hostNameOfController, aliases: []) },
+    hostNames: { HostNames(hostName: $0.controllerHostName, aliases: []) },
     comments: { _ in
       [
         "hostname": "In this release, controllers advertise the container's host name.",
@@ -53,10 +53,10 @@ extension Service {
       context.cluster.controllerListeners.map { PublishedPort(port: $0.port, isLocal: !context.cluster.hasPeers) }
     },
     // The broker's definition already opens the controller ports.
-    openings: { _, _ in [] },
+    ingressPorts: { _, _ in [] },
     agent: MetricsAgent(port: MetricsAgent.quorumPort, process: "kafkaServer"),
-    probe: { $0.portProbe($0.cluster.controllerListeners.first?.port ?? $0.port) },
-    remark: { "node \($0.node.controllerID ?? $0.node.id), one of \($0.cluster.quorum.count)" }
+    healthCheck: { $0.portProbe($0.cluster.controllerListeners.first?.port ?? $0.port) },
+    summaryNote: { "node \($0.node.controllerID ?? $0.node.id), one of \($0.cluster.quorum.count)" }
   )
 }
 
@@ -64,7 +64,7 @@ private func controllerVariables(_ context: ServiceContext) -> [Variable] {
   let cluster = context.cluster
   let listeners = cluster.controllerListeners
   let brokers = cluster.hasMigratingControllers ? [cluster.interBrokerListener] : []
-  let protocols = listeners.map(\.mapped) + brokers.map { "\($0.name.value):\($0.securityProtocol.value.rawValue)" }
+  let protocols = listeners.map(\.protocolMapEntry) + brokers.map { "\($0.name.value):\($0.securityProtocol.value.rawValue)" }
   var variables = KRaft.variables(
     id: context.node.controllerID ?? context.node.id,
     roles: "controller",
@@ -72,7 +72,7 @@ private func controllerVariables(_ context: ServiceContext) -> [Variable] {
     in: cluster
   )
   variables += [
-    .set("KAFKA_LISTENERS", text: listeners.map(\.bound).joined(separator: ",")),
+    .set("KAFKA_LISTENERS", text: listeners.map(\.listenersEntry).joined(separator: ",")),
     .set("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP", text: protocols.joined(separator: ",")),
     // The controllers create topics, so they need the topic defaults.
     .set("KAFKA_DEFAULT_REPLICATION_FACTOR", .integer(cluster.replicationFactor)),

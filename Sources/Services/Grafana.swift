@@ -13,15 +13,15 @@ extension Service {
       .monitoring(
         .grafana,
         image: "grafana/grafana:13.1.4",
-        licence: "AGPL-3.0",
+        license: "AGPL-3.0",
         port: 3000,
         volumes: [ServiceFacts.Volume(directory: "grafana-data", path: "/var/lib/grafana")]
       )
     },
     heap: nil,
-    neighbour: "prometheus",
+    queriedService: "prometheus",
     isClient: false,
-    images: Images(hasVersionsOfItsOwn: true),
+    images: ImageRules(isVersionedIndependently: true),
     // Grafana needs at least 512 MB (Grafana documentation, "Install Grafana").
     settings: { _ in [("mem_limit", "768m")] },
     // The variable names come from the Grafana documentation, "Configure Grafana".
@@ -44,10 +44,10 @@ extension Service {
     certificateName: "grafana",
     hasHTTPS: true,
     files: { cluster in
-      let folder = "/etc/grafana/provisioning"
+      let directory = "/etc/grafana/provisioning"
       return [
-        ServiceFile(path: "\(folder)/datasources/prometheus.yaml", source(in: cluster).yamlBytes),
-        ServiceFile(path: "\(folder)/dashboards/kafka.yaml", dashboardProvider.yamlBytes),
+        ServiceFile(path: "\(directory)/datasources/prometheus.yaml", source(in: cluster).yamlBytes),
+        ServiceFile(path: "\(directory)/dashboards/kafka.yaml", dashboardProvider.yamlBytes),
         ServiceFile(path: dashboardPath, Metrics(of: cluster).dashboardBytes, copy: Metrics.File.board),
       ]
     },
@@ -64,7 +64,7 @@ private let password = "GRAFANA_PASSWORD"
 private let dashboardPath = "/etc/grafana/boards/kafka.json"
 
 /// The dashboard provider (Grafana documentation, "Provision Grafana").
-private var dashboardProvider: Node {
+private var dashboardProvider: YAMLNode {
   [
     "apiVersion": 1,
     "providers": [["name": "Kafka", "type": "file", "options": ["path": "/etc/grafana/boards"]]],
@@ -74,19 +74,19 @@ private var dashboardProvider: Node {
 /// The Grafana data source that queries Prometheus on the same node.
 ///
 /// In a fully secured cluster, Grafana presents a client certificate, because Prometheus requires one.
-private func source(in cluster: any ClusterContext) -> Node {
+private func source(in cluster: any ClusterContext) -> YAMLNode {
   let service = Service.prometheus
   var source: Mapping = [
     "name": "Prometheus", "type": "prometheus", "uid": "prometheus", "isDefault": true,
-    "url": .string("\(service.scheme(in: cluster))://\(service.name):\(cluster.place(of: service)?.port ?? 9090)"),
+    "url": .string("\(service.scheme(in: cluster))://\(service.name):\(cluster.placement(ofService: service)?.port ?? 9090)"),
   ]
   if cluster.isFullySecured {
-    let certificate: Node = .string("$__file{\(Certificate.path)/node.pem}")
+    let certificate: YAMLNode = .string("$__file{\(Certificate.path)/node.pem}")
     source["jsonData"] = ["tlsAuth": true, "tlsAuthWithCACert": true]
     source["secureJsonData"] = [
       "tlsCACert": .string("$__file{\(Certificate.path)/ca.pem}"), "tlsClientCert": certificate,
       "tlsClientKey": certificate,
     ]
   }
-  return ["apiVersion": 1, "datasources": [Node(.mapping(source))]]
+  return ["apiVersion": 1, "datasources": [YAMLNode(.mapping(source))]]
 }

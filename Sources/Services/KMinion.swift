@@ -7,9 +7,9 @@ extension Service {
     name: "kminion",
     title: "kminion",
     placement: .oneNode,
-    facts: { _ in .monitoring(.kminion, image: "redpandadata/kminion:v2.3.5", licence: "MIT", port: 9308) },
+    facts: { _ in .monitoring(.kminion, image: "redpandadata/kminion:v2.3.5", license: "MIT", port: 9308) },
     heap: nil,
-    images: Images(hasVersionsOfItsOwn: true),
+    images: ImageRules(isVersionedIndependently: true),
     settings: { _ in [afterBroker, ("mem_limit", "128m")] },
     // Each setting in kminion's docs/reference-config.yaml can be set as an upper-case environment variable
     // (`newConfig` in kminion's config.go).
@@ -23,7 +23,7 @@ extension Service {
         .set("KAFKA_BROKERS", text: context.client.bootstrapServers),
         .set("MINION_CONSUMERGROUPS_GRANULARITY", "topic"), .set("MINION_TOPICS_GRANULARITY", "topic"),
         .set("MINION_LOGDIRS_ENABLED", "false"), .set("EXPORTER_PORT", .integer(context.port)),
-      ] + (context.client.securityProtocol.hasKeys ? tls : [])
+      ] + (context.client.securityProtocol.usesTLS ? tls : [])
     },
     audience: .scrapers,
     acls: { _ in

@@ -12,9 +12,9 @@ package enum KRaft {
     /// This listener's entry in the `listeners` property, such as `CONTROLLER://:9093`.
     ///
     /// The empty host binds all addresses. Don't write `0.0.0.0` instead: release 7.9.0 rejects it (KAFKA-18281).
-    var bound: String { "\(name)://:\(port)" }
+    var listenersEntry: String { "\(name)://:\(port)" }
     /// The entry in `listener.security.protocol.map`.
-    var mapped: String { "\(name):\(securityProtocol.rawValue)" }
+    var protocolMapEntry: String { "\(name):\(securityProtocol.rawValue)" }
   }
 
   /// The controller listener of a plaintext cluster.
@@ -99,15 +99,15 @@ package enum KRaft {
   /// The third-party images come from apache, bitnami (older tags: bitnamilegacy), wurstmeister and ubuntu on Docker
   /// Hub, and from debezium and strimzi on quay.io. Apache's image accepts the same variables as Confluent's, but uses
   /// another data directory.
-  static func images(names: [String] = []) -> Images {
-    Images(
+  static func images(names: [String] = []) -> ImageRules {
+    ImageRules(
       names: names,
-      foreign: [
+      thirdParty: [
         "apache/kafka", "apache/kafka-native", "bitnami/kafka", "bitnamilegacy/kafka", "wurstmeister/kafka",
         "debezium/kafka", "strimzi/kafka", "ubuntu/kafka",
       ],
       prefixes: (foreign: "KAFKA_CFG_", own: "KAFKA_"),
-      unread: ["KAFKA_CREATE_TOPICS": "create the topics after launch, as described in the cluster's README"],
+      unsupportedVariables: ["KAFKA_CREATE_TOPICS": "create the topics after launch, as described in the cluster's README"],
       // Kafka listens on port 9092 if `listeners` is not set (Kafka documentation, "Broker Configs").
       port: 9092
     )
@@ -142,7 +142,7 @@ extension ServiceContext {
   ///
   /// In a dynamic quorum, a controller advertises its container's host name. In some releases, it does so in a static
   /// quorum too (KAFKA-20380). In both cases, the container needs the node's host name so that other nodes can connect.
-  var hostNameOfController: String? {
+  var controllerHostName: String? {
     cluster.hasDynamicQuorum || cluster.hasPeers && cluster.release.controllerAddress == .containerName
       ? node.host : nil
   }
@@ -152,7 +152,7 @@ extension ServiceContext {
   /// This command replaces the image's start script, which runs `configure`, `ensure` and `launch`. The `ensure` step
   /// would fail, because it formats the storage without `joinOption` and a dynamic quorum has no configured voters
   /// (kafka/include of github.com/confluentinc/kafka-images).
-  package var commandOfDynamicController: Node? {
+  package var dynamicControllerCommand: YAMLNode? {
     let isController = facts.service == .controller || facts.service == .broker && node.isBrokerController
     guard cluster.hasDynamicQuorum, isController else { return nil }
     let unset = facts.service.unwantedVariables(cluster.release).map { "unset \($0)\n" }.joined()
@@ -163,7 +163,7 @@ extension ServiceContext {
       exec /etc/confluent/docker/launch
 
       """
-    return Node(.sequence(["bash", "-ec", .literal(script)]))
+    return YAMLNode(.sequence(["bash", "-ec", .literal(script)]))
   }
 
   /// Whether the service is a broker whose node also runs a separate controller container.
@@ -187,8 +187,8 @@ extension ServiceContext {
     if !cluster.hasIsolatedControllers || !cluster.hasPeers || node.controllerID == nil { return false }
     switch facts.service {
     case .broker: return true
-    case .controller: return hostNameOfController == nil
-    default: return hostNameOfController != nil
+    case .controller: return controllerHostName == nil
+    default: return controllerHostName != nil
     }
   }
 }

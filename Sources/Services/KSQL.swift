@@ -41,13 +41,13 @@ extension Service {
       title: title,
       facts: facts,
       isDefault: isDefault,
-      hasDoubtfulLicence: { $0.hasUnclearKsqlLicense },
+      hasUnclearLicense: { $0.hasUnclearKsqlLicense },
       heap: Heap(divisor: 8, bounds: 512...4096),
       // The ksqlDB project published standalone images with 0.x versions (CHANGELOG.md of
       // github.com/confluentinc/ksql).
-      images: Images(
+      images: ImageRules(
         names: ["cp-ksql-server", "cp-ksqldb-server", "ksqldb-server"],
-        separate: ["ksqldb-server", "ksqldb-cli"]
+        independentlyVersioned: ["ksqldb-server", "ksqldb-cli"]
       ),
       identifyingVariables: ["KSQL_BOOTSTRAP_SERVERS"],
       portVariables: ["KSQL_LISTENERS"],
@@ -58,13 +58,13 @@ extension Service {
       acls: { _ in
         [ACL(.topic, [.all]), ACL(.group, [.all]), ACL(.transactionalID, [.all]), ACL(.cluster, [.describeConfigs])]
       },
-      probe: { $0.portProbe($0.port) },
+      healthCheck: { $0.portProbe($0.port) },
       // The `/info` endpoint reports the server's status (ksqlDB documentation, "Introspect server status").
       statusPath: "info",
       // ksqlDB finds its stored queries by the service id (ksqlDB configuration reference, `ksql.service.id`).
       state: State(
         names: [("KSQL_KSQL_SERVICE_ID", "default_")],
-        loss: "\(title) would start with no streams, tables or queries, because its service id would change"
+        dataLossMessage: "\(title) would start with no streams, tables or queries, because its service id would change"
       ),
       upgradeNotes: upgradeNotes
     )
@@ -78,9 +78,9 @@ extension Service {
       service,
       in: release,
       image: image,
-      licence: release.hasUnclearKsqlLicense
+      license: release.hasUnclearKsqlLicense
         ? "Confluent Community License or commercial: Confluent's documentation is inconsistent"
-        : ServiceFacts.Licence.community,
+        : ServiceFacts.License.community,
       port: 8088,
       heapVariable: "KSQL_HEAP_OPTS"
     )
@@ -89,7 +89,7 @@ extension Service {
 
 private func ksqlVariables(_ context: ServiceContext) -> [Variable] {
   let cluster = context.cluster
-  let factor = Node.integer(cluster.replicationFactor)
+  let factor = YAMLNode.integer(cluster.replicationFactor)
   let advertisesToPeers = context.runsOnSeveralNodes && cluster.release.hasAdvertisedKsqlListener
   var variables = context.client.variables(prefix: "KSQL_")
   variables += [

@@ -11,8 +11,8 @@ extension Service {
       guard release.modes.contains(.zookeeper) else { return nil }
       return ServiceFacts(
         service: .kafkaManager,
-        image: "hlebalbau/kafka-manager:\(versions.at(release.number) ?? "3.0.0.5")",
-        licence: ServiceFacts.Licence.apache,
+        image: "hlebalbau/kafka-manager:\(versions.value(at: release.number) ?? "3.0.0.5")",
+        license: ServiceFacts.License.apache,
         port: 9000,
         peerPorts: [],
         volumes: [],
@@ -27,15 +27,15 @@ extension Service {
     readsAES: false,
     // Kafka Manager connects to ZooKeeper instead of bootstrapping from a broker.
     isClient: false,
-    images: Images(
+    images: ImageRules(
       names: ["kafka-manager", "cmak"],
-      hasVersionsOfItsOwn: true,
+      isVersionedIndependently: true,
       architectures: ["hlebalbau/kafka-manager": { _ in architectures }],
-      fault: { image, release in
-        guard release.number < firstForAnyManager else { return .fits }
-        guard let version = image.leadingVersion else { return .untold }
+      incompatibility: { image, release in
+        guard release.number < firstForAnyManager else { return .compatible }
+        guard let version = image.leadingVersion else { return .unknownVersion }
         return version.major < 3
-          ? .fits : .doesNot("requires a ZooKeeper version later than \(release.zooKeeperVersion ?? "")")
+          ? .compatible : .incompatible("requires a ZooKeeper version later than \(release.zooKeeperVersion ?? "")")
       }
     ),
     identifyingVariables: ["ZK_HOSTS"],
@@ -63,7 +63,7 @@ extension Service {
     },
     uid: 0,
     // The image has bash, because sbt-native-packager generates a bash start script.
-    probe: { $0.portProbe($0.port) },
+    healthCheck: { $0.portProbe($0.port) },
     // This is the only path that needs no login (`basicAuthentication.excluded` in Kafka Manager's application.conf).
     statusPath: "api/health",
     secrets: [sessionSecret, managerPassword],

@@ -11,7 +11,7 @@ extension Service {
       ServiceFacts(
         service: .kafkaUI,
         image: "ghcr.io/kafbat/kafka-ui:v1.5.0",
-        licence: ServiceFacts.Licence.apache,
+        license: ServiceFacts.License.apache,
         port: 8080,
         peerPorts: [],
         volumes: [],
@@ -21,9 +21,9 @@ extension Service {
     },
     isDefault: { !isManagerDefault($0) },
     heap: Heap(divisor: 32, bounds: 256...512),
-    images: Images(
+    images: ImageRules(
       names: ["kafka-ui"],
-      hasVersionsOfItsOwn: true,
+      isVersionedIndependently: true,
       architectures: ["ghcr.io/kafbat/kafka-ui": { _ in architectures }]
     ),
     identifyingVariables: ["KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS"],
@@ -48,7 +48,7 @@ extension Service {
     // Set the uid explicitly, because the image does not pin the uid of its default user.
     uid: 1000,
     // The image is based on Alpine and has no bash (api/Dockerfile of github.com/kafbat/kafka-ui).
-    probe: { "nc -z localhost \($0.port)" },
+    healthCheck: { "nc -z localhost \($0.port)" },
     statusPath: health,
     secrets: [password],
     login: Login(user: user, password: password)

@@ -1,15 +1,15 @@
-package import Findings
+package import Diagnostics
 import Text
 package import Catalog
 
 /// A listener that every broker has.
 package struct Listener: Sendable {
-  package let name: Sourced<String>
+  package let name: Located<String>
   /// The port, which is the same on the instance and in the container.
-  package let port: Sourced<Int>
-  package let securityProtocol: Sourced<SecurityProtocol>
+  package let port: Located<Int>
+  package let securityProtocol: Located<SecurityProtocol>
   /// The advertised host of each node, in node order.
-  package let advertisedHosts: Sourced<[AdvertisedHost]>
+  package let advertisedHosts: Located<[AdvertisedHost]>
   /// Whether each broker advertises the sum of `port` and its id.
   private var addsBrokerID = false
 
@@ -17,21 +17,21 @@ package struct Listener: Sendable {
   package static let tunnelName = "TUNNEL"
 
   /// The listener for `cluster.sh tunnel`. All brokers advertise `localhost`, so each needs a port of its own.
-  package init(tunnelAt basePort: Sourced<Int>, securityProtocol: SecurityProtocol, nodeCount: Int) {
+  package init(tunnelAt basePort: Located<Int>, securityProtocol: SecurityProtocol, nodeCount: Int) {
     self.init(
-      name: Sourced(Self.tunnelName),
+      name: Located(Self.tunnelName),
       port: basePort,
-      securityProtocol: Sourced(securityProtocol),
-      advertisedHosts: Sourced(Array(repeating: .localhost, count: nodeCount))
+      securityProtocol: Located(securityProtocol),
+      advertisedHosts: Located(Array(repeating: .localhost, count: nodeCount))
     )
     addsBrokerID = true
   }
 
   package init(
-    name: Sourced<String>,
-    port: Sourced<Int>,
-    securityProtocol: Sourced<SecurityProtocol>,
-    advertisedHosts: Sourced<[AdvertisedHost]>
+    name: Located<String>,
+    port: Located<Int>,
+    securityProtocol: Located<SecurityProtocol>,
+    advertisedHosts: Located<[AdvertisedHost]>
   ) {
     self.name = name
     self.port = port
@@ -52,7 +52,7 @@ package struct Listener: Sendable {
   /// Whether the listener advertises an instance metadata value whose path starts with `path`.
   package func advertises(_ path: String) -> Bool {
     advertisedHosts.value.contains {
-      if case .instanceMetadata(let own) = $0 { own.begins(with: path) } else { false }
+      if case .instanceMetadata(let own) = $0 { own.bytewise.hasPrefix(path) } else { false }
     }
   }
 }
@@ -78,6 +78,6 @@ package enum AdvertisedHost: Sendable, Equatable {
 
   /// The name of the `.env` variable that holds an instance metadata value.
   package static func variable(ofInstanceMetadata path: String) -> String {
-    path.uppercased().putting("_", for: "-")
+    path.uppercased().bytewise.replacing("-", with: "_")
   }
 }

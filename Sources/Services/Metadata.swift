@@ -1,9 +1,9 @@
 package import Catalog
-package import Findings
+package import Diagnostics
 import Text
 
 /// How a cluster stores its metadata, and on which nodes.
-package enum Metadata: Sendable {
+package enum MetadataQuorum: Sendable {
   /// KRaft mode, with the cluster id and the quorum's voters.
   case kraft(id: String, voters: [ClusterNode])
   /// ZooKeeper mode, with the nodes in server id order.
@@ -32,13 +32,13 @@ package enum Metadata: Sendable {
 package struct Migration: Sendable {
   package let stage: MigrationStage
   /// Where the profile sets the stage.
-  package let mark: SourceMark?
+  package let location: SourceRange?
   /// The cluster id that is stored in ZooKeeper.
   package let clusterID: String
 
-  package init(stage: Sourced<MigrationStage>, clusterID: String) {
+  package init(stage: Located<MigrationStage>, clusterID: String) {
     self.stage = stage.value
-    mark = stage.mark
+    location = stage.location
     self.clusterID = clusterID
   }
 

@@ -24,15 +24,15 @@ extension Metrics {
   }
 
   /// The rules file (Prometheus documentation, "Alerting rules").
-  package var alerts: Node {
-    let rules = (kafkaAlerts + exporterAlerts).map { alert -> Node in
+  package var alerts: YAMLNode {
+    let rules = (kafkaAlerts + exporterAlerts).map { alert -> YAMLNode in
       [
         "alert": .string(alert.name), "expr": .string(alert.condition), "for": .string(alert.duration),
-        "labels": (["cluster": .string(cluster.name), "severity": .string(alert.severity.rawValue)] as Node).inFlow,
+        "labels": (["cluster": .string(cluster.name), "severity": .string(alert.severity.rawValue)] as YAMLNode).inFlow,
         "annotations": ["summary": .string(alert.summary)],
       ]
     }
-    return ["groups": [["name": .string("Kafka \(cluster.name)"), "rules": Node(.sequence(rules))]]]
+    return ["groups": [["name": .string("Kafka \(cluster.name)"), "rules": YAMLNode(.sequence(rules))]]]
   }
 
   /// Alerts on broker, controller and ZooKeeper metrics.
@@ -115,7 +115,7 @@ extension Metrics {
         name: "KafkaDiskFilling",
         severity: .warning,
         condition: "\(usedDisk) > 0.8",
-        duration: "\(AlertDelay.filling)m",
+        duration: "\(AlertDelay.diskUsage)m",
         summary: "The data volume of broker {{ $labels.broker }} is {{ $value | humanizePercentage }} full. \(advice)"
       ),
       Alert(

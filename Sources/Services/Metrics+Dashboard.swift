@@ -4,19 +4,19 @@ extension Metrics {
   /// The dashboard for Grafana 13, with the alert and health panels at the top (Grafana documentation, "Dashboard JSON model").
   ///
   /// Each panel title must be self-explanatory: the user-data has no space for panel descriptions.
-  package var dashboard: Node {
+  package var dashboard: YAMLNode {
     let panels = ([alertsPanel] + tiles + graphs).enumerated().map { $1.node(id: $0 + 1) }
     return [
-      "uid": .string(cluster.name), "title": .string("Kafka \(cluster.name)"), "tags": (["kafka"] as Node).inFlow,
+      "uid": .string(cluster.name), "title": .string("Kafka \(cluster.name)"), "tags": (["kafka"] as YAMLNode).inFlow,
       "schemaVersion": 42, "editable": true, "graphTooltip": 1, "refresh": "30s",
-      "time": (["from": "now-6h", "to": "now"] as Node).inFlow,
+      "time": (["from": "now-6h", "to": "now"] as YAMLNode).inFlow,
       // Let the user choose the Prometheus data source. Grafana selects the first one by default.
       "templating": [
         "list": [
-          (["type": "datasource", "name": "source", "label": "Prometheus", "query": "prometheus"] as Node).inFlow
+          (["type": "datasource", "name": "source", "label": "Prometheus", "query": "prometheus"] as YAMLNode).inFlow
         ]
       ],
-      "panels": Node(.sequence(panels)),
+      "panels": YAMLNode(.sequence(panels)),
     ]
   }
 
@@ -33,26 +33,26 @@ extension Metrics {
     let query: String
     var legend = "broker {{broker}}"
     /// The position and size on Grafana's 24-column grid.
-    var place: (x: Int, y: Int, width: Int, height: Int)
+    var gridPosition: (x: Int, y: Int, width: Int, height: Int)
     /// A Grafana unit id.
     var unit = "short"
     /// Additional field settings, such as `min`.
     var defaults: Mapping
-    let options: Node
+    let options: YAMLNode
 
     /// The panel's JSON, with one field per line.
-    func node(id: Int) -> Node {
+    func node(id: Int) -> YAMLNode {
       var defaults = defaults
       defaults["unit"] = .string(unit)
-      let place: Node = [
-        "x": .integer(place.x), "y": .integer(place.y), "w": .integer(place.width), "h": .integer(place.height),
+      let place: YAMLNode = [
+        "x": .integer(gridPosition.x), "y": .integer(gridPosition.y), "w": .integer(gridPosition.width), "h": .integer(gridPosition.height),
       ]
-      let target: Node = ["refId": "A", "expr": .string(query), "legendFormat": .string(legend)]
+      let target: YAMLNode = ["refId": "A", "expr": .string(query), "legendFormat": .string(legend)]
       return [
         "id": .integer(id), "type": .string(type), "title": .string(title), "gridPos": place.inFlow,
-        "datasource": (["type": "prometheus", "uid": "${source}"] as Node).inFlow,
-        "targets": Node(.sequence([target]), isFlow: true),
-        "fieldConfig": (["defaults": Node(.mapping(defaults)), "overrides": []] as Node).inFlow,
+        "datasource": (["type": "prometheus", "uid": "${source}"] as YAMLNode).inFlow,
+        "targets": YAMLNode(.sequence([target]), isFlow: true),
+        "fieldConfig": (["defaults": YAMLNode(.mapping(defaults)), "overrides": []] as YAMLNode).inFlow,
         "options": options.inFlow,
       ]
     }
@@ -61,16 +61,16 @@ extension Metrics {
   /// Builds the colour thresholds of a Grafana panel.
   ///
   /// `first` is the base colour. Each pair in `others` sets the colour for values at or above its threshold.
-  private func colours(_ first: String, _ others: (value: String, colour: String)...) -> Node {
+  private func thresholds(_ first: String, _ others: (value: String, color: String)...) -> YAMLNode {
     let steps =
-      [["color": .string(first), "value": .null] as Node]
-      + others.map { ["color": .string($0.colour), "value": Node(.scalar(Scalar($0.value, style: .plain)))] }
-    return ["mode": "absolute", "steps": Node(.sequence(steps))]
+      [["color": .string(first), "value": .null] as YAMLNode]
+      + others.map { ["color": .string($0.color), "value": YAMLNode(.scalar(Scalar($0.value, style: .plain)))] }
+    return ["mode": "absolute", "steps": YAMLNode(.sequence(steps))]
   }
 
   /// Grafana value mappings, which display a text and a colour instead of a value.
-  private func words(_ words: (value: String, text: Node, colour: Node)...) -> Node {
-    [["type": "value", "options": .mapping(words.map { ($0.value, ["text": $0.text, "color": $0.colour]) })]]
+  private func valueMappings(_ words: (value: String, text: YAMLNode, color: YAMLNode)...) -> YAMLNode {
+    [["type": "value", "options": .mapping(words.map { ($0.value, ["text": $0.text, "color": $0.color]) })]]
   }
 
   private var alertsPanel: Panel {
@@ -82,10 +82,10 @@ extension Metrics {
       title: "Alerts",
       query: "max by (alertname) (\(firing)) or \(none)",
       legend: "{{alertname}}",
-      place: (0, 0, 24, 5),
+      gridPosition: (0, 0, 24, 5),
       defaults: [
-        "thresholds": colours("green", ("1", "red")),
-        "mappings": words(("0", "healthy", "green"), ("1", "firing", "red")),
+        "thresholds": thresholds("green", ("1", "red")),
+        "mappings": valueMappings(("0", "healthy", "green"), ("1", "firing", "red")),
       ],
       options: [
         "showValue": "never", "mergeValues": true,
@@ -98,32 +98,32 @@ extension Metrics {
 
   private var tiles: [Panel] {
     let count = cluster.nodes.count
-    let redAboveZero = colours("green", ("1", "red"))
+    let redAboveZero = thresholds("green", ("1", "red"))
     func replicas(_ metric: String) -> String { "sum(\(series("kafka_server_replicamanager_\(metric)")))" }
     func controller(_ metric: String) -> String { series("kafka_controller_kafkacontroller_\(metric)count") }
     let tiles: [(title: String, query: String, unit: String, defaults: Mapping)] = [
       (
         "Brokers up (of \(count))", "sum(\(series("up", #"job="broker""#)))", "none",
-        ["thresholds": colours("red", ("\(count)", "green"))]
+        ["thresholds": thresholds("red", ("\(count)", "green"))]
       ),
       (
         "Active controller", "sum(\(controller("activecontroller")))", "none",
         [
-          "thresholds": colours("red", ("1", "green"), ("2", "red")),
-          "mappings": words(("0", "none", "red"), ("1", "one", "green")),
+          "thresholds": thresholds("red", ("1", "green"), ("2", "red")),
+          "mappings": valueMappings(("0", "none", "red"), ("1", "one", "green")),
         ]
       ),
       ("Offline partitions", "max(\(controller("offlinepartitions")))", "none", ["thresholds": redAboveZero]),
       ("Partitions under min ISR", replicas("underminisrpartitioncount"), "none", ["thresholds": redAboveZero]),
       (
         "Under-replicated partitions", replicas("underreplicatedpartitions"), "none",
-        ["thresholds": colours("green", ("1", "orange"))]
+        ["thresholds": thresholds("green", ("1", "orange"))]
       ),
       (
         "Time until disk full", "min(\(secondsToFullDisk))", "s",
         [
-          "thresholds": colours("red", ("86400", "orange"), ("604800", "green")),
-          "mappings": words(("31536000", "over a year", "green")),
+          "thresholds": thresholds("red", ("86400", "orange"), ("604800", "green")),
+          "mappings": valueMappings(("31536000", "over a year", "green")),
         ]
       ),
     ]
@@ -135,7 +135,7 @@ extension Metrics {
         title: tile.title,
         query: tile.query,
         legend: "",
-        place: (4 * index, 5, 4, 4),
+        gridPosition: (4 * index, 5, 4, 4),
         unit: tile.unit,
         defaults: defaults,
         options: ["colorMode": "value", "graphMode": "none", "reduceOptions": ["calcs": ["lastNotNull"]]]
@@ -178,7 +178,7 @@ extension Metrics {
         title: graph.title,
         query: graph.query,
         legend: graph.query == lag ? "{{group_id}}" : "broker {{broker}}",
-        place: (index % 3 * 8, 9 + index / 3 * 7, 8, 7),
+        gridPosition: (index % 3 * 8, 9 + index / 3 * 7, 8, 7),
         unit: graph.unit,
         defaults: defaults,
         options: [

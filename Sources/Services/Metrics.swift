@@ -25,7 +25,7 @@ package struct Metrics: Sendable {
   private var jobs: [(service: Service, port: Int, nodes: [ClusterNode])] {
     [Service.broker, .controller, .zookeeper, .nodeExporter, .kminion].compactMap { service in
       // Skip a custom service that has the same name as one of these built-in services, because its metrics port is unknown.
-      guard let place = cluster.place(of: service), let port = service.agent?.port ?? place.port else { return nil }
+      guard let place = cluster.placement(ofService: service), let port = service.agent?.port ?? place.port else { return nil }
       if service.agent != nil && service.metricsAgent(in: cluster) == nil { return nil }
       return (service, port, cluster.nodes.filter { place.on?.contains($0.id) ?? true })
     }
@@ -40,12 +40,12 @@ package struct Metrics: Sendable {
   ///
   /// Each target is labelled with its broker id and with the cluster name, because one Prometheus can monitor several
   /// clusters.
-  package var prometheus: Node {
-    let jobs = jobs.map { service, port, nodes -> Node in
-      let targets = nodes.map { node -> Node in
+  package var prometheus: YAMLNode {
+    let jobs = jobs.map { service, port, nodes -> YAMLNode in
+      let targets = nodes.map { node -> YAMLNode in
         [
-          "targets": Node(.sequence([.string("\(node.host):\(port)")]), isFlow: true),
-          "labels": (["cluster": .string(cluster.name), "broker": .string(String(node.id))] as Node).inFlow,
+          "targets": YAMLNode(.sequence([.string("\(node.host):\(port)")]), isFlow: true),
+          "labels": (["cluster": .string(cluster.name), "broker": .string(String(node.id))] as YAMLNode).inFlow,
         ]
       }
       var job: Mapping = ["job_name": .string(service.name)]
@@ -56,20 +56,20 @@ package struct Metrics: Sendable {
           "server_name": .string(service.name),
         ]
       }
-      job["static_configs"] = Node(.sequence(targets))
-      return Node(.mapping(job))
+      job["static_configs"] = YAMLNode(.sequence(targets))
+      return YAMLNode(.mapping(job))
     }
     return [
       "global": ["scrape_interval": "15s", "evaluation_interval": "15s"],
       "rule_files": ["alerts.yml"],
-      "scrape_configs": Node(.sequence(jobs)),
+      "scrape_configs": YAMLNode(.sequence(jobs)),
     ]
   }
 
   /// The web configuration of Prometheus and node-exporter (exporter-toolkit, "Web configuration").
   ///
   /// In a fully secured cluster, both require a client certificate signed by the cluster's CA.
-  var web: Node {
+  var web: YAMLNode {
     if !cluster.isFullySecured { return [:] }
     return [
       "tls_server_config": [
@@ -79,16 +79,16 @@ package struct Metrics: Sendable {
     ]
   }
 
-  private var certificate: Node { .string("\(Certificate.path)/node.pem") }
-  private var caCertificate: Node { .string("\(Certificate.path)/ca.pem") }
+  private var certificate: YAMLNode { .string("\(Certificate.path)/node.pem") }
+  private var caCertificate: YAMLNode { .string("\(Certificate.path)/ca.pem") }
 
   /// A PromQL selector for this cluster's series of a metric, narrowed by `labels`.
   func series(_ metric: String, _ labels: String = "") -> String {
-    "\(metric){cluster=\(cluster.name.jsonText)\(labels.isEmpty ? "" : ",\(labels)")}"
+    "\(metric){cluster=\(cluster.name.jsonQuoted)\(labels.isEmpty ? "" : ",\(labels)")}"
   }
 
   /// A PromQL selector for a filesystem metric of the data volumes.
   func volume(_ metric: String) -> String {
-    series("node_filesystem_\(metric)_bytes", "mountpoint=\(Self.dataPath.jsonText)")
+    series("node_filesystem_\(metric)_bytes", "mountpoint=\(Self.dataPath.jsonQuoted)")
   }
 }

@@ -22,44 +22,44 @@ package struct MetricsAgent: Sendable {
   package static let (brokerPort, quorumPort) = (9404, 9405)
 
   /// The directory on the node that holds the agent's rules and, for older images, the agent itself.
-  private static let folder = "/etc/kafka-node/metrics"
+  private static let directory = "/etc/kafka-node/metrics"
   /// The mount point of `folder` in the containers.
   private static let path = "/etc/kafka-metrics"
   /// The path of the agent's rules on the node.
-  package static let rulesPlace = "\(folder)/agent.yml"
+  package static let rulesHostPath = "\(directory)/agent.yml"
   /// The bind mount, in Compose's short syntax.
-  package static let mount: Node = .string("\(folder):\(path):ro")
+  package static let mount: YAMLNode = .string("\(directory):\(path):ro")
 
   /// Wraps a container's command so that the JVM loads the metrics agent.
   ///
   /// The option goes in EXTRA_ARGS, which the server reads but Kafka's command-line tools don't. The wrapper adds the
   /// option only if the agent is installed, because the JVM exits if a `-javaagent` file is missing.
-  package func command(before given: Node?, in release: Release) -> Node {
-    let folder = release.hasMetricsAgent ? "/usr/share/java/cp-base-new" : Self.path
+  package func command(before given: YAMLNode?, in release: Release) -> YAMLNode {
+    let directory = release.hasMetricsAgent ? "/usr/share/java/cp-base-new" : Self.path
     let rules = "\(Self.path)/agent.yml"
     let words = given?.sequence ?? []
     let rest = given?.scalar?.text ?? (words.isEmpty ? Service.startScript : #""$$@""#)
     let script = """
       # Load the Prometheus JMX exporter if it is installed.
-      for agent in \(folder)/jmx_prometheus_javaagent-*.jar; do
+      for agent in \(directory)/jmx_prometheus_javaagent-*.jar; do
         if [ -f "$$agent" ] && [ -f \(rules) ]; then metrics="-javaagent:$$agent=\(Self.targetPort):\(rules)"; fi
       done
       export EXTRA_ARGS="$${EXTRA_ARGS--name \(process) -loggc} $${metrics-}"
       exec \(rest)
 
       """
-    return Node(.sequence(["bash", "-c", .literal(script)] + (words.isEmpty ? [] : ["bash"] + words)))
+    return YAMLNode(.sequence(["bash", "-c", .literal(script)] + (words.isEmpty ? [] : ["bash"] + words)))
   }
 
   /// The agent's rules, which export the JVM metrics and about 50 of a broker's 9,000 metrics.
   ///
   /// Metric names have the form `kafka_DOMAIN_TYPE_NAME`, as in Strimzi's and Confluent's rules. The rules work with
   /// every agent version and every release. The MBeans were checked with Kafka 2.3.1, 3.9.2 and 4.3.1.
-  package static var rules: Node {
-    func rule(_ pattern: String, _ name: String, _ type: String, labels: Node? = nil) -> Node {
+  package static var rules: YAMLNode {
+    func rule(_ pattern: String, _ name: String, _ type: String, labels: YAMLNode? = nil) -> YAMLNode {
       var rule: Mapping = ["pattern": .string(pattern), "name": .string(name), "type": .string(type)]
       rule["labels"] = labels
-      return Node(.mapping(rule))
+      return YAMLNode(.mapping(rule))
     }
     let controller =
       "ActiveControllerCount|FencedBrokerCount|GlobalPartitionCount|GlobalTopicCount|OfflinePartitionsCount"

@@ -16,7 +16,7 @@ extension Service {
     },
     heap: nil,
     isClient: false,
-    images: Images(hasVersionsOfItsOwn: true),
+    images: ImageRules(isVersionedIndependently: true),
     settings: { _ in
       [
         (

@@ -1,26 +1,26 @@
-package import Findings
+package import Diagnostics
 import Catalog
 import Text
 package import YAML
 
 /// A custom service that the profile defines, such as an exporter or a proxy.
-package struct OwnService: Sendable {
+package struct CustomService: Sendable {
   package struct Port: Sendable {
     /// The port on the instance.
     package let port: Int
     /// The port in the container.
     package let target: Int
     /// Where the profile declares the port.
-    package let mark: SourceMark?
+    package let location: SourceRange?
     package var isForNodes = false
     package var isForClients = false
     package var isForAdministrators = false
 
     /// Creates a port that is reachable only from the instance.
-    package init(port: Int, target: Int, mark: SourceMark?) {
+    package init(port: Int, target: Int, location: SourceRange?) {
       self.port = port
       self.target = target
-      self.mark = mark
+      self.location = location
     }
 
     /// Whether the port is reachable only from the instance.
@@ -33,12 +33,12 @@ package struct OwnService: Sendable {
   /// The service's directories on the data volume.
   package var volumes: [ServiceFacts.Volume] = []
   /// Bind mounts from the instance, in Compose's short syntax.
-  package var mounts: [Node] = []
+  package var mounts: [YAMLNode] = []
   package var files: [ServiceFile] = []
   /// Whether the profile sets a JVM heap size for the service.
   package var hasHeap = false
   /// Additional Compose settings for the service's container.
-  package var settings: [(key: String, value: Node)] = []
+  package var settings: [(key: String, value: YAMLNode)] = []
   /// Whether the service uses `network_mode: host`, and therefore publishes no ports.
   package var usesHostNetwork = false
 
@@ -60,19 +60,19 @@ package struct OwnService: Sendable {
       title: name,
       facts: { _ in own.facts },
       heap: nil,
-      isOwn: true,
+      isCustom: true,
       isClient: false,
       settings: { _ in own.settings },
       variables: { _ in [] },
       ports: { _ in own.publishedPorts },
-      openings: { _, cluster in own.openings(in: cluster) },
+      ingressPorts: { _, cluster in own.ingressPorts(in: cluster) },
       mounts: mounts,
       files: { _ in own.files }
     )
     return ServiceFacts(
       service: service,
       image: image,
-      licence: "",
+      license: "",
       port: nil,
       peerPorts: [],
       volumes: volumes,
@@ -83,17 +83,17 @@ package struct OwnService: Sendable {
 
   private var publishedPorts: [PublishedPort] {
     if usesHostNetwork { return [] }
-    return ports.map { PublishedPort(port: $0.port, target: $0.target, isLocal: $0.isLocal, mark: $0.mark) }
+    return ports.map { PublishedPort(port: $0.port, target: $0.target, isLocal: $0.isLocal, location: $0.location) }
   }
 
-  private func openings(in cluster: any ClusterContext) -> [Opening] {
+  private func ingressPorts(in cluster: any ClusterContext) -> [IngressPort] {
     ports.filter { !$0.isLocal }.map { port in
-      Opening(
+      IngressPort(
         port: port.port,
-        what: name,
+        purpose: name,
         forNodes: port.isForNodes && cluster.hasPeers,
-        forClients: port.isForClients,
-        forAdministrators: port.isForAdministrators
+        isForClients: port.isForClients,
+        isForAdministrators: port.isForAdministrators
       )
     }
   }
@@ -109,18 +109,18 @@ package struct ServiceFile: Sendable {
   /// The part of the file's content that depends on the profile's settings.
   ///
   /// If this part changes, the instance must be replaced. Changes to the rest of the content need no replacement.
-  package let choice: String
+  package let profileDependentContent: String
   /// The file's name in the output directory, if a node can download the file after boot.
   ///
   /// Nil if the service can't start without the file. Such a file must be in the user-data.
-  package let copy: String?
+  package let outputName: String?
 
   /// Creates a file whose whole content comes from the profile.
   package init(path: String, content: String) {
     self.path = path
     self.content = content
-    choice = content
-    copy = nil
+    profileDependentContent = content
+    outputName = nil
   }
 
   /// Creates a file whose content this program generates.
@@ -129,8 +129,8 @@ package struct ServiceFile: Sendable {
   package init(path: String, _ content: [UInt8], choice: String = "", copy: String? = nil) {
     self.path = path
     self.content = String(decoding: content, as: UTF8.self)
-    self.choice = choice
-    self.copy = copy
+    self.profileDependentContent = choice
+    self.outputName = copy
   }
 
   package func moved(to path: String) -> ServiceFile {
@@ -142,5 +142,5 @@ package struct ServiceFile: Sendable {
 
 extension Service {
   /// The path of one of the service's files on the instance.
-  package func place(of file: ServiceFile) -> String { "/etc/kafka-node/services/\(name)\(file.path)" }
+  package func hostPath(of file: ServiceFile) -> String { "/etc/kafka-node/services/\(name)\(file.path)" }
 }

@@ -17,7 +17,7 @@ extension Service {
     },
     heap: nil,
     isClient: false,
-    images: Images(hasVersionsOfItsOwn: true),
+    images: ImageRules(isVersionedIndependently: true),
     settings: { _ in
       [
         (
@@ -61,14 +61,14 @@ extension ServiceFacts {
   static func monitoring(
     _ service: Service,
     image: String,
-    licence: String = Licence.apache,
+    license: String = License.apache,
     port: Int,
     volumes: [Volume] = []
   ) -> ServiceFacts {
     ServiceFacts(
       service: service,
       image: image,
-      licence: licence,
+      license: license,
       port: port,
       peerPorts: [],
       volumes: volumes,

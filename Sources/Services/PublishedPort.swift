@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 
 /// A port that a container publishes on its instance.
 package struct PublishedPort: Sendable {
@@ -9,13 +9,13 @@ package struct PublishedPort: Sendable {
   /// Whether the port is bound to 127.0.0.1.
   package let isLocal: Bool
   /// Where the profile declares the port.
-  package let mark: SourceMark?
+  package let location: SourceRange?
 
-  init(port: Int, target: Int? = nil, isLocal: Bool = false, mark: SourceMark? = nil) {
+  init(port: Int, target: Int? = nil, isLocal: Bool = false, location: SourceRange? = nil) {
     self.port = port
     self.target = target ?? port
     self.isLocal = isLocal
-    self.mark = mark
+    self.location = location
   }
 
   /// The entry in Compose's `ports`.

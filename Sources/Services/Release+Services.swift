@@ -40,16 +40,16 @@ extension Release {
   /// The built-in compose file for this release, with the custom services in `own` added.
   ///
   /// The file is modelled on Confluent's cp-all-in-one.
-  package func base(with own: [ServiceFacts] = []) -> Node {
+  package func baseComposeFile(with own: [ServiceFacts] = []) -> YAMLNode {
     var entries = Mapping()
     for facts in services + own {
       var service: Mapping = ["image": .string(facts.image), "container_name": .string(facts.service.name)]
       for (key, value) in facts.service.settings(self) { service[key] = value }
-      entries[facts.service.name] = Node(.mapping(service))
+      entries[facts.service.name] = YAMLNode(.mapping(service))
     }
-    return ["services": Node(.mapping(entries))]
+    return ["services": YAMLNode(.mapping(entries))]
   }
 }
 
 /// The Compose setting that starts a service after the broker.
-let afterBroker = (key: "depends_on", value: (["broker"] as Node).inFlow)
+let afterBroker = (key: "depends_on", value: (["broker"] as YAMLNode).inFlow)

@@ -10,10 +10,10 @@ extension Service {
     },
     isDefault: { !$0.isSecured },
     heap: Heap(divisor: 32, bounds: 256...1024),
-    images: Images(
+    images: ImageRules(
       names: ["cp-kafka-rest"],
       // The image exits if this variable is set (`configure` of github.com/confluentinc/kafka-rest-images).
-      unread: ["KAFKA_REST_PORT": "remove the variable, and set the port in `KAFKA_REST_LISTENERS`"]
+      unsupportedVariables: ["KAFKA_REST_PORT": "remove the variable, and set the port in `KAFKA_REST_LISTENERS`"]
     ),
     identifyingVariables: ["KAFKA_REST_BOOTSTRAP_SERVERS"],
     portVariables: ["KAFKA_REST_LISTENERS"],
@@ -32,7 +32,7 @@ extension Service {
     isForNodes: false,
     // Anyone who can reach REST Proxy can use Kafka with these ACLs.
     acls: { _ in [ACL(.topic, [.describeConfigs, .read, .write]), ACL(.group, [.read])] },
-    probe: { $0.portProbe($0.port) },
+    healthCheck: { $0.portProbe($0.port) },
     // Check the status with API v2, which every release has (Confluent documentation, REST Proxy API reference).
     statusPath: "brokers",
     // Since release 6.0, API v3 lists the brokers with their racks (REST Proxy API v3, "List Brokers").

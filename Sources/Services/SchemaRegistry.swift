@@ -16,11 +16,11 @@ extension Service {
     },
     isDefault: { _ in true },
     heap: Heap(divisor: 16, bounds: 256...1024),
-    ownTopic: "_schemas",
-    images: Images(
+    privateTopic: "_schemas",
+    images: ImageRules(
       names: ["cp-schema-registry", "schema-registry"],
       // The image exits if this variable is set (`configure` of github.com/confluentinc/schema-registry-images).
-      unread: ["SCHEMA_REGISTRY_PORT": "remove the variable, and set the port in `SCHEMA_REGISTRY_LISTENERS`"]
+      unsupportedVariables: ["SCHEMA_REGISTRY_PORT": "remove the variable, and set the port in `SCHEMA_REGISTRY_LISTENERS`"]
     ),
     identifyingVariables: [
       "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS", "SCHEMA_REGISTRY_KAFKASTORE_CONNECTION_URL",
@@ -36,7 +36,7 @@ extension Service {
     // Use the same HTTPS port as Confluent's demo (github.com/confluentinc/cp-demo).
     certificatePort: 8085,
     acls: { _ in [ACL(.topic, [.all], on: "_schemas"), ACL(.group, [.all], on: "schema-registry")] },
-    probe: { $0.portProbe($0.port) },
+    healthCheck: { $0.portProbe($0.port) },
     // Check the status by listing the subjects (Confluent documentation, Schema Registry API reference).
     statusPath: "subjects",
     exampleRequest: Request(
@@ -51,8 +51,8 @@ extension Service {
       otherNames: [("SCHEMA_REGISTRY_SCHEMA_REGISTRY_GROUP_ID", "schema-registry")],
       // This variable sets the topic's replication factor (`createSchemaTopic` in KafkaStore.java of
       // github.com/confluentinc/schema-registry).
-      copies: copies,
-      loss:
+      replicationVariable: copies,
+      dataLossMessage:
         "Schema Registry would lose its schemas, because the name of its topic would change. New schemas would then get ids that existing records already use"
     )
   )

@@ -1,5 +1,5 @@
 import Catalog
-package import Findings
+package import Diagnostics
 import Text
 package import YAML
 
@@ -20,15 +20,15 @@ extension Service {
     ///
     /// A boot step creates that topic in advance. Otherwise the service would create it with too few replicas while
     /// brokers are still starting.
-    package var copies: String?
+    package var replicationVariable: String?
     /// The topic names and group id that kafka-cloud-init 0.1 used, in the same order as `names`.
     ///
     /// If topics with these old names exist, the service keeps using the old names.
-    package var earlierNames: [String] = []
+    package var legacyNames: [String] = []
     /// The message that explains what is lost if the service's topic names or group id change.
-    package let loss: String
+    package let dataLossMessage: String
     /// The diagnostic id to report when the service's topic names or group id change.
-    package var finding = Diagnostic.ID.stateChanged
+    package var diagnosticID = Diagnostic.ID.stateChanged
     /// The plugins that the service loads, either from its image or from the data volume.
     package var plugins: Plugins?
   }
@@ -38,7 +38,7 @@ extension Service {
     /// The plural noun for messages, such as "connectors".
     package let noun: String
     /// The diagnostic id for an image change that may drop plugins.
-    package let finding: Diagnostic.ID
+    package let diagnosticID: Diagnostic.ID
   }
 
   /// An example HTTP request for the cluster's README.
@@ -50,7 +50,7 @@ extension Service {
     /// The body, in JSON.
     package let body: String
     /// A prerequisite to show above the request.
-    package var remark: String?
+    package var prerequisite: String?
   }
 }
 
@@ -71,16 +71,16 @@ extension Service {
   /// If the value is a list of classes or a class path, only the licensed entries are removed.
   package func withoutLicensedParts(_ variable: Mapping.Entry) -> Mapping.Entry? {
     let isLicensed = licensedVariables.contains { pattern in
-      pattern.ends(with: "*") ? variable.key.begins(with: pattern.before("*")) : variable.key.isSame(as: pattern)
+      pattern.bytewise.hasSuffix("*") ? variable.key.bytewise.hasPrefix(pattern.prefix(before: "*")) : variable.key.bytewise.elementsEqual(pattern)
     }
     if !isLicensed { return variable }
     let isPath = variable.key == "CLASSPATH"
-    guard isPath || variable.key.ends(with: "_CLASSES") || variable.key.ends(with: "_REPORTERS") else { return nil }
-    let parts = (variable.value.scalar?.text ?? "").split(at: isPath ? ":" : ",")
-    let left = parts.filter { !$0.includes("io.confluent.") && !$0.includes("monitoring-interceptors/") }
+    guard isPath || variable.key.bytewise.hasSuffix("_CLASSES") || variable.key.bytewise.hasSuffix("_REPORTERS") else { return nil }
+    let parts = (variable.value.scalar?.text ?? "").bytewise.split(separator: isPath ? ":" : ",")
+    let left = parts.filter { !$0.bytewise.contains("io.confluent.") && !$0.bytewise.contains("monitoring-interceptors/") }
     if left.count == parts.count { return variable }
     var variable = variable
-    variable.value = Node.string(left.joined(separator: isPath ? ":" : ",")).marked(variable.value.mark)
+    variable.value = YAMLNode.string(left.joined(separator: isPath ? ":" : ",")).withLocation(variable.value.location)
     return left.isEmpty ? nil : variable
   }
 }

@@ -56,7 +56,7 @@ package struct Service: Sendable {
   /// Whether the service runs when the profile lists no services.
   var isDefault: @Sendable (DefaultCluster) -> Bool = { _ in false }
   /// Whether Confluent's documentation is inconsistent about the service's licence in a release.
-  package var hasDoubtfulLicence: @Sendable (Release) -> Bool = { _ in false }
+  package var hasUnclearLicense: @Sendable (Release) -> Bool = { _ in false }
   /// The default heap; nil if the service is not known to run a JVM.
   package let heap: Heap?
   /// The name of the service that replaces this one in KRaft mode; set only for a service that requires ZooKeeper.
@@ -64,20 +64,20 @@ package struct Service: Sendable {
   /// The name of another service that this service queries.
   ///
   /// Both services must run on the same node.
-  package var neighbour: String?
+  package var queriedService: String?
   /// Whether the service's JVM can read AES-encrypted key stores.
   package var readsAES = true
   /// A topic that only this service may write to.
-  package var ownTopic: String?
+  package var privateTopic: String?
   /// Whether this is a custom service defined in the profile.
-  package var isOwn = false
+  package var isCustom = false
   /// Whether the service connects to the brokers with `ClientSettings`.
   package var isClient = true
   /// Whether the service gets AWS credentials from the instance role.
   package var usesInstanceRole = false
   /// Whether a file given with `--upstream` must contain the service.
-  package var isNeededInFile = false
-  var images = Images()
+  package var isRequiredInUpstream = false
+  var images = ImageRules()
   /// Variables that identify the service when its image name is not recognised.
   var identifyingVariables: [String] = []
   /// Environment variables that set the service's port, either as a number or as part of a listener URL.
@@ -85,16 +85,16 @@ package struct Service: Sendable {
   /// The service's settings in the built-in compose file, other than its image and name.
   ///
   /// The settings are modelled on cp-all-in-one.
-  var settings: @Sendable (Release) -> [(key: String, value: Node)] = { _ in [] }
+  var settings: @Sendable (Release) -> [(key: String, value: YAMLNode)] = { _ in [] }
   /// Returns a container command that wraps the Confluent image's start script, or nil if the release needs no wrapper.
-  package var command: @Sendable (Release) -> Node? = { _ in nil }
+  package var command: @Sendable (Release) -> YAMLNode? = { _ in nil }
   /// Environment variables that the image sets, but that the service must not see.
   ///
   /// Normally, the wrapper in `command` unsets these variables. A custom command from the user replaces that wrapper.
   /// In that case, the compose file lists the variables without a value, which makes Docker unset them.
   package var unwantedVariables: @Sendable (Release) -> [String] = { _ in [] }
   /// Extra Compose settings for this service's container, such as `ulimits`.
-  package var runtime: [(key: String, value: Node)] = []
+  package var runtimeSettings: [(key: String, value: YAMLNode)] = []
   /// Variables that only licensed features read; a trailing `*` matches any suffix.
   package var licensedVariables: [String] = []
   /// Returns the profile setting to use instead of an environment variable, or nil if the user may set the variable directly.
@@ -142,15 +142,15 @@ package struct Service: Sendable {
       + [service.certificatePort(in: $0.cluster)].compactMap(\.self).map { PublishedPort(port: $0) }
   }
   /// The ports that must be reachable from other hosts.
-  var openings: @Sendable (ServiceFacts, any ClusterContext) -> [Opening] = { facts, cluster in
-    Opening.forClients(facts, in: cluster)
+  var ingressPorts: @Sendable (ServiceFacts, any ClusterContext) -> [IngressPort] = { facts, cluster in
+    IngressPort.isForClients(facts, in: cluster)
   }
   /// The metrics agent, for brokers, controllers and ZooKeeper.
   var agent: MetricsAgent?
   /// Additional mounts, in Compose's short syntax.
   ///
   /// The list excludes `files` and the service's directories on the data volume.
-  package var mounts: [Node] = []
+  package var mounts: [YAMLNode] = []
   /// Configuration files to mount into the container.
   package var files: @Sendable (any ClusterContext) -> [ServiceFile] = { _ in [] }
   /// Whether to replace the image's root user with the user that owns the data directories.
@@ -168,7 +168,7 @@ package struct Service: Sendable {
   /// The health check command, or nil for no check.
   ///
   /// The command may use only tools that are present in every version of the service's image.
-  package var probe: @Sendable (ServiceContext) -> String? = { _ in nil }
+  package var healthCheck: @Sendable (ServiceContext) -> String? = { _ in nil }
   /// Whether the image's built-in health check always fails on a node.
   package var hasFaultyHealthCheck = false
   /// The URL path for status checks; nil if the service does not use HTTP.
@@ -192,7 +192,7 @@ package struct Service: Sendable {
   /// The login, if the service is a web UI.
   package var login: Login?
   /// Text that `plan` prints after the service's name.
-  package var remark: @Sendable (ServiceContext) -> String? = { _ in nil }
+  package var summaryNote: @Sendable (ServiceContext) -> String? = { _ in nil }
   var upgradeNotes: [UpgradeNote] = []
   /// Environment variables that the service needs after an upgrade, to read data written by an earlier release.
   var upgradeVariables: [UpgradeVariable] = []
@@ -227,7 +227,7 @@ extension Service {
   ///
   /// A mutable tag is allowed for services that are versioned independently of Confluent Platform. It is also allowed
   /// for Connect, because users often build their own Connect image.
-  package var allowsMutableTag: Bool { images.hasVersionsOfItsOwn || state?.plugins != nil }
+  package var allowsMutableTag: Bool { images.isVersionedIndependently || state?.plugins != nil }
 
   /// Whether this is a broker, controller or ZooKeeper server.
   ///
@@ -235,7 +235,7 @@ extension Service {
   package var isCoreService: Bool { name == Service.broker.name || placement == .quorum }
 
   /// Whether the image tag is the release number.
-  package var hasReleaseInTag: Bool { !images.hasVersionsOfItsOwn && state?.plugins == nil }
+  package var hasReleaseInTag: Bool { !images.isVersionedIndependently && state?.plugins == nil }
 
   /// Whether this is a web UI, which runs once per cluster.
   package var isUserInterface: Bool { login != nil }
@@ -249,7 +249,7 @@ extension Service {
     if !cluster.isFullySecured || !isForClients { return false }
     // If every node runs the service, only its HTTPS port receives traffic from other nodes. The plain HTTP port can
     // then stay bound to 127.0.0.1.
-    let isEverywhere = (cluster.place(of: self)?.on?.count ?? cluster.nodeCount) == cluster.nodeCount
+    let isEverywhere = (cluster.placement(ofService: self)?.on?.count ?? cluster.nodeCount) == cluster.nodeCount
     return !isForNodes || !cluster.hasPeers || certificatePort(in: cluster) != nil && isEverywhere
   }
 

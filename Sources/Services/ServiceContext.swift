@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 package import Catalog
 package import YAML
@@ -7,7 +7,7 @@ package import YAML
 package protocol ClusterContext: Sendable {
   var name: String { get }
   var release: Release { get }
-  var metadata: Metadata { get }
+  var metadata: MetadataQuorum { get }
   var migration: Migration? { get }
   /// Whether the voters are stored in the metadata log instead of in `controller.quorum.voters` (KIP-853).
   var hasDynamicQuorum: Bool { get }
@@ -36,7 +36,7 @@ package protocol ClusterContext: Sendable {
   /// The min ISR of the transaction log.
   var transactionMinInSyncReplicas: Int { get }
   /// The profile's broker properties as environment variables.
-  var brokerVariables: [(name: String, value: Node)] { get }
+  var brokerVariables: [(name: String, value: YAMLNode)] { get }
   /// Whether the nodes expose Prometheus metrics.
   var hasMetrics: Bool { get }
 
@@ -44,7 +44,7 @@ package protocol ClusterContext: Sendable {
   ///
   /// `on` lists the ids of the nodes that run it, or is nil for all nodes. `firstHost` is the host name of the first of
   /// those nodes. `port` is the client port.
-  func place(of service: Service) -> (on: Set<Int>?, firstHost: String, port: Int?)?
+  func placement(ofService service: Service) -> (on: Set<Int>?, firstHost: String, port: Int?)?
 }
 
 extension ClusterContext {
@@ -70,7 +70,7 @@ extension ClusterContext {
   /// Whether the KRaft controllers connect to ZooKeeper, as they do until a migration is finalized.
   package var hasMigratingControllers: Bool { migration.map { $0.stage < .finalized } ?? false }
   /// Whether the controllers run in separate containers instead of in the broker processes.
-  var hasIsolatedControllers: Bool { place(of: .controller) != nil }
+  var hasIsolatedControllers: Bool { placement(ofService: .controller) != nil }
 }
 
 /// The input for computing a service's environment variables, ports and host names on one node.
@@ -93,7 +93,7 @@ package struct ServiceContext: Sendable {
 
   var port: Int { facts.port ?? 0 }
 
-  var runsOnSeveralNodes: Bool { (cluster.place(of: facts.service)?.on?.count ?? cluster.nodeCount) > 1 }
+  var runsOnSeveralNodes: Bool { (cluster.placement(ofService: facts.service)?.on?.count ?? cluster.nodeCount) > 1 }
 
   /// The host name that other nodes use to connect to this service.
   var hostNameForPeers: String { runsOnSeveralNodes ? node.host : facts.service.name }
@@ -102,7 +102,7 @@ package struct ServiceContext: Sendable {
   ///
   /// The URL points to this node if the service runs here. Otherwise it points to the first node that runs the service.
   func url(of other: Service) -> String? {
-    guard let place = cluster.place(of: other), let port = place.port else { return nil }
+    guard let place = cluster.placement(ofService: other), let port = place.port else { return nil }
     let isHere = place.on?.contains(node.id) ?? true
     return "http://\(isHere ? other.name : place.firstHost):\(port)"
   }

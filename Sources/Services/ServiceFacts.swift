@@ -20,7 +20,7 @@ package final class ServiceFacts: Sendable {
   package let service: Service
   /// The image reference, including its tag.
   package let image: String
-  package let licence: String
+  package let license: String
   /// The client port.
   ///
   /// The ports of brokers and custom services come from the profile instead.
@@ -36,7 +36,7 @@ package final class ServiceFacts: Sendable {
   init(
     service: Service,
     image: String,
-    licence: String,
+    license: String,
     port: Int?,
     peerPorts: [Int],
     volumes: [Volume],
@@ -45,7 +45,7 @@ package final class ServiceFacts: Sendable {
   ) {
     self.service = service
     self.image = image
-    self.licence = licence
+    self.license = license
     self.port = port
     self.peerPorts = peerPorts
     self.volumes = volumes
@@ -60,7 +60,7 @@ package final class ServiceFacts: Sendable {
 }
 
 extension ServiceFacts {
-  enum Licence {
+  enum License {
     static let community = "Confluent Community License"
     static let apache = "Apache-2.0"
   }
@@ -74,7 +74,7 @@ extension ServiceFacts {
     _ service: Service,
     in release: Release,
     image: String,
-    licence: String = Licence.community,
+    license: String = License.community,
     port: Int,
     peerPorts: [Int] = [],
     volumes: [Volume] = [],
@@ -83,7 +83,7 @@ extension ServiceFacts {
     ServiceFacts(
       service: service,
       image: "confluentinc/\(image):\(release.version)",
-      licence: licence,
+      license: license,
       port: port,
       peerPorts: peerPorts,
       volumes: volumes,

@@ -12,7 +12,7 @@ extension Service {
         .zookeeper,
         in: release,
         image: "cp-zookeeper",
-        licence: ServiceFacts.Licence.apache,
+        license: ServiceFacts.License.apache,
         port: 2181,
         peerPorts: [2888, 3888],
         volumes: [
@@ -24,20 +24,20 @@ extension Service {
     isDefault: { !$0.isKRaft },
     heap: Heap(divisor: 16, bounds: 256...1024),
     isClient: false,
-    images: Images(
+    images: ImageRules(
       names: ["cp-zookeeper", "zookeeper"],
       // These are the Docker Official Image and the images from bitnami and wurstmeister. Bitnami's older tags are under bitnamilegacy.
-      foreign: ["library/zookeeper", "bitnami/zookeeper", "bitnamilegacy/zookeeper", "wurstmeister/zookeeper"],
+      thirdParty: ["library/zookeeper", "bitnami/zookeeper", "bitnamilegacy/zookeeper", "wurstmeister/zookeeper"],
       prefixes: (foreign: "ZOO_", own: "ZOOKEEPER_"),
       // These variable names come from docker-entrypoint.sh of github.com/31z4/zookeeper-docker and zookeeper-env.sh of
       // github.com/bitnami/containers.
-      otherNames: [
+      variableAliases: [
         "ZOO_AUTOPURGE_PURGEINTERVAL": purgeInterval, "ZOO_AUTOPURGE_INTERVAL": purgeInterval,
         "ZOO_AUTOPURGE_SNAPRETAINCOUNT": "ZOOKEEPER_AUTOPURGE_SNAP_RETAIN_COUNT",
         "ZOO_AUTOPURGE_RETAIN_COUNT": "ZOOKEEPER_AUTOPURGE_SNAP_RETAIN_COUNT",
         "ZOO_ADMINSERVER_ENABLED": "ZOOKEEPER_ADMIN_ENABLE_SERVER", "ZOO_PORT_NUMBER": "ZOOKEEPER_CLIENT_PORT",
       ],
-      unread: ["ZOO_CFG_EXTRA": "use one variable per setting, such as `ZOOKEEPER_MAX_SESSION_TIMEOUT`"]
+      unsupportedVariables: ["ZOO_CFG_EXTRA": "use one variable per setting, such as `ZOOKEEPER_MAX_SESSION_TIMEOUT`"]
     ),
     identifyingVariables: ["ZOOKEEPER_CLIENT_PORT", "ZOO_MY_ID"],
     portVariables: ["ZOOKEEPER_CLIENT_PORT"],
@@ -54,15 +54,15 @@ extension Service {
       if !context.cluster.hasPeers { return [PublishedPort(port: context.port, isLocal: true)] }
       return context.cluster.quorum.count == 1 ? [PublishedPort(port: context.port)] : facts.publishedPorts()
     },
-    openings: { facts, cluster in
+    ingressPorts: { facts, cluster in
       if !cluster.hasPeers { return [] }
       let ports = [facts.port].compactMap(\.self) + (cluster.quorum.count == 1 ? [] : facts.peerPorts)
       return ports.map { .forNodes($0, Service.zookeeper.title) }
     },
     agent: MetricsAgent(port: MetricsAgent.quorumPort, process: "zookeeper"),
     runsAsOwner: true,
-    probe: { zooKeeperMode(port: $0.cluster.plainZooKeeperPort) },
-    remark: { "server \($0.node.zooKeeperServerID ?? 1) of \($0.cluster.quorum.count)" },
+    healthCheck: { zooKeeperMode(port: $0.cluster.plainZooKeeperPort) },
+    summaryNote: { "server \($0.node.zooKeeperServerID ?? 1) of \($0.cluster.quorum.count)" },
     upgradeVariables: [
       // Let ZooKeeper start after an upgrade even if its data has no snapshot. ZooKeeper 3.4 writes its first snapshot
       // only after 100,000 changes. In tests, ZooKeeper 3.5.9, 3.6.4 and 3.8.4 all failed to start without a snapshot
@@ -157,7 +157,7 @@ extension ClusterContext {
   package var plainZooKeeperPort: Int { plainZooKeeperPort(hasTLS: hasZooKeeperTLS) }
 
   /// ZooKeeper's plaintext port for the given TLS setting.
-  package func plainZooKeeperPort(hasTLS: Bool) -> Int { hasTLS ? 12181 : place(of: .zookeeper)?.port ?? 2181 }
+  package func plainZooKeeperPort(hasTLS: Bool) -> Int { hasTLS ? 12181 : placement(ofService: .zookeeper)?.port ?? 2181 }
 
   /// The variables that make a broker connect to ZooKeeper over TLS (KIP-515).
   var zooKeeperClientVariables: [Variable] {
@@ -187,7 +187,7 @@ extension ServiceContext {
   /// The ZooKeeper server on this node is listed by its Compose service name, which needs no DNS. The other servers are
   /// listed by host name.
   package var zooKeeperConnect: String {
-    let port = cluster.place(of: .zookeeper)?.port ?? 2181
+    let port = cluster.placement(ofService: .zookeeper)?.port ?? 2181
     let own = node.zooKeeperServerID == nil ? [] : ["\(Service.zookeeper.name):\(port)"]
     let others = cluster.quorum.filter { $0.id != node.id }.map { "\($0.host):\(port)" }
     return (own + others).joined(separator: ",")

@@ -11,14 +11,14 @@ extension Carryover {
     terraform = files.terraformModule
     cloudFormationRoles = files.cloudFormationRoles
     peerPorts = files.peerPorts
-    lacksClientInput = !files.makers.isEmpty && !files.asksForClients
-    admitsOnlyPrimaryBlock = files.makers.contains(.terraform) && !files.passesSecondaryBlocks
+    lacksClientInput = !files.deliveryMethods.isEmpty && !files.hasClientInput
+    admitsOnlyPrimaryBlock = files.deliveryMethods.contains(.terraform) && !files.passesSecondaryBlocks
   }
 
   mutating func add(_ deployment: Deployment) {
     let manifest = deployment.manifest
-    let recorded = (manifest.texts("delivery") ?? []).compactMap(DeliveryForm.init)
-    let methods = DeliveryForm.allCases.filter { (recorded + deployment.makers).contains($0) }
+    let recorded = (manifest.texts("delivery") ?? []).compactMap(DeliveryMethod.init)
+    let methods = DeliveryMethod.allCases.filter { (recorded + deployment.deliveryMethods).contains($0) }
     // If a `delivery` method creates Auto Scaling groups, list it first. That method probably launched the running instances.
     deliveryMethods =
       methods.isEmpty ? [.launchTemplate] : methods.filter(\.hasGroups) + methods.filter { !$0.hasGroups }

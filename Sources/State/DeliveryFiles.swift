@@ -1,7 +1,7 @@
 import Catalog
 import Cluster
 import Delivery
-import Findings
+import Diagnostics
 import Text
 import YAML
 
@@ -12,25 +12,25 @@ struct DeliveryFiles {
   /// The Terraform files that may declare resources; kafka-cloud-init 0.1 declared all of them in the root module.
   static let terraformFiles: [Terraform.File] = [.root, .main, .moved]
 
-  let terraform: [Node]
-  let terraformVariables: Node?
-  let cloudFormation: Node?
+  let terraform: [YAMLNode]
+  let terraformVariables: YAMLNode?
+  let cloudFormation: YAMLNode?
 
   /// The `delivery` methods that may have created resources from these files.
-  var makers: [DeliveryForm] {
+  var deliveryMethods: [DeliveryMethod] {
     (terraform.contains { $0.mapping?["resource"] != nil } ? [.terraform] : [])
       + (cloudFormation == nil ? [] : [.cloudformation])
   }
 
   /// Whether the files create the security group; nil if they create no resources.
-  var makesSecurityGroup: Bool? {
-    if makers.isEmpty { return nil }
+  var createsSecurityGroup: Bool? {
+    if deliveryMethods.isEmpty { return nil }
     return terraform.contains { $0.mapping?["resource"]?.mapping?["aws_security_group"] != nil }
       || cloudFormation?.mapping?["Resources"]?.mapping?["Nodes"] != nil
   }
 
   /// Whether the files take the clients' CIDR block as an input.
-  var asksForClients: Bool {
+  var hasClientInput: Bool {
     terraformVariables?.mapping?["variable"]?.mapping?["clients"] != nil
       || cloudFormation?.mapping?["Parameters"]?.mapping?["Clients"] != nil
   }
@@ -41,10 +41,10 @@ struct DeliveryFiles {
   }
 
   /// The security group's VPC, if the Terraform or CloudFormation files specify one.
-  var vpc: Sourced<String>? {
+  var vpc: Located<String>? {
     let variable = terraformVariables?.mapping?["variable"]?.mapping?["vpc"]?.mapping?["default"]
     let vpc = variable ?? cloudFormation?.mapping?["Parameters"]?.mapping?["Vpc"]?.mapping?["Default"]
-    return vpc.flatMap { vpc in vpc.scalar.map { Sourced($0.text, at: vpc.mark) } }
+    return vpc.flatMap { vpc in vpc.scalar.map { Located($0.text, at: vpc.location) } }
   }
 
   var volumes: [DeployedVolume] {
@@ -58,7 +58,7 @@ struct DeliveryFiles {
     let resources = cloudFormation?.mapping?["Resources"]?.mapping?.entries ?? []
     let ports =
       rules.compactMap { Terraform.portAmongNodes(ofRule: $0.key) }
-      + resources.compactMap { $0.key.rest(after: CloudFormation.keyOfPort).flatMap { Int($0) } }
+      + resources.compactMap { $0.key.removingPrefix(CloudFormation.portKey).flatMap { Int($0) } }
     return Set(ports).sorted()
   }
 
@@ -72,7 +72,7 @@ struct DeliveryFiles {
     let removed = terraform.flatMap { module in
       (module.mapping?["removed"]?.sequence ?? []).compactMap { $0.mapping?["from"]?.scalar?.text }
     }
-    let addresses = (resources + removed).map { $0.rest(after: Terraform.inModule("")).map(String.init) ?? $0 }
+    let addresses = (resources + removed).map { $0.removingPrefix(Terraform.inModule("")).map(String.init) ?? $0 }
     var seen: Set<String> = []
     return Carryover.TerraformModule(
       addresses: addresses.filter { seen.insert($0).inserted },
@@ -83,14 +83,14 @@ struct DeliveryFiles {
   var cloudFormationRoles: [Mapping.Entry]? {
     cloudFormation.map { template in
       (template.mapping?["Resources"]?.mapping?.entries ?? []).filter {
-        $0.key.ends(with: "Role") || $0.key.ends(with: "Profile")
+        $0.key.bytewise.hasSuffix("Role") || $0.key.bytewise.hasSuffix("Profile")
       }
     }
   }
 
-  private static func volumes(inModule module: Node) -> [DeployedVolume] {
+  private static func volumes(inModule module: YAMLNode) -> [DeployedVolume] {
     (module.mapping?["resource"]?.mapping?[Terraform.volumeType]?.mapping?.entries ?? []).compactMap { entry in
-      guard let arguments = entry.value.mapping, let id = entry.key.rest(after: "broker_").flatMap({ Int($0) }),
+      guard let arguments = entry.value.mapping, let id = entry.key.removingPrefix("broker_").flatMap({ Int($0) }),
         entry.key == Terraform.volumeKey(id)
       else { return nil }
       var volume = DeployedVolume(
@@ -106,9 +106,9 @@ struct DeliveryFiles {
     }
   }
 
-  private static func volumes(inTemplate template: Node) -> [DeployedVolume] {
+  private static func volumes(inTemplate template: YAMLNode) -> [DeployedVolume] {
     (template.mapping?["Resources"]?.mapping?.entries ?? []).compactMap { entry in
-      guard let id = entry.key.rest(after: "Broker").flatMap({ Int($0.before("Volume")) }),
+      guard let id = entry.key.removingPrefix("Broker").flatMap({ Int($0.prefix(before: "Volume")) }),
         entry.key == CloudFormation.volumeKey(id),
         let properties = entry.value.mapping?["Properties"]?.mapping
       else { return nil }

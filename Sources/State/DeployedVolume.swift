@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 package import YAML
 
 /// A broker's data volume according to the previous render.
@@ -6,22 +6,22 @@ package struct DeployedVolume: Sendable {
   /// The broker id in the volume's tag.
   package let brokerID: Int
   /// The Availability Zone, with its source location.
-  package let zone: (text: String, mark: SourceMark?)?
+  package let zone: (text: String, location: SourceRange?)?
   /// The size in GiB.
-  package let size: (value: Int, mark: SourceMark?)?
-  package let isEncrypted: (value: Bool, mark: SourceMark?)?
+  package let size: (value: Int, location: SourceRange?)?
+  package let isEncrypted: (value: Bool, location: SourceRange?)?
   /// The volume type, IOPS and throughput; nil if Terraform or CloudFormation manages them.
   package let performance: [String?]?
   /// The KMS key from the profile; nil if the volume uses the account's default KMS key.
   package var kmsKey: String?
 
   /// Reads a volume's settings from the values in a rendered file.
-  package init(brokerID: Int, zone: Node?, size: Node?, encrypted: Node?, performance: [Node?]? = nil) {
+  package init(brokerID: Int, zone: YAMLNode?, size: YAMLNode?, encrypted: YAMLNode?, performance: [YAMLNode?]? = nil) {
     self.brokerID = brokerID
-    self.zone = zone.flatMap { node in node.scalar.map { ($0.text, node.mark) } }
-    self.size = size.flatMap { node in node.scalar.flatMap { Int($0.text) }.map { ($0, node.mark) } }
+    self.zone = zone.flatMap { node in node.scalar.map { ($0.text, node.location) } }
+    self.size = size.flatMap { node in node.scalar.flatMap { Int($0.text) }.map { ($0, node.location) } }
     self.performance = performance?.map { $0?.scalar?.text }
-    self.isEncrypted = encrypted.flatMap { node in node.scalar.flatMap { Bool($0.text) }.map { ($0, node.mark) } }
+    self.isEncrypted = encrypted.flatMap { node in node.scalar.flatMap { Bool($0.text) }.map { ($0, node.location) } }
   }
 
   /// Reads a node's data volume from the render manifest, and returns nil if the manifest has no volume for that node.

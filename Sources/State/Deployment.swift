@@ -1,25 +1,25 @@
 package import Catalog
 package import Cluster
-package import Findings
+package import Diagnostics
 import Text
 import YAML
 
 /// The state of a deployed cluster, according to the previous render.
 package struct Deployment: Sendable {
   /// The output directory, as shown to the user.
-  package let folder: String
+  package let directory: String
   /// The nodes, sorted by id.
-  package let nodes: [NodeFacts]
+  package let nodes: [NodeSnapshot]
   /// The ids of brokers that are in the render manifest but have no directory in the output.
-  package var gone: [Int] = []
+  package var missingBrokerIDs: [Int] = []
   /// Whether a node gets its broker id from its data volume.
   package var hasVolumeIdentity = false
   /// Whether each instance finds and attaches its data volume at boot (`data.claim`); nil if unknown.
   package var claimsVolumes: Bool?
   /// The cluster id in the volumes' tags; nil if the volumes are tagged with the cluster name only.
-  package var givenID: String?
+  package var explicitClusterID: String?
   /// Where the CA is stored; nil if the cluster isn't secured.
-  package var authority: CALocation?
+  package var caLocation: CALocation?
   /// The KMS key that encrypts the CA in Parameter Store; empty for the AWS managed key, nil if unknown.
   package var kmsKey: String?
   /// The Route 53 hosted zone in which the nodes register their addresses, if any.
@@ -27,15 +27,15 @@ package struct Deployment: Sendable {
   /// The instances' IAM instance profile, if any.
   package var instanceProfile: String?
   /// The `delivery` methods that may have created the Auto Scaling groups.
-  package var makers: [DeliveryForm] = []
+  package var deliveryMethods: [DeliveryMethod] = []
   /// The data volumes that the rendered files describe.
   package var volumes: [DeployedVolume] = []
   /// The VPC in which Terraform or CloudFormation creates the security group, and where that VPC is set.
-  package var vpc: Sourced<String>?
+  package var vpc: Located<String>?
   /// Whether Terraform or CloudFormation creates the security group; nil if neither is used.
-  package var makesSecurityGroup: Bool?
+  package var createsSecurityGroup: Bool?
   /// The security group's inbound rules, each a port and a CIDR block such as `9092 10.0.0.0/16`; nil if unknown.
-  package var openings: Set<String>?
+  package var ingressRules: Set<String>?
   /// The security groups in the launch template; empty if they are chosen at launch, nil if unknown.
   package var securityGroups: [String]?
   /// The topics that the profile declared.
@@ -67,31 +67,31 @@ package struct Deployment: Sendable {
   package var upgradeOrigin: Release? { manifest.text(RenderManifest.upgradeOriginKey).flatMap(Release.named) }
 
   /// The shell command that runs the cluster's `cluster.sh`.
-  package var script: String { "\(folder)/cluster.sh".command }
+  package var script: String { "\(directory)/cluster.sh".asShellCommand }
 
   /// Creates a deployment from the nodes alone, without a render manifest.
-  package init(folder: String, nodes: [NodeFacts]) {
-    self.folder = folder
+  package init(directory: String, nodes: [NodeSnapshot]) {
+    self.directory = directory
     self.nodes = nodes.sorted { $0.id < $1.id }
   }
 
   /// Creates a deployment from the compose files and the render manifest.
-  init(folder: String, nodes: [NodeFacts], manifest: RenderManifest) {
-    self.init(folder: folder, nodes: nodes)
+  init(directory: String, nodes: [NodeSnapshot], manifest: RenderManifest) {
+    self.init(directory: directory, nodes: nodes)
     self.manifest = manifest
     let given = nodes.first.flatMap { manifest.nodes[$0.id] } ?? Mapping()
-    gone = Set(manifest.nodes.keys).subtracting(nodes.map(\.id)).sorted()
+    missingBrokerIDs = Set(manifest.nodes.keys).subtracting(nodes.map(\.id)).sorted()
     hasVolumeIdentity = manifest.text("identity") == "volume"
     claimsVolumes = manifest.text("claims_volumes").map { $0 == "true" }
-    givenID = given["node.env.CLUSTER_ID"]?.scalar?.text
-    authority = nodes.first?.isSecured == true ? CALocation(given: given) : nil
+    explicitClusterID = given["node.env.CLUSTER_ID"]?.scalar?.text
+    caLocation = nodes.first?.isSecured == true ? CALocation(given: given) : nil
     kmsKey = manifest.text("kms_key")
     migration = manifest.text("migration").flatMap(MigrationStage.init)
     hasKafkaClusterID = manifest.text("kafka_cluster_id") != nil
     hostedZone = given["node.env.HOSTED_ZONE"]?.scalar?.text
     instanceProfile = given["instance_profile"]?.scalar?.text
     volumes = manifest.nodes.sorted { $0.key < $1.key }.compactMap { DeployedVolume(ofBroker: $0.key, given: $0.value) }
-    openings = manifest.texts("openings").map(Set.init)
+    ingressRules = manifest.texts("openings").map(Set.init)
     let groups =
       given["launch_template.SecurityGroupIds"]
       ?? given["launch_template.NetworkInterfaces"]?.sequence?.first?.mapping?["Groups"]
@@ -103,13 +103,13 @@ package struct Deployment: Sendable {
 
   /// Adds what the Terraform and CloudFormation files say, which takes precedence over the manifest.
   mutating func add(_ files: DeliveryFiles) {
-    let hasOwnGroups = manifest.texts("delivery")?.contains { $0.isSame(as: "autoscaling") } == true
-    makers = files.makers + (hasOwnGroups ? [.autoscaling] : [])
+    let hasOwnGroups = manifest.texts("delivery")?.contains { $0.bytewise.elementsEqual("autoscaling") } == true
+    deliveryMethods = files.deliveryMethods + (hasOwnGroups ? [.autoscaling] : [])
     if !files.volumes.isEmpty {
       volumes = files.volumes
       claimsVolumes = claimsVolumes ?? true
     }
     vpc = files.vpc
-    makesSecurityGroup = files.makesSecurityGroup
+    createsSecurityGroup = files.createsSecurityGroup
   }
 }

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import YAML
 
 /// The files that this program generated in an output directory, as opposed to the user's own files.
@@ -21,9 +21,9 @@ package struct GeneratedFileSet: Sendable {
   ///
   /// `manifest` is the content of the render manifest. `names` lists the directory, and `read` reads a file in it.
   package init(manifest: [UInt8]?, names: [String], read: (String) -> [UInt8]? = { _ in nil }) {
-    var ignored = Diagnostics()
-    let document = manifest.flatMap { Node.parse(Source(name: RenderManifest.path, bytes: $0), into: &ignored) }
-    let isLegacyOutput = LegacyOutputReader.isLast(names, read: read)
+    var ignored = DiagnosticCollector()
+    let document = manifest.flatMap { YAMLNode.parse(Source(name: RenderManifest.path, bytes: $0), into: &ignored) }
+    let isLegacyOutput = LegacyOutputReader.isLegacyOutput(names, read: read)
     self.init(document.flatMap(RenderManifest.init), names: names, isLegacyOutput: isLegacyOutput)
   }
 

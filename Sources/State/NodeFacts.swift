@@ -1,33 +1,33 @@
 package import Catalog
 import Compose
-package import Findings
+package import Diagnostics
 package import Services
 import Text
 package import YAML
 
 /// The settings in a node's compose file, from either the previous render or the new render.
-package struct NodeFacts: Sendable {
+package struct NodeSnapshot: Sendable {
   /// A variable's value, with its location in the compose file or the profile.
   package struct Variable {
     package let text: String
-    package let mark: SourceMark?
+    package let location: SourceRange?
   }
 
   /// A host directory in which a container stores data.
   package struct Volume {
-    package let place: String
+    package let hostPath: String
     package let path: String
-    package let mark: SourceMark?
+    package let location: SourceRange?
   }
 
   /// The broker id, which is also in the name of the node's output directory.
   package let id: Int
   /// The parsed compose file.
-  package let composeFile: Node
+  package let composeFile: YAMLNode
   private let services: Mapping
 
   /// Reads a compose file, and returns nil if the `broker` service or its `environment` is missing.
-  package init?(id: Int, composeFile: Node) {
+  package init?(id: Int, composeFile: YAMLNode) {
     guard let services = composeFile.mapping?["services"]?.mapping else { return nil }
     self.id = id
     self.composeFile = composeFile
@@ -48,9 +48,9 @@ package struct NodeFacts: Sendable {
   /// The other nodes' fixed IP addresses, which the broker uses instead of DNS lookups.
   package var addresses: [(host: String, address: String)] {
     (mapping(of: .broker)?["extra_hosts"]?.sequence ?? []).compactMap { item in
-      guard let text = item.scalar?.text, !text.ends(with: ":host-gateway") else { return nil }
-      let host = text.before(":")
-      return text.rest(after: "\(host):").map { (String(host), String($0)) }
+      guard let text = item.scalar?.text, !text.bytewise.hasSuffix(":host-gateway") else { return nil }
+      let host = text.prefix(before: ":")
+      return text.removingPrefix("\(host):").map { (String(host), String($0)) }
     }
   }
 
@@ -69,13 +69,13 @@ package struct NodeFacts: Sendable {
   /// The Confluent Platform release, read from the tag of the broker's image.
   ///
   /// If that tag is not a release number, as with some mirrors, falls back on another service's image tag.
-  package var release: (release: Release, mark: SourceMark?)? {
+  package var release: (release: Release, location: SourceRange?)? {
     for service in [.broker] + Service.all.filter(\.hasReleaseInTag) {
       guard let image = mapping(of: service)?["image"], let text = image.scalar?.text,
-        let tag = text.split(at: "/").last?.split(at: ":").dropFirst().last,
-        let release = Release.named(String(Substring(tag.utf8.prefix { $0.isDigit || $0 == UInt8(ascii: ".") })))
+        let tag = text.bytewise.split(separator: "/").last?.bytewise.split(separator: ":").dropFirst().last,
+        let release = Release.named(String(Substring(tag.utf8.prefix { $0.isASCIIDigit || $0 == UInt8(ascii: ".") })))
       else { continue }
-      return (release, image.mark)
+      return (release, image.location)
     }
     return nil
   }
@@ -85,18 +85,18 @@ package struct NodeFacts: Sendable {
   /// Whether the service's start command checks for internal topics under the names that kafka-cloud-init 0.1 used.
   ///
   /// Always false for a custom image, which has its own start command.
-  package func looksForEarlierNames(of service: Service) -> Bool {
-    service.state?.earlierNames.allSatisfy { command(of: service, has: $0) } ?? false
+  package func looksForLegacyNames(of service: Service) -> Bool {
+    service.state?.legacyNames.allSatisfy { command(of: service, has: $0) } ?? false
   }
 
   package func command(of service: Service, has text: String) -> Bool {
-    mapping(of: service)?["command"]?.sequence?.contains { $0.scalar?.text.includes(text) == true } ?? false
+    mapping(of: service)?["command"]?.sequence?.contains { $0.scalar?.text.bytewise.contains(text) == true } ?? false
   }
 
   package func variable(_ name: String, of service: Service = .broker) -> Variable? {
     guard let entry = mapping(of: service)?["environment"]?.mapping?.entry(name), let text = entry.value.scalar?.text
     else { return nil }
-    return Variable(text: text, mark: entry.value.mark)
+    return Variable(text: text, location: entry.value.location)
   }
 
   package var brokerVariableNames: [String] { mapping(of: .broker)?["environment"]?.mapping?.entries.map(\.key) ?? [] }
@@ -104,11 +104,11 @@ package struct NodeFacts: Sendable {
   /// A service's writable bind mounts.
   package func volumes(ofService name: String) -> [Volume] {
     (services[name]?.mapping?["volumes"]?.sequence ?? []).compactMap { item in
-      guard let place = item.hostPath, place.begins(with: "/"), let path = item.containerPath,
+      guard let place = item.hostPath, place.bytewise.hasPrefix("/"), let path = item.containerPath,
         // A read-only mount doesn't hold the service's data.
         !item.isMountedReadOnly
       else { return nil }
-      return Volume(place: place, path: path, mark: item.mark)
+      return Volume(hostPath: place, path: path, location: item.location)
     }
   }
 
@@ -121,12 +121,12 @@ package struct NodeFacts: Sendable {
 
   /// Whether the node runs a controller, in its own container or in the broker's process.
   package var isController: Bool {
-    running.contains(.controller) || variable("KAFKA_PROCESS_ROLES")?.text.includes("controller") == true
+    running.contains(.controller) || variable("KAFKA_PROCESS_ROLES")?.text.bytewise.contains("controller") == true
   }
 
   /// Whether the broker uses a certificate that this program issues.
   package var isSecured: Bool {
-    variable("KAFKA_SSL_KEYSTORE_LOCATION")?.text.begins(with: Certificate.path) ?? false
+    variable("KAFKA_SSL_KEYSTORE_LOCATION")?.text.bytewise.hasPrefix(Certificate.path) ?? false
   }
 
   /// The server id in the ZooKeeper ensemble.
@@ -139,13 +139,13 @@ package struct NodeFacts: Sendable {
 
   /// The number of servers in the node's ZooKeeper ensemble.
   package var ensembleSize: Int {
-    variable("ZOOKEEPER_SERVERS", of: .zookeeper)?.text.split(at: ";").count ?? (zooKeeperServer == nil ? 0 : 1)
+    variable("ZOOKEEPER_SERVERS", of: .zookeeper)?.text.bytewise.split(separator: ";").count ?? (zooKeeperServer == nil ? 0 : 1)
   }
 
   /// The inter-broker protocol version.
   package func protocolVersion(at release: Release) -> KafkaVersion? {
     KafkaVersion(
-      variable("KAFKA_INTER_BROKER_PROTOCOL_VERSION")?.text.before("-") ?? release.kafkaVersion[...]
+      variable("KAFKA_INTER_BROKER_PROTOCOL_VERSION")?.text.prefix(before: "-") ?? release.kafkaVersion[...]
     )
   }
 }

@@ -14,14 +14,14 @@ package struct PathPattern: ExpressibleByStringLiteral, Sendable {
   package func id(in path: String) -> Int? { Self.match(text[...], Array(path.utf8)[...], id: 0) }
 
   private static func match(_ pattern: ArraySlice<UInt8>, _ path: ArraySlice<UInt8>, id: Int) -> Int? {
-    if let rest = pattern.rest(after: "{id}") {
-      let digits = path.prefix(while: \.isDigit)
+    if let rest = pattern.removingPrefix("{id}") {
+      let digits = path.prefix(while: \.isASCIIDigit)
       guard digits.count < 2 || digits.first != UInt8(ascii: "0"),
         let id = UInt32(String(decoding: digits, as: UTF8.self))
       else { return nil }
       return match(rest, path[digits.endIndex...], id: Int(id))
     }
-    if let rest = pattern.rest(after: "{name}") {
+    if let rest = pattern.removingPrefix("{name}") {
       let longest = path.prefix { $0 != UInt8(ascii: "/") }
       return longest.indices.lazy.compactMap { match(rest, path[($0 + 1)...], id: id) }.first
     }
@@ -32,7 +32,7 @@ package struct PathPattern: ExpressibleByStringLiteral, Sendable {
 
 extension ArraySlice<UInt8> {
   /// The bytes after a prefix; nil if they don't start with it.
-  fileprivate func rest(after text: String) -> ArraySlice<UInt8>? {
+  fileprivate func removingPrefix(_ text: String) -> ArraySlice<UInt8>? {
     starts(with: text.utf8) ? dropFirst(text.utf8.count) : nil
   }
 }

@@ -1,5 +1,5 @@
 package import Cluster
-package import Findings
+package import Diagnostics
 
 /// What a cluster's output directory records, which is the only input to a render besides the profile.
 package struct PreviousState: Sendable {
@@ -7,7 +7,7 @@ package struct PreviousState: Sendable {
     /// The directory has no cluster.
     case absent
     /// Some files can't be read, so changes can't be checked. There is an error for each file.
-    case damaged(Diagnostics)
+    case damaged(DiagnosticCollector)
     case present(Deployment)
     /// The profile is a draft, so the files are replaced whatever they say. The value is nil if they can't be read.
     case draft(Deployment?)

@@ -1,7 +1,7 @@
 import Catalog
 import Cluster
 import Delivery
-package import Findings
+package import Diagnostics
 import Operations
 import Services
 import Text
@@ -18,7 +18,7 @@ package struct StateLoader {
   private let names: [String]
   private let read: Read
   /// An error for each damaged file.
-  private var damage = Diagnostics()
+  private var damage = DiagnosticCollector()
 
   /// Reads an output directory.
   /// - Parameters:
@@ -31,10 +31,10 @@ package struct StateLoader {
   {
     var loader = StateLoader(directory: directory, names: list(""), read: read)
     // `terraform init` creates .terraform and .terraform.lock.hcl, and local state is in files named *.tfstate.
-    let isInitialized = ["terraform", Terraform.folder].flatMap(list).contains {
-      $0.begins(with: ".terraform") || $0.includes(".tfstate")
+    let isInitialized = ["terraform", Terraform.directory].flatMap(list).contains {
+      $0.bytewise.hasPrefix(".terraform") || $0.bytewise.contains(".tfstate")
     }
-    return loader.state(isLaunched: isInitialized || loader.has(ClusterScript.placeOfLaunch))
+    return loader.state(isLaunched: isInitialized || loader.has(ClusterScript.launchLogPath))
   }
 
   private mutating func state(isLaunched: Bool) -> PreviousState {
@@ -48,11 +48,11 @@ package struct StateLoader {
     let nodes = (manifest?.nodes.keys.sorted() ?? []).compactMap { node(withID: $0) }
     // An empty list of topics is not damaged, because the user may delete lines from it.
     let topics = String(decoding: bytes(at: Topic.fileName)?.normalizedText ?? [], as: UTF8.self)
-    let history = bytes(at: ClusterScript.placeOfLaunch) ?? []
+    let history = bytes(at: ClusterScript.launchLogPath) ?? []
 
     var carryover = Carryover(delivery)
     carryover.mayBeLaunchedManually = mayBeLaunchedManually(manifest)
-    if has(ClusterScript.placeOfLaunch) {
+    if has(ClusterScript.launchLogPath) {
       let policy = document(at: OperatorPolicy.path)
       let features = OperatorPolicy.Feature.all(
         inPolicy: policy,
@@ -66,10 +66,10 @@ package struct StateLoader {
       content = .damaged(damage)
       carryover = .forPasting
     } else if let manifest, !manifest.nodes.isEmpty {
-      var deployment = Deployment(folder: directory, nodes: nodes, manifest: manifest)
+      var deployment = Deployment(directory: directory, nodes: nodes, manifest: manifest)
       deployment.add(delivery)
       deployment.acls = acls
-      deployment.topics = topics.split(at: "\n").compactMap(Topic.init)
+      deployment.topics = topics.bytewise.split(separator: "\n").compactMap(Topic.init)
       deployment.stage = StageRecord(manifest: manifest, history: history)
       content = .present(deployment)
       carryover.add(deployment)
@@ -85,16 +85,16 @@ package struct StateLoader {
 
   /// Whether an entry of the output directory holds the files of one or more nodes.
   static func isNodeDirectory(_ name: String) -> Bool {
-    name.isSame(as: "brokers") || PathPattern("broker-{id}").matches(name)
+    name.bytewise.elementsEqual("brokers") || PathPattern("broker-{id}").matches(name)
   }
 
   private var hasNodes: Bool { names.contains(where: Self.isNodeDirectory) }
 
-  private func has(_ name: String) -> Bool { names.contains { $0.isSame(as: name) } }
+  private func has(_ name: String) -> Bool { names.contains { $0.bytewise.elementsEqual(name) } }
 
   /// Whether the cluster was first rendered before `cluster.sh` existed, and that script has not launched it.
   private mutating func mayBeLaunchedManually(_ manifest: RenderManifest?) -> Bool {
-    if !hasNodes || has(ClusterScript.placeOfLaunch) { return false }
+    if !hasNodes || has(ClusterScript.launchLogPath) { return false }
     if manifest?.text(RenderManifest.launchedManuallyKey) != nil { return true }
     // Don't read a file in an operand of `&&` or `||` through a local function that captures a variable. The optimizer of
     // Swift 6.3.1 frees the variable's box on the path that skips the operand.
@@ -106,7 +106,7 @@ package struct StateLoader {
 
   private mutating func manifest() -> (RenderManifest?, GeneratedFileSet) {
     let readIfPossible = { [read] (path: String) in try? read(path)?.get() }
-    let isLegacyOutput = LegacyOutputReader.isLast(names, read: readIfPossible)
+    let isLegacyOutput = LegacyOutputReader.isLegacyOutput(names, read: readIfPossible)
     let tree = document(at: RenderManifest.path)
     let stored = tree.flatMap(RenderManifest.init)
     var generatedFiles = GeneratedFileSet(stored, names: names, isLegacyOutput: isLegacyOutput)
@@ -125,25 +125,25 @@ package struct StateLoader {
       damage.error(
         .unreadableEarlierOutput,
         "this version of the program doesn't support the format of this render manifest",
-        at: format?.mark ?? tree.mark,
+        at: format?.location ?? tree.location,
         help:
-          "use the version that wrote the file, or a later version; if the file was edited by hand, \(Damage.restoring("\(directory)/\(RenderManifest.path)"))"
+          "use the version that wrote the file, or a later version; if the file was edited by hand, \(DamagedFile.restoring("\(directory)/\(RenderManifest.path)"))"
       )
     }
     guard let stored, has(ClusterScript.path) else { return (stored, generatedFiles) }
     return (AcceptedHashes.addingLaunchHashes(to: stored, read: readIfPossible), generatedFiles)
   }
 
-  private mutating func node(withID id: Int) -> NodeFacts? {
+  private mutating func node(withID id: Int) -> NodeSnapshot? {
     let path = "broker-\(id)/docker-compose.yml"
     guard let file = document(at: path) else { return nil }
-    let node = NodeFacts(id: id, composeFile: file)
+    let node = NodeSnapshot(id: id, composeFile: file)
     if node == nil && file.mapping != nil {
       damage.error(
         .unreadableEarlierOutput,
         "this is not a broker's compose file, so changes to node \(id) can't be checked",
-        at: file.mark?.firstCharacter,
-        help: Damage.restoring("\(directory)/\(path)")
+        at: file.location?.firstCharacter,
+        help: DamagedFile.restoring("\(directory)/\(path)")
       )
     }
     return node
@@ -163,23 +163,23 @@ package struct StateLoader {
   private mutating func text(at path: String) -> Source? {
     guard let bytes = bytes(at: path) else { return nil }
     let source = Source(name: "\(directory)/\(path)", bytes: bytes.normalizedText)
-    guard let found = Damage(of: source) else { return source }
-    damage.error(.unreadableEarlierOutput, found.message, at: found.mark, help: found.help)
+    guard let found = DamagedFile(of: source) else { return source }
+    damage.error(.unreadableEarlierOutput, found.message, at: found.location, help: found.help)
     return nil
   }
 
   /// Parses a YAML or JSON file.
-  private mutating func document(at path: String) -> Node? {
+  private mutating func document(at path: String) -> YAMLNode? {
     guard let source = text(at: path) else { return nil }
-    var found = Diagnostics()
-    let document = Node.parse(source, limit: .answer, into: &found)
+    var found = DiagnosticCollector()
+    let document = YAMLNode.parse(source, limit: .commandOutput, into: &found)
     if document?.mapping == nil {
       damage.error(
         .unreadableEarlierOutput,
         "this file is not in the generated format, so changes to the running cluster can't be checked",
-        at: found.all.first?.mark ?? SourceMark(source: source, line: 1, column: 1),
-        help: Damage.restoring(source.name),
-        notes: found.all.map { Diagnostic.Note($0.message, at: $0.mark) }
+        at: found.all.first?.location ?? SourceRange(source: source, line: 1, column: 1),
+        help: DamagedFile.restoring(source.name),
+        notes: found.all.map { Diagnostic.Note($0.message, at: $0.location) }
       )
     }
     return document

@@ -5,29 +5,29 @@ extension String {
   /// The string quoted as one word for sh, bash or zsh.
   ///
   /// Inside single quotes, only the closing quote is special (POSIX.1-2017, Shell Command Language, 2.2.2).
-  package var shellWord: String { "'\(putting(#"'\''"#, for: "'"))'" }
+  package var shellQuoted: String { "'\(bytewise.replacing("'", with: #"'\''"#))'" }
 
   /// The string as one shell word, quoted only if necessary.
-  package var shellWordIfNeeded: String {
-    let plain = !isEmpty && utf8.allSatisfy { $0.isLetter || $0.isDigit || "-_./".utf8.contains($0) }
-    return plain ? self : shellWord
+  package var shellQuotedIfNeeded: String {
+    let plain = !isEmpty && utf8.allSatisfy { $0.isASCIILetter || $0.isASCIIDigit || "-_./".utf8.contains($0) }
+    return plain ? self : shellQuoted
   }
 
   /// This path as a shell command, with `./` in front if the path is relative.
-  package var command: String { (begins(with: "/") ? self : "./\(self)").shellWordIfNeeded }
+  package var asShellCommand: String { (bytewise.hasPrefix("/") ? self : "./\(self)").shellQuotedIfNeeded }
 
   /// The string escaped for a compose file.
   ///
   /// In a compose file, `$` starts a variable and `$$` is a literal dollar sign (Compose specification, "Interpolation").
-  package var composeText: String { putting("$$", for: "$") }
+  package var composeEscaped: String { bytewise.replacing("$", with: "$$") }
 
   /// The string escaped for Terraform's JSON syntax, which interpolates every string.
   ///
   /// `${` and `%{` start an interpolation or a directive; doubling the first character makes them literal (Terraform
   /// documentation, "Strings and Templates"). Terraform also drops a leading byte order mark (stripUTF8BOM in
   /// github.com/hashicorp/hcl). To preserve the mark, put an empty interpolation before it.
-  package var terraformText: String {
-    (begins(with: "\u{FEFF}") ? #"${""}"# : "") + putting("$${", for: "${").putting("%%{", for: "%{")
+  package var terraformEscaped: String {
+    (bytewise.hasPrefix("\u{FEFF}") ? #"${""}"# : "") + bytewise.replacing("${", with: "$${").bytewise.replacing("%{", with: "%%{")
   }
 
   /// Whether CloudFormation would treat part of the string as a dynamic reference.
@@ -36,7 +36,7 @@ extension String {
   /// there is no way to escape it (AWS CloudFormation user guide, "Get values stored in other services using dynamic
   /// references"). This check also matches variants with extra spaces or different capitalization.
   package var hasDynamicReference: Bool {
-    split(at: "{{", omittingEmptySubsequences: false).dropFirst().contains { part in
+    bytewise.split(separator: "{{", omittingEmptySubsequences: false).dropFirst().contains { part in
       let word = part.utf8.drop { $0 == UInt8(ascii: "{") || $0 == UInt8(ascii: " ") }.prefix(7)
       return String(decoding: word, as: UTF8.self).lowercased() == "resolve"
     }
@@ -52,7 +52,7 @@ extension String {
   }
 
   /// The string as a JSON string literal, including the quotes (RFC 8259, section 7).
-  package var jsonText: String {
+  package var jsonQuoted: String {
     var bytes: [UInt8] = []
     bytes.append(jsonString: self)
     return String(decoding: bytes, as: UTF8.self)

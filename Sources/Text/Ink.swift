@@ -1,7 +1,7 @@
 /// A color or other text style for terminal output.
 ///
 /// The raw value is the code in the ANSI escape sequence (ECMA-48, SGR).
-package enum Ink: String, Sendable {
+package enum ANSIStyle: String, Sendable {
   case error = "1;31"
   case warning = "33"
   /// Notes and `help:` labels.
@@ -14,6 +14,6 @@ package enum Ink: String, Sendable {
 }
 
 /// Wraps `text` in the escape sequences for `ink`, or returns it unchanged if `ink` is nil.
-package func paint(_ text: String, _ ink: Ink?) -> String {
-  ink.map { "\u{1B}[\($0.rawValue)m\(text)\u{1B}[0m" } ?? text
+package func styled(_ text: String, _ style: ANSIStyle?) -> String {
+  style.map { "\u{1B}[\($0.rawValue)m\(text)\u{1B}[0m" } ?? text
 }

@@ -12,7 +12,7 @@ package func duration(seconds: Int) -> String {
 }
 
 /// Joins words as in a sentence: "a, b and c".
-package func listed(_ words: [String], _ conjunction: String = "and") -> String {
+package func formattedList(_ words: [String], _ conjunction: String = "and") -> String {
   guard let last = words.last, words.count > 1 else { return words.first ?? "" }
   // Convert the slice to an array before joining. Joining a slice is slower, because Swift must instantiate generic
   // types at run time.

@@ -5,24 +5,24 @@ package struct Check: Sendable, Equatable {
   /// The outcome; the raw values appear in the JSON report.
   package enum State: String, Sendable {
     /// The cluster matches the profile.
-    case holds
+    case passed = "holds"
     /// The cluster differs from the profile.
-    case fails
+    case failed = "fails"
     /// The check can't be done from outside the cluster.
-    case untold
+    case inconclusive = "untold"
   }
 
   /// The subject of the check, such as `host name`.
   ///
   /// This text also identifies the check in the JSON report.
-  package let what: String
+  package let subject: String
   /// Where the check applies, such as `broker 2`.
-  package let of: String
+  package let scope: String
   package let state: State
   /// The expected value.
-  package let planned: String
+  package let expected: String
   /// The observed value.
-  package let seen: String
+  package let observed: String
   /// What to do if the check did not pass.
   package let help: String?
   /// Whether a failure persists until someone fixes it.
@@ -32,20 +32,20 @@ package struct Check: Sendable, Equatable {
   ///
   /// The JSON report uses `what` instead. Don't reword `what`, because scripts match it.
   var title: String {
-    what.putting("replicas of", for: "copies of").putting("cluster ID on", for: "cluster id, by")
-      .putting("that accept writes", for: "that take writes")
+    subject.bytewise.replacing("copies of", with: "replicas of").bytewise.replacing("cluster id, by", with: "cluster ID on")
+      .bytewise.replacing("that take writes", with: "that accept writes")
   }
 
   init(_ what: String, of owner: String, _ state: State, planned: String, seen: String, help: String? = nil) {
-    self.what = what
-    self.of = owner
+    self.subject = what
+    self.scope = owner
     self.state = state
-    self.planned = planned
-    self.seen = seen
-    self.help = state == .holds ? nil : help
+    self.expected = planned
+    self.observed = seen
+    self.help = state == .passed ? nil : help
   }
 
   init(_ what: String, of owner: String, _ holds: Bool, planned: String, seen: String, help: String? = nil) {
-    self.init(what, of: owner, holds ? .holds : .fails, planned: planned, seen: seen, help: help)
+    self.init(what, of: owner, holds ? .passed : .failed, planned: planned, seen: seen, help: help)
   }
 }

@@ -36,9 +36,9 @@ struct ClusterMetadata: Sendable {
   let topics: [Topic]
 
   /// Parses the output of `kcat -L -J -d metadata`.
-  static func read(_ reply: Reply) -> Result<ClusterMetadata, MetadataError> {
-    let log = String(decoding: reply.errors, as: UTF8.self).split(at: "\n")
-    guard reply.status == 0, let answer = Node.answer(reply.output[...]) else {
+  static func read(_ reply: ProcessResult) -> Result<ClusterMetadata, MetadataError> {
+    let log = String(decoding: reply.errors, as: UTF8.self).bytewise.split(separator: "\n")
+    guard reply.status == 0, let answer = YAMLNode.parseResponse(reply.output[...]) else {
       return .failure(MetadataError(reason: reason(in: log), librdkafka: librdkafka(in: log)))
     }
     let brokers = (answer["brokers"]?.sequence ?? []).compactMap { broker -> (Int, Endpoint)? in
@@ -48,8 +48,8 @@ struct ClusterMetadata: Sendable {
     }
     // Use the first cluster ID in the log, which comes from the queried broker. Later IDs may come from other brokers.
     let clusterID = log.lazy.compactMap { line in
-      let parts = line.split(at: " ClusterId: ", maxSplits: 1)
-      return parts.count == 2 ? String(parts[1].before(",")) : nil
+      let parts = line.bytewise.split(separator: " ClusterId: ", maxSplits: 1)
+      return parts.count == 2 ? String(parts[1].prefix(before: ",")) : nil
     }.first
     return .success(
       ClusterMetadata(
@@ -61,8 +61,8 @@ struct ClusterMetadata: Sendable {
     )
   }
 
-  private static func topic(_ node: Node) -> Topic {
-    func ids(_ node: Node?) -> [Int] { (node?.sequence ?? []).compactMap { $0["id"]?.integer } }
+  private static func topic(_ node: YAMLNode) -> Topic {
+    func ids(_ node: YAMLNode?) -> [Int] { (node?.sequence ?? []).compactMap { $0["id"]?.integer } }
     return Topic(
       name: node["topic"]?.scalar?.text ?? "",
       partitions: (node["partitions"]?.sequence ?? []).map { partition in
@@ -78,20 +78,20 @@ struct ClusterMetadata: Sendable {
 
   /// Extracts the version from librdkafka's debug line `…|INIT|CLIENT| librdkafka v2.0.2 (0x20002ff) …`.
   private static func librdkafka(in log: [Substring]) -> Version? {
-    let line = log.first { $0.includes("|INIT|") }?.split(at: " librdkafka v").last
-    let numbers = line?.before(" ").before("-").split(at: ".").compactMap { Int($0) } ?? []
+    let line = log.first { $0.bytewise.contains("|INIT|") }?.bytewise.split(separator: " librdkafka v").last
+    let numbers = line?.prefix(before: " ").prefix(before: "-").bytewise.split(separator: ".").compactMap { Int($0) } ?? []
     return numbers.count == 3 ? Version(numbers[0], numbers[1], numbers[2]) : nil
   }
 
   /// Extracts librdkafka's connection error (`…|FAIL|CLIENT| BROKER: REASON (after …)`), or else kcat's own error.
   private static func reason(in log: [Substring]) -> String {
     for line in log {
-      let parts = line.split(at: "|", maxSplits: 4, omittingEmptySubsequences: false)
-      guard parts.count == 5, parts[2].isSame(as: "FAIL") else { continue }
-      let words = parts[4].split(at: ": ", maxSplits: 1)
-      return String((words.last ?? parts[4]).before(" (after "))
+      let parts = line.bytewise.split(separator: "|", maxSplits: 4, omittingEmptySubsequences: false)
+      guard parts.count == 5, parts[2].bytewise.elementsEqual("FAIL") else { continue }
+      let words = parts[4].bytewise.split(separator: ": ", maxSplits: 1)
+      return String((words.last ?? parts[4]).prefix(before: " (after "))
     }
-    let error = log.lazy.compactMap { $0.rest(after: "% ERROR: ") }.first
-    return error.map { String($0.before(" (Are the brokers")) } ?? "no answer"
+    let error = log.lazy.compactMap { $0.removingPrefix("% ERROR: ") }.first
+    return error.map { String($0.prefix(before: " (Are the brokers")) } ?? "no answer"
   }
 }

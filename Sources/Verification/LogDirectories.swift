@@ -18,7 +18,7 @@ package struct LogDirectories: Sendable {
   /// If the broker has several disks, this is the one with the least free space.
   let size: Int
   /// The free space on the broker's disk, in bytes.
-  let left: Int
+  let freeBytes: Int
 
   /// Parses a response without its length prefix; nil if it is malformed or reports an error.
   package init?(_ answer: [UInt8]) {
@@ -41,8 +41,8 @@ package struct LogDirectories: Sendable {
       found.append((size, left))
     }
     guard let fullest = found.min(by: { $0.left < $1.left }) else { return nil }
-    (size, left) = fullest
+    (size, freeBytes) = fullest
   }
 
-  var usedPercent: Int { 100 - Int(Double(left) / Double(size) * 100) }
+  var usedPercent: Int { 100 - Int(Double(freeBytes) / Double(size) * 100) }
 }

@@ -24,7 +24,7 @@ package struct Endpoint: Sendable, Hashable {
 }
 
 /// A read-only probe of a running cluster, made from outside it.
-package enum Question: Sendable, Hashable {
+package enum Probe: Sendable, Hashable {
   /// Resolves a host name.
   case addresses(of: String)
   /// Opens a TCP connection.
@@ -58,11 +58,11 @@ package struct Tool: Sendable, Equatable {
   #endif
 }
 
-extension Question {
+extension Probe {
   /// The timeout for each probe, in seconds.
   ///
   /// This is generous, because a connection within a Region takes milliseconds.
-  package static let patience = 5
+  package static let timeoutSeconds = 5
 
   /// The time between the two usage samples that are taken of a nearly full disk, in seconds.
   package static let diskSampleInterval = 10
@@ -88,7 +88,7 @@ extension Question {
         .kcat,
         [
           "-F", properties ?? "/dev/null", "-X", "security.protocol=\(securityProtocol.rawValue.lowercased())",
-          "-X", "log.thread.name=false", "-d", "metadata", "-m", "\(Self.patience - 1)", "-L", "-J",
+          "-X", "log.thread.name=false", "-d", "metadata", "-m", "\(Self.timeoutSeconds - 1)", "-L", "-J",
           "-b", endpoint.text,
         ]
       )
@@ -97,8 +97,8 @@ extension Question {
       // contains no secrets.
       return (
         .curl,
-        (url.begins(with: "https:") ? ["--insecure"] : []) + [
-          "--silent", "--show-error", "--noproxy", "*", "--max-time", "\(Self.patience - 1)",
+        (url.bytewise.hasPrefix("https:") ? ["--insecure"] : []) + [
+          "--silent", "--show-error", "--noproxy", "*", "--max-time", "\(Self.timeoutSeconds - 1)",
           "--write-out", "\n%{http_code}", url,
         ]
       )

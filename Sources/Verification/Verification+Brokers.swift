@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Catalog
 import Cluster
 import Services
@@ -10,22 +10,22 @@ extension Verification {
   /// The cluster metadata that the brokers returned on one listener.
   ///
   /// Prefer a response with the expected cluster ID. If there is none, use the first response.
-  func view(by listener: Listener, _ answers: Answers) -> ClusterMetadata? {
-    let all = cluster.nodes.compactMap { try? answers.metadata[endpoint(of: listener, on: $0)]?.get() }
-    return all.first { $0.clusterID == plannedID } ?? all.first
+  func observedMetadata(by listener: Listener, _ results: ProbeResults) -> ClusterMetadata? {
+    let all = cluster.nodes.compactMap { try? results.metadata[endpoint(of: listener, on: $0)]?.get() }
+    return all.first { $0.clusterID == expectedClusterID } ?? all.first
   }
 
   /// The metadata from the first listener that responded.
-  func view(_ answers: Answers) -> ClusterMetadata? { listeners.lazy.compactMap { view(by: $0, answers) }.first }
+  func observedMetadata(_ results: ProbeResults) -> ClusterMetadata? { listeners.lazy.compactMap { observedMetadata(by: $0, results) }.first }
 
   /// The expected cluster ID, or nil in ZooKeeper mode, where Kafka generates it.
-  private var plannedID: String? { cluster.metadata.id }
+  private var expectedClusterID: String? { cluster.metadata.id }
 
   /// Why no listener can be queried from this machine, whatever the cluster's state; nil if one can.
-  func obstacle(_ answers: Answers) -> String? {
+  func obstacle(_ results: ProbeResults) -> String? {
     guard listeners.contains(where: canQuery) else { return "pass client credentials with `--client-properties FILE`" }
-    guard view(answers) == nil else { return nil }
-    for case .failure(let error) in answers.metadata.values {
+    guard observedMetadata(results) == nil else { return nil }
+    for case .failure(let error) in results.metadata.values {
       if let outdated = outdatedClient(error) { return outdated }
     }
     return nil
@@ -33,7 +33,7 @@ extension Verification {
 
   /// The real cause of a SCRAM error, if kcat's librdkafka is too old to authenticate with any password.
   private func outdatedClient(_ error: MetadataError) -> String? {
-    guard error.reason.includes("invalid credentials with SASL mechanism SCRAM"), let used = error.librdkafka,
+    guard error.reason.bytewise.contains("invalid credentials with SASL mechanism SCRAM"), let used = error.librdkafka,
       let oldest = cluster.release.oldestLibrdkafkaForSCRAM, used < oldest
     else { return nil }
     return
@@ -41,21 +41,21 @@ extension Verification {
   }
 
   /// Checks listeners, broker IDs, advertised addresses, racks and the controller.
-  func brokers(_ answers: Answers) -> [Check] {
+  func brokers(_ results: ProbeResults) -> [Check] {
     // Report skipped listeners so that nobody assumes they were checked.
     let closed = listeners.filter { !canQuery($0) }.map { listener in
       Check(
         "listener \(listener.name.value)",
         of: "cluster",
-        .untold,
+        .inconclusive,
         planned: "a broker returns metadata",
         seen: "not checked: \(listener.securityProtocol.value.rawValue) needs credentials",
         help: "pass a client certificate or user name and password with `--client-properties FILE`"
       )
     }
-    let answering = closed + listening(answers)
-    guard let view = view(answers) else {
-      if obstacle(answers) != nil { return answering }
+    let answering = closed + listening(results)
+    guard let view = observedMetadata(results) else {
+      if obstacle(results) != nil { return answering }
       return answering + [
         Check(
           "Kafka",
@@ -68,18 +68,18 @@ extension Verification {
         )
       ]
     }
-    return answering + registered(view) + advertised(in: answers).map { check($0, answers) }
-      + racks(view, answers) + [controller(view)]
+    return answering + registered(view) + advertised(in: results).map { check($0, results) }
+      + racks(view, results) + [controller(view)]
   }
 
   /// Checks that a broker from the expected cluster responds on each open listener port.
-  private func listening(_ answers: Answers) -> [Check] {
-    let expected = plannedID ?? view(answers)?.clusterID
+  private func listening(_ results: ProbeResults) -> [Check] {
+    let expected = expectedClusterID ?? observedMetadata(results)?.clusterID
     return cluster.nodes.flatMap { node in
       listeners.compactMap { listener -> Check? in
         let what = "cluster id, by \(listener.name.value)"
         let planned = expected ?? "any"
-        switch answers.metadata[endpoint(of: listener, on: node)] {
+        switch results.metadata[endpoint(of: listener, on: node)] {
         case nil: return nil
         case .failure(let refusal):
           if let outdated = outdatedClient(refusal) {
@@ -88,8 +88,8 @@ extension Verification {
               + "`brew install kcat`; see docs/use.md"
             return Check(
               what,
-              of: named(node),
-              .untold,
+              of: label(of: node),
+              .inconclusive,
               planned: planned,
               seen: "not checked: kcat is too old",
               help: help
@@ -97,7 +97,7 @@ extension Verification {
           }
           return Check(
             what,
-            of: named(node),
+            of: label(of: node),
             false,
             planned: planned,
             seen: refusal.reason,
@@ -109,11 +109,11 @@ extension Verification {
         case .success(let metadata):
           // The check is inconclusive if librdkafka didn't log the cluster ID. A broker responded, but it could belong to another cluster.
           guard let id = metadata.clusterID else {
-            return Check(what, of: named(node), .untold, planned: planned, seen: "not reported by this kcat version")
+            return Check(what, of: label(of: node), .inconclusive, planned: planned, seen: "not reported by this kcat version")
           }
           return Check(
             what,
-            of: named(node),
+            of: label(of: node),
             expected == nil || id == expected,
             planned: planned,
             seen: id,
@@ -133,7 +133,7 @@ extension Verification {
     return cluster.nodes.map { node in
       Check(
         "registration",
-        of: named(node),
+        of: label(of: node),
         view.brokers[node.id] != nil,
         planned: "registered",
         seen: view.brokers[node.id] == nil ? "not registered" : "registered",
@@ -160,9 +160,9 @@ extension Verification {
   }
 
   /// The advertised address of each broker in the profile, on each listener.
-  func advertised(in answers: Answers) -> [Advertised] {
+  func advertised(in results: ProbeResults) -> [Advertised] {
     listeners.flatMap { listener -> [Advertised] in
-      guard let view = view(by: listener, answers) else { return [] }
+      guard let view = observedMetadata(by: listener, results) else { return [] }
       return cluster.nodes.compactMap { node in
         view.brokers[node.id].map { Advertised(node: node, listener: listener, endpoint: $0) }
       }
@@ -170,16 +170,16 @@ extension Verification {
   }
 
   /// Checks that an advertised address matches the profile and is reachable from here.
-  private func check(_ advertised: Advertised, _ answers: Answers) -> Check {
+  private func check(_ advertised: Advertised, _ results: ProbeResults) -> Check {
     let (node, listener, endpoint) = (advertised.node, advertised.listener, advertised.endpoint)
-    let connection = answers.connections[endpoint]
+    let connection = results.connections[endpoint]
     let reached = connection.map { $0 == .open ? "" : " (\($0.text))" } ?? " (doesn't resolve)"
     let what = "advertised by \(listener.name.value)"
     let seen = endpoint.text + reached
     guard case .name(let host) = listener.advertisedHost(on: node) else {
       return Check(
         what,
-        of: named(node),
+        of: label(of: node),
         connection == .open,
         planned: "the instance's EC2 address, port \(listener.port.value)",
         seen: seen,
@@ -190,12 +190,12 @@ extension Verification {
     let planned = Endpoint(host: host, port: listener.port.value)
     if endpoint == planned {
       // A separate check covers whether the port is open.
-      return Check(what, of: named(node), .holds, planned: planned.text, seen: endpoint.text)
+      return Check(what, of: label(of: node), .passed, planned: planned.text, seen: endpoint.text)
     }
-    let expectedAddressResponds = (try? answers.metadata[planned]?.get()) != nil
+    let expectedAddressResponds = (try? results.metadata[planned]?.get()) != nil
     return Check(
       what,
-      of: named(node),
+      of: label(of: node),
       false,
       planned: planned.text,
       seen: seen,
@@ -213,29 +213,29 @@ extension Verification {
   /// The URL of a service endpoint that lists brokers and their racks.
   ///
   /// Nil if no such service responds or the cluster ID is not yet known.
-  func brokersPage(_ answers: Answers) -> String? {
-    guard let id = view(answers)?.clusterID else { return nil }
-    return pages.lazy.filter { answers.pages[$0.url]?.status == 200 }
+  func brokersPage(_ results: ProbeResults) -> String? {
+    guard let id = observedMetadata(results)?.clusterID else { return nil }
+    return pages.lazy.filter { results.pages[$0.url]?.status == 200 }
       .compactMap { page in page.service.brokersPath(cluster.release, id).map { "\(page.root)/\($0)" } }.first
   }
 
   /// Checks that each broker's rack matches its Availability Zone.
   ///
   /// The racks come from REST Proxy, because librdkafka doesn't expose them.
-  private func racks(_ view: ClusterMetadata, _ answers: Answers) -> [Check] {
+  private func racks(_ view: ClusterMetadata, _ results: ProbeResults) -> [Check] {
     let nodes = cluster.nodes.filter { $0.zone != nil && view.brokers[$0.id] != nil }
     if nodes.isEmpty { return [] }
-    let told = brokersPage(answers).flatMap { answers.pages[$0]?.body?["data"]?.sequence } ?? []
+    let told = brokersPage(results).flatMap { results.pages[$0]?.body?["data"]?.sequence } ?? []
     if told.isEmpty {
       return [
         Check(
           "rack",
           of: "cluster",
-          .untold,
+          .inconclusive,
           planned: "each broker's zone",
           seen: "not checked: needs REST Proxy 6.0 or later",
           help: "run on an instance: sudo kafka-node tool kafka-broker-api-versions --bootstrap-server "
-            + "\(cluster.bootstrapOfTools) | grep rack"
+            + "\(cluster.toolBootstrapServer) | grep rack"
         )
       ]
     }
@@ -243,7 +243,7 @@ extension Verification {
       let rack = told.first { $0["broker_id"]?.integer == node.id }?["rack"]?.string
       return Check(
         "rack",
-        of: named(node),
+        of: label(of: node),
         rack == node.zone?.value,
         planned: node.zone?.value ?? "",
         seen: rack ?? "none",
@@ -260,11 +260,11 @@ extension Verification {
       return Check(
         "controller",
         of: "cluster",
-        .untold,
+        .inconclusive,
         planned: "one is active",
         seen: "not visible to clients in KRaft mode",
         help: "run on an instance: sudo kafka-node tool kafka-metadata-quorum --bootstrap-server "
-          + "\(cluster.bootstrapOfTools) describe --status"
+          + "\(cluster.toolBootstrapServer) describe --status"
       )
     }
     return Check(

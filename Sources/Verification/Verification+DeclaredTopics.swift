@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 
@@ -11,21 +11,21 @@ extension Verification {
   /// The requests that fetch the current values of the topic settings in the profile.
   ///
   /// All requests go to one broker that has responded on a plaintext listener.
-  func topicQuestions(after answers: Answers) -> [Question] {
+  func topicProbes(after results: ProbeResults) -> [Probe] {
     guard let listener = listeners.first(where: { $0.securityProtocol.value == .plaintext }) else { return [] }
     let endpoints = cluster.nodes.map { endpoint(of: listener, on: $0) }
-    guard let endpoint = endpoints.first(where: { (try? answers.metadata[$0]?.get()) != nil }) else { return [] }
+    guard let endpoint = endpoints.first(where: { (try? results.metadata[$0]?.get()) != nil }) else { return [] }
     return cluster.topics.filter { !$0.config.isEmpty }.map {
       .topicConfig(from: endpoint, topic: $0.name.value, settings: $0.config.map(\.name.value))
     }
   }
 
   /// Compares each topic's partitions, replicas and settings with the profile.
-  func declaredTopics(_ view: ClusterMetadata, _ answers: Answers) -> [Check] {
+  func declaredTopics(_ view: ClusterMetadata, _ results: ProbeResults) -> [Check] {
     let found = Dictionary(view.topics.map { ($0.name, $0) }) { first, _ in first }
     return cluster.topics.flatMap { topic -> [Check] in
       let live = found[topic.name.value]
-      let config = answers.topicConfigs[topic.name.value].flatMap(\.self)
+      let config = results.topicConfigs[topic.name.value].flatMap(\.self)
       return [checkShape(of: topic, live)] + (live == nil || topic.config.isEmpty ? [] : [check(config, of: topic)])
     }
   }
@@ -33,7 +33,7 @@ extension Verification {
   private func checkShape(of topic: Topic, _ live: ClusterMetadata.Topic?) -> Check {
     func shape(_ partitions: Int, _ replicas: [Int]) -> String {
       "\(partitions) \(partitions == 1 ? "partition" : "partitions"), "
-        + "\(listed(replicas.map(String.init), "or")) \(replicas == [1] ? "replica" : "replicas")"
+        + "\(formattedList(replicas.map(String.init), "or")) \(replicas == [1] ? "replica" : "replicas")"
     }
     let planned = shape(topic.partitions.value, [topic.replicas.value])
     let partitions = live?.partitions ?? []
@@ -45,7 +45,7 @@ extension Verification {
     var check = Check(
       "partitions and replicas",
       of: "topic \(topic.name.value)",
-      seen == planned ? .holds : live == nil && !seesAllTopics ? .untold : .fails,
+      seen == planned ? .passed : live == nil && !seesAllTopics ? .inconclusive : .failed,
       planned: planned,
       seen: seen,
       help: hasTooMany
@@ -60,7 +60,7 @@ extension Verification {
     let planned = topic.config.map { "\($0.name.value)=\($0.value.value)" }.joined(separator: " ")
     guard let values = config?.values else {
       let help = "run `cluster.sh topics`, which reads the topic's settings from one of the nodes"
-      return Check("settings", of: owner, .untold, planned: planned, seen: "not readable from here", help: help)
+      return Check("settings", of: owner, .inconclusive, planned: planned, seen: "not readable from here", help: help)
     }
     let different = topic.config.filter { setting in
       let (wanted, live) = (setting.value.value, values[setting.name.value] ?? "")

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 
@@ -17,32 +17,32 @@ extension Verification {
   /// The requests that sample the disk usage of each responding broker.
   ///
   /// A nearly full disk is sampled twice, to measure how fast it is filling.
-  func diskQuestions(after answers: Answers) -> [Question] {
+  func diskProbes(after results: ProbeResults) -> [Probe] {
     guard let listener = diskListener else { return [] }
-    return cluster.nodes.flatMap { node -> [Question] in
+    return cluster.nodes.flatMap { node -> [Probe] in
       let endpoint = endpoint(of: listener, on: node)
-      guard (try? answers.metadata[endpoint]?.get()) != nil else { return [] }
-      let isFull = answers.disks[endpoint]?.first.flatMap { $0 }.map { $0.usedPercent >= Self.fullPercent } ?? false
+      guard (try? results.metadata[endpoint]?.get()) != nil else { return [] }
+      let isFull = results.disks[endpoint]?.first.flatMap { $0 }.map { $0.usedPercent >= Self.fullPercent } ?? false
       return [.disks(of: endpoint, isRepeated: false)] + (isFull ? [.disks(of: endpoint, isRepeated: true)] : [])
     }
   }
 
   /// Checks that each broker has enough free disk space.
-  func disks(_ answers: Answers) -> [Check] {
+  func disks(_ results: ProbeResults) -> [Check] {
     guard let listener = diskListener else { return [] }
     return cluster.nodes.compactMap { node -> Check? in
-      guard let disks = answers.disks[endpoint(of: listener, on: node)]?.compactMap(\.self), let first = disks.first,
+      guard let disks = results.disks[endpoint(of: listener, on: node)]?.compactMap(\.self), let first = disks.first,
         let last = disks.last
       else { return nil }
       var seen = "\(last.usedPercent)% used"
       if disks.count > 1 {
-        let growth = (first.left - last.left) / Question.diskSampleInterval
+        let growth = (first.freeBytes - last.freeBytes) / Probe.diskSampleInterval
         seen +=
-          growth > 0 ? ", full in \(duration(seconds: last.left / growth)) at the current rate" : ", not growing"
+          growth > 0 ? ", full in \(duration(seconds: last.freeBytes / growth)) at the current rate" : ", not growing"
       }
       var check = Check(
         "disk",
-        of: named(node),
+        of: label(of: node),
         last.usedPercent < Self.fullPercent,
         planned: "less than \(Self.fullPercent)% used",
         seen: seen,

@@ -4,7 +4,7 @@ import Text
 /// Checks of topics and partitions.
 extension Verification {
   /// The problems that a partition can have, most severe first.
-  private enum Fault: CaseIterable {
+  private enum PartitionProblem: CaseIterable {
     case offline, underMinimum, underReplicated
 
     var name: String {
@@ -35,25 +35,25 @@ extension Verification {
     private static let status = "run `sudo kafka-node status` on the affected instances"
   }
 
-  private func fault(of partition: ClusterMetadata.Partition) -> Fault? {
+  private func problem(of partition: ClusterMetadata.Partition) -> PartitionProblem? {
     if partition.leader == nil { return .offline }
     if partition.inSync.count < min(cluster.minInSyncReplicas, partition.replicas.count) { return .underMinimum }
     return partition.inSync.count < partition.replicas.count ? .underReplicated : nil
   }
 
   /// Checks that every partition is online, in sync and sufficiently replicated.
-  func topics(_ answers: Answers) -> [Check] {
-    guard let view = view(answers) else { return [] }
+  func topics(_ results: ProbeResults) -> [Check] {
+    guard let view = observedMetadata(results) else { return [] }
     // Each partition is counted only under its most severe problem.
-    var places: [Fault: [String]] = [:]
+    var places: [PartitionProblem: [String]] = [:]
     var count = 0
     for topic in view.topics {
       for partition in topic.partitions {
         count += 1
-        if let fault = fault(of: partition) { places[fault, default: []].append("\(topic.name)-\(partition.id)") }
+        if let fault = problem(of: partition) { places[fault, default: []].append("\(topic.name)-\(partition.id)") }
       }
     }
-    let partitions = Fault.allCases.map { fault in
+    let partitions = PartitionProblem.allCases.map { fault in
       let found = places[fault] ?? []
       return Check(
         fault.name,
@@ -65,28 +65,28 @@ extension Verification {
       )
     }
     let checks = partitions + replication(view)
-    return (seesAllTopics ? checks : checks.map(limitedToVisibleTopics)) + declaredTopics(view, answers)
+    return (seesAllTopics ? checks : checks.map(limitedToVisibleTopics)) + declaredTopics(view, results)
   }
 
   /// Marks a passed check as inconclusive, because the user's ACLs may hide some topics.
   private func limitedToVisibleTopics(_ check: Check) -> Check {
-    if check.state != .holds { return check }
+    if check.state != .passed { return check }
     return Check(
-      check.what,
-      of: check.of,
-      .untold,
-      planned: check.planned,
-      seen: "\(check.seen) (only topics visible to this user)",
+      check.subject,
+      of: check.scope,
+      .inconclusive,
+      planned: check.expected,
+      seen: "\(check.observed) (only topics visible to this user)",
       help:
         "verify as a user that can describe all topics, or run on an instance: "
-        + "sudo kafka-node tool kafka-topics --bootstrap-server \(cluster.bootstrapOfTools) "
+        + "sudo kafka-node tool kafka-topics --bootstrap-server \(cluster.toolBootstrapServer) "
         + "--describe --under-replicated-partitions"
     )
   }
 
   /// Whether a topic is internal: its name starts with an underscore or with the cluster's Kafka Connect prefix.
   private func isInternal(_ topic: ClusterMetadata.Topic) -> Bool {
-    topic.name.begins(with: "_") || topic.name.begins(with: "\(cluster.name)-connect-")
+    topic.name.bytewise.hasPrefix("_") || topic.name.bytewise.hasPrefix("\(cluster.name)-connect-")
   }
 
   /// Checks that topics have enough replicas to survive the loss of an instance.
@@ -120,6 +120,6 @@ extension Verification {
 
   /// Lists up to four names in full, and shortens a longer list to the form `a, b, c and 5 more`.
   private func shortened(_ names: [String]) -> String {
-    names.count > 4 ? names.prefix(3).joined(separator: ", ") + " and \(names.count - 3) more" : listed(names)
+    names.count > 4 ? names.prefix(3).joined(separator: ", ") + " and \(names.count - 3) more" : formattedList(names)
   }
 }

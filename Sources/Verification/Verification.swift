@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 package import Cluster
 import Catalog
 import Services
@@ -32,11 +32,11 @@ package struct Verification: Sendable {
   /// Use the SASL user name if there is one. Otherwise use the certificate's file name, because the cluster's README
   /// tells you to name that file after the user.
   private static func user(in properties: String) -> String? {
-    let lines = properties.split(at: "\n").map { $0.putting("", for: " ").putting("", for: "\r") }
-    func value(_ name: String) -> String? { lines.lazy.compactMap { $0.rest(after: "\(name)=") }.last.map(String.init) }
+    let lines = properties.bytewise.split(separator: "\n").map { $0.bytewise.replacing(" ", with: "").bytewise.replacing("\r", with: "") }
+    func value(_ name: String) -> String? { lines.lazy.compactMap { $0.removingPrefix("\(name)=") }.last.map(String.init) }
     return value("sasl.username")
-      ?? value("ssl.certificate.location")?.split(at: "/").last.map {
-        $0.ends(with: ".pem") ? $0.putting("", for: ".pem") : String($0)
+      ?? value("ssl.certificate.location")?.bytewise.split(separator: "/").last.map {
+        $0.bytewise.hasSuffix(".pem") ? $0.bytewise.replacing(".pem", with: "") : String($0)
       }
   }
 
@@ -47,29 +47,29 @@ package struct Verification: Sendable {
   }
 
   /// The next probes to run, which can depend on earlier results; empty when verification is complete.
-  package func questions(after answers: Answers) -> [Question] {
-    var questions = hosts.map { Question.addresses(of: $0) }
-    let endpoints = ports.map(\.endpoint) + advertised(in: answers).map(\.endpoint)
-    questions += endpoints.map { .addresses(of: $0.host) }
-    questions += endpoints.filter { answers.address(of: $0.host) != nil }.map { .connection(to: $0) }
+  package func probes(after results: ProbeResults) -> [Probe] {
+    var probes = hosts.map { Probe.addresses(of: $0) }
+    let endpoints = ports.map(\.endpoint) + advertised(in: results).map(\.endpoint)
+    probes += endpoints.map { .addresses(of: $0.host) }
+    probes += endpoints.filter { results.address(of: $0.host) != nil }.map { .connection(to: $0) }
     for node in cluster.nodes {
       for listener in listeners where canQuery(listener) {
         let endpoint = endpoint(of: listener, on: node)
-        if answers.connections[endpoint] == .open {
-          questions.append(.metadata(from: endpoint, listener.securityProtocol.value))
+        if results.connections[endpoint] == .open {
+          probes.append(.metadata(from: endpoint, listener.securityProtocol.value))
         }
       }
     }
-    questions += pages.filter { answers.address(of: $0.host) != nil }.map { .page($0.url) }
-    if let url = brokersPage(answers) { questions.append(.page(url)) }
-    questions += diskQuestions(after: answers) + topicQuestions(after: answers)
-    var asked: Set<Question> = []
-    return questions.filter { !answers.has($0) && asked.insert($0).inserted }
+    probes += pages.filter { results.address(of: $0.host) != nil }.map { .page($0.url) }
+    if let url = brokersPage(results) { probes.append(.page(url)) }
+    probes += diskProbes(after: results) + topicProbes(after: results)
+    var asked: Set<Probe> = []
+    return probes.filter { !results.has($0) && asked.insert($0).inserted }
   }
 
   /// Compares the collected results with the profile.
-  package func checks(of answers: Answers) -> [Check] {
-    names(answers) + connections(answers) + brokers(answers) + topics(answers) + disks(answers) + services(answers)
+  package func checks(of results: ProbeResults) -> [Check] {
+    names(results) + connections(results) + brokers(results) + topics(results) + disks(results) + services(results)
   }
 
   // MARK: Hosts, ports and services to probe
@@ -102,7 +102,7 @@ package struct Verification: Sendable {
   struct Port {
     let node: ClusterNode
     let endpoint: Endpoint
-    let what: String
+    let purpose: String
   }
 
   /// The non-HTTP ports that are open to clients or administrators.
@@ -110,14 +110,14 @@ package struct Verification: Sendable {
     cluster.nodes.flatMap { node in
       let pages = Set(cluster.services(on: node).filter { $0.facts.service.statusPath != nil }.compactMap(\.facts.port))
       let known = listeners.map { listener in
-        Port(node: node, endpoint: endpoint(of: listener, on: node), what: "listener \(listener.name.value)")
+        Port(node: node, endpoint: endpoint(of: listener, on: node), purpose: "listener \(listener.name.value)")
       }
-      let others = cluster.openings(on: node).filter { opening in
-        (opening.forClients || opening.forAdministrators && !opening.isForMetrics) && !pages.contains(opening.port)
-          && !known.contains { $0.endpoint.port == opening.port }
+      let others = cluster.ingressPorts(on: node).filter { ingressPort in
+        (ingressPort.isForClients || ingressPort.isForAdministrators && !ingressPort.isForMetrics) && !pages.contains(ingressPort.port)
+          && !known.contains { $0.endpoint.port == ingressPort.port }
       }
       return known
-        + others.map { Port(node: node, endpoint: Endpoint(host: node.host, port: $0.port), what: $0.what) }
+        + others.map { Port(node: node, endpoint: Endpoint(host: node.host, port: $0.port), purpose: $0.purpose) }
     }
   }
 
@@ -137,7 +137,7 @@ package struct Verification: Sendable {
   /// The HTTP services that are open to clients or administrators.
   var pages: [ServicePage] {
     cluster.nodes.flatMap { node in
-      let open = cluster.openings(on: node).filter { $0.forClients || $0.forAdministrators }.map(\.port)
+      let open = cluster.ingressPorts(on: node).filter { $0.isForClients || $0.isForAdministrators }.map(\.port)
       return cluster.services(on: node).compactMap { placed -> ServicePage? in
         guard placed.facts.service.statusPath != nil, let port = placed.facts.port, open.contains(port),
           let root = cluster.url(of: placed, on: node.host)
@@ -149,4 +149,4 @@ package struct Verification: Sendable {
 }
 
 /// The node's label in the report.
-func named(_ node: ClusterNode) -> String { "broker \(node.id)" }
+func label(of node: ClusterNode) -> String { "broker \(node.id)" }

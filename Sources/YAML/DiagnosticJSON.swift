@@ -1,28 +1,28 @@
-import Findings
+import Diagnostics
 
-extension Diagnostics {
+extension DiagnosticCollector {
   /// Appends the diagnostics as a JSON array of objects, with null for absent fields.
   package func appendJSON(to output: inout [UInt8]) {
-    Node(.sequence(all.map(\.node))).appendJSON(to: &output)
+    YAMLNode(.sequence(all.map(\.node))).appendJSON(to: &output)
   }
 }
 
 extension Diagnostic {
-  fileprivate var node: Node {
+  fileprivate var node: YAMLNode {
     .mapping(
       [("severity", .string(severity.rawValue)), ("id", .string(id.rawValue)), ("message", .string(message))]
-        + place(mark) + [("help", help.map(Node.string) ?? .null), ("notes", .sequence(notes.map(\.node)))]
+        + place(location) + [("help", help.map(YAMLNode.string) ?? .null), ("notes", .sequence(notes.map(\.node)))]
     )
   }
 }
 
 extension Diagnostic.Note {
-  fileprivate var node: Node { .mapping([("message", .string(message))] + place(mark)) }
+  fileprivate var node: YAMLNode { .mapping([("message", .string(message))] + place(location)) }
 }
 
-private func place(_ mark: SourceMark?) -> [(String, Node)] {
+private func place(_ location: SourceRange?) -> [(String, YAMLNode)] {
   [
-    ("file", (mark?.source.name).map(Node.string) ?? .null), ("line", (mark?.line).map(Node.integer) ?? .null),
-    ("column", (mark?.column).map(Node.integer) ?? .null), ("length", (mark?.length).map(Node.integer) ?? .null),
+    ("file", (location?.source.name).map(YAMLNode.string) ?? .null), ("line", (location?.line).map(YAMLNode.integer) ?? .null),
+    ("column", (location?.column).map(YAMLNode.integer) ?? .null), ("length", (location?.length).map(YAMLNode.integer) ?? .null),
   ]
 }

@@ -1,7 +1,7 @@
 import CLibYAML
 import Text
 
-extension Node {
+extension YAMLNode {
   /// Appends the node as a YAML document with two-space indentation and no document markers, tags or line wrapping.
   ///
   /// Keys and `.string` scalars are written so that YAML 1.1 and 1.2 parsers both read back the same string. The first
@@ -40,7 +40,7 @@ extension Node {
     // libyaml cannot write comments, so emit each run of entries between two comments separately.
     var plain = Mapping()
     func appendPlain() {
-      if !plain.entries.isEmpty { Node(.mapping(plain)).emit(to: &output, depth: depth) }
+      if !plain.entries.isEmpty { YAMLNode(.mapping(plain)).emit(to: &output, depth: depth) }
       plain.entries.removeAll()
     }
     for var entry in mapping?.entries ?? [] {
@@ -54,7 +54,7 @@ extension Node {
         continue
       }
       let value = entry.value
-      entry.value = Node(.scalar(Scalar("", style: .plain)))
+      entry.value = YAMLNode(.scalar(Scalar("", style: .plain)))
       plain.entries.append(entry)
       appendPlain()
       value.appendCommented(to: &output, depth: depth + 1)
@@ -102,14 +102,14 @@ private struct Emitter: ~Copyable {
   /// Emits a YAML document without the stream-end event.
   ///
   /// On that event, libyaml would write the marker `...` if the last block scalar ends with empty lines.
-  func emit(document root: Node) {
+  func emit(document root: YAMLNode) {
     unsafe emit { unsafe yaml_stream_start_event_initialize($0, YAML_UTF8_ENCODING) }
     unsafe emit { unsafe yaml_document_start_event_initialize($0, nil, nil, nil, 1) }
     emit(root, isInFlow: false)
     unsafe emit { unsafe yaml_document_end_event_initialize($0, 1) }
   }
 
-  private func emit(_ node: Node, isInFlow: Bool) {
+  private func emit(_ node: YAMLNode, isInFlow: Bool) {
     let isFlow = isInFlow || node.isFlow
     switch node.content {
     case .scalar(let scalar):
@@ -160,7 +160,7 @@ extension Scalar {
     case .doubleQuoted: YAML_DOUBLE_QUOTED_SCALAR_STYLE
     case _ where hasSeparator: YAML_DOUBLE_QUOTED_SCALAR_STYLE
     case .literal, .folded: YAML_LITERAL_SCALAR_STYLE
-    case _ where text.includes("\n"): YAML_LITERAL_SCALAR_STYLE
+    case _ where text.bytewise.contains("\n"): YAML_LITERAL_SCALAR_STYLE
     case .string where !isSpecialWord && !looksNumeric: YAML_PLAIN_SCALAR_STYLE
     case .string, .singleQuoted: YAML_SINGLE_QUOTED_SCALAR_STYLE
     }
@@ -174,13 +174,13 @@ extension Scalar {
   /// Whether the text contains U+2028 or U+2029.
   ///
   /// libyaml does not escape these characters. YAML 1.1 treats them as line breaks, but YAML 1.2 does not.
-  private var hasSeparator: Bool { text.includes("\u{2028}") || text.includes("\u{2029}") }
+  private var hasSeparator: Bool { text.bytewise.contains("\u{2028}") || text.bytewise.contains("\u{2029}") }
 
   /// Whether the text starts like a number and contains only characters used in numbers (of any base), dates or times.
   private var looksNumeric: Bool {
     guard let first = text.utf8.first else { return true }
-    return (first.isDigit || ".+-".utf8.contains(first))
-      && text.utf8.allSatisfy { $0.isDigit || ".+-_,: abcdefABCDEFoxTtZ".utf8.contains($0) }
+    return (first.isASCIIDigit || ".+-".utf8.contains(first))
+      && text.utf8.allSatisfy { $0.isASCIIDigit || ".+-_,: abcdefABCDEFoxTtZ".utf8.contains($0) }
   }
 }
 

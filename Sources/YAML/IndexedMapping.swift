@@ -8,34 +8,34 @@ package struct IndexedMapping {
   /// The index of each key.
   ///
   /// This is nil for a small mapping, because a linear search is faster there.
-  private var places: [[UInt8]: Int]?
-  private static let few = 64
+  private var keyIndices: [[UInt8]: Int]?
+  private static let linearSearchLimit = 64
 
   package init(_ mapping: Mapping) {
     all = mapping
-    places = mapping.entries.count > Self.few ? mapping.places : nil
+    keyIndices = mapping.entries.count > Self.linearSearchLimit ? mapping.keyIndices : nil
   }
 
-  private func place(of key: String) -> Int? {
-    places.map { $0[Array(key.utf8)] } ?? all.place(of: key)
+  private func index(forKey key: String) -> Int? {
+    keyIndices.map { $0[Array(key.utf8)] } ?? all.index(forKey: key)
   }
 
   /// Setting a value updates the key in place or appends it; setting nil removes it.
-  package subscript(key: String) -> Node? {
-    get { place(of: key).map { all.entries[$0].value } }
+  package subscript(key: String) -> YAMLNode? {
+    get { index(forKey: key).map { all.entries[$0].value } }
     set {
-      guard places != nil else {
+      guard keyIndices != nil else {
         all[key] = newValue
-        if all.entries.count > Self.few { places = all.places }
+        if all.entries.count > Self.linearSearchLimit { keyIndices = all.keyIndices }
         return
       }
-      switch (place(of: key), newValue) {
+      switch (index(forKey: key), newValue) {
       case (let place?, let value?): all.entries[place].value = value
       case (let place?, nil):
         removed.insert(place)
-        places?[Array(key.utf8)] = nil
+        keyIndices?[Array(key.utf8)] = nil
       case (nil, let value?):
-        places?[Array(key.utf8)] = all.entries.count
+        keyIndices?[Array(key.utf8)] = all.entries.count
         all.entries.append(Mapping.Entry(key: key, value: value))
       case (nil, nil): break
       }

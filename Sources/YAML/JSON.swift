@@ -1,6 +1,6 @@
 import Text
 
-extension Node {
+extension YAMLNode {
   /// Appends the node as JSON (RFC 8259), with two-space indentation and a final line feed.
   ///
   /// An unquoted scalar is written as a number, boolean or null if YAML 1.2 reads it as one and JSON can represent it.

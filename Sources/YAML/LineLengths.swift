@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import CLibYAML
 
@@ -9,7 +9,7 @@ import CLibYAML
 func lengthsOfLines(in source: Source, limit: ParserLimit) throws(Diagnostic) -> [Int] {
   var lengths: [Int] = []
   var column = 0
-  var here: SourceMark { SourceMark(source: source, line: lengths.count + 1, column: column + 1) }
+  var here: SourceRange { SourceRange(source: source, line: lengths.count + 1, column: column + 1) }
   guard source.bytes.count <= limit.bytes else {
     throw Diagnostic(.error, .yamlTooLarge, "the input exceeds the size limit of \(limit.bytes) bytes", at: here)
   }

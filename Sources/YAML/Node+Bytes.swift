@@ -1,4 +1,4 @@
-extension Node {
+extension YAMLNode {
   /// The node serialized as a YAML document.
   package var yamlBytes: [UInt8] {
     var bytes: [UInt8] = []

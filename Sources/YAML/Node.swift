@@ -1,11 +1,11 @@
-package import Findings
+package import Diagnostics
 import Text
 
 /// A node of a YAML document, either parsed or built in code.
-package struct Node: Sendable {
+package struct YAMLNode: Sendable {
   package enum Content: Sendable {
     case scalar(Scalar)
-    case sequence([Node])
+    case sequence([YAMLNode])
     case mapping(Mapping)
   }
 
@@ -13,15 +13,15 @@ package struct Node: Sendable {
   /// The source location of this YAML node; nil for a generated node.
   ///
   /// A node that is derived from a profile value has the location of that value.
-  package var mark: SourceMark?
+  package var location: SourceRange?
   /// Whether a sequence or mapping is written in flow style, as `[a, b]` or `{a: b}`.
   package var isFlow: Bool
   /// A comment to write above this node's entry in a block mapping; parsers ignore it.
   package var comment: String?
 
-  package init(_ content: Content, mark: SourceMark? = nil, isFlow: Bool = false) {
+  package init(_ content: Content, location: SourceRange? = nil, isFlow: Bool = false) {
     self.content = content
-    self.mark = mark
+    self.location = location
     self.isFlow = isFlow
   }
 }
@@ -55,12 +55,12 @@ package struct Scalar: Sendable, Equatable {
 package struct Mapping: Sendable {
   package struct Entry: Sendable {
     package var key: String
-    package var keyMark: SourceMark?
-    package var value: Node
+    package var keyLocation: SourceRange?
+    package var value: YAMLNode
 
-    package init(key: String, keyMark: SourceMark? = nil, value: Node) {
+    package init(key: String, keyLocation: SourceRange? = nil, value: YAMLNode) {
       self.key = key
-      self.keyMark = keyMark
+      self.keyLocation = keyLocation
       self.value = value
     }
   }
@@ -74,30 +74,30 @@ package struct Mapping: Sendable {
   }
 
   /// Creates a mapping from key-value pairs, whose keys must be unique.
-  package init(_ pairs: some Sequence<(String, Node)>) {
+  package init(_ pairs: some Sequence<(String, YAMLNode)>) {
     self.init(pairs.map { Entry(key: $0.0, value: $0.1) })
   }
 
   package func entry(_ key: String) -> Entry? {
-    place(of: key).map { entries[$0] }
+    index(forKey: key).map { entries[$0] }
   }
 
   /// The index of `key` in `entries`.
-  func place(of key: String) -> Int? {
+  func index(forKey key: String) -> Int? {
     // Iterate over indices to avoid copying each entry.
-    entries.indices.first { entries[$0].key.isSame(as: key) }
+    entries.indices.first { entries[$0].key.bytewise.elementsEqual(key) }
   }
 
   /// The index of every key, by its UTF-8 bytes, for callers that do many lookups.
-  package var places: [[UInt8]: Int] {
+  package var keyIndices: [[UInt8]: Int] {
     Dictionary(zip(entries.lazy.map { Array($0.key.utf8) }, entries.indices)) { first, _ in first }
   }
 
   /// Setting a value updates the key in place or appends it; setting nil removes it.
-  package subscript(key: String) -> Node? {
-    get { place(of: key).map { entries[$0].value } }
+  package subscript(key: String) -> YAMLNode? {
+    get { index(forKey: key).map { entries[$0].value } }
     set {
-      switch (place(of: key), newValue) {
+      switch (index(forKey: key), newValue) {
       case (let index?, let value?): entries[index].value = value
       case (let index?, nil): entries.remove(at: index)
       case (nil, let value?): entries.append(Entry(key: key, value: value))
@@ -107,38 +107,38 @@ package struct Mapping: Sendable {
   }
 }
 
-extension Node {
+extension YAMLNode {
   /// A string whose quoting style is left to the emitter.
-  package static func string(_ text: String) -> Node { Node(.scalar(Scalar(text, style: .string))) }
+  package static func string(_ text: String) -> YAMLNode { YAMLNode(.scalar(Scalar(text, style: .string))) }
 
   /// A string written as a literal block.
-  package static func literal(_ text: String) -> Node { Node(.scalar(Scalar(text, style: .literal))) }
+  package static func literal(_ text: String) -> YAMLNode { YAMLNode(.scalar(Scalar(text, style: .literal))) }
 
-  package static func integer(_ value: Int) -> Node { plain(String(value)) }
+  package static func integer(_ value: Int) -> YAMLNode { plain(String(value)) }
 
   /// Returns a YAML integer if `text` is a canonical integer such as `42`, and a YAML string for other text such as `042`.
-  package static func number(or text: String) -> Node {
+  package static func number(or text: String) -> YAMLNode {
     Int(text).map(String.init) == text ? .plain(text) : .string(text)
   }
 
-  package static func boolean(_ value: Bool) -> Node { plain(value ? "true" : "false") }
+  package static func boolean(_ value: Bool) -> YAMLNode { plain(value ? "true" : "false") }
 
   /// A sequence in block style.
-  package static func sequence(_ items: [Node]) -> Node { Node(.sequence(items)) }
+  package static func sequence(_ items: [YAMLNode]) -> YAMLNode { YAMLNode(.sequence(items)) }
 
   /// A mapping in block style, whose keys must be unique.
-  package static func mapping(_ pairs: some Sequence<(String, Node)>) -> Node { Node(.mapping(Mapping(pairs))) }
+  package static func mapping(_ pairs: some Sequence<(String, YAMLNode)>) -> YAMLNode { YAMLNode(.mapping(Mapping(pairs))) }
 
   package static let null = plain("null")
 
   /// An unquoted scalar, whose type parsers infer from the text.
-  package static func plain(_ text: String) -> Node { Node(.scalar(Scalar(text, style: .plain))) }
+  package static func plain(_ text: String) -> YAMLNode { YAMLNode(.scalar(Scalar(text, style: .plain))) }
 
   package var scalar: Scalar? {
     if case .scalar(let scalar) = content { scalar } else { nil }
   }
 
-  package var sequence: [Node]? {
+  package var sequence: [YAMLNode]? {
     if case .sequence(let items) = content { items } else { nil }
   }
 
@@ -146,37 +146,37 @@ extension Node {
     if case .mapping(let mapping) = content { mapping } else { nil }
   }
 
-  package var inFlow: Node { Node(content, mark: mark, isFlow: true) }
+  package var inFlow: YAMLNode { YAMLNode(content, location: location, isFlow: true) }
 
   /// A copy of this YAML node with new content, but the same location and style.
-  package func holding(_ content: Content) -> Node { Node(content, mark: mark, isFlow: isFlow) }
+  package func withContent(_ content: Content) -> YAMLNode { YAMLNode(content, location: location, isFlow: isFlow) }
 
   /// A copy of the tree with `replacement` applied to every scalar.
-  package func replacingScalars(_ replacement: (Node, Scalar) -> Node) -> Node {
+  package func replacingScalars(_ replacement: (YAMLNode, Scalar) -> YAMLNode) -> YAMLNode {
     switch content {
     case .scalar(let scalar): return replacement(self, scalar)
-    case .sequence(let items): return holding(.sequence(items.map { $0.replacingScalars(replacement) }))
+    case .sequence(let items): return withContent(.sequence(items.map { $0.replacingScalars(replacement) }))
     case .mapping(var mapping):
       for index in mapping.entries.indices {
         mapping.entries[index].value = mapping.entries[index].value.replacingScalars(replacement)
       }
-      return holding(.mapping(mapping))
+      return withContent(.mapping(mapping))
     }
   }
 
-  package func marked(_ mark: SourceMark?) -> Node { Node(content, mark: mark, isFlow: isFlow) }
+  package func withLocation(_ location: SourceRange?) -> YAMLNode { YAMLNode(content, location: location, isFlow: isFlow) }
 }
 
-extension Node: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral, ExpressibleByBooleanLiteral,
+extension YAMLNode: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral, ExpressibleByBooleanLiteral,
   ExpressibleByArrayLiteral, ExpressibleByDictionaryLiteral
 {
   package init(stringLiteral text: String) { self = .string(text) }
   package init(integerLiteral value: Int) { self = .integer(value) }
   package init(booleanLiteral value: Bool) { self = .boolean(value) }
-  package init(arrayLiteral items: Node...) { self.init(.sequence(items)) }
-  package init(dictionaryLiteral entries: (String, Node)...) { self = .mapping(entries) }
+  package init(arrayLiteral items: YAMLNode...) { self.init(.sequence(items)) }
+  package init(dictionaryLiteral entries: (String, YAMLNode)...) { self = .mapping(entries) }
 }
 
 extension Mapping: ExpressibleByDictionaryLiteral {
-  package init(dictionaryLiteral entries: (String, Node)...) { self.init(entries) }
+  package init(dictionaryLiteral entries: (String, YAMLNode)...) { self.init(entries) }
 }

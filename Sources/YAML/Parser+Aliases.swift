@@ -1,56 +1,56 @@
-import Findings
+import Diagnostics
 import Text
 import CLibYAML
 
 /// Aliases, merge keys, tags, and the limits on document size.
 extension Parser {
-  mutating func entries(toMerge value: Node) -> [Mapping.Entry] {
+  mutating func entries(toMerge value: YAMLNode) -> [Mapping.Entry] {
     let mappings = (value.sequence ?? [value]).map(\.mapping)
     if mappings.contains(where: { $0 == nil }) {
-      diagnostics.error(.yamlMerge, "the value of `<<` must be a mapping or a list of mappings", at: value.mark)
+      diagnostics.error(.yamlMerge, "the value of `<<` must be a mapping or a list of mappings", at: value.location)
     }
     return mappings.flatMap { $0?.entries ?? [] }
   }
 
-  mutating func alias(_ event: Event, depth: Int) throws(Diagnostic) -> Node {
+  mutating func alias(_ event: Event, depth: Int) throws(Diagnostic) -> YAMLNode {
     let name = event.anchor ?? ""
     switch anchors[name] {
     case let node??:
-      try count(node.count, depth: depth + node.height - 1, at: event.mark)
+      try count(node.count, depth: depth + node.height - 1, at: event.location)
       aliasedBytes += node.textSize
       if aliasedBytes > limit.aliasedBytes {
         throw Diagnostic(
           .error,
           .yamlTooManyNodes,
           "aliases expand to more than \(limit.aliasedBytes >> 20) MiB of text",
-          at: event.mark,
+          at: event.location,
           help: "use fewer aliases of long values"
         )
       }
-      return node.marked(event.mark)
+      return node.withLocation(event.location)
     case .some(nil):
-      try count(1, depth: depth, at: event.mark)
+      try count(1, depth: depth, at: event.location)
       diagnostics.error(
         .yamlRecursiveAlias,
         "the alias \(quoted("*\(name)")) is used inside the value it refers to",
-        at: event.mark
+        at: event.location
       )
     case nil:
-      try count(1, depth: depth, at: event.mark)
-      let meant = diagnostics.nearest(to: name, in: anchorNames, at: event.mark)
+      try count(1, depth: depth, at: event.location)
+      let meant = diagnostics.nearest(to: name, in: anchorNames, at: event.location)
       diagnostics.error(
         .yamlUnknownAlias,
         "the anchor \(quoted("&\(name)")) is not defined before this alias",
-        at: event.mark,
+        at: event.location,
         help: meant.map { "did you mean `*\($0)`?" }
       )
     }
-    return Node(Node.null.content, mark: event.mark)
+    return YAMLNode(YAMLNode.null.content, location: event.location)
   }
 
-  mutating func apply(_ tag: String, to node: inout Node) {
+  mutating func apply(_ tag: String, to node: inout YAMLNode) {
     let core = "tag:yaml.org,2002:"
-    let name = tag.rest(after: core).map { "!!" + $0 } ?? tag
+    let name = tag.removingPrefix(core).map { "!!" + $0 } ?? tag
     let plain = Scalar(node.scalar?.text ?? "", style: .plain)
     switch (name, node.content, plain.type) {
     case ("!!map", .mapping, _), ("!!seq", .sequence, _): break
@@ -61,29 +61,29 @@ extension Parser {
       node.content = .scalar(plain)
     case ("!!map", _, _), ("!!seq", _, _), ("!!str", _, _), ("!!null", _, _), ("!!bool", _, _), ("!!int", _, _),
       ("!!float", _, _):
-      diagnostics.error(.yamlTag, "the tag \(quoted(name)) doesn't match the type of this value", at: node.mark)
+      diagnostics.error(.yamlTag, "the tag \(quoted(name)) doesn't match the type of this value", at: node.location)
     default:
-      diagnostics.error(.yamlTag, "unknown tag \(quoted(name))", at: node.mark, help: "remove the tag")
+      diagnostics.error(.yamlTag, "unknown tag \(quoted(name))", at: node.location, help: "remove the tag")
     }
   }
 
-  mutating func count(_ count: Int, depth: Int, at mark: SourceMark) throws(Diagnostic) {
+  mutating func count(_ count: Int, depth: Int, at location: SourceRange) throws(Diagnostic) {
     nodes += count
     if nodes > limit.nodes {
-      throw Diagnostic(.error, .yamlTooManyNodes, "the document has more than \(limit.nodes) YAML nodes", at: mark)
+      throw Diagnostic(.error, .yamlTooManyNodes, "the document has more than \(limit.nodes) YAML nodes", at: location)
     }
     if depth > ParserLimit.depth {
       throw Diagnostic(
         .error,
         .yamlTooDeep,
         "the document is nested more than \(ParserLimit.depth) levels deep",
-        at: mark
+        at: location
       )
     }
   }
 }
 
-extension Node {
+extension YAMLNode {
   /// The number of YAML nodes in the tree, including the root and all mapping keys.
   fileprivate var count: Int {
     switch content {

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import CLibYAML
 
@@ -7,11 +7,11 @@ extension Parser {
   var syntaxError: Diagnostic {
     let problem = unsafe parser.pointee.problem.map { unsafe String(cString: $0) } ?? "invalid YAML"
     let place = unsafe parser.pointee.problem_mark
-    let here = mark(from: place, to: place)
-    let context = unsafe parser.pointee.context == nil ? nil : mark(from: parser.pointee.context_mark)
-    func error(_ message: String, at mark: SourceMark? = here, help: String? = nil, note: String? = nil) -> Diagnostic {
+    let here = location(from: place, to: place)
+    let context = unsafe parser.pointee.context == nil ? nil : location(from: parser.pointee.context_mark)
+    func error(_ message: String, at location: SourceRange? = here, help: String? = nil, note: String? = nil) -> Diagnostic {
       let notes = note.map { [Diagnostic.Note($0, at: context)] } ?? []
-      return Diagnostic(.error, .yamlSyntax, message, at: mark, help: help, notes: notes)
+      return Diagnostic(.error, .yamlSyntax, message, at: location, help: help, notes: notes)
     }
 
     let line = source.line(here.line)?.unicodeScalars ?? String.UnicodeScalarView()
@@ -19,14 +19,14 @@ extension Parser {
     if line.dropFirst(place.column).first == "\t" {
       return Diagnostic(.error, .yamlTab, "YAML doesn't allow tabs for indentation", at: here, help: "use spaces")
     }
-    if let text = source.line(here.line), text.includes(":\u{A0}") {
-      let mark = SourceMark(source: source, line: here.line, column: text.before("\u{A0}").unicodeScalars.count + 1)
-      return error(Self.noBreakSpace, at: mark, help: Self.ordinary)
+    if let text = source.line(here.line), text.bytewise.contains(":\u{A0}") {
+      let location = SourceRange(source: source, line: here.line, column: text.prefix(before: "\u{A0}").unicodeScalars.count + 1)
+      return error(Self.noBreakSpace, at: location, help: Self.ordinary)
     }
     for number in [context?.line ?? here.line, here.line - 1, here.line, here.line + 1] {
       guard number > 0, let text = source.line(number) else { continue }
-      let start = SourceMark(source: source, line: number, column: 1)
-      if ["<<<<<<< ", ">>>>>>> "].contains(where: text.begins) {
+      let start = SourceRange(source: source, line: number, column: 1)
+      if ["<<<<<<< ", ">>>>>>> "].contains(where: text.bytewise.hasPrefix) {
         return error(
           "unresolved merge conflict",
           at: start,
@@ -34,9 +34,9 @@ extension Parser {
         )
       }
       let margin = text.utf8.prefix { $0 == UInt8(ascii: " ") }.count
-      if Substring(text.utf8.dropFirst(margin)).begins(with: "\u{A0}") {
-        let mark = SourceMark(source: source, line: number, column: margin + 1)
-        return error(Self.noBreakSpace, at: mark, help: "indent with regular spaces")
+      if Substring(text.utf8.dropFirst(margin)).bytewise.hasPrefix("\u{A0}") {
+        let location = SourceRange(source: source, line: number, column: margin + 1)
+        return error(Self.noBreakSpace, at: location, help: "indent with regular spaces")
       }
     }
     switch problem {
@@ -44,10 +44,10 @@ extension Parser {
       return missingSpace(in: firstJoinedLine(before: here.line) ?? here.line)
     case "could not find expected ':'" where unreadableLine(before: (context ?? here).line + 1) != nil,
       "mapping values are not allowed in this context" where unreadableLine(before: here.line) != nil:
-      let isColon = problem.ends(with: "':'")
+      let isColon = problem.bytewise.hasSuffix("':'")
       let (number, column, message, help) =
         unreadableLine(before: isColon ? (context ?? here).line + 1 : here.line) ?? (here.line, 1, "", "")
-      return error(message, at: SourceMark(source: source, line: number, column: column), help: help)
+      return error(message, at: SourceRange(source: source, line: number, column: column), help: help)
     case "could not find expected ':'":
       return error("expected `key: value`", at: context, help: "put a colon and a space between the key and its value")
     case "mapping values are not allowed in this context" where joinedLine(before: here.line) != nil:
@@ -119,20 +119,20 @@ extension Parser {
     guard line > 1, let text = source.line(line - 1) else { return nil }
     let indentation = text.utf8.prefix { $0 == UInt8(ascii: " ") }.count
     let start = String(Substring(text.utf8.dropFirst(indentation)))
-    if let sign = ["//", "/*", ";", "--"].first(where: start.begins), !start.begins(with: "---") {
+    if let sign = ["//", "/*", ";", "--"].first(where: start.bytewise.hasPrefix), !start.bytewise.hasPrefix("---") {
       return (line - 1, indentation + 1, "`\(sign)` doesn't start a comment in YAML", "use `#`")
     }
-    if let sign = ["–", "—", "−", "•"].first(where: start.begins) {
+    if let sign = ["–", "—", "−", "•"].first(where: start.bytewise.hasPrefix) {
       return (line - 1, indentation + 1, "`\(sign)` doesn't start a list item in YAML", "use an ASCII hyphen, `-`")
     }
-    if text.includes(": ") { return nil }
+    if text.bytewise.contains(": ") { return nil }
     let signs = [
       ("\u{FF1A}", "found a full-width colon instead of an ASCII colon"),
       ("\u{A0}", Self.noBreakSpace),
       ("=", "expected a colon, not `=`"),
     ]
-    for (sign, message) in signs where text.includes(sign) {
-      let column = text.before(sign).unicodeScalars.count + 1
+    for (sign, message) in signs where text.bytewise.contains(sign) {
+      let column = text.prefix(before: sign).unicodeScalars.count + 1
       return (line - 1, column, message, Self.ordinary)
     }
     return nil
@@ -140,13 +140,13 @@ extension Parser {
 
   private func missingSpace(in number: Int) -> Diagnostic {
     let text = source.line(number) ?? ""
-    let name = text.before(":")
+    let name = text.prefix(before: ":")
     return Diagnostic(
       .error,
       .yamlSyntax,
       "missing space after this colon",
-      at: SourceMark(source: source, line: number, column: name.unicodeScalars.count + 1),
-      help: "write `\(name.putting("", for: " ")): \(text.rest(after: "\(name):") ?? "")`"
+      at: SourceRange(source: source, line: number, column: name.unicodeScalars.count + 1),
+      help: "write `\(name.bytewise.replacing(" ", with: "")): \(text.removingPrefix("\(name):") ?? "")`"
     )
   }
 
@@ -164,10 +164,10 @@ extension Parser {
   ///
   /// YAML reads such a line as a single string.
   private func joinedLine(before line: Int) -> Int? {
-    guard line > 1, let text = source.line(line - 1), !text.includes(": "), !text.includes("://") else { return nil }
-    let name = text.before(":").utf8.drop { $0 == UInt8(ascii: " ") }
-    let isKey = !name.isEmpty && name.allSatisfy { $0.isLetter || $0.isDigit || $0 == UInt8(ascii: "_") }
-    return isKey && text.utf8.count > text.before(":").utf8.count + 1 ? line - 1 : nil
+    guard line > 1, let text = source.line(line - 1), !text.bytewise.contains(": "), !text.bytewise.contains("://") else { return nil }
+    let name = text.prefix(before: ":").utf8.drop { $0 == UInt8(ascii: " ") }
+    let isKey = !name.isEmpty && name.allSatisfy { $0.isASCIILetter || $0.isASCIIDigit || $0 == UInt8(ascii: "_") }
+    return isKey && text.utf8.count > text.prefix(before: ":").utf8.count + 1 ? line - 1 : nil
   }
 
   /// The unquoted value that contains the brace at `column`, such as `kafka-{id}.example`.
@@ -179,12 +179,12 @@ extension Parser {
     let rest = line.dropFirst(column)
     // The position of libyaml's error depends on the value. In `{id}.example` it is after the closing brace, but in
     // `kafka-{id}` it is before the opening brace.
-    let isBehind = before.ends(with: "}") && rest.first != " "
-    let opening = line.prefix(column).lastIndex { $0.value == 0x7B }
-    guard rest.first == "{" && !before.isEmpty || isBehind && opening != nil, !before.includes("'"),
-      !before.includes("\"")
+    let isBehind = before.bytewise.hasSuffix("}") && rest.first != " "
+    let ingressPort = line.prefix(column).lastIndex { $0.value == 0x7B }
+    guard rest.first == "{" && !before.isEmpty || isBehind && ingressPort != nil, !before.bytewise.contains("'"),
+      !before.bytewise.contains("\"")
     else { return nil }
-    var value = isBehind ? String(line.prefix(column)[(opening ?? line.startIndex)...]) : before
+    var value = isBehind ? String(line.prefix(column)[(ingressPort ?? line.startIndex)...]) : before
     var depth = 0
     for character in rest {
       if ends.contains(character) || character == "}" && depth == 0 { break }
@@ -195,11 +195,11 @@ extension Parser {
     return value.utf8.count <= 80 ? value : nil
   }
 
-  /// Whether `mark` is at the end of the input.
+  /// Whether `location` is at the end of the input.
   ///
   /// If the input doesn't end with a line break, libyaml adds one. The position after that added line break also counts
   /// as the end.
-  func isEnd(_ mark: yaml_mark_t) -> Bool {
-    mark.line >= lineLengths.count || mark.line == lineLengths.count - 1 && mark.column == lineLengths[mark.line]
+  func isEnd(_ location: yaml_mark_t) -> Bool {
+    location.line >= lineLengths.count || location.line == lineLengths.count - 1 && location.column == lineLengths[location.line]
   }
 }

@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 import Text
 import CLibYAML
 
@@ -17,10 +17,10 @@ package struct ParserLimit: Sendable {
   /// The limits for parsing the output of other commands.
   ///
   /// This output can be large: the metadata of 100,000 partitions is about 15 MiB.
-  package static let answer = ParserLimit(bytes: 64 << 20, nodes: 5_000_000)
+  package static let commandOutput = ParserLimit(bytes: 64 << 20, nodes: 5_000_000)
 }
 
-extension Node {
+extension YAMLNode {
   /// Parses a single YAML document, and returns nil if it is invalid or empty.
   ///
   /// Each alias becomes a copy of its anchor's value, with the location of the alias. Merge keys (`<<`) follow YAML 1.1
@@ -32,8 +32,8 @@ extension Node {
     _ source: Source,
     allowsDuplicateKeys: Bool = false,
     limit: ParserLimit = .file,
-    into diagnostics: inout Diagnostics
-  ) -> Node? {
+    into diagnostics: inout DiagnosticCollector
+  ) -> YAMLNode? {
     do throws(Diagnostic) {
       let lineLengths = try lengthsOfLines(in: source, limit: limit)
       return unsafe source.bytes.withUnsafeBufferPointer { bytes in
@@ -64,7 +64,7 @@ struct Event {
   }
 
   let kind: Kind
-  let mark: SourceMark
+  let location: SourceRange
   var anchor: String?
   var tag: String?
   var isFlow = false
@@ -83,10 +83,10 @@ struct Parser: ~Copyable {
   /// The value of each YAML anchor, or nil while that value is still being parsed.
   ///
   /// Anchor names are always ASCII, so comparing them as `String` is the same as comparing their bytes.
-  var anchors: [String: Node?] = [:]
+  var anchors: [String: YAMLNode?] = [:]
   /// The anchor names in order of definition.
   var anchorNames: [String] = []
-  var diagnostics = Diagnostics()
+  var diagnostics = DiagnosticCollector()
 
   init(_ source: Source, _ bytes: UnsafeBufferPointer<UInt8>, lineLengths: [Int], limit: ParserLimit) {
     self.source = source
@@ -104,7 +104,7 @@ struct Parser: ~Copyable {
 
   // MARK: - Nodes
 
-  mutating func document(allowsDuplicateKeys: Bool) -> Node? {
+  mutating func document(allowsDuplicateKeys: Bool) -> YAMLNode? {
     do throws(Diagnostic) {
       let root = try root()
       let isWhole =
@@ -116,8 +116,8 @@ struct Parser: ~Copyable {
     }
   }
 
-  mutating func root() throws(Diagnostic) -> Node {
-    var root: Node?
+  mutating func root() throws(Diagnostic) -> YAMLNode {
+    var root: YAMLNode?
     while true {
       let event = try next()
       switch event.kind {
@@ -128,13 +128,13 @@ struct Parser: ~Copyable {
             .error,
             .yamlDocuments,
             "a second YAML document starts here",
-            at: event.mark,
+            at: event.location,
             help: "keep only one document in the file"
           )
         }
       case .streamEnd:
         guard let root, root.scalar != Scalar("", style: .plain) else {
-          let start = SourceMark(source: source, line: 1, column: 1)
+          let start = SourceRange(source: source, line: 1, column: 1)
           throw Diagnostic(.error, .yamlEmpty, "the document is empty", at: start)
         }
         return root
@@ -144,27 +144,27 @@ struct Parser: ~Copyable {
     }
   }
 
-  mutating func node(_ event: Event, depth: Int) throws(Diagnostic) -> Node {
+  mutating func node(_ event: Event, depth: Int) throws(Diagnostic) -> YAMLNode {
     if case .alias = event.kind { return try alias(event, depth: depth) }
-    try count(1, depth: depth, at: event.mark)
+    try count(1, depth: depth, at: event.location)
     if let anchor = event.anchor {
       if anchors[anchor] == nil { anchorNames.append(anchor) }
       anchors.updateValue(nil, forKey: anchor)
     }
-    let content: Node.Content
+    let content: YAMLNode.Content
     switch event.kind {
     case .scalar(let scalar): content = .scalar(scalar)
     case .sequence: content = .sequence(try sequence(depth: depth))
     default: content = .mapping(try mapping(depth: depth))
     }
-    var node = Node(content, mark: event.mark, isFlow: event.isFlow)
+    var node = YAMLNode(content, location: event.location, isFlow: event.isFlow)
     if let tag = event.tag { apply(tag, to: &node) }
     if let anchor = event.anchor { anchors.updateValue(node, forKey: anchor) }
     return node
   }
 
-  mutating func sequence(depth: Int) throws(Diagnostic) -> [Node] {
-    var items: [Node] = []
+  mutating func sequence(depth: Int) throws(Diagnostic) -> [YAMLNode] {
+    var items: [YAMLNode] = []
     while let event = try nextInCollection() {
       items.append(try node(event, depth: depth + 1))
     }
@@ -173,7 +173,7 @@ struct Parser: ~Copyable {
 
   mutating func mapping(depth: Int) throws(Diagnostic) -> Mapping {
     var mapping = Mapping()
-    var keyMarks: [[UInt8]: SourceMark] = [:]
+    var keyLocations: [[UInt8]: SourceRange] = [:]
     var merged: [Mapping.Entry] = []
     while let event = try nextInCollection() {
       let key = try node(event, depth: depth + 1)
@@ -182,32 +182,32 @@ struct Parser: ~Copyable {
         diagnostics.error(
           .yamlKey,
           "a list or mapping can't be a key",
-          at: event.mark,
+          at: event.location,
           help: "use a string as the key"
         )
         continue
       }
       let bytes = Array(scalar.text.utf8)
-      if let first = keyMarks[bytes] {
+      if let first = keyLocations[bytes] {
         diagnostics.error(
           .yamlDuplicateKey,
           "duplicate key \(quoted(scalar.text))",
-          at: event.mark,
+          at: event.location,
           help: value.scalar == nil
             ? "move these entries under the first key, and remove this one" : "remove one of the two keys",
           notes: [Diagnostic.Note("first defined here", at: first)]
         )
         continue
       }
-      keyMarks[bytes] = event.mark
+      keyLocations[bytes] = event.location
       if scalar == Scalar("<<", style: .plain) {
         merged += entries(toMerge: value)
       } else {
-        mapping.entries.append(Mapping.Entry(key: scalar.text, keyMark: event.mark, value: value))
+        mapping.entries.append(Mapping.Entry(key: scalar.text, keyLocation: event.location, value: value))
       }
     }
-    for entry in merged where keyMarks[Array(entry.key.utf8)] == nil {
-      keyMarks[Array(entry.key.utf8)] = entry.keyMark
+    for entry in merged where keyLocations[Array(entry.key.utf8)] == nil {
+      keyLocations[Array(entry.key.utf8)] = entry.keyLocation
       mapping.entries.append(entry)
     }
     return mapping
@@ -223,16 +223,16 @@ struct Parser: ~Copyable {
     var event = unsafe yaml_event_t()
     defer { unsafe yaml_event_delete(&event) }
     guard unsafe yaml_parser_parse(parser, &event) == 1 else { throw syntaxError }
-    let mark = unsafe mark(from: event.start_mark, to: event.end_mark)
+    let location = unsafe location(from: event.start_mark, to: event.end_mark)
     switch unsafe event.type {
     case YAML_ALIAS_EVENT:
-      return Event(kind: .alias, mark: mark, anchor: unsafe string(event.data.alias.anchor))
+      return Event(kind: .alias, location: location, anchor: unsafe string(event.data.alias.anchor))
     case YAML_SCALAR_EVENT:
       let scalar = unsafe event.data.scalar
       let text = unsafe String(decoding: UnsafeBufferPointer(start: scalar.value, count: scalar.length), as: UTF8.self)
       return Event(
         kind: .scalar(Scalar(text, style: unsafe style(scalar.style))),
-        mark: mark,
+        location: location,
         anchor: unsafe string(scalar.anchor),
         tag: unsafe string(scalar.tag)
       )
@@ -240,7 +240,7 @@ struct Parser: ~Copyable {
       let start = unsafe event.data.sequence_start
       return Event(
         kind: .sequence,
-        mark: mark,
+        location: location,
         anchor: unsafe string(start.anchor),
         tag: unsafe string(start.tag),
         isFlow: unsafe start.style == YAML_FLOW_SEQUENCE_STYLE
@@ -249,16 +249,16 @@ struct Parser: ~Copyable {
       let start = unsafe event.data.mapping_start
       return Event(
         kind: .mapping,
-        mark: mark,
+        location: location,
         anchor: unsafe string(start.anchor),
         tag: unsafe string(start.tag),
         isFlow: unsafe start.style == YAML_FLOW_MAPPING_STYLE
       )
-    case YAML_SEQUENCE_END_EVENT, YAML_MAPPING_END_EVENT: return Event(kind: .end, mark: mark)
-    case YAML_DOCUMENT_START_EVENT: return Event(kind: .documentStart, mark: mark)
-    case YAML_DOCUMENT_END_EVENT: return Event(kind: .documentEnd, mark: mark)
-    case YAML_STREAM_START_EVENT: return Event(kind: .streamStart, mark: mark)
-    default: return Event(kind: .streamEnd, mark: mark)
+    case YAML_SEQUENCE_END_EVENT, YAML_MAPPING_END_EVENT: return Event(kind: .end, location: location)
+    case YAML_DOCUMENT_START_EVENT: return Event(kind: .documentStart, location: location)
+    case YAML_DOCUMENT_END_EVENT: return Event(kind: .documentEnd, location: location)
+    case YAML_STREAM_START_EVENT: return Event(kind: .streamStart, location: location)
+    default: return Event(kind: .streamEnd, location: location)
     }
   }
 
@@ -279,9 +279,9 @@ struct Parser: ~Copyable {
   /// Converts libyaml's start and end positions to a source location.
   ///
   /// If `end` is nil or on a later line, the location extends to the end of the first line.
-  func mark(from start: yaml_mark_t, to end: yaml_mark_t? = nil) -> SourceMark {
+  func location(from start: yaml_mark_t, to end: yaml_mark_t? = nil) -> SourceRange {
     let lineEnd = start.line < lineLengths.count ? lineLengths[start.line] : 0
     let end = end.flatMap { $0.line == start.line ? $0.column : nil } ?? lineEnd
-    return SourceMark(source: source, line: start.line + 1, column: start.column + 1, length: end - start.column)
+    return SourceRange(source: source, line: start.line + 1, column: start.column + 1, length: end - start.column)
   }
 }

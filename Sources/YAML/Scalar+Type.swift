@@ -16,12 +16,12 @@ extension Scalar {
   package var type: ScalarType {
     guard style == .plain else { return .string }
     // For speed, skip the keyword lookup for long text. The longest keywords, such as `false`, have 5 bytes.
-    if text.utf8.count <= 5, let typeOfWord { return typeOfWord }
+    if text.utf8.count <= 5, let keywordType { return keywordType }
     if let integer { return .integer(integer) }
     return isDecimal ? .float : .string
   }
 
-  private var typeOfWord: ScalarType? {
+  private var keywordType: ScalarType? {
     switch text {
     case "", "~", "null", "Null", "NULL": .null
     case "true", "True", "TRUE": .boolean(true)
@@ -37,8 +37,8 @@ extension Scalar {
   }
 
   private var integer: Int? {
-    if let digits = text.rest(after: "0o") { return Int(unsigned: digits, radix: 8) }
-    if let digits = text.rest(after: "0x") { return Int(unsigned: digits, radix: 16) }
+    if let digits = text.removingPrefix("0o") { return Int(unsigned: digits, radix: 8) }
+    if let digits = text.removingPrefix("0x") { return Int(unsigned: digits, radix: 16) }
     return Int(text)
   }
 
@@ -62,7 +62,7 @@ extension Scalar {
 extension Int {
   /// Parses digits, rejecting a leading sign.
   fileprivate init?(unsigned digits: Substring, radix: Int) {
-    if digits.begins(with: "-") || digits.begins(with: "+") { return nil }
+    if digits.bytewise.hasPrefix("-") || digits.bytewise.hasPrefix("+") { return nil }
     self.init(digits, radix: radix)
   }
 }

@@ -35,7 +35,7 @@ struct Subcommand {
     Subcommand(command: VerifyCommand.command, run: VerifyCommand.run),
     Subcommand(command: CatalogCommand.command, run: CatalogCommand.run),
     Subcommand(command: SchemaCommand.command, run: SchemaCommand.run),
-    Subcommand(command: FindingsCommand.command, run: FindingsCommand.run),
+    Subcommand(command: DiagnosticsCommand.command, run: DiagnosticsCommand.run),
     Subcommand(command: CompletionCommand.command, run: CompletionCommand.run),
   ]
 }

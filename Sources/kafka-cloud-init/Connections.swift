@@ -9,7 +9,7 @@ import Verification
 /// Tries a TCP connection to each endpoint, and returns the results in the same order.
 ///
 /// Nothing is sent. `timeout` is in seconds.
-func connections(to endpoints: [Endpoint], timeout: Int) -> [Connection] {
+func connections(to endpoints: [Endpoint], timeout: Int) -> [ConnectionResult] {
   // Stay well below the default limit of 1,024 open files.
   let atOnce = 256
   return stride(from: 0, to: endpoints.count, by: atOnce).flatMap {
@@ -17,7 +17,7 @@ func connections(to endpoints: [Endpoint], timeout: Int) -> [Connection] {
   }
 }
 
-private func tryConnections(_ endpoints: ArraySlice<Endpoint>, until deadline: Int) -> [Connection] {
+private func tryConnections(_ endpoints: ArraySlice<Endpoint>, until deadline: Int) -> [ConnectionResult] {
   let attempts = endpoints.map(begin)
   var results = attempts.map(\.result)
   while true {
@@ -37,7 +37,7 @@ private func tryConnections(_ endpoints: ArraySlice<Endpoint>, until deadline: I
     }
   }
   for attempt in attempts where attempt.socket >= 0 { close(attempt.socket) }
-  return results.map { $0 ?? .silent }
+  return results.map { $0 ?? .timedOut }
 }
 
 /// Sends a Kafka protocol request, and returns the response without its length prefix.
@@ -69,7 +69,7 @@ func response(from endpoint: Endpoint, to request: [UInt8], timeout: Int) -> [UI
 /// Starts a non-blocking connection.
 ///
 /// The result is nil while the connection is in progress.
-private func begin(_ endpoint: Endpoint) -> (socket: Int32, result: Connection?) {
+private func begin(_ endpoint: Endpoint) -> (socket: Int32, result: ConnectionResult?) {
   guard let port = UInt16(exactly: endpoint.port) else { return (-1, .failed("invalid port")) }
   var four = sockaddr_in()
   var six = sockaddr_in6()
@@ -108,11 +108,11 @@ private func connect<Address>(_ socket: Int32, _ address: inout Address) -> Int3
   }
 }
 
-private func result(_ code: Int32) -> Connection {
+private func result(_ code: Int32) -> ConnectionResult {
   switch code {
   case 0: .open
   case ECONNREFUSED: .refused
-  case ETIMEDOUT: .silent
+  case ETIMEDOUT: .timedOut
   default: .failed(unsafe String(cString: strerror(code)))
   }
 }

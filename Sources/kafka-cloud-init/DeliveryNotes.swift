@@ -1,18 +1,18 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Text
 
-extension Diagnostics {
+extension DiagnosticCollector {
   /// Adds notes that the user should read before using newly rendered user-data.
   mutating func addDeliveryNotes(for cluster: Cluster) {
-    let forms = cluster.forms.map(\.value.rawValue).joined(separator: ", ")
-    if cluster.forms.allSatisfy({ $0.mark == nil }) {
+    let forms = cluster.deliveryMethods.map(\.value.rawValue).joined(separator: ", ")
+    if cluster.deliveryMethods.allSatisfy({ $0.location == nil }) {
       note(
         .defaultDelivery,
         "the profile of `\(cluster.name)` has no `delivery` key, so it defaults to `delivery: [\(forms)]`",
         at: nil,
-        help: cluster.isMadeByHand
+        help: cluster.usesAWSCLI
           ? "add that line to the profile to keep this output format"
           : "add that line to the profile. For user-data to paste into your own launch template, "
             + "use `delivery: [launch-template]` instead"

@@ -55,7 +55,7 @@ final class DirectoryReplacement {
   /// The generated files in the old version.
   private let written: GeneratedFileSet
   private var paths: Set<String> = []
-  private var isBegun = false
+  private var hasBegun = false
   private var isChanged = false
 
   init(of path: String) throws(FileError) {
@@ -67,14 +67,14 @@ final class DirectoryReplacement {
     written = try GeneratedFileSet(in: directory)
   }
 
-  deinit { if isBegun { clear() } }
+  deinit { if hasBegun { clear() } }
 
   /// Removes the staging directory.
   ///
   /// Remove the render manifest last. If this run is interrupted, the next run needs the manifest to tell generated
   /// files from the user's files.
   private func clear() {
-    for name in (try? names(in: staging)) ?? [] where !name.isSame(as: RenderManifest.path) {
+    for name in (try? names(in: staging)) ?? [] where !name.bytewise.elementsEqual(RenderManifest.path) {
       remove("\(staging)/\(name)")
     }
     remove(staging)
@@ -85,7 +85,7 @@ final class DirectoryReplacement {
     if kind(at: directory) != nil { try restoreUserFiles(except: try GeneratedFileSet(in: staging), replacing: false) }
     clear()
     if unsafe mkdir(staging, 0o777) != 0 { throw FileError("create directory", staging) }
-    isBegun = true
+    hasBegun = true
   }
 
   /// Adds a file to the new version; `path` is relative to the directory.
@@ -157,7 +157,7 @@ final class DirectoryReplacement {
       // Don't move a directory back as a whole if either version has generated files in it.
       if let inside,
         inside.contains(where: { written.contains(path + "/" + $0) })
-          || paths.contains(where: { $0.begins(with: path + "/") })
+          || paths.contains(where: { $0.bytewise.hasPrefix(path + "/") })
       {
         try restoreUserFiles(except: written, in: path + "/", replacing: replacing)
       } else if kind(at: "\(directory)/\(path)") == nil {

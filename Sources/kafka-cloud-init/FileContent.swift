@@ -1,6 +1,6 @@
 import Catalog
 import Compose
-import Findings
+import Diagnostics
 import Profile
 import Text
 import YAML
@@ -9,23 +9,23 @@ import YAML
 ///
 /// A wrong path may point to a file with passwords, and diagnostics often end up in CI logs. Diagnostics therefore
 /// quote a file only if it is of the expected kind.
-struct FileContent {
+struct InputFileKind {
   /// The id of the error to report if a file is not of the expected kind.
   let id: Diagnostic.ID
   let noun: String
   /// The words that follow "specify" in the help text for a wrong file.
   let description: String
   /// Example lines to suggest if the file is empty.
-  let beginning: [String]
+  let exampleLines: [String]
   private let keys: [String]
   /// The prefix of user-defined YAML keys, such as `x-` in a compose file.
   private let extensionPrefix: String?
 
-  static let profile = FileContent(
+  static let profile = InputFileKind(
     id: .notAProfile,
     noun: "profile",
     description: "a file of keys and values such as `cluster`, `release` and `nodes`",
-    beginning: [
+    exampleLines: [
       "cluster: orders", "release: \(Release.all[0].version)", "nodes:", "  - {id: 1, host: kafka.example.com}",
     ],
     keys: Schema.topLevel,
@@ -33,11 +33,11 @@ struct FileContent {
   )
 
   /// A compose file, recognised by the top-level keys of the Compose specification.
-  static let composeFile = FileContent(
+  static let composeFile = InputFileKind(
     id: .notAComposeFile,
     noun: "compose file",
     description: "a file with `services`, such as a docker-compose.yml of cp-all-in-one",
-    beginning: [],
+    exampleLines: [],
     keys: ComposeFile.keys,
     extensionPrefix: "x-"
   )
@@ -45,19 +45,19 @@ struct FileContent {
   /// Whether the file name suggests YAML.
   ///
   /// Standard input and pipes have no file name, so they are assumed to be YAML.
-  func isNamed(_ path: String) -> Bool {
-    path == "-" || path.ends(with: ".yaml") || path.ends(with: ".yml")
-      || path.begins(with: "/dev/") || path.begins(with: "/proc/self/fd/")
+  func hasYAMLExtension(_ path: String) -> Bool {
+    path == "-" || path.bytewise.hasSuffix(".yaml") || path.bytewise.hasSuffix(".yml")
+      || path.bytewise.hasPrefix("/dev/") || path.bytewise.hasPrefix("/proc/self/fd/")
   }
 
   /// Explains why the file is not of the expected kind; nil if it could be.
   ///
   /// The explanation never quotes the file, which could contain passwords.
-  func fault(of source: Source, document: Node?, findings: [Diagnostic]) -> String? {
+  func mismatch(of source: Source, document: YAMLNode?, diagnostics: [Diagnostic]) -> String? {
     guard let document else {
-      if looksRight(source.bytes) { return nil }
-      if findings.contains(where: { $0.id == .yamlEmpty }) { return "it is empty" }
-      return "it has invalid YAML at line \(findings.first { $0.severity == .error }?.mark?.line ?? 1)"
+      if hasKnownKeys(source.bytes) { return nil }
+      if diagnostics.contains(where: { $0.id == .yamlEmpty }) { return "it is empty" }
+      return "it has invalid YAML at line \(diagnostics.first { $0.severity == .error }?.location?.line ?? 1)"
     }
     guard let names = document.mapping?.entries.map(\.key) else {
       return "it contains \(document.sequence == nil ? "a single value" : "a list") instead of YAML keys and values"
@@ -74,13 +74,13 @@ struct FileContent {
   /// Whether a file that was passed as a profile is really a compose file.
   ///
   /// That is the case if it has `services` and all its top-level keys are valid in a compose file.
-  func isComposeFile(_ document: Node?) -> Bool {
+  func isComposeFile(_ document: YAMLNode?) -> Bool {
     guard id == Self.profile.id, let names = document?.mapping?.entries.map(\.key),
       names.contains(where: { $0 == "services" })
     else {
       return false
     }
-    return names.allSatisfy { $0.begins(with: "x-") || Self.composeFile.keys.contains($0) }
+    return names.allSatisfy { $0.bytewise.hasPrefix("x-") || Self.composeFile.keys.contains($0) }
   }
 
   /// The YAML keys that are valid for a service in a compose file, but not in a profile.
@@ -93,26 +93,26 @@ struct FileContent {
   /// Whether the `services` section looks like it comes from a compose file.
   ///
   /// Such a file must not be quoted, because its environment variables may hold passwords.
-  private static func hasComposeServices(_ document: Node) -> Bool {
+  private static func hasComposeServices(_ document: YAMLNode) -> Bool {
     document.mapping?["services"]?.mapping?.entries.contains { service in
       service.value.mapping?.entries.contains { setting in
         composeKeys.contains(setting.key) || setting.key == "environment" && setting.value.sequence != nil
           || setting.key == "ports"
-            && setting.value.sequence?.contains { $0.scalar?.text.includes(":") == true } == true
+            && setting.value.sequence?.contains { $0.scalar?.text.bytewise.contains(":") == true } == true
       } == true
     } == true
   }
 
   /// Whether the name is a known top-level YAML key, or a likely misspelling of one.
   private func isKey(_ name: String) -> Bool {
-    keys.contains(name) || extensionPrefix.map { name.begins(with: $0) } == true
+    keys.contains(name) || extensionPrefix.map { name.bytewise.hasPrefix($0) } == true
       || nearest(to: name, in: keys) != nil
   }
 
   /// Whether every unindented line starts with a known YAML key.
   ///
   /// If so, the file is treated as the expected kind, even if it has syntax errors.
-  private func looksRight(_ bytes: [UInt8]) -> Bool {
+  private func hasKnownKeys(_ bytes: [UInt8]) -> Bool {
     var hasKey = false
     for line in bytes.split(separator: UInt8(ascii: "\n")) {
       // Skip indented lines, comments, list items and closing brackets.

@@ -61,7 +61,7 @@ func readFile(_ path: String, _ kind: ReadableKind) throws(FileError) -> [UInt8]
 
 /// Whether the path names a file descriptor that is already open.
 private func isOpenDescriptor(_ path: String) -> Bool {
-  path == "/dev/stdin" || path.begins(with: "/dev/fd/") || path.begins(with: "/proc/self/fd/")
+  path == "/dev/stdin" || path.bytewise.hasPrefix("/dev/fd/") || path.bytewise.hasPrefix("/proc/self/fd/")
 }
 
 private func requireRegular(_ status: stat, _ path: String) throws(FileError) {

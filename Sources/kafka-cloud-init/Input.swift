@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Profile
 import Rendering
 import Text
@@ -8,7 +8,7 @@ import YAML
 
 /// The names of the profiles in `profiles/`.
 func profileNames() -> [String] {
-  ((try? names(in: "profiles")) ?? []).filter { $0.ends(with: ".yaml") }.map { String(Substring($0.utf8.dropLast(5))) }
+  ((try? names(in: "profiles")) ?? []).filter { $0.bytewise.hasSuffix(".yaml") }.map { String(Substring($0.utf8.dropLast(5))) }
     .sorted()
 }
 
@@ -21,20 +21,20 @@ struct Input {
 
   private let overrides: [Override]
   /// Errors in the values of `--set`.
-  let diagnostics: Diagnostics
+  let diagnostics: DiagnosticCollector
   private(set) var isUnreadable = false
   /// The profiles that the current profile extends, directly or indirectly.
   ///
-  /// `mark` is the location of the `extends` key that refers to each one.
-  private var bases: [(tree: Node, mark: SourceMark?)] = []
+  /// `location` is the location of the `extends` key that refers to each one.
+  private var bases: [(tree: YAMLNode, location: SourceRange?)] = []
 
   /// The maximum number of `--set` overrides.
   ///
   /// The limit exists because each override copies the whole parsed profile.
   private static let maxOverrides = 1_000
 
-  init(overrides: [String] = [], delivery: [DeliveryForm]? = nil) {
-    var diagnostics = Diagnostics()
+  init(overrides: [String] = [], delivery: [DeliveryMethod]? = nil) {
+    var diagnostics = DiagnosticCollector()
     if overrides.count > Self.maxOverrides {
       diagnostics.error(
         .tooManyOverrides,
@@ -51,7 +51,7 @@ struct Input {
   }
 
   mutating func profile(_ profile: String) -> Pipeline.Document {
-    var found = Diagnostics()
+    var found = DiagnosticCollector()
     bases = []
     let document = document(of: profile, into: &found)
       .map { overrides.reduce($0) { $1.applied(to: $0, into: &found) } }
@@ -59,22 +59,22 @@ struct Input {
       found.warning(
         .sharedHosts,
         "this cluster has the same host names as the profile that it extends, so clients could reach the wrong cluster",
-        at: base.mark,
+        at: base.location,
         help: "set a different `nodes.host`"
       )
     }
-    return Pipeline.Document(document, findings: found)
+    return Pipeline.Document(document, diagnostics: found)
   }
 
   mutating func composeFile(_ path: String) -> Pipeline.Document {
-    var found = Diagnostics()
+    var found = DiagnosticCollector()
     let document = parse(path, as: .composeFile, at: nil, into: &found)
-    return Pipeline.Document(document, findings: found)
+    return Pipeline.Document(document, diagnostics: found)
   }
 
   /// Reads a profile, given either its path or a bare name such as `prod` for profiles/prod.yaml.
-  private mutating func document(of profile: String, into diagnostics: inout Diagnostics) -> Node? {
-    let isPath = profile == "-" || profile.includes("/") || profile.ends(with: ".yaml") || profile.ends(with: ".yml")
+  private mutating func document(of profile: String, into diagnostics: inout DiagnosticCollector) -> YAMLNode? {
+    let isPath = profile == "-" || profile.bytewise.contains("/") || profile.bytewise.hasSuffix(".yaml") || profile.bytewise.hasSuffix(".yml")
     let path = isPath ? profile : "profiles/\(profile).yaml"
     if !isPath && kind(at: path) == nil {
       diagnostics.error(
@@ -82,7 +82,7 @@ struct Input {
         "profile `\(path)` not found",
         at: nil,
         help: ["\(profile).yaml", "profiles/\(profile).yml", "\(profile).yml"].first { kind(at: $0) != nil }
-          .map { "`\($0)` exists; pass it by its path: `\($0.includes("/") ? "" : "./")\($0)`" }
+          .map { "`\($0)` exists; pass it by its path: `\($0.bytewise.contains("/") ? "" : "./")\($0)`" }
           ?? nearest(to: profile, in: profileNames()).map { "did you mean `\($0)`?" }
           ?? "create it with `kafka-cloud-init init`, or pass the path of a profile"
       )
@@ -94,48 +94,48 @@ struct Input {
 
   /// Reads and parses a file.
   ///
-  /// `mark` is the location of the `extends` key that names the file, or nil if the path comes from the command line.
+  /// `location` is the location of the `extends` key that names the file, or nil if the path comes from the command line.
   private mutating func parse(
     _ path: String,
-    as kind: FileContent,
-    at mark: SourceMark?,
-    into diagnostics: inout Diagnostics
-  ) -> Node? {
+    as kind: InputFileKind,
+    at location: SourceRange?,
+    into diagnostics: inout DiagnosticCollector
+  ) -> YAMLNode? {
     let source: Source
     do throws(FileError) {
-      let bytes = try readFile(path, mark == nil ? .piped : .linked).inUTF8
+      let bytes = try readFile(path, location == nil ? .piped : .linked).inUTF8
       source = Source(name: path == "-" ? "<standard input>" : path, bytes: bytes)
     } catch {
-      diagnostics.append(Diagnostic(error, at: mark))
+      diagnostics.append(Diagnostic(error, at: location))
       isUnreadable = true
       return nil
     }
-    var found = Diagnostics()
-    let document = Node.parse(source, allowsDuplicateKeys: kind.id == FileContent.profile.id, into: &found)
-    let isNamedAsOne = mark == nil && kind.isNamed(path)
+    var found = DiagnosticCollector()
+    let document = YAMLNode.parse(source, allowsDuplicateKeys: kind.id == InputFileKind.profile.id, into: &found)
+    let isNamedAsOne = location == nil && kind.hasYAMLExtension(path)
     let fault =
       isNamedAsOne
-      ? kind.isComposeFile(document) ? FileContent.isComposeFile : nil
-      : kind.fault(of: source, document: found.hasErrors ? nil : document, findings: found.all)
+      ? kind.isComposeFile(document) ? InputFileKind.isComposeFile : nil
+      : kind.mismatch(of: source, document: found.hasErrors ? nil : document, diagnostics: found.all)
     if let fault {
       diagnostics.error(
         kind.id,
         "`\(path)` is not a \(kind.noun): \(fault)",
-        at: mark,
-        help: fault == FileContent.isComposeFile && mark == nil
+        at: location,
+        help: fault == InputFileKind.isComposeFile && location == nil
           ? "specify a profile, and pass this file with `--upstream`" : "specify \(kind.description)"
       )
       return nil
     }
-    if !kind.beginning.isEmpty, found.all.contains(where: { $0.id == .yamlEmpty }) {
+    if !kind.exampleLines.isEmpty, found.all.contains(where: { $0.id == .yamlEmpty }) {
       diagnostics.append(
         Diagnostic(
           .error,
           .yamlEmpty,
           "this \(kind.noun) is empty",
-          at: SourceMark(source: source, line: 1, column: 1),
+          at: SourceRange(source: source, line: 1, column: 1),
           help: "start with these lines, or run `kafka-cloud-init init`",
-          example: kind.beginning
+          example: kind.exampleLines
         )
       )
       return nil
@@ -148,28 +148,28 @@ struct Input {
   private mutating func document(
     _ path: String,
     extendedBy upper: [String],
-    at mark: SourceMark?,
-    into diagnostics: inout Diagnostics
-  ) -> Node? {
-    guard let document = parse(path, as: .profile, at: mark, into: &diagnostics) else { return nil }
+    at location: SourceRange?,
+    into diagnostics: inout DiagnosticCollector
+  ) -> YAMLNode? {
+    guard let document = parse(path, as: .profile, at: location, into: &diagnostics) else { return nil }
     guard var mapping = document.mapping, let lower = mapping["extends"] else { return document }
     mapping["extends"] = nil
     guard let name = lower.scalar?.text, !name.isEmpty, name.utf8.allSatisfy({ $0 >= 0x20 }) else {
       diagnostics.error(
         .wrongType,
         "`extends` must be the path of another profile",
-        at: lower.mark,
+        at: lower.location,
         help: "use a path relative to this file's directory, such as `extends: base.yaml`"
       )
       return nil
     }
     let directory = path.utf8.lastIndex(of: UInt8(ascii: "/")).map { path[..<path.utf8.index(after: $0)] } ?? ""
-    let lowerPath = name.begins(with: "/") ? name : directory + name
+    let lowerPath = name.bytewise.hasPrefix("/") ? name : directory + name
     if upper.count == Self.maxExtendsDepth {
       diagnostics.error(
         .extendsTooDeep,
         "the chain of `extends` is longer than \(Self.maxExtendsDepth + 1) files",
-        at: lower.mark,
+        at: lower.location,
         help: "check whether a file extends itself through a different path"
       )
       return nil
@@ -178,7 +178,7 @@ struct Input {
       diagnostics.error(
         .extendsLoop,
         "`\(name)` also extends this profile",
-        at: lower.mark,
+        at: lower.location,
         help: "remove `extends` from one of the profiles to break the loop"
       )
       return nil
@@ -187,21 +187,21 @@ struct Input {
       diagnostics.error(
         .noSuchProfile,
         "profile `\(lowerPath)` in `extends` not found",
-        at: lower.mark,
+        at: lower.location,
         help: "use a path relative to this file's directory"
       )
       return nil
     }
-    guard var base = self.document(lowerPath, extendedBy: upper + [path], at: lower.mark, into: &diagnostics) else {
+    guard var base = self.document(lowerPath, extendedBy: upper + [path], at: lower.location, into: &diagnostics) else {
       return nil
     }
     // `draft` is not inherited: the base profile can't know whether this cluster runs.
     if var settings = base.mapping {
       settings["draft"] = nil
-      base = base.holding(.mapping(settings))
+      base = base.withContent(.mapping(settings))
     }
-    bases.append((base, lower.mark))
-    return base.extended(by: Node(.mapping(mapping), mark: document.mark))
+    bases.append((base, lower.location))
+    return base.extended(by: YAMLNode(.mapping(mapping), location: document.location))
   }
 }
 
@@ -219,8 +219,8 @@ extension [UInt8] {
 extension Diagnostic {
   /// Creates a diagnostic for a file error.
   ///
-  /// `mark` is the place in a profile that refers to the file, if any.
-  init(_ error: FileError, at mark: SourceMark?) {
-    self.init(.error, .inputOutput, "can't \(error.action) \(error.path): \(error.reason)", at: mark)
+  /// `location` is the place in a profile that refers to the file, if any.
+  init(_ error: FileError, at location: SourceRange?) {
+    self.init(.error, .inputOutput, "can't \(error.action) \(error.path): \(error.reason)", at: location)
   }
 }

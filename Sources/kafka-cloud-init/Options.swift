@@ -70,7 +70,7 @@ extension Choice<ColorChoice> {
   static let color = Choice("color", value: "WHEN", default: .auto, "Colour the output")
 }
 
-extension Choice<DeliveryForm> {
+extension Choice<DeliveryMethod> {
   static let delivery = Choice("delivery", values: "FORMS", "Output formats; overrides `delivery` in the profile")
 }
 

@@ -16,26 +16,26 @@ func uptime() -> Int {
 func pause(_ milliseconds: Int) { _ = poll(nil, 0, Int32(milliseconds)) }
 
 /// Runs external programs concurrently, without a shell.
-struct Programs {
+struct ProcessPool {
   private static let maxConcurrent = 16
-  private var running: [RunningProgram] = []
-  private var replies: [Reply?]
+  private var running: [RunningProcess] = []
+  private var results: [ProcessResult?]
 
   /// Runs each command for at most `timeout` seconds, and returns the replies in the same order.
   ///
   /// - Throws: if a command can't be started, after those already running have exited.
-  static func replies(to commands: [(tool: Tool, arguments: [String])], timeout: Int) throws(FileError) -> [Reply] {
-    var programs = Programs(replies: Array(repeating: nil, count: commands.count))
+  static func results(to commands: [(tool: Tool, arguments: [String])], timeout: Int) throws(FileError) -> [ProcessResult] {
+    var programs = ProcessPool(replies: Array(repeating: nil, count: commands.count))
     var failure: FileError?
     for (place, command) in commands.enumerated() where failure == nil {
-      while programs.running.count == maxConcurrent { programs.listen() }
+      while programs.running.count == maxConcurrent { programs.waitForOutput() }
       do throws(FileError) { try programs.start(command.tool, command.arguments, place, timeout) } catch {
         failure = error
       }
     }
-    while !programs.running.isEmpty { programs.listen() }
+    while !programs.running.isEmpty { programs.waitForOutput() }
     if let failure { throw failure }
-    return programs.replies.compactMap(\.self)
+    return programs.results.compactMap(\.self)
   }
 
   /// Starts a command in the background; nil if it can't be started.
@@ -45,13 +45,13 @@ struct Programs {
   }
 
   /// Waits at most `timeout` seconds for the command that was started in the background.
-  mutating func reply(timeout: Int) -> Reply? {
+  mutating func result(timeout: Int) -> ProcessResult? {
     if !running.isEmpty { running[0].deadline = uptime() + timeout * 1000 }
-    while !running.isEmpty { listen() }
-    return replies.first ?? nil
+    while !running.isEmpty { waitForOutput() }
+    return results.first ?? nil
   }
 
-  private init(replies: [Reply?]) { self.replies = replies }
+  private init(replies: [ProcessResult?]) { self.results = replies }
 
   private mutating func start(_ tool: Tool, _ arguments: [String], _ place: Int, _ timeout: Int) throws(FileError) {
     var ends: [(read: Int32, write: Int32)] = []
@@ -76,12 +76,12 @@ struct Programs {
       throw FileError("run", tool.name)
     }
     running.append(
-      RunningProgram(place: place, process: id, deadline: uptime() + timeout * 1000, pipes: ends.map(\.read))
+      RunningProcess(place: place, process: id, deadline: uptime() + timeout * 1000, pipes: ends.map(\.read))
     )
   }
 
   /// Waits until a program writes, exits or times out, and collects its output.
-  private mutating func listen() {
+  private mutating func waitForOutput() {
     var events = running.flatMap { $0.pipes.compactMap(\.self) }.map {
       pollfd(fd: $0, events: Int16(POLLIN), revents: 0)
     }
@@ -96,20 +96,20 @@ struct Programs {
       }
     }
     for index in running.indices.reversed() {
-      if let reply = running[index].end() {
-        replies[running[index].place] = reply
+      if let reply = running[index].resultIfExited() {
+        results[running[index].commandIndex] = reply
         running.remove(at: index)
       }
     }
   }
 }
 
-private struct RunningProgram {
+private struct RunningProcess {
   /// Output beyond this many bytes per stream is read and discarded.
   private static let maxBytes = 64 << 20
 
   /// The index of the command that started this process.
-  let place: Int
+  let commandIndex: Int
   let process: pid_t
   /// When the program times out, in milliseconds on the `uptime` clock.
   var deadline: Int
@@ -118,7 +118,7 @@ private struct RunningProgram {
   private var written: [[UInt8]] = [[], []]
 
   init(place: Int, process: pid_t, deadline: Int, pipes: [Int32?]) {
-    self.place = place
+    self.commandIndex = place
     self.process = process
     self.deadline = deadline
     self.pipes = pipes
@@ -138,7 +138,7 @@ private struct RunningProgram {
   /// The program's exit status and output, or nil while it is running.
   ///
   /// Kills a program that has timed out.
-  func end() -> Reply? {
+  func resultIfExited() -> ProcessResult? {
     var status: Int32 = 0
     let isLate = uptime() >= deadline
     if !isLate && pipes.contains(where: { $0 != nil }) { return nil }
@@ -153,7 +153,7 @@ private struct RunningProgram {
     // Decode the status by hand, because Swift can't import the macros WIFEXITED and WEXITSTATUS from <sys/wait.h>.
     let signal = status & 0x7F
     let code = signal == 0 ? (status >> 8) & 0xFF : signal + 128
-    return Reply(status: wasStopped ? nil : code, output: written[0], errors: written[1])
+    return ProcessResult(status: wasStopped ? nil : code, output: written[0], errors: written[1])
   }
 }
 

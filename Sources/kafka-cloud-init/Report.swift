@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 
 #if canImport(Darwin)
   import Darwin
@@ -35,9 +35,9 @@ extension ColorChoice {
 func variable(_ name: String) -> String { unsafe getenv(name).map { unsafe String(cString: $0) } ?? "" }
 
 /// Prints diagnostics to standard error.
-func report(_ findings: [Diagnostic], color: ColorChoice) {
-  let colour = color.isOn(STDERR_FILENO)
-  writeErrors(findings.map { $0.text(colour: colour, program: "kafka-cloud-init") }.joined())
+func report(_ diagnostics: [Diagnostic], color: ColorChoice) {
+  let isColored = color.isOn(STDERR_FILENO)
+  writeErrors(diagnostics.map { $0.text(isColored: isColored, program: "kafka-cloud-init") }.joined())
 }
 
 func printOutput(_ text: String) throws(FileError) {

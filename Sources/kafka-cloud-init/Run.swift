@@ -3,7 +3,7 @@ import Bootstrap
 import Change
 import Cluster
 import Compose
-import Findings
+import Diagnostics
 import Rendering
 import Services
 import State
@@ -11,9 +11,9 @@ import Text
 import YAML
 
 /// The state of one command: the clusters named on the command line, and the diagnostics so far.
-struct Run {
+struct CommandContext {
   let invocation: Invocation
-  var diagnostics: Diagnostics
+  var diagnostics: DiagnosticCollector
   private var pipeline: Pipeline
   /// The exit status, if reading the input has already failed.
   private let failure: ExitStatus?
@@ -26,7 +26,7 @@ struct Run {
     pipeline = Pipeline(profiles: invocation.operands.map { input.profile($0) })
     pipeline.upstream = invocation.value(of: .upstream).map { input.composeFile($0) }
     pipeline.encoding = invocation.value(of: .encoding) ?? .plain
-    pipeline.allowedZoneChanges = invocation.value(of: .allowZoneChange)?.split(at: ",").map(String.init) ?? []
+    pipeline.allowedZoneChanges = invocation.value(of: .allowZoneChange)?.bytewise.split(separator: ",").map(String.init) ?? []
     pipeline.loadState = { PreviousState(directory: invocation.directory(ofCluster: $0)) }
     failure = diagnostics.hasErrors ? .usage : input.isUnreadable ? .inputOrOutput : nil
   }
@@ -54,7 +54,7 @@ struct Run {
   ///
   /// If the cluster has only one node, `--node` is optional.
   mutating func renderedNode(for purpose: Pipeline.Purpose) -> (
-    cluster: Cluster, launch: RenderedLaunch, node: RenderedNode
+    cluster: Cluster, launch: RenderedNodeGroup, node: RenderedNode
   )? {
     guard let renderings = renderings(for: purpose), let id = chosenNode(in: renderings.map(\.cluster))?.id else {
       return nil
@@ -76,7 +76,7 @@ struct Run {
       return nil
     }
     let nodes = clusters[0].nodes
-    let ids = nodes.count > 10 ? "\(nodes[0].id) to \(nodes[nodes.count - 1].id)" : listed(nodes.map { "\($0.id)" })
+    let ids = nodes.count > 10 ? "\(nodes[0].id) to \(nodes[nodes.count - 1].id)" : formattedList(nodes.map { "\($0.id)" })
     if let wanted = invocation.value(of: .node) {
       if let node = nodes.first(where: { "\($0.id)" == wanted }) { return node }
       diagnostics.error(.unknownNode, "unknown node `\(wanted)`", at: nil, help: "valid ids: \(ids)")
@@ -99,7 +99,7 @@ struct Run {
   private mutating func checkForeignFiles(_ rendering: Rendering) {
     let directory = directory(of: rendering.cluster)
     if kind(at: directory) == nil { return }
-    for name in (try? names(in: "\(directory)/terraform")) ?? [] where name.ends(with: ".tf") {
+    for name in (try? names(in: "\(directory)/terraform")) ?? [] where name.bytewise.hasSuffix(".tf") {
       let path = "\(directory)/terraform/\(name)"
       guard let bytes = try? readFile(path, .regular) else { continue }
       rendering.checkTerraform(Source(name: path, bytes: bytes), into: &diagnostics)
@@ -151,7 +151,7 @@ struct Run {
       rendering.cluster,
       nodes: rendering.rollout.changes,
       order: rendering.rollout.order,
-      isRefused: hasErrors
+      isRejected: hasErrors
     )
   }
 
@@ -171,6 +171,6 @@ extension Invocation {
   var outputPath: String { value(of: .output) ?? "output" }
 
   fileprivate func directory(ofCluster name: String) -> String {
-    outputPath.ends(with: "/") ? outputPath + name : "\(outputPath)/\(name)"
+    outputPath.bytewise.hasSuffix("/") ? outputPath + name : "\(outputPath)/\(name)"
   }
 }

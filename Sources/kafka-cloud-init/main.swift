@@ -1,5 +1,5 @@
 import Arguments
-import Findings
+import Diagnostics
 
 #if canImport(Darwin)
   import Darwin
@@ -31,7 +31,7 @@ private func run(_ arguments: [String]) -> ExitStatus {
     case .help(let command): try printOutput(program.help(for: command))
     case .run(let invocation):
       color = invocation.value(of: .color) ?? .auto
-      return try Subcommand.all[invocation.place].run(invocation)
+      return try Subcommand.all[invocation.commandIndex].run(invocation)
     }
     return .success
   } catch {

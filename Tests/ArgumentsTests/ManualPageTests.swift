@@ -71,8 +71,8 @@ import Testing
     arguments: [["groff", "-man", "-ww", "-z"], ["mandoc", "-T", "lint", "-W", "warning"]]
   )
   func warnings(command: [String]) throws {
-    let folder = try TemporaryFolder()
-    try folder.write(page, to: "page.1")
-    #expect(try run(command + ["page.1"], in: folder) == Outcome(status: 0, bytes: Data(), errors: ""))
+    let directory = try TemporaryDirectory()
+    try directory.write(page, to: "page.1")
+    #expect(try run(command + ["page.1"], in: directory) == Outcome(status: 0, bytes: Data(), errors: ""))
   }
 }

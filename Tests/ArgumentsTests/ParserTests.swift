@@ -22,7 +22,7 @@ import Testing
   )
   func value(words: String) throws {
     let invocation = try invocation(words)
-    #expect(program.commands[invocation.place].name == "render")
+    #expect(program.commands[invocation.commandIndex].name == "render")
     #expect(invocation.value(of: .output) == "DIR")
     #expect(invocation.operands == ["dev"])
   }

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Catalog
 import Cluster
 import Foundation
@@ -291,9 +291,9 @@ func rendering(profile: String) throws -> Rendering {
   return try #require(rendering, "\(diagnostics)")
 }
 
-private func parsed(_ text: String) throws -> Node {
-  var diagnostics = Diagnostics()
-  return try #require(Node.parse(Source(name: "test", text: text), into: &diagnostics), "\(diagnostics)")
+private func parsed(_ text: String) throws -> YAMLNode {
+  var diagnostics = DiagnosticCollector()
+  return try #require(YAMLNode.parse(Source(name: "test", text: text), into: &diagnostics), "\(diagnostics)")
 }
 
 /// Runs a bash script here.

@@ -10,8 +10,8 @@ import Testing
     "4.0", "4.1", "4.2", "4.3",
   ]
 
-  private func properties(ofKafka version: String) throws -> BrokerProperty.Known {
-    BrokerProperty.Known(to: try #require(KafkaVersion(version)))
+  private func properties(ofKafka version: String) throws -> BrokerProperty.VersionCatalog {
+    BrokerProperty.VersionCatalog(to: try #require(KafkaVersion(version)))
   }
 
   @Test(arguments: versions) func `every broker property has a known type`(_ version: String) throws {
@@ -96,8 +96,8 @@ import Testing
     _ unbounded: Int?
   ) throws {
     let relations = BrokerPropertyRelation.relations(of: [large], inKafka: try #require(KafkaVersion(version)))
-    let relation = try #require(relations.first { $0.small.name == small && $0.large.name == large })
-    #expect(relation.large.standard == standard && relation.isStrict == isStrict && relation.unbounded == unbounded)
+    let relation = try #require(relations.first { $0.lesser.name == small && $0.greater.name == large })
+    #expect(relation.greater.defaultValue == standard && relation.isStrict == isStrict && relation.unbounded == unbounded)
   }
 
   @Test(arguments: ["", "2", "a.b", "latest"]) func `invalid Kafka versions are rejected`(_ text: String) {
@@ -105,7 +105,7 @@ import Testing
   }
 
   @Test func `a version that the table doesn't cover has no properties`() {
-    #expect(BrokerProperty.Known(to: KafkaVersion(2, 2)).names.isEmpty)
+    #expect(BrokerProperty.VersionCatalog(to: KafkaVersion(2, 2)).names.isEmpty)
   }
 
   @Test(arguments: [("2.3", "2.4"), ("2.8", "3.0"), ("3.8", "3.9"), ("3.9", "4.0"), ("4.0", "4.1")])

@@ -22,6 +22,6 @@ import Testing
   )
     throws
   {
-    #expect(try #require(Release.named(release)).refusedJavaOption(in: text)?.option == option)
+    #expect(try #require(Release.named(release)).rejectedJavaOption(in: text)?.option == option)
   }
 }

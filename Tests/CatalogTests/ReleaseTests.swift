@@ -69,7 +69,7 @@ import Testing
     let release = try #require(Release.named(version))
     #expect(release.controllerAddress == address)
     if let next { #expect(release.nextWithVoterAddress?.version == next) }
-    #expect(release.knownFaults.contains { $0.description.contains("voter list") } == (address == .containerName))
+    #expect(release.knownIssues.contains { $0.description.contains("voter list") } == (address == .containerName))
   }
 
   @Test(arguments: Release.all) func `the facts of every release are consistent`(_ release: Release) {

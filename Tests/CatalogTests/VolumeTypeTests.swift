@@ -4,13 +4,13 @@ import Testing
 @Suite struct VolumeTypeTests {
   @Test(arguments: VolumeType.allCases)
   func `each volume type's performance limits are either complete or absent`(_ type: VolumeType) {
-    #expect((type.operations == nil) == (type.operationsPerGiB == nil))
-    #expect(type.standardOperations.map { type.operations?.lowerBound == $0 } ?? true)
-    #expect(type.operationsPerMiB == nil || type.standardOperations != nil)
+    #expect((type.iopsRange == nil) == (type.maxIOPSPerGiB == nil))
+    #expect(type.baselineIOPS.map { type.iopsRange?.lowerBound == $0 } ?? true)
+    #expect(type.iopsPerMiB == nil || type.baselineIOPS != nil)
   }
 
   @Test func `only io1 and io2 require an IOPS value`() {
-    #expect(VolumeType.allCases.filter(\.needsOperations) == [.io1, .io2])
+    #expect(VolumeType.allCases.filter(\.requiresIOPS) == [.io1, .io2])
   }
 
   @Test func `st1 is rejected as a root volume type`() {

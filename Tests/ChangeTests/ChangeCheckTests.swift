@@ -1,7 +1,7 @@
 import Catalog
 import Change
 import Cluster
-import Findings
+import Diagnostics
 import Profile
 import Services
 import State
@@ -16,33 +16,33 @@ import YAML
     _ profile: String,
     identity: Bool = false,
     claims: Bool? = nil,
-    givenID: String? = nil,
+    explicitClusterID: String? = nil,
     instanceProfile: String? = nil,
-    makers: [DeliveryForm] = [],
+    makers: [DeliveryMethod] = [],
     volumes: [DeployedVolume] = [],
-    vpc: Sourced<String>? = nil,
-    makesSecurityGroup: Bool? = nil,
+    vpc: Located<String>? = nil,
+    createsSecurityGroup: Bool? = nil,
     edit: (String) -> String = { $0 }
   ) throws -> Deployment {
     let cluster = try cluster(profile)
     let nodes = try cluster.nodes.map { node in
       let text = edit(String(decoding: try #require(compose(node, in: cluster).file).yamlBytes, as: UTF8.self))
       let source = Source(name: "output/test/broker-\(node.id)/docker-compose.yml", text: text)
-      var diagnostics = Diagnostics()
-      let document = try #require(Node.parse(source, into: &diagnostics))
-      return try #require(NodeFacts(id: node.id, composeFile: document))
+      var diagnostics = DiagnosticCollector()
+      let document = try #require(YAMLNode.parse(source, into: &diagnostics))
+      return try #require(NodeSnapshot(id: node.id, composeFile: document))
     }
     return Deployment(
-      folder: "output/test",
+      directory: "output/test",
       nodes: nodes,
       hasVolumeIdentity: identity,
       claimsVolumes: claims,
-      givenID: givenID,
-      instanceProfile: instanceProfile ?? cluster.launches[0].instanceProfile,
+      explicitClusterID: explicitClusterID,
+      instanceProfile: instanceProfile ?? cluster.nodeGroups[0].instanceProfile,
       makers: makers,
       volumes: volumes,
       vpc: vpc,
-      makesSecurityGroup: makesSecurityGroup
+      createsSecurityGroup: createsSecurityGroup
     )
   }
 
@@ -52,17 +52,17 @@ import YAML
     after old: Deployment,
     edit: ((String) -> String)? = nil,
     besides: String = "closed-port",
-    gives expected: Finding...,
+    gives expected: ExpectedDiagnostic...,
     sourceLocation: SourceLocation = #_sourceLocation
   ) throws {
     let text = MarkedText(profile)
-    var diagnostics = Diagnostics()
+    var diagnostics = DiagnosticCollector()
     let cluster = try cluster(text.text)
     let nodes = try edit.map { try deployment(text.text, edit: $0).nodes } ?? nodes(of: cluster)
     ChangeCheck.check(from: old, to: nodes, of: cluster, into: &diagnostics)
     #expect(
-      diagnostics.findings.filter { $0.id != besides }.map(\.withoutNotes)
-        == text.findings(expected).map(\.withoutNotes),
+      diagnostics.diagnostics.filter { $0.id != besides }.map(\.withoutNotes)
+        == text.diagnostics(expected).map(\.withoutNotes),
       sourceLocation: sourceLocation
     )
   }
@@ -139,7 +139,7 @@ import YAML
     func profile(_ release: String, _ services: String) -> String {
       "cluster: test\nrelease: \(release)\nnodes: {count: 1, host: kafka.example.com}\n" + services
     }
-    let missing = Finding.error("upgrade-variable")
+    let missing = ExpectedDiagnostic.error("upgrade-variable")
     let bare = "services: [«zookeeper», broker]\n"
     try expect(
       profile("«6.2.13»", bare),
@@ -331,7 +331,7 @@ import YAML
   private func expectKRaft(
     _ old: String,
     becomes new: String,
-    gives expected: Finding,
+    gives expected: ExpectedDiagnostic,
     sourceLocation: SourceLocation = #_sourceLocation
   ) throws {
     let before = try deployment(MarkedText(one).text, edit: kraft(quorum))
@@ -431,14 +431,14 @@ import YAML
     func profile(_ count: String) -> String {
       "cluster: test\nrelease: 8.3.0\nnodes: {count: \(count), host: 'kafka-{id}.example'}\n"
     }
-    var diagnostics = Diagnostics()
+    var diagnostics = DiagnosticCollector()
     let grown = try cluster(profile("5"))
     ChangeCheck.check(from: try deployment(profile("3")), to: try nodes(of: grown), of: grown, into: &diagnostics)
     let help = try #require(diagnostics.all.first { $0.id == .quorumChanged }?.help)
     let setting = try #require(help.firstMatch(of: /set `(.*)` to keep/)?.1)
     let kept = try cluster(profile("5") + setting + "\n")
     #expect(kept.services.map(\.facts.service.name).sorted() == grown.services.map(\.facts.service.name).sorted())
-    var left = Diagnostics()
+    var left = DiagnosticCollector()
     ChangeCheck.check(from: try deployment(profile("3")), to: try nodes(of: kept), of: kept, into: &left)
     #expect(!left.hasErrors)
   }
@@ -487,7 +487,7 @@ import YAML
       "cluster: test\nrelease: \(release)\nnodes: {count: \(count), host: 'kafka-{id}.example'}\n\(old)"
     }
     let added = { (brokers: String) in
-      Finding.warning("added-node")
+      ExpectedDiagnostic.warning("added-node")
     }
     try expect(
       profile("5.3.1", "«3»"),
@@ -557,7 +557,7 @@ import YAML
   }
 
   /// The two brokers' volumes according to the previous render.
-  private func volumes(size: Node = 100, encrypted: Node = true) -> [DeployedVolume] {
+  private func volumes(size: YAMLNode = 100, encrypted: YAMLNode = true) -> [DeployedVolume] {
     [(1, "eu-west-1a"), (2, "eu-west-1b")].map {
       DeployedVolume(brokerID: $0.0, zone: .string($0.1), size: size, encrypted: encrypted)
     }
@@ -593,7 +593,7 @@ import YAML
       claims: true,
       makers: [.terraform],
       volumes: volumes(),
-      vpc: Sourced(old)
+      vpc: Located(old)
     )
     try expect(zoned("\(network)\(old)}\n"), after: before)
     try expect(zoned("\(network)«\(new)»}\n"), after: before, gives: .error("vpc-changed"))
@@ -602,13 +602,13 @@ import YAML
   @Test func `switching between a generated and a custom security group is rejected`() throws {
     let own = "instance: {security_groups: [sg-01234567]}\n"
     let form = "delivery: [terraform]\n"
-    let made = try deployment(zoned(form), claims: true, makers: [.terraform], makesSecurityGroup: true)
+    let made = try deployment(zoned(form), claims: true, makers: [.terraform], createsSecurityGroup: true)
     try expect(
       zoned(form + own).replacing("cluster: test", with: "cluster: «test»"),
       after: made,
       gives: .error("security-group-changed")
     )
-    let theirs = try deployment(zoned(form + own), claims: true, makers: [.terraform], makesSecurityGroup: false)
+    let theirs = try deployment(zoned(form + own), claims: true, makers: [.terraform], createsSecurityGroup: false)
     try expect(
       zoned(form).replacing("cluster: test", with: "cluster: «test»"),
       after: theirs,
@@ -691,9 +691,9 @@ import YAML
     "services: {broker: {environment: [A=b]}}\n", "services: {zookeeper: {environment: {}}}\n",
   ])
   func `a compose file without a broker environment is not read as a node`(text: String) throws {
-    var diagnostics = Diagnostics()
-    let document = try #require(Node.parse(Source(name: "a.yml", text: text + "x: 1\n"), into: &diagnostics))
-    #expect(NodeFacts(id: 1, composeFile: document) == nil)
+    var diagnostics = DiagnosticCollector()
+    let document = try #require(YAMLNode.parse(Source(name: "a.yml", text: text + "x: 1\n"), into: &diagnostics))
+    #expect(NodeSnapshot(id: 1, composeFile: document) == nil)
   }
 
   @Test func `values of an unexpected type are ignored`() throws {

@@ -1,6 +1,6 @@
 import Change
 import Cluster
-import Findings
+import Diagnostics
 import State
 import TestSupport
 import Testing
@@ -11,35 +11,35 @@ import Testing
   private static let kraft = "cluster: «test»\nrelease: 8.3.0\nnodes: {count: 1, host: kafka.example.com}\n"
   private static let zooKeeper = kraft.replacing("8.3.0", with: "7.9.8") + "services: [zookeeper, broker]\n"
 
-  private func check(_ old: String, claims: Bool? = false, becomes new: String) throws -> [Finding] {
+  private func check(_ old: String, claims: Bool? = false, becomes new: String) throws -> [ExpectedDiagnostic] {
     let before = try cluster(MarkedText(old).text)
     let after = try cluster(MarkedText(new).text)
-    var diagnostics = Diagnostics()
+    var diagnostics = DiagnosticCollector()
     ChangeCheck.check(
       from: Deployment(
-        folder: "output/test",
+        directory: "output/test",
         nodes: try nodes(of: before),
         hasVolumeIdentity: false,
         claimsVolumes: claims,
-        givenID: claims == nil ? nil : before.givenID?.value
+        explicitClusterID: claims == nil ? nil : before.explicitClusterID?.value
       ),
       to: try nodes(of: after),
       of: after,
       into: &diagnostics
     )
-    return diagnostics.findings.filter { $0.id != "claim-changed" }.map(\.withoutNotes)
+    return diagnostics.diagnostics.filter { $0.id != "claim-changed" }.map(\.withoutNotes)
   }
 
   private func expect(
     _ old: String,
     claims: Bool? = false,
     becomes new: String,
-    gives expected: Finding...,
+    gives expected: ExpectedDiagnostic...,
     sourceLocation: SourceLocation = #_sourceLocation
   ) throws {
     #expect(
       try check(old, claims: claims, becomes: new)
-        == MarkedText(new).findings(expected).map(\.withoutNotes),
+        == MarkedText(new).diagnostics(expected).map(\.withoutNotes),
       sourceLocation: sourceLocation
     )
   }

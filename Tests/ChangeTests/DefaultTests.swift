@@ -1,6 +1,6 @@
 import Change
 import Cluster
-import Findings
+import Diagnostics
 import State
 import TestSupport
 import Testing
@@ -14,10 +14,10 @@ import Testing
   ])
   func `an upgrade reports each stricter default that applies`(_ old: String, _ broker: String, _ count: Int) throws {
     let rest = "\ncluster: test\nnodes: {count: 1, host: k.example}\nservices: [broker]\nbroker: {\(broker)}\n"
-    let before = Deployment(folder: "output/test", nodes: try nodes(of: try cluster("release: \(old)" + rest)))
+    let before = Deployment(directory: "output/test", nodes: try nodes(of: try cluster("release: \(old)" + rest)))
     let after = try cluster("release: 8.3.0" + rest)
-    var diagnostics = Diagnostics()
+    var diagnostics = DiagnosticCollector()
     ChangeCheck.check(from: before, to: try nodes(of: after), of: after, into: &diagnostics)
-    #expect(diagnostics.findings.count { $0.id == "default-changed" } == count)
+    #expect(diagnostics.diagnostics.count { $0.id == "default-changed" } == count)
   }
 }

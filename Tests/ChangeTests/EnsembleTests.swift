@@ -1,6 +1,6 @@
 import Change
 import Cluster
-import Findings
+import Diagnostics
 import State
 import TestSupport
 import Testing
@@ -32,15 +32,15 @@ import Testing
   ) throws -> [Diagnostic] {
     let after = try cluster(placed(new, identity))
     let nodes = try ChangeTests.nodes(of: cluster(placed(old)))
-    var diagnostics = Diagnostics()
+    var diagnostics = DiagnosticCollector()
     ChangeCheck.check(
       from: Deployment(
-        folder: "output/test",
+        directory: "output/test",
         nodes: nodes.filter { !gone.contains($0.id) },
         hasVolumeIdentity: after.hasVolumeIdentity,
         claimsVolumes: nil,
-        givenID: nil,
-        makers: after.forms.map(\.value)
+        explicitClusterID: nil,
+        makers: after.deliveryMethods.map(\.value)
       ),
       to: try ChangeTests.nodes(of: after),
       of: after,
@@ -49,8 +49,8 @@ import Testing
     return diagnostics.all.filter { $0.id != .addedNode }
   }
 
-  private func steps(_ findings: [Diagnostic]) -> [String] {
-    findings.count == 1 ? findings[0].notes.map { String($0.message.trimmingPrefix(#/step \d+: /#)) } : []
+  private func steps(_ diagnostics: [Diagnostic]) -> [String] {
+    diagnostics.count == 1 ? diagnostics[0].notes.map { String($0.message.trimmingPrefix(#/step \d+: /#)) } : []
   }
 
   private static let ask =
@@ -78,7 +78,7 @@ import Testing
     let found = try check("1, 2, 3", to: "1, 2, 3, 4")
     #expect(found.map(\.id) == [.ensembleChanged] && found[0].severity == .warning)
     #expect(found[0].message == "the ZooKeeper ensemble changes from 3 servers to 4 servers")
-    #expect(found[0].mark?.line == 4)
+    #expect(found[0].location?.line == 4)
     #expect(found[0].help == "follow the steps below in order to avoid splitting the ensemble")
     #expect(steps(found) == [Self.first, bring(4), roll("1, 2 and 3"), Self.last])
     #expect(
@@ -181,15 +181,15 @@ import Testing
 
   @Test func `changing the ensemble and the release together is rejected`() throws {
     let after = try cluster(placed("1, 2, 3, 4"))
-    var diagnostics = Diagnostics()
+    var diagnostics = DiagnosticCollector()
     ChangeCheck.check(
       from: Deployment(
-        folder: "output/test",
+        directory: "output/test",
         nodes: try ChangeTests.nodes(of: cluster(placed("1, 2, 3").replacing("7.9.8", with: "7.9.0"))),
         hasVolumeIdentity: false,
         claimsVolumes: nil,
-        givenID: nil,
-        makers: after.forms.map(\.value)
+        explicitClusterID: nil,
+        makers: after.deliveryMethods.map(\.value)
       ),
       to: try ChangeTests.nodes(of: after),
       of: after,

@@ -10,13 +10,13 @@ import YAML
 ///
 /// Changes that come only from a newer program require none.
 @Suite struct NodeChangeTests {
-  private static let file: Node = [
+  private static let file: YAMLNode = [
     "services": ["broker": ["image": "confluentinc/cp-kafka:8.3.0", "environment": ["KAFKA_BROKER_ID": "1"]]]
   ]
 
   private func change(
     _ facts: Mapping = [:],
-    to file: Node = file,
+    to file: YAMLNode = file,
     from old: Mapping = [:],
     logging: Bool = false,
     steps: Int = NodeEntry.steps
@@ -43,7 +43,7 @@ import YAML
   }
 
   @Test func `a new group or an unset image variable needs no restart`() {
-    func file(_ user: Node, _ environment: Node) -> Node {
+    func file(_ user: YAMLNode, _ environment: YAMLNode) -> YAMLNode {
       ["services": ["controller": ["user": user, "environment": environment]]]
     }
     let old = file("12345:12345", ["A": "1"])
@@ -53,8 +53,8 @@ import YAML
   }
 
   @Test func `nodes with older boot steps get a compatible compose file, applied by a restart`() throws {
-    let other: Node = ["services": ["broker": ["image": "confluentinc/cp-kafka:8.3.1"]]]
-    let old: Node = ["networks": ["default": ["ipam": "range"]]]
+    let other: YAMLNode = ["services": ["broker": ["image": "confluentinc/cp-kafka:8.3.1"]]]
+    let old: YAMLNode = ["networks": ["default": ["ipam": "range"]]]
     let fitting = try #require(LegacyComposeFile.settings(in: old, entry: [NodeEntry.stepsKey: 1])).added(to: other)
     #expect(
       String(decoding: fitting.yamlBytes, as: UTF8.self)

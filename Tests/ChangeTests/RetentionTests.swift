@@ -1,6 +1,6 @@
 import Change
 import Cluster
-import Findings
+import Diagnostics
 import State
 import TestSupport
 import Testing
@@ -14,20 +14,20 @@ import YAML
 
   private func check(_ old: String, becomes new: String) throws -> [String] {
     let after = try cluster(profile(new))
-    var diagnostics = Diagnostics()
+    var diagnostics = DiagnosticCollector()
     ChangeCheck.check(
       from: Deployment(
-        folder: "output/test",
+        directory: "output/test",
         nodes: try nodes(of: try cluster(profile(old))),
         hasVolumeIdentity: false,
         claimsVolumes: false,
-        givenID: nil
+        explicitClusterID: nil
       ),
       to: try nodes(of: after),
       of: after,
       into: &diagnostics
     )
-    return diagnostics.findings.filter { $0.id == "retention-lowered" }.map(\.message)
+    return diagnostics.diagnostics.filter { $0.id == "retention-lowered" }.map(\.message)
   }
 
   private func deletes(_ what: String, _ now: String) -> String {

@@ -1,6 +1,6 @@
 import Change
 import Cluster
-import Findings
+import Diagnostics
 import State
 import TestSupport
 import Testing
@@ -13,33 +13,33 @@ import Testing
 
   private func expect(
     _ old: String,
-    with authority: CALocation? = nil,
+    with certificateAuthority: CALocation? = nil,
     becomes new: String,
-    gives expected: Finding...,
+    gives expected: ExpectedDiagnostic...,
     sourceLocation: SourceLocation = #_sourceLocation
   ) throws {
     let after = try cluster(MarkedText(new).text)
-    var diagnostics = Diagnostics()
+    var diagnostics = DiagnosticCollector()
     ChangeCheck.check(
       from: Deployment(
-        folder: "output/test",
+        directory: "output/test",
         nodes: try nodes(of: try cluster(old)),
         hasVolumeIdentity: false,
         claimsVolumes: false,
-        givenID: nil,
-        authority: authority,
-        instanceProfile: try cluster(old).launches[0].instanceProfile
+        explicitClusterID: nil,
+        certificateAuthority: certificateAuthority,
+        instanceProfile: try cluster(old).nodeGroups[0].instanceProfile
       ),
       to: try nodes(of: after),
       of: after,
       into: &diagnostics
     )
-    let findings = diagnostics.findings.filter {
+    let diagnostics = diagnostics.diagnostics.filter {
       !["claim-changed", "closed-port", "instance-profile-changed", "service-gone"].contains($0.id)
     }.map(
       \.withoutNotes
     )
-    #expect(findings == MarkedText(new).findings(expected).map(\.withoutNotes), sourceLocation: sourceLocation)
+    #expect(diagnostics == MarkedText(new).diagnostics(expected).map(\.withoutNotes), sourceLocation: sourceLocation)
   }
 
   @Test func `securing a cluster in one step is rejected with the staged procedure`() throws {
@@ -124,10 +124,10 @@ import Testing
     func profile(_ security: String) -> String {
       self.profile(nodes: nodes, "\(security)services: [zookeeper, broker]\n").replacing("8.3.0", with: "7.9.0")
     }
-    let finding = Finding.error("zookeeper-login")
+    let diagnostic = ExpectedDiagnostic.error("zookeeper-login")
     let closed = profile("security: {}\n")
-    try expect(closed, becomes: profile("").replacing("cluster: test", with: "cluster: «test»"), gives: finding)
-    try expect(closed, becomes: profile("security: «{»plaintext: everybody}\n"), gives: finding)
+    try expect(closed, becomes: profile("").replacing("cluster: test", with: "cluster: «test»"), gives: diagnostic)
+    try expect(closed, becomes: profile("security: «{»plaintext: everybody}\n"), gives: diagnostic)
     try expect(closed, becomes: profile("security: {plaintext: clients}\n"))
     try expect(profile("security: {plaintext: clients}\n"), becomes: profile("security: {plaintext: everybody}\n"))
     try expect(

@@ -1,7 +1,7 @@
 import Catalog
 import Change
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 import TestSupport
@@ -11,41 +11,41 @@ import YAML
 /// Resolves a profile that must have no errors.
 func cluster(_ profile: String) throws -> Cluster {
   let (cluster, diagnostics) = decide(Source(name: "profile.yaml", text: profile))
-  return try #require(cluster, "\(diagnostics.findings)")
+  return try #require(cluster, "\(diagnostics.diagnostics)")
 }
 
 /// The nodes of a cluster as its compose files describe them.
-func nodes(of cluster: Cluster) throws -> [NodeFacts] {
+func nodes(of cluster: Cluster) throws -> [NodeSnapshot] {
   try cluster.nodes.map { node in
     let file = try #require(compose(node, in: cluster).file)
-    return try #require(NodeFacts(id: node.id, composeFile: file))
+    return try #require(NodeSnapshot(id: node.id, composeFile: file))
   }
 }
 
 extension Deployment {
   /// Creates a deployment with the facts that these tests need.
   init(
-    folder: String,
-    nodes: [NodeFacts],
+    directory: String,
+    nodes: [NodeSnapshot],
     hasVolumeIdentity: Bool,
     claimsVolumes: Bool?,
-    givenID: String?,
-    authority: CALocation? = nil,
+    explicitClusterID: String?,
+    certificateAuthority: CALocation? = nil,
     instanceProfile: String? = nil,
-    makers: [DeliveryForm] = [],
+    makers: [DeliveryMethod] = [],
     volumes: [DeployedVolume] = [],
-    vpc: Sourced<String>? = nil,
-    makesSecurityGroup: Bool? = nil
+    vpc: Located<String>? = nil,
+    createsSecurityGroup: Bool? = nil
   ) {
-    self.init(folder: folder, nodes: nodes)
+    self.init(directory: directory, nodes: nodes)
     self.hasVolumeIdentity = hasVolumeIdentity
     self.claimsVolumes = claimsVolumes
-    self.givenID = givenID
-    self.authority = authority
+    self.explicitClusterID = explicitClusterID
+    self.caLocation = certificateAuthority
     self.instanceProfile = instanceProfile
-    self.makers = makers
+    self.deliveryMethods = makers
     self.volumes = volumes
     self.vpc = vpc
-    self.makesSecurityGroup = makesSecurityGroup
+    self.createsSecurityGroup = createsSecurityGroup
   }
 }

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import TestSupport
 import Testing
 
@@ -15,13 +15,13 @@ import Testing
   }
 
   @Test func `a profile without cluster_id is told the id that keeps a running KRaft cluster intact`() throws {
-    func suggestions(_ profile: String) throws -> [Finding] {
-      var diagnostics = Diagnostics()
+    func suggestions(_ profile: String) throws -> [ExpectedDiagnostic] {
+      var diagnostics = DiagnosticCollector()
       try cluster(profile).suggestID(into: &diagnostics)
-      return diagnostics.findings
+      return diagnostics.diagnostics
     }
     let text = MarkedText(Self.head.replacing("cluster: a", with: "cluster: «a»"))
-    #expect(try suggestions(text.text) == text.findings([.note("no-cluster-id")]))
+    #expect(try suggestions(text.text) == text.diagnostics([.note("no-cluster-id")]))
     #expect(try suggestions(text.text).first?.help?.contains("`cluster_id: \(Cluster.id(ofName: "a"))`") == true)
     #expect(try suggestions(Self.head + "cluster_id: q1Sh-9_ISia_zwGINzRvyQ\n") == [])
   }

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Cluster
 import Profile
 import TestSupport
@@ -73,7 +73,7 @@ import Testing
   func `a value of the wrong type is rejected`(_ name: String, _ value: String, _ type: String) {
     let text = profile(nodes: 1, "broker: {\(name): «\(value)»}")
     expect(text, gives: .error("property-type"))
-    #expect(resolve(MarkedText(text).source).findings.first?.description.contains("Kafka requires \(type)") == true)
+    #expect(resolve(MarkedText(text).source).diagnostics.first?.description.contains("Kafka requires \(type)") == true)
   }
 
   @Test(arguments: [
@@ -168,10 +168,10 @@ import Testing
     ]
   )
   func `a value that fails Kafka's startup validation is rejected`(_ property: String) {
-    let findings = resolve(MarkedText(newest("broker: {\(property)}")).source).findings
+    let diagnostics = resolve(MarkedText(newest("broker: {\(property)}")).source).diagnostics
     #expect(
-      findings.first
-        == MarkedText(newest("broker: {\(property)}")).findings([.error("property-value")]).first
+      diagnostics.first
+        == MarkedText(newest("broker: {\(property)}")).diagnostics([.error("property-value")]).first
     )
   }
 
@@ -181,7 +181,7 @@ import Testing
     "max.connections.per.ip: 0, max.connections.per.ip.overrides: 'a:5'",
   ])
   func `unlimited values and consistent overrides are accepted`(_ properties: String) {
-    #expect(resolve(Source(name: "t", text: newest("broker: {\(properties)}"))).findings == [])
+    #expect(resolve(Source(name: "t", text: newest("broker: {\(properties)}"))).diagnostics == [])
   }
 
   @Test(arguments: ["«latest»", "«'2.4'»"])

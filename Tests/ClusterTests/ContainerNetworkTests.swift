@@ -12,7 +12,7 @@ import Testing
   @Test func `the default range avoids Docker's own defaults`() throws {
     let networks = try cluster(profile(nodes: 1)).network.containers
     #expect(networks.bridge == "198.18.0.1/26")
-    #expect(networks.others == "198.18.0.128/25" && networks.length(of: 1) == 27)
+    #expect(networks.composePool == "198.18.0.128/25" && networks.length(of: 1) == 27)
   }
 
   @Test(arguments: [

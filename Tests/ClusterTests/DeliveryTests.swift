@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Cluster
 import TestSupport
 import Testing
@@ -21,17 +21,17 @@ import Testing
   }
 
   @Test func `nodes in different regions are rejected`() {
-    let finding = Finding.error("several-regions")
-    expect(head("nodes: {count: 2, host: 'k-{id}.example', zones: [eu-west-1a, «eu-west-2b»]}"), gives: finding)
+    let diagnostic = ExpectedDiagnostic.error("several-regions")
+    expect(head("nodes: {count: 2, host: 'k-{id}.example', zones: [eu-west-1a, «eu-west-2b»]}"), gives: diagnostic)
     expect(
       head("nodes: [{id: 1, host: a.example, zone: eu-west-1a}, {id: 2, host: b.example, zone: «eu-west-2b»}]"),
-      gives: finding
+      gives: diagnostic
     )
   }
 
   @Test func `Auto Scaling without Route 53 warns about stale host names`() {
     func text(_ more: String) -> String { head() + "delivery: [«terraform»]\n\(more)" }
-    let warning = Finding.warning("stale-name")
+    let warning = ExpectedDiagnostic.warning("stale-name")
     expect(text(""), besides: ["end-of-support", "one-server", "one-copy"], gives: warning)
     expect(text("route53: {zone_id: Z0123456789}\n"), besides: ["end-of-support", "one-server", "one-copy"])
   }
@@ -61,7 +61,7 @@ import Testing
     expect(text("172.31.1.11"), besides: ["end-of-support"])
   }
 
-  private static let noWayIn = Finding.warning("no-way-in")
+  private static let noWayIn = ExpectedDiagnostic.warning("no-way-in")
 
   @Test func `instances with no way to log in get a warning`() {
     expect(head() + "delivery: [«terraform»]\ninstance: {operating_system: debian-12}\n", gives: Self.noWayIn)
@@ -225,7 +225,7 @@ import Testing
     let found = resolve(
       Source(name: "t", text: head("nodes: {count: 2, host: 'kafka-{id}'}") + "route53: {zone_id: Z0123456789}\n")
     )
-    #expect(found.findings.map(\.id) == ["host-without-domain"], "\(found.findings)")
+    #expect(found.diagnostics.map(\.id) == ["host-without-domain"], "\(found.diagnostics)")
   }
 
   @Test func `duplicate ranges give one rule, and too many rules are reported`() throws {
@@ -234,7 +234,7 @@ import Testing
     )
     #expect(SecurityGroupRule.all(of: twice).filter { $0.port == 22 }.count == 1)
     let ranges = (0..<40).map { "10.\($0).0.0/16" }.joined(separator: ", ")
-    let many = resolve(Source(name: "t", text: head() + "network: {clients: [\(ranges)]}\n")).findings
+    let many = resolve(Source(name: "t", text: head() + "network: {clients: [\(ranges)]}\n")).diagnostics
     #expect(many.map(\.id) == ["many-rules"], "\(many)")
   }
 

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Catalog
 import Cluster
 import Profile
@@ -8,7 +8,7 @@ import Testing
 import YAML
 
 /// One test for each diagnostic about values that are valid alone but conflict with each other.
-@Suite struct FindingTests {
+@Suite struct DiagnosticTests {
   // MARK: Release
 
   @Test func `an unsupported release gets a warning`() {
@@ -16,8 +16,8 @@ import YAML
     let (cluster, diagnostics) = decide(text.source)
     #expect(cluster != nil)
     #expect(
-      diagnostics.findings
-        == text.findings([
+      diagnostics.diagnostics
+        == text.diagnostics([
           .warning("end-of-support")
         ])
     )
@@ -213,10 +213,10 @@ import YAML
   @Test(arguments: [("4403m", true), ("4404m", false)])
   func `heaps may total at most 60 percent of memory`(_ heap: String, _ fits: Bool) {
     // ZooKeeper takes 512 MiB, and 60% of 8192 MiB is 4915 MiB.
-    let (cluster, findings) = resolve(
+    let (cluster, diagnostics) = resolve(
       Source(name: "t.yaml", text: profile(nodes: 1, "services: {zookeeper: , broker: {heap: \(heap)}}"))
     )
-    #expect((cluster != nil) == fits && findings.map(\.id) == (fits ? [] : ["heaps-too-large"]))
+    #expect((cluster != nil) == fits && diagnostics.map(\.id) == (fits ? [] : ["heaps-too-large"]))
   }
 
   // MARK: Services
@@ -356,7 +356,7 @@ import YAML
 
   // MARK: Single points of failure
 
-  private static let oneCopy = Finding.warning("one-copy")
+  private static let oneCopy = ExpectedDiagnostic.warning("one-copy")
 
   @Test func `two nodes get warnings about one controller and one replica`() {
     expect(

@@ -1,5 +1,5 @@
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import TestSupport
 import Testing
@@ -7,17 +7,17 @@ import Testing
 /// Metrics ports and monitoring services.
 @Suite struct MetricsTests {
   @Test func `metrics ports are open to nodes and administrators but not to clients`() throws {
-    func openings(nodes: Int, _ more: String) throws -> [String] {
-      try cluster(profile(nodes: nodes, release: "7.9.0", more)).openings.filter { $0.what.hasPrefix("metrics of ") }
-        .map { "\($0.port) \($0.what), \($0.who)" }
+    func ingressPorts(nodes: Int, _ more: String) throws -> [String] {
+      try cluster(profile(nodes: nodes, release: "7.9.0", more)).ingressPorts.filter { $0.purpose.hasPrefix("metrics of ") }
+        .map { "\($0.port) \($0.purpose), \($0.audienceDescription)" }
     }
     #expect(
-      try openings(nodes: 3, "services: [zookeeper, broker]\nmetrics: {}") == [
+      try ingressPorts(nodes: 3, "services: [zookeeper, broker]\nmetrics: {}") == [
         "9404 metrics of broker, nodes, administrators", "9405 metrics of zookeeper, nodes, administrators",
       ]
     )
-    #expect(try openings(nodes: 1, "services: [broker]\nmetrics: {}") == ["9404 metrics of broker, administrators"])
-    #expect(try openings(nodes: 3, "services: [broker]").isEmpty)
+    #expect(try ingressPorts(nodes: 1, "services: [broker]\nmetrics: {}") == ["9404 metrics of broker, administrators"])
+    #expect(try ingressPorts(nodes: 3, "services: [broker]").isEmpty)
   }
 
   @Test func `listeners and custom services cannot use a metrics port`() {
@@ -61,7 +61,7 @@ import Testing
     for metrics in ["", "metrics: {}"] {
       let cluster = try cluster(profile(nodes: 1, release: "8.3.0", "services: {broker: {}, \(own)}\n\(metrics)"))
       let placed = try #require(cluster.services.first { $0.facts.service.name == "node-exporter" })
-      #expect(placed.facts.service.isOwn && placed.image.value == "a/b:1")
+      #expect(placed.facts.service.isCustom && placed.image.value == "a/b:1")
     }
     // Setting only the image keeps the built-in service.
     let copied = try cluster(
@@ -72,14 +72,14 @@ import Testing
       )
     )
     #expect(
-      copied.services.last.map { !$0.facts.service.isOwn && $0.image.value == "a.example/grafana:13.1.4" } == true
+      copied.services.last.map { !$0.facts.service.isCustom && $0.image.value == "a.example/grafana:13.1.4" } == true
     )
   }
 
   @Test func `exporters are open to nodes, and Grafana and Prometheus only to administrators`() throws {
     let cluster = try cluster(profile(nodes: 3, release: "8.3.0", "services: [broker]\nmetrics: {}"))
     #expect(
-      cluster.openings.suffix(4).map { "\($0.port) \($0.who)" } == [
+      cluster.ingressPorts.suffix(4).map { "\($0.port) \($0.audienceDescription)" } == [
         "9100 nodes, administrators", "9308 nodes, administrators", "9090 administrators", "3000 administrators",
       ]
     )

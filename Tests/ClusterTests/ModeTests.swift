@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Catalog
 import Cluster
 import Services
@@ -21,8 +21,8 @@ import Testing
     _ mode: Release.Mode
   ) throws {
     let text = Self.profile(release: release, services)
-    let (cluster, findings) = resolve(MarkedText(text).source)
-    #expect(cluster?.mode == mode, "\(findings)")
+    let (cluster, diagnostics) = resolve(MarkedText(text).source)
+    #expect(cluster?.mode == mode, "\(diagnostics)")
   }
 
   @Test(arguments: [
@@ -107,14 +107,14 @@ import Testing
   @Test(arguments: [("7.9.6", true), ("7.9.7", false)])
   func `long host names are rejected if controllers advertise the container's name`(
     _ release: String,
-    _ isRefused: Bool
+    _ isRejected: Bool
   ) {
     let label = String(repeating: "k", count: 60)
     let text = MarkedText(
       "cluster: test\nrelease: \(release)\nnodes: {count: 3, host: «'\(label)-{id}.example'»}\nservices: [broker]\n"
     )
-    let refusal = Finding.error("controller-host-name")
-    #expect(resolve(text.source).findings == (isRefused ? text.findings([refusal]) : []))
+    let refusal = ExpectedDiagnostic.error("controller-host-name")
+    #expect(resolve(text.source).diagnostics == (isRejected ? text.diagnostics([refusal]) : []))
   }
 
   // MARK: Cluster id
@@ -139,7 +139,7 @@ import Testing
     let cluster = try cluster(
       Self.profile(release: "7.9.7", "services: [zookeeper, broker]\ncluster_id: 4L6g3nShT-eMCtK--X86sw")
     )
-    #expect(cluster.givenID?.value == "4L6g3nShT-eMCtK--X86sw" && cluster.mode == .zookeeper)
+    #expect(cluster.explicitClusterID?.value == "4L6g3nShT-eMCtK--X86sw" && cluster.mode == .zookeeper)
   }
 
   @Test(arguments: [

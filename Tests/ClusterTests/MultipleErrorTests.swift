@@ -71,15 +71,15 @@ import Testing
     _ number: String,
     _ unit: String
   ) {
-    let findings = resolve(MarkedText(profile(nodes: 3, "broker: {\(name): «\(value)»}")).source).findings
-    #expect(findings.count == 1)
-    #expect(findings.first?.description.hasSuffix("(use `\(number)`: the value is in \(unit))") == true)
+    let diagnostics = resolve(MarkedText(profile(nodes: 3, "broker: {\(name): «\(value)»}")).source).diagnostics
+    #expect(diagnostics.count == 1)
+    #expect(diagnostics.first?.description.hasSuffix("(use `\(number)`: the value is in \(unit))") == true)
   }
 
   @Test(arguments: ["3s", "1.5h", "h", "90s"])
   func `no number is suggested if the conversion is not exact`(_ value: String) {
-    let findings = resolve(MarkedText(profile(nodes: 3, "broker: {log.retention.hours: «\(value)»}")).source).findings
-    #expect(findings.first?.description.contains("(use") == false)
+    let diagnostics = resolve(MarkedText(profile(nodes: 3, "broker: {log.retention.hours: «\(value)»}")).source).diagnostics
+    #expect(diagnostics.first?.description.contains("(use") == false)
   }
   @Test func `a misspelt property is reported even if the listeners are invalid`() {
     expect(

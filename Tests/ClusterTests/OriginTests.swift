@@ -7,11 +7,11 @@ import Testing
 /// Checks of the images and the git checkout.
 @Suite struct OriginTests {
 
-  private func expectImages(_ services: String, release: String = "7.3.3", gives expected: Finding...) {
+  private func expectImages(_ services: String, release: String = "7.3.3", gives expected: ExpectedDiagnostic...) {
     let text = MarkedText(
       "cluster: a\nrelease: \(release)\nnodes: {count: 1, host: a.example}\nservices: {zookeeper: , \(services)}\n"
     )
-    #expect(resolve(text.source).findings == text.findings(expected))
+    #expect(resolve(text.source).diagnostics == text.diagnostics(expected))
   }
 
   @Test func `an image from an unknown later patch is accepted with a warning`() {
@@ -30,9 +30,9 @@ import Testing
 
   @Test func `another branch is not pinned and gets a warning`() {
     let text = MarkedText(profile(nodes: 1, "checkout: {ref: «main»}"))
-    let (cluster, findings) = resolve(text.source)
+    let (cluster, diagnostics) = resolve(text.source)
     #expect(cluster?.commit == nil)
-    #expect(findings == text.findings([.warning("moving-checkout")]))
+    #expect(diagnostics == text.diagnostics([.warning("moving-checkout")]))
   }
 
   @Test func `the default branch of another repository is not pinned`() {

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Catalog
 import Cluster
 import Services
@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 /// Checks of custom services against the rest of the cluster.
-@Suite struct OwnServiceTests {
+@Suite struct CustomServiceTests {
   /// A profile with ZooKeeper, a broker, Schema Registry and the given services.
   private func withServices(nodes: Int = 3, _ services: String) -> String {
     profile(
@@ -48,7 +48,7 @@ import Testing
       )
     )
     #expect(
-      cluster.openings.filter { $0.what == "proxy" }.map { "\($0.port) \($0.who)" } == [
+      cluster.ingressPorts.filter { $0.purpose == "proxy" }.map { "\($0.port) \($0.audienceDescription)" } == [
         "81 clients", "82 nodes, administrators",
       ]
     )

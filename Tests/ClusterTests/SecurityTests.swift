@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import TestSupport
 import Testing
@@ -159,7 +159,7 @@ import Testing
     let second = try #require(resolve(Source(name: "t.yaml", text: next)).cluster)
     #expect(first.nodes.filter(first.createsUsers).isEmpty)
     #expect(second.nodes.filter(second.createsUsers).map(\.id) == [1])
-    #expect(first.openings.contains { $0.port == 8082 && $0.forClients } && first.portsWithoutLogin.isEmpty)
+    #expect(first.ingressPorts.contains { $0.port == 8082 && $0.isForClients } && first.portsWithoutLogin.isEmpty)
   }
 
   @Test func `only a multi-node cluster stores its CA in Parameter Store by default`() throws {
@@ -174,13 +174,13 @@ import Testing
     )
     let asked = try cluster(profile("{}", "services: [broker, schema-registry, rest-proxy, kafka-ui]"))
     #expect(asked.portsWithoutLogin.map(\.port) == [8081, 8082])
-    #expect(asked.openings.map(\.port) == [9094, 8085, 8080])
+    #expect(asked.ingressPorts.map(\.port) == [9094, 8085, 8080])
   }
 
   @Test func `clients use the SASL listener and nodes use the mutual TLS listener`() throws {
-    let openings = try cluster(profile(nodes: 3)).openings.map { "\($0.port) \($0.who)" }
+    let ingressPorts = try cluster(profile(nodes: 3)).ingressPorts.map { "\($0.port) \($0.audienceDescription)" }
     #expect(
-      openings == ["29094 nodes", "9094 clients", "9095 nodes", "8085 clients, nodes", "8080 administrators"]
+      ingressPorts == ["29094 nodes", "9094 clients", "9095 nodes", "8085 clients, nodes", "8080 administrators"]
     )
   }
 
@@ -201,7 +201,7 @@ import Testing
       profile(nodes: 3, "{mechanism: certificates, users: {a.b: [{group: g}]}}", "services: [broker]")
     )
     #expect(safe.acls == ["user a.b", "--allow-principal User:CN=a.b --operation Read --group g"])
-    #expect(safe.openings.prefix(2).map { "\($0.port) \($0.who)" } == ["29094 nodes", "9094 clients"])
+    #expect(safe.ingressPorts.prefix(2).map { "\($0.port) \($0.audienceDescription)" } == ["29094 nodes", "9094 clients"])
   }
 
   @Test func `with SASL and SSL client listeners a user gets ACLs for both principals`() throws {
@@ -277,25 +277,25 @@ import Testing
     let safe = try cluster(
       profile(nodes: 3, "{}", "services: [controller, broker, connect]\ninstance: {type: m5.xlarge}")
     )
-    #expect(safe.launches[0].metadataHopLimit == 1)
+    #expect(safe.nodeGroups[0].metadataHopLimit == 1)
   }
 
   @Test func `certificate authentication rejects a SASL listener`() {
-    let findings = resolve(
+    let diagnostics = resolve(
       Source(
         name: "t",
         text: "cluster: a\nrelease: 8.3.0\nnodes: {count: 1, host: k.example}\nsecurity: {mechanism: certificates}\n"
           + "listeners: [{name: CLIENT, port: 9094, protocol: SASL_SSL}]\n"
       )
-    ).findings
-    #expect(findings.map(\.id) == ["listener-protocol"], "\(findings)")
+    ).diagnostics
+    #expect(diagnostics.map(\.id) == ["listener-protocol"], "\(diagnostics)")
   }
 
   @Test func `ZooKeeper mode rejects an ACL name with a slash`() {
     func ids(_ services: String) -> [String] {
       let users = "security: {users: {alice: [{group: team/app}]}}\n"
       let text = "cluster: a\nrelease: 7.9.0\nnodes: {count: 1, host: k.example}\nservices: [\(services)]\n\(users)"
-      return resolve(Source(name: "t", text: text)).findings.map(\.id)
+      return resolve(Source(name: "t", text: text)).diagnostics.map(\.id)
     }
     #expect(ids("zookeeper, broker") == ["bad-group"] && ids("broker") == [])
   }
@@ -313,15 +313,15 @@ import Testing
   ])
   func `settings that bypass or block access in a secured cluster are reported`(_ more: String, _ id: String) {
     let text = "cluster: a\nrelease: 8.3.0\nnodes: {count: 1, host: k.example}\nsecurity: {}\n\(more)\n"
-    let findings = resolve(Source(name: "t", text: text)).findings
-    #expect(findings.map(\.id) == [id], "\(findings)")
+    let diagnostics = resolve(Source(name: "t", text: text)).diagnostics
+    #expect(diagnostics.map(\.id) == [id], "\(diagnostics)")
   }
 
   @Test func `a SASL listener cannot require a certificate before Kafka 2·8`() {
     func ids(_ release: String) -> [String] {
       let property = "broker: {listener.name.client.ssl.client.auth: required}"
       let text = "cluster: a\nrelease: \(release)\nnodes: {count: 1, host: k.example}\nsecurity: {}\n\(property)\n"
-      return resolve(Source(name: "t", text: text)).findings.map(\.id)
+      return resolve(Source(name: "t", text: text)).diagnostics.map(\.id)
     }
     #expect(ids("6.0.0") == ["owned-property"] && ids("8.3.0") == [])
   }

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import TestSupport
 import Testing
 
@@ -6,7 +6,7 @@ import Testing
 @Suite struct SuggestionTests {
   private func help(_ more: String) -> String {
     let text = profile(nodes: 3, release: "8.3.0", more)
-    return resolve(Source(name: "t.yaml", text: text)).findings.compactMap(\.help).joined(separator: "\n")
+    return resolve(Source(name: "t.yaml", text: text)).diagnostics.compactMap(\.help).joined(separator: "\n")
   }
 
   @Test(arguments: [

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Cluster
 import TestSupport
 import Testing
@@ -16,25 +16,25 @@ let incidentalWarnings: Set<String> = [
 ]
 
 /// Resolves a profile and returns its diagnostics, except those with an id in `besides`.
-func resolve(_ source: Source, besides: Set<String> = incidentalWarnings) -> (cluster: Cluster?, findings: [Finding]) {
+func resolve(_ source: Source, besides: Set<String> = incidentalWarnings) -> (cluster: Cluster?, diagnostics: [ExpectedDiagnostic]) {
   let (cluster, diagnostics) = decide(source)
-  return (cluster, diagnostics.findings.filter { !besides.contains($0.id) })
+  return (cluster, diagnostics.diagnostics.filter { !besides.contains($0.id) })
 }
 
 /// Expects exactly these diagnostics, at the marked locations.
 func expect(
   _ profile: String,
   besides: Set<String> = incidentalWarnings,
-  gives expected: Finding...,
+  gives expected: ExpectedDiagnostic...,
   sourceLocation: SourceLocation = #_sourceLocation
 ) {
   let text = MarkedText(profile)
-  #expect(resolve(text.source, besides: besides).findings == text.findings(expected), sourceLocation: sourceLocation)
+  #expect(resolve(text.source, besides: besides).diagnostics == text.diagnostics(expected), sourceLocation: sourceLocation)
 }
 
 /// Resolves a profile that must have no diagnostics.
 func cluster(_ profile: String, sourceLocation: SourceLocation = #_sourceLocation) throws -> Cluster {
-  let (cluster, findings) = resolve(Source(name: "t.yaml", text: profile))
-  #expect(findings == [], sourceLocation: sourceLocation)
+  let (cluster, diagnostics) = resolve(Source(name: "t.yaml", text: profile))
+  #expect(diagnostics == [], sourceLocation: sourceLocation)
   return try #require(cluster, sourceLocation: sourceLocation)
 }

@@ -1,5 +1,5 @@
 import Cluster
-import Findings
+import Diagnostics
 import TestSupport
 import Testing
 

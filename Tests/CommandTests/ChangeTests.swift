@@ -46,9 +46,9 @@ import Testing
     #expect(try scratch.run(["render", "dev"]).status == 0)
     let outcome = try scratch.run(["render", "prod", "dev", "--set", "data.mount=/srv/kafka"])
     #expect(outcome.status == 1)
-    for folder in ["output/prod", "output/dev"] {
-      let findings = outcome.errors.split(separator: "\n").filter { $0.contains("error: ") && $0.contains(folder) }
-      #expect(findings.count == 3, "\(outcome.errors)")
+    for directory in ["output/prod", "output/dev"] {
+      let diagnostics = outcome.errors.split(separator: "\n").filter { $0.contains("error: ") && $0.contains(directory) }
+      #expect(diagnostics.count == 3, "\(outcome.errors)")
     }
   }
 

@@ -110,14 +110,14 @@ import Testing
 
   /// A shell's completions for every line, each list followed by the separator.
   private func offers(of shell: String, in scratch: Scratch) throws -> String {
-    let folder = try TemporaryFolder()
-    try folder.write("#!/bin/sh\nexec '\(Scratch.program)' \"$@\"\n", to: "kafka-cloud-init", isExecutable: true)
-    let path = "\(folder.url.path):\(ProcessInfo.processInfo.environment["PATH"] ?? "")"
+    let directory = try TemporaryDirectory()
+    try directory.write("#!/bin/sh\nexec '\(Scratch.program)' \"$@\"\n", to: "kafka-cloud-init", isExecutable: true)
+    let path = "\(directory.url.path):\(ProcessInfo.processInfo.environment["PATH"] ?? "")"
     let script = try scratch.run(["completion", shell]).output
-    try folder.write(script, to: "_kafka-cloud-init")
+    try directory.write(script, to: "_kafka-cloud-init")
     let lines = Self.cases.map { "kafka-cloud-init " + $0.line }
     func run(_ command: [String]) throws -> Outcome {
-      try scratch.execute(["/usr/bin/env"] + command, environment: ["PATH": path, "SCRIPTS": folder.url.path])
+      try scratch.execute(["/usr/bin/env"] + command, environment: ["PATH": path, "SCRIPTS": directory.url.path])
     }
     switch shell {
     case "fish":
@@ -127,13 +127,13 @@ import Testing
     case "bash":
       return try run(["bash", "--norc", "-c", Self.bashDriver, "bash"] + lines.flatMap(readlineWords)).output
     default:
-      try folder.write(Self.zshDriver, to: ".zshrc")
-      try folder.write(lines.joined(separator: "\n"), to: ".lines")
-      try folder.write("", to: ".offered")
+      try directory.write(Self.zshDriver, to: ".zshrc")
+      try directory.write(lines.joined(separator: "\n"), to: ".lines")
+      try directory.write("", to: ".offered")
       let drive = "zmodload zsh/zpty; zpty shell 'ZDOTDIR=$SCRIPTS zsh -d -i'; while zpty -r shell; do :; done"
       let terminal = try run(["zsh", "-f", "-c", drive])
       #expect(!(terminal.output + terminal.errors).contains("_kafka"), "the completion script printed an error")
-      return try folder.read(".offered")
+      return try directory.read(".offered")
     }
   }
 

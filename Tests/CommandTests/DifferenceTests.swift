@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// What `diff` and `render --check` show: each change once, then what the nodes need.
-@Suite(.waiting) struct DifferenceTests {
+@Suite(.waiting) struct DiffTests {
   private func rendered(_ profile: String = "prod", _ more: [String] = []) throws -> Scratch {
     let scratch = try Scratch()
     #expect(try scratch.run(["render", profile] + more).status == 0)
@@ -157,10 +157,10 @@ import Testing
   }
 
   @Test(arguments: [("always", true), ("auto", false), ("never", false)])
-  func `colours are used only on a terminal or with --color always`(when: String, isColoured: Bool) throws {
+  func `colours are used only on a terminal or with --color always`(when: String, isColored: Bool) throws {
     let outcome = try rendered().run(["diff", "prod", "--set", "broker.log.retention.hours=24", "--color", when])
-    #expect(outcome.output.contains("\u{1B}[32m+") == isColoured)
-    #expect(outcome.output.contains("\u{1B}") == isColoured)
+    #expect(outcome.output.contains("\u{1B}[32m+") == isColored)
+    #expect(outcome.output.contains("\u{1B}") == isColored)
   }
 
   @Test(.enabled(if: isInstalled("jq"), "needs jq"), arguments: ["diff", "render"])

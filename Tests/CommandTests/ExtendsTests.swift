@@ -8,10 +8,10 @@ import Testing
     try scratch.write(try scratch.read("profiles/prod.yaml"), to: "common/bases/prod.yaml")
     try scratch.write("extends: bases/prod.yaml\nnodes: {count: 5}\n", to: "common/five.yaml")
     try scratch.write("extends: ../common/five.yaml\ncluster: mine\n", to: "team/mine.yaml")
-    for (folder, path) in [("", "team/mine.yaml"), ("team", "mine.yaml"), ("common/bases", "../../team/mine.yaml")] {
-      let outcome = try scratch.run(["render", path, "--output", "out"], in: folder)
+    for (directory, path) in [("", "team/mine.yaml"), ("team", "mine.yaml"), ("common/bases", "../../team/mine.yaml")] {
+      let outcome = try scratch.run(["render", path, "--output", "out"], in: directory)
       #expect(outcome.status == 0)
-      #expect(try scratch.names("\(folder)/out/mine").count == 12)
+      #expect(try scratch.names("\(directory)/out/mine").count == 12)
     }
   }
 

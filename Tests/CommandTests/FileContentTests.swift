@@ -176,12 +176,12 @@ import Testing
       "profiles/base.yaml:2:1: error: a second YAML document starts here [yaml-documents]\n"
     ),
   ])
-  func `errors in a base that is a profile are printed with their lines`(text: String, finding: String) throws {
+  func `errors in a base that is a profile are printed with their lines`(text: String, diagnostic: String) throws {
     let scratch = try Scratch()
     try scratch.write(text, to: "profiles/base.yaml")
     let outcome = try check("base.yaml", in: scratch)
     #expect(outcome.status == 1)
-    #expect(outcome.errors.contains(finding), "\(outcome.errors)")
+    #expect(outcome.errors.contains(diagnostic), "\(outcome.errors)")
   }
 
   @Test func `an empty base changes nothing`() throws {

@@ -1,10 +1,10 @@
-import Findings
+import Diagnostics
 import Foundation
 import TestSupport
 import Testing
 
 /// The table in docs/findings.md, which the `findings` command prints.
-@Suite(.waiting) struct FindingTableTests {
+@Suite(.waiting) struct DiagnosticTableTests {
   private struct Row: Decodable, Equatable {
     let id: String
     var meaning, remedy: String
@@ -15,7 +15,7 @@ import Testing
   /// A cell is either an actual message of the program, or a hand-written sentence, which ends with a period and is
   /// kept. If a message was reworded, the row gets the new message with the longest common prefix.
   private static func renewed(_ rows: [Row]) -> [Row] {
-    let said = FindingText.all
+    let said = DiagnosticRecorder.all
     return Diagnostic.ID.allCases.compactMap { id in
       let row = rows.first { $0.id == id.rawValue }
       func fits(_ cell: String?, _ text: String?) -> Bool { cell.map { $0.hasSuffix(".") || $0 == text } ?? false }

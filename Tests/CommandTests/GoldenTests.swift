@@ -15,22 +15,22 @@ import Text
   struct Golden: CustomTestStringConvertible {
     let name: String
 
-    static let folder = Scratch.checkout.appending(path: "Tests/Goldens")
+    static let directory = Scratch.checkout.appending(path: "Tests/Goldens")
 
-    static let all = ((try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []).sorted()
+    static let all = ((try? FileManager.default.contentsOfDirectory(atPath: directory.path)) ?? []).sorted()
       .filter { $0.hasSuffix(".yaml") }.map { Golden(name: String($0.dropLast(5))) }
 
     var testDescription: String { name }
 
     /// The directory with the expected output.
-    var url: URL { Self.folder.appending(path: name) }
+    var url: URL { Self.directory.appending(path: name) }
 
     /// Renders the profile, replacing embedded copies of other output files with their paths.
     func rendered() throws -> [String: String] {
       let scratch = try Scratch()
-      let upstream = Self.folder.appending(path: "\(name).upstream.yml").path
+      let upstream = Self.directory.appending(path: "\(name).upstream.yml").path
       let outcome = try scratch.run(
-        ["render", Self.folder.appending(path: "\(name).yaml").path]
+        ["render", Self.directory.appending(path: "\(name).yaml").path]
           + (FileManager.default.fileExists(atPath: upstream) ? ["--upstream", upstream] : [])
           // Fix the encoding: user-data near EC2's limit could switch to gzip whenever a boot step gains a line.
           + (name == "plain" ? [] : ["--encoding", "gzip+base64"])
@@ -66,11 +66,11 @@ import Text
       var template = template
       for (word, text) in texts {
         for (path, document) in documents where ends.contains(where: { document == text + $0.1 }) {
-          template = template.putting("(\(path) up to the common end, as gzip)", for: word)
+          template = template.bytewise.replacing(word, with: "(\(path) up to the common end, as gzip)")
         }
       }
       for (word, _) in ends {
-        template = template.putting("(the common end of all user-data.yaml, as gzip)", for: word)
+        template = template.bytewise.replacing(word, with: "(the common end of all user-data.yaml, as gzip)")
       }
       template = template.replacing(#/\n {4}Steps:\n(?: {6}.*\n)+/#) { steps in
         steps.0.replacing(#/\n( {6}[a-z-]+:) .*/#) { "\n\($0.1) (its comment)" }
@@ -122,9 +122,9 @@ import Text
     /// Replaces each copy of the file in `text` with the file's path.
     func cut(out text: String) -> String {
       var text = text
-      for word in words { text = text.putting("(\(path))", for: word) }
-      guard let first = lines.first(where: { !$0.isEmpty }), text.includes(first) else { return text }
-      var rest = text.split(at: "\n", omittingEmptySubsequences: false)[...]
+      for word in words { text = text.bytewise.replacing(word, with: "(\(path))") }
+      guard let first = lines.first(where: { !$0.isEmpty }), text.bytewise.contains(first) else { return text }
+      var rest = text.bytewise.split(separator: "\n", omittingEmptySubsequences: false)[...]
       var kept: [Substring] = []
       while let line = rest.popFirst() {
         kept.append(line)
@@ -170,19 +170,19 @@ import Text
 
   @Test(.enabled(if: !isWritten, "the golden files are being regenerated"))
   func `each golden directory has a profile`() throws {
-    let names = try FileManager.default.contentsOfDirectory(atPath: Golden.folder.path)
-    let folders = names.filter { !$0.contains(".") }
-    #expect(folders.sorted() == Golden.all.map(\.name))
-    #expect(folders.count > 15)
+    let names = try FileManager.default.contentsOfDirectory(atPath: Golden.directory.path)
+    let directories = names.filter { !$0.contains(".") }
+    #expect(directories.sorted() == Golden.all.map(\.name))
+    #expect(directories.count > 15)
   }
 
   @Test(.enabled(if: !isWritten, "the golden files are being regenerated"))
   func `editing a boot step affects only one golden`() throws {
     // Search for a step's function, its comment, and any base64-encoded gzip data.
     let signs = "step_mount|Adds the volume to fstab|H4sI"
-    let found = try Scratch().shell("grep -rlE '\(signs)' \"$GOLDENS\"", environment: ["GOLDENS": Golden.folder.path])
+    let found = try Scratch().shell("grep -rlE '\(signs)' \"$GOLDENS\"", environment: ["GOLDENS": Golden.directory.path])
     let names = Set(
-      found.output.split(separator: "\n").map { $0.dropFirst(Golden.folder.path.count + 1).prefix { $0 != "/" } }
+      found.output.split(separator: "\n").map { $0.dropFirst(Golden.directory.path.count + 1).prefix { $0 != "/" } }
     )
     #expect(names == ["every-step"])
   }

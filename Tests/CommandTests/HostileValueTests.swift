@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Foundation
 import TestSupport
 import Testing
@@ -22,17 +22,17 @@ import Testing
     ] + beside
 
   /// Characters that Swift merges with a neighbouring character, but that the programs reading our output don't.
-  private static let marks = ["\u{600}", "\u{301}", "\u{200D}", "\u{FEFF}"]
+  private static let locations = ["\u{600}", "\u{301}", "\u{200D}", "\u{FEFF}"]
 
   /// Special characters of those programs, next to each of the marks.
-  private static let beside = marks.flatMap { mark in
+  private static let beside = locations.flatMap { location in
     [
-      "\(mark)$\(mark)", "\(mark)${KAFKA_UI_PASSWORD}\(mark)", "$\(mark){HOME}", "\(mark)$(touch canary)\(mark)",
-      "\(mark)%\(mark)", "\(mark)%{if true}a%{endif}", "\(mark)'; touch canary; '\(mark)", "'\(mark)'",
-      "\(mark)\"\(mark)",
-      "\(mark)/\(mark)", "\(mark){\(mark)", "\(mark)\\\(mark)", "\\\(mark)", "\(mark)`touch canary`\(mark)",
-      "a:\(mark) b",
-      "\(mark){{\(mark)", "#\(mark)", "-\(mark) a", mark,
+      "\(location)$\(location)", "\(location)${KAFKA_UI_PASSWORD}\(location)", "$\(location){HOME}", "\(location)$(touch canary)\(location)",
+      "\(location)%\(location)", "\(location)%{if true}a%{endif}", "\(location)'; touch canary; '\(location)", "'\(location)'",
+      "\(location)\"\(location)",
+      "\(location)/\(location)", "\(location){\(location)", "\(location)\\\(location)", "\\\(location)", "\(location)`touch canary`\(location)",
+      "a:\(location) b",
+      "\(location){{\(location)", "#\(location)", "-\(location) a", location,
     ]
   }
 
@@ -44,7 +44,7 @@ import Testing
       "a\u{7}b", "\u{1B}[31m", "\u{85}", "a\n---\nb\n", "a\n...\nb\n", "runcmd:\n- touch canary\n",
       "EOF\ntouch canary\n",
       "\u{7F}", "\u{2028}", "a\n\u{FEFF}b\n", "#cloud-config\nruncmd: []\n",
-    ] + marks.flatMap { ["\($0)\n\($0)", "a\r\n\($0)", "\($0)\n---\n"] }
+    ] + locations.flatMap { ["\($0)\n\($0)", "a\r\n\($0)", "\($0)\n---\n"] }
 
   /// Reads user-data with cloud-init's own code, and writes the result as JSON.
   private static let reader = """
@@ -378,7 +378,7 @@ import Testing
         "a$(touch canary)", "a`touch canary`", "a b", "a\nb", "a;b", "a'b", "a\"b", "${X}", "a|b", "a\\b", "a<b>",
         "a#b",
         "é", "a\u{0}b", "a\u{1B}[31mb", "..", "a*", "[a](b)", "--output",
-      ] + Self.marks.flatMap { ["a\($0)", "\($0)a", "\($0)${X}"] }
+      ] + Self.locations.flatMap { ["a\($0)", "\($0)a", "\($0)${X}"] }
     var profiles: [String] = []
     for (index, field) in Self.restricted.enumerated() {
       for (number, value) in values.enumerated() {

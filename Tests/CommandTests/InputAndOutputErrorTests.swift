@@ -94,15 +94,15 @@ import Testing
   }
 }
 
-@Suite(.waiting) struct ColourTests {
+@Suite(.waiting) struct ColorTests {
   private let escape = "\u{1B}["
 
   @Test(arguments: [
     ([], false), (["--color", "auto"], false), (["--color", "never"], false), (["--color", "always"], true),
   ])
-  func `redirected diagnostics are coloured only on request`(options: [String], isColoured: Bool) throws {
+  func `redirected diagnostics are coloured only on request`(options: [String], isColored: Bool) throws {
     let outcome = try Scratch().run(["check", "dev"] + options, environment: ["TERM": "xterm"])
-    #expect(outcome.errors.contains(escape) == isColoured)
+    #expect(outcome.errors.contains(escape) == isColored)
   }
 
   @Test(arguments: ["check gone", "render dev --output profiles/dev.yaml", "catalog > /dev/full"])
@@ -128,13 +128,13 @@ import Testing
   func `a terminal gets colours unless they are disabled`(
     options: String,
     environment: [String: String],
-    isColoured: Bool
+    isColored: Bool
   ) throws {
     let command = "script --quiet --return --command '\"$PROGRAM\" check dev \(options)' /dev/null"
     let outcome = try Scratch().shell(command, environment: environment)
     #expect(outcome.status == 0)
     #expect(outcome.output.contains("has been out of support"))
-    #expect(outcome.output.contains(escape) == isColoured)
+    #expect(outcome.output.contains(escape) == isColored)
   }
 
   @Test func `JSON output is never coloured`() throws {

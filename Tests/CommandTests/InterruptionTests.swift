@@ -32,8 +32,8 @@ import Testing
   }
 
   /// The files in a directory, without the accepted hashes, which depend on earlier renders.
-  private func tree(_ folder: String, of scratch: Scratch) throws -> [String: Data] {
-    var files = try scratch.tree(folder)
+  private func tree(_ directory: String, of scratch: Scratch) throws -> [String: Data] {
+    var files = try scratch.tree(directory)
     for (path, data) in files where path.hasSuffix("cluster.json") || path.hasSuffix("cluster.sh") {
       let lines = String(decoding: data, as: UTF8.self).split(separator: "\n").filter {
         !$0.hasPrefix("ACCEPTED_HASHES=") && !$0.contains("\"fits.")

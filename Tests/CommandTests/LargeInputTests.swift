@@ -60,17 +60,17 @@ struct LargeInputTests {
         """
       )
     )
-    struct Finding: Decodable {
+    struct ExpectedDiagnostic: Decodable {
       let id: String
       let message: String
       let line: Int?
     }
     let json = try scratch.run(["check", "--json", "p.yaml"])
     #expect(json.status == 1)
-    let findings = try JSONDecoder().decode([Finding].self, from: json.bytes)
-    #expect(findings.count == 101)
-    #expect(findings.last?.id == "more-findings" && findings.last?.line == 104)
-    #expect(findings.last?.message == "900 more errors not shown, starting at this line")
+    let diagnostics = try JSONDecoder().decode([ExpectedDiagnostic].self, from: json.bytes)
+    #expect(diagnostics.count == 101)
+    #expect(diagnostics.last?.id == "more-findings" && diagnostics.last?.line == 104)
+    #expect(diagnostics.last?.message == "900 more errors not shown, starting at this line")
   }
 
   @Test(.timeLimit(.minutes(45)))

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// How a render treats the existing contents of the output directory.
-@Suite(.waiting) struct OutputFolderTests {
+@Suite(.waiting) struct OutputDirectoryTests {
   /// A directory with `prod` rendered, plus some of the user's own files.
   private func rendered() throws -> Scratch {
     let scratch = try Scratch()
@@ -156,12 +156,12 @@ import Testing
   }
 
   @Test(.enabled(if: canInject, "needs strace and permission to trace"), arguments: ["output", "new/output"])
-  func `a directory that can't be created exits with status 74 and leaves nothing behind`(folder: String) throws {
+  func `a directory that can't be created exits with status 74 and leaves nothing behind`(directory: String) throws {
     let scratch = try Scratch()
     let inject = "strace -o /dev/null -e inject=mkdir:error=EACCES:when=3"
-    let outcome = try scratch.shell("\(inject) \"$PROGRAM\" render dev --output \(folder)")
+    let outcome = try scratch.shell("\(inject) \"$PROGRAM\" render dev --output \(directory)")
     #expect(outcome.status == 74)
-    #expect(outcome.errors.contains("error: can't create directory \(folder)"))
+    #expect(outcome.errors.contains("error: can't create directory \(directory)"))
     #expect(outcome.errors.contains(": Permission denied [input-output]\n"))
     #expect(try scratch.names("") == ["profiles"])
   }
@@ -169,7 +169,7 @@ import Testing
   // MARK: Permissions
 
   @Test(arguments: [("022", "644", "755"), ("077", "600", "700"), ("002", "664", "775")])
-  func `file and directory modes follow the umask`(mask: String, file: String, folder: String) throws {
+  func `file and directory modes follow the umask`(mask: String, file: String, directory: String) throws {
     let scratch = try Scratch()
     #expect(try scratch.shell("umask \(mask); \"$PROGRAM\" render dev").status == 0)
     let modes = try scratch.shell(
@@ -178,7 +178,7 @@ import Testing
       stat -c %a . dev dev/broker-1 dev/cluster.sh | sort -u
       """
     )
-    #expect(modes.output == "\(file)\n\(folder)\n")
+    #expect(modes.output == "\(file)\n\(directory)\n")
     // An archive or a checkout can lose the executable bit.
     let again = "chmod 600 output/dev/cluster.sh; \"$PROGRAM\" render dev > /dev/null; test -x output/dev/cluster.sh"
     #expect(try scratch.shell(again).status == 0)

@@ -13,13 +13,13 @@ import Testing
 
   private func released(_ commit: String) throws -> Scratch {
     let scratch = try Scratch()
-    let folder = scratch.url.appending(path: "released")
-    try FileManager.default.copyItem(at: Scratch.checkout.appending(path: "Tests/Released/\(commit)"), to: folder)
+    let directory = scratch.url.appending(path: "released")
+    try FileManager.default.copyItem(at: Scratch.checkout.appending(path: "Tests/Released/\(commit)"), to: directory)
     return scratch
   }
 
   /// The first line of each diagnostic, excluding those that are unrelated to the previous render.
-  private func findings(_ outcome: Outcome) -> [Substring] {
+  private func diagnostics(_ outcome: Outcome) -> [Substring] {
     outcome.errors.split(separator: "\n").filter { line in
       line.contains(#/: (note|warning|error): /#)
         && !line.contains(
@@ -39,7 +39,7 @@ import Testing
   func `running nodes need nothing after an upgrade`(commit: String, profile: String, brokers: String) throws {
     let outcome = try check(profile, by: commit)
     #expect(outcome.status == 0)
-    for line in findings(outcome) {
+    for line in diagnostics(outcome) {
       #expect(line.hasPrefix("kafka-cloud-init: note: output/\(profile), \(brokers): nothing to do"), "\(line)")
     }
   }
@@ -64,7 +64,7 @@ import Testing
   func `changing a broker property requires only a restart`(commit: String, profile: String) throws {
     let outcome = try check(profile, by: commit, ["--set", "broker.log.retention.hours=200"])
     #expect(
-      findings(outcome).contains { $0.hasSuffix(": the change to `broker` needs a restart") },
+      diagnostics(outcome).contains { $0.hasSuffix(": the change to `broker` needs a restart") },
       "\(outcome.errors)"
     )
   }
@@ -119,7 +119,7 @@ import Testing
   @Test(arguments: ["9c89dd4", "a0ca915"], changes)
   func `profile changes are still reported`(commit: String, change: (set: String, part: String)) throws {
     let outcome = try check("kraft-prod", by: commit, ["--set", change.set])
-    let found = findings(outcome).filter { $0.contains(" needs a new instance") }
+    let found = diagnostics(outcome).filter { $0.contains(" needs a new instance") }
     #expect(found.count == 1 && found[0].contains(change.part), "\(outcome.errors)")
   }
 }

@@ -110,7 +110,7 @@ import Testing
       #"\{ \$0 [!=]= "[^"]"[ )}]"#,
       #"\.is(Number|Whitespace|Uppercase|Lowercase|Newline)\b"#, #"\[Character"#, #"\("[^"]*"\.count\)"#,
     ]
-    let found = try Self.lines(with: searches.joined(separator: "|"))
-    #expect(found.filter { !$0.hasPrefix("Sources/Text/Bytes.swift:") } == [])
+    let found = try Self.lines(with: #"(?<!bytewise)(\#(searches.joined(separator: "|")))"#)
+    #expect(found.filter { !$0.hasPrefix("Sources/Text/BytewiseView.swift:") } == [])
   }
 }

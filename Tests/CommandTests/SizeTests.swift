@@ -22,15 +22,15 @@ import Testing
     let outcome = try scratch.run(["render", "./large.yaml"])
     #expect(outcome.status == 0)
     for node in 1...3 {
-      let folder = "output/prod/broker-\(node)"
+      let directory = "output/prod/broker-\(node)"
       #expect(
-        try scratch.names(folder)
+        try scratch.names(directory)
           == ["docker-compose.yml", "launch-template.json", "user-data.gz.base64", "user-data.yaml"]
       )
-      let same = "cd \(folder); base64 --decode user-data.gz.base64 | gunzip | cmp - user-data.yaml"
+      let same = "cd \(directory); base64 --decode user-data.gz.base64 | gunzip | cmp - user-data.yaml"
       #expect(try scratch.shell(same) == Outcome(status: 0, bytes: Data(), errors: ""))
-      let template = try scratch.read("\(folder)/launch-template.json")
-      #expect(template.contains("\"UserData\": \"\(try scratch.read("\(folder)/user-data.gz.base64"))\""))
+      let template = try scratch.read("\(directory)/launch-template.json")
+      #expect(template.contains("\"UserData\": \"\(try scratch.read("\(directory)/user-data.gz.base64"))\""))
       #expect(try scratch.read("output/prod/README.md").contains("(broker-\(node)/user-data.gz.base64)"))
     }
     #expect(

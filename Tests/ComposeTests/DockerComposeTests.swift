@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Catalog
 import Foundation
 import TestSupport
@@ -28,27 +28,27 @@ struct DockerComposeTests {
     """
 
   /// The output of `docker-compose config` for each file, given a node's `.env`.
-  private func configs(_ files: [ComposedFile], sourceLocation: SourceLocation = #_sourceLocation) throws -> [Node] {
-    let folder = try TemporaryFolder()
+  private func configs(_ files: [ComposedFile], sourceLocation: SourceLocation = #_sourceLocation) throws -> [YAMLNode] {
+    let directory = try TemporaryDirectory()
     let variables = [
       "APPLICATION_SECRET=s", "KAFKA_MANAGER_PASSWORD=p", "KAFKA_UI_PASSWORD=p", "GRAFANA_PASSWORD=p",
       "LOCAL_IPV4=10.0.1.11", "X=taken", "id=taken",
     ]
     for (index, file) in files.enumerated() {
-      try folder.write(file.yaml, to: "\(index)/docker-compose.yml")
-      try folder.write(variables.joined(separator: "\n") + "\n", to: "\(index)/.env")
+      try directory.write(file.yaml, to: "\(index)/docker-compose.yml")
+      try directory.write(variables.joined(separator: "\n") + "\n", to: "\(index)/.env")
     }
-    let folders = files.indices.map { "\(folder.url.path)/\($0)" }
-    let result = try run(["/usr/bin/python3", "-c", Self.program] + folders, in: folder)
+    let directories = files.indices.map { "\(directory.url.path)/\($0)" }
+    let result = try run(["/usr/bin/python3", "-c", Self.program] + directories, in: directory)
     #expect(result.status == 0, "\(result.errors)", sourceLocation: sourceLocation)
     return try files.indices.map { index in
-      var diagnostics = Diagnostics()
-      let node = Node.parse(Source(name: "config", text: try folder.read("\(index)/config.yaml")), into: &diagnostics)
-      return try #require(node, "\(diagnostics.findings)", sourceLocation: sourceLocation)
+      var diagnostics = DiagnosticCollector()
+      let node = YAMLNode.parse(Source(name: "config", text: try directory.read("\(index)/config.yaml")), into: &diagnostics)
+      return try #require(node, "\(diagnostics.diagnostics)", sourceLocation: sourceLocation)
     }
   }
 
-  private func config(_ file: ComposedFile, sourceLocation: SourceLocation = #_sourceLocation) throws -> Node {
+  private func config(_ file: ComposedFile, sourceLocation: SourceLocation = #_sourceLocation) throws -> YAMLNode {
     try configs([file], sourceLocation: sourceLocation)[0]
   }
 
@@ -63,7 +63,7 @@ struct DockerComposeTests {
     let profiles = [
       (profile(nodes: 1), 1), (profile(nodes: 3), 3), (profile(nodes: 1, everything), 1),
       (profile(nodes: 4, everything), 4),
-      (addressed + everything, 3), (OwnServiceTests.text, 3), (profile(nodes: 1, "services: [zookeeper, broker]"), 1),
+      (addressed + everything, 3), (CustomServiceTests.text, 3), (profile(nodes: 1, "services: [zookeeper, broker]"), 1),
       (profile(nodes: 1, "listeners: [{name: A, port: 1, advertise: local-ipv4}]"), 1),
       (profile(nodes: 2, "metrics: {}"), 2),
     ]

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import TestSupport
 import Testing
 import YAML
@@ -294,7 +294,7 @@ import YAML
     let text = MarkedText(profile(nodes: 1, "broker: {compression.type: «zstd»}"))
     let file = try composed(text.text)
     let value = file["broker", "environment"]?.mapping?["KAFKA_COMPRESSION_TYPE"]
-    #expect([value?.mark?.place] == text.places)
+    #expect([value?.location?.place] == text.places)
   }
 
   @Test func `a profile variable is added only to its own service`() throws {

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import TestSupport
 import Testing
 
@@ -19,7 +19,7 @@ import Testing
 
   /// The ids of the diagnostics about missing resources.
   private static func missing(in upstream: String, for profile: String = one) throws -> [String] {
-    edit(try cluster(profile), node: 0, upstream: MarkedText(upstream).source).findings.map(\.id)
+    edit(try cluster(profile), node: 0, upstream: MarkedText(upstream).source).diagnostics.map(\.id)
       .filter { ["not-on-node", "not-in-image", "data-on-root-volume"].contains($0) }
   }
 

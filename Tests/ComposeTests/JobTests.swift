@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import TestSupport
 import Testing
 
@@ -7,7 +7,7 @@ import Testing
   private func ids(_ service: String, more: String = "", nodes: Int = 3) throws -> [String] {
     let file = "services:\n  broker: {image: 'confluentinc/cp-kafka:7.9.0'}\n  job: {\(service)}\n\(more)"
     let cluster = try cluster(profile(nodes: nodes, release: "7.9.0", "services: [broker]"))
-    return edit(cluster, node: 0, upstream: Source(name: "t.yaml", text: file)).findings
+    return edit(cluster, node: 0, upstream: Source(name: "t.yaml", text: file)).diagnostics
       .filter { $0.id.hasSuffix("-job") }.map { "\($0.severity) \($0.id)" }
   }
 
@@ -42,7 +42,7 @@ import Testing
   @Test func `a custom service of the profile that deletes a topic is refused`() throws {
     let service = "services: {broker: , wipe: {image: 'tools:1', command: «kafka-topics --delete --topic a»}}"
     let marked = MarkedText(profile(nodes: 1, release: "8.3.0", service))
-    #expect(edit(try cluster(marked.text), node: 0).findings == marked.findings([.error("destructive-job")]))
+    #expect(edit(try cluster(marked.text), node: 0).diagnostics == marked.diagnostics([.error("destructive-job")]))
   }
 
   @Test(

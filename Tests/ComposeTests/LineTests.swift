@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import TestSupport
 import Testing
 
@@ -46,14 +46,14 @@ import Testing
     let (key, value) = (String(line.prefix { $0 != ":" }), String(line.drop { $0 != ":" }.dropFirst(2)))
     let variable = key == "environment" ? value.dropFirst().split(separator: ":").first.map(String.init) : nil
     let text = key == "environment" ? Self.file(String(value.dropFirst().dropLast())) : Self.file("", line)
-    let (file, findings) = edit(try cluster(Self.one()), node: 0, upstream: Source(name: "c.yml", text: text))
-    let composed = try #require(file, "\(findings)")
+    let (file, diagnostics) = edit(try cluster(Self.one()), node: 0, upstream: Source(name: "c.yml", text: text))
+    let composed = try #require(file, "\(diagnostics)")
     let texts = value.split { "[]{}',: ".contains($0) }.map(String.init)
     let node =
       variable.map { composed.environment("broker")[$0] ?? "" } ?? composed["broker", key].map { "\($0)" } ?? ""
     let isKept = texts.allSatisfy { text in text == variable || node.contains(text) }
-    let isNamed = findings.contains { $0.message.contains("`\(variable ?? key)`") }
-    #expect(isKept || isNamed, "\(node)\n\(findings)")
+    let isNamed = diagnostics.contains { $0.message.contains("`\(variable ?? key)`") }
+    #expect(isKept || isNamed, "\(node)\n\(diagnostics)")
   }
 
   @Test func `overridden settings are listed in a single note`() throws {
@@ -141,8 +141,8 @@ import Testing
     )
     // The suggested listener resolves the warning.
     let listeners = "services: [broker]\nlisteners: [{name: CLIENT, port: \(port)}]"
-    let findings = edit(try cluster(Self.one(listeners)), node: 0, upstream: MarkedText(text).source).findings
-    #expect(!findings.contains { $0.id == "other-port" })
+    let diagnostics = edit(try cluster(Self.one(listeners)), node: 0, upstream: MarkedText(text).source).diagnostics
+    #expect(!diagnostics.contains { $0.id == "other-port" })
   }
 
   @Test func `only the controller publishes the controller port`() throws {

@@ -1,5 +1,5 @@
 import Services
-import Findings
+import Diagnostics
 import Cluster
 import TestSupport
 import Testing
@@ -21,14 +21,14 @@ import Testing
   private func expect(
     _ profile: String,
     upstream: String? = nil,
-    gives expected: Finding...,
+    gives expected: ExpectedDiagnostic...,
     sourceLocation: SourceLocation = #_sourceLocation
   ) throws {
     let text = MarkedText(profile)
     let source = upstream.map { Source(name: "docker-compose.yml", text: $0) }
-    let findings = edit(try cluster(text.text), node: 0, upstream: source).findings
+    let diagnostics = edit(try cluster(text.text), node: 0, upstream: source).diagnostics
     #expect(
-      findings.filter { !incidentalIDs.contains($0.id) } == text.findings(expected),
+      diagnostics.filter { !incidentalIDs.contains($0.id) } == text.diagnostics(expected),
       sourceLocation: sourceLocation
     )
   }
@@ -47,7 +47,7 @@ import Testing
     """
   }
 
-  private func needsKeys(_ listener: String) -> Finding {
+  private func needsKeys(_ listener: String) -> ExpectedDiagnostic {
     .error("listener-needs-keys")
   }
 
@@ -204,7 +204,7 @@ import Testing
     )
     let cluster = try cluster(text)
     let file = try #require(edit(cluster, node: 0).file)
-    #expect(cluster.clientListener.name.value == "INTERNAL")
+    #expect(cluster.internalClientListener.name.value == "INTERNAL")
     #expect(
       file.environment("schema-registry")["SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS"] == "PLAINTEXT://broker:29092"
     )

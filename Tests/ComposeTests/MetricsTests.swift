@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Compose
 import TestSupport
 import Testing
@@ -60,7 +60,7 @@ import Testing
       node: 0,
       upstream: Source(name: "docker-compose.yml", text: upstream)
     )
-    let file = try #require(found.file, "\(found.findings)")
+    let file = try #require(found.file, "\(found.diagnostics)")
     #expect(file.list("broker", "command") == ["bash", "-c"] + expected)
   }
 

@@ -40,9 +40,9 @@ import YAML
     let node = "{id: 1, host: kafka.example.com, address: 10.9.7.5}"
     let profile = "cluster: test\nrelease: 5.3.1\nnodes: [\(node)]\nservices: [zookeeper, broker]\n"
     let text = MarkedText(upstream("networks: {\(name): {ipam: {config: [{subnet: «10.9.0.0/16»}]}}}"))
-    let expected = Finding.error("container-range", notes: 1)
-    let findings = edit(try cluster(profile), node: 0, upstream: text.source).findings
-    #expect(findings.withoutRoutineNotes.map(\.withoutNotes) == text.findings([expected]).map(\.withoutNotes))
+    let expected = ExpectedDiagnostic.error("container-range", notes: 1)
+    let diagnostics = edit(try cluster(profile), node: 0, upstream: text.source).diagnostics
+    #expect(diagnostics.withoutRoutineNotes.map(\.withoutNotes) == text.diagnostics([expected]).map(\.withoutNotes))
   }
 
   @Test(arguments: ["", "container_name: kafka1"])

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import TestSupport
 import Testing
 import YAML
@@ -23,12 +23,12 @@ import YAML
         kafka: {image: 'confluentinc/cp-kafka:7.9.0'}
 
       """
-    let (file, findings) = edit(
+    let (file, diagnostics) = edit(
       try cluster(Self.withZooKeeper),
       node: 0,
       upstream: Source(name: "c.yaml", text: upstream)
     )
-    #expect(findings.withoutRoutineNotes.allSatisfy { $0.severity == .note })
+    #expect(diagnostics.withoutRoutineNotes.allSatisfy { $0.severity == .note })
     #expect(file?.environment("zookeeper")["ZOOKEEPER_CLIENT_PORT"] == "2181")
   }
 

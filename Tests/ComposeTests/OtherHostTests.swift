@@ -1,5 +1,5 @@
 @testable import Compose
-import Findings
+import Diagnostics
 import TestSupport
 import Testing
 import YAML
@@ -110,17 +110,17 @@ import YAML
   }
 
   @Test func `a missing env_file is an error unless it is optional`() throws {
-    let findings = edit(
+    let diagnostics = edit(
       try cluster(Self.one),
       node: 0,
       upstream: Source(name: "docker-compose.yml", text: file(with: "env_file: app.env"))
-    ).findings.withoutRoutineNotes
+    ).diagnostics.withoutRoutineNotes
     #expect(
-      findings.map(\.id) == ["name-in-files", "relative-path"] && findings.last?.severity == .error,
-      "\(findings)"
+      diagnostics.map(\.id) == ["name-in-files", "relative-path"] && diagnostics.last?.severity == .error,
+      "\(diagnostics)"
     )
     let optional = file(with: "env_file: [{path: app.env, required: false}]")
-    let more = edit(try cluster(Self.one), node: 0, upstream: Source(name: "a", text: optional)).findings
+    let more = edit(try cluster(Self.one), node: 0, upstream: Source(name: "a", text: optional)).diagnostics
       .withoutRoutineNotes
     #expect(more.map(\.id) == ["name-in-files"], "\(more)")
   }

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Cluster
 import Compose
 import Services
@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 /// Custom services from the profile in the nodes' compose files.
-@Suite struct OwnServiceTests {
+@Suite struct CustomServiceTests {
   static let text = profile(
     nodes: 3,
     release: "8.3.0",
@@ -89,21 +89,21 @@ import Testing
     let upstream =
       "services:\n  broker: {image: 'confluentinc/cp-kafka:8.3.0'}\n  proxy: {image: 'a.example/other:1'}\n"
     let source = Source(name: "docker-compose.yml", text: upstream)
-    let findings = edit(try cluster(Self.text), node: 0, upstream: source).findings
-    #expect(findings.withoutRoutineNotes.map(\.id) == ["service-given-twice"], "\(findings)")
+    let diagnostics = edit(try cluster(Self.text), node: 0, upstream: source).diagnostics
+    #expect(diagnostics.withoutRoutineNotes.map(\.id) == ["service-given-twice"], "\(diagnostics)")
   }
 
   @Test func `a port that an upstream file publishes can't be published again`() throws {
     let upstream = "services:\n  broker: {image: 'confluentinc/cp-kafka:8.3.0', ports: ['8444:1']}\n"
     let source = Source(name: "docker-compose.yml", text: upstream)
-    let findings = edit(try cluster(Self.text), node: 0, upstream: source).findings
-    #expect(findings.withoutRoutineNotes.map(\.id) == ["replaced-setting", "port-in-use"], "\(findings)")
+    let diagnostics = edit(try cluster(Self.text), node: 0, upstream: source).diagnostics
+    #expect(diagnostics.withoutRoutineNotes.map(\.id) == ["replaced-setting", "port-in-use"], "\(diagnostics)")
   }
 
   @Test func `a localhost-only port is listed among the node's extra ports`() throws {
     let cluster = try cluster(Self.text)
     let file = try #require(edit(cluster, node: 0).file)
     let ports = OtherPort.all(in: file.node, of: cluster.nodes[0], in: cluster)
-    #expect(ports.map { "\($0.port ?? "") \($0.address) \($0.what)" } == ["8444 127.0.0.1 proxy"])
+    #expect(ports.map { "\($0.port ?? "") \($0.address) \($0.purpose)" } == ["8444 127.0.0.1 proxy"])
   }
 }

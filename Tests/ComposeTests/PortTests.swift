@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Cluster
 import Compose
 import TestSupport
@@ -78,10 +78,10 @@ import Testing
     let text = MarkedText(
       small("broker: , schema-registry: , rest-proxy: {environment: {KAFKAREST_JMX_PORT: «\(port)»}}")
     )
-    let findings = edit(try cluster(text.text), node: 0).findings
+    let diagnostics = edit(try cluster(text.text), node: 0).diagnostics
     #expect(
-      findings
-        == text.findings([
+      diagnostics
+        == text.diagnostics([
           .error("port-in-use")
         ])
     )
@@ -91,8 +91,8 @@ import Testing
   func `opening the service's own port a second time is rejected`(_ port: Int) throws {
     let text = MarkedText(small("broker: {environment: {KAFKA_JMX_PORT: «\(port)»}}"))
     #expect(
-      edit(try cluster(text.text), node: 0).findings
-        == text.findings([.error("port-in-use")])
+      edit(try cluster(text.text), node: 0).diagnostics
+        == text.diagnostics([.error("port-in-use")])
     )
   }
 
@@ -120,8 +120,8 @@ import Testing
     ("{target: 80, host_ip: 0.0.0.0}", "80"),
   ])
   func `an explicit bind address is kept, with a warning`(_ item: String, _ port: String) throws {
-    let mark = item.hasPrefix("{") ? "«{»\(item.dropFirst())" : "«\(item)»"
-    try expect(upstream("", "  web: {image: 'a/b:1', ports: [\(mark)]}\n"), for: small(), gives: .warning("open-port"))
+    let location = item.hasPrefix("{") ? "«{»\(item.dropFirst())" : "«\(item)»"
+    try expect(upstream("", "  web: {image: 'a/b:1', ports: [\(location)]}\n"), for: small(), gives: .warning("open-port"))
   }
 
   @Test(arguments: [
@@ -147,7 +147,7 @@ import Testing
     let file = try #require(edit(cluster, node: 0, upstream: MarkedText(source).source).file)
     let ports = OtherPort.all(in: file.node, of: cluster.nodes[0], in: cluster)
     #expect(
-      ports.map { [$0.what, $0.port ?? "", $0.target, $0.address] } == [
+      ports.map { [$0.purpose, $0.port ?? "", $0.target, $0.address] } == [
         ["broker, KAFKA_JMX_PORT", "9101", "9101", "127.0.0.1"], ["web", "80", "81", "127.0.0.1"],
         ["web", "", "82", "127.0.0.1"], ["web", "83", "84", "127.0.0.1"],
       ]

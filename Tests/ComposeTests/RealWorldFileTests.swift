@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import TestSupport
 import Testing
 import YAML
@@ -97,9 +97,9 @@ import YAML
 
       """
     let text = MarkedText(file("", app))
-    let (edited, findings) = edit(try cluster(Self.three), node: 0, upstream: text.source)
+    let (edited, diagnostics) = edit(try cluster(Self.three), node: 0, upstream: text.source)
     #expect(edited?.environment("akhq")["AKHQ"]?.contains("title: x") == true)
-    #expect(findings.contains { $0.id == "gone-host" && $0.message.hasPrefix("`AKHQ` of service `akhq` refers to") })
+    #expect(diagnostics.contains { $0.id == "gone-host" && $0.message.hasPrefix("`AKHQ` of service `akhq` refers to") })
   }
 
   // Containers left from a project with another name would still hold the broker's name and the subnet.

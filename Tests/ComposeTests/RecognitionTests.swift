@@ -1,5 +1,5 @@
 @testable import Compose
-import Findings
+import Diagnostics
 import TestSupport
 import Testing
 import YAML
@@ -81,10 +81,10 @@ import YAML
 
   /// A node's compose file, generated from `written`.
   static func generatedFile(node: Int = 0) throws -> ComposedFile {
-    let (file, findings) = edit(try cluster(three), node: node, upstream: Source(name: "c.yaml", text: written))
+    let (file, diagnostics) = edit(try cluster(three), node: node, upstream: Source(name: "c.yaml", text: written))
     let ports = [("zoo1", 22181, 2181), ("kafka1", 19092, 9092), ("registry", 8085, 8081)]
     #expect(
-      findings.withoutRoutineNotes.filter { $0.severity != .note }.map(\.message)
+      diagnostics.withoutRoutineNotes.filter { $0.severity != .note }.map(\.message)
         == ports.map {
           "clients connect to `\($0)` on port \($1) in the compose file, but must use port \($2) on the nodes"
         }

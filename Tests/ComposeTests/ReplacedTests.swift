@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import TestSupport
 import Testing
 import YAML
@@ -156,8 +156,8 @@ import YAML
         """
     }
     let text = "services:\n" + kafka(1, "controller", 9093) + kafka(2, "broker", 19092) + kafka(3, "broker", 29092)
-    let findings = edit(try cluster(Self.three()), node: 0, upstream: Source(name: "c.yml", text: text)).findings
-    #expect(findings.filter { $0.severity == .error } == [])
+    let diagnostics = edit(try cluster(Self.three()), node: 0, upstream: Source(name: "c.yml", text: text)).diagnostics
+    #expect(diagnostics.filter { $0.severity == .error } == [])
   }
 
   @Test(arguments: ["/opt/start.sh", "[bash, -c, 'wait-for zoo:1 && exec /opt/run-kafka']"])

@@ -1,15 +1,15 @@
-import Findings
+import Diagnostics
 import TestSupport
 import Testing
 
 /// Settings that a service accepts but that fail in production.
 @Suite struct SettingsTests {
-  private func findings(_ more: String, upstream: String? = nil) throws -> [Finding] {
+  private func diagnostics(_ more: String, upstream: String? = nil) throws -> [ExpectedDiagnostic] {
     let cluster = try cluster(profile(nodes: 3, release: "8.3.0", more))
-    return edit(cluster, node: 0, upstream: upstream.map { MarkedText($0).source }).findings
+    return edit(cluster, node: 0, upstream: upstream.map { MarkedText($0).source }).diagnostics
   }
 
-  private static let brokerCases: [(name: String, value: String, expected: Finding)] = [
+  private static let brokerCases: [(name: String, value: String, expected: ExpectedDiagnostic)] = [
     ("log.cleaner.dedupe.buffer.size", "1073741824", .error("heap-too-small")),
     ("log.cleaner.dedupe.buffer.size", "1000000000", .warning("heap-too-small")),
     ("log.cleaner.io.buffer.size", "1073741824", .error("heap-too-small")),
@@ -48,7 +48,7 @@ import Testing
     let (name, value, expected) = Self.brokerCases[index]
     let more = "services: [controller, broker]\nbroker: {\(name): «'\(value)'»}"
     let marked = MarkedText(profile(nodes: 3, release: "8.3.0", more))
-    #expect(edit(try cluster(marked.text), node: 0).findings == marked.findings([expected]))
+    #expect(edit(try cluster(marked.text), node: 0).diagnostics == marked.diagnostics([expected]))
     let variable = "KAFKA_" + name.uppercased().replacing(".", with: "_")
     try expect(
       "services:\n  broker: {image: 'confluentinc/cp-kafka:8.3.0', environment: {\(variable): «'\(value)'»}}\n",
@@ -93,7 +93,7 @@ import Testing
     (#"services: {connect: {environment: {CONNECT_SSL_KEY_PASSWORD: 'a\b'}}}"#, "misread-value"),
   ])
   func `related settings and the settings of companion services are checked`(_ more: String, _ id: String) throws {
-    #expect(try findings(more).map(\.id) == [id])
+    #expect(try diagnostics(more).map(\.id) == [id])
   }
 
   @Test(arguments: [
@@ -112,7 +112,7 @@ import Testing
       + "broker: {message.max.bytes: 5000000}",
   ])
   func `settings that work are accepted`(_ more: String) throws {
-    #expect(try findings(more).map(\.id) == [])
+    #expect(try diagnostics(more).map(\.id) == [])
   }
 
   @Test(arguments: [
@@ -120,21 +120,21 @@ import Testing
     ("volumes_from: [db]", true), ("depends_on: [db], profiles: [local]", false),
     ("depends_on: {db: {condition: service_started, required: false}}", false),
   ])
-  func `a running service cannot depend on a service with profiles`(_ keys: String, _ isRefused: Bool) throws {
+  func `a running service cannot depend on a service with profiles`(_ keys: String, _ isRejected: Bool) throws {
     let file = """
       services:
         broker: {image: 'confluentinc/cp-kafka:8.3.0'}
         app: {image: 'app:1', \(keys)}
         db: {image: 'postgres:16.4', profiles: [local]}
       """
-    #expect(try findings("services: [broker]", upstream: file).contains { $0.id == "refused-by-compose" } == isRefused)
+    #expect(try diagnostics("services: [broker]", upstream: file).contains { $0.id == "refused-by-compose" } == isRejected)
   }
 
   @Test(arguments: [("k-{id}.corp.local", true), ("k-{id}.LOCALHOST", true), ("k-{id}.local.example", false)])
   func `a domain that DNS does not serve gets a warning`(_ host: String, _ warns: Bool) {
     let start = "cluster: a\nrelease: 8.3.0\nnodes: {count: 3, host: "
     for text in ["'\(host)'}", "'k-{id}.example'}\nlisteners: [{name: A, port: 9092, advertise: '\(host)'}]"] {
-      let ids = decide(Source(name: "t.yaml", text: start + text)).diagnostics.findings.map(\.id)
+      let ids = decide(Source(name: "t.yaml", text: start + text)).diagnostics.diagnostics.map(\.id)
       #expect(ids.contains("unresolved-host") == warns)
     }
   }
@@ -148,7 +148,7 @@ import Testing
   func `the help for a misplaced key leads to the right place`(_ more: String, _ place: String) {
     let text = profile(nodes: 3, release: "8.3.0", more)
     #expect(
-      decide(Source(name: "t.yaml", text: text)).diagnostics.findings.contains { $0.help?.contains(place) == true }
+      decide(Source(name: "t.yaml", text: text)).diagnostics.diagnostics.contains { $0.help?.contains(place) == true }
     )
   }
 }

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Catalog
 import Cluster
 import Compose
@@ -30,7 +30,7 @@ let everything = "services: [zookeeper, broker, schema-registry, connect, rest-p
 /// Profiles that run every service of a release, in each mode, on one node and on three.
 func everyService(of release: Release) -> [String] {
   release.modes.flatMap { $0 == .zookeeper ? ["zookeeper"] : ["controller", nil] }.flatMap { metadataService in
-    let broken = release.knownFaults.compactMap(\.stops)
+    let broken = release.knownIssues.compactMap(\.affectedService)
     let names = release.services.map(\.service.name).filter { !broken.contains($0) }.filter {
       !["zookeeper", "controller", metadataService == "zookeeper" ? nil : "kafka-manager"].contains($0)
     }
@@ -48,7 +48,7 @@ func everyService(of release: Release) -> [String] {
 /// Resolves a profile that must have no errors.
 func cluster(_ profile: String) throws -> Cluster {
   let (cluster, diagnostics) = decide(Source(name: "profile.yaml", text: profile))
-  return try #require(cluster, "\(diagnostics.findings)")
+  return try #require(cluster, "\(diagnostics.diagnostics)")
 }
 
 /// A node's compose file, generated from the built-in or an upstream file, with its diagnostics.
@@ -56,9 +56,9 @@ func edit(
   _ cluster: Cluster,
   node: Int,
   upstream: Source? = nil
-) -> (file: ComposedFile?, findings: [Finding]) {
+) -> (file: ComposedFile?, diagnostics: [ExpectedDiagnostic]) {
   let (file, diagnostics) = compose(cluster.nodes[node], in: cluster, upstream: upstream)
-  return (file.map(ComposedFile.init), diagnostics.findings)
+  return (file.map(ComposedFile.init), diagnostics.diagnostics)
 }
 
 /// Diagnostics about removed or overridden settings, which most tests trigger incidentally.
@@ -67,7 +67,7 @@ let incidentalIDs: Set = [
   "other-default", "other-port", "repeated-job", "replaced-setting", "service-left-out",
 ]
 
-extension [Finding] {
+extension [ExpectedDiagnostic] {
   /// Omits the diagnostics that even an ordinary compose file triggers.
   var withoutRoutineNotes: Self { filter { !["nodes-own-setting", "other-default"].contains($0.id) } }
 }
@@ -81,8 +81,8 @@ func composed(
   sourceLocation: SourceLocation = #_sourceLocation
 ) throws -> ComposedFile {
   let source = upstream.map { Source(name: "docker-compose.yml", text: $0) }
-  let (file, findings) = edit(try cluster(profile), node: node, upstream: source)
-  #expect(findings.filter { !incidentalIDs.union(allowing).contains($0.id) } == [], sourceLocation: sourceLocation)
+  let (file, diagnostics) = edit(try cluster(profile), node: node, upstream: source)
+  #expect(diagnostics.filter { !incidentalIDs.union(allowing).contains($0.id) } == [], sourceLocation: sourceLocation)
   return try #require(file, sourceLocation: sourceLocation)
 }
 
@@ -90,28 +90,28 @@ func composed(
 func expect(
   _ upstream: String,
   for profile: String = profile(nodes: 1),
-  gives expected: Finding...,
+  gives expected: ExpectedDiagnostic...,
   sourceLocation: SourceLocation = #_sourceLocation
 ) throws {
   let text = MarkedText(upstream)
   let wanted = Set(expected.map(\.id))
-  let findings = edit(try cluster(profile), node: 0, upstream: text.source).findings
+  let diagnostics = edit(try cluster(profile), node: 0, upstream: text.source).diagnostics
     .filter { !incidentalIDs.contains($0.id) || wanted.contains($0.id) }
-  #expect(findings == text.findings(expected), sourceLocation: sourceLocation)
+  #expect(diagnostics == text.diagnostics(expected), sourceLocation: sourceLocation)
 }
 
 /// Accessors for a generated compose file.
 struct ComposedFile {
-  let node: Node
+  let node: YAMLNode
 
-  init(_ node: Node) { self.node = node }
+  init(_ node: YAMLNode) { self.node = node }
 
   var yaml: String { String(decoding: node.yamlBytes, as: UTF8.self) }
 
   /// The service names, in file order.
   var services: [String] { node.mapping?["services"]?.mapping?.entries.map(\.key) ?? [] }
 
-  subscript(service: String, key: String) -> Node? {
+  subscript(service: String, key: String) -> YAMLNode? {
     node.mapping?["services"]?.mapping?[service]?.mapping?[key]
   }
 

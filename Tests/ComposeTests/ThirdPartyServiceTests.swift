@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import TestSupport
 import Testing
 import YAML
@@ -109,7 +109,7 @@ import YAML
     let volume = "/data/.certificates/ca.pem:/ca.pem:ro"
     _ = try composed(Self.secured, upstream: file("", "exporter: {image: 'a:1', volumes: ['\(volume)']}"))
     let own = "services: {broker: , exporter: {image: 'a:1', volumes: ['\(volume)']}}\nsecurity: {}"
-    #expect(decide(Source(name: "t", text: profile(nodes: 1, release: "8.3.0", own))).diagnostics.findings == [])
+    #expect(decide(Source(name: "t", text: profile(nodes: 1, release: "8.3.0", own))).diagnostics.diagnostics == [])
   }
 
   @Test func `a service with profiles gets a warning that it won't run`() throws {

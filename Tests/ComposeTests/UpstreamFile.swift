@@ -16,19 +16,19 @@ struct UpstreamFile {
   }
 
   let version: Version
-  let folder: Folder
+  let directory: Folder
 
-  init(of version: Version, _ folder: Folder) {
+  init(of version: Version, _ directory: Folder) {
     self.version = version
-    self.folder = folder
+    self.directory = directory
   }
 
   /// The files of a release.
   ///
   /// Up to 5.3, there is no community variant.
   static func both(of release: Release) -> [UpstreamFile] {
-    let folders: [Folder] = release.number < Version(5, 4, 0) ? [.enterprise] : [.enterprise, .community]
-    return folders.map { UpstreamFile(of: release.number, $0) }
+    let directories: [Folder] = release.number < Version(5, 4, 0) ? [.enterprise] : [.enterprise, .community]
+    return directories.map { UpstreamFile(of: release.number, $0) }
   }
 
   /// The files use ZooKeeper up to 7.7.0, and one combined KRaft node after that.
@@ -40,15 +40,15 @@ struct UpstreamFile {
   var text: String {
     var file = Mapping()
     if !isKRaft { file["version"] = "2" }
-    file["services"] = Node(.mapping(Mapping(entries.map { Mapping.Entry(key: $0.name, value: $0.service) })))
+    file["services"] = YAMLNode(.mapping(Mapping(entries.map { Mapping.Entry(key: $0.name, value: $0.service) })))
     var bytes: [UInt8] = []
-    Node(.mapping(file)).appendYAML(to: &bytes)
+    YAMLNode(.mapping(file)).appendYAML(to: &bytes)
     return String(decoding: bytes, as: UTF8.self)
   }
 
   private func from(_ major: Int, _ minor: Int, _ patch: Int) -> Bool { Version(major, minor, patch) <= version }
 
-  private var isEnterprise: Bool { folder == .enterprise }
+  private var isEnterprise: Bool { directory == .enterprise }
   private var hasKsqlDB: Bool { from(5, 5, 0) }
   private var ksqlServer: String { hasKsqlDB ? "ksqldb-server" : "ksql-server" }
 
@@ -57,30 +57,30 @@ struct UpstreamFile {
     return "confluentinc/\(name):" + (from(5, 5, 2) && !from(5, 5, 10) ? "5.5.10" : version.text)
   }
 
-  private typealias Variables = KeyValuePairs<String, Node>
+  private typealias Variables = KeyValuePairs<String, YAMLNode>
 
   private func service(
     _ name: String,
     image: String,
     after dependencies: [String] = [],
     ports: [Int] = [],
-    more: KeyValuePairs<String, Node> = [:],
+    more: KeyValuePairs<String, YAMLNode> = [:],
     _ variables: [Variables]
-  ) -> (name: String, service: Node) {
+  ) -> (name: String, service: YAMLNode) {
     var service = Mapping()
     service["image"] = .string(image)
     service["hostname"] = .string(name)
     service["container_name"] = .string(name)
-    if !dependencies.isEmpty { service["depends_on"] = Node(.sequence(dependencies.map(Node.string))) }
-    if !ports.isEmpty { service["ports"] = Node(.sequence(ports.map { .string("\($0):\($0)") })) }
+    if !dependencies.isEmpty { service["depends_on"] = YAMLNode(.sequence(dependencies.map(YAMLNode.string))) }
+    if !ports.isEmpty { service["ports"] = YAMLNode(.sequence(ports.map { .string("\($0):\($0)") })) }
     for (key, value) in more { service[key] = value }
     var environment = Mapping()
     for (name, value) in variables.flatMap({ $0 }) { environment[name] = value }
-    if !environment.entries.isEmpty { service["environment"] = Node(.mapping(environment)) }
-    return (name, Node(.mapping(service)))
+    if !environment.entries.isEmpty { service["environment"] = YAMLNode(.mapping(environment)) }
+    return (name, YAMLNode(.mapping(service)))
   }
 
-  private var entries: [(name: String, service: Node)] {
+  private var entries: [(name: String, service: YAMLNode)] {
     (isKRaft ? [] : [zooKeeper]) + [broker, schemaRegistry, connect] + controlCenter + [ksql] + sampleData + [restProxy]
       + (isKRaft ? flink : [])
   }
@@ -88,7 +88,7 @@ struct UpstreamFile {
   /// The extra dependency of services that connected to ZooKeeper directly before 6.0.
   private var zooKeeperClients: [String] { from(6, 0, 0) ? [] : ["zookeeper"] }
 
-  private var zooKeeper: (name: String, service: Node) {
+  private var zooKeeper: (name: String, service: YAMLNode) {
     service(
       "zookeeper",
       image: image("cp-zookeeper"),
@@ -97,7 +97,7 @@ struct UpstreamFile {
     )
   }
 
-  private var broker: (name: String, service: Node) {
+  private var broker: (name: String, service: YAMLNode) {
     let licensed = from(5, 4, 0) ? "cp-server" : "cp-enterprise-kafka"
     return service(
       "broker",
@@ -157,7 +157,7 @@ struct UpstreamFile {
     ]
   }
 
-  private var schemaRegistry: (name: String, service: Node) {
+  private var schemaRegistry: (name: String, service: YAMLNode) {
     service(
       "schema-registry",
       image: image("cp-schema-registry"),
@@ -175,7 +175,7 @@ struct UpstreamFile {
     )
   }
 
-  private var connect: (name: String, service: Node) {
+  private var connect: (name: String, service: YAMLNode) {
     let isLicensed = isEnterprise && from(5, 4, 0)
     let tag = Release.named(version.text)?.sampleConnect.split(separator: ":").last ?? "0"
     let interceptors = "io.confluent.monitoring.clients.interceptor.Monitoring"
@@ -220,10 +220,10 @@ struct UpstreamFile {
     )
   }
 
-  private var controlCenter: [(name: String, service: Node)] {
+  private var controlCenter: [(name: String, service: YAMLNode)] {
     if !isEnterprise { return [] }
     let isNextGeneration = from(8, 0, 0)
-    let configuration: KeyValuePairs<String, Node> = isNextGeneration ? ["volumes": ["./vol/config:/mnt/config"]] : [:]
+    let configuration: KeyValuePairs<String, YAMLNode> = isNextGeneration ? ["volumes": ["./vol/config:/mnt/config"]] : [:]
     let monitors = [("prometheus", 9090, []), ("alertmanager", 9093, ["prometheus"])].map { name, port, dependencies in
       service(
         name,
@@ -249,7 +249,7 @@ struct UpstreamFile {
     return (isNextGeneration ? monitors : []) + [center]
   }
 
-  private var ksql: (name: String, service: Node) {
+  private var ksql: (name: String, service: YAMLNode) {
     let hasInterceptors =
       isEnterprise ? !from(7, 9, 3) : from(5, 4, 0) && !from(7, 2, 1)
     let interceptors = "io.confluent.monitoring.clients.interceptor.Monitoring"
@@ -284,7 +284,7 @@ struct UpstreamFile {
     )
   }
 
-  private var sampleData: [(name: String, service: Node)] {
+  private var sampleData: [(name: String, service: YAMLNode)] {
     if from(8, 1, 0) { return [] }
     let client = hasKsqlDB ? "ksqldb-cli" : "ksql-cli"
     return [
@@ -305,7 +305,7 @@ struct UpstreamFile {
     ]
   }
 
-  private var restProxy: (name: String, service: Node) {
+  private var restProxy: (name: String, service: YAMLNode) {
     service(
       "rest-proxy",
       image: image("cp-kafka-rest"),
@@ -322,9 +322,9 @@ struct UpstreamFile {
     )
   }
 
-  private var flink: [(name: String, service: Node)] {
+  private var flink: [(name: String, service: YAMLNode)] {
     let tag = "1.19.1-scala_2.12-java17"
-    func properties(_ line: String) -> Node {
+    func properties(_ line: String) -> YAMLNode {
       [.literal("FLINK_PROPERTIES=\njobmanager.rpc.address: flink-jobmanager\n\(line)\n")]
     }
     return [

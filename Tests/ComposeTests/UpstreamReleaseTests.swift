@@ -1,5 +1,5 @@
 import Foundation
-import Findings
+import Diagnostics
 import Catalog
 import Cluster
 import Services
@@ -43,8 +43,8 @@ import Testing
     var seen: Set<[String]> = []
     for release in releases {
       let files = UpstreamFile.both(of: release)
-      let sources = files.map { Source(name: $0.folder.rawValue, text: $0.text) }
-      let hasZooKeeper = files.filter { $0.text.contains("\n  zookeeper:\n") }.map(\.folder.rawValue)
+      let sources = files.map { Source(name: $0.directory.rawValue, text: $0.text) }
+      let hasZooKeeper = files.filter { $0.text.contains("\n  zookeeper:\n") }.map(\.directory.rawValue)
       let profiles = everyService(of: release)
       // Most patch releases differ from the previous one only in the version number.
       let texts = (files.map(\.text) + profiles).map {
@@ -58,12 +58,12 @@ import Testing
           let own = try #require(edit(cluster, node: node).file)
           for source in sources {
             let name = "\(source.name), node \(node) of \(profile)"
-            let (edited, findings) = edit(cluster, node: node, upstream: source)
+            let (edited, diagnostics) = edit(cluster, node: node, upstream: source)
             // A KRaft cluster gets a warning that the file's ZooKeeper won't run.
             let left = cluster.mode == .kraft && hasZooKeeper.contains(source.name) ? ["service-left-out"] : []
             // So does a release whose image for some service is broken.
-            let isBroken = release.knownFaults.contains { $0.stops != nil }
-            let ids = findings.withoutRoutineNotes.map(\.id).filter { !$0.hasPrefix("licensed-") }
+            let isBroken = release.knownIssues.contains { $0.affectedService != nil }
+            let ids = diagnostics.withoutRoutineNotes.map(\.id).filter { !$0.hasPrefix("licensed-") }
             #expect(ids == left || isBroken && ids == left + ["service-left-out"], "\(name)")
             check(try #require(edited, "\(name)"), as: own, in: cluster, name)
           }

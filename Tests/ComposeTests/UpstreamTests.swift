@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Catalog
 import Cluster
 import Compose
@@ -90,9 +90,9 @@ import YAML
     let services =
       "connect: {image: 'confluentinc/cp-kafka-connect:5.3.1'}\nmonitor: {image: 'a/c:1', environment: {A: '\(value)', B: kept}}"
     let upstream = Source(name: "c.yaml", text: Self.upstream(services: services))
-    let (file, findings) = edit(try cluster(Self.small), node: 0, upstream: upstream)
+    let (file, diagnostics) = edit(try cluster(Self.small), node: 0, upstream: upstream)
     #expect(file?.environment("monitor") == (goes ? ["B": "kept"] : ["A": value, "B": "kept"]))
-    #expect(findings.withoutRoutineNotes.map(\.id) == ["service-left-out"] + (goes ? ["dropped-variable"] : []))
+    #expect(diagnostics.withoutRoutineNotes.map(\.id) == ["service-left-out"] + (goes ? ["dropped-variable"] : []))
   }
 
   @Test func `a variable that is removed with a service gets a warning`() throws {
@@ -385,10 +385,10 @@ import YAML
   ])
   func `a relative path gets a warning unless the profile sets its own checkout`(_ line: String) throws {
     let upstream = Self.upstream(services: "web: {image: 'a/b:1', \(line)}")
-    let warning = Finding.warning("relative-path")
+    let warning = ExpectedDiagnostic.warning("relative-path")
     try expect(upstream, gives: warning)
     let own = profile(nodes: 1, "checkout: {repository: 'https://git.example.com/a'}")
-    #expect(edit(try cluster(own), node: 0, upstream: MarkedText(upstream).source).findings.withoutRoutineNotes == [])
+    #expect(edit(try cluster(own), node: 0, upstream: MarkedText(upstream).source).diagnostics.withoutRoutineNotes == [])
   }
 
   @Test(arguments: [
@@ -403,7 +403,7 @@ import YAML
     )
   }
 
-  private static let unset = Finding.error("unset-variable")
+  private static let unset = ExpectedDiagnostic.error("unset-variable")
 
   @Test(arguments: ["$$NAME", "$${NAME}", "${NAME:-x}", "${NAME-}", "$", "$1", "100$", "a$-b", "$\u{301}NAME"])
   func `a literal dollar sign or a variable with a default is accepted`(_ value: String) throws {
@@ -428,7 +428,7 @@ import YAML
     let text = Self.upstream(broker: "environment: text")
     let profile = Source(name: "profile.yaml", text: profile(nodes: 3))
     let diagnostics = render(profile, upstream: Source(name: "docker-compose.yml", text: text)).diagnostics
-    #expect(diagnostics.all.filter { $0.mark?.source.name != "profile.yaml" }.map(\.id) == [.badEnvironment])
+    #expect(diagnostics.all.filter { $0.location?.source.name != "profile.yaml" }.map(\.id) == [.badEnvironment])
   }
 
   @Test func `a truncated upstream file never causes a crash`() throws {

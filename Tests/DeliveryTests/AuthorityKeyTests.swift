@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Creating the CA of a secured cluster, and the KMS key that encrypts it.
-@Suite(.waiting, .serialized) struct AuthorityKeyTests {
+@Suite(.waiting, .serialized) struct CAKeyTests {
   static let commands = URL(filePath: #filePath).deletingLastPathComponent()
     .appending(path: "ClusterCommands").path
 

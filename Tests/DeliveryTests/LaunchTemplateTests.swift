@@ -5,9 +5,9 @@ import Testing
 @Suite(.waiting, .enabled(if: isInstalled("jq"), "needs jq"))
 struct LaunchTemplateTests {
   /// Applies a jq filter to a node's launch template.
-  private func value(_ filter: String, _ scratch: Scratch, _ folder: String) throws -> String {
+  private func value(_ filter: String, _ scratch: Scratch, _ directory: String) throws -> String {
     let outcome = try scratch.shell(
-      "jq --compact-output --raw-output '\(filter)' output/\(folder)/launch-template.json"
+      "jq --compact-output --raw-output '\(filter)' output/\(directory)/launch-template.json"
     )
     #expect(outcome.errors.isEmpty)
     return outcome.output

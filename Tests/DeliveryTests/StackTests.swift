@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Foundation
 import TestSupport
 import Testing
@@ -136,12 +136,12 @@ import YAML
 
   private func template(_ scratch: Scratch, _ cluster: String = "orders") throws -> (tree: Mapping, size: Int) {
     let bytes = Array(try scratch.data("output/\(cluster)/cloudformation.yaml"))
-    var diagnostics = Diagnostics()
-    return (try #require(Node.parse(Source(name: "t", bytes: bytes), into: &diagnostics)?.mapping), bytes.count)
+    var diagnostics = DiagnosticCollector()
+    return (try #require(YAMLNode.parse(Source(name: "t", bytes: bytes), into: &diagnostics)?.mapping), bytes.count)
   }
 
   /// The value at a path of keys.
-  private func value(_ tree: Mapping, _ keys: String...) -> Node? {
+  private func value(_ tree: Mapping, _ keys: String...) -> YAMLNode? {
     keys.dropFirst().reduce(tree[keys[0]]) { $0?.mapping?[$1] }
   }
 
@@ -253,10 +253,10 @@ import YAML
 
   /// The descriptions of security groups and their rules in a module or template.
   private func descriptions(_ path: String, of scratch: Scratch) throws -> [String] {
-    var diagnostics = Diagnostics()
-    let file = try #require(Node.parse(Source(name: path, bytes: Array(scratch.data(path))), into: &diagnostics))
+    var diagnostics = DiagnosticCollector()
+    let file = try #require(YAMLNode.parse(Source(name: path, bytes: Array(scratch.data(path))), into: &diagnostics))
     var found: [String] = []
-    func search(_ node: Node, _ path: String) {
+    func search(_ node: YAMLNode, _ path: String) {
       for (index, item) in (node.sequence ?? []).enumerated() { search(item, "\(path) \(index)") }
       for entry in node.mapping?.entries ?? [] {
         if ["description", "Description", "GroupDescription"].contains(entry.key), let text = entry.value.scalar?.text {

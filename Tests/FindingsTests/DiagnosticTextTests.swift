@@ -1,25 +1,25 @@
-@testable import Findings
+@testable import Diagnostics
 import Testing
 
 @Suite struct DiagnosticTextTests {
-  private func mark(_ text: String, line: Int = 1, column: Int, length: Int = 1) -> SourceMark {
-    SourceMark(source: Source(name: "dev.yaml", text: text), line: line, column: column, length: length)
+  private func location(_ text: String, line: Int = 1, column: Int, length: Int = 1) -> SourceRange {
+    SourceRange(source: Source(name: "dev.yaml", text: text), line: line, column: column, length: length)
   }
 
   @Test func `a diagnostic shows a heading, source line, underline, help and notes`() {
     let text = "nodes:\n  count: many\n"
-    let finding = Diagnostic(
+    let diagnostic = Diagnostic(
       .error,
       .wrongType,
       "`many` is not a number",
-      at: mark(text, line: 2, column: 10, length: 4),
+      at: location(text, line: 2, column: 10, length: 4),
       help: "write a number from 1 to 9",
       notes: [
-        Diagnostic.Note("it counts these", at: mark(text, column: 1, length: 5)), Diagnostic.Note("elsewhere", at: nil),
+        Diagnostic.Note("it counts these", at: location(text, column: 1, length: 5)), Diagnostic.Note("elsewhere", at: nil),
       ]
     )
     #expect(
-      finding.text(colour: false, program: "kafka-cloud-init") == """
+      diagnostic.text(color: false, program: "kafka-cloud-init") == """
         dev.yaml:2:10: error: `many` is not a number [wrong-type]
             count: many
                    ^~~~
@@ -35,7 +35,7 @@ import Testing
 
   @Test func `a diagnostic without a location starts with the program name`() {
     #expect(
-      Diagnostic(.warning, .unknownKey, "odd", at: nil).text(colour: false, program: "kafka-cloud-init")
+      Diagnostic(.warning, .unknownKey, "odd", at: nil).text(color: false, program: "kafka-cloud-init")
         == "kafka-cloud-init: warning: odd [unknown-key]\n"
     )
   }
@@ -45,12 +45,12 @@ import Testing
       .error,
       .unknownKey,
       "bad",
-      at: mark("abc", column: 2),
+      at: location("abc", column: 2),
       help: "do",
       notes: [.init("see", at: nil)]
     )
     #expect(
-      error.text(colour: true, program: "kafka-cloud-init") == """
+      error.text(color: true, program: "kafka-cloud-init") == """
         dev.yaml:1:2: \u{1B}[1;31merror:\u{1B}[0m bad [unknown-key]
           abc
            \u{1B}[1;31m^\u{1B}[0m
@@ -61,15 +61,15 @@ import Testing
     )
     let warning = Diagnostic(.warning, .unknownKey, "odd", at: nil)
     #expect(
-      warning.text(colour: true, program: "kafka-cloud-init")
+      warning.text(color: true, program: "kafka-cloud-init")
         == "kafka-cloud-init: \u{1B}[33mwarning:\u{1B}[0m odd [unknown-key]\n"
     )
   }
 
   /// The source line and its underline.
   private func excerpt(_ text: String, column: Int, length: Int = 1) -> [String] {
-    let finding = Diagnostic(.error, .unknownKey, "m", at: mark(text, column: column, length: length))
-    return finding.text(colour: false, program: "kafka-cloud-init").split(separator: "\n").dropFirst().map(String.init)
+    let diagnostic = Diagnostic(.error, .unknownKey, "m", at: location(text, column: column, length: length))
+    return diagnostic.text(color: false, program: "kafka-cloud-init").split(separator: "\n").dropFirst().map(String.init)
   }
 
   @Test(arguments: [
@@ -95,8 +95,8 @@ import Testing
   @Test(.timeLimit(.minutes(10))) func `only the visible part of a very long line is decoded`() {
     let source = Source(name: "t.yaml", text: String(repeating: "é", count: 100_000))
     for column in stride(from: 1, through: 100_001, by: 5_000) {
-      let finding = Diagnostic(.error, .unknownKey, "b", at: SourceMark(source: source, line: 1, column: column))
-      let lines = finding.text(colour: false, program: "kafka-cloud-init").split(separator: "\n")
+      let diagnostic = Diagnostic(.error, .unknownKey, "b", at: SourceRange(source: source, line: 1, column: column))
+      let lines = diagnostic.text(color: false, program: "kafka-cloud-init").split(separator: "\n")
       #expect(lines[1].unicodeScalars.filter { $0 == "é" }.count == min(100, 100_041 - max(column, 41)))
     }
   }
@@ -116,10 +116,10 @@ import Testing
 
   @Test func `control characters in the input never reach the terminal`() {
     let hostile = "\u{1B}[2J\u{7}\n\r\u{9B}\u{202E}"
-    let mark = SourceMark(source: Source(name: hostile, text: hostile), line: 1, column: 1)
-    let text = Diagnostic(.error, .unknownKey, hostile, at: mark, help: hostile, notes: [.init(hostile, at: mark)])
+    let location = SourceRange(source: Source(name: hostile, text: hostile), line: 1, column: 1)
+    let text = Diagnostic(.error, .unknownKey, hostile, at: location, help: hostile, notes: [.init(hostile, at: location)])
       .text(
-        colour: false,
+        color: false,
         program: "kafka-cloud-init"
       )
     #expect(
@@ -132,8 +132,8 @@ import Testing
 
   @Test func `the excerpt is omitted if the source has no such line`() {
     #expect(
-      Diagnostic(.error, .unknownKey, "m", at: mark("a", line: 3, column: 1)).text(
-        colour: false,
+      Diagnostic(.error, .unknownKey, "m", at: location("a", line: 3, column: 1)).text(
+        color: false,
         program: "kafka-cloud-init"
       )
         == "dev.yaml:3:1: error: m [unknown-key]\n"

@@ -1,4 +1,4 @@
-@testable import Findings
+@testable import Diagnostics
 import Testing
 
 @Suite struct NearestTests {

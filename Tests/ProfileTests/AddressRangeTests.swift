@@ -22,17 +22,17 @@ import Testing
     ("10.0.0.128/25", "10.0.0.0/24", true), ("172.16.0.0/12", "172.32.0.0/16", false),
   ])
   func `two ranges overlap if one contains the other`(_ one: String, _ other: String, _ touch: Bool) throws {
-    #expect(try #require(AddressRange(one)).touches(try #require(AddressRange(other))) == touch)
+    #expect(try #require(AddressRange(one)).overlaps(try #require(AddressRange(other))) == touch)
   }
 
   @Test func `a range can be split into subnets`() throws {
     let range = try #require(AddressRange("10.1.0.0/16"))
     #expect(
-      (0..<4).map { range.part($0, bits: 2).description } == [
+      (0..<4).map { range.subnet($0, bits: 2).description } == [
         "10.1.0.0/18", "10.1.64.0/18", "10.1.128.0/18", "10.1.192.0/18",
       ]
     )
-    #expect(range.part(255, bits: 8).router == "10.1.255.1/24")
+    #expect(range.subnet(255, bits: 8).gateway == "10.1.255.1/24")
   }
 
   @Test func `a single address is a range with prefix length 32`() {

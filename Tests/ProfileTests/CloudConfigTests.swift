@@ -1,5 +1,5 @@
 import Profile
-import Findings
+import Diagnostics
 import TestSupport
 import Testing
 import YAML
@@ -40,7 +40,7 @@ struct CloudConfigTests {
   ])
   func `a value of the wrong type for cloud-init's schema is rejected`(_ key: String) {
     let isUnassessed = key.hasPrefix("puppet")
-    let error = Finding.error("wrong-type")
+    let error = ExpectedDiagnostic.error("wrong-type")
     if isUnassessed {
       expect(minimal + "cloud_config: {«puppet»: «5»}\n", gives: .warning("unchecked-key"), error)
     } else {
@@ -189,9 +189,9 @@ struct CloudConfigTests {
   @Test(arguments: ["{'a': 1}", #"{"debug": true,}"#, #"{debug: true}"#, "{} # none"])
   func `YAML-only syntax is rejected as JSON`(_ text: String) {
     let file = "{path: /etc/docker/daemon.json, content: \"\(text.replacing("\"", with: "\\\""))\"}"
-    let findings = read(Source(name: "p", text: minimal + "cloud_config: {write_files: [\(file)]}\n")).diagnostics
-      .findings
-    #expect(findings.map(\.id) == ["bad-file"])
+    let diagnostics = read(Source(name: "p", text: minimal + "cloud_config: {write_files: [\(file)]}\n")).diagnostics
+      .diagnostics
+    #expect(diagnostics.map(\.id) == ["bad-file"])
   }
 
   @Test func `custom Docker settings get a warning that lists the omitted defaults`() {
@@ -289,7 +289,7 @@ struct CloudConfigTests {
   @Test func `a file owned by a user that doesn't exist yet gets a warning`() {
     func ids(_ more: String) -> [String] {
       let file = "{path: /home/ec2-user/.vimrc, content: a, owner: 'ec2-user:ec2-user'\(more)}"
-      return findings(Array((minimal + "cloud_config: {write_files: [\(file)]}\n").utf8)).map(\.id)
+      return diagnostics(Array((minimal + "cloud_config: {write_files: [\(file)]}\n").utf8)).map(\.id)
     }
     #expect(ids("") == ["late-user"] && ids(", defer: true") == [])
   }
@@ -298,7 +298,7 @@ struct CloudConfigTests {
   @Test(arguments: ["=", "<<", "2024-02-30", "yes"])
   func `command arguments are quoted so that PyYAML reads them as strings`(_ word: String) throws {
     let profile = try profile(minimal + "cloud_config: {runcmd: [[test, \(word)]]}\n")
-    let text = String(decoding: Node(.mapping(profile.cloudConfig.others)).yamlBytes, as: UTF8.self)
+    let text = String(decoding: YAMLNode(.mapping(profile.cloudConfig.others)).yamlBytes, as: UTF8.self)
     #expect(text == "runcmd: [[test, '\(word)']]\n")
   }
 

@@ -1,9 +1,9 @@
-import Findings
+import Diagnostics
 import TestSupport
 import Testing
 
 /// One test for each diagnostic that needs only the profile.
-@Suite struct FindingTests {
+@Suite struct DiagnosticTests {
   // MARK: Keys
 
   @Test func `the cluster name is required`() {
@@ -325,9 +325,9 @@ import Testing
   func `the diagnostics are capped for a profile full of unknown keys`(_ path: String) {
     let indent = path.isEmpty ? "" : "  "
     let keys = (0..<1_000).map { "\(indent)mount\($0): 1\n" }.joined()
-    let findings = findings(Array((minimal + (path.isEmpty ? "" : "\(path):\n") + keys).utf8))
-    #expect(findings.count == 101)
-    #expect(findings.last?.id == "more-findings")
-    #expect(findings.last?.description.hasPrefix(path.isEmpty ? "104:" : "105:") == true)
+    let diagnostics = diagnostics(Array((minimal + (path.isEmpty ? "" : "\(path):\n") + keys).utf8))
+    #expect(diagnostics.count == 101)
+    #expect(diagnostics.last?.id == "more-findings")
+    #expect(diagnostics.last?.description.hasPrefix(path.isEmpty ? "104:" : "105:") == true)
   }
 }

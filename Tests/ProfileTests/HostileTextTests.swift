@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import Profile
 import TestSupport
@@ -15,7 +15,7 @@ import Testing
 
   /// The text as a double-quoted YAML string, which can represent any character.
   private static func quoted(_ text: String) -> String {
-    "\"" + text.putting("\\\\", for: "\\").putting("\\\"", for: "\"").putting("\\uFEFF", for: "\u{FEFF}") + "\""
+    "\"" + text.bytewise.replacing("\\", with: "\\\\").bytewise.replacing("\"", with: "\\\"").bytewise.replacing("\u{FEFF}", with: "\\uFEFF") + "\""
   }
 
   private static let names = [
@@ -59,8 +59,8 @@ import Testing
 
   @Test(arguments: names) func `names reject shell and YAML metacharacters`(_ profile: String) {
     for text in Self.texts {
-      let findings = findings(Array(profile.replacing("#", with: Self.quoted(text)).utf8))
-      #expect(findings.count == 1, "\(text.prefix(40))")
+      let diagnostics = diagnostics(Array(profile.replacing("#", with: Self.quoted(text)).utf8))
+      #expect(diagnostics.count == 1, "\(text.prefix(40))")
     }
   }
 
@@ -68,7 +68,7 @@ import Testing
   func `names reject line breaks, NUL and escape characters`(_ profile: String) {
     for text in [#""a\nb""#, #""a\0b""#, #""a\eb""#, #""a\rb""#, "\"a\\x85b\"", "|\n  a\n  b\n"]
     where !profile.contains("{") || text.first == "\"" {
-      #expect(findings(Array(profile.replacing("#", with: text).utf8)).map(\.id) == ["control-character"], "\(text)")
+      #expect(diagnostics(Array(profile.replacing("#", with: text).utf8)).map(\.id) == ["control-character"], "\(text)")
     }
   }
 
@@ -85,46 +85,46 @@ import Testing
   }
 
   @Test(arguments: ["\u{600}", "\u{301}", "\u{200D}", "\u{FEFF}", "\u{212A}", "٣"])
-  func `names reject non-ASCII characters, even those that Swift treats as equivalent`(_ mark: String) {
+  func `names reject non-ASCII characters, even those that Swift treats as equivalent`(_ location: String) {
     for text in Self.names where !text.contains("count: #") && !text.contains("on: [#]") && !text.contains("id: #") {
-      for name in ["a\(mark)", "\(mark)a", "K\(mark)", "/dev/sdf\(mark)", "/data\(mark)", "/\(mark)data", "1g\(mark)"] {
-        let findings = findings(Array(text.putting(Self.quoted(name), for: "#").utf8))
-        #expect(findings.count == 1, "\(text) takes \(name.debugDescription)")
+      for name in ["a\(location)", "\(location)a", "K\(location)", "/dev/sdf\(location)", "/data\(location)", "/\(location)data", "1g\(location)"] {
+        let diagnostics = diagnostics(Array(text.bytewise.replacing("#", with: Self.quoted(name)).utf8))
+        #expect(diagnostics.count == 1, "\(text) takes \(name.debugDescription)")
       }
     }
   }
 
   @Test(arguments: ["\u{600}", "\u{301}", "\u{200D}", "\u{FEFF}"])
-  func `combining characters next to slashes don't bypass the path checks`(_ mark: String) {
-    for path in ["/a\(mark)/../etc/shadow", "/a/../\(mark)", "/\(mark)/..", "/a\(mark)//b", "\(mark)/a"] {
+  func `combining characters next to slashes don't bypass the path checks`(_ location: String) {
+    for path in ["/a\(location)/../etc/shadow", "/a/../\(location)", "/\(location)/..", "/a\(location)//b", "\(location)/a"] {
       let text = minimal + "cloud_config: {write_files: [{path: \(Self.quoted(path))}]}\n"
-      #expect(findings(Array(text.utf8)).map(\.id) == ["bad-path"], "\(path.debugDescription)")
+      #expect(diagnostics(Array(text.utf8)).map(\.id) == ["bad-path"], "\(path.debugDescription)")
     }
-    for path in ["/etc/kafka-node/\(mark)", "/opt/kafka-node\(mark)"] {
+    for path in ["/etc/kafka-node/\(location)", "/opt/kafka-node\(location)"] {
       let text = minimal + "cloud_config: {write_files: [{path: \(Self.quoted(path))}]}\n"
-      #expect(findings(Array(text.utf8)).map(\.id) == ["taken-path"], "\(path.debugDescription)")
+      #expect(diagnostics(Array(text.utf8)).map(\.id) == ["taken-path"], "\(path.debugDescription)")
     }
-    let below = minimal + "cloud_config: {write_files: [{path: \(Self.quoted("/data/\(mark)a"))}]}\n"
-    #expect(findings(Array(below.utf8)).map(\.id) == ["path-below-mount"])
+    let below = minimal + "cloud_config: {write_files: [{path: \(Self.quoted("/data/\(location)a"))}]}\n"
+    #expect(diagnostics(Array(below.utf8)).map(\.id) == ["path-below-mount"])
   }
 
   @Test(arguments: ["{id\u{301}}", "{\u{301}id}", "\u{600}{x}", "{x}\u{301}", "\u{600}{"])
   func `placeholders are matched byte by byte`(_ host: String) {
     let text = "cluster: dev\nrelease: 5.3.1\nnodes: {count: 1, host: \(Self.quoted(host))}\n"
-    #expect(findings(Array(text.utf8)).map(\.id) == ["unknown-placeholder"])
+    #expect(diagnostics(Array(text.utf8)).map(\.id) == ["unknown-placeholder"])
   }
 
   @Test func `invalid UTF-8 in a profile is reported at its location`() {
-    let findings = findings(Array(minimal.utf8) + Array("broker: {a: ".utf8) + [0xFF, 0xFE] + Array("}\n".utf8))
+    let diagnostics = diagnostics(Array(minimal.utf8) + Array("broker: {a: ".utf8) + [0xFF, 0xFE] + Array("}\n".utf8))
     #expect(
-      findings.map(\.description) == [
+      diagnostics.map(\.description) == [
         "4:13+1 error yaml-encoding: the file is not valid UTF-8 (save the file as UTF-8)"
       ]
     )
   }
 
   @Test func `a NUL byte in the file is rejected`() {
-    #expect(findings(Array(minimal.utf8) + [0x61, 0x00]).map(\.id) == ["yaml-character"])
+    #expect(diagnostics(Array(minimal.utf8) + [0x61, 0x00]).map(\.id) == ["yaml-character"])
   }
 
   @Test func `a truncated profile never causes a crash`() {
@@ -132,8 +132,8 @@ import Testing
       (minimal + "listeners: [{name: A, port: 1}]\nservices: {broker: {on: [1], heap: 1g}, zookeeper: }\n"
         + "broker: {a.b: \"é\"}\ndata: {volume: {type: gp3}}\ncloud_config: {runcmd: [[a]]}\n").utf8
     )
-    for length in whole.indices where length < whole.count - 1 { _ = findings(Array(whole[..<length])) }
-    #expect(findings(whole) == [])
+    for length in whole.indices where length < whole.count - 1 { _ = diagnostics(Array(whole[..<length])) }
+    #expect(diagnostics(whole) == [])
   }
 
   @Test func `a profile with any one byte replaced never causes a crash`() {
@@ -144,7 +144,7 @@ import Testing
       for byte in [0x00, 0x0A, 0x22, 0x2D, 0x39, 0x3A, 0x5B, 0x7B, 0x7E, 0xFF] as [UInt8] {
         var changed = whole
         changed[index] = byte
-        _ = findings(changed)
+        _ = diagnostics(changed)
       }
     }
   }

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Profile
 import TestSupport
 import Testing

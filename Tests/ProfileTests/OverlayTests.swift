@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Profile
 import TestSupport
 import Testing
@@ -6,14 +6,14 @@ import YAML
 
 /// Merging of profiles through `extends` and `--set`.
 @Suite struct OverlayTests {
-  private func parsed(_ text: String, name: String = "t.yaml") throws -> Node {
-    var diagnostics = Diagnostics()
-    let node = Node.parse(Source(name: name, text: text), into: &diagnostics)
-    #expect(diagnostics.findings == [])
+  private func parsed(_ text: String, name: String = "t.yaml") throws -> YAMLNode {
+    var diagnostics = DiagnosticCollector()
+    let node = YAMLNode.parse(Source(name: name, text: text), into: &diagnostics)
+    #expect(diagnostics.diagnostics == [])
     return try #require(node)
   }
 
-  private func json(_ node: Node) -> String {
+  private func json(_ node: YAMLNode) -> String {
     var bytes: [UInt8] = []
     node.appendJSON(to: &bytes)
     return String(decoding: bytes, as: UTF8.self)
@@ -44,9 +44,9 @@ import YAML
   @Test func `a diagnostic points to the file that the value came from`() throws {
     let lower = try parsed("cluster: Base\nrelease: 5.3.1\ndata: {mount: /etc}\n", name: "base.yaml")
     let upper = try parsed("nodes: {count: 0, host: a.example}\ndata: {device: /dev/sda}\n", name: "top.yaml")
-    var diagnostics = Diagnostics()
+    var diagnostics = DiagnosticCollector()
     _ = Profile.read(lower.overlaid(with: upper), into: &diagnostics)
-    let places = diagnostics.all.map { "\($0.mark?.source.name ?? ""):\($0.mark?.line ?? 0) \($0.id.rawValue)" }
+    let places = diagnostics.all.map { "\($0.location?.source.name ?? ""):\($0.location?.line ?? 0) \($0.id.rawValue)" }
     #expect(
       Set(places) == [
         "base.yaml:1 bad-cluster-name", "base.yaml:3 bad-mount", "top.yaml:1 out-of-range", "top.yaml:2 bad-device",
@@ -57,11 +57,11 @@ import YAML
   // MARK: --set
 
   /// Applies an override that is expected to be valid.
-  private func applying(_ argument: String, to profile: String) throws -> Node {
-    var diagnostics = Diagnostics()
+  private func applying(_ argument: String, to profile: String) throws -> YAMLNode {
+    var diagnostics = DiagnosticCollector()
     let override = try #require(Override(argument, into: &diagnostics))
     let node = override.applied(to: try parsed(profile), into: &diagnostics)
-    #expect(diagnostics.findings == [])
+    #expect(diagnostics.diagnostics == [])
     return node
   }
 
@@ -96,49 +96,49 @@ import YAML
   @Test func `a diagnostic about a value points into the argument`() throws {
     let text = MarkedText("nodes.count=«0»")
     let profile = try applying(text.text, to: minimal)
-    var diagnostics = Diagnostics()
+    var diagnostics = DiagnosticCollector()
     _ = Profile.read(profile, into: &diagnostics)
-    let mark = try #require(diagnostics.all.first?.mark)
-    #expect(mark.source.name == "--set" && [mark.place] == text.places)
-    #expect(mark.source.line(1) == "nodes.count=0")
+    let location = try #require(diagnostics.all.first?.location)
+    #expect(location.source.name == "--set" && [location.place] == text.places)
+    #expect(location.source.line(1) == "nodes.count=0")
   }
 
   @Test(arguments: ["\u{600}", "\u{301}", "\u{200D}"])
-  func `combining characters don't hide the separators in an argument`(_ mark: String) throws {
-    var diagnostics = Diagnostics()
+  func `combining characters don't hide the separators in an argument`(_ location: String) throws {
+    var diagnostics = DiagnosticCollector()
     let base = try parsed("{a: [x]}")
-    for argument in ["b=\(mark)", "\(mark).c=\(mark)", "a[0]=\(mark)y"] {
+    for argument in ["b=\(location)", "\(location).c=\(location)", "a[0]=\(location)y"] {
       let override = try #require(Override(argument, into: &diagnostics))
       #expect(override.applied(to: base, into: &diagnostics).mapping?.entries.isEmpty == false)
     }
-    #expect(diagnostics.findings == [])
-    #expect(Override("a[\(mark)0]=1", into: &diagnostics) == nil)
+    #expect(diagnostics.diagnostics == [])
+    #expect(Override("a[\(location)0]=1", into: &diagnostics) == nil)
   }
 
   @Test func `a diagnostic about a key points to the whole argument`() throws {
     let text = MarkedText("«nodes.cuont=3»")
     let profile = try applying("nodes.cuont=3", to: minimal)
-    var diagnostics = Diagnostics()
+    var diagnostics = DiagnosticCollector()
     _ = Profile.read(profile, into: &diagnostics)
-    let finding = try #require(diagnostics.all.first)
-    #expect(finding.id == .unknownKey && finding.help == "did you mean `count`?")
-    #expect(finding.mark?.source.name == "--set" && [finding.mark?.place] == text.places)
+    let diagnostic = try #require(diagnostics.all.first)
+    #expect(diagnostic.id == .unknownKey && diagnostic.help == "did you mean `count`?")
+    #expect(diagnostic.location?.source.name == "--set" && [diagnostic.location?.place] == text.places)
   }
 
   /// Expects one diagnostic for a `--set` argument, at the marked location.
   private func expect(
     _ argument: String,
     to profile: String = "{}",
-    gives finding: Finding,
+    gives diagnostic: ExpectedDiagnostic,
     sourceLocation: SourceLocation = #_sourceLocation
   ) throws {
     let text = MarkedText(argument)
-    var diagnostics = Diagnostics()
+    var diagnostics = DiagnosticCollector()
     let argument = text.text
     if let override = Override(argument, into: &diagnostics) {
       _ = override.applied(to: try parsed(profile), into: &diagnostics)
     }
-    #expect(diagnostics.findings == text.findings([finding]), sourceLocation: sourceLocation)
+    #expect(diagnostics.diagnostics == text.diagnostics([diagnostic]), sourceLocation: sourceLocation)
   }
 
   @Test(arguments: [

@@ -1,18 +1,18 @@
-import Findings
+import Diagnostics
 import Profile
 import TestSupport
 import Testing
 
 /// Validation of individual custom service settings.
-@Suite struct OwnServiceTests {
+@Suite struct CustomServiceTests {
   private func service(_ text: String) throws -> Profile.ServiceSettings {
     try #require(try profile(minimal + "services:\n  proxy: {image: 'nginx:1', \(text)}\n").services?.first)
   }
 
-  private func expect(_ text: String, gives finding: Finding, sourceLocation: SourceLocation = #_sourceLocation) {
+  private func expect(_ text: String, gives diagnostic: ExpectedDiagnostic, sourceLocation: SourceLocation = #_sourceLocation) {
     ProfileTests.expect(
       minimal + "services:\n  proxy: {image: 'nginx:1', \(text)}\n",
-      gives: finding,
+      gives: diagnostic,
       sourceLocation: sourceLocation
     )
   }
@@ -20,7 +20,7 @@ import Testing
   @Test func `a port is a number or a mapping`() throws {
     let ports = try service(
       "ports: [80, {port: 8443, target: 443, open_to: [clients, nodes]}, {port: 9}]"
-    ).own.ports
+    ).custom.ports
     #expect(ports.map(\.port.value) == [80, 8443, 9] && ports.map(\.target) == [80, 443, 9])
     #expect(ports.map { $0.openTo.map(\.value) } == [[], [.clients, .nodes], []])
   }
@@ -31,7 +31,7 @@ import Testing
       user: '101:102', network_mode: host, pid: host, depends_on: [broker], volumes: ['/:/host:ro,rslave', 'a-b:/c'],
           command: [a, $b, 1], files: {/etc/a.conf: "x\\n\\ty $z\\n", /b: 5}
       """
-    ).own
+    ).custom
     #expect(own.user?.value == "101:102" && own.usesHostNetwork && own.usesHostProcesses)
     #expect(own.dependsOn.map(\.value) == ["broker"])
     #expect(own.volumes.map(\.source) == ["/", "a-b"] && own.volumes.map(\.target.value) == ["/host", "/c"])
@@ -45,7 +45,7 @@ import Testing
   }
 
   @Test func `a command given as a string is not split`() throws {
-    guard case .line(let line) = try service("command: 'a b'").own.command else { return #expect(Bool(false)) }
+    guard case .line(let line) = try service("command: 'a b'").custom.command else { return #expect(Bool(false)) }
     #expect(line.value == "a b")
   }
 

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import TestSupport
 import Testing
 import YAML
@@ -8,7 +8,7 @@ import YAML
 /// The schema of profile keys.
 @Suite struct SchemaTests {
   /// The diagnostics for a profile that has `value` at a schema path.
-  private static func findings(_ path: String, _ value: String) throws -> [Finding] {
+  private static func diagnostics(_ path: String, _ value: String) throws -> [ExpectedDiagnostic] {
     var document = """
       cluster: dev
       release: 8.3.0
@@ -24,28 +24,28 @@ import YAML
       let item = ["prefix", "operations"].contains { path.hasSuffix($0) } ? "topic: a" : ""
       document += "security: {users: {some: [{\(path.hasSuffix("cluster") ? "operations: [Describe]" : item)}]}}\n"
     }
-    var diagnostics = Diagnostics()
+    var diagnostics = DiagnosticCollector()
     let concrete = path.replacing("[]", with: "[0]").replacing("services.*", with: "services.broker")
       .replacing("environment.*", with: "environment.A").replacing("subnets.*", with: "subnets.eu-west-1a")
       .replacing("*", with: "some")
-    let node = try #require(Node.parse(Source(name: "t.yaml", text: document), into: &diagnostics))
+    let node = try #require(YAMLNode.parse(Source(name: "t.yaml", text: document), into: &diagnostics))
     let changed = try #require(Override("\(concrete)=\(value)", into: &diagnostics)).applied(
       to: node,
       into: &diagnostics
     )
     _ = Profile.read(changed, into: &diagnostics)
-    return diagnostics.findings
+    return diagnostics.diagnostics
   }
 
   // `extends` is resolved before the profile is read.
   @Test(arguments: Schema.paths.filter { $0 != "extends" })
   func `every key in the schema is read and validated`(_ path: String) throws {
-    #expect(try Self.findings(path, "[[[]]]") != [])
+    #expect(try Self.diagnostics(path, "[[[]]]") != [])
   }
 
   @Test(arguments: Schema.entries.compactMap { entry in entry.key.example.map { (entry.path, $0) } })
   func `every example is valid`(_ path: String, _ example: String) throws {
-    #expect(try Self.findings(path, example) == [])
+    #expect(try Self.diagnostics(path, example) == [])
   }
 
   /// The columns are key, description and default.
@@ -54,9 +54,9 @@ import YAML
     #expect(rows.map { "\($0[0])" } == Schema.paths.map { "| `\($0)`" })
     for (row, entry) in zip(rows, Schema.entries) {
       let key = entry.key
-      let text = key.standard?.scalar.map { Int($0.text) == nil ? "`\($0.text)` |" : "\($0.text) |" }
+      let text = key.defaultValue?.scalar.map { Int($0.text) == nil ? "`\($0.text)` |" : "\($0.text) |" }
       let said = String(row[2])
-      #expect(said == (key.need == nil ? text ?? said : "required |") && (key.need == nil) == (said != "required |"))
+      #expect(said == (key.missingKeyHelp == nil ? text ?? said : "required |") && (key.missingKeyHelp == nil) == (said != "required |"))
     }
   }
 
@@ -65,8 +65,8 @@ import YAML
   func `the JSON Schema accepts valid profiles and rejects invalid ones`() throws {
     let validator = try #require(SchemaValidator.shared)
     func fault(_ text: String) throws -> String {
-      var diagnostics = Diagnostics()
-      return try validator.fault(of: try #require(Node.parse(Source(name: "t.yaml", text: text), into: &diagnostics)))
+      var diagnostics = DiagnosticCollector()
+      return try validator.fault(of: try #require(YAMLNode.parse(Source(name: "t.yaml", text: text), into: &diagnostics)))
     }
     #expect(try fault("cluster: a\nrelease: 8.3.0\nnodes: {count: 1, host: k.example}\n") == "")
     #expect(try fault("cluster: a\nrelease: 8.3\nnodes: {count: 1, host: k.example}\n").contains("8.3 is not valid"))

@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import TestSupport
 import Testing

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Profile
 import TestSupport
 import Testing
@@ -15,13 +15,13 @@ let minimal = """
 /// Expects exactly these diagnostics, at the marked locations.
 func expect(
   _ profile: String,
-  gives expected: Finding...,
+  gives expected: ExpectedDiagnostic...,
   sourceLocation: SourceLocation = #_sourceLocation
 ) {
   let text = MarkedText(profile)
   let (document, _, diagnostics) = read(text.source)
   if let document { expectSchemaAgrees(document, diagnostics, sourceLocation) }
-  #expect(diagnostics.findings == text.findings(expected), sourceLocation: sourceLocation)
+  #expect(diagnostics.diagnostics == text.diagnostics(expected), sourceLocation: sourceLocation)
 }
 
 /// Reads a profile that is expected to be valid.
@@ -33,12 +33,12 @@ func profile(_ text: String, sourceLocation: SourceLocation = #_sourceLocation) 
 func profile(_ text: MarkedText, sourceLocation: SourceLocation = #_sourceLocation) throws -> Profile {
   let (document, profile, diagnostics) = read(text.source)
   if let document { expectSchemaAgrees(document, diagnostics, sourceLocation) }
-  #expect(diagnostics.findings == [], sourceLocation: sourceLocation)
+  #expect(diagnostics.diagnostics == [], sourceLocation: sourceLocation)
   return try #require(profile, sourceLocation: sourceLocation)
 }
 
 /// Expects the JSON Schema to agree with the reader about whether a profile is valid.
-private func expectSchemaAgrees(_ document: Node, _ diagnostics: Diagnostics, _ sourceLocation: SourceLocation) {
+private func expectSchemaAgrees(_ document: YAMLNode, _ diagnostics: DiagnosticCollector, _ sourceLocation: SourceLocation) {
   guard let validator = SchemaValidator.shared else { return }
   #expect(throws: Never.self, sourceLocation: sourceLocation) {
     let disagreement = try validator.disagreement(about: document, found: diagnostics)
@@ -46,15 +46,15 @@ private func expectSchemaAgrees(_ document: Node, _ diagnostics: Diagnostics, _ 
   }
 }
 
-func findings(of text: String) -> [Diagnostic] { read(Source(name: "t.yaml", text: text)).diagnostics.all }
+func diagnostics(of text: String) -> [Diagnostic] { read(Source(name: "t.yaml", text: text)).diagnostics.all }
 
-func findings(_ bytes: [UInt8]) -> [Finding] {
-  read(Source(name: "t.yaml", bytes: bytes)).diagnostics.findings
+func diagnostics(_ bytes: [UInt8]) -> [ExpectedDiagnostic] {
+  read(Source(name: "t.yaml", bytes: bytes)).diagnostics.diagnostics
 }
 
-extension Sourced {
+extension Located {
   /// The source location, or nil for a default value.
-  var place: Place? { mark?.place }
+  var place: Place? { location?.place }
 }
 
 extension Profile.Nodes {

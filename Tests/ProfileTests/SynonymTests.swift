@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import TestSupport
 import Testing
 
@@ -30,7 +30,7 @@ import Testing
 
   /// The example lines of the profile's only diagnostic.
   private func example(_ text: String) throws -> [String] {
-    let found = findings(of: minimal + text + "\n")
+    let found = diagnostics(of: minimal + text + "\n")
     #expect(found.count == 1)
     return try #require(found.first).example
   }

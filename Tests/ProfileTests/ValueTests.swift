@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Catalog
 import Profile
 import TestSupport
@@ -106,14 +106,14 @@ import YAML
     )
     let services = try #require(try profile(text).services)
     #expect(services.map(\.name.value) == ["zookeeper", "broker", "connect"])
-    #expect(services[0].on == nil && services[1].image == nil)
-    #expect(services[2].on?.map(\.value) == [2, 1])
+    #expect(services[0].nodeIDs == nil && services[1].image == nil)
+    #expect(services[2].nodeIDs?.map(\.value) == [2, 1])
     #expect(services[2].image?.value == "registry.example:5000/connect:1")
     #expect(services[2].heap?.value == 2048)
     #expect(services[2].environment.map(\.name.value) == ["CONNECT_A", "CONNECT_B", "CONNECT_C", "_d"])
     #expect(services[2].environment.map(\.value.value) == ["yes", "true", "1", ""])
     let places =
-      services.map(\.name.place) + (services[2].on ?? []).map(\.place)
+      services.map(\.name.place) + (services[2].nodeIDs ?? []).map(\.place)
       + [services[2].image?.place, services[2].heap?.place]
       + [services[2].environment[0].name.place, services[2].environment[0].value.place]
     #expect(places == text.places)

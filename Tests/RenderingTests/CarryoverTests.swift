@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Rendering
 import Services
 import State
@@ -24,7 +24,7 @@ import YAML
     state.carryover = Carryover(deliveryMethods: [.cloudformation, .terraform])
     edit(&state.carryover)
     let (rendering, diagnostics) = render(Source(name: "a.yaml", text: profile), earlier: state)
-    let files = try #require(rendering, "\(diagnostics.findings)").files
+    let files = try #require(rendering, "\(diagnostics.diagnostics)").files
     return Dictionary(uniqueKeysWithValues: files.map { ($0.path, $0.bytes) })
   }
 

@@ -1,5 +1,5 @@
 import Bootstrap
-import Findings
+import Diagnostics
 import Rendering
 import State
 import TestSupport
@@ -25,7 +25,7 @@ import Testing
   /// Renders a profile that is expected to be valid.
   private func rendering(_ profile: String, encoding: Encoding = .plain) throws -> Rendering {
     let (rendering, diagnostics) = render(Source(name: "t.yaml", text: profile), encoding: encoding)
-    return try #require(rendering, "\(diagnostics.findings)")
+    return try #require(rendering, "\(diagnostics.diagnostics)")
   }
 
   private func profile(_ head: String, _ delivery: String) -> String {

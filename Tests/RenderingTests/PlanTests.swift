@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Rendering
 import TestSupport
 import Testing
@@ -19,7 +19,7 @@ struct PlanTests {
 
       """
     let (rendering, diagnostics) = render(Source(name: "p.yaml", text: text))
-    return Plan(of: try #require(rendering, "\(diagnostics.all.map(\.message))"), rate: rate).text
+    return ClusterSummary(of: try #require(rendering, "\(diagnostics.all.map(\.message))"), rate: rate).text
   }
 
   @Test func `the clients line shows the client listener`() throws {

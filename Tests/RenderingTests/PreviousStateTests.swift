@@ -1,6 +1,6 @@
 import Change
 import Compose
-import Findings
+import Diagnostics
 import Rendering
 import State
 import TestSupport
@@ -20,7 +20,7 @@ import Testing
   /// Renders a profile and returns its files by path.
   private func files(_ profile: String = profile) throws -> [String: [UInt8]] {
     let (rendering, diagnostics) = render(Source(name: "t.yaml", text: profile))
-    let files = try #require(rendering, "\(diagnostics.findings)").files
+    let files = try #require(rendering, "\(diagnostics.diagnostics)").files
     return Dictionary(uniqueKeysWithValues: files.map { ($0.path, $0.bytes) })
   }
 
@@ -34,7 +34,7 @@ import Testing
   }
 
   /// The diagnostic ids caused by rendering over `files`, excluding those that the profile produces on its own.
-  private func findings(_ profile: String = profile, after files: [String: [UInt8]]) -> [String] {
+  private func diagnostics(_ profile: String = profile, after files: [String: [UInt8]]) -> [String] {
     let alone = render(Source(name: "t.yaml", text: profile)).diagnostics.all.map(\.id.rawValue)
     return render(Source(name: "t.yaml", text: profile), earlier: earlier(files)).diagnostics.all.map(\.id.rawValue)
       .filter {
@@ -44,16 +44,16 @@ import Testing
 
   @Test func `an empty output directory counts as a first render`() {
     #expect(earlier([:]).deployment == nil)
-    #expect(findings(after: [:]) == [])
+    #expect(diagnostics(after: [:]) == [])
   }
 
   @Test func `rendering the same profile again reports nothing`() throws {
-    #expect(findings(after: try files()) == [])
+    #expect(diagnostics(after: try files()) == [])
   }
 
   @Test func `changes are checked against the new compose files`() throws {
     #expect(
-      findings(Self.profile + "data: {mount: /srv/kafka}\n", after: try files())
+      diagnostics(Self.profile + "data: {mount: /srv/kafka}\n", after: try files())
         == ["never-launched"] + Array(repeating: "data-moved", count: 3)
     )
   }
@@ -101,7 +101,7 @@ import Testing
     #expect(rendering == nil)
     let errors = diagnostics.all.filter { $0.severity == .error }
     #expect(errors.map(\.message) == [damage.message])
-    #expect(errors.first?.mark?.source.name == "output/a/\(path)")
+    #expect(errors.first?.location?.source.name == "output/a/\(path)")
     #expect(errors.first?.help?.contains("git ") == true)
   }
 
@@ -109,7 +109,7 @@ import Testing
     for missing in [[2], [1, 2, 3]] {
       var files = try files()
       for id in missing { files["broker-\(id)/docker-compose.yml"] = nil }
-      #expect(findings(after: files) == missing.map { _ in "missing-earlier-output" })
+      #expect(diagnostics(after: files) == missing.map { _ in "missing-earlier-output" })
     }
   }
 
@@ -120,7 +120,7 @@ import Testing
       return [0xEF, 0xBB, 0xBF]
         + Array(String(decoding: bytes, as: UTF8.self).replacing("\n", with: " \r\n").utf8).dropLast(3)
     }
-    #expect(findings(after: files) == [])
+    #expect(diagnostics(after: files) == [])
     let rendering = render(Source(name: "t.yaml", text: Self.profile), earlier: earlier(files)).rendering
     #expect(rendering?.files.compactMap { FileChange($0.path, from: files[$0.path], to: $0.bytes) }.isEmpty == true)
     #expect(rendering?.rollout.changes.values.allSatisfy { $0.parts.isEmpty } == true)

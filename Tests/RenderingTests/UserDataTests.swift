@@ -1,6 +1,6 @@
 import Bootstrap
 import Compose
-import Findings
+import Diagnostics
 import Rendering
 import TestSupport
 import Testing
@@ -10,7 +10,7 @@ import YAML
 /// Generating the shared part of the user-data only once must not affect any node's document.
 @Suite struct UserDataTests {
   /// A cluster whose user-supplied files cover every way a YAML block scalar can end.
-  private func launches(_ encoding: Encoding) throws -> [RenderedLaunch] {
+  private func launches(_ encoding: Encoding) throws -> [RenderedNodeGroup] {
     let profile = """
       cluster: a-b
       release: 8.3.0
@@ -23,14 +23,14 @@ import YAML
 
       """
     let (rendering, diagnostics) = render(Source(name: "t.yaml", text: profile), encoding: encoding)
-    return try #require(rendering, "\(diagnostics.findings)").launches
+    return try #require(rendering, "\(diagnostics.diagnostics)").launches
   }
 
   @Test func `file contents are preserved, including leading and trailing whitespace`() throws {
     for launch in try launches(.plain) {
-      var diagnostics = Diagnostics()
-      let tree = Node.parse(Source(name: "u.yaml", bytes: launch.document), into: &diagnostics)?.mapping
-      let files = try #require(tree?["write_files"]?.sequence, "\(diagnostics.findings)")
+      var diagnostics = DiagnosticCollector()
+      let tree = YAMLNode.parse(Source(name: "u.yaml", bytes: launch.document), into: &diagnostics)?.mapping
+      let files = try #require(tree?["write_files"]?.sequence, "\(diagnostics.diagnostics)")
       let texts = files.compactMap { $0.mapping?["content"]?.scalar?.text }
       #expect(texts.count == files.count)
       #expect(texts[0].utf8.elementsEqual(launch.nodes[0].composeFile))
@@ -43,28 +43,28 @@ import YAML
   private func document(_ more: String) throws -> String {
     let profile = "cluster: a\nrelease: 8.3.0\nnodes: {count: 1, host: k.example.com, zones: [eu-west-1a]}\n\(more)\n"
     let (rendering, diagnostics) = render(Source(name: "t.yaml", text: profile))
-    return String(decoding: try #require(rendering, "\(diagnostics.findings)").launches[0].document, as: UTF8.self)
+    return String(decoding: try #require(rendering, "\(diagnostics.diagnostics)").launches[0].document, as: UTF8.self)
   }
 
   @Test func `the header warns of an empty replacement, or lists the volume, role and zone that must exist`() throws {
-    let plain = try document("delivery: [launch-template]").before("write_files:")
+    let plain = try document("delivery: [launch-template]").prefix(before: "write_files:")
     #expect(
-      plain.includes("a replacement starts empty. Set data.claim") && !plain.includes("Requires")
+      plain.bytewise.contains("a replacement starts empty. Set data.claim") && !plain.bytewise.contains("Requires")
     )
-    let claiming = try document("data: {claim: true}\nroute53: {zone_id: Z0123456789}").before("write_files:")
-    #expect(!claiming.includes("starts empty"))
+    let claiming = try document("data: {claim: true}\nroute53: {zone_id: Z0123456789}").prefix(before: "write_files:")
+    #expect(!claiming.bytewise.contains("starts empty"))
     for need in [
       "data volume with the tags kafka-cluster=a kafka-broker-id=1", "instance profile kafka-a-broker-1",
       "hosted zone Z0123456789",
     ] {
-      #expect(claiming.includes(need))
+      #expect(claiming.bytewise.contains(need))
     }
   }
 
   @Test func `a proxy that the profile sets for kafka-node reaches the unit that runs the steps`() throws {
     let file = #"{path: /etc/systemd/system/kafka-node.service.d/a.conf, content: "[Service]\nEnvironment=A=b\n"}"#
     let document = try document("cloud_config: {write_files: [\(file)]}")
-    for unit in ["kafka-node", "kafka-node-boot"] { #expect(document.includes("/\(unit).service.d/a.conf")) }
+    for unit in ["kafka-node", "kafka-node-boot"] { #expect(document.bytewise.contains("/\(unit).service.d/a.conf")) }
   }
 
   @Test func `gzip user-data decompresses to the launch's complete document`() throws {

@@ -4,9 +4,9 @@ import Testing
 
 /// Checks of an image reference against a release and an architecture.
 @Suite struct ImageTests {
-  private func fit(_ image: String, of service: Service = .broker, in version: String = "7.3.3") throws -> ImageFit {
+  private func fit(_ image: String, of service: Service = .broker, in version: String = "7.3.3") throws -> ImageCompatibility {
     let release = try #require(Release.named(version))
-    return release.fit(of: image, for: release.facts(of: service))
+    return release.compatibility(of: image, for: release.facts(of: service))
   }
 
   @Test(
@@ -35,7 +35,7 @@ import Testing
     "cp-kafka:7.3.3@sha256:01", "cp-kafka:7.3.3-post", "cp-kafka:7.3.3_2",
   ])
   func `an image is compatible if its tag contains the release`(_ image: String) throws {
-    #expect(try fit(image) == .fits)
+    #expect(try fit(image) == .compatible)
   }
 
   @Test(arguments: [
@@ -47,13 +47,13 @@ import Testing
     _ image: String,
     _ other: String
   ) throws {
-    #expect(try fit(image) == .doesNot("is from release \(other), but the cluster uses 7.3.3"))
+    #expect(try fit(image) == .incompatible("is from release \(other), but the cluster uses 7.3.3"))
   }
 
   @Test(arguments: ["cp-kafka:7.3.30", "mirror.example/our-kafka:7.3.16"])
   func `an unknown later patch is recognised as part of the release line`(_ image: String) throws {
     let version = try #require(ImageReference(image).versions.first)
-    #expect(try fit(image) == .isLater(version))
+    #expect(try fit(image) == .laterPatch(version))
   }
 
   @Test(arguments: [
@@ -61,7 +61,7 @@ import Testing
     "cp-kafka:7.3.x-latest", "cp-kafka:7.3", "cp-kafka:master", "a.example:5000/our-kafka", "our-kafka:stable",
   ])
   func `mutable tags are detected`(_ image: String) throws {
-    #expect(try fit(image) == .moves)
+    #expect(try fit(image) == .floatingTag)
   }
 
   @Test(arguments: [
@@ -70,7 +70,7 @@ import Testing
     "our-kafka:99999999999999999999.1.1",
   ])
   func `a digest, date or custom version gives an unknown release`(_ image: String) throws {
-    #expect(try fit(image) == .untold)
+    #expect(try fit(image) == .unknownVersion)
   }
 
   @Test(arguments: [
@@ -83,7 +83,7 @@ import Testing
   func `an image for another service or release is incompatible`(_ service: Service, _ image: String, _ reason: String)
     throws
   {
-    #expect(try fit(image, of: service) == .doesNot(reason))
+    #expect(try fit(image, of: service) == .incompatible(reason))
   }
 
   @Test(arguments: [
@@ -94,7 +94,7 @@ import Testing
   func `third-party Kafka and ZooKeeper images are incompatible`(_ service: Service, _ image: String) throws {
     #expect(
       try fit(image, of: service, in: service == .controller ? "7.9.0" : "7.3.3")
-        == .doesNot("is not a Confluent image, and uses different variables and directories")
+        == .incompatible("is not a Confluent image, and uses different variables and directories")
     )
   }
 
@@ -104,51 +104,51 @@ import Testing
     "our/connect:3-7.3.3",
   ])
   func `Connect accepts the base, datagen and custom images`(_ image: String) throws {
-    #expect(try fit(image, of: .connect) == .fits)
+    #expect(try fit(image, of: .connect) == .compatible)
   }
 
   @Test(arguments: [
-    ("5.3.1", "hlebalbau/kafka-manager:2.0.0.2", ImageFit.fits),
-    ("5.3.1", "hlebalbau/kafka-manager:3.0.0.5", .doesNot("requires a ZooKeeper version later than 3.4.14")),
-    ("5.3.1", "hlebalbau/kafka-manager:stable", .moves), ("5.3.1", "hlebalbau/kafka-manager", .moves),
-    ("5.3.1", "our/cmak@sha256:01", .untold), ("5.4.0", "hlebalbau/kafka-manager:3.0.0.5", .fits),
-    ("5.4.0", "our/cmak@sha256:01", .fits), ("5.4.0", "hlebalbau/kafka-manager:latest", .moves),
+    ("5.3.1", "hlebalbau/kafka-manager:2.0.0.2", ImageCompatibility.compatible),
+    ("5.3.1", "hlebalbau/kafka-manager:3.0.0.5", .incompatible("requires a ZooKeeper version later than 3.4.14")),
+    ("5.3.1", "hlebalbau/kafka-manager:stable", .floatingTag), ("5.3.1", "hlebalbau/kafka-manager", .floatingTag),
+    ("5.3.1", "our/cmak@sha256:01", .unknownVersion), ("5.4.0", "hlebalbau/kafka-manager:3.0.0.5", .compatible),
+    ("5.4.0", "our/cmak@sha256:01", .compatible), ("5.4.0", "hlebalbau/kafka-manager:latest", .floatingTag),
   ])
   func `the Kafka Manager version is checked against the ZooKeeper version`(
     _ version: String,
     _ image: String,
-    _ expected: ImageFit
+    _ expected: ImageCompatibility
   ) throws {
     #expect(try fit(image, of: .kafkaManager, in: version) == expected)
   }
 
   @Test(arguments: [
-    ("ghcr.io/kafbat/kafka-ui:v1.5.0", ImageFit.fits), ("provectuslabs/kafka-ui:v0.7.2", .fits),
-    ("ghcr.io/kafbat/kafka-ui:main", .moves), ("provectuslabs/kafka-ui:latest", .moves), ("kafka-ui", .moves),
+    ("ghcr.io/kafbat/kafka-ui:v1.5.0", ImageCompatibility.compatible), ("provectuslabs/kafka-ui:v0.7.2", .compatible),
+    ("ghcr.io/kafbat/kafka-ui:main", .floatingTag), ("provectuslabs/kafka-ui:latest", .floatingTag), ("kafka-ui", .floatingTag),
   ])
-  func `Kafka UI works with any release but needs a fixed tag`(_ image: String, _ expected: ImageFit) throws {
+  func `Kafka UI works with any release but needs a fixed tag`(_ image: String, _ expected: ImageCompatibility) throws {
     #expect(try fit(image, of: .kafkaUI) == expected)
   }
 
   @Test(arguments: [
-    ("confluentinc/ksqldb-server:0.29.0", ImageFit.fits), ("confluentinc/ksqldb-server:latest", .moves),
-    ("confluentinc/cp-ksqldb-server:7.0.0", .doesNot("is from release 7.0.0, but the cluster uses 7.3.3")),
+    ("confluentinc/ksqldb-server:0.29.0", ImageCompatibility.compatible), ("confluentinc/ksqldb-server:latest", .floatingTag),
+    ("confluentinc/cp-ksqldb-server:7.0.0", .incompatible("is from release 7.0.0, but the cluster uses 7.3.3")),
   ])
-  func `standalone ksqlDB images work with any release`(_ image: String, _ expected: ImageFit) throws {
+  func `standalone ksqlDB images work with any release`(_ image: String, _ expected: ImageCompatibility) throws {
     #expect(try fit(image, of: .ksqldbServer) == expected)
   }
 
   @Test(arguments: [
-    ("nginx", ImageFit.fits), ("a/b:latest", .fits), ("confluentinc/cp-kcat:7.3.3", .fits),
-    ("confluentinc/cp-kcat:latest", .moves),
-    ("confluentinc/confluent-local:7.3.3", .doesNot("has built-in settings for running Kafka on a single machine")),
+    ("nginx", ImageCompatibility.compatible), ("a/b:latest", .compatible), ("confluentinc/cp-kcat:7.3.3", .compatible),
+    ("confluentinc/cp-kcat:latest", .floatingTag),
+    ("confluentinc/confluent-local:7.3.3", .incompatible("has built-in settings for running Kafka on a single machine")),
   ])
   func `an unknown service's image is checked only if it is a Confluent image`(
     _ image: String,
-    _ expected: ImageFit
+    _ expected: ImageCompatibility
   ) throws {
     let release = try #require(Release.named("7.3.3"))
-    #expect(release.fit(of: image, for: nil) == expected)
+    #expect(release.compatibility(of: image, for: nil) == expected)
   }
 
   @Test(arguments: Release.all.map(\.version)) func `every default image is compatible with its release`(
@@ -156,11 +156,11 @@ import Testing
   ) throws {
     let release = try #require(Release.named(version))
     for facts in release.services {
-      #expect(release.fit(of: facts.image, for: facts) == .fits)
+      #expect(release.compatibility(of: facts.image, for: facts) == .compatible)
       #expect(Release.architectures(ofImage: facts.image) == facts.architectures)
     }
     let connect = try #require(release.facts(of: .connect))
-    #expect(release.fit(of: release.sampleConnect, for: connect) == .fits)
+    #expect(release.compatibility(of: release.sampleConnect, for: connect) == .compatible)
   }
 
   @Test(

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Foundation
 import Synchronization
 import Testing
@@ -7,17 +7,17 @@ import Testing
 ///
 /// Tests expect diagnostics by id and location only. Wording is reviewed in the diff of that file, which `make goldens`
 /// regenerates from the diagnostics that the tests compare.
-package struct FindingText {
+package struct DiagnosticRecorder {
   let message: String
   let help: String?
   let notes: [String]
   private let head: String
 
-  init(_ finding: Diagnostic) {
-    message = finding.message
-    help = finding.help
-    notes = finding.notes.map(\.message)
-    head = "\(finding.id.rawValue): \(finding.severity)"
+  init(_ diagnostic: Diagnostic) {
+    message = diagnostic.message
+    help = diagnostic.help
+    notes = diagnostic.notes.map(\.message)
+    head = "\(diagnostic.id.rawValue): \(diagnostic.severity)"
   }
 
   /// The entry in the file: id, severity and message, then the help, then the notes.
@@ -59,7 +59,7 @@ package struct FindingText {
   }
 
   /// Saving after each new text would sort and write the whole file more than a thousand times.
-  private static let savesAtExit = atexit { FindingText.save() } == 0
+  private static let savesAtExit = atexit { DiagnosticRecorder.save() } == 0
 
   private static func save() {
     let text = known.withLock { $0.sorted().joined(separator: "\n") + "\n" }

@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 
 /// Test input in which `«…»` marks the location of a diagnostic, and `‹…›` the location of a note.
 package struct MarkedText {
@@ -23,9 +23,9 @@ package struct MarkedText {
         starts[Character(character)] = (line, column)
         continue
       case "»", "›":
-        let opening: Character = character == "»" ? "«" : "‹"
-        guard let start = starts.removeValue(forKey: opening) else { fatalError("\(character) without \(opening)") }
-        places[opening, default: []].append(
+        let ingressPort: Character = character == "»" ? "«" : "‹"
+        guard let start = starts.removeValue(forKey: ingressPort) else { fatalError("\(character) without \(ingressPort)") }
+        places[ingressPort, default: []].append(
           Place(line: start.line, column: start.column, length: column - start.column)
         )
         continue
@@ -45,16 +45,16 @@ package struct MarkedText {
   /// Assigns the marked locations to the expected diagnostics and their notes, in order.
   ///
   /// Surplus diagnostics get the last location.
-  package func findings(_ expected: [Finding]) -> [Finding] {
+  package func diagnostics(_ expected: [ExpectedDiagnostic]) -> [ExpectedDiagnostic] {
     var noteIndex = 0
-    return expected.enumerated().map { index, finding in
-      var finding = finding
-      finding.place = index < places.count ? places[index] : places.last
-      for note in finding.notes.indices {
-        finding.notes[note] = noteIndex < notePlaces.count ? notePlaces[noteIndex] : notePlaces.last
+    return expected.enumerated().map { index, diagnostic in
+      var diagnostic = diagnostic
+      diagnostic.place = index < places.count ? places[index] : places.last
+      for note in diagnostic.notes.indices {
+        diagnostic.notes[note] = noteIndex < notePlaces.count ? notePlaces[noteIndex] : notePlaces.last
         noteIndex += 1
       }
-      return finding
+      return diagnostic
     }
   }
 }
@@ -75,23 +75,23 @@ package struct Place: Equatable, Comparable, CustomStringConvertible {
 /// A diagnostic as tests compare it: by severity, id and locations.
 ///
 /// Its text is checked against `Tests/Goldens/findings.txt`.
-package struct Finding: Equatable, CustomStringConvertible {
+package struct ExpectedDiagnostic: Equatable, CustomStringConvertible {
   package let severity: Diagnostic.Severity
   package let id: String
   var place: Place?
   /// The location of each note; nil for a note about another file.
   var notes: [Place?]
   /// Nil for an expected diagnostic.
-  private var text: FindingText?
+  private var text: DiagnosticRecorder?
   package var message: String { text?.message ?? "" }
   package var help: String? { text?.help }
 
-  init(_ finding: Diagnostic) {
-    severity = finding.severity
-    id = finding.id.rawValue
-    place = finding.mark?.place
-    notes = finding.notes.map { $0.mark?.place }
-    text = FindingText(finding)
+  init(_ diagnostic: Diagnostic) {
+    severity = diagnostic.severity
+    id = diagnostic.id.rawValue
+    place = diagnostic.location?.place
+    notes = diagnostic.notes.map { $0.location?.place }
+    text = DiagnosticRecorder(diagnostic)
   }
 
   private init(_ severity: Diagnostic.Severity, _ id: String, notes: Int) {
@@ -101,26 +101,26 @@ package struct Finding: Equatable, CustomStringConvertible {
   }
 
   /// Also requires each text to be in `Tests/Goldens/findings.txt`.
-  package static func == (first: Finding, second: Finding) -> Bool {
+  package static func == (first: ExpectedDiagnostic, second: ExpectedDiagnostic) -> Bool {
     (first.severity, first.id, first.place) == (second.severity, second.id, second.place) && first.notes == second.notes
       && (first.text?.isKnown ?? true) && (second.text?.isKnown ?? true)
   }
 
   /// For tests in which the notes refer to another file.
-  package var withoutNotes: Finding {
-    var finding = self
-    finding.notes = []
-    return finding
+  package var withoutNotes: ExpectedDiagnostic {
+    var diagnostic = self
+    diagnostic.notes = []
+    return diagnostic
   }
 
   /// An expected error with this number of notes.
-  package static func error(_ id: String, notes: Int = 0) -> Finding { Finding(.error, id, notes: notes) }
+  package static func error(_ id: String, notes: Int = 0) -> ExpectedDiagnostic { ExpectedDiagnostic(.error, id, notes: notes) }
 
   /// An expected warning with this number of notes.
-  package static func warning(_ id: String, notes: Int = 0) -> Finding { Finding(.warning, id, notes: notes) }
+  package static func warning(_ id: String, notes: Int = 0) -> ExpectedDiagnostic { ExpectedDiagnostic(.warning, id, notes: notes) }
 
   /// An expected note.
-  package static func note(_ id: String) -> Finding { Finding(.note, id, notes: 0) }
+  package static func note(_ id: String) -> ExpectedDiagnostic { ExpectedDiagnostic(.note, id, notes: 0) }
 
   package var description: String {
     let notes = notes.map { " [\($0?.description ?? "no place")]" }.joined()
@@ -132,14 +132,14 @@ package struct Finding: Equatable, CustomStringConvertible {
   }
 }
 
-extension SourceMark {
+extension SourceRange {
   package var place: Place { Place(line: line, column: column, length: length) }
 }
 
-extension Diagnostics {
+extension DiagnosticCollector {
   /// The diagnostics, sorted by location.
-  package var findings: [Finding] {
-    all.map { Finding($0) }.enumerated().sorted { first, second in
+  package var diagnostics: [ExpectedDiagnostic] {
+    all.map { ExpectedDiagnostic($0) }.enumerated().sorted { first, second in
       switch (first.element.place, second.element.place) {
       case (let one?, let other?) where one != other: one < other
       case (nil, _?): true

@@ -1,7 +1,7 @@
 package import Bootstrap
 package import Cluster
 import Compose
-package import Findings
+package import Diagnostics
 package import Profile
 package import Rendering
 package import Services
@@ -9,17 +9,17 @@ package import State
 package import YAML
 
 /// Parses and reads a profile.
-package func read(_ source: Source) -> (document: Node?, profile: Profile?, diagnostics: Diagnostics) {
-  var diagnostics = Diagnostics()
-  let document = Node.parse(source, into: &diagnostics)
+package func read(_ source: Source) -> (document: YAMLNode?, profile: Profile?, diagnostics: DiagnosticCollector) {
+  var diagnostics = DiagnosticCollector()
+  let document = YAMLNode.parse(source, into: &diagnostics)
   let profile = document.flatMap { Profile.read($0, into: &diagnostics) }
   return (document, profile, diagnostics)
 }
 
 /// Resolves a profile to a cluster.
-package func decide(_ source: Source) -> (cluster: Cluster?, diagnostics: Diagnostics) {
-  var diagnostics = Diagnostics()
-  let cluster = Node.parse(source, into: &diagnostics).flatMap { Cluster.resolve($0, into: &diagnostics) }
+package func decide(_ source: Source) -> (cluster: Cluster?, diagnostics: DiagnosticCollector) {
+  var diagnostics = DiagnosticCollector()
+  let cluster = YAMLNode.parse(source, into: &diagnostics).flatMap { Cluster.resolve($0, into: &diagnostics) }
   return (cluster, diagnostics)
 }
 
@@ -28,9 +28,9 @@ package func compose(
   _ node: ClusterNode,
   in cluster: Cluster,
   upstream: Source? = nil
-) -> (file: Node?, diagnostics: Diagnostics) {
-  var diagnostics = Diagnostics()
-  let base = upstream.flatMap { Node.parse($0, into: &diagnostics) }
+) -> (file: YAMLNode?, diagnostics: DiagnosticCollector) {
+  var diagnostics = DiagnosticCollector()
+  let base = upstream.flatMap { YAMLNode.parse($0, into: &diagnostics) }
   if upstream != nil && base == nil { return (nil, diagnostics) }
   return (ComposeFile.edited(base, for: node, in: cluster, into: &diagnostics), diagnostics)
 }
@@ -41,8 +41,8 @@ package func render(
   upstream: Source? = nil,
   encoding: Encoding = .plain,
   earlier: PreviousState? = nil
-) -> (rendering: Rendering?, diagnostics: Diagnostics) {
-  var diagnostics = Diagnostics()
+) -> (rendering: Rendering?, diagnostics: DiagnosticCollector) {
+  var diagnostics = DiagnosticCollector()
   var pipeline = Pipeline(profiles: [Pipeline.Document(source)])
   pipeline.upstream = upstream.map(Pipeline.Document.init)
   pipeline.encoding = encoding

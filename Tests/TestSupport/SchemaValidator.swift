@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 import Foundation
 import Synchronization
 package import YAML
@@ -52,7 +52,7 @@ package final class SchemaValidator: Sendable {
   }
 
   /// The first schema error of a profile, or an empty string.
-  package func fault(of profile: Node) throws -> String {
+  package func fault(of profile: YAMLNode) throws -> String {
     var json: [UInt8] = []
     profile.appendJSON(to: &json)
     return try streams.withLock { streams in
@@ -64,7 +64,7 @@ package final class SchemaValidator: Sendable {
   }
 
   /// Describes how the schema and the program disagree about a profile, or returns nil if they agree.
-  package func disagreement(about profile: Node, found diagnostics: Diagnostics) throws -> String? {
+  package func disagreement(about profile: YAMLNode, found diagnostics: DiagnosticCollector) throws -> String? {
     let fault = try fault(of: profile)
     let errors = diagnostics.all.filter { $0.severity == .error }
     if errors.isEmpty { return fault.isEmpty ? nil : "the schema rejects what the program accepts: \(fault)" }

@@ -1,7 +1,7 @@
 package import Foundation
 
 /// An empty directory that is removed when the test ends.
-package final class TemporaryFolder {
+package final class TemporaryDirectory {
   package let url: URL
 
   package init() throws {
@@ -35,7 +35,7 @@ package func isInstalled(_ command: String) -> Bool {
 }
 
 /// Runs a command with the directory as `HOME` and working directory, and its `bin` first in `PATH`.
-package func run(_ command: [String], in directory: TemporaryFolder) throws -> Outcome {
+package func run(_ command: [String], in directory: TemporaryDirectory) throws -> Outcome {
   try Outcome(
     of: ["/usr/bin/env"] + command,
     environment: [

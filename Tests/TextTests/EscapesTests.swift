@@ -3,28 +3,28 @@ import Testing
 
 @Suite struct EscapesTests {
   /// Characters to place next to the one that must be escaped.
-  private static let marks = ["", "\u{600}", "\u{301}", "\u{200D}", "\u{FEFF}"]
+  private static let locations = ["", "\u{600}", "\u{301}", "\u{200D}", "\u{FEFF}"]
 
   private func expect(_ text: String, is expected: String, _ location: SourceLocation = #_sourceLocation) {
     #expect(Array(text.utf8) == Array(expected.utf8), "\(text.debugDescription)", sourceLocation: location)
   }
 
-  @Test(arguments: marks) func `a single quote is escaped for the shell next to any character`(_ mark: String) {
-    expect("\(mark)'\(mark)".shellWord, is: "'\(mark)'\\''\(mark)'")
+  @Test(arguments: locations) func `a single quote is escaped for the shell next to any character`(_ location: String) {
+    expect("\(location)'\(location)".shellQuoted, is: "'\(location)'\\''\(location)'")
   }
 
-  @Test(arguments: marks) func `a dollar sign is doubled for Compose`(_ mark: String) {
-    expect("\(mark)$\(mark){A}\(mark)$$".composeText, is: "\(mark)$$\(mark){A}\(mark)$$$$")
+  @Test(arguments: locations) func `a dollar sign is doubled for Compose`(_ location: String) {
+    expect("\(location)$\(location){A}\(location)$$".composeEscaped, is: "\(location)$$\(location){A}\(location)$$$$")
   }
 
-  @Test(arguments: marks) func `Terraform template sequences are escaped`(_ mark: String) {
-    expect("a\(mark)${a}\(mark)%{b}".terraformText, is: "a\(mark)$${a}\(mark)%%{b}")
-    expect("a\(mark)$${a}$%{b}%${c}".terraformText, is: "a\(mark)$$${a}$%%{b}%$${c}")
-    expect("$\(mark){".terraformText, is: mark.isEmpty ? "$${" : "$\(mark){")
+  @Test(arguments: locations) func `Terraform template sequences are escaped`(_ location: String) {
+    expect("a\(location)${a}\(location)%{b}".terraformEscaped, is: "a\(location)$${a}\(location)%%{b}")
+    expect("a\(location)$${a}$%{b}%${c}".terraformEscaped, is: "a\(location)$$${a}$%%{b}%$${c}")
+    expect("$\(location){".terraformEscaped, is: location.isEmpty ? "$${" : "$\(location){")
   }
 
   @Test func `a leading byte order mark is preserved for Terraform`() {
-    expect("\u{FEFF}${a}".terraformText, is: "${\"\"}\u{FEFF}$${a}")
+    expect("\u{FEFF}${a}".terraformEscaped, is: "${\"\"}\u{FEFF}$${a}")
   }
 
   @Test(arguments: [
@@ -34,10 +34,10 @@ import Testing
     expect(text.markdownCode, is: code)
   }
 
-  @Test(arguments: marks) func `quotes, backslashes and line feeds are escaped in JSON next to any character`(
-    _ mark: String
+  @Test(arguments: locations) func `quotes, backslashes and line feeds are escaped in JSON next to any character`(
+    _ location: String
   ) {
-    expect("\(mark)\"\(mark)\\\(mark)\n\(mark)".jsonText, is: "\"\(mark)\\\"\(mark)\\\\\(mark)\\n\(mark)\"")
+    expect("\(location)\"\(location)\\\(location)\n\(location)".jsonQuoted, is: "\"\(location)\\\"\(location)\\\\\(location)\\n\(location)\"")
   }
 
   @Test(arguments: [
@@ -48,7 +48,7 @@ import Testing
   func `a character is escaped at every offset in a JSON string`(_ character: String, _ written: String) {
     for place in 0..<20 {
       let (before, behind) = (String(repeating: "é", count: place), String(repeating: "a", count: 20 - place))
-      expect("\(before)\(character)\(behind)".jsonText, is: "\"\(before)\(written)\(behind)\"")
+      expect("\(before)\(character)\(behind)".jsonQuoted, is: "\"\(before)\(written)\(behind)\"")
     }
   }
 

@@ -12,7 +12,7 @@ import Verification
   }
 
   @Test func `a topic that matches the profile passes`() throws {
-    #expect(try cluster(partitions: 2).checks().filter { $0.of == "topic a" }.map(\.state) == [.holds, .holds])
+    #expect(try cluster(partitions: 2).checks().filter { $0.scope == "topic a" }.map(\.state) == [.passed, .passed])
   }
 
   @Test func `a missing topic fails`() throws {
@@ -32,7 +32,7 @@ import Verification
   }
 
   @Test func `too many partitions are fixed in the profile`() throws {
-    let check = try cluster(partitions: 3).checks().first { $0.state == .fails }
+    let check = try cluster(partitions: 3).checks().first { $0.state == .failed }
     #expect(check?.help == "Kafka cannot remove partitions: set `partitions: 3` in the profile")
   }
 

@@ -1,6 +1,6 @@
 import Cluster
 import Services
-import Findings
+import Diagnostics
 import TestSupport
 import Testing
 import Verification
@@ -21,7 +21,7 @@ struct RunningCluster {
   /// The address of each host name; other names don't resolve.
   var addresses: [String: String] = [:]
   /// The result for each endpoint that isn't open.
-  var connections: [String: Connection] = [:]
+  var connections: [String: ConnectionResult] = [:]
   /// The host that each broker advertises, by broker ID.
   var brokers: [Int: String] = [:]
   /// Unexpected cluster IDs, by the host that reports them.
@@ -64,11 +64,11 @@ struct RunningCluster {
     return "{\"topic\":\"\(name)\",\"partitions\":[\(texts.joined(separator: ","))]}"
   }
 
-  private func reply(_ status: Int32, _ output: String, _ errors: String = "") -> Reply {
-    Reply(status: status, output: Array(output.utf8), errors: Array(errors.utf8))
+  private func reply(_ status: Int32, _ output: String, _ errors: String = "") -> ProcessResult {
+    ProcessResult(status: status, output: Array(output.utf8), errors: Array(errors.utf8))
   }
 
-  private func metadata(_ endpoint: Endpoint) -> Reply {
+  private func metadata(_ endpoint: Endpoint) -> ProcessResult {
     let address = endpoint.text
     if let refusal = refusals[address] {
       let log =
@@ -97,7 +97,7 @@ struct RunningCluster {
     )
   }
 
-  private func page(_ url: String) -> Reply {
+  private func page(_ url: String) -> ProcessResult {
     if let status = pages[url] {
       return status == 0
         ? reply(7, "\n000", "curl: (7) Failed to connect\n") : reply(0, "{}\n\(status)")
@@ -129,28 +129,28 @@ struct RunningCluster {
   /// Runs all probes and returns the report.
   func report() -> VerificationReport {
     let verification = Verification(of: cluster, clientProperties: clientProperties)
-    var answers = Answers()
-    while case let questions = verification.questions(after: answers), !questions.isEmpty {
-      for question in questions {
-        switch question {
+    var results = ProbeResults()
+    while case let probes = verification.probes(after: results), !probes.isEmpty {
+      for probe in probes {
+        switch probe {
         case .addresses(let host):
           let lines = addresses[host].map { "\($0)       STREAM \(host)\n\($0)       DGRAM  \n\($0)       RAW    \n" }
-          answers.take(reply(lines == nil ? 2 : 0, lines ?? ""), to: question)
-        case .connection(let endpoint): answers.take(connections[endpoint.text] ?? .open, to: endpoint)
-        case .metadata(let endpoint, _): answers.take(metadata(endpoint), to: question)
-        case .page(let url): answers.take(page(url), to: question)
-        case .topicConfig(_, let topic, _): answers.take(TopicConfig(config(of: topic)), ofTopic: topic)
+          results.record(reply(lines == nil ? 2 : 0, lines ?? ""), to: probe)
+        case .connection(let endpoint): results.record(connections[endpoint.text] ?? .open, to: endpoint)
+        case .metadata(let endpoint, _): results.record(metadata(endpoint), to: probe)
+        case .page(let url): results.record(page(url), to: probe)
+        case .topicConfig(_, let topic, _): results.record(TopicConfig(config(of: topic)), ofTopic: topic)
         case .disks(let endpoint, let isRepeated):
           let left = disks[endpoint.host] ?? [90]
-          answers.take(LogDirectories(Self.disk(left: isRepeated ? left[1] : left[0])), of: endpoint)
+          results.record(LogDirectories(Self.disk(left: isRepeated ? left[1] : left[0])), of: endpoint)
         }
       }
     }
-    return VerificationReport(verification, answers)
+    return VerificationReport(verification, results)
   }
 
   /// The failed checks, each formatted as `WHAT of OWNER: SEEN`.
   func failures() -> [String] {
-    checks().filter { $0.state == .fails }.map { "\($0.what) of \($0.of): \($0.seen)" }
+    checks().filter { $0.state == .failed }.map { "\($0.subject) of \($0.scope): \($0.observed)" }
   }
 }

@@ -1,5 +1,5 @@
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import TestSupport
 import Testing
@@ -15,8 +15,8 @@ struct VerificationTests {
     ]
     let checks = running.checks()
     #expect(running.failures() == [])
-    #expect(checks.filter { $0.state == .untold }.map(\.what) == ["controller"])
-    let kinds = Set(checks.map(\.what))
+    #expect(checks.filter { $0.state == .inconclusive }.map(\.subject) == ["controller"])
+    let kinds = Set(checks.map(\.subject))
     for kind in [
       "host name", "port 9092 (listener PLAINTEXT_HOST)", "cluster id, by PLAINTEXT_HOST", "registration",
       "advertised by PLAINTEXT_HOST", "rack",
@@ -79,9 +79,9 @@ struct VerificationTests {
 
   @Test func `a blocked port and a refused connection get different help`() throws {
     var running = try RunningCluster()
-    running.connections = ["k2.shop.test:9092": .silent, "k3.shop.test:9092": .refused]
-    let failing = running.checks().filter { $0.state == .fails }
-    #expect(failing.map(\.seen) == ["no answer", "refused"])
+    running.connections = ["k2.shop.test:9092": .timedOut, "k3.shop.test:9092": .refused]
+    let failing = running.checks().filter { $0.state == .failed }
+    #expect(failing.map(\.observed) == ["no answer", "refused"])
     #expect(failing[0].help?.contains("its security group allows port 9092 from this machine") == true)
     #expect(failing[1].help?.contains("nothing is listening") == true)
   }
@@ -103,9 +103,9 @@ struct VerificationTests {
   @Test func `a responding broker with the wrong advertised address fails`() throws {
     var running = try RunningCluster()
     running.brokers[2] = "k2.old.test"
-    let failing = running.checks().filter { $0.state == .fails }
-    #expect(failing.map(\.seen).allSatisfy { $0.hasPrefix("k2.old.test:") && $0.hasSuffix(" (doesn't resolve)") })
-    #expect(failing.map(\.planned) == ["k2.shop.test:29092", "k2.shop.test:9092"])
+    let failing = running.checks().filter { $0.state == .failed }
+    #expect(failing.map(\.observed).allSatisfy { $0.hasPrefix("k2.old.test:") && $0.hasSuffix(" (doesn't resolve)") })
+    #expect(failing.map(\.expected) == ["k2.shop.test:29092", "k2.shop.test:9092"])
     #expect(failing[0].help?.hasPrefix("the broker advertises the wrong address") == true)
   }
 
@@ -114,8 +114,8 @@ struct VerificationTests {
     running.brokers[2] = "stray.test"
     running.addresses["stray.test"] = "10.0.0.9"
     for port in [9092, 29092] { running.refusals["k2.shop.test:\(port)"] = "Connection setup timed out" }
-    let failing = running.checks().filter { $0.state == .fails && $0.what == "advertised by PLAINTEXT_HOST" }
-    #expect(failing.map(\.seen) == ["stray.test:9092"])
+    let failing = running.checks().filter { $0.state == .failed && $0.subject == "advertised by PLAINTEXT_HOST" }
+    #expect(failing.map(\.observed) == ["stray.test:9092"])
     #expect(
       failing[0].help?.hasPrefix("another machine is using broker ID 2: stop the broker at stray.test:9092") == true
     )
@@ -181,13 +181,13 @@ struct VerificationTests {
     )
     running.pages = [url: 500]
     #expect(running.failures() == ["Kafka UI (port 8080) of broker 1: HTTP 500"])
-    #expect(Question.page(url).command(clientProperties: nil)?.arguments.first == "--insecure")
+    #expect(Probe.page(url).command(clientProperties: nil)?.arguments.first == "--insecure")
   }
 
   @Test func `a secured cluster fails without credentials and the report names the option`() throws {
     var running = try RunningCluster(RunningCluster.three.replacing("rest-proxy]", with: "kafka-ui]\nsecurity: {}"))
     let report = running.report()
-    #expect(!report.holds && !report.couldQuery)
+    #expect(!report.passed && !report.couldQuery)
     #expect(
       report.text.hasPrefix(
         "can't query any broker in shop: pass client credentials with `--client-properties FILE`\n"
@@ -209,12 +209,12 @@ struct VerificationTests {
     running.clientProperties = "sasl.username=client"
     running.librdkafka = librdkafka
     for node in running.cluster.nodes {
-      running.refusals[node.host + ":\(running.cluster.listenerOfClients.port.value)"] =
+      running.refusals[node.host + ":\(running.cluster.externalClientListener.port.value)"] =
         "SASL authentication error: Authentication failed during authentication due to invalid credentials with SASL "
         + "mechanism SCRAM-SHA-512"
     }
     let report = running.report()
-    #expect(!report.holds && report.canImprove == !isOld)
+    #expect(!report.passed && report.canImprove == !isOld)
     #expect(report.text.hasPrefix("can't query any broker in shop: kcat uses librdkafka 2.") == isOld, "\(report.text)")
     #expect(report.text.contains("needs 2.6.1 or later. Upgrade the package") == isOld)
     #expect(report.text.contains("invalid credentials") == !isOld)
@@ -227,14 +227,14 @@ struct VerificationTests {
         with: "kafka-ui]\nsecurity: {users: {all: [{topic: '*'}], shop: [{topic: orders}]}}"
       )
     )
-    func untold(_ properties: String) -> Bool {
+    func inconclusive(_ properties: String) -> Bool {
       running.clientProperties = properties
-      return running.checks().contains { $0.what == "partitions in sync" && $0.state == .untold }
+      return running.checks().contains { $0.subject == "partitions in sync" && $0.state == .inconclusive }
     }
-    #expect(!untold("security.protocol=SASL_SSL\nsasl.username=all\nsasl.password=x\n"))
-    #expect(untold("sasl.username = shop\r\n"))
-    #expect(!untold("ssl.certificate.location=/home/me/all.pem"))
-    #expect(untold("ssl.certificate.location=/home/me/shop.pem"))
+    #expect(!inconclusive("security.protocol=SASL_SSL\nsasl.username=all\nsasl.password=x\n"))
+    #expect(inconclusive("sasl.username = shop\r\n"))
+    #expect(!inconclusive("ssl.certificate.location=/home/me/all.pem"))
+    #expect(inconclusive("ssl.certificate.location=/home/me/shop.pem"))
   }
 
   @Test func `a broker whose rack differs from its zone fails`() throws {
@@ -247,15 +247,15 @@ struct VerificationTests {
     let running = try RunningCluster(
       RunningCluster.three.replacing("[broker, schema-registry, rest-proxy]", with: "[broker]")
     )
-    #expect(running.checks().filter { $0.state == .untold }.map(\.what) == ["rack", "controller"])
-    #expect(running.report().holds)
+    #expect(running.checks().filter { $0.state == .inconclusive }.map(\.subject) == ["rack", "controller"])
+    #expect(running.report().passed)
   }
 
   @Test func `in ZooKeeper mode the controller is reported and a missing one fails`() throws {
     var running = try RunningCluster(
       RunningCluster.three.replacing("8.3.0", with: "7.9.2").replacing("[broker", with: "[zookeeper, broker")
     )
-    #expect(running.checks().first { $0.what == "controller" }?.seen == "broker 1")
+    #expect(running.checks().first { $0.subject == "controller" }?.observed == "broker 1")
     running.controller = -1
     #expect(running.failures() == ["controller of cluster: none"])
   }
@@ -271,11 +271,11 @@ struct VerificationTests {
 
       """
     var running = try RunningCluster(tls)
-    let untold = running.checks().filter { $0.state == .untold }
-    #expect(untold.map(\.what) == ["listener TLS", "controller"])
-    #expect(untold.first?.help == "pass a client certificate or user name and password with `--client-properties FILE`")
+    let inconclusive = running.checks().filter { $0.state == .inconclusive }
+    #expect(inconclusive.map(\.subject) == ["listener TLS", "controller"])
+    #expect(inconclusive.first?.help == "pass a client certificate or user name and password with `--client-properties FILE`")
     running.clientProperties = "sasl.username=client"
-    #expect(running.checks().filter { $0.state == .untold }.map(\.what) == ["controller"])
+    #expect(running.checks().filter { $0.state == .inconclusive }.map(\.subject) == ["controller"])
     running.refusals["k.shop.test:9094"] = "SSL handshake failed: certificate verify failed"
     #expect(running.failures() == ["cluster id, by TLS of broker 1: SSL handshake failed: certificate verify failed"])
   }
@@ -283,10 +283,10 @@ struct VerificationTests {
   @Test func `when no broker responds, one failure is reported and dependent checks are omitted`() throws {
     var running = try RunningCluster()
     for node in 1...3 {
-      for port in [9092, 29092] { running.connections["k\(node).shop.test:\(port)"] = .silent }
+      for port in [9092, 29092] { running.connections["k\(node).shop.test:\(port)"] = .timedOut }
     }
     let checks = running.checks()
-    #expect(checks.filter { $0.what == "Kafka" }.map(\.seen) == ["no broker responded"])
-    #expect(!checks.contains { ["registration", "partitions online", "controller"].contains($0.what) })
+    #expect(checks.filter { $0.subject == "Kafka" }.map(\.observed) == ["no broker responded"])
+    #expect(!checks.contains { ["registration", "partitions online", "controller"].contains($0.subject) })
   }
 }

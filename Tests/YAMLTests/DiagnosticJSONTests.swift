@@ -1,11 +1,11 @@
-import Findings
+import Diagnostics
 import Testing
 import YAML
 
 @Suite struct DiagnosticJSONTests {
-  private func json(_ findings: [Diagnostic]) -> String {
-    var diagnostics = Diagnostics()
-    for finding in findings { diagnostics.append(finding) }
+  private func json(_ diagnostics: [Diagnostic]) -> String {
+    var diagnostics = DiagnosticCollector()
+    for diagnostic in diagnostics { diagnostics.append(diagnostic) }
     var output: [UInt8] = []
     diagnostics.appendJSON(to: &output)
     return String(decoding: output, as: UTF8.self)
@@ -16,10 +16,10 @@ import YAML
   }
 
   @Test func `a diagnostic is an object with every field`() {
-    let mark = SourceMark(source: Source(name: "dev.yaml", text: "a: \"b\"\n"), line: 1, column: 4, length: 3)
-    let finding = Diagnostic(.error, .wrongType, "`\"b\"`", at: mark, help: "1", notes: [.init("true", at: nil)])
+    let location = SourceRange(source: Source(name: "dev.yaml", text: "a: \"b\"\n"), line: 1, column: 4, length: 3)
+    let diagnostic = Diagnostic(.error, .wrongType, "`\"b\"`", at: location, help: "1", notes: [.init("true", at: nil)])
     #expect(
-      json([finding, Diagnostic(.warning, .unknownKey, "null", at: nil)]) == #"""
+      json([diagnostic, Diagnostic(.warning, .unknownKey, "null", at: nil)]) == #"""
         [
           {
             "severity": "error",

@@ -47,9 +47,9 @@ let quotingTable: [(text: String, block: String)] = [
 @Suite struct EmitterTests {
   @Test(arguments: quotingTable)
   func `strings are quoted as expected in block style`(_ text: String, _ block: String) throws {
-    let node = Node.string(text)
+    let node = YAMLNode.string(text)
     #expect(node.yaml == block + "\n")
-    #expect(try Node.parsed(node.yaml).shape == node.shape)
+    #expect(try YAMLNode.parsed(node.yaml).shape == node.shape)
   }
 
   @Test(arguments: [
@@ -57,9 +57,9 @@ let quotingTable: [(text: String, block: String)] = [
     ("x{}", "'x{}'"), ("a#b", "a#b"), ("", "''"), ("yes", "'yes'"), ("a\nb\n", #""a\nb\n""#),
   ])
   func `strings are quoted as expected in flow style`(_ text: String, _ flow: String) throws {
-    let node = Node(.sequence([.string(text)])).inFlow
+    let node = YAMLNode(.sequence([.string(text)])).inFlow
     #expect(node.yaml == "[\(flow)]\n")
-    #expect(try Node.parsed(node.yaml).shape == node.shape)
+    #expect(try YAMLNode.parsed(node.yaml).shape == node.shape)
   }
 
   @Test(arguments: [
@@ -69,17 +69,17 @@ let quotingTable: [(text: String, block: String)] = [
     ("a\tb", #""a\tb""#),
   ])
   func `keys are quoted as expected`(_ key: String, _ form: String) throws {
-    let node = Node(.mapping(Mapping([Mapping.Entry(key: key, value: 1)])))
+    let node = YAMLNode(.mapping(Mapping([Mapping.Entry(key: key, value: 1)])))
     #expect(node.yaml == "\(form): 1\n")
     #expect(node.inFlow.yaml == "{\(form): 1}\n")
-    #expect(try Node.parsed(node.yaml).shape == node.shape)
+    #expect(try YAMLNode.parsed(node.yaml).shape == node.shape)
   }
 
   @Test(arguments: ["a\nb", "a\nb\n", "\u{85}", String(repeating: "k", count: 500)])
   func `a long or multi-line key survives a round trip`(_ key: String) throws {
-    let node = Node(.mapping(Mapping([Mapping.Entry(key: key, value: ["x": 1])])))
-    #expect(try Node.parsed(node.yaml).shape == node.shape)
-    #expect(try Node.parsed(node.inFlow.yaml).shape == node.shape)
+    let node = YAMLNode(.mapping(Mapping([Mapping.Entry(key: key, value: ["x": 1])])))
+    #expect(try YAMLNode.parsed(node.yaml).shape == node.shape)
+    #expect(try YAMLNode.parsed(node.inFlow.yaml).shape == node.shape)
   }
 
   @Test(arguments: [
@@ -91,15 +91,15 @@ let quotingTable: [(text: String, block: String)] = [
     (Scalar("0755", style: .plain), "0755"),
   ])
   func `the requested style is kept if the text allows it`(_ scalar: Scalar, _ form: String) throws {
-    #expect(Node(.scalar(scalar)).yaml == form + "\n")
+    #expect(YAMLNode(.scalar(scalar)).yaml == form + "\n")
   }
 
   @Test func `collections are indented by two spaces and empty ones use flow style`() {
-    let node: Node = [
+    let node: YAMLNode = [
       "mapping": ["list": ["a", ["b", "c"], ["k": "v", "l": true]], "script": .literal("x\n  y\n")],
       "empty": [[], [:]],
-      "flow": Node(.sequence([1, .null, ["a": [Node(.scalar(Scalar("", style: .plain)))]]])).inFlow,
-      "nothing": Node(.scalar(Scalar("", style: .plain))),
+      "flow": YAMLNode(.sequence([1, .null, ["a": [YAMLNode(.scalar(Scalar("", style: .plain)))]]])).inFlow,
+      "nothing": YAMLNode(.scalar(Scalar("", style: .plain))),
     ]
     #expect(
       node.yaml == """
@@ -125,33 +125,33 @@ let quotingTable: [(text: String, block: String)] = [
 
   @Test func `long lines are not wrapped`() {
     let words = String(repeating: "word ", count: 2000) + "end"
-    for node in [["a": .string(words)], ["a": .string(words + ": #")], ["a": .string("\t" + words)]] as [Node] {
+    for node in [["a": .string(words)], ["a": .string(words + ": #")], ["a": .string("\t" + words)]] as [YAMLNode] {
       #expect(node.yaml.split(separator: "\n").count == 1)
     }
-    #expect(Node(.sequence(Array(repeating: "item", count: 500))).inFlow.yaml.split(separator: "\n").count == 1)
+    #expect(YAMLNode(.sequence(Array(repeating: "item", count: 500))).inFlow.yaml.split(separator: "\n").count == 1)
   }
 
   @Test func `no document markers are written, even after a block that ends in empty lines`() {
-    #expect(Node.literal("a\n\n\n").yaml == "|+\n  a\n\n\n")
-    #expect((["a": .literal("b\n\n")] as Node).yaml == "a: |+\n  b\n\n")
+    #expect(YAMLNode.literal("a\n\n\n").yaml == "|+\n  a\n\n\n")
+    #expect((["a": .literal("b\n\n")] as YAMLNode).yaml == "a: |+\n  b\n\n")
   }
 
   @Test func `output is appended`() {
     var output = Array("before\n".utf8)
-    (["a": 1] as Node).appendYAML(to: &output)
-    (["b": 2] as Node).appendYAML(to: &output)
+    (["a": 1] as YAMLNode).appendYAML(to: &output)
+    (["b": 2] as YAMLNode).appendYAML(to: &output)
     #expect(String(decoding: output, as: UTF8.self) == "before\na: 1\nb: 2\n")
   }
 
   @Test func `a comment is written above its entry and ignored by the parser`() throws {
-    func commented(_ node: Node, _ comment: String) -> Node {
+    func commented(_ node: YAMLNode, _ comment: String) -> YAMLNode {
       var node = node
       node.comment = comment
       return node
     }
-    let node: Node = [
+    let node: YAMLNode = [
       "a": ["b": commented(.literal("x\n\ny\n"), "One"), "c": commented(["d"], "Two")], "e": commented(1, "Three"),
-      "f": (["g": commented(2, "never in flow")] as Node).inFlow,
+      "f": (["g": commented(2, "never in flow")] as YAMLNode).inFlow,
     ]
     #expect(
       node.yaml == """
@@ -170,11 +170,11 @@ let quotingTable: [(text: String, block: String)] = [
 
         """
     )
-    #expect(try Node.parsed(node.yaml).shape == node.shape)
+    #expect(try YAMLNode.parsed(node.yaml).shape == node.shape)
   }
 
   @Test func `output larger than libyaml's buffer is complete`() throws {
-    let node = Node(.sequence((0..<20_000).map { .string("item \($0)") }))
-    #expect(try Node.parsed(node.yaml).shape == node.shape)
+    let node = YAMLNode(.sequence((0..<20_000).map { .string("item \($0)") }))
+    #expect(try YAMLNode.parsed(node.yaml).shape == node.shape)
   }
 }

@@ -26,9 +26,9 @@ private enum PyYAML {
 
   /// Lists the documents that PyYAML parses differently from our JSON; empty if all agree.
   static func differences(_ documents: [(yaml: String, json: String)]) throws -> String {
-    let pairs = documents.map { Node(.sequence([.string($0.yaml), .string($0.json)])) }
+    let pairs = documents.map { YAMLNode(.sequence([.string($0.yaml), .string($0.json)])) }
     var input: [UInt8] = []
-    Node(.sequence(pairs)).appendJSON(to: &input)
+    YAMLNode(.sequence(pairs)).appendJSON(to: &input)
     let program = """
       import json, sys, yaml
       for text, expected in json.load(sys.stdin.buffer):
@@ -46,12 +46,12 @@ private enum PyYAML {
 struct InteroperabilityTests {
   @Test func `PyYAML reads back every string in the quoting table`() throws {
     let texts = quotingTable.map(\.text)
-    let strings = texts.map(Node.string)
+    let strings = texts.map(YAMLNode.string)
     let keys = Mapping(texts.map { Mapping.Entry(key: $0, value: 1) })
     let nodes =
       strings + [
-        Node(.sequence(strings)), Node(.sequence(strings)).inFlow, Node(.mapping(keys)), Node(.mapping(keys)).inFlow,
-        ["nested": [Node(.sequence(strings)), Node(.mapping(keys))]],
+        YAMLNode(.sequence(strings)), YAMLNode(.sequence(strings)).inFlow, YAMLNode(.mapping(keys)), YAMLNode(.mapping(keys)).inFlow,
+        ["nested": [YAMLNode(.sequence(strings)), YAMLNode(.mapping(keys))]],
       ]
     #expect(try PyYAML.differences(nodes.map { ($0.yaml, $0.json) }) == "")
   }
@@ -75,7 +75,7 @@ struct InteroperabilityTests {
     "\u{FEFF}a: 1\r\nb: |\r\n  x\r\n  y\r\n",
   ])
   func `PyYAML agrees with our parser before and after a round trip`(_ text: String) throws {
-    let node = try Node.parsed(text)
+    let node = try YAMLNode.parsed(text)
     #expect(try PyYAML.differences([(text, node.json), (node.yaml, node.json)]) == "")
   }
 }

@@ -4,7 +4,7 @@ import YAML
 
 @Suite struct JSONTests {
   @Test func `collections are indented by two spaces`() {
-    let node: Node = ["a": [1, ["b": "c"], [], [:]], "d": Node(.sequence(["flow"])).inFlow]
+    let node: YAMLNode = ["a": [1, ["b": "c"], [], [:]], "d": YAMLNode(.sequence(["flow"])).inFlow]
     #expect(
       node.json == """
         {
@@ -33,12 +33,12 @@ import YAML
     ("1_000", "\"1_000\""), ("yes", "\"yes\""), ("a", "\"a\""),
   ])
   func `a plain scalar keeps its type if JSON can represent it`(_ text: String, _ json: String) {
-    #expect(Node(.scalar(Scalar(text, style: .plain))).json == json + "\n")
+    #expect(YAMLNode(.scalar(Scalar(text, style: .plain))).json == json + "\n")
   }
 
   @Test(arguments: [Scalar.Style.string, .singleQuoted, .doubleQuoted, .literal, .folded])
   func `a scalar of any other style is a string`(_ style: Scalar.Style) {
-    #expect(Node(.scalar(Scalar("1", style: style))).json == "\"1\"\n")
+    #expect(YAMLNode(.scalar(Scalar("1", style: style))).json == "\"1\"\n")
   }
 
   @Test(arguments: [
@@ -47,14 +47,14 @@ import YAML
     ("\u{10}\u{1B}\u{1F}", #""\u0010\u001b\u001f""#), ("é🚀", #""é🚀""#),
   ])
   func `strings are escaped`(_ text: String, _ json: String) {
-    #expect(Node.string(text).json == json + "\n")
+    #expect(YAMLNode.string(text).json == json + "\n")
   }
 
   @Test(arguments: 0..<20) func `Foundation reads random documents`(_ seed: UInt64) throws {
     var generator = SeededGenerator(state: seed)
     for _ in 0..<20 {
       let texts = (0..<20).map { _ in generator.text() }
-      let read = try JSONDecoder().decode([String].self, from: Data(Node(.sequence(texts.map(Node.string))).json.utf8))
+      let read = try JSONDecoder().decode([String].self, from: Data(YAMLNode(.sequence(texts.map(YAMLNode.string))).json.utf8))
       #expect(read.map { Array($0.utf8) } == texts.map { Array($0.utf8) })
     }
   }

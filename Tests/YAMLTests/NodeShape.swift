@@ -1,11 +1,11 @@
-import Findings
+import Diagnostics
 import YAML
 
-extension Node {
+extension YAMLNode {
   /// Parses text that is expected to be valid.
-  static func parsed(_ text: String) throws -> Node {
-    var diagnostics = Diagnostics()
-    guard let node = Node.parse(Source(name: "t.yaml", text: text), into: &diagnostics) else {
+  static func parsed(_ text: String) throws -> YAMLNode {
+    var diagnostics = DiagnosticCollector()
+    guard let node = YAMLNode.parse(Source(name: "t.yaml", text: text), into: &diagnostics) else {
       throw diagnostics.all.first
         ?? Diagnostic(.error, .unknownKey, "the parser returned neither a node nor a diagnostic", at: nil)
     }
@@ -42,19 +42,19 @@ extension Node {
 }
 
 /// The diagnostics for a source, each formatted as `line:column+length id: message (help) [line:column note]`.
-func findings(in source: Source) -> [String] {
-  var diagnostics = Diagnostics()
-  _ = Node.parse(source, into: &diagnostics)
-  return diagnostics.all.map { finding in
-    func place(_ mark: SourceMark?) -> String {
-      mark.map { "\($0.line):\($0.column)+\($0.length)" } ?? "nowhere"
+func diagnostics(in source: Source) -> [String] {
+  var diagnostics = DiagnosticCollector()
+  _ = YAMLNode.parse(source, into: &diagnostics)
+  return diagnostics.all.map { diagnostic in
+    func place(_ location: SourceRange?) -> String {
+      location.map { "\($0.line):\($0.column)+\($0.length)" } ?? "nowhere"
     }
-    let help = finding.help.map { " (\($0))" } ?? ""
-    let notes = finding.notes.map { " [\(place($0.mark)) \($0.message)]" }.joined()
-    return "\(place(finding.mark)) \(finding.id.rawValue): \(finding.message)\(help)\(notes)"
+    let help = diagnostic.help.map { " (\($0))" } ?? ""
+    let notes = diagnostic.notes.map { " [\(place($0.location)) \($0.message)]" }.joined()
+    return "\(place(diagnostic.location)) \(diagnostic.id.rawValue): \(diagnostic.message)\(help)\(notes)"
   }
 }
 
-func findings(in text: String) -> [String] {
-  findings(in: Source(name: "t.yaml", text: text))
+func diagnostics(in text: String) -> [String] {
+  diagnostics(in: Source(name: "t.yaml", text: text))
 }

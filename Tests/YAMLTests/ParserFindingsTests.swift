@@ -1,17 +1,17 @@
 @testable import YAML
-import Findings
+import Diagnostics
 import Testing
 
-@Suite struct ParserFindingsTests {
+@Suite struct ParserDiagnosticTests {
   @Test(arguments: ["", "\u{FEFF}", "\n", "# only a comment\n", "---\n", "---\n...\n"])
   func `an empty document is an error`(_ text: String) {
-    #expect(findings(in: text) == ["1:1+1 yaml-empty: the document is empty"])
+    #expect(diagnostics(in: text) == ["1:1+1 yaml-empty: the document is empty"])
   }
 
   @Test func `keys that are canonically equivalent but differ in bytes are distinct`() {
-    #expect(findings(in: "é: 1\ne\u{301}: 2\nK: 1\n\u{212A}: 2\n") == [])
+    #expect(diagnostics(in: "é: 1\ne\u{301}: 2\nK: 1\n\u{212A}: 2\n") == [])
     #expect(
-      findings(in: "e\u{301}: 1\ne\u{301}: 2\n") == [
+      diagnostics(in: "e\u{301}: 1\ne\u{301}: 2\n") == [
         "2:1+2 yaml-duplicate-key: duplicate key `e\u{301}` (remove one of the two keys) [1:1+2 first defined here]"
       ]
     )
@@ -28,9 +28,9 @@ import Testing
     _ anchors: Int
   ) {
     let names = (0..<anchors).map { "&anchor\($0) 1," }.joined()
-    let findings = findings(in: "[\(names)" + String(repeating: item + ",\n", count: 1_000) + "]\n")
-    #expect(findings.count == 101)
-    #expect(findings.last?.contains("900 more errors not shown, starting at this line") == true)
+    let diagnostics = diagnostics(in: "[\(names)" + String(repeating: item + ",\n", count: 1_000) + "]\n")
+    #expect(diagnostics.count == 101)
+    #expect(diagnostics.last?.contains("900 more errors not shown, starting at this line") == true)
   }
 
   @Test(arguments: [
@@ -60,8 +60,8 @@ import Testing
     ("a:\n  – b: 1\n    c: 3", "2:3+1 yaml-syntax: `–` doesn't start a list item in YAML (use an ASCII hyphen, `-`)"),
     ("[a, k{id}]", "1:6+1 yaml-syntax: inside brackets, an unquoted value can't contain `{` (quote it: 'k{id}')"),
   ])
-  func `common syntax mistakes get specific help`(_ text: String, _ finding: String) {
-    #expect(findings(in: text) == [finding])
+  func `common syntax mistakes get specific help`(_ text: String, _ diagnostic: String) {
+    #expect(diagnostics(in: text) == [diagnostic])
   }
 
   @Test(arguments: [
@@ -91,12 +91,12 @@ import Testing
     ("a: !!map [1]\n", "1:4+7 yaml-tag: the tag `!!map` doesn't match the type of this value"),
     ("a: !!str [1]\n", "1:4+7 yaml-tag: the tag `!!str` doesn't match the type of this value"),
   ])
-  func `structural errors are reported with their location`(_ text: String, _ finding: String) {
-    #expect(findings(in: text) == [finding])
+  func `structural errors are reported with their location`(_ text: String, _ diagnostic: String) {
+    #expect(diagnostics(in: text) == [diagnostic])
   }
 
   @Test func `all errors are reported up to the first fatal one`() {
-    let ids = findings(in: "a: *x\na: 1\nb: !t 1\nc: [\n").map { $0.split(separator: " ")[1] }
+    let ids = diagnostics(in: "a: *x\na: 1\nb: !t 1\nc: [\n").map { $0.split(separator: " ")[1] }
     #expect(ids == ["yaml-unknown-alias:", "yaml-duplicate-key:", "yaml-tag:", "yaml-syntax:"])
   }
 
@@ -104,7 +104,7 @@ import Testing
     "a:\n\tb: 1\n", "a: 1\n\tb: 2\n", "a: |\n\tx\n", "a:\n\t- x\n",
   ])
   func `tab indentation is rejected`(_ text: String) {
-    #expect(findings(in: text) == ["2:1+1 yaml-tab: YAML doesn't allow tabs for indentation (use spaces)"])
+    #expect(diagnostics(in: text) == ["2:1+1 yaml-tab: YAML doesn't allow tabs for indentation (use spaces)"])
   }
 
   @Test(arguments: [
@@ -143,8 +143,8 @@ import Testing
     ("[a]\nb\n", "2:1+1 unexpected text after the end of the document (check the indentation)"),
     ("a: |0\n x\n", "1:5+1 found an indentation indicator equal to 0"),
   ])
-  func `syntax errors are explained in plain language`(_ text: String, _ finding: String) {
-    #expect(findings(in: text).map { $0.replacing("yaml-syntax: ", with: "") } == [finding])
+  func `syntax errors are explained in plain language`(_ text: String, _ diagnostic: String) {
+    #expect(diagnostics(in: text).map { $0.replacing("yaml-syntax: ", with: "") } == [diagnostic])
   }
 
   @Test(arguments: [
@@ -155,7 +155,7 @@ import Testing
   func `invalid UTF-8 is reported at its location`(_ bytes: [UInt8], _ column: Int) {
     let source = Source(name: "t.yaml", bytes: Array("x: 1\n".utf8) + bytes)
     #expect(
-      findings(in: source) == ["2:\(column)+1 yaml-encoding: the file is not valid UTF-8 (save the file as UTF-8)"]
+      diagnostics(in: source) == ["2:\(column)+1 yaml-encoding: the file is not valid UTF-8 (save the file as UTF-8)"]
     )
   }
 
@@ -164,26 +164,26 @@ import Testing
     ("\u{2029}", "2029"), ("\u{FEFF}", "FEFF"), ("\u{FFFE}", "FFFE"),
   ])
   func `a character that YAML forbids is reported at its location`(_ character: String, _ number: String) {
-    let finding =
+    let diagnostic =
       "2:5+1 yaml-character: the character U+\(number) must be escaped in YAML"
       + " (remove the character, or write `\\u\(number)` in double quotes)"
-    #expect(findings(in: "a: 1\nb: é\(character)\n") == [finding])
+    #expect(diagnostics(in: "a: 1\nb: é\(character)\n") == [diagnostic])
   }
 
   @Test func `UTF-16 without a byte order mark is detected`() {
     #expect(
-      findings(in: "a\0:\0 \01\0") == ["1:2+1 yaml-encoding: the file is not valid UTF-8 (save the file as UTF-8)"]
+      diagnostics(in: "a\0:\0 \01\0") == ["1:2+1 yaml-encoding: the file is not valid UTF-8 (save the file as UTF-8)"]
     )
   }
 
   @Test func `a lone carriage return is rejected`() {
-    let finding = "2:5+1 yaml-character: found a carriage return without a line feed (use LF or CRLF line endings)"
-    #expect(findings(in: "a: 1\r\nb: 2\rc: 3\r\n") == [finding])
+    let diagnostic = "2:5+1 yaml-character: found a carriage return without a line feed (use LF or CRLF line endings)"
+    #expect(diagnostics(in: "a: 1\r\nb: 2\rc: 3\r\n") == [diagnostic])
   }
 
   @Test func `input over the size limit is rejected`() {
     let text = "a: 1\n" + String(repeating: "#", count: ParserLimit.file.bytes)
-    #expect(findings(in: text) == ["1:1+1 yaml-too-large: the input exceeds the size limit of 1048576 bytes"])
+    #expect(diagnostics(in: text) == ["1:1+1 yaml-too-large: the input exceeds the size limit of 1048576 bytes"])
   }
 
   @Test(arguments: [
@@ -192,14 +192,14 @@ import Testing
     String(repeating: "[", count: ParserLimit.depth) + "1",
   ])
   func `nesting beyond the depth limit is rejected`(_ text: String) {
-    #expect(findings(in: text) == ["1:65+1 yaml-too-deep: the document is nested more than 64 levels deep"])
+    #expect(diagnostics(in: text) == ["1:65+1 yaml-too-deep: the document is nested more than 64 levels deep"])
   }
 
   @Test func `an alias that exceeds the depth limit is rejected`() {
     let nested = String(repeating: "[", count: 62) + String(repeating: "]", count: 62)
-    #expect(findings(in: "a: &a \(nested)\nb: [*a]\n") == [])
+    #expect(diagnostics(in: "a: &a \(nested)\nb: [*a]\n") == [])
     #expect(
-      findings(in: "a: &a \(nested)\nb: [[*a]]\n") == [
+      diagnostics(in: "a: &a \(nested)\nb: [[*a]]\n") == [
         "2:6+2 yaml-too-deep: the document is nested more than 64 levels deep"
       ]
     )
@@ -207,7 +207,7 @@ import Testing
 
   @Test func `a document over the node limit is rejected`() {
     let text = "[" + String(repeating: "1,", count: ParserLimit.file.nodes) + "]"
-    #expect(findings(in: text) == ["1:200000+1 yaml-too-many-nodes: the document has more than 100000 YAML nodes"])
+    #expect(diagnostics(in: text) == ["1:200000+1 yaml-too-many-nodes: the document has more than 100000 YAML nodes"])
   }
 
   @Test func `aliases that expand beyond the node limit are rejected`() {
@@ -217,15 +217,15 @@ import Testing
         let aliases = Array(repeating: "*\(pair.first ?? "?")", count: 10).joined(separator: ",")
         return "\(pair.last ?? "?"): &\(pair.last ?? "?") [\(aliases)]\n"
       }.joined()
-    #expect(findings(in: text).map { $0.split(separator: " ")[1] } == ["yaml-too-many-nodes:"])
+    #expect(diagnostics(in: text).map { $0.split(separator: " ")[1] } == ["yaml-too-many-nodes:"])
   }
 
   @Test func `aliases that expand to too much text are rejected`() {
     func document(aliases: Int) -> String {
       "a: &a [{k: \(String(repeating: "x", count: 500_000))}]\nb:\n" + String(repeating: "- *a\n", count: aliases)
     }
-    #expect(findings(in: document(aliases: 8)) == [])
+    #expect(diagnostics(in: document(aliases: 8)) == [])
     let error = "yaml-too-many-nodes: aliases expand to more than 4 MiB of text (use fewer aliases of long values)"
-    #expect(findings(in: document(aliases: 9)) == ["11:3+2 \(error)"])
+    #expect(diagnostics(in: document(aliases: 9)) == ["11:3+2 \(error)"])
   }
 }

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Testing
 import YAML
 
@@ -17,7 +17,7 @@ import YAML
       - !!str 12
       -
       """
-    let scalars = try Node.parsed(text).sequence?.map(\.scalar)
+    let scalars = try YAMLNode.parsed(text).sequence?.map(\.scalar)
     #expect(
       scalars == [
         Scalar("plain", style: .plain),
@@ -32,21 +32,21 @@ import YAML
   }
 
   @Test func `mappings keep their order and flow collections stay flow`() throws {
-    let node = try Node.parsed("b: {y: 1}\na: [2]\nc:\n- 3\n")
+    let node = try YAMLNode.parsed("b: {y: 1}\na: [2]\nc:\n- 3\n")
     let mapping = try #require(node.mapping)
     #expect(mapping.entries.map(\.key) == ["b", "a", "c"])
     #expect(mapping.entries.map(\.value.isFlow) == [true, true, false])
   }
 
   @Test func `locations are 1-based, count characters and stop at the end of the first line`() throws {
-    let node = try Node.parsed(
+    let node = try YAMLNode.parsed(
       "\u{FEFF}ключ: é🚀x # why\r\nother:   |\r\n  a\r\n  b\r\nlist: [one, \"two\r\n  three\"]\r\n"
     )
     let entries = try #require(node.mapping?.entries)
     let items = try #require(entries[2].value.sequence)
-    let marks = [entries[0].keyMark, entries[0].value.mark, entries[1].value.mark, items[0].mark, items[1].mark]
+    let locations = [entries[0].keyLocation, entries[0].value.location, entries[1].value.location, items[0].location, items[1].location]
     #expect(
-      marks.map { [$0?.line, $0?.column, $0?.length] } == [
+      locations.map { [$0?.line, $0?.column, $0?.length] } == [
         [1, 1, 4], [1, 7, 3], [2, 10, 1], [5, 8, 3], [5, 13, 4],
       ]
     )
@@ -54,14 +54,14 @@ import YAML
   }
 
   @Test func `an alias is a copy with the location of the alias`() throws {
-    let mapping = try #require(try Node.parsed("a: &x {k: v}\nb: *x\n").mapping)
+    let mapping = try #require(try YAMLNode.parsed("a: &x {k: v}\nb: *x\n").mapping)
     #expect(mapping["a"]?.shape == mapping["b"]?.shape)
-    #expect(mapping["b"]?.mark?.line == 2)
-    #expect(mapping["b"]?.mapping?["k"]?.mark?.line == 1)
+    #expect(mapping["b"]?.location?.line == 2)
+    #expect(mapping["b"]?.mapping?["k"]?.location?.line == 1)
   }
 
   @Test func `an anchor can be redefined`() throws {
-    #expect(try Node.parsed("[&a 1, *a, &a 2, *a]").json == "[\n  1,\n  1,\n  2,\n  2\n]\n")
+    #expect(try YAMLNode.parsed("[&a 1, *a, &a 2, *a]").json == "[\n  1,\n  1,\n  2,\n  2\n]\n")
   }
 
   @Test(arguments: [
@@ -75,7 +75,7 @@ import YAML
     ("a quoted key is not a merge key", "m: {'<<': {k: 1}}", "{'<<': {k: 1}}"),
   ])
   func `merge keys follow YAML 1.1`(_ reason: String, _ text: String, _ merged: String) throws {
-    #expect(try Node.parsed(text).mapping?["m"]?.shape == Node.parsed(merged).shape, "\(reason)")
+    #expect(try YAMLNode.parsed(text).mapping?["m"]?.shape == YAMLNode.parsed(merged).shape, "\(reason)")
   }
 
   @Test(arguments: [
@@ -83,22 +83,22 @@ import YAML
     ("!!map {a: 1}", "{a: 1}"), ("!!seq [1]", "[1]"), ("!!str 'x'", "x"), ("!<tag:yaml.org,2002:str> 1", "'1'"),
   ])
   func `core tags set the type`(_ text: String, _ same: String) throws {
-    #expect(try Node.parsed("[\(text)]").json == Node.parsed("[\(same)]").json)
+    #expect(try YAMLNode.parsed("[\(text)]").json == YAMLNode.parsed("[\(same)]").json)
   }
 
   @Test(arguments: [
     "a: 1\r\nb: 2\r\n", "\u{FEFF}a: 1\nb: 2", "---\na: 1\nb: 2\n...\n", "%YAML 1.2\n---\na: 1\nb: 2", "{a: 1,\tb: 2}",
   ])
   func `equivalent spellings parse to the same document`(_ text: String) throws {
-    #expect(try Node.parsed(text).shape == Node.parsed("{a: 1, b: 2}").shape)
+    #expect(try YAMLNode.parsed(text).shape == YAMLNode.parsed("{a: 1, b: 2}").shape)
   }
 
   @Test func `a document exactly at the limits is accepted`() throws {
     let items = Array(repeating: "1", count: ParserLimit.file.nodes - 1)
-    #expect(try Node.parsed("[" + items.joined(separator: ",") + "]").sequence?.count == items.count)
+    #expect(try YAMLNode.parsed("[" + items.joined(separator: ",") + "]").sequence?.count == items.count)
     let nested = String(repeating: "[", count: ParserLimit.depth) + String(repeating: "]", count: ParserLimit.depth)
-    #expect(findings(in: nested) == [])
+    #expect(diagnostics(in: nested) == [])
     let text = "a: 1\n" + String(repeating: "#", count: ParserLimit.file.bytes - 5)
-    #expect(findings(in: text) == [])
+    #expect(diagnostics(in: text) == [])
   }
 }

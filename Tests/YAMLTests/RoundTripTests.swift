@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Testing
 import YAML
 
@@ -38,27 +38,27 @@ let exampleDocument = """
     var generator = SeededGenerator(state: seed)
     for _ in 0..<50 {
       let node = generator.node()
-      #expect(try Node.parsed(node.yaml).shape == node.shape)
+      #expect(try YAMLNode.parsed(node.yaml).shape == node.shape)
     }
   }
 
   @Test func `a second round trip changes nothing`() throws {
-    let once = try Node.parsed(exampleDocument)
-    let twice = try Node.parsed(once.yaml)
+    let once = try YAMLNode.parsed(exampleDocument)
+    let twice = try YAMLNode.parsed(once.yaml)
     #expect(twice.shape == once.shape)
     #expect(twice.yaml == once.yaml)
   }
 
   /// Checks that damaged input yields either a node that survives a round trip or a printable error.
   private func check(_ bytes: [UInt8]) throws {
-    var diagnostics = Diagnostics()
-    let node = Node.parse(Source(name: "t.yaml", bytes: bytes), into: &diagnostics)
+    var diagnostics = DiagnosticCollector()
+    let node = YAMLNode.parse(Source(name: "t.yaml", bytes: bytes), into: &diagnostics)
     try #require((node == nil) == diagnostics.hasErrors)
-    for finding in diagnostics.all {
-      #expect(finding.text(colour: false, program: "kafka-cloud-init").hasPrefix("t.yaml:"))
+    for diagnostic in diagnostics.all {
+      #expect(diagnostic.text(color: false, program: "kafka-cloud-init").hasPrefix("t.yaml:"))
     }
     if let node {
-      try #require(Node.parsed(node.yaml).shape == node.shape, "\(String(decoding: bytes, as: UTF8.self))")
+      try #require(YAMLNode.parsed(node.yaml).shape == node.shape, "\(String(decoding: bytes, as: UTF8.self))")
     }
   }
 

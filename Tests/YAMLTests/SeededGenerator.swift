@@ -25,22 +25,22 @@ struct SeededGenerator: RandomNumberGenerator {
   }
 
   /// A random tree whose strings use a mix of quoting styles.
-  mutating func node(depth: Int = 0) -> Node {
+  mutating func node(depth: Int = 0) -> YAMLNode {
     let isFlow = Bool.random(using: &self)
     let count = Int.random(in: 0...3, using: &self)
     switch Int.random(in: depth == 0 ? 7...9 : 0...(depth > 4 ? 6 : 9), using: &self) {
     case 0: return .integer(Int.random(in: -9...9, using: &self))
     case 1: return .null
     case 2: return .literal(text())
-    case 3: return Node(.scalar(Scalar(text(), style: .singleQuoted)))
-    case 4: return Node(.scalar(Scalar(text(), style: .folded)))
-    case 5: return Node(.scalar(Scalar("", style: .plain)))
+    case 3: return YAMLNode(.scalar(Scalar(text(), style: .singleQuoted)))
+    case 4: return YAMLNode(.scalar(Scalar(text(), style: .folded)))
+    case 5: return YAMLNode(.scalar(Scalar("", style: .plain)))
     case 6: return .string(text())
-    case 7, 8: return Node(.sequence((0..<count).map { _ in node(depth: depth + 1) }), isFlow: isFlow && depth > 1)
+    case 7, 8: return YAMLNode(.sequence((0..<count).map { _ in node(depth: depth + 1) }), isFlow: isFlow && depth > 1)
     default:
       var mapping = Mapping()
       for _ in 0..<count { mapping[text()] = node(depth: depth + 1) }
-      return Node(.mapping(mapping), isFlow: isFlow && depth > 1)
+      return YAMLNode(.mapping(mapping), isFlow: isFlow && depth > 1)
     }
   }
 }

@@ -1,5 +1,5 @@
 /// The format of the generated files that launch the instances.
-package enum DeliveryForm: String, Sendable, CaseIterable {
+package enum DeliveryMethod: String, Sendable, CaseIterable {
   /// Launch template data, for the console or the AWS CLI.
   case launchTemplate = "launch-template"
   /// Auto Scaling groups, for the AWS CLI.
@@ -10,12 +10,12 @@ package enum DeliveryForm: String, Sendable, CaseIterable {
   package var hasGroups: Bool { self != .launchTemplate }
 
   /// Whether the tool (Terraform or CloudFormation) tracks resources, and deletes those that are removed from its files.
-  package var keepsState: Bool { change != nil }
+  package var tracksResources: Bool { updateMethod != nil }
 
   /// The tool's name, the path of its generated files, and the instruction for applying a change.
   ///
   /// Nil unless the tool is CloudFormation or Terraform.
-  package var change: (tool: String, path: String, step: String)? {
+  package var updateMethod: (tool: String, path: String, step: String)? {
     switch self {
     case .launchTemplate, .autoscaling: nil
     case .terraform: ("Terraform", "terraform/", "apply with Terraform")

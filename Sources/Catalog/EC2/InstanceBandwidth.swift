@@ -9,15 +9,15 @@ package struct InstanceBandwidth: Sendable {
   /// The network bandwidth in each direction.
   package let network: Int
 
-  private static let rows = Table.instanceBandwidth.split(at: "\n")
+  private static let rows = Table.instanceBandwidth.bytewise.split(separator: "\n")
 
   /// Looks up a type such as `m5.large`; nil if it is unknown.
   package init?(of type: String) {
-    let family = String(type.before("."))
+    let family = String(type.prefix(before: "."))
     guard let index = InstanceType.sizes(of: family).firstIndex(where: { $0.name == type }),
-      let row = Self.rows.first(where: { $0.begins(with: "\(family) ") })
+      let row = Self.rows.first(where: { $0.bytewise.hasPrefix("\(family) ") })
     else { return nil }
-    let megabits = row.split(at: " ")[index + 1].split(at: "/").compactMap { Int($0) }
+    let megabits = row.bytewise.split(separator: " ")[index + 1].bytewise.split(separator: "/").compactMap { Int($0) }
     ebs = megabits[0] * 125_000
     network = megabits[1] * 125_000
   }

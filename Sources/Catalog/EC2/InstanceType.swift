@@ -10,16 +10,16 @@ package struct InstanceType: Sendable {
 }
 
 extension InstanceType {
-  private static let lines = Table.instanceTypes.split(at: "\n")
+  private static let lines = Table.instanceTypes.bytewise.split(separator: "\n")
 
   /// Looks up an instance family such as `m5`.
   ///
   /// Returns the memory of its `large` size in MiB, and its sizes from smallest to largest.
   private static func row(of family: Substring) -> (large: Int, sizes: [String])? {
-    for line in lines where line.includes(family) {
-      let parts = line.split(at: ": ")
-      if !parts[1].split(at: " ").contains(family) { continue }
-      let words = parts[0].split(at: " ").map(String.init)
+    for line in lines where line.bytewise.contains(family) {
+      let parts = line.bytewise.split(separator: ": ")
+      if !parts[1].bytewise.split(separator: " ").contains(family) { continue }
+      let words = parts[0].bytewise.split(separator: " ").map(String.init)
       return (Int(words[0]) ?? 0, Array(words.dropFirst()))
     }
     return nil
@@ -27,7 +27,7 @@ extension InstanceType {
 
   /// Looks up a type such as `m5.large`; nil if it is unknown.
   package static func named(_ name: String) -> InstanceType? {
-    let parts = name.split(at: ".", omittingEmptySubsequences: false)
+    let parts = name.bytewise.split(separator: ".", omittingEmptySubsequences: false)
     guard parts.count == 2, let family = row(of: parts[0]), family.sizes.contains(String(parts[1])),
       let multiple = multiple(of: name)
     else { return nil }
@@ -35,7 +35,7 @@ extension InstanceType {
   }
 
   /// Instance types with up to 150 GiB of memory, for shell completion and the JSON Schema.
-  package static let commonNames: [String] = lines.flatMap { $0.split(at: ": ")[1].split(at: " ") }
+  package static let commonNames: [String] = lines.flatMap { $0.bytewise.split(separator: ": ")[1].bytewise.split(separator: " ") }
     .map(String.init).sorted()
     .flatMap { family in sizes(of: family).filter { $0.memory <= 150 << 10 }.map(\.name) }
 
@@ -52,13 +52,13 @@ extension InstanceType {
   /// A `g` after the generation marks Graviton, as in `m6g`, `c7gn` and `t4g`. The `a1` family is also Graviton, but
   /// predates that convention.
   package static func architecture(of name: String) -> Architecture {
-    let family = name.before(".")
-    let marks = family.utf8.drop { !$0.isDigit }.drop { $0.isDigit }
-    return marks.first == UInt8(ascii: "g") || family == "a1" ? .aarch64 : .x86_64
+    let family = name.prefix(before: ".")
+    let locations = family.utf8.drop { !$0.isASCIIDigit }.drop { $0.isASCIIDigit }
+    return locations.first == UInt8(ascii: "g") || family == "a1" ? .aarch64 : .x86_64
   }
 
   /// Whether a type uses CPU credits (Amazon EC2 user guide, "Burstable performance instances").
-  package static func isBurstable(_ name: String) -> Bool { ["t2", "t3", "t3a", "t4g"].contains(name.before(".")) }
+  package static func isBurstable(_ name: String) -> Bool { ["t2", "t3", "t3a", "t4g"].contains(name.prefix(before: ".")) }
 
   /// The number of seconds after which a security group drops an idle TCP connection on Nitro v6 instances.
   ///
@@ -71,14 +71,14 @@ extension InstanceType {
   ///
   /// Source: Amazon EC2 Instance Types guide, "Instances built on the AWS Nitro System".
   package static func isNitroV6(_ name: String) -> Bool {
-    let rest = name.before(".").utf8.drop { !$0.isDigit }
-    let generation = Int(String(decoding: rest.prefix(while: \.isDigit), as: UTF8.self)) ?? 0
+    let rest = name.prefix(before: ".").utf8.drop { !$0.isASCIIDigit }
+    let generation = Int(String(decoding: rest.prefix(while: \.isASCIIDigit), as: UTF8.self)) ?? 0
     return generation >= 8 && !["8g", "8gd"].contains(String(decoding: rest, as: UTF8.self))
   }
 
   /// The size of an instance type relative to `large`, such as 2 for `m5.xlarge`; nil for an invalid name.
   package static func multiple(of name: String) -> Double? {
-    let parts = name.split(at: ".", omittingEmptySubsequences: false)
+    let parts = name.bytewise.split(separator: ".", omittingEmptySubsequences: false)
     guard parts.count == 2 else { return nil }
     switch parts[1] {
     case "nano": return 1 / 16
@@ -88,7 +88,7 @@ extension InstanceType {
     case "large": return 1
     case "xlarge": return 2
     default:
-      guard parts[1].ends(with: "xlarge"), let count = Int(parts[1].before("xlarge")), (2...96).contains(count)
+      guard parts[1].bytewise.hasSuffix("xlarge"), let count = Int(parts[1].prefix(before: "xlarge")), (2...96).contains(count)
       else { return nil }
       return Double(2 * count)
     }

@@ -3,7 +3,7 @@ package struct MachineImage: Sendable {
   /// The SSM public parameter that holds the newest image's id.
   package let parameter: String
   /// A `DescribeImages` name filter that matches every version of the AMI.
-  package let names: String
+  package let nameFilter: String
   /// The device name of the root volume in the image.
   package let rootDevice: String
 
@@ -20,37 +20,37 @@ package struct MachineImage: Sendable {
     case .amazonLinux2023:
       MachineImage(
         parameter: "\(latest)/al2023-ami-kernel-default-\(amazon)",
-        names: "al2023-ami-2023.*-\(amazon)",
+        nameFilter: "al2023-ami-2023.*-\(amazon)",
         rootDevice: "/dev/xvda"
       )
     case .amazonLinux2:
       MachineImage(
         parameter: "\(latest)/amzn2-ami-kernel-5.10-hvm-\(amazon)-gp2",
-        names: "amzn2-ami-kernel-5.10-hvm-2.0.*-\(amazon)-gp2",
+        nameFilter: "amzn2-ami-kernel-5.10-hvm-2.0.*-\(amazon)-gp2",
         rootDevice: "/dev/xvda"
       )
     case .ubuntu24_04:
       MachineImage(
         parameter: "\(ubuntu)/24.04/stable/current/\(debian)/hvm/ebs-gp3/ami-id",
-        names: "ubuntu/images/hvm-ssd-gp3/ubuntu-noble-24.04-\(debian)-server-*",
+        nameFilter: "ubuntu/images/hvm-ssd-gp3/ubuntu-noble-24.04-\(debian)-server-*",
         rootDevice: "/dev/sda1"
       )
     case .ubuntu22_04:
       MachineImage(
         parameter: "\(ubuntu)/22.04/stable/current/\(debian)/hvm/ebs-gp2/ami-id",
-        names: "ubuntu/images/hvm-ssd/ubuntu-jammy-22.04-\(debian)-server-*",
+        nameFilter: "ubuntu/images/hvm-ssd/ubuntu-jammy-22.04-\(debian)-server-*",
         rootDevice: "/dev/sda1"
       )
     case .debian13:
       MachineImage(
         parameter: "/aws/service/debian/release/13/latest/\(debian)",
-        names: "debian-13-\(debian)-*",
+        nameFilter: "debian-13-\(debian)-*",
         rootDevice: "/dev/xvda"
       )
     case .debian12:
       MachineImage(
         parameter: "/aws/service/debian/release/12/latest/\(debian)",
-        names: "debian-12-\(debian)-*",
+        nameFilter: "debian-12-\(debian)-*",
         rootDevice: "/dev/xvda"
       )
     }

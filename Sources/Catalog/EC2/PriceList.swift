@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 
 /// A region's on-demand list prices in US dollars.
@@ -8,7 +8,7 @@ import Text
 /// github.com/aws/agent-toolkit-for-aws also date from August 2026.
 package struct PriceList: Sendable {
   /// Hours per month, as in the AWS Pricing Calculator.
-  package static let hours = 730.0
+  package static let hoursPerMonth = 730.0
 
   /// The monthly price of a custom CloudWatch metric (service-optimization.md in github.com/aws/agent-toolkit-for-aws).
   package static let metric = 0.30
@@ -21,7 +21,7 @@ package struct PriceList: Sendable {
   /// The monthly price of a KMS key that has not been rotated yet.
   package static let key = 1.0
   /// The monthly price of a public IPv4 address (cost-audit.md in github.com/aws/agent-toolkit-for-aws).
-  package static let publicAddress = 0.005 * hours
+  package static let publicAddress = 0.005 * hoursPerMonth
   /// The price of one GiB of traffic between Availability Zones, including the charges on both sides.
   ///
   /// Source: msk_sizing.py in github.com/aws/agent-toolkit-for-aws.
@@ -38,7 +38,7 @@ package struct PriceList: Sendable {
 
   package let region: String
   /// The region's display name.
-  package let place: String
+  package let regionName: String
   /// When the instance prices were recorded.
   package let date: String
   /// The hourly Linux price of each instance family's `large` size.
@@ -49,16 +49,16 @@ package struct PriceList: Sendable {
 
   /// The monthly price of an instance; nil if it is unknown.
   package func monthly(instance type: String) -> Double? {
-    guard let large = instances[String(type.before("."))], let multiple = InstanceType.multiple(of: type)
+    guard let large = instances[String(type.prefix(before: "."))], let multiple = InstanceType.multiple(of: type)
     else { return nil }
-    return large * multiple * Self.hours
+    return large * multiple * Self.hoursPerMonth
   }
 
   /// The monthly price of a volume; nil if it is unknown.
   package func monthly(volume: Volume) -> Double? {
     let type = volume.type.value
-    let iops = max((volume.iops?.value ?? 0) - (type.standardOperations ?? 0), 0)
-    let throughput = max((volume.throughput?.value ?? 0) - (type.standardThroughput ?? 0), 0)
+    let iops = max((volume.iops?.value ?? 0) - (type.baselineIOPS ?? 0), 0)
+    let throughput = max((volume.throughput?.value ?? 0) - (type.baselineThroughput ?? 0), 0)
     // Return nil for an io2 volume above 32,000 IOPS, because this price list lacks the tiers for higher IOPS.
     guard let prices = volumes[type], type != .io2 || iops <= 32_000,
       let perOperation = iops == 0 ? 0 : prices.iops, let perMiB = throughput == 0 ? 0 : prices.throughput
@@ -70,14 +70,14 @@ package struct PriceList: Sendable {
   ///
   /// The price is for us-east-1, and includes `storage` GiB of broker storage. The kafka.t3.small price comes from
   /// Infracost. The other prices come from msk_sizing.py in github.com/aws/agent-toolkit-for-aws.
-  package static func managedBroker(like type: String, storage: Int) -> (type: String, monthly: Double)? {
+  package static func mskBroker(closestTo type: String, storage: Int) -> (type: String, monthly: Double)? {
     guard let multiple = InstanceType.multiple(of: type) else { return nil }
     let volume = Double(storage) * 0.10
-    if multiple <= 0.25 { return ("kafka.t3.small", 0.0456 * hours + volume) }
-    let (family, large) = type.before(".") == "m5" ? ("m5", 0.21) : ("m7g", 0.204)
+    if multiple <= 0.25 { return ("kafka.t3.small", 0.0456 * hoursPerMonth + volume) }
+    let (family, large) = type.prefix(before: ".") == "m5" ? ("m5", 0.21) : ("m7g", 0.204)
     for (name, _) in InstanceType.sizes(of: family) {
       guard let size = InstanceType.multiple(of: name), size >= max(multiple, 1) else { continue }
-      return ("kafka.\(name)", large * size * hours + volume)
+      return ("kafka.\(name)", large * size * hoursPerMonth + volume)
     }
     return nil
   }
@@ -86,9 +86,9 @@ package struct PriceList: Sendable {
   ///
   /// The instance prices come from pkg/providers/pricing/zz_generated.pricing_aws.go in
   /// github.com/aws/karpenter-provider-aws, generated on 2026-07-20.
-  package static let standard = PriceList(
+  package static let usEast1 = PriceList(
     region: "us-east-1",
-    place: "N. Virginia",
+    regionName: "N. Virginia",
     date: "July 2026",
     instances: [
       "c5": 0.085, "c6g": 0.068, "c6i": 0.085, "c7g": 0.0725, "c7i": 0.08925, "c8g": 0.07976, "m5": 0.096,
@@ -109,7 +109,7 @@ package struct PriceList: Sendable {
   package static let regional = [
     PriceList(
       region: "ap-northeast-2",
-      place: "Seoul",
+      regionName: "Seoul",
       date: "November 2026",
       instances: ["m5": 0.118],
       volumes: [.gp3: VolumePrices(size: 0.0912)]

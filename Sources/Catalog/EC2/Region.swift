@@ -6,9 +6,9 @@ package enum Region {
   /// A zone name is its region followed by a letter, or by a city and a letter, as in `us-west-2-lax-1a` (Amazon EC2 user guide,
   /// "Regions and Zones").
   package static func ofZone(_ zone: String) -> String? {
-    let parts = zone.split(at: "-")
-    guard let place = parts.firstIndex(where: { $0.utf8.first?.isDigit == true }), place > 0 else { return nil }
-    return String(zone[..<parts[place].utf8.prefix(while: \.isDigit).endIndex])
+    let parts = zone.bytewise.split(separator: "-")
+    guard let place = parts.firstIndex(where: { $0.utf8.first?.isASCIIDigit == true }), place > 0 else { return nil }
+    return String(zone[..<parts[place].utf8.prefix(while: \.isASCIIDigit).endIndex])
   }
 
   /// The regions as of November 2026 (botocore/data/endpoints.json of github.com/boto/botocore).

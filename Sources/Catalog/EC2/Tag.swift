@@ -24,7 +24,7 @@ package struct Tag: Sendable {
   /// The instance tags that the program sets.
   ///
   /// A profile can't set these tags.
-  package static let ownKeys = [nameKey, clusterKey, clusterIDKey, brokerKey, volumesKey, stackKey]
+  package static let reservedKeys = [nameKey, clusterKey, clusterIDKey, brokerKey, volumesKey, stackKey]
 
   /// An unquoted `--filters` argument for the AWS CLI that matches any of the values.
   package static func filter(_ key: String, _ values: [String]) -> String {

@@ -1,17 +1,17 @@
-package import Findings
+package import Diagnostics
 
 /// The requested properties of an EBS volume (EC2 API, EbsBlockDevice).
 package struct Volume: Sendable {
-  package let type: Sourced<VolumeType>
+  package let type: Located<VolumeType>
   /// The size in GiB.
-  package let size: Sourced<Int>
+  package let size: Located<Int>
   /// The provisioned IOPS; nil for the volume type's default.
-  package let iops: Sourced<Int>?
+  package let iops: Located<Int>?
   /// The provisioned throughput in MiB/s; nil for the volume type's default.
-  package let throughput: Sourced<Int>?
-  package let encrypted: Sourced<Bool>
+  package let throughput: Located<Int>?
+  package let encrypted: Located<Bool>
   /// The ARN of a KMS key, or `managedKey`; nil selects the account's default KMS key for EBS.
-  package var kmsKey: Sourced<String>?
+  package var kmsKey: Located<String>?
 
   /// The alias of the AWS managed KMS key for EBS.
   ///
@@ -30,7 +30,7 @@ package struct Volume: Sendable {
     let largestOperation = 256 * kibibyte
     let provisioned = iops?.value ?? 0
     switch type.value {
-    case .gp3: return (throughput?.value ?? type.value.standardThroughput ?? 0) * mebibyte
+    case .gp3: return (throughput?.value ?? type.value.baselineThroughput ?? 0) * mebibyte
     case .gp2: return min(max(3 * size.value, 100) * largestOperation, (size.value <= 170 ? 128 : 250) * mebibyte)
     case .io1: return max(min(provisioned * largestOperation, 500 * mebibyte), provisioned * 16 * kibibyte)
     case .io2: return min(provisioned * largestOperation, 4_000 * mebibyte)
@@ -39,12 +39,12 @@ package struct Volume: Sendable {
   }
 
   package init(
-    type: Sourced<VolumeType>,
-    size: Sourced<Int>,
-    iops: Sourced<Int>?,
-    throughput: Sourced<Int>?,
-    encrypted: Sourced<Bool>,
-    kmsKey: Sourced<String>? = nil
+    type: Located<VolumeType>,
+    size: Located<Int>,
+    iops: Located<Int>?,
+    throughput: Located<Int>?,
+    encrypted: Located<Bool>,
+    kmsKey: Located<String>? = nil
   ) {
     self.type = type
     self.size = size

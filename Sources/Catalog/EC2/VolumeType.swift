@@ -23,7 +23,7 @@ package enum VolumeType: String, Sendable, CaseIterable {
   }
 
   /// The range of IOPS that can be provisioned; nil if the volume's size determines its IOPS (EC2 API, EbsBlockDevice).
-  package var operations: ClosedRange<Int>? {
+  package var iopsRange: ClosedRange<Int>? {
     switch self {
     case .gp3: 3_000...80_000
     case .io1: 100...64_000
@@ -33,16 +33,16 @@ package enum VolumeType: String, Sendable, CaseIterable {
   }
 
   /// Baseline IOPS; nil if they depend on the size or must be provisioned (Amazon EBS user guide, "General Purpose SSD volumes").
-  package var standardOperations: Int? { self == .gp3 ? 3_000 : nil }
+  package var baselineIOPS: Int? { self == .gp3 ? 3_000 : nil }
 
   /// Baseline throughput in MiB/s; nil if it depends on the size (Amazon EBS user guide).
-  package var standardThroughput: Int? { self == .gp3 ? 125 : nil }
+  package var baselineThroughput: Int? { self == .gp3 ? 125 : nil }
 
   /// Whether `iops` is required (EC2 API, EbsBlockDevice).
-  package var needsOperations: Bool { operations != nil && standardOperations == nil }
+  package var requiresIOPS: Bool { iopsRange != nil && baselineIOPS == nil }
 
   /// The maximum IOPS per GiB (Amazon EBS user guide, "General Purpose SSD volumes" and "Provisioned IOPS SSD volumes").
-  package var operationsPerGiB: Int? {
+  package var maxIOPSPerGiB: Int? {
     switch self {
     case .gp3: 500
     case .io1: 50
@@ -54,7 +54,7 @@ package enum VolumeType: String, Sendable, CaseIterable {
   /// The IOPS required for each MiB/s of provisioned throughput; nil if throughput can't be provisioned.
   ///
   /// Source: Amazon EBS user guide, "General Purpose SSD volumes".
-  package var operationsPerMiB: Int? { self == .gp3 ? 4 : nil }
+  package var iopsPerMiB: Int? { self == .gp3 ? 4 : nil }
 
   /// Whether this volume type can be a root volume (Amazon EBS user guide, "Amazon EBS volume types").
   package var canBoot: Bool { self != .st1 }

@@ -1,7 +1,7 @@
 package import Cluster
 
 /// The ordered steps that a change needs in addition to updating each node.
-package struct ChangeOrder: Sendable {
+package struct RolloutPlan: Sendable {
   /// Steps to take before anything is deployed to AWS or a node.
   package internal(set) var preparations: [String] = []
   /// Steps to take instead of the ordinary rolling update; empty if a rolling update is enough.

@@ -1,40 +1,40 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Text
 
 /// The changes that only the user can make, because `cluster.sh` doesn't know their launch templates or their DNS.
 extension ChangePlan {
-  static func prerequisites(of groups: [Group], _ files: [FileChange], in folder: String, _ cluster: Cluster)
+  static func prerequisites(of groups: [Group], _ files: [FileChange], in directory: String, _ cluster: Cluster)
     -> [String]
   {
-    [ownTemplate(groups, files, folder, cluster), ownRecords(groups, cluster)].compactMap(\.self)
+    [ownTemplate(groups, files, directory, cluster), ownRecords(groups, cluster)].compactMap(\.self)
   }
 
   /// Any change of the user-data counts.
   ///
   /// Even if a restart applies it now, a later instance would boot the old configuration.
-  private static func ownTemplate(_ groups: [Group], _ files: [FileChange], _ folder: String, _ cluster: Cluster)
+  private static func ownTemplate(_ groups: [Group], _ files: [FileChange], _ directory: String, _ cluster: Cluster)
     -> String?
   {
-    let changed = files.filter { if case .gone = $0.content { false } else { true } }.map(\.path)
-    let launches = cluster.launches.filter { launch in
-      changed.contains { $0.isSame(as: "\(launch.folder)/launch-template.json") }
+    let changed = files.filter { if case .deleted = $0.content { false } else { true } }.map(\.path)
+    let launches = cluster.nodeGroups.filter { launch in
+      changed.contains { $0.bytewise.elementsEqual("\(launch.directoryName)/launch-template.json") }
     }
-    guard cluster.launchForm == .launchTemplate, let first = launches.first else { return nil }
-    let directory = launches.count == 1 ? first.folder : "broker-ID"
+    guard cluster.launchMethod == .launchTemplate, let first = launches.first else { return nil }
+    let directory = launches.count == 1 ? first.directoryName : "broker-ID"
     // If the user-data is also written in another encoding, that file is the one to paste.
-    let userData = changed.compactMap { $0.rest(after: "\(first.folder)/user-data.") }
+    let userData = changed.compactMap { $0.removingPrefix("\(first.directoryName)/user-data.") }
     let file = (userData.first { $0 != "yaml" } ?? userData.first).map {
-      "the user-data \(folder)/\(directory)/user-data.\($0)"
+      "the user-data \(directory)/\(directory)/user-data.\($0)"
     }
     let settings = Set(
       groups.flatMap(\.parts).compactMap { if case .launchTemplate(let name) = $0 { name } else { nil } }
     )
-    let template = "\(folder)/\(directory)/launch-template.json"
-    let content = [file, settings.isEmpty ? nil : "the \(listed(settings.sorted())) of \(template)"].compactMap(\.self)
+    let template = "\(directory)/\(directory)/launch-template.json"
+    let content = [file, settings.isEmpty ? nil : "the \(formattedList(settings.sorted())) of \(template)"].compactMap(\.self)
     return "if you use a launch template other than `\(cluster.name)-\(directory)`, add a version to it with "
-      + (content.isEmpty ? "the settings of \(template)" : listed(content))
+      + (content.isEmpty ? "the settings of \(template)" : formattedList(content))
   }
 
   private static func ownRecords(_ groups: [Group], _ cluster: Cluster) -> String? {

@@ -1,7 +1,7 @@
 import Services
 import Catalog
 package import Cluster
-import Findings
+import Diagnostics
 import Text
 import YAML
 
@@ -42,16 +42,16 @@ package struct ChangePlan: Sendable {
       case .service(let name), .userData(let name): "`\(name)`"
       case .file(let name), .launchTemplate(let name): name
       case .zone: "the zone"
-      case .variables(let names, let file): "\(file) (\(listed(names)))"
+      case .variables(let names, let file): "\(file) (\(formattedList(names)))"
       }
     }
 
-    var json: Node {
+    var json: YAMLNode {
       switch self {
       case .service(let name): ["service": .string(name)]
       case .file(let name): ["file": .string(name)]
       case .variables(let names, let file):
-        ["file": .string(file), "variables": Node(.sequence(names.map(Node.string)))]
+        ["file": .string(file), "variables": YAMLNode(.sequence(names.map(YAMLNode.string)))]
       case .userData(let name): ["user_data": .string(name)]
       case .launchTemplate(let name): ["launch_template": .string(name)]
       case .zone: ["placement": "zone"]
@@ -70,7 +70,7 @@ package struct ChangePlan: Sendable {
   }
 
   /// The output directory, as shown to the user.
-  package let folder: String
+  package let directory: String
   /// The nodes, grouped by how they change.
   package let groups: [Group]
   /// The steps in order; empty if there is nothing to do.
@@ -79,7 +79,7 @@ package struct ChangePlan: Sendable {
   let prerequisites: [String]
   let cluster: Cluster
   /// Whether the change was rejected as destructive, in which case there are no steps.
-  package let isRefused: Bool
+  package let isRejected: Bool
   let files: [(path: String, change: String)]
   let topics: [(name: String, changes: [String])]
   /// Whether the change needs a special sequence of steps instead of `cluster.sh roll`.
@@ -90,23 +90,23 @@ package struct ChangePlan: Sendable {
   /// Plans a change.
   /// - Parameters:
   ///   - files: the files that change.
-  ///   - folder: the output directory, as shown to the user.
+  ///   - directory: the output directory, as shown to the user.
   ///   - cluster: the cluster after the change.
   ///   - nodes: the change to each existing node, by broker id.
   ///   - order: the steps that the change needs in addition to updating each node.
-  ///   - isRefused: whether the change has an error.
+  ///   - isRejected: whether the change has an error.
   package init(
     of files: [FileChange],
-    in folder: String,
+    in directory: String,
     _ cluster: Cluster,
     nodes: [Int: NodeChange],
-    order: ChangeOrder = ChangeOrder(),
-    isRefused: Bool = false
+    order: RolloutPlan = RolloutPlan(),
+    isRejected: Bool = false
   ) {
     let changes = Dictionary(files.map { ($0.path, $0.content) }) { first, _ in first }
     var groups: [Group] = []
-    for launch in files.isEmpty || isRefused ? [] : cluster.launches {
-      let hasNewUserData = files.contains { $0.path.begins(with: "\(launch.folder)/user-data.") }
+    for launch in files.isEmpty || isRejected ? [] : cluster.nodeGroups {
+      let hasNewUserData = files.contains { $0.path.bytewise.hasPrefix("\(launch.directoryName)/user-data.") }
       for node in launch.nodes {
         let change = nodes[node.id]
         let action = change?.action ?? .launch
@@ -121,37 +121,37 @@ package struct ChangePlan: Sendable {
         }
       }
     }
-    self.folder = folder
+    self.directory = directory
     self.groups = groups
     self.cluster = cluster
-    self.isRefused = isRefused
-    topics = isRefused ? [] : order.topics
+    self.isRejected = isRejected
+    topics = isRejected ? [] : order.topics
     self.files = files.map { file in
       switch file.content {
       case .new: (file.path, "new")
-      case .gone: (file.path, "gone")
-      case .other: (file.path, "changed")
+      case .deleted: (file.path, "gone")
+      case .modified: (file.path, "changed")
       }
     }
     // Combine groups of nodes into one step if they have the same instruction.
     func help(for groups: [Group]) -> [String] {
       var steps: [(help: String, group: Group)] = []
       for group in groups {
-        guard let help = group.help(folder, cluster, isOrdered: !order.steps.isEmpty) else { continue }
+        guard let help = group.help(directory, cluster, isOrdered: !order.steps.isEmpty) else { continue }
         if let place = steps.firstIndex(where: { $0.help == help }) {
           steps[place].group.brokers = (steps[place].group.brokers + group.brokers).sorted()
         } else {
           steps.append((help, group))
         }
       }
-      return steps.map { $0.group.action == .launch ? $0.help : "\($0.group.who): \($0.help)" }
+      return steps.map { $0.group.action == .launch ? $0.help : "\($0.group.nodeDescription): \($0.help)" }
     }
     let ofNodes: [String]
     let stage = order.isStagePending && order.steps.isEmpty && !files.isEmpty ? order.stage : nil
     if order.steps.isEmpty {
       isOrdered = false
       let roll = stage.flatMap {
-        $0.change.altersQuorum ? ["`\(Self.script(in: folder)) roll` applies this stage: \($0.purpose)"] : nil
+        $0.change.altersQuorum ? ["`\(Self.script(in: directory)) roll` applies this stage: \($0.purpose)"] : nil
       }
       ofNodes = (roll ?? help(for: groups)) + [stage?.next ?? ""].filter { !$0.isEmpty }
     } else {
@@ -171,13 +171,13 @@ package struct ChangePlan: Sendable {
       || order.steps.isEmpty
         && (stage?.change.altersQuorum == true || !order.topics.isEmpty
           || groups.contains { [.users, .restart, .replacement].contains($0.action) })
-    prerequisites = isNew ? [] : Self.prerequisites(of: groups, files, in: folder, cluster)
+    prerequisites = isNew ? [] : Self.prerequisites(of: groups, files, in: directory, cluster)
     steps =
-      isRefused
+      isRejected
       ? []
       : Self.merging(
-        repeatedCommandsIn: order.preparations + (isNew || rolls ? [] : Self.deliverySteps(changes, folder, cluster))
-          + ofNodes + order.ends + (order.topics.isEmpty ? [] : [Self.applyingTopics(in: folder)])
+        repeatedCommandsIn: order.preparations + (isNew || rolls ? [] : Self.deliverySteps(changes, directory, cluster))
+          + ofNodes + order.ends + (order.topics.isEmpty ? [] : [Self.applyingTopics(in: directory)])
       )
   }
 
@@ -185,13 +185,13 @@ package struct ChangePlan: Sendable {
   private static func merging(repeatedCommandsIn steps: [String]) -> [String] {
     var all: [String] = []
     for step in steps {
-      let parts = step.split(at: "`", maxSplits: 2, omittingEmptySubsequences: false)
+      let parts = step.bytewise.split(separator: "`", maxSplits: 2, omittingEmptySubsequences: false)
       // A step is a command and its effect, perhaps after the brokers that it applies to.
-      if parts.count == 3, parts[0].isEmpty || parts[0].begins(with: "broker"), parts[1].includes("/cluster.sh"),
-        let last = all.last, last.begins(with: "`\(parts[1])` ") || last.includes(": `\(parts[1])` ")
+      if parts.count == 3, parts[0].isEmpty || parts[0].bytewise.hasPrefix("broker"), parts[1].bytewise.contains("/cluster.sh"),
+        let last = all.last, last.bytewise.hasPrefix("`\(parts[1])` ") || last.bytewise.contains(": `\(parts[1])` ")
       {
-        let brokers = parts[0].isEmpty ? "" : " (\(parts[0].before(":")))"
-        all[all.count - 1] = "\(last)\(last.begins(with: "`") ? ", and" : ". It also")\(parts[2])\(brokers)"
+        let brokers = parts[0].isEmpty ? "" : " (\(parts[0].prefix(before: ":")))"
+        all[all.count - 1] = "\(last)\(last.bytewise.hasPrefix("`") ? ", and" : ". It also")\(parts[2])\(brokers)"
       } else {
         all.append(step)
       }
@@ -204,55 +204,55 @@ package struct ChangePlan: Sendable {
   /// A plan that runs `roll` doesn't need this step, because `roll` deploys the files too.
   private static func deliverySteps(
     _ changes: [String: FileChange.Content],
-    _ folder: String,
+    _ directory: String,
     _ cluster: Cluster
   ) -> [String] {
-    let paths = ["iam/policy", "iam/trust", "autoscaling/"] + cluster.forms.compactMap { $0.value.change?.path }
+    let paths = ["iam/policy", "iam/trust", "autoscaling/"] + cluster.deliveryMethods.compactMap { $0.value.updateMethod?.path }
     let isForAWS = changes.contains { path, content in
-      if path.includes("/user-data.") { return true }
-      guard case .other = content else { return false }
-      return path.ends(with: "/launch-template.json") || !paths.allSatisfy { !path.begins(with: $0) }
+      if path.bytewise.contains("/user-data.") { return true }
+      guard case .modified = content else { return false }
+      return path.bytewise.hasSuffix("/launch-template.json") || !paths.allSatisfy { !path.bytewise.hasPrefix($0) }
     }
-    return isForAWS ? ["`\(launchCommand(in: folder, cluster))` deploys the new files to AWS"] : []
+    return isForAWS ? ["`\(launchCommand(in: directory, cluster))` deploys the new files to AWS"] : []
   }
 
   /// If the user must resize their own Auto Scaling group next, `launch` must not wait for its instances.
-  private static func launchCommand(in folder: String, _ cluster: Cluster) -> String {
-    "\(script(in: folder)) launch\(cluster.needsOwnGroup ? " --no-wait" : "")"
+  private static func launchCommand(in directory: String, _ cluster: Cluster) -> String {
+    "\(script(in: directory)) launch\(cluster.needsUserManagedGroup ? " --no-wait" : "")"
   }
 
-  static func applyingTopics(in folder: String) -> String {
-    "`\(script(in: folder)) roll` applies the topic changes, which need no restart"
+  static func applyingTopics(in directory: String) -> String {
+    "`\(script(in: directory)) roll` applies the topic changes, which need no restart"
   }
 
   /// The step that adds nodes to a running cluster.
-  static func launching(_ brokers: [Int], in folder: String, _ cluster: Cluster) -> String {
-    let (launch, who) = (launchCommand(in: folder, cluster), Group.name(of: brokers))
-    if cluster.needsOwnGroup {
+  static func launching(_ brokers: [Int], in directory: String, _ cluster: Cluster) -> String {
+    let (launch, who) = (launchCommand(in: directory, cluster), Group.name(of: brokers))
+    if cluster.needsUserManagedGroup {
       return "`\(launch)` creates blank data volumes for \(who). Then set the minimum, desired and maximum "
         + "capacity of your Auto Scaling group to \(cluster.nodes.count)"
     }
-    return cluster.isLaunchedOnlyByHand
-      ? "launch \(who) with the commands in \(folder)/README.md, leaving out those for resources that exist"
+    return cluster.isLaunchedOnlyManually
+      ? "launch \(who) with the commands in \(directory)/README.md, leaving out those for resources that exist"
       : "`\(launch)` launches \(who)"
   }
 
   /// The shell command that runs the `cluster.sh` in an output directory.
-  static func script(in folder: String) -> String { "\(folder)/cluster.sh".command }
+  static func script(in directory: String) -> String { "\(directory)/cluster.sh".asShellCommand }
 
   /// Whether the cluster has no nodes yet.
-  package var isOfNewCluster: Bool { groups.allSatisfy { $0.action == .launch } }
+  package var isNewCluster: Bool { groups.allSatisfy { $0.action == .launch } }
 }
 
 extension ChangePlan.Group {
-  var who: String { Self.name(of: brokers) }
+  var nodeDescription: String { Self.name(of: brokers) }
 
   static func name(of brokers: [Int]) -> String {
-    "\(brokers.count == 1 ? "broker" : "brokers") \(listed(brokers.map(String.init)))"
+    "\(brokers.count == 1 ? "broker" : "brokers") \(formattedList(brokers.map(String.init)))"
   }
 
   var message: String {
-    let parts = listed(parts.map(\.text))
+    let parts = formattedList(parts.map(\.text))
     return switch action {
     case .launch: "new"
     case .nothing where parts.isEmpty: "nothing to do; nothing on the running instance changes"
@@ -266,11 +266,11 @@ extension ChangePlan.Group {
   /// The instruction that tells the user how to update these nodes.
   ///
   /// If `isOrdered` is true, the instruction describes a manual update, because `roll` would not follow the required order.
-  func help(_ folder: String, _ cluster: Cluster, isOrdered: Bool = false) -> String? {
-    let script = ChangePlan.script(in: folder)
+  func help(_ directory: String, _ cluster: Cluster, isOrdered: Bool = false) -> String? {
+    let script = ChangePlan.script(in: directory)
     return switch action {
     case .nothing: nil
-    case .launch: ChangePlan.launching(brokers, in: folder, cluster)
+    case .launch: ChangePlan.launching(brokers, in: directory, cluster)
     case .users:
       "`\(script) roll` applies the users and ACLs, and lists any that are no longer in the profile; "
         + "they stay active until you delete them"

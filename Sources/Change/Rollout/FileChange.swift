@@ -8,9 +8,9 @@ package struct FileChange: Sendable {
     /// The file is created.
     case new
     /// The file is deleted.
-    case gone
+    case deleted
     /// The file's contents change.
-    case other(old: [UInt8], new: [UInt8])
+    case modified(old: [UInt8], new: [UInt8])
   }
 
   /// The path within the output directory.
@@ -25,14 +25,14 @@ package struct FileChange: Sendable {
     self.path = path
     guard var old, var new else {
       if old == nil && new == nil { return nil }
-      content = old == nil ? .new : .gone
+      content = old == nil ? .new : .deleted
       return
     }
-    if path.isSame(as: RenderManifest.path) || path.isSame(as: "cluster.sh") {
+    if path.bytewise.elementsEqual(RenderManifest.path) || path.bytewise.elementsEqual("cluster.sh") {
       // Ignore the lines that list hashes for `roll`. A hash changes only when something else does, and that other change is reported.
       (old, new) = (AcceptedHashes.removed(from: old), AcceptedHashes.removed(from: new))
     }
     if old == new || old.normalizedText == new.normalizedText { return nil }
-    content = .other(old: old, new: new)
+    content = .modified(old: old, new: new)
   }
 }

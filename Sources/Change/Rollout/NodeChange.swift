@@ -26,7 +26,7 @@ package struct NodeChange: Hashable, Sendable {
   /// - Parameters:
   ///   - composeFile: the node's previous and new compose files.
   ///   - facts: its previous and new entries in the render manifest; nil if the previous entry is unknown.
-  package init(composeFile: (old: Node, new: Node), facts: (old: Mapping, new: Mapping)?) {
+  package init(composeFile: (old: YAMLNode, new: YAMLNode), facts: (old: Mapping, new: Mapping)?) {
     addComposeFile(from: composeFile.old, to: composeFile.new)
     if let facts { addFacts(from: facts.old, to: facts.new) }
     lacksRestrictions =
@@ -67,8 +67,8 @@ package struct NodeChange: Hashable, Sendable {
   /// address range in the Docker daemon's configuration.
   static let projectKeys: Set = ["name", "networks"]
 
-  private mutating func addComposeFile(from old: Node, to new: Node) {
-    if old.isSame(as: new) { return }
+  private mutating func addComposeFile(from old: YAMLNode, to new: YAMLNode) {
+    if old.isEquivalent(to: new) { return }
     let (before, after) = (
       LegacyComposeFile.normalizedForComparison(old), LegacyComposeFile.normalizedForComparison(new, since: old)
     )
@@ -92,34 +92,34 @@ package struct NodeChange: Hashable, Sendable {
   // MARK: Settings that require a new instance
 
   /// Whether changing this render manifest entry requires a new instance.
-  static func isOfInstance(_ key: String) -> Bool {
-    ["node.env.", "launch_template.", "user_data.", "write_files."].contains { key.begins(with: $0) }
+  static func requiresNewInstance(_ key: String) -> Bool {
+    ["node.env.", "launch_template.", "user_data.", "write_files."].contains { key.bytewise.hasPrefix($0) }
       && key != "write_files.\(Security.aclsPath)" || key == NodeEntry.stepsKey
   }
 
   private mutating func addFacts(from old: Mapping, to new: Mapping) {
     var variables: [String] = []
     for key in Self.changedKeys(old, new) {
-      if let name = key.rest(after: "node.env.").map(String.init) {
+      if let name = key.removingPrefix("node.env.").map(String.init) {
         // Ignore a removed setting: it does no harm on a running node.
         guard let value = new[key] else { continue }
         if !NodeEntry.lists.contains(name) || !Self.words(value, of: name).isSubset(of: Self.words(old[key], of: name))
         {
           variables.append(name)
         }
-      } else if let name = key.rest(after: "launch_template.") {
+      } else if let name = key.removingPrefix("launch_template.") {
         add(.replacement, .launchTemplate(String(name)))
-      } else if let name = key.rest(after: "user_data.") {
+      } else if let name = key.removingPrefix("user_data.") {
         add(.replacement, .userData(String(name)))
-      } else if let path = key.rest(after: "write_files.") {
-        if path.isSame(as: Security.aclsPath), let rights = old[NodeEntry.rightsKey],
-          rights.isSame(as: new[NodeEntry.rightsKey])
+      } else if let path = key.removingPrefix("write_files.") {
+        if path.bytewise.elementsEqual(Security.aclsPath), let rights = old[NodeEntry.aclDigestKey],
+          rights.isEquivalent(to: new[NodeEntry.aclDigestKey])
         {
           continue
         }
         // With SASL/PLAIN, a change of users needs a restart, because brokers read those users only at startup.
         let isPlain = new["node.env.CLIENT_MECHANISM"]?.scalar?.text == "PLAIN"
-        add(path.isSame(as: Security.aclsPath) ? isPlain ? .restart : .users : .replacement, .file(String(path)))
+        add(path.bytewise.elementsEqual(Security.aclsPath) ? isPlain ? .restart : .users : .replacement, .file(String(path)))
       }
     }
     if !variables.isEmpty { add(.replacement, .variables(variables, file: "node.env")) }
@@ -131,20 +131,20 @@ package struct NodeChange: Hashable, Sendable {
   private static func lacksDenials(_ old: Mapping, of new: Mapping) -> Bool {
     let file = "write_files.\(Security.aclsPath)"
     guard let denials = new[NodeEntry.denialsKey], let acls = old[file] else { return false }
-    if let before = old[NodeEntry.denialsKey] { return !denials.isSame(as: before) }
+    if let before = old[NodeEntry.denialsKey] { return !denials.isEquivalent(to: before) }
     // Earlier manifests have no such key, and may accept older ACL files as well.
-    return !acls.isSame(as: new[file]) || AcceptedHashes(given: old, composeFile: [], acls: [])[.acls].count > 1
+    return !acls.isEquivalent(to: new[file]) || AcceptedHashes(given: old, composeFile: [], acls: [])[.acls].count > 1
   }
 
-  private static func words(_ value: Node?, of name: String) -> Set<Substring> {
-    let words = (value?.scalar?.text ?? "").split(at: " ")
+  private static func words(_ value: YAMLNode?, of name: String) -> Set<Substring> {
+    let words = (value?.scalar?.text ?? "").bytewise.split(separator: " ")
     // Ignore the user that follows the colon in each `CERTIFICATES` item, because kafka-cloud-init 0.2 did not record it.
-    return Set(name == "CERTIFICATES" ? words.map { $0.before(":") } : words)
+    return Set(name == "CERTIFICATES" ? words.map { $0.prefix(before: ":") } : words)
   }
 
   /// The YAML keys whose values differ, in document order, with removed keys last.
   private static func changedKeys(_ old: Mapping?, _ new: Mapping?) -> [String] {
     let keys = (new?.entries ?? []).map(\.key) + (old?.entries ?? []).map(\.key).filter { new?[$0] == nil }
-    return keys.filter { key in !(old?[key]?.isSame(as: new?[key]) ?? (new?[key] == nil)) }
+    return keys.filter { key in !(old?[key]?.isEquivalent(to: new?[key]) ?? (new?[key] == nil)) }
   }
 }

@@ -1,5 +1,5 @@
 package import Cluster
-package import Findings
+package import Diagnostics
 import Services
 package import State
 package import YAML
@@ -22,7 +22,7 @@ package struct Rollout: Sendable {
   }
 
   /// The cluster-wide steps, and the stage.
-  package private(set) var order = ChangeOrder()
+  package private(set) var order = RolloutPlan()
   /// The change to each previously rendered node, by broker id.
   package private(set) var changes: [Int: NodeChange] = [:]
   /// The hashes that count as up to date, by broker id.
@@ -41,10 +41,10 @@ package struct Rollout: Sendable {
   package init(
     from state: PreviousState?,
     to cluster: Cluster,
-    composeFiles: [Int: Node],
+    composeFiles: [Int: YAMLNode],
     nodes: [NewNode],
     allowedZoneChanges: [String],
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     if let state {
       order = ChangeCheck.check(
@@ -71,7 +71,7 @@ package struct Rollout: Sendable {
         if change.action != .replacement { entry[NodeEntry.stepsKey] = oldEntry[NodeEntry.stepsKey] }
         let oldHashes = AcceptedHashes(
           given: oldEntry,
-          composeFile: oldFile.mark?.source.bytes ?? [],
+          composeFile: oldFile.location?.source.bytes ?? [],
           acls: deployment.acls
         )
         hashes.add(oldHashes, except: change.needsNew)
@@ -84,7 +84,7 @@ package struct Rollout: Sendable {
   }
 
   /// Reports the security fixes that `roll` doesn't bring to running nodes, because they would need a restart or a new instance.
-  private func reportSecurityFixes(in directory: String, into diagnostics: inout Diagnostics) {
+  private func reportSecurityFixes(in directory: String, into diagnostics: inout DiagnosticCollector) {
     let brokers = changes.filter(\.value.lacksRestrictions).keys.sorted()
     if brokers.isEmpty { return }
     diagnostics.note(

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 import Text
@@ -9,14 +9,14 @@ import Text
 ///
 /// The addresses are written into each node's compose file, where they take precedence over DNS.
 struct AddressRule: ChangeRule {
-  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
     if change.before.nodes.count < 2 { return .none }
     if change.cluster.nodes.contains(where: { $0.address != nil }), change.before.nodes.allSatisfy(\.addresses.isEmpty)
     {
       diagnostics.warning(
         .addressChanged,
         "the nodes would connect to each other at the addresses in the profile instead of using DNS",
-        at: change.nodesMark,
+        at: change.nodesLocation,
         help: "check that these are the instances' current addresses"
       )
     }
@@ -30,12 +30,12 @@ struct AddressRule: ChangeRule {
       return old == new ? nil : (pair.after.id, old, new)
     }
     guard let first = moved.first else { return .none }
-    if change.cluster.delivers(.terraform) && change.before.makers.contains(.terraform) {
+    if change.cluster.delivers(.terraform) && change.before.deliveryMethods.contains(.terraform) {
       diagnostics.error(
         .addressChanged,
         "the address of node \(first.id) would change from \(first.old), "
           + "but Terraform can't detach that network interface from a running instance",
-        at: change.nodesMark,
+        at: change.nodesLocation,
         help: "keep the address, or add a broker with a new id at the new address and move the partitions to it"
       )
       return .none
@@ -72,9 +72,9 @@ struct AddressRule: ChangeRule {
     } else {
       diagnostics.error(
         .addressChanged,
-        "nodes \(listed(moved.map { String($0.id) })) would change address at the same time, "
+        "nodes \(formattedList(moved.map { String($0.id) })) would change address at the same time, "
           + "and nodes that are not yet updated would keep connecting to the old addresses",
-        at: change.nodesMark,
+        at: change.nodesLocation,
         help:
           "change the `address` of one node at a time. After each change, run `render` and follow the steps that it prints"
       )

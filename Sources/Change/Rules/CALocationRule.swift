@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 
@@ -8,8 +8,8 @@ import State
 ///
 /// If the new location holds a different CA, existing nodes and clients will reject the certificates that it issues.
 struct CALocationRule: ChangeRule {
-  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
-    guard let old = change.before.authority, let security = change.cluster.security else { return .none }
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
+    guard let old = change.before.caLocation, let security = change.cluster.security else { return .none }
     let new = CALocation(security)
     if old == new { return checkKey(security, in: change, into: &diagnostics) }
     // Don't warn when a single-node cluster grows: the `addNodes` stage copies the CA to the parameter automatically.
@@ -38,7 +38,7 @@ struct CALocationRule: ChangeRule {
     diagnostics.warning(
       .splitBrokers,
       "this change makes the nodes read the cluster's CA from a new location. If a different CA is stored there, updated nodes and old nodes will not trust each other. User passwords will then change too, because they are derived from the CA's secret",
-      at: security.mark,
+      at: security.location,
       help:
         "copy the CA before you update any node: \(source) | \(target). To switch to a different CA, see "
         + "\"Rotate the CA\" in docs/secure.md"
@@ -47,7 +47,7 @@ struct CALocationRule: ChangeRule {
   }
 
   /// Warns if the KMS key changes, because the CA's Systems Manager parameter stays encrypted with the old key.
-  private func checkKey(_ security: Security, in change: ClusterChange, into diagnostics: inout Diagnostics)
+  private func checkKey(_ security: Security, in change: ClusterChange, into diagnostics: inout DiagnosticCollector)
     -> RolloutSteps
   {
     guard let parameter = security.parameter, let old = change.before.kmsKey, old != security.kmsKey ?? "" else {
@@ -57,13 +57,13 @@ struct CALocationRule: ChangeRule {
     let step =
       "re-encrypt the CA with the new key: aws ssm get-parameter --with-decryption --name \(parameter)\(region) "
       + "--query Parameter.Value --output text | aws ssm put-parameter --overwrite --name \(parameter)\(region) "
-      + "--type SecureString --key-id \(change.cluster.authorityKey ?? "alias/aws/ssm") --value file:///dev/stdin"
+      + "--type SecureString --key-id \(change.cluster.caKMSKey ?? "alias/aws/ssm") --value file:///dev/stdin"
     var rollout = RolloutSteps()
     rollout.preparations.append(step)
     diagnostics.warning(
       .keyChanged,
       "the cluster's CA is still encrypted with the previous KMS key",
-      at: security.mark,
+      at: security.location,
       help: "do not disable or delete the previous KMS key until you \(step)"
     )
     return rollout

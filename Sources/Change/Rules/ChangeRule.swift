@@ -1,13 +1,13 @@
-import Findings
+import Diagnostics
 
 /// A stateless check of one subject of a change, which also returns the steps that the subject needs.
 protocol ChangeRule: Sendable {
-  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps
 }
 
 /// A rule that needs no steps implements only `Rule`.
 extension ChangeRule where Self: Rule, Context == ClusterChange {
-  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
     check(change, into: &diagnostics)
     return .none
   }
@@ -28,12 +28,12 @@ extension ChangeRule {
     _ message: String,
     _ steps: [String],
     in change: ClusterChange,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) -> RolloutSteps {
     diagnostics.warning(
       id,
       message,
-      at: change.nodesMark,
+      at: change.nodesLocation,
       help: "follow the steps below in order so that the nodes can always reach each other",
       notes: numberedNotes(of: steps)
     )

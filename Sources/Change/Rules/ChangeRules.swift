@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 
 /// The rules for a change, in the order of their diagnostics and steps.
 enum ChangeRules {

@@ -1,25 +1,25 @@
 import Cluster
-import Findings
+import Diagnostics
 import State
 
 /// Checks a change of `data.claim`.
 struct ClaimRule: ChangeRule, Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     guard let claimed = change.before.claimsVolumes, claimed != change.cluster.claimsVolumes else { return }
-    let mark = change.cluster.data.isClaimed.mark ?? change.cluster.mark
+    let location = change.cluster.data.isClaimed.location ?? change.cluster.location
     if claimed {
       diagnostics.error(
         .claimChanged,
         "this change turns off `data.claim`, so a replacement instance would start with an empty volume instead of attaching its broker's data volume",
-        at: mark,
+        at: location,
         help:
-          "write `data: {claim: true}`. If you want a new cluster instead, rename the directory \(change.before.folder)"
+          "write `data: {claim: true}`. If you want a new cluster instead, rename the directory \(change.before.directory)"
       )
     } else if change.removedDeliveryMethods.isEmpty && change.addedDeliveryMethods.isEmpty {
       diagnostics.warning(
         .claimChanged,
         "this change turns on `data.claim` for a cluster that was launched without it, so a replacement instance may attach an empty volume instead of its broker's data volume",
-        at: mark,
+        at: location,
         help: "write `data: {claim: false}` to keep the current behavior"
       )
     }

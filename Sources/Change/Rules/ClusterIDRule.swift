@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import State
 import Text
 
@@ -9,8 +9,8 @@ import Text
 /// Kafka stores the id in meta.properties on each data volume. If the profile sets `cluster_id`, each volume's file
 /// system UUID is also derived from the id.
 struct ClusterIDRule: ChangeRule {
-  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
-    let mark = change.cluster.givenID?.mark ?? change.cluster.mark
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
+    let location = change.cluster.explicitClusterID?.location ?? change.cluster.location
     // During a KRaft migration, let the user correct the cluster id until the first controller is deployed.
     let isUnused = change.before.stage.pending == .addControllers && !change.before.stage.isStarted
     if !isUnused, let old = change.before.nodes.lazy.compactMap(\.clusterID).first,
@@ -19,34 +19,34 @@ struct ClusterIDRule: ChangeRule {
       diagnostics.error(
         .clusterIDChanged,
         "the cluster id would change to \(quoted(new.text)), but Kafka formatted the data volumes with cluster id \(quoted(old.text))",
-        at: change.cluster.kafkaClusterID?.mark ?? mark,
+        at: change.cluster.kafkaClusterID?.location ?? location,
         help:
           "write `\(change.before.hasKafkaClusterID || change.cluster.kafkaClusterID != nil ? "kafka_" : "")cluster_id: \(old.text)`",
-        notes: [Diagnostic.Note("the previous render set the cluster id here", at: old.mark)]
+        notes: [Diagnostic.Note("the previous render set the cluster id here", at: old.location)]
       )
       return .none
     }
     // Skip the check if the previous render didn't record its launch template. Without it, the volumes' cluster id is unknown.
-    guard change.before.claimsVolumes != nil, change.before.givenID != change.cluster.givenID?.value else {
+    guard change.before.claimsVolumes != nil, change.before.explicitClusterID != change.cluster.explicitClusterID?.value else {
       return .none
     }
     var rollout = RolloutSteps()
-    if let old = change.before.givenID {
+    if let old = change.before.explicitClusterID {
       diagnostics.error(
         .clusterIDChanged,
         "the volumes have cluster id \(quoted(old)), but the nodes would look for volumes with "
-          + (change.cluster.givenID.map { "\(quoted($0.value))" } ?? "no cluster id"),
-        at: mark,
+          + (change.cluster.explicitClusterID.map { "\(quoted($0.value))" } ?? "no cluster id"),
+        at: location,
         help: "write `cluster_id: \(old)`"
       )
-    } else if let new = change.cluster.givenID?.value {
+    } else if let new = change.cluster.explicitClusterID?.value {
       // Ask the user to tag the existing instances and volumes, because the `claim` boot step and `cluster.sh` look them up by tag.
       let step = "tag the existing instances and volumes: \(tagging(with: new, in: change))"
       rollout.preparations.append(step)
       diagnostics.warning(
         .clusterIDTag,
         "the existing instances and data volumes lack the tag `\(Tag.clusterIDKey)`. After this change, they are looked up by that tag",
-        at: mark,
+        at: location,
         help: "first \(step)"
       )
     }

@@ -1,11 +1,11 @@
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 
 /// Reports a data directory whose host path changes, because the container would start with no data.
 struct DataDirectoryRule: ChangeRule, Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     for (before, after) in change.pairs {
       for service in before.serviceNames {
         let own = Service.named(service) == nil ? change.cluster.placement(ofName: service) : nil
@@ -17,11 +17,11 @@ struct DataDirectoryRule: ChangeRule, Rule {
         }
         let places = after.volumes(ofService: service)
         for volume in before.volumes(ofService: service) {
-          let place = places.first { $0.path == volume.path }?.place
-          if place == volume.place { continue }
+          let place = places.first { $0.path == volume.path }?.hostPath
+          if place == volume.hostPath { continue }
           if let own {
             // A custom service may mount the same host directory at a new path. Report only a directory that is no longer mounted.
-            if !places.contains(where: { $0.place == volume.place }) {
+            if !places.contains(where: { $0.hostPath == volume.hostPath }) {
               reportUnused(volume, of: service, own, into: &diagnostics)
             }
             continue
@@ -29,12 +29,12 @@ struct DataDirectoryRule: ChangeRule, Rule {
           diagnostics.error(
             .dataMoved,
             place.map {
-              "the data directory of `\(service)` in \(change.before.folder) would change from \(volume.place) to \($0)"
+              "the data directory of `\(service)` in \(change.before.directory) would change from \(volume.hostPath) to \($0)"
             }
-              ?? "`\(service)` in \(change.before.folder) would no longer mount its data directory \(volume.place)",
-            at: change.cluster.data.mount.mark ?? change.cluster.mark,
+              ?? "`\(service)` in \(change.before.directory) would no longer mount its data directory \(volume.hostPath)",
+            at: change.cluster.data.mount.location ?? change.cluster.location,
             help: "restore the previous directory",
-            notes: [Diagnostic.Note("the previous render set the directory here", at: volume.mark)]
+            notes: [Diagnostic.Note("the previous render set the directory here", at: volume.location)]
           )
         }
       }
@@ -42,31 +42,31 @@ struct DataDirectoryRule: ChangeRule, Rule {
   }
 
   private func reportUnused(
-    _ volume: NodeFacts.Volume,
+    _ volume: NodeSnapshot.Volume,
     of service: String,
     _ placed: PlacedService,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     diagnostics.warning(
       .dataMoved,
-      "`\(service)` would no longer mount \(volume.place), and would start without that data",
-      at: placed.mark,
+      "`\(service)` would no longer mount \(volume.hostPath), and would start without that data",
+      at: placed.location,
       help: "if the service needs the data, keep the entry in `volumes`; the data itself is not deleted",
-      notes: [Diagnostic.Note("the previous render set the directory here", at: volume.mark)]
+      notes: [Diagnostic.Note("the previous render set the directory here", at: volume.location)]
     )
   }
 
   /// Reports a custom service that moves to another node and leaves its data behind.
   private func reportLeft(
     _ service: String,
-    on node: NodeFacts,
+    on node: NodeSnapshot,
     _ placed: PlacedService,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     diagnostics.warning(
       .dataMoved,
       "`\(service)` would no longer run on node \(node.id), and its data would be left behind on that node",
-      at: placed.mark,
+      at: placed.location,
       help:
         "if the service needs the data, copy it from the data volume of node \(node.id) before the service starts elsewhere"
     )

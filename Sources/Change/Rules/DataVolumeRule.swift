@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 
@@ -9,33 +9,33 @@ import State
 /// EBS can't modify some properties in place. If one of those changed, Terraform or CloudFormation would replace the
 /// volume with an empty one.
 struct DataVolumeRule: ChangeRule {
-  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
     guard change.keepsVolumes else { return .none }
     let volume = change.cluster.data.volume
     let kept = change.before.volumes.filter { deployed in change.cluster.nodes.contains { $0.id == deployed.brokerID } }
-    if let (size, mark) = kept.compactMap(\.size).max(by: { $0.value < $1.value }), volume.size.value < size {
+    if let (size, location) = kept.compactMap(\.size).max(by: { $0.value < $1.value }), volume.size.value < size {
       diagnostics.error(
         .volumeShrunk,
         "EBS can't shrink the data volumes from \(size) to \(volume.size.value) GiB",
-        at: volume.size.mark ?? change.cluster.mark,
+        at: volume.size.location ?? change.cluster.location,
         help: "set `data.volume.size` to \(size) or more",
-        notes: [Diagnostic.Note("the previous render set the size here", at: mark)]
+        notes: [Diagnostic.Note("the previous render set the size here", at: location)]
       )
     }
-    if let (isEncrypted, mark) = kept.compactMap(\.isEncrypted).first(where: { $0.value != volume.encrypted.value }) {
+    if let (isEncrypted, location) = kept.compactMap(\.isEncrypted).first(where: { $0.value != volume.encrypted.value }) {
       diagnostics.error(
         .encryptionChanged,
         "the data volumes are \(isEncrypted ? "" : "not ")encrypted, and EBS can't change the encryption of an existing volume",
-        at: volume.encrypted.mark ?? change.cluster.mark,
+        at: volume.encrypted.location ?? change.cluster.location,
         help: "write `data: {volume: {encrypted: \(isEncrypted)}}`",
-        notes: [Diagnostic.Note("the previous render set the encryption here", at: mark)]
+        notes: [Diagnostic.Note("the previous render set the encryption here", at: location)]
       )
     }
     if volume.encrypted.value, let old = kept.first(where: { $0.kmsKey != volume.kmsKey?.value }) {
       diagnostics.error(
         .encryptionChanged,
         "the KMS key of existing data volumes can't change",
-        at: volume.kmsKey?.mark ?? change.cluster.mark,
+        at: volume.kmsKey?.location ?? change.cluster.location,
         help: old.kmsKey.map { "write `data: {volume: {kms_key: \($0)}}`" } ?? "remove `data.volume.kms_key`"
       )
     }
@@ -53,7 +53,7 @@ struct DataVolumeRule: ChangeRule {
     diagnostics.warning(
       .volumeKept,
       "replacing the instances does not apply the new volume settings to the existing data volumes",
-      at: volume.size.mark ?? volume.type.mark ?? change.cluster.mark,
+      at: volume.size.location ?? volume.type.location ?? change.cluster.location,
       help: "run `\(change.before.script) launch` to modify the volumes"
     )
     return rollout

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import State
 
 /// Checks a change of `delivery`, such as from Terraform to CloudFormation.
@@ -8,14 +8,14 @@ import State
 /// Such a change is dangerous. Terraform would destroy every resource that is no longer in its configuration, and the
 /// new tool would create duplicates of the existing resources.
 struct DeliveryMethodRule: ChangeRule, Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     let (gone, new) = (change.removedDeliveryMethods, change.addedDeliveryMethods)
     if gone.isEmpty, let form = new.first {
       diagnostics.error(
         .deliveryChanged,
         "adding `\(form.value.rawValue)` to `delivery` would create a second instance and an empty data volume for every broker "
-          + "that was already launched from \(change.before.folder)",
-        at: form.mark ?? change.cluster.mark,
+          + "that was already launched from \(change.before.directory)",
+        at: form.location ?? change.cluster.location,
         help:
           "remove `\(form.value.rawValue)` from `delivery`"
       )
@@ -23,11 +23,11 @@ struct DeliveryMethodRule: ChangeRule, Rule {
     for maker in gone {
       let apply =
         maker == .terraform
-        ? "applying \(change.before.folder)/terraform would terminate all instances at once, and " : ""
+        ? "applying \(change.before.directory)/terraform would terminate all instances at once, and " : ""
       diagnostics.warning(
         .deliveryChanged,
         "`\(maker.rawValue)` is no longer in `delivery`, so the resources that it created are no longer managed",
-        at: change.cluster.forms.first?.mark ?? change.cluster.mark,
+        at: change.cluster.deliveryMethods.first?.location ?? change.cluster.location,
         help:
           "if the cluster is running, restore the previous `delivery`. Otherwise, \(apply)another `delivery` method could create a second data volume for each broker. A broker with two data volumes doesn't boot"
       )

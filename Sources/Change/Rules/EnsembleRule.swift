@@ -1,5 +1,5 @@
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 import Text
@@ -12,7 +12,7 @@ import Text
 /// If an old server gets the new list before the new servers are followers, a second leader is elected. This was
 /// observed with three and five servers on ZooKeeper 3.4.14, 3.5.9 and 3.8.4.
 struct EnsembleRule: ChangeRule {
-  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
     guard change.cluster.hasZooKeeper, !reportServerIDs(in: change, into: &diagnostics) else { return .none }
     let ensemble = ensembleChange(in: change)
     if ensemble.old == ensemble.new || ensemble.old.isEmpty { return .none }
@@ -26,7 +26,7 @@ struct EnsembleRule: ChangeRule {
     diagnostics.warning(
       .ensembleChanged,
       "the ZooKeeper ensemble changes from \(servers(ensemble.old)) to \(servers(ensemble.new))",
-      at: change.serviceMark(.zookeeper),
+      at: change.serviceLocation(.zookeeper),
       help: "follow the steps below in order to avoid splitting the ensemble"
         + (change.cluster.hasVolumeIdentity ? "; do not use an instance refresh, which chooses its own order" : ""),
       notes: numberedNotes(of: steps)
@@ -35,7 +35,7 @@ struct EnsembleRule: ChangeRule {
   }
 
   private func ensembleChange(in change: ClusterChange) -> EnsembleChange {
-    func servers(_ nodes: [NodeFacts]) -> [Int: Int] {
+    func servers(_ nodes: [NodeSnapshot]) -> [Int: Int] {
       Dictionary(nodes.compactMap { node in node.zooKeeperServer.map { ($0, node.id) } }) { first, _ in first }
     }
     let (old, new) = (servers(change.before.nodes), servers(change.after))
@@ -51,12 +51,12 @@ struct EnsembleRule: ChangeRule {
 
   private func servers(_ nodes: [Int]) -> String { "\(nodes.count) \(nodes.count == 1 ? "server" : "servers")" }
 
-  private func reportUnsafe(_ ensemble: EnsembleChange, in change: ClusterChange, into diagnostics: inout Diagnostics) {
+  private func reportUnsafe(_ ensemble: EnsembleChange, in change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     func on(_ nodes: [Int]) -> String { "`on: [\(nodes.map(String.init).joined(separator: ", "))]`" }
     let safeStages = ensemble.safeStages ?? []
     var help: [String] = []
     if let next = safeStages.first {
-      let isListed = change.cluster.services.contains { $0.mark != nil }
+      let isListed = change.cluster.services.contains { $0.location != nil }
       let edit =
         isListed
         ? "\(on(next)) for `zookeeper` under `services`" : change.setting(.zookeeper, on: next.map(String.init))
@@ -67,7 +67,7 @@ struct EnsembleRule: ChangeRule {
       .unsafeEnsembleChange,
       "the ZooKeeper ensemble can't safely change from \(servers(ensemble.old)) to \(servers(ensemble.new)) in one step "
         + "(servers in common: \(ensemble.kept.count)). The old and new servers could form separate quorums",
-      at: change.serviceMark(.zookeeper),
+      at: change.serviceLocation(.zookeeper),
       help: help.isEmpty ? "change fewer servers at a time" : help.joined(separator: "; "),
       notes: numberedNotes(
         of: safeStages.map { nodes in
@@ -81,7 +81,7 @@ struct EnsembleRule: ChangeRule {
   /// Reports each node whose ZooKeeper server id would change, and returns whether there is any.
   ///
   /// Such a server would start with data that belongs to another server id.
-  private func reportServerIDs(in change: ClusterChange, into diagnostics: inout Diagnostics) -> Bool {
+  private func reportServerIDs(in change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> Bool {
     var isAny = false
     for pair in change.pairs {
       guard let server = pair.before.zooKeeperServer, let other = pair.after.zooKeeperServer, server != other else {
@@ -91,12 +91,12 @@ struct EnsembleRule: ChangeRule {
       diagnostics.error(
         .serverIDChanged,
         "node \(pair.after.id) would become ZooKeeper server \(other), but it holds the data of server \(server)",
-        at: change.serviceMark(.zookeeper),
+        at: change.serviceLocation(.zookeeper),
         help: "keep the order of `services.zookeeper.on`, and add new servers at the end",
         notes: [
           Diagnostic.Note(
             "the previous render set the server id here",
-            at: pair.before.variable("ZOOKEEPER_SERVER_ID", of: .zookeeper)?.mark
+            at: pair.before.variable("ZOOKEEPER_SERVER_ID", of: .zookeeper)?.location
           )
         ]
       )
@@ -151,7 +151,7 @@ struct EnsembleRule: ChangeRule {
       min(ensemble.old.count, ensemble.new.count) > ensemble.old.count / 2 + 1
       ? "" : "; ZooKeeper is unavailable while each one restarts"
     return steps + [
-      "deploy the new files to the followers among brokers \(listed(kept)), one at a time, "
+      "deploy the new files to the followers among brokers \(formattedList(kept)), one at a time, "
         + "and wait until each reports `Mode: follower` again\(pause)",
       "deploy the new files to the leader last",
     ]

@@ -1,5 +1,5 @@
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 import Text
@@ -9,13 +9,13 @@ import Text
 /// Auto Scaling chooses which instances to terminate, and may pick a broker that should stay (Amazon EC2 Auto Scaling
 /// user guide, "Configure termination policies").
 struct GroupSizeRule: ChangeRule {
-  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
     guard change.cluster.hasGroups, change.cluster.hasVolumeIdentity else { return .none }
     let gone = Set(change.before.volumes.map(\.brokerID)).subtracting(change.cluster.nodes.map(\.id)).sorted().map(
       String.init
     )
     if gone.isEmpty { return .none }
-    let brokers = "\(gone.count == 1 ? "broker" : "brokers") \(listed(gone))"
+    let brokers = "\(gone.count == 1 ? "broker" : "brokers") \(formattedList(gone))"
     let step =
       "terminate the \(gone.count == 1 ? "instance" : "instances") of \(brokers) as described in docs/change.md"
     var rollout = RolloutSteps()
@@ -23,7 +23,7 @@ struct GroupSizeRule: ChangeRule {
     diagnostics.warning(
       .groupShrinks,
       "removing \(brokers) shrinks the Auto Scaling group to \(change.cluster.nodes.count) instances, but Auto Scaling chooses which instances to terminate and may pick the wrong ones",
-      at: change.nodesMark,
+      at: change.nodesLocation,
       help: "before you deploy, \(step)"
     )
     return rollout

@@ -1,11 +1,11 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import State
 
 /// Rejects new controllers for a cluster that cannot add them.
 struct GrowthRule: Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     guard change.isGrowing else { return }
     if let release = change.oldNode.release?.release,
       min(release.number, change.cluster.release.number) < UpgradeStage.firstGrowth
@@ -13,7 +13,7 @@ struct GrowthRule: Rule {
       diagnostics.error(
         .quorumChanged,
         "adding controllers needs release \(UpgradeStage.firstGrowth.text) or later, but the cluster runs \(release.version)",
-        at: change.nodesMark,
+        at: change.nodesLocation,
         help: "keep the current nodes, and first upgrade to `release: \(Release.all[0].version)`"
       )
       return
@@ -22,7 +22,7 @@ struct GrowthRule: Rule {
       diagnostics.error(
         .renamedHost,
         "node \(new.id) would be renamed from \(old.host ?? "") to \(new.host ?? "") while the cluster grows, but clients use the old name",
-        at: change.nodesMark,
+        at: change.nodesLocation,
         help:
           "keep the host name of node \(new.id). If `nodes.host` has no {id}, the new nodes get names that are derived from it"
       )

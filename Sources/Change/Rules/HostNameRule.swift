@@ -1,5 +1,5 @@
 import Cluster
-import Findings
+import Diagnostics
 import State
 
 /// Checks a change of host names.
@@ -7,7 +7,7 @@ import State
 /// Until all nodes are replaced, old nodes know only the old names and new nodes know only the new names. The two
 /// sets of nodes must still reach each other to form a quorum.
 struct HostNameRule: ChangeRule {
-  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
     if change.before.nodes.count < 2 { return planSingleBroker(in: change, into: &diagnostics) }
     let renamed = change.pairs.compactMap { pair -> (id: Int, old: String, new: String)? in
       guard let old = pair.before.host, let new = pair.after.host, old != new else { return nil }
@@ -20,7 +20,7 @@ struct HostNameRule: ChangeRule {
       diagnostics.error(
         .renamedHost,
         "\(name) would become the name of node \(id), but nodes that are not yet updated still use this name for a different node",
-        at: change.nodesMark,
+        at: change.nodesLocation,
         help: "choose host names that no node in this cluster has used"
       )
       return .none
@@ -30,7 +30,7 @@ struct HostNameRule: ChangeRule {
         .renamedHost,
         "host \(first.old) can't be renamed to \(first.new) in a rolling change, "
           + "because the nodes' certificates contain their current names",
-        at: change.nodesMark,
+        at: change.nodesLocation,
         help: "keep the current host names, or \(change.allAtOnce)"
       )
       return .none
@@ -52,7 +52,7 @@ struct HostNameRule: ChangeRule {
   /// Warns if the host name changes in a single-broker cluster.
   ///
   /// The broker then advertises the new name to every client, so clients must be able to resolve that name.
-  private func planSingleBroker(in change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+  private func planSingleBroker(in change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
     guard let pair = change.pairs.first, let old = pair.before.host, let new = pair.after.host, old != new else {
       return .none
     }
@@ -62,7 +62,7 @@ struct HostNameRule: ChangeRule {
     diagnostics.warning(
       .renamedHost,
       "host \(old) is renamed to \(new), and the broker will direct all clients to the new name",
-      at: change.nodesMark,
+      at: change.nodesLocation,
       help: step
     )
     return rollout

@@ -1,5 +1,5 @@
 import Cluster
-import Findings
+import Diagnostics
 import State
 
 /// Checks a change of Route 53 hosted zone.
@@ -7,7 +7,7 @@ import State
 /// During the change, old instances write their DNS records to the old zone, and new instances write to the new zone.
 /// Lookups in the VPC use only one of the zones, so they would miss some of the DNS records.
 struct HostedZoneRule: ChangeRule {
-  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
     guard let old = change.before.hostedZone, old != change.cluster.hostedZone else { return .none }
     guard let new = change.cluster.hostedZone else {
       return reportSteps(

@@ -1,15 +1,15 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 import Text
 
 /// Lists the commands that update a security group that neither Terraform nor CloudFormation manages.
 struct IngressChangeRule: ChangeRule {
-  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
     // The commands are advice for a change that can go ahead.
-    if diagnostics.hasErrors || change.cluster.keepsState { return .none }
+    if diagnostics.hasErrors || change.cluster.tracksResources { return .none }
     var rollout = checkOpenings(in: change, into: &diagnostics)
     rollout.add(checkRanges(in: change, into: &diagnostics))
     return rollout
@@ -18,21 +18,21 @@ struct IngressChangeRule: ChangeRule {
   /// Warns that the user must open new ports in the security group.
   ///
   /// Not needed with Terraform or CloudFormation, which open the ports automatically.
-  private func checkOpenings(in change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+  private func checkOpenings(in change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
     var rules = Ingress.all(of: change.cluster)
-    let closed = change.cluster.openings.filter { opening in
-      !change.before.nodes.contains { $0.publishes(opening.port) } && rules.contains { $0.ports.contains(opening.port) }
+    let closed = change.cluster.ingressPorts.filter { ingressPort in
+      !change.before.nodes.contains { $0.publishes(ingressPort.port) } && rules.contains { $0.ports.contains(ingressPort.port) }
     }
     if closed.isEmpty { return .none }
     for index in rules.indices { rules[index].ports.removeAll { port in !closed.contains { $0.port == port } } }
     let authorize = command("authorize", rules.filter { !$0.ports.isEmpty }, in: change)
     var rollout = RolloutSteps()
-    rollout.preparations.append("open port \(listed(closed.map { "\($0.port)" })): \(authorize)")
+    rollout.preparations.append("open port \(formattedList(closed.map { "\($0.port)" })): \(authorize)")
     diagnostics.warning(
       .closedPort,
-      "\(closed.count == 1 ? "port" : "ports") \(listed(closed.map { "\($0.port) (\($0.what))" })) may be closed in the security "
+      "\(closed.count == 1 ? "port" : "ports") \(formattedList(closed.map { "\($0.port) (\($0.purpose))" })) may be closed in the security "
         + "group of the instances",
-      at: change.cluster.mark,
+      at: change.cluster.location,
       help: "before you update a node, run: \(authorize)"
     )
     return rollout
@@ -41,8 +41,8 @@ struct IngressChangeRule: ChangeRule {
   /// Checks a change of the allowed CIDR blocks.
   ///
   /// Without Terraform or CloudFormation, nothing updates the security group when `network` changes.
-  private func checkRanges(in change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
-    guard change.cluster.makesSecurityGroup, let old = change.before.openings else { return .none }
+  private func checkRanges(in change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
+    guard change.cluster.createsSecurityGroup, let old = change.before.ingressRules else { return .none }
     let rules = SecurityGroupRule.all(of: change.cluster).filter { rule in
       // Compare only the ports that were open before. `checkOpenings` reports the new ports.
       rule.port == 22 || change.before.nodes.contains { $0.publishes(rule.port) }
@@ -58,7 +58,7 @@ struct IngressChangeRule: ChangeRule {
     diagnostics.warning(
       .rangesChanged,
       "the security group's rules no longer match `network` in the profile",
-      at: change.cluster.mark,
+      at: change.cluster.location,
       help: "run the commands below",
       notes: numberedNotes(of: added + gone)
     )
@@ -68,8 +68,8 @@ struct IngressChangeRule: ChangeRule {
   /// The command that authorizes or revokes ingress rules; empty if there are none.
   ///
   /// Each element of `openings` is a port and a CIDR block, such as `9092 10.0.0.0/16`.
-  private func commands(_ verb: String, _ openings: Set<String>, in change: ClusterChange) -> [String] {
-    let pairs = openings.map { $0.split(at: " ").map(String.init) }.filter { $0.count == 2 }
+  private func commands(_ verb: String, _ ingressPorts: Set<String>, in change: ClusterChange) -> [String] {
+    let pairs = ingressPorts.map { $0.bytewise.split(separator: " ").map(String.init) }.filter { $0.count == 2 }
     let rules = Dictionary(grouping: pairs) { $0[1] }.sorted { $0.key < $1.key }.map { range, pairs in
       Ingress(from: .range(range), ports: pairs.compactMap { Int($0[0]) }.sorted())
     }
@@ -90,8 +90,8 @@ struct IngressChangeRule: ChangeRule {
       lines.append("VPC=\(lookup("describe-security-groups --group-ids $GROUP", "SecurityGroups[0].VpcId"))")
     }
     lines += rules.flatMap { $0.commands(verb, options: change.regionOption) }.map {
-      $0.split(at: " ").joined(separator: " ")
+      $0.bytewise.split(separator: " ").joined(separator: " ")
     }
-    return lines.joined(separator: "; ").putting("; do ", for: "; do; ")
+    return lines.joined(separator: "; ").bytewise.replacing("; do; ", with: "; do ")
   }
 }

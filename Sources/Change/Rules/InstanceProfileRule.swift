@@ -1,5 +1,5 @@
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 
@@ -8,34 +8,34 @@ import State
 /// A launch template's instance profile applies only to new instances (EC2 API,
 /// ReplaceIamInstanceProfileAssociation).
 struct InstanceProfileRule: ChangeRule {
-  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
-    let launch = change.cluster.launches.first { launch in
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
+    let launch = change.cluster.nodeGroups.first { launch in
       launch.nodes.contains { $0.id == change.before.nodes.first?.id }
     }
     guard change.before.claimsVolumes != nil, let new = launch?.instanceProfile, new != change.before.instanceProfile
     else { return .none }
-    let isMadeByHand = change.cluster.makesRoles && !change.cluster.keepsState
+    let usesAWSCLI = change.cluster.createsIAMRoles && !change.cluster.tracksResources
     var rollout = RolloutSteps()
-    if isMadeByHand {
+    if usesAWSCLI {
       // Create the roles first: an instance fails to launch if its instance profile doesn't exist.
       rollout.firstPreparations.append("`\(change.before.script) launch` creates the roles")
     }
     guard let old = change.before.instanceProfile else {
-      if !isMadeByHand { return rollout }
+      if !usesAWSCLI { return rollout }
       diagnostics.warning(
         .instanceProfileChanged,
         "new instances need instance profile `\(new)`, which doesn't exist yet",
-        at: change.cluster.mark,
+        at: change.cluster.location,
         help: "run `\(change.before.script) launch` before any instance is replaced"
       )
       return rollout
     }
-    let isOfBroker = change.cluster.makesRoles && !change.cluster.hasVolumeIdentity
+    let isOfBroker = change.cluster.createsIAMRoles && !change.cluster.hasVolumeIdentity
     diagnostics.warning(
       .instanceProfileChanged,
       "the running instances have instance profile `\(old)`, but new instances will get "
         + (isOfBroker ? "a separate instance profile for each broker, such as `\(new)`" : "`\(new)`"),
-      at: change.cluster.instanceProfile?.mark ?? change.cluster.mark,
+      at: change.cluster.instanceProfile?.location ?? change.cluster.location,
       help:
         "replace the instances one at a time with `\(change.before.script) replace ID`. Afterwards, delete the old instance profile and its role"
     )

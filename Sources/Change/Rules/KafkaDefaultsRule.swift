@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import State
 import Text
 
@@ -8,14 +8,14 @@ import Text
 ///
 /// Sources: "Upgrading" in the Kafka documentation, and the KIP cited for each default.
 struct KafkaDefaultsRule: ChangeRule, Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     guard let old = change.oldNode.release?.release.kafka else { return }
     for changed in Self.changedDefaults
     where old < changed.first && changed.first <= change.cluster.release.kafka && changed.applies(change.newNode) {
       diagnostics.warning(
         .defaultChanged,
         "by default, Kafka \(changed.first) or later \(changed.effect)",
-        at: change.releaseMark,
+        at: change.releaseLocation,
         help: changed.help
       )
     }
@@ -26,7 +26,7 @@ struct KafkaDefaultsRule: ChangeRule, Rule {
     let effect: String
     let help: String
     /// Whether the new default affects a broker, given its variables.
-    let applies: @Sendable (NodeFacts) -> Bool
+    let applies: @Sendable (NodeSnapshot) -> Bool
   }
 
   private static let changedDefaults = [
@@ -53,8 +53,8 @@ struct KafkaDefaultsRule: ChangeRule, Rule {
       effect: "rejects OAuth endpoints that are not explicitly allowed",
       help: "add `-D\(allowedURLs)=URL,URL` to `KAFKA_OPTS` under `services.broker.environment`"
     ) { node in
-      node.variable("KAFKA_OPTS")?.text.includes(allowedURLs) != true
-        && node.brokerVariableNames.contains { $0.includes("SASL_OAUTHBEARER_") && $0.ends(with: "_ENDPOINT_URL") }
+      node.variable("KAFKA_OPTS")?.text.bytewise.contains(allowedURLs) != true
+        && node.brokerVariableNames.contains { $0.bytewise.contains("SASL_OAUTHBEARER_") && $0.bytewise.hasSuffix("_ENDPOINT_URL") }
     },
   ]
 

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 import Text
@@ -10,12 +10,12 @@ import Text
 /// Each broker uses the inter-broker listener from its own compose file, so changing that listener could split the
 /// cluster. Tested with three nodes and a running producer on Confluent Platform 5.3.1, 7.9.0 and 8.3.0.
 struct ListenerSecurityRule: ChangeRule {
-  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
     guard !change.locksBrokersOutOfZooKeeper, let old = change.oldNode.interBrokerListener,
       let new = change.newNode.interBrokerListener
     else { return .none }
-    let mark =
-      change.cluster.security?.mark ?? change.cluster.listeners.first?.securityProtocol.mark ?? change.cluster.mark
+    let location =
+      change.cluster.security?.location ?? change.cluster.listeners.first?.securityProtocol.location ?? change.cluster.location
     if change.splitsBrokers {
       let hasBoth = change.oldNode.protocols.values.contains(SecurityProtocol.ssl.rawValue)
       let isSecuredNow = change.cluster.isSecured && old.text == SecurityProtocol.plaintext.rawValue
@@ -25,7 +25,7 @@ struct ListenerSecurityRule: ChangeRule {
         .splitBrokers,
         "the inter-broker listener would change from `\(old.name)` (\(there)) to `\(new.name)` (\(here)), so brokers "
           + "would lose contact with each other during a rolling change",
-        at: mark,
+        at: location,
         help: old.text == new.text
           ? listenerChangeHelp(from: old, to: new)
           : isSecuredNow
@@ -36,23 +36,23 @@ struct ListenerSecurityRule: ChangeRule {
               : change.oldNode.isSecured
                 ? "set `security: {plaintext: \(PlaintextUse.clients.rawValue)}` first, and \(RolloutSteps.newFiles)"
                 : change.allAtOnce,
-        notes: [Diagnostic.Note("the previous render set the listener here", at: old.mark)]
+        notes: [Diagnostic.Note("the previous render set the listener here", at: old.location)]
           + (isSecuredNow ? numberedNotes(of: securingStages) : [])
       )
       return .none
     }
     var rollout = RolloutSteps()
-    if !change.oldNode.isSecured, change.cluster.sharesAuthority {
+    if !change.oldNode.isSecured, change.cluster.sharesCA {
       rollout.preparations.append(
-        "create the cluster's certificate authority (CA), as described in \(change.before.folder)/README.md"
+        "create the cluster's certificate authority (CA), as described in \(change.before.directory)/README.md"
       )
     }
     if change.oldNode.isSecured && !change.cluster.isSecured
       && !change.oldNode.protocols.values.contains(SecurityProtocol.plaintext.rawValue)
     {
-      warnAboutRemovedSecurity(at: mark, in: change, into: &diagnostics)
+      warnAboutRemovedSecurity(at: location, in: change, into: &diagnostics)
     }
-    checkMechanism(at: mark, in: change, into: &diagnostics)
+    checkMechanism(at: location, in: change, into: &diagnostics)
     checkClientPorts(in: change, into: &diagnostics)
     let isFullySecured = change.cluster.isSecured && change.cluster.security?.plaintext == nil
     // Skip the controllers' listener, which has no advertised port, and the tunnel's, which follows the client listener.
@@ -65,7 +65,7 @@ struct ListenerSecurityRule: ChangeRule {
       .clientsNeedPasswords,
       "clients without a user name and \(hasCertificates ? "certificate" : "password") will no longer be able to "
         + "connect",
-      at: mark,
+      at: location,
       help: "give every client its credentials (see the cluster's README) "
         + (change.before.nodes.count > 1
           ? "before you update any node" : "after you update the node, which creates the credentials")
@@ -83,22 +83,22 @@ struct ListenerSecurityRule: ChangeRule {
   ///
   /// Only a single-node cluster can turn it off in one step.
   private func warnAboutRemovedSecurity(
-    at mark: SourceMark?,
+    at location: SourceRange?,
     in change: ClusterChange,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
-    let ports = change.cluster.openings.map { "\($0.port)" }
+    let ports = change.cluster.ingressPorts.map { "\($0.port)" }
     diagnostics.warning(
       .plaintextOpen,
-      "this change removes the cluster's security: anyone who can reach port \(listed(ports, "or")) would have full access "
+      "this change removes the cluster's security: anyone who can reach port \(formattedList(ports, "or")) would have full access "
         + "without encryption",
-      at: mark,
+      at: location,
       help: "keep `security` in the profile"
     )
   }
 
   /// Instructions for changing the inter-broker listener in stages, so that any two brokers always have a listener in common.
-  private func listenerChangeHelp(from old: NodeFacts.Listener, to new: NodeFacts.Listener) -> String {
+  private func listenerChangeHelp(from old: NodeSnapshot.Listener, to new: NodeSnapshot.Listener) -> String {
     let what =
       old.name == new.name
       ? "a listener with a new name and port \(new.port)" : "`\(new.name)`, on a separate port,"
@@ -107,7 +107,7 @@ struct ListenerSecurityRule: ChangeRule {
   }
 
   /// Warns about removed ports, which clients may still have in their configuration.
-  private func checkClientPorts(in change: ClusterChange, into diagnostics: inout Diagnostics) {
+  private func checkClientPorts(in change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     let open = change.newNode.listeners.values.map(\.port)
     let gone = change.oldNode.listeners.values.filter { listener in
       !open.contains(listener.port) && change.oldNode.publishes(Int(listener.port) ?? 0)
@@ -117,22 +117,22 @@ struct ListenerSecurityRule: ChangeRule {
     if gone.isEmpty { return }
     diagnostics.warning(
       .clientPortGone,
-      "clients that use port \(listed(gone)) will no longer be able to connect",
-      at: change.cluster.listeners.first?.port.mark ?? change.cluster.mark,
+      "clients that use port \(formattedList(gone)) will no longer be able to connect",
+      at: change.cluster.listeners.first?.port.location ?? change.cluster.location,
       help: "first add the new listener; remove the old listener once every client uses the new port"
     )
   }
 
   /// Warns about removed SASL mechanisms, which clients may still have in their configuration.
-  private func checkMechanism(at mark: SourceMark?, in change: ClusterChange, into diagnostics: inout Diagnostics) {
+  private func checkMechanism(at location: SourceRange?, in change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     let name = "KAFKA_SASL_ENABLED_MECHANISMS"
-    let new = change.newNode.variable(name)?.text.split(at: ",") ?? []
-    let gone = (change.oldNode.variable(name)?.text.split(at: ",") ?? []).filter { !new.contains($0) }
+    let new = change.newNode.variable(name)?.text.bytewise.split(separator: ",") ?? []
+    let gone = (change.oldNode.variable(name)?.text.bytewise.split(separator: ",") ?? []).filter { !new.contains($0) }
     if gone.isEmpty || new.isEmpty { return }
     diagnostics.warning(
       .clientsNeedPasswords,
-      "clients that authenticate with \(listed(gone.map(String.init))) will no longer be able to connect",
-      at: mark,
+      "clients that authenticate with \(formattedList(gone.map(String.init))) will no longer be able to connect",
+      at: location,
       help: "once the nodes are updated, give the clients the new settings from the cluster's README"
     )
   }

@@ -1,12 +1,12 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 
 /// Rejects a value of `migration` that no stage leads to.
 struct MigrationOrderRule: Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     let (old, new) = (change.before.migration, change.cluster.migration?.stage)
     guard old != new, change.migrationStage == nil else { return }
     let values = MigrationStage.allCases.filter { abs($0.number - (old?.number ?? 0)) == 1 }.reversed()
@@ -23,6 +23,6 @@ struct MigrationOrderRule: Rule {
           choices.joined(separator: "; ")
         )
       }
-    diagnostics.error(.stageOrder, message, at: change.cluster.migration?.mark ?? change.cluster.mark, help: help)
+    diagnostics.error(.stageOrder, message, at: change.cluster.migration?.location ?? change.cluster.location, help: help)
   }
 }

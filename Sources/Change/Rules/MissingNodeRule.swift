@@ -1,19 +1,19 @@
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 import Text
 
 /// Rejects a previous render that lacks the files of a quorum member.
 struct MissingNodeRule: Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     if let id = missingNode(in: change) {
       diagnostics.error(
         .missingEarlierOutput,
-        "\(change.before.folder) has no files for broker \(id), but the other brokers' files refer to that broker",
-        at: change.nodesMark,
+        "\(change.before.directory) has no files for broker \(id), but the other brokers' files refer to that broker",
+        at: change.nodesLocation,
         help:
-          "restore the files from the last render. If you want a new cluster instead, rename the directory \(change.before.folder)"
+          "restore the files from the last render. If you want a new cluster instead, rename the directory \(change.before.directory)"
       )
     }
   }
@@ -24,7 +24,7 @@ struct MissingNodeRule: Rule {
   private func missingNode(in change: ClusterChange) -> Int? {
     let keepers = change.before.nodes.flatMap { node in
       [KRaft.voters, KRaft.bootstrapServers, "KAFKA_ZOOKEEPER_CONNECT"].compactMap { node.variable($0)?.text }
-    }.flatMap { $0.split(at: ",") }.compactMap { $0.split(at: "@").last?.before(":") }
+    }.flatMap { $0.bytewise.split(separator: ",") }.compactMap { $0.bytewise.split(separator: "@").last?.prefix(before: ":") }
     let hosts = Set(keepers.map(String.init)).subtracting(change.before.nodes.compactMap(\.host))
     let keeping = Set(change.newNodes).intersection(change.cluster.metadata.nodes.map(\.id))
     return change.after.first { node in keeping.contains(node.id) && node.host.map(hosts.contains) == true }?.id

@@ -1,24 +1,24 @@
-import Findings
+import Diagnostics
 import State
 import Text
 
 /// Rejects removed brokers, and warns that new ones get no partitions.
 struct NodeListRule: ChangeRule, Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     let ids = Set(change.after.map(\.id))
     let known = Set(change.before.nodes.map(\.id))
     let gone = known.filter { !ids.contains($0) }.sorted()
-    let folders = gone.map { "\(change.before.folder)/broker-\($0)" }
+    let directories = gone.map { "\(change.before.directory)/broker-\($0)" }
     if !gone.isEmpty {
       let (their, instances) = gone.count == 1 ? ("its", "instance") : ("their", "instances")
       diagnostics.error(
         .removedNode,
-        "the profile removes \(ChangePlan.Group.name(of: gone)) from \(change.before.folder); "
+        "the profile removes \(ChangePlan.Group.name(of: gone)) from \(change.before.directory); "
           + "partitions with no replica elsewhere would be lost",
-        at: change.nodesMark,
+        at: change.nodesLocation,
         help:
           "move \(their) partitions to other brokers and terminate \(their) \(instances) (see \"Fewer brokers\" in docs/change.md); "
-          + "then delete \(listed(folders))"
+          + "then delete \(formattedList(directories))"
       )
     }
     let new = change.newNodes
@@ -26,7 +26,7 @@ struct NodeListRule: ChangeRule, Rule {
       diagnostics.warning(
         .addedNode,
         "existing partitions will not move to the new \(ChangePlan.Group.name(of: new)) automatically",
-        at: change.nodesMark,
+        at: change.nodesLocation,
         help: "once \(new.count == 1 ? "it is" : "they are") running, rebalance the partitions with `cluster.sh move`"
       )
     }

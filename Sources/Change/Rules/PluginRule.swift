@@ -1,25 +1,25 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 
 /// Warns when a service's image changes, because the new image may lack plug-ins that were added to the old one.
 struct PluginRule: ChangeRule, Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     for service in Service.all {
       guard let plugins = service.state?.plugins, let (old, new) = change.pair(with: service),
         let image = old.image(of: service), let next = new.image(of: service),
         ImageReference(image).name != ImageReference(next).name
       else { continue }
       let placed = change.cluster.placement(of: service)
-      let folder = placed?.facts.volumes.first.map { "\(change.cluster.data.mount.value)/\($0.directory)" }
+      let directory = placed?.facts.volumes.first.map { "\(change.cluster.data.mount.value)/\($0.directory)" }
       diagnostics.warning(
-        plugins.finding,
+        plugins.diagnosticID,
         "\(service.title) would switch from image `\(image)` to `\(next)`, which may not have the same \(plugins.noun)",
-        at: placed?.image.mark ?? change.serviceMark(service),
+        at: placed?.image.location ?? change.serviceLocation(service),
         help: "set `\(service.name): {image: '\(image)'}` to keep the current image"
-          + (folder.map { ", or put the \(plugins.noun) in \($0)" } ?? "")
+          + (directory.map { ", or put the \(plugins.noun) in \($0)" } ?? "")
       )
     }
   }

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import State
 import Text
 
@@ -8,16 +8,16 @@ import Text
 ///
 /// Earlier versions of this program turned the `_` into a dot, so Kafka received the property under the wrong name.
 struct PropertyNameRule: ChangeRule, Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     for property in change.cluster.brokerProperties {
       let name = property.name.value
-      let old = name.uppercased().putting("_", for: ".")
+      let old = name.uppercased().bytewise.replacing(".", with: "_")
       let read = change.cluster.release.property(ofVariable: old)
       guard read != name, change.oldNode.variable("KAFKA_" + old) != nil else { continue }
       diagnostics.warning(
         .propertyTakesEffect,
         "`\(name)` will now take effect. Until now, it was passed to Kafka under the wrong name `\(read)`",
-        at: property.name.mark,
+        at: property.name.location,
         help: "make sure that clients are ready for the setting before you replace the instances"
       )
     }

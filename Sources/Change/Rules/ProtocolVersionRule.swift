@@ -1,21 +1,21 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 
 /// Enforces the rule in Kafka's upgrade notes on `inter.broker.protocol.version`.
 ///
 /// Brokers keep the old protocol until all of them run the new release, and the protocol is never lowered.
 struct ProtocolVersionRule: ChangeRule, Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     guard let (release, currentProtocol, new) = change.protocolChange else { return }
     let known = release.kafka
-    let mark = change.propertyMark("inter.broker.protocol.version") ?? change.releaseMark
+    let location = change.propertyLocation("inter.broker.protocol.version") ?? change.releaseLocation
     if known < new && release.number < change.cluster.release.number {
       diagnostics.error(
         .protocolVersion,
         "upgraded brokers (\(change.cluster.release.version)) would use inter-broker protocol \(new), but brokers still on "
           + "\(release.version) only support up to \(known)",
-        at: mark,
+        at: location,
         help:
           "set `broker: {inter.broker.protocol.version: \(currentProtocol)}` until every broker runs the new release"
       )
@@ -23,14 +23,14 @@ struct ProtocolVersionRule: ChangeRule, Rule {
       diagnostics.error(
         .protocolLowered,
         "cannot lower the inter-broker protocol from \(currentProtocol) to \(new)",
-        at: mark,
+        at: location,
         help: "set the protocol version to \(currentProtocol), or a later version up to \(known)"
       )
     } else if currentProtocol < new {
       diagnostics.warning(
         .protocolRaised,
         "this change raises the inter-broker protocol from \(currentProtocol) to \(new). Afterwards, you can't downgrade the brokers",
-        at: mark,
+        at: location,
         help: "first make sure that every broker runs release \(release.version)"
       )
     }

@@ -1,5 +1,5 @@
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 import Text
@@ -8,7 +8,7 @@ import Text
 ///
 /// There is one exception: with a dynamic quorum, a broker can gain the controller role.
 struct QuorumRule: ChangeRule, Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     for (before, after) in change.pairs {
       for service in [Service.broker, .controller] {
         for (name, noun) in [("KAFKA_NODE_ID", "node id"), ("KAFKA_PROCESS_ROLES", "role")] {
@@ -39,7 +39,7 @@ struct QuorumRule: ChangeRule, Rule {
     if let old = change.oldNode.variable(KRaft.voters), let new = change.newNode.variable(KRaft.voters),
       ids(of: old) != ids(of: new)
     {
-      func list(_ voters: NodeFacts.Variable) -> String { "[\(ids(of: voters).joined(separator: ", "))]" }
+      func list(_ voters: NodeSnapshot.Variable) -> String { "[\(ids(of: voters).joined(separator: ", "))]" }
       reportQuorum(
         "the controller quorum can't be changed: its node ids are \(list(old)), and this profile would make them \(list(new))",
         old,
@@ -51,9 +51,9 @@ struct QuorumRule: ChangeRule, Rule {
 
   private func reportQuorum(
     _ message: String,
-    _ old: NodeFacts.Variable,
+    _ old: NodeSnapshot.Variable,
     in change: ClusterChange,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let hasGrown =
       change.after.count > change.before.nodes.count
@@ -63,16 +63,16 @@ struct QuorumRule: ChangeRule, Rule {
     diagnostics.error(
       .quorumChanged,
       message,
-      at: change.serviceMark(.controller),
+      at: change.serviceLocation(.controller),
       help: controllers.isEmpty || controllers.count < voters.count
         ? "\(hasGrown ? "add fewer nodes, so that the number of controllers does not change" : "keep the current controller nodes"), or create a new cluster"
         : "set \(change.setting(.controller, on: controllers)) to keep the current controllers",
-      notes: [Diagnostic.Note("the previous render set the value here", at: old.mark)]
+      notes: [Diagnostic.Note("the previous render set the value here", at: old.location)]
     )
   }
 
   /// The ids in a list of voters, whose items are ID@HOST:PORT.
-  private func ids(of voters: NodeFacts.Variable) -> [String] {
-    voters.text.split(at: ",").map { String($0.before("@")) }.sorted()
+  private func ids(of voters: NodeSnapshot.Variable) -> [String] {
+    voters.text.bytewise.split(separator: ",").map { String($0.prefix(before: "@")) }.sorted()
   }
 }

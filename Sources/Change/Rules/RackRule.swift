@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import State
 
 /// Warns when rack awareness is turned on or off.
@@ -7,7 +7,7 @@ import State
 /// In ZooKeeper mode, topics can only be created if all brokers have a rack or none does
 /// (`AdminUtils.assignReplicasToBrokers` in github.com/apache/kafka).
 struct RackRule: ChangeRule, Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     let name = "KAFKA_BROKER_RACK"
     guard change.oldNode.mode == .zookeeper, change.before.nodes.count > 1,
       (change.oldNode.variable(name) == nil) != (change.newNode.variable(name) == nil)
@@ -15,7 +15,7 @@ struct RackRule: ChangeRule, Rule {
     diagnostics.warning(
       .racksChanged,
       "topics can't be created while some brokers have a rack (`broker.rack`) and others don't",
-      at: change.nodesMark,
+      at: change.nodesLocation,
       help: "do not create topics until every broker is updated"
     )
   }

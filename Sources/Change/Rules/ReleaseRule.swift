@@ -1,28 +1,28 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 
 /// Rejects an unsafe downgrade or a skipped release, and warns about an upgrade.
 struct ReleaseRule: ChangeRule {
-  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
-    guard let (release, mark) = change.oldNode.release else {
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
+    guard let (release, location) = change.oldNode.release else {
       diagnostics.warning(
         .unknownEarlierRelease,
-        "cannot determine the current release from \(change.before.folder), so the upgrade path is not checked",
-        at: change.releaseMark,
+        "cannot determine the current release from \(change.before.directory), so the upgrade path is not checked",
+        at: change.releaseLocation,
         help: "follow the upgrade steps in docs/change.md"
       )
       return .none
     }
     let target = change.cluster.release
-    let note = Diagnostic.Note("the previous render set the release here", at: mark)
+    let note = Diagnostic.Note("the previous render set the release here", at: location)
     if let reason = change.reasonAgainstDowngrade {
       diagnostics.error(
         .downgrade,
         "cannot downgrade from release \(release.version) to \(target.version): \(reason)",
-        at: change.releaseMark,
+        at: change.releaseLocation,
         help: "keep `release: \(release.version)`, or choose a later release",
         notes: [note]
       )
@@ -34,7 +34,7 @@ struct ReleaseRule: ChangeRule {
         diagnostics.error(
           .releaseJump,
           "cannot upgrade from release \(release.version) to \(target.version) in one step: \(UpgradeStage.reason)",
-          at: change.releaseMark,
+          at: change.releaseLocation,
           help: "upgrade to `release: \(stop.version)` first",
           notes: [note]
         )
@@ -45,8 +45,8 @@ struct ReleaseRule: ChangeRule {
       rollout.preparations += release.notes(to: target, running: change.oldNode.running)
       diagnostics.warning(
         .releaseChange,
-        "this upgrades \(change.before.folder) from release \(release.version) to \(target.version)",
-        at: change.releaseMark,
+        "this upgrades \(change.before.directory) from release \(release.version) to \(target.version)",
+        at: change.releaseLocation,
         help: "follow the steps below; docs/change.md explains them",
         notes: [note]
       )

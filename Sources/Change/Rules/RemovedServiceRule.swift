@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 import Text
@@ -9,7 +9,7 @@ import Text
 ///
 /// This happens if the user leaves out `--upstream` this time, or if `services` in the profile now omits a default service.
 struct RemovedServiceRule: ChangeRule, Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     let names = Set(
       change.pairs.flatMap { pair in pair.before.serviceNames.filter { !pair.after.serviceNames.contains($0) } }
     )
@@ -20,7 +20,7 @@ struct RemovedServiceRule: ChangeRule, Rule {
       }
     let known = gone.filter { Service.named($0) != nil }
     let unavailable = known.filter { Service.named($0).flatMap(change.cluster.release.facts) == nil }
-    let watching = gone.filter { name in Service.monitoring.contains { $0.name.isSame(as: name) } }
+    let watching = gone.filter { name in Service.monitoring.contains { $0.name.bytewise.elementsEqual(name) } }
     report(watching, in: change, into: &diagnostics) { "to keep \($0), add `metrics: {}` to the profile" }
     report(gone.filter { !known.contains($0) && !watching.contains($0) }, in: change, into: &diagnostics) {
       "if you defined \($0) in your own compose file, pass that file again with `--upstream FILE`"
@@ -40,14 +40,14 @@ struct RemovedServiceRule: ChangeRule, Rule {
   private func report(
     _ gone: [String],
     in change: ClusterChange,
-    into diagnostics: inout Diagnostics,
+    into diagnostics: inout DiagnosticCollector,
     help: (String) -> String
   ) {
     if gone.isEmpty { return }
     diagnostics.warning(
       .serviceGone,
-      "\(gone.count == 1 ? "service" : "services") \(listed(gone.map { "`\($0)`" })) would be removed from the nodes",
-      at: change.nodesMark,
+      "\(gone.count == 1 ? "service" : "services") \(formattedList(gone.map { "`\($0)`" })) would be removed from the nodes",
+      at: change.nodesLocation,
       help: help(gone.count == 1 ? "it" : "them")
     )
   }

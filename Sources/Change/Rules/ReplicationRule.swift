@@ -1,11 +1,11 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import State
 
 /// Checks how changed replication settings affect topics and writes.
 struct ReplicationRule: ChangeRule {
-  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
     /// The old and new values of a broker property that counts replicas, or nil if either is unknown.
     func replicas(_ property: String) -> (old: Int, new: Int)? {
       guard let name = change.cluster.release.variable(ofBrokerProperty: property),
@@ -40,13 +40,13 @@ struct ReplicationRule: ChangeRule {
     _ replicas: (old: Int, new: Int),
     _ what: String,
     in change: ClusterChange,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     if replicas.new >= replicas.old { return }
     diagnostics.warning(
       .replicationLowered,
       "\(what) \(replicas.new) \(replicas.new == 1 ? "replica" : "replicas") instead of \(replicas.old)",
-      at: change.propertyMark(property) ?? change.nodesMark,
+      at: change.propertyLocation(property) ?? change.nodesLocation,
       help: "to keep the current value, set `broker: {\(property): \(replicas.old)}`"
     )
   }
@@ -65,23 +65,23 @@ struct ReplicationRule: ChangeRule {
     _ needed: (old: Int, new: Int),
     ofTopicsWith factor: Int,
     in change: ClusterChange,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     if needed.new <= needed.old || needed.new < factor { return }
     // Kafka 3.7 and later cap `min.insync.replicas` at the topic's replication factor (`effectiveMinIsr` in kafka.cluster.Partition).
     let isBounded = hasKafka(from: "3.7", in: change)
     let message =
       "a write with acks=all would need \(needed.new) in-sync replicas, but existing topics have replication factor \(factor)"
-    let mark = change.propertyMark("min.insync.replicas") ?? change.nodesMark
+    let location = change.propertyLocation("min.insync.replicas") ?? change.nodesLocation
     let help =
       "keep `broker: {min.insync.replicas: \(needed.old)}` until you have added replicas with kafka-reassign-partitions"
     if needed.new > factor && !isBounded {
-      diagnostics.error(.minimumRaised, "\(message). All such writes would fail", at: mark, help: help)
+      diagnostics.error(.minimumRaised, "\(message). All such writes would fail", at: location, help: help)
     } else if factor > 1 {
       diagnostics.warning(
         .minimumRaised,
         "\(message). Writes would fail whenever a broker is down or restarting",
-        at: mark,
+        at: location,
         help: help
       )
     }
@@ -96,10 +96,10 @@ struct ReplicationRule: ChangeRule {
   private func reportStoredMinimum(
     _ needed: (old: Int, new: Int),
     in change: ClusterChange,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) -> RolloutSteps {
     let tool = "sudo kafka-node tool"
-    let server = "--bootstrap-server \(change.cluster.bootstrapOfTools)"
+    let server = "--bootstrap-server \(change.cluster.toolBootstrapServer)"
     // Omit the condition for a dynamic quorum: the stages that grow a cluster always store `min.insync.replicas` as a dynamic config.
     let condition =
       change.cluster.hasDynamicQuorum
@@ -113,7 +113,7 @@ struct ReplicationRule: ChangeRule {
       .minimumKept,
       "`min.insync.replicas` may stay at \(needed.old) after this change. A cluster that was created with Kafka 4.1 or later stores "
         + "the value as a dynamic config, which overrides the profile",
-      at: change.propertyMark("min.insync.replicas") ?? change.nodesMark,
+      at: change.propertyLocation("min.insync.replicas") ?? change.nodesLocation,
       help: "update every node first. Then, \(step)"
     )
     return rollout

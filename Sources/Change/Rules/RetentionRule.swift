@@ -1,5 +1,5 @@
 import Cluster
-import Findings
+import Diagnostics
 import Text
 
 /// Warns about retention changes that delete existing records, which Kafka does within minutes of a broker's restart.
@@ -8,7 +8,7 @@ import Text
 ///
 /// The defaults and the order of precedence come from the Kafka documentation, "Broker Configs".
 struct RetentionRule: ChangeRule, Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     let (old, new) = (
       Retention(of: change.oldNode, in: change.cluster.release),
       Retention(of: change.newNode, in: change.cluster.release)
@@ -63,13 +63,13 @@ struct RetentionRule: ChangeRule, Rule {
     _ now: String,
     keeping value: String,
     in change: ClusterChange,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     diagnostics.warning(
       .retentionLowered,
       "the brokers would delete \(what), in every topic that doesn't override this setting; \(now)",
-      at: change.cluster.brokerProperties.last { $0.name.value.begins(with: property.before(".ms")) }?.value.mark
-        ?? change.nodesMark,
+      at: change.cluster.brokerProperties.last { $0.name.value.bytewise.hasPrefix(property.prefix(before: ".ms")) }?.value.location
+        ?? change.nodesLocation,
       help:
         "to keep those records, set `broker: {\(property): \(value)}`, or set the retention of each topic under `topics`"
     )

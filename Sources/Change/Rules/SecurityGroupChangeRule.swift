@@ -1,5 +1,5 @@
 import Cluster
-import Findings
+import Diagnostics
 import State
 
 /// Rejects a switch between the generated security group and the user's own security groups.
@@ -7,17 +7,17 @@ import State
 /// Depending on the direction, Terraform or CloudFormation would remove rules that running nodes need, or put new
 /// instances in a different security group.
 struct SecurityGroupChangeRule: ChangeRule {
-  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
-    guard let made = change.before.makesSecurityGroup else {
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
+    guard let made = change.before.createsSecurityGroup else {
       return checkSecurityGroups(in: change, into: &diagnostics)
     }
-    if made == change.cluster.makesSecurityGroup { return .none }
+    if made == change.cluster.createsSecurityGroup { return .none }
     diagnostics.error(
       .securityGroupChanged,
       made
         ? "this change would remove the rules of the generated security group, so the running instances could no longer reach each other"
         : "new instances would get a new security group, which blocks traffic from the running instances",
-      at: change.cluster.mark,
+      at: change.cluster.location,
       help: made
         ? "remove `instance.security_groups`, and list the CIDR blocks that need access under `network`"
         : "restore the previous value of `instance.security_groups`"
@@ -28,7 +28,7 @@ struct SecurityGroupChangeRule: ChangeRule {
   /// Warns if new instances would be in different security groups than the running instances.
   ///
   /// A security group typically admits node traffic only from its own members, so old and new nodes may be unable to connect.
-  private func checkSecurityGroups(in change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+  private func checkSecurityGroups(in change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
     guard change.before.nodes.count > 1, let old = change.before.securityGroups, old != change.cluster.securityGroups,
       old.isEmpty || !old.allSatisfy(change.cluster.securityGroups.contains)
     else { return .none }
@@ -39,7 +39,7 @@ struct SecurityGroupChangeRule: ChangeRule {
     diagnostics.warning(
       .securityGroupChanged,
       "new instances would be in different security groups, and may be unable to reach the running ones",
-      at: change.cluster.mark,
+      at: change.cluster.location,
       help: "before you replace an instance, \(step)"
     )
     return rollout

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Services
 import State
 
@@ -6,23 +6,23 @@ import State
 ///
 /// With new names, the service would start without its existing state.
 struct ServiceStateRule: ChangeRule, Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     for service in Service.all {
       guard let state = service.state, let (old, new) = change.pair(with: service) else { continue }
       let names = state.names.map { old.variable($0.variable, of: service)?.text }
-      if !change.cluster.isSecured, names == state.earlierNames, new.looksForEarlierNames(of: service) { continue }
+      if !change.cluster.isSecured, names == state.legacyNames, new.looksForLegacyNames(of: service) { continue }
       // Allow the profile to set the topic names that kafka-cloud-init 0.1 used. That is not a rename: the previous
       // start command already used those topics if they existed.
       let newNames = state.names.map { new.variable($0.variable, of: service)?.text }
-      if old.looksForEarlierNames(of: service), newNames == state.earlierNames, !new.looksForEarlierNames(of: service) {
+      if old.looksForLegacyNames(of: service), newNames == state.legacyNames, !new.looksForLegacyNames(of: service) {
         continue
       }
-      let changed = state.names.compactMap { name, standard -> (name: String, text: String, mark: SourceMark?)? in
+      let changed = state.names.compactMap { name, standard -> (name: String, text: String, location: SourceRange?)? in
         let variable = old.variable(name, of: service)
         guard let text = variable?.text ?? standard, text != new.variable(name, of: service)?.text ?? standard else {
           return nil
         }
-        return (name, text, variable?.mark)
+        return (name, text, variable?.location)
       }
       if changed.isEmpty {
         checkEarlierNames(of: service, state, from: old, to: new, in: change, into: &diagnostics)
@@ -30,11 +30,11 @@ struct ServiceStateRule: ChangeRule, Rule {
       }
       let lines = changed.map { "\($0.name): \(quotedIfNeeded($0.text))" }.joined(separator: ", ")
       diagnostics.error(
-        state.finding,
-        state.loss,
-        at: change.serviceMark(service),
+        state.diagnosticID,
+        state.dataLossMessage,
+        at: change.serviceLocation(service),
         help: "add `\(service.name): {environment: {\(lines)}}` to `services`",
-        notes: changed[0].mark.map { [Diagnostic.Note("the previous render set the value here", at: $0)] } ?? []
+        notes: changed[0].location.map { [Diagnostic.Note("the previous render set the value here", at: $0)] } ?? []
       )
     }
   }
@@ -46,19 +46,19 @@ struct ServiceStateRule: ChangeRule, Rule {
   private func checkEarlierNames(
     of service: Service,
     _ state: Service.State,
-    from old: NodeFacts,
-    to new: NodeFacts,
+    from old: NodeSnapshot,
+    to new: NodeSnapshot,
     in change: ClusterChange,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
-    guard !change.cluster.isSecured, old.looksForEarlierNames(of: service), !new.looksForEarlierNames(of: service),
+    guard !change.cluster.isSecured, old.looksForLegacyNames(of: service), !new.looksForLegacyNames(of: service),
       old.image(of: service) == new.image(of: service)
     else { return }
-    let lines = zip(state.names, state.earlierNames).map { "\($0.variable): \($1)" }.joined(separator: ", ")
+    let lines = zip(state.names, state.legacyNames).map { "\($0.variable): \($1)" }.joined(separator: ", ")
     diagnostics.warning(
-      state.finding,
+      state.diagnosticID,
       "\(service.title) will no longer detect the internal topics that kafka-cloud-init 0.1 used. The detection is part of the generated start command, which is not used with a custom image",
-      at: change.serviceMark(service),
+      at: change.serviceLocation(service),
       help:
         "if you created this cluster with kafka-cloud-init 0.1, add `\(service.name): {environment: {\(lines)}}` to `services`"
     )

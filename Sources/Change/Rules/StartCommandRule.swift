@@ -1,11 +1,11 @@
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 
 /// Rejects a custom start command for a controller of a dynamic quorum.
 struct StartCommandRule: ChangeRule, Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     let service = change.cluster.hasIsolatedControllers ? Service.controller : .broker
     guard change.cluster.hasDynamicQuorum,
       change.after.contains(where: { $0.isController && !$0.command(of: service, has: KRaft.joinOption) })
@@ -13,7 +13,7 @@ struct StartCommandRule: ChangeRule, Rule {
     diagnostics.error(
       .quorumChanged,
       "the compose file gives `\(service.name)` its own start command, but a controller of a dynamic quorum needs the generated one",
-      at: change.nodesMark,
+      at: change.nodesLocation,
       help: "remove `command` and `entrypoint` from the service"
     )
   }

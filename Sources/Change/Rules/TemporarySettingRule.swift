@@ -1,12 +1,12 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 
 /// Warns about settings that one step of an upgrade needed, once that step is rolled out.
 struct TemporarySettingRule: ChangeRule, Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     guard let release = change.oldNode.release?.release, !change.before.stage.awaitsRoll else { return }
     for (service, variable) in Service.upgradeVariables where variable.last <= release.number {
       guard let setting = change.after.lazy.compactMap({ $0.variable(variable.name, of: service) }).first,
@@ -15,7 +15,7 @@ struct TemporarySettingRule: ChangeRule, Rule {
       diagnostics.warning(
         .temporarySetting,
         "service `\(service.name)` no longer needs `\(variable.value)`: \(variable.risk)",
-        at: setting.mark ?? change.serviceMark(service),
+        at: setting.location ?? change.serviceLocation(service),
         help: "once every node runs release \(release.version), remove it from `\(variable.name)`"
       )
     }
@@ -28,7 +28,7 @@ struct TemporarySettingRule: ChangeRule, Rule {
     diagnostics.warning(
       .temporarySetting,
       "`inter.broker.protocol.version` keeps the brokers of Kafka \(release.kafka) on the protocol of \(pinned), without the features and fixes of later protocols",
-      at: change.propertyMark("inter.broker.protocol.version") ?? change.releaseMark,
+      at: change.propertyLocation("inter.broker.protocol.version") ?? change.releaseLocation,
       help: "remove it when every broker runs the last release that you upgrade to, and you no longer need to downgrade"
     )
   }

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import State
 import Text
 
@@ -8,7 +8,7 @@ import Text
 ///
 /// This check doesn't contact the cluster. `cluster.sh` checks the live topics later, before it changes one.
 struct TopicRule: ChangeRule {
-  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
     let retention = Retention(of: change.newNode, in: change.cluster.release)
     let earlier = Dictionary(change.before.topics.map { ($0.name.value, $0) }) { first, _ in first }
     var rollout = RolloutSteps()
@@ -24,7 +24,7 @@ struct TopicRule: ChangeRule {
       diagnostics.warning(
         .removedTopic,
         "topic `\(name)` is no longer in the profile; Kafka keeps it, with its records and settings",
-        at: change.cluster.mark,
+        at: change.cluster.location,
         help: "to delete it, see \"Delete a topic\" in docs/use.md"
       )
     }
@@ -32,7 +32,7 @@ struct TopicRule: ChangeRule {
   }
 
   /// The step that changes the settings which the new release rejects, while the old release still runs.
-  private func planChangesForRelease(in change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+  private func planChangesForRelease(in change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
     let kafka = change.cluster.release.kafka
     let (removed, minimums) = (TopicSetting.removed(by: kafka), TopicSetting.raisedMinimums(in: kafka))
     let names = Set(change.cluster.topics.map(\.name.value))
@@ -43,19 +43,19 @@ struct TopicRule: ChangeRule {
       let unknown = removed.filter { topic[$0] != nil }
       let changed = unknown + (names.contains(name) ? tooLow.map(\.name) : [])
       if !changed.isEmpty {
-        changes.append("\(listed(changed.map { "`\($0)`" })) of topic `\(name)`")
+        changes.append("\(formattedList(changed.map { "`\($0)`" })) of topic `\(name)`")
       }
       for (setting, least) in tooLow where !names.contains(name) {
         diagnostics.warning(
           .removedTopic,
           "topic `\(name)` keeps its `\(setting)`, with which Kafka \(kafka) does not start",
-          at: change.releaseMark,
+          at: change.releaseLocation,
           help: "before you upgrade, delete the topic, or keep it in the profile with a value of at least \(least)"
         )
       }
     }
     if changes.isEmpty { return .none }
-    let what = changes.count > 5 ? "the settings of \(changes.count) topics" : listed(changes)
+    let what = changes.count > 5 ? "the settings of \(changes.count) topics" : formattedList(changes)
     var rollout = RolloutSteps()
     rollout.preparations.append("`\(change.before.script) roll` first changes \(what) for Kafka \(kafka)")
     return rollout
@@ -66,16 +66,16 @@ struct TopicRule: ChangeRule {
     with new: Topic,
     inheriting retention: Retention,
     in change: ClusterChange,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) -> [String] {
     if new.partitions.value < old.partitions.value {
       diagnostics.error(
         .fewerPartitions,
         "Kafka cannot reduce the partitions of topic `\(new.name.value)` from \(old.partitions.value) to \(new.partitions.value)",
-        at: new.partitions.mark,
+        at: new.partitions.location,
         help:
           "set `partitions: \(old.partitions.value)`, or use a new topic; if the live topic never had that many partitions, "
-          + "delete its line from \(change.before.folder)/\(Topic.fileName)"
+          + "delete its line from \(change.before.directory)/\(Topic.fileName)"
       )
     }
     warnAboutDeletedRecords(old, new, inheriting: retention, into: &diagnostics)
@@ -92,7 +92,7 @@ struct TopicRule: ChangeRule {
     _ old: Topic,
     _ new: Topic,
     inheriting retention: Retention,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     func limit(_ text: String?, inherited: Int) -> Int {
       text.flatMap { Int($0) }.map { $0 < 0 ? .max : $0 } ?? inherited
@@ -100,7 +100,7 @@ struct TopicRule: ChangeRule {
     func isLowered(_ name: String, inherited: Int) -> Bool {
       limit(new[name]?.value, inherited: inherited) < limit(old[name]?.value, inherited: inherited)
     }
-    let policies = [old, new].map { Set(($0["cleanup.policy"]?.value ?? "delete").split(at: ",")) }
+    let policies = [old, new].map { Set(($0["cleanup.policy"]?.value ?? "delete").bytewise.split(separator: ",")) }
     let risks = [
       ("retention.ms", isLowered("retention.ms", inherited: retention.milliseconds)),
       ("retention.bytes", isLowered("retention.bytes", inherited: retention.bytes)),
@@ -110,7 +110,7 @@ struct TopicRule: ChangeRule {
       diagnostics.warning(
         .retentionLowered,
         "after this change of `\(name)`, Kafka may delete existing records of topic `\(new.name.value)`",
-        at: new[name]?.mark ?? new.name.mark,
+        at: new[name]?.location ?? new.name.location,
         help: "to keep the records, restore the previous value; `cluster.sh` asks before it applies the change"
       )
     }

@@ -1,16 +1,16 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 
 /// Requires the variables with which a service reads the data of an earlier release.
 struct UpgradeVariableRule: ChangeRule, Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     guard let release = change.validOldRelease else { return }
     for (service, variable) in Service.upgradeVariables {
       let nodes = change.pairs.filter { $0.before.running.contains(service) }
-      func isSet(_ node: NodeFacts) -> Bool {
+      func isSet(_ node: NodeSnapshot) -> Bool {
         node.variable(variable.name, of: service)?.text.contains(variable.value) == true
       }
       guard variable.isNeeded(from: release, having: nodes.contains { isSet($0.before) }, to: change.cluster.release),
@@ -19,7 +19,7 @@ struct UpgradeVariableRule: ChangeRule, Rule {
       diagnostics.error(
         .upgradeVariable,
         "service `\(service.name)` needs `\(variable.value)` for this upgrade: \(variable.reason)",
-        at: change.serviceMark(service),
+        at: change.serviceLocation(service),
         help:
           "add `\(service.name): {environment: {\(variable.name): \"\(variable.value)\"}}` to `services`, "
           + "and keep the setting until the nodes run \(variable.last.text) or later"

@@ -1,14 +1,14 @@
 import Catalog
 import Cluster
 import Delivery
-import Findings
+import Diagnostics
 import Services
 import State
 import Text
 
 /// Checks brokers that move to another Availability Zone, which their data volumes cannot do.
 struct ZoneRule: ChangeRule {
-  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
     for id in change.allowedZoneChanges where !change.cluster.nodes.contains(where: { String($0.id) == id }) {
       diagnostics.error(
         .unknownNode,
@@ -35,11 +35,11 @@ struct ZoneRule: ChangeRule {
       diagnostics.error(
         .zoneChanged,
         "node \(move.node.id) would move to zone `\(move.new.value)`, but its data volume must stay in `\(move.old.text)`",
-        at: move.new.mark ?? change.cluster.mark,
+        at: move.new.location ?? change.cluster.location,
         help: canReplaceVolumes(in: change)
           ? "keep the current zone. To move the broker, or to restore a backup there, pass `--allow-zone-change \(list)`"
           : "keep the current zone: this stack can't replace its volumes. Add a broker in the other zone, and move the partitions to it",
-        notes: [Diagnostic.Note("the previous render set the zone here", at: move.old.mark)]
+        notes: [Diagnostic.Note("the previous render set the zone here", at: move.old.location)]
       )
     }
     if !refused.isEmpty { return .none }
@@ -64,7 +64,7 @@ struct ZoneRule: ChangeRule {
       moves.count == 1
         ? "broker \(first.node.id) moves from zone `\(first.old.text)` to `\(first.new.value)` without its data volume"
         : "\(ChangePlan.Group.name(of: ids)) move to other zones without their data volumes",
-      at: first.new.mark ?? change.cluster.mark,
+      at: first.new.location ?? change.cluster.location,
       help: canReplicate
         ? "run `\(script) relocate \(list)`, which replicates the data from the other brokers. If they are down too, \(restore)"
         : "this move needs a backup, and loses newer records: \(restore)"
@@ -76,8 +76,8 @@ struct ZoneRule: ChangeRule {
 
   private struct Move {
     let node: ClusterNode
-    let old: (text: String, mark: SourceMark?)
-    let new: Sourced<String>
+    let old: (text: String, location: SourceRange?)
+    let new: Located<String>
   }
 
   private static let updatingAddresses =
@@ -88,15 +88,15 @@ struct ZoneRule: ChangeRule {
   ///
   /// CloudFormation can't change a volume's zone, so the stack must accept the new volume's id as a parameter.
   private func canReplaceVolumes(in change: ClusterChange) -> Bool {
-    change.cluster.launchForm != .cloudformation || change.cluster.launches.allSatisfy(\.canNameVolumes)
+    change.cluster.launchMethod != .cloudformation || change.cluster.nodeGroups.allSatisfy(\.canNameVolumes)
   }
 
   /// The Availability Zone of a node's existing data volume.
   ///
   /// If the previous render didn't record the zone, falls back on the previous `broker.rack`, which holds the zone's name.
-  private func zone(ofVolumeOf node: ClusterNode, in change: ClusterChange) -> (text: String, mark: SourceMark?)? {
+  private func zone(ofVolumeOf node: ClusterNode, in change: ClusterChange) -> (text: String, location: SourceRange?)? {
     if let zone = change.before.volumes.first(where: { $0.brokerID == node.id })?.zone { return zone }
     let rack = change.pairs.first { $0.after.id == node.id }?.before.variable("KAFKA_BROKER_RACK")
-    return rack.map { ($0.text, $0.mark) }
+    return rack.map { ($0.text, $0.location) }
   }
 }

@@ -1,5 +1,5 @@
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 
@@ -8,7 +8,7 @@ import State
 /// Only authenticated brokers can change znodes that are protected by ACLs. Unauthenticated brokers exit with
 /// `NoAuth`. This behaviour and the steps in `removeZooKeeperACLs` were tested with Kafka 2.3.1 and 3.9.2.
 struct ZooKeeperLoginRule: ChangeRule {
-  func plan(_ change: ClusterChange, into diagnostics: inout Diagnostics) -> RolloutSteps {
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
     guard change.stopsZooKeeperLogin else { return .none }
     var rollout = RolloutSteps()
     if !change.locksBrokersOutOfZooKeeper {
@@ -19,7 +19,7 @@ struct ZooKeeperLoginRule: ChangeRule {
     diagnostics.error(
       .zooKeeperLogin,
       "ZooKeeper's ACLs require authentication. After this change, the brokers would no longer authenticate and would fail to start",
-      at: change.cluster.security?.mark ?? change.cluster.mark,
+      at: change.cluster.security?.location ?? change.cluster.location,
       help:
         "keep the cluster secured, or first set `security: {plaintext: clients}` and \(RolloutSteps.newFiles). The next `render` "
         + "then explains how to remove the ZooKeeper ACLs"

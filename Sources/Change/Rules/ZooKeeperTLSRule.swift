@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import State
 
 /// Rejects turning ZooKeeper TLS on or off in a rolling change, because TLS and plaintext nodes can't connect to each other.
@@ -8,7 +8,7 @@ import State
 /// ZooKeeper's `portUnification` setting would allow both at once, but Confluent's images have no variable for it.
 /// See "Upgrading existing non-TLS cluster" in the ZooKeeper Administrator's Guide.
 struct ZooKeeperTLSRule: ChangeRule, Rule {
-  func check(_ change: ClusterChange, into diagnostics: inout Diagnostics) {
+  func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
     guard change.oldNode.mode == .zookeeper, change.newNode.mode == .zookeeper, !change.locksBrokersOutOfZooKeeper
     else { return }
     let hadTLS = change.oldNode.variable("KAFKA_ZOOKEEPER_SSL_CLIENT_ENABLE")?.text == "true"
@@ -20,7 +20,7 @@ struct ZooKeeperTLSRule: ChangeRule, Rule {
           + "so nodes would lose contact with each other during a rolling change"
         : "ZooKeeper would switch from plaintext to TLS, "
           + "so nodes would lose contact with each other during a rolling change",
-      at: change.cluster.security?.hasZooKeeperTLS.mark ?? change.cluster.security?.mark ?? change.cluster.mark,
+      at: change.cluster.security?.hasZooKeeperTLS.location ?? change.cluster.security?.location ?? change.cluster.location,
       help: "\(hadTLS ? "set `zookeeper: tls` under `security`" : "remove `zookeeper` from `security`"), "
         + "or \(change.allAtOnce)"
     )

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 
@@ -17,7 +17,7 @@ extension ClusterChange {
   /// The stage that this render begins, or else the stage of the previous render if it still applies.
   ///
   /// Rejects a new stage while one that alters the quorum is incomplete.
-  func currentStage(into diagnostics: inout Diagnostics) -> CurrentStage? {
+  func currentStage(into diagnostics: inout DiagnosticCollector) -> CurrentStage? {
     let record = before.stage
     guard let kind = startingStage else {
       guard let kind = record.kind, continues(kind) else { return nil }
@@ -30,9 +30,9 @@ extension ClusterChange {
       diagnostics.error(
         .stageOrder,
         "`cluster.sh roll` has not completed the previous stage, which is to \(purpose)",
-        at: cluster.migration?.mark ?? cluster.mark,
+        at: cluster.migration?.location ?? cluster.location,
         help: "undo this edit, run `\(before.script) roll`, and then edit the profile again. If `roll` ran on another "
-          + "machine, copy its file launched-in to \(before.folder)"
+          + "machine, copy its file launched-in to \(before.directory)"
       )
       return nil
     }
@@ -54,7 +54,7 @@ extension ClusterChange {
   /// A complete stage stays in the files until a node changes, so that `render --check` passes after `roll`.
   private func continues(_ kind: StageKind) -> Bool {
     if before.stage.isDone {
-      return before.nodes.count == after.count && pairs.allSatisfy { $0.composeFile.isSame(as: $1.composeFile) }
+      return before.nodes.count == after.count && pairs.allSatisfy { $0.composeFile.isEquivalent(to: $1.composeFile) }
     }
     return switch kind.change {
     case .growth: cluster.hasDynamicQuorum

@@ -30,16 +30,16 @@ extension ClusterChange {
   ///
   /// The security protocols must match. With a generated security group, the ports must match too, because it can't
   /// allow the old and the new port at once.
-  private func isCompatible(_ other: NodeFacts.Listener?, _ listener: NodeFacts.Listener) -> Bool {
-    other?.text == listener.text && (other?.port == listener.port || !cluster.makesSecurityGroup)
+  private func isCompatible(_ other: NodeSnapshot.Listener?, _ listener: NodeSnapshot.Listener) -> Bool {
+    other?.text == listener.text && (other?.port == listener.port || !cluster.createsSecurityGroup)
   }
 
   /// Whether the brokers authenticate to ZooKeeper now, but would not after the change.
   var stopsZooKeeperLogin: Bool {
     let logsIn = cluster.isSecured && cluster.security?.plaintext != .everybody
     let options = oldNode.variable("KAFKA_OPTS")?.text ?? ""
-    return newNode.mode == .zookeeper && !logsIn && options.includes(Certificate.loginOption)
-      && !options.includes("zookeeper.sasl.client=false")
+    return newNode.mode == .zookeeper && !logsIn && options.bytewise.contains(Certificate.loginOption)
+      && !options.bytewise.contains("zookeeper.sasl.client=false")
   }
 
   var locksBrokersOutOfZooKeeper: Bool {
@@ -48,7 +48,7 @@ extension ClusterChange {
 
   /// Instructions for a change with downtime, in which old and new nodes never run together.
   var allAtOnce: String {
-    "change all nodes at once. To do so, run `sudo kafka-node stop` on every node and rename the directory \(before.folder). Then render, and "
+    "change all nodes at once. To do so, run `sudo kafka-node stop` on every node and rename the directory \(before.directory). Then render, and "
       + "deploy the new files to every node (see \"All at once\" in docs/secure.md)"
   }
 }

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import State
 import Text
@@ -33,7 +33,7 @@ extension ClusterChange {
     let zooKeeper = "\(Service.zookeeper.name):\(cluster.plainZooKeeperPort)"
     let inKRaftMode = "KAFKA_PROCESS_ROLES: broker"
     let migrated = Step(.finish, on: firstVoter, "check_migrated \(zooKeeper)")
-    let useListener = "set_bootstrap \(cluster.bootstrapOfTools)"
+    let useListener = "set_bootstrap \(cluster.toolBootstrapServer)"
     return switch kind {
     case .dynamicQuorum:
       (

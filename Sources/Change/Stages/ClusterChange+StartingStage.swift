@@ -57,6 +57,6 @@ extension ClusterChange {
       service.successor.flatMap(cluster.placement(ofName:)).map { "`\(service.name)` with `\($0.facts.service.name)`" }
     }
     return "remove `migration`\(cluster.hasZooKeeperTLS ? " and `security.zookeeper`" : ""), keep `kafka_cluster_id`, "
-      + "and under `services` replace \(listed(["`zookeeper` with `controller`"] + successors))"
+      + "and under `services` replace \(formattedList(["`zookeeper` with `controller`"] + successors))"
   }
 }

@@ -58,7 +58,7 @@ extension ClusterChange {
   }
 
   private func zooKeeperLine(_ release: Release) -> [Substring]? {
-    release.zooKeeperVersion.map { Array($0.split(at: ".").prefix(2)) }
+    release.zooKeeperVersion.map { Array($0.bytewise.split(separator: ".").prefix(2)) }
   }
 
   /// What the user does after `roll` has applied a new release; empty if nothing is left to do.
@@ -72,7 +72,7 @@ extension ClusterChange {
       (after[0].variable("KAFKA_INTER_BROKER_PROTOCOL_VERSION") == nil ? [] : ["`inter.broker.protocol.version`"])
       + expired.map { "`\($0.variable.value)`" }
     if settings.isEmpty { return "" }
-    return "when you no longer need to downgrade, remove \(listed(settings)), render, and run `roll`. "
+    return "when you no longer need to downgrade, remove \(formattedList(settings)), render, and run `roll`. "
       + "If more releases follow, `check` prints the next step instead"
   }
 
@@ -83,6 +83,6 @@ extension ClusterChange {
     let features = release.features.map { " --feature \($0)" }.joined()
     return
       "once every node is upgraded, finalize the upgrade, which can't be undone: sudo kafka-node tool kafka-features "
-      + "--bootstrap-server \(cluster.bootstrapOfTools) upgrade --metadata \(release.kafka)\(features)"
+      + "--bootstrap-server \(cluster.toolBootstrapServer) upgrade --metadata \(release.kafka)\(features)"
   }
 }

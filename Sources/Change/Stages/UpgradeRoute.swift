@@ -1,6 +1,6 @@
 package import Catalog
 import Cluster
-package import Findings
+package import Diagnostics
 import Services
 package import State
 import Text
@@ -37,7 +37,7 @@ package struct UpgradeRoute: Sendable {
   }
 
   private let before: Deployment
-  private let node: NodeFacts
+  private let node: NodeSnapshot
   private let running: Release
   private let target: Release
   private var origin: Release
@@ -71,7 +71,7 @@ package struct UpgradeRoute: Sendable {
   }
 
   /// Adds a note that lists the steps, unless the cluster has passed all that it can be seen to pass.
-  package func report(into diagnostics: inout Diagnostics) {
+  package func report(into diagnostics: inout DiagnosticCollector) {
     guard let current = currentIndex, let end = steps.last?.goal.release else { return }
     let notes = steps.enumerated().flatMap { index, step in
       let label = "\(ChangePlan.stepLabel)\(index + 1)"
@@ -84,7 +84,7 @@ package struct UpgradeRoute: Sendable {
       Diagnostic(
         .note,
         .upgradeRoute,
-        "\(before.folder) is at step \(current + 1) of \(steps.count) of the upgrade from release \(origin.version) to \(end.text)",
+        "\(before.directory) is at step \(current + 1) of \(steps.count) of the upgrade from release \(origin.version) to \(end.text)",
         at: nil,
         help: "make one edit at a time. After each, run `render` and then `\(before.script) roll`"
           + (target.number < end ? ". Steps beyond release \(target.version) can wait" : ""),
@@ -177,7 +177,7 @@ package struct UpgradeRoute: Sendable {
     }
     return Step(
       goal: Position(release: next.number, phase: mode == .kraft ? .kraft : .pinned),
-      instruction: "set `release: \(next.version)`\(additions.isEmpty ? "" : " with \(listed(additions))")"
+      instruction: "set `release: \(next.version)`\(additions.isEmpty ? "" : " with \(formattedList(additions))")"
         + removals.joined(),
       preparations: current.notes(to: next, running: node.running)
     )
@@ -214,7 +214,7 @@ package struct UpgradeRoute: Sendable {
       goal: Position(release: release.number, phase: .kraft),
       instruction:
         "remove `migration` and any `zookeeper` settings under `broker`\(node.isSecured ? " and `security`" : ""), "
-        + "keep `kafka_cluster_id`, and under `services` replace \(listed(["`zookeeper` with `controller`"] + successors))"
+        + "keep `kafka_cluster_id`, and under `services` replace \(formattedList(["`zookeeper` with `controller`"] + successors))"
     )
     return stages + [removal]
   }

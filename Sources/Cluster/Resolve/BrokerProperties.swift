@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 
 /// The profile's broker properties, and the replication defaults that follow from them.
 struct BrokerProperties {
@@ -20,11 +20,11 @@ struct BrokerProperties {
   ]
 
   /// The effective (last) value of a property in the profile.
-  func value(_ name: String) -> Sourced<String>? { properties.last { $0.name.value == name }?.value }
+  func value(_ name: String) -> Located<String>? { properties.last { $0.name.value == name }?.value }
 
-  func setting(_ name: String) -> Sourced<Int>? {
+  func setting(_ name: String) -> Located<Int>? {
     properties.last { $0.name.value == name }.flatMap { property in
-      Int(property.value.value).map { Sourced($0, at: property.value.mark) }
+      Int(property.value.value).map { Located($0, at: property.value.location) }
     }
   }
 

@@ -1,42 +1,42 @@
-import Findings
+import Diagnostics
 import Catalog
 import Services
 
 /// Groups the nodes into launch templates.
 extension Cluster {
   /// Builds the launch templates, using the profile's AMI and metadata hop limit if they are set.
-  func launches(image: String?, metadataHopLimit hopLimit: Int?) -> [Launch] {
-    func launch(_ name: String, folder: String, _ nodes: [ClusterNode]) -> Launch {
+  func nodeGroups(image: String?, metadataHopLimit hopLimit: Int?) -> [NodeGroup] {
+    func launch(_ name: String, directory: String, _ nodes: [ClusterNode]) -> NodeGroup {
       let newest = MachineImage.of(operatingSystem, nodes[0].architecture)
-      return Launch(
+      return NodeGroup(
         name: "\(self.name)-\(name)",
-        folder: folder,
+        directoryName: directory,
         nodes: nodes,
         image: image ?? "resolve:ssm:\(newest.parameter)",
         rootDevice: newest.rootDevice,
-        instanceProfile: roleName(of: folder),
+        instanceProfile: roleName(of: directory),
         metadataHopLimit: hopLimit ?? self.metadataHopLimit(of: nodes)
       )
     }
-    if hasVolumeIdentity { return [launch("brokers", folder: "brokers", nodes)] }
-    return nodes.map { launch("broker-\($0.id)", folder: "broker-\($0.id)", [$0]) }
+    if hasVolumeIdentity { return [launch("brokers", directory: "brokers", nodes)] }
+    return nodes.map { launch("broker-\($0.id)", directory: "broker-\($0.id)", [$0]) }
   }
 
   /// The name of the IAM instance profile for a launch template.
   ///
   /// If the user supplies no instance profile and the nodes need IAM permissions, generate a name.
-  private func roleName(of folder: String) -> String? {
+  private func roleName(of directory: String) -> String? {
     // The name always fits IAM's limit of 64 characters (IAM API, CreateRole). A cluster name has at most 40
     // characters, and a broker id at most 10.
-    instanceProfile?.value ?? (needsPermissions ? hasVolumeIdentity ? stackName : "\(stackName)-\(folder)" : nil)
+    instanceProfile?.value ?? (needsPermissions ? hasVolumeIdentity ? stackName : "\(stackName)-\(directory)" : nil)
   }
 
   /// Records which of the nodes' images are in Amazon ECR.
   ///
   /// Pulling from ECR needs IAM permissions, so the launch templates' instance profiles are updated too.
-  package mutating func pull(_ images: [String]) {
+  package mutating func registerPrivateImages(_ images: [String]) {
     privateImages = PrivateImage.all(of: images + [composeImage])
-    for index in launches.indices { launches[index].instanceProfile = roleName(of: launches[index].folder) }
+    for index in nodeGroups.indices { nodeGroups[index].instanceProfile = roleName(of: nodeGroups[index].directoryName) }
   }
 
   /// The default hop limit of the instance metadata service.

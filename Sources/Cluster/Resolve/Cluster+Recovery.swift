@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import Catalog
 import Profile
@@ -10,18 +10,18 @@ extension Cluster {
   /// Returning a guess lets the caller check the rest of the profile. `doubts` is the set of profile keys with invalid
   /// values. Add the key `release` to it, unless the value is close enough to identify a release line such as 7.9.
   static func unknownRelease(
-    _ written: Sourced<String>,
-    _ doubts: inout Set<String>,
-    into diagnostics: inout Diagnostics
+    _ written: Located<String>,
+    _ invalidKeys: inout Set<String>,
+    into diagnostics: inout DiagnosticCollector
   ) -> Release {
     let text = written.value
     let newest = Release.all[0]
     // If `release` is missing or invalid, the error was already reported when the profile was read.
-    if !doubts.isDisjoint(with: ["release"]) { return newest }
+    if !invalidKeys.isDisjoint(with: ["release"]) { return newest }
     func report(_ help: String) {
-      diagnostics.error(.unknownRelease, "unknown release \(quoted(text))", at: written.mark, help: help)
+      diagnostics.error(.unknownRelease, "unknown release \(quoted(text))", at: written.location, help: help)
     }
-    let numbers = text.split(at: ".", omittingEmptySubsequences: false).map { Int($0) }
+    let numbers = text.bytewise.split(separator: ".", omittingEmptySubsequences: false).map { Int($0) }
     let line = ReleaseLine.all.first { numbers.prefix(2).elementsEqual([$0.major, $0.minor]) }
     // Handle a patch number that is too low for its release line. Newer patch releases never get here, because they are accepted.
     if numbers.count == 3, let line, let patch = numbers[2], patch < line.patches.lowerBound,
@@ -31,12 +31,12 @@ extension Cluster {
       return release
     }
     // Handle an incomplete version such as `7.9` or `7`.
-    let meant = Release.all.first { $0.version.begins(with: text + ".") }
+    let meant = Release.all.first { $0.version.bytewise.hasPrefix(text + ".") }
     if let meant, !text.isEmpty {
       report("set `release: \(meant.version)`, the latest \(text) release")
       return meant
     }
-    doubts.insert("release")
+    invalidKeys.insert("release")
     if ["latest", "newest", "stable", "current"].contains(text.lowercased()) {
       report(
         "set `release: \(newest.version)`, the latest known release. An exact version is required, because a cluster never upgrades automatically"
@@ -59,7 +59,7 @@ extension Cluster {
     }
     let near =
       isVersion && numbers.count == 3
-      ? nil : diagnostics.nearest(to: text, in: Release.all.map(\.version), at: written.mark)
+      ? nil : diagnostics.nearest(to: text, in: Release.all.map(\.version), at: written.location)
     report(near.map { "did you mean `\($0)`?" } ?? "run `kafka-cloud-init catalog` to list the known releases")
     return near.flatMap(Release.named) ?? newest
   }
@@ -70,13 +70,13 @@ extension Diagnostic {
   ///
   /// `doubts` contains the invalid profile keys. If a diagnostic is not listed in `sources`, assume that it depends on
   /// the whole profile.
-  func holds(despite doubts: Set<String>) -> Bool {
-    guard mark != nil, let sources = Self.sources[id] else { return false }
-    return sources.isDisjoint(with: doubts)
+  func isReliable(despite invalidKeys: Set<String>) -> Bool {
+    guard location != nil, let sources = Self.prerequisiteKeys[id] else { return false }
+    return sources.isDisjoint(with: invalidKeys)
   }
 
   /// For each diagnostic, the other profile keys that must be valid for the diagnostic to be reliable.
-  private static let sources: [ID: Set<String>] = [
+  private static let prerequisiteKeys: [ID: Set<String>] = [
     .operatingSystemSupport: [], .endOfSupport: ["release"],
     // Diagnostics about nodes. An empty list means that the diagnostic depends on no other profile key.
     .oneHost: [], .duplicateID: [], .duplicateHost: [], .duplicateAddress: [],

@@ -1,5 +1,5 @@
 import Catalog
-package import Findings
+package import Diagnostics
 import Profile
 import Services
 package import YAML
@@ -9,19 +9,19 @@ extension Cluster {
   ///
   /// Returns nil if there are errors. `carryover` looks up the values from the previous render.
   package static func resolve(
-    _ document: Node,
+    _ document: YAMLNode,
     carryover: (_ name: String, _ isDraft: Bool) -> Carryover = { _, _ in .forPasting },
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) -> Cluster? {
     guard let profile = Profile.read(document, into: &diagnostics) else { return nil }
     let carryover =
-      profile.doubts.isDisjoint(with: ["cluster"])
+      profile.invalidKeys.isDisjoint(with: ["cluster"])
       ? carryover(profile.cluster.value, profile.isDraft.value) : .forPasting
-    var doubts = profile.doubts
-    let release = Release.named(profile.release.value) ?? unknownRelease(profile.release, &doubts, into: &diagnostics)
+    var invalidKeys = profile.invalidKeys
+    let release = Release.named(profile.release.value) ?? unknownRelease(profile.release, &invalidKeys, into: &diagnostics)
     var resolver = Resolver(profile: profile, release: release, carryover: carryover)
-    if profile.delivery.isOpen, !diagnostics.hasErrors {
-      resolver.profile.delivery.forms = defaultDelivery(for: resolver)
+    if profile.delivery.isUnspecified, !diagnostics.hasErrors {
+      resolver.profile.delivery.methods = defaultDelivery(for: resolver)
     }
     let resolution = Resolution(resolver)
     if !diagnostics.hasErrors {
@@ -29,9 +29,9 @@ extension Cluster {
       return diagnostics.hasErrors ? nil : resolution.resolver.clusterBeforeGrowth() ?? resolution.cluster
     }
     // Even after errors, report the diagnostics that don't depend on the invalid values.
-    var found = Diagnostics()
+    var found = DiagnosticCollector()
     found.check(resolution, with: ClusterRules.all)
-    diagnostics.append(contentsOf: found.keeping { doubts.isEmpty || $0.holds(despite: doubts) })
+    diagnostics.append(contentsOf: found.filter { invalidKeys.isEmpty || $0.isReliable(despite: invalidKeys) })
     return nil
   }
 
@@ -43,14 +43,14 @@ extension Cluster {
   /// The delivery methods of a profile without `delivery`, which are those of the previous render.
   ///
   /// A new cluster gets CloudFormation if a trial with it passes all rules.
-  private static func defaultDelivery(for resolver: Resolver) -> [Sourced<DeliveryForm>] {
-    if let previous = resolver.carryover.deliveryMethods { return previous.map { Sourced($0) } }
+  private static func defaultDelivery(for resolver: Resolver) -> [Located<DeliveryMethod>] {
+    if let previous = resolver.carryover.deliveryMethods { return previous.map { Located($0) } }
     var trial = resolver
-    trial.profile.delivery.forms = [Sourced(.cloudformation)]
+    trial.profile.delivery.methods = [Located(.cloudformation)]
     let resolution = Resolution(trial)
-    var found = Diagnostics()
+    var found = DiagnosticCollector()
     found.check(resolution, with: ClusterRules.all)
     let fits = !found.hasErrors && resolution.cluster.nodes.count <= largestDefaultStack
-    return (fits ? trial : resolver).profile.delivery.forms
+    return (fits ? trial : resolver).profile.delivery.methods
   }
 }

@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -11,12 +11,12 @@ extension Resolver {
   /// The quorum from the previous render, if it can be expanded.
   ///
   /// A quorum can be expanded if it has a single controller or is already dynamic.
-  var quorumThatMayGrow: Carryover.Quorum? {
+  var expandableQuorum: Carryover.Quorum? {
     carryover.quorum.flatMap { $0.voters.count == 1 || $0.isDynamic ? $0 : nil }
   }
 
   var hasDynamicQuorum: Bool {
-    !hasZooKeeper && (carryover.quorum?.isDynamic == true || quorumOfStage != nil || addsControllers)
+    !hasZooKeeper && (carryover.quorum?.isDynamic == true || stageQuorum != nil || addsControllers)
   }
 
   /// Whether these files add controllers to a dynamic quorum, or `cluster.sh roll` has not finished adding them.
@@ -39,13 +39,13 @@ extension Resolver {
   /// The first broker keeps its name, because clients already use it. If that name is kafka.example.com, broker 2 gets
   /// kafka-2.example.com.
   mutating func nameAddedNodes() {
-    guard case .pattern(let pattern) = profile.nodes, !pattern.host.value.includes("{id}"),
-      quorumThatMayGrow?.hosts[pattern.firstID.value] == pattern.host.value
+    guard case .pattern(let pattern) = profile.nodes, !pattern.host.value.bytewise.contains("{id}"),
+      expandableQuorum?.hosts[pattern.firstID.value] == pattern.host.value
     else { return }
-    let label = pattern.host.value.before(".")
-    let domain = pattern.host.value.rest(after: String(label)) ?? ""
+    let label = pattern.host.value.prefix(before: ".")
+    let domain = pattern.host.value.removingPrefix(String(label)) ?? ""
     for index in patterns.indices.dropFirst() {
-      patterns[index].host = Sourced("\(label)-\(patterns[index].id.value)\(domain)", at: pattern.host.mark)
+      patterns[index].host = Located("\(label)-\(patterns[index].id.value)\(domain)", at: pattern.host.location)
     }
   }
 
@@ -58,17 +58,17 @@ extension Resolver {
     }
     var resolver = self
     resolver.patterns.removeAll { before.hosts[$0.id.value] == nil }
-    resolver.quorumOfStage = before.voters
+    resolver.stageQuorum = before.voters
     // Postpone new topics, and settings that need more brokers, until the second stage adds the new nodes.
     resolver.profile.broker.removeAll { property in
-      ["replication.factor", "min.insync.replicas", "min.isr"].contains { property.name.value.ends(with: $0) }
+      ["replication.factor", "min.insync.replicas", "min.isr"].contains { property.name.value.bytewise.hasSuffix($0) }
         && Int(property.value.value) ?? 0 > before.hosts.count
     }
     var cluster = resolver.cluster()
     let added = patterns.map(\.id.value).filter { before.hosts[$0] == nil }.map(String.init)
     let kept = resolver.profile.broker.map(\.name.value)
     cluster.postponed =
-      (added.isEmpty ? ["the new controllers"] : ["\(added.count == 1 ? "broker" : "brokers") \(listed(added))"])
+      (added.isEmpty ? ["the new controllers"] : ["\(added.count == 1 ? "broker" : "brokers") \(formattedList(added))"])
       + profile.broker.map(\.name.value).filter { !kept.contains($0) }.map { "`\($0)`" }
       + (cluster.topics.map(\.line) == carryover.topics.map(\.line) ? [] : ["the changes to `topics`"])
     cluster.topics = carryover.topics

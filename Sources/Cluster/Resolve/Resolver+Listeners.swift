@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import Catalog
 import Profile
@@ -14,7 +14,7 @@ extension Resolver {
         name: listener.name,
         port: listener.port,
         securityProtocol: listener.securityProtocol,
-        advertisedHosts: Sourced(nodes.map { advertise.value.host(on: $0) }, at: advertise.mark)
+        advertisedHosts: Located(nodes.map { advertise.value.host(on: $0) }, at: advertise.location)
       )
     }
   }
@@ -25,7 +25,7 @@ extension Profile.Listener.Advertise {
     switch self {
     case .host: .name(node.host)
     case .localhost: .localhost
-    case .name(let pattern): .name(pattern.putting(String(node.id), for: "{id}"))
+    case .name(let pattern): .name(pattern.bytewise.replacing("{id}", with: String(node.id)))
     case .instanceMetadata(let path): .instanceMetadata(path)
     }
   }

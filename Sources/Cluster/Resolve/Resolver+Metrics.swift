@@ -1,11 +1,11 @@
-import Findings
+import Diagnostics
 import Text
 import Profile
 import Services
 
 /// The monitoring services.
 extension Resolver {
-  func isMonitoring(_ name: String) -> Bool { Service.monitoring.contains { $0.name.isSame(as: name) } }
+  func isMonitoring(_ name: String) -> Bool { Service.monitoring.contains { $0.name.bytewise.elementsEqual(name) } }
 
   /// The monitoring services that the profile's `metrics` section adds, with any overrides from its `services` section.
   ///
@@ -16,12 +16,12 @@ extension Resolver {
     guard let metrics = profile.metrics else { return [] }
     return Service.monitoring.compactMap { service in
       let settings = settings(ofName: service.name)
-      let isWanted = settings != nil || metrics.services.contains { $0.rawValue.isSame(as: service.name) }
-      guard isWanted, !own.contains(where: { $0.name.value.isSame(as: service.name) }),
+      let isWanted = settings != nil || metrics.services.contains { $0.rawValue.bytewise.elementsEqual(service.name) }
+      guard isWanted, !own.contains(where: { $0.name.value.bytewise.elementsEqual(service.name) }),
         let facts = service.facts(release)
       else { return nil }
-      let on = settings?.on ?? (service.placement == .oneNode ? defaultNodes(of: service) : nil)
-      return (facts, settings?.placed(on: on) ?? Profile.ServiceSettings(name: Sourced(service.name), on: on))
+      let on = settings?.nodeIDs ?? (service.placement == .oneNode ? defaultNodes(of: service) : nil)
+      return (facts, settings?.placed(on: on) ?? Profile.ServiceSettings(name: Located(service.name), on: on))
     }
   }
 
@@ -31,8 +31,8 @@ extension Resolver {
   ///
   /// Otherwise, use the second node. Avoid the first node, which already has the largest user-data. Also avoid the last
   /// node, because the service would move whenever a node is added.
-  func defaultNodes(of service: Service) -> [Sourced<Int>] {
+  func defaultNodes(of service: Service) -> [Located<Int>] {
     let ids = patterns.prefix(2).map(\.id.value)
-    return service.neighbour.flatMap(settings(ofName:))?.on ?? ids.suffix(1).map { Sourced($0) }
+    return service.queriedService.flatMap(settings(ofName:))?.nodeIDs ?? ids.suffix(1).map { Located($0) }
   }
 }

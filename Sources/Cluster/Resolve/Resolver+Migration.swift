@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -12,12 +12,12 @@ extension Resolver {
 
   /// Adds the KRaft controllers, and replaces services that work only in ZooKeeper mode.
   func adjustedForMigration(_ services: [Profile.ServiceSettings]) -> [Profile.ServiceSettings] {
-    func find(_ name: String) -> Profile.ServiceSettings? { services.first { $0.name.value.isSame(as: name) } }
+    func find(_ name: String) -> Profile.ServiceSettings? { services.first { $0.name.value.bytewise.elementsEqual(name) } }
     guard let stage = profile.migration, find(Service.zookeeper.name) != nil, release.canMigrate else {
       return services
     }
     let controller = Profile.ServiceSettings(
-      name: Sourced(Service.controller.name, at: stage.mark),
+      name: Located(Service.controller.name, at: stage.location),
       image: find(Service.broker.name)?.image
     )
     let kept = services.compactMap { settings -> Profile.ServiceSettings? in
@@ -25,7 +25,7 @@ extension Resolver {
         return settings
       }
       if find(successor) != nil { return nil }
-      return Profile.ServiceSettings(name: Sourced(successor, at: settings.name.mark), on: settings.on)
+      return Profile.ServiceSettings(name: Located(successor, at: settings.name.location), on: settings.nodeIDs)
     }
     return kept + (find(Service.controller.name) == nil ? [controller] : [])
   }

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import Catalog
 import Profile
@@ -8,21 +8,21 @@ import Services
 extension Resolver {
   /// A node as the profile describes it, before it is checked against the other nodes.
   struct NodePattern {
-    let id: Sourced<Int>
-    var host: Sourced<String>
-    let zone: Sourced<String>?
-    let address: Sourced<String>?
-    let instanceType: Sourced<String>
+    let id: Located<Int>
+    var host: Located<String>
+    let zone: Located<String>?
+    let address: Located<String>?
+    let instanceType: Located<String>
     /// The memory that the profile sets, in MiB; it overrides the known memory of the instance type.
     let memory: Int?
   }
 
-  func node(of pattern: NodePattern, index: Int, placeInQuorum place: Int?) -> ClusterNode {
+  func node(of pattern: NodePattern, index: Int, quorumIndex place: Int?) -> ClusterNode {
     let type = InstanceType.named(pattern.instanceType.value)
     return ClusterNode(
       index: index,
       id: pattern.id.value,
-      mark: pattern.id.mark,
+      location: pattern.id.location,
       host: pattern.host.value,
       zone: pattern.zone,
       address: pattern.address?.value,
@@ -42,7 +42,7 @@ extension Profile {
       return nodes.map { node in
         Resolver.NodePattern(
           id: node.id,
-          host: Sourced(node.host.value.putting(String(node.id.value), for: "{id}"), at: node.host.mark),
+          host: Located(node.host.value.bytewise.replacing("{id}", with: String(node.id.value)), at: node.host.location),
           zone: node.zone,
           address: node.address,
           instanceType: node.instanceType ?? instance.type,
@@ -53,8 +53,8 @@ extension Profile {
       return (0..<pattern.count.value).map { index in
         let id = pattern.firstID.value + index
         return Resolver.NodePattern(
-          id: Sourced(id, at: pattern.firstID.mark),
-          host: Sourced(pattern.host.value.putting(String(id), for: "{id}"), at: pattern.host.mark),
+          id: Located(id, at: pattern.firstID.location),
+          host: Located(pattern.host.value.bytewise.replacing("{id}", with: String(id)), at: pattern.host.location),
           zone: pattern.zones.isEmpty ? nil : pattern.zones[index % pattern.zones.count],
           address: nil,
           instanceType: instance.type,
@@ -67,10 +67,10 @@ extension Profile {
 
 extension Profile.Nodes {
   /// The source location of the node count, or of the first listed node.
-  var mark: SourceMark? {
+  var location: SourceRange? {
     switch self {
-    case .pattern(let pattern): pattern.count.mark
-    case .list(let nodes): nodes.first?.id.mark
+    case .pattern(let pattern): pattern.count.location
+    case .list(let nodes): nodes.first?.id.location
     }
   }
 }

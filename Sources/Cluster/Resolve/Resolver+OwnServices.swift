@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import Catalog
 import Profile
@@ -8,11 +8,11 @@ import YAML
 /// Builds the profile's custom services.
 extension Resolver {
   /// The image, ports and volumes of a custom service; `CustomServiceRule` validates them.
-  func ownFacts(_ settings: Profile.ServiceSettings) -> ServiceFacts {
-    let own = settings.own
-    var service = OwnService(name: settings.name.value, image: settings.image?.value ?? "")
+  func customServiceFacts(_ settings: Profile.ServiceSettings) -> ServiceFacts {
+    let own = settings.custom
+    var service = CustomService(name: settings.name.value, image: settings.image?.value ?? "")
     service.ports = own.ports.map(port)
-    service.volumes = own.volumes.filter { !$0.source.begins(with: "/") && $0.options.isEmpty }.map(\.folder)
+    service.volumes = own.volumes.filter { !$0.source.bytewise.hasPrefix("/") && $0.options.isEmpty }.map(\.directory)
     service.mounts = own.volumes.compactMap { mount($0) }
     service.files = own.files.map { ServiceFile(path: $0.path.value, content: $0.content) }
     service.hasHeap = settings.heap != nil
@@ -21,46 +21,46 @@ extension Resolver {
     return service.facts
   }
 
-  private func port(_ port: Profile.OwnService.Port) -> OwnService.Port {
-    func isOpen(_ audience: Profile.OwnService.Audience) -> Bool { port.openTo.contains { $0.value == audience } }
-    var own = OwnService.Port(port: port.port.value, target: port.target, mark: port.port.mark)
+  private func port(_ port: Profile.CustomService.Port) -> CustomService.Port {
+    func isOpen(_ audience: Profile.CustomService.Audience) -> Bool { port.openTo.contains { $0.value == audience } }
+    var own = CustomService.Port(port: port.port.value, target: port.target, location: port.port.location)
     own.isForNodes = isOpen(.nodes)
     own.isForClients = isOpen(.clients)
     own.isForAdministrators = isOpen(.administrators)
     return own
   }
 
-  private func composeSettings(_ own: Profile.OwnService) -> [(key: String, value: Node)] {
-    let command: Node? =
+  private func composeSettings(_ own: Profile.CustomService) -> [(key: String, value: YAMLNode)] {
+    let command: YAMLNode? =
       switch own.command {
-      case .words(let words): Node(.sequence(words.map(text)))
+      case .words(let words): YAMLNode(.sequence(words.map(text)))
       case .line(let line): text(line)
       case nil: nil
       }
-    let settings: [(key: String, value: Node?)] = [
+    let settings: [(key: String, value: YAMLNode?)] = [
       ("command", command),
       ("user", own.user.map(text)),
       ("network_mode", own.usesHostNetwork ? "host" : nil),
       ("pid", own.usesHostProcesses ? "host" : nil),
-      ("depends_on", own.dependsOn.isEmpty ? nil : Node(.sequence(own.dependsOn.map(text))).inFlow),
+      ("depends_on", own.dependsOn.isEmpty ? nil : YAMLNode(.sequence(own.dependsOn.map(text))).inFlow),
     ]
     return settings.compactMap { setting in setting.value.map { (setting.key, $0) } }
   }
 
-  private func text(_ text: Sourced<String>) -> Node { Node.string(text.value.composeText).marked(text.mark) }
+  private func text(_ text: Located<String>) -> YAMLNode { YAMLNode.string(text.value.composeEscaped).withLocation(text.location) }
 
   /// Converts a custom service's volume to an item of Compose's `volumes` list.
   ///
   /// Returns nil for a directory on the data volume that has no mount options.
-  private func mount(_ volume: Profile.OwnService.Volume) -> Node? {
-    let isFolder = !volume.source.begins(with: "/")
-    if isFolder && volume.options.isEmpty { return nil }
-    let source = isFolder ? "\(profile.data.mount.value)/\(volume.source)" : volume.source
+  private func mount(_ volume: Profile.CustomService.Volume) -> YAMLNode? {
+    let isDirectory = !volume.source.bytewise.hasPrefix("/")
+    if isDirectory && volume.options.isEmpty { return nil }
+    let source = isDirectory ? "\(profile.data.mount.value)/\(volume.source)" : volume.source
     let options = volume.options.isEmpty ? "" : ":" + volume.options.joined(separator: ",")
-    return Node.string("\(source):\(volume.target.value)\(options)").marked(volume.target.mark)
+    return YAMLNode.string("\(source):\(volume.target.value)\(options)").withLocation(volume.target.location)
   }
 }
 
-extension Profile.OwnService.Volume {
-  fileprivate var folder: ServiceFacts.Volume { ServiceFacts.Volume(directory: source, path: target.value) }
+extension Profile.CustomService.Volume {
+  fileprivate var directory: ServiceFacts.Volume { ServiceFacts.Volume(directory: source, path: target.value) }
 }

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import Catalog
 import Profile
@@ -10,13 +10,13 @@ extension Resolver {
   ///
   /// In ZooKeeper mode, element i is the node that runs ZooKeeper server i + 1.
   var quorum: [Int] {
-    if let quorumOfStage { return quorumOfStage }
-    let settings = settingsOfQuorum
+    if let stageQuorum { return stageQuorum }
+    let settings = quorumSettings
     if settings == nil && mode == .zookeeper { return [] }
     let ids = patterns.map(\.id.value)
     // Default to 1, 3 or 5 members. A quorum of 2n + 1 members tolerates n failures, and having more than five only slows down writes.
-    return settings?.on.map { $0.map(\.value) } ?? Array(ids.prefix(ids.count >= 5 ? 5 : ids.count >= 3 ? 3 : 1))
+    return settings?.nodeIDs.map { $0.map(\.value) } ?? Array(ids.prefix(ids.count >= 5 ? 5 : ids.count >= 3 ? 3 : 1))
   }
 
-  var settingsOfQuorum: Profile.ServiceSettings? { settings(of: hasZooKeeper ? .zookeeper : .controller) }
+  var quorumSettings: Profile.ServiceSettings? { settings(of: hasZooKeeper ? .zookeeper : .controller) }
 }

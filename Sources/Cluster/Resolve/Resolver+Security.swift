@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import Catalog
 import Profile
@@ -11,13 +11,13 @@ extension Resolver {
     guard let asked = profile.security else { return nil }
     let standard = patterns.count == 1 ? nil : "/kafka-cloud-init/\(profile.cluster.value)"
     return Security(
-      mark: asked.mark,
+      location: asked.location,
       parameter: asked.file == nil ? asked.parameter?.value ?? standard : nil,
       kmsKey: asked.kmsKey?.value,
       file: asked.file?.value,
       mechanism: asked.mechanism.value,
       plaintext: asked.plaintext?.value,
-      hasZooKeeperTLS: Sourced(asked.zookeeper?.value == .tls, at: asked.zookeeper?.mark),
+      hasZooKeeperTLS: Located(asked.zookeeper?.value == .tls, at: asked.zookeeper?.location),
       users: users(asked)
     )
   }

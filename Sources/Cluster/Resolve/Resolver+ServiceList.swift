@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Catalog
 import Profile
 import Services
@@ -11,16 +11,16 @@ extension Resolver {
   ///
   /// Add the default services if the profile has no `services` section, or if that section only changes settings.
   private var listedAndDefaultServices: [Profile.ServiceSettings] {
-    if let asked = profile.services, !profile.leavesServices { return asked }
+    if let asked = profile.services, !profile.keepsUnlistedServices { return asked }
     let asked = profile.services ?? []
-    let names = asked.map(\.name.value) + asked.compactMap { isOwn($0) ? nil : service(meantBy: $0.name.value)?.name }
+    let names = asked.map(\.name.value) + asked.compactMap { isCustom($0) ? nil : suggestedService(for: $0.name.value)?.name }
     // A cluster has ZooKeeper or controllers, never both.
     let metadataServices = [Service.zookeeper, .controller].map(\.name)
     let hasMetadataService = metadataServices.contains(where: names.contains)
     let others = unlistedServices.map(\.name).filter {
       !names.contains($0) && !(hasMetadataService && metadataServices.contains($0))
     }
-    return asked + others.map { Profile.ServiceSettings(name: Sourced($0)) }
+    return asked + others.map { Profile.ServiceSettings(name: Located($0)) }
   }
 
   /// The services that run although the profile does not list them.
@@ -28,13 +28,13 @@ extension Resolver {
   /// If the profile uses `services` only to change settings, the cluster keeps the services from its previously
   /// generated files. Otherwise it gets the release's default services.
   private var unlistedServices: [Service] {
-    if profile.leavesServices, var running = carryover.services {
+    if profile.keepsUnlistedServices, var running = carryover.services {
       if let stage = carryover.migration {
         // During a migration, the cluster runs both ZooKeeper and controllers. Keep the controllers once the migration
         // is finalized and `migration` is removed from the profile. Until then, keep ZooKeeper.
         running.removeAll { $0 == (stage == .finalized && profile.migration == nil ? .zookeeper : .controller) }
       }
-      return running.filter { release.facts(of: $0) != nil && !$0.isOwn && !isMonitoring($0.name) }
+      return running.filter { release.facts(of: $0) != nil && !$0.isCustom && !isMonitoring($0.name) }
     }
     let defaults = release.defaultServices(
       nodes: patterns.count,
@@ -42,7 +42,7 @@ extension Resolver {
       isSecured: isFullySecured
     )
     // When a cluster is expanded, don't switch between combined and separate controllers: their storage can't be moved.
-    guard quorumThatMayGrow != nil else { return defaults }
+    guard expandableQuorum != nil else { return defaults }
     return defaults.filter { $0 != .controller } + (carryover.services ?? []).filter { $0 == .controller }
   }
 }

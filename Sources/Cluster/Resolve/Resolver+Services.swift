@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import Catalog
 import Profile
@@ -8,21 +8,21 @@ import Services
 extension Resolver {
   /// The services to run: built-in services in start order, then monitoring services, then custom services.
   func findServices() -> [(facts: ServiceFacts, settings: Profile.ServiceSettings)] {
-    let asked = Dictionary(servicesOfRelease.compactMap { asked in asked.service.map { ($0, asked.settings) } }) { $1 }
-    let own = services.filter(isOwn)
+    let asked = Dictionary(releaseServices.compactMap { asked in asked.service.map { ($0, asked.settings) } }) { $1 }
+    let own = services.filter(isCustom)
     return release.services.compactMap { facts in asked[facts.service].map { (facts, $0) } }
-      + monitoring(besides: own) + own.map { (ownFacts($0), $0) }
+      + monitoring(besides: own) + own.map { (customServiceFacts($0), $0) }
   }
 
   /// The built-in services that the profile lists, in order.
   ///
   /// `service` is nil if the release has no service of that name.
-  var servicesOfRelease: [(settings: Profile.ServiceSettings, service: Service?)] {
-    services.filter { !isOwn($0) && (profile.metrics == nil || !isMonitoring($0.name.value)) }
-      .map { ($0, service(meantBy: $0.name.value)) }
+  var releaseServices: [(settings: Profile.ServiceSettings, service: Service?)] {
+    services.filter { !isCustom($0) && (profile.metrics == nil || !isMonitoring($0.name.value)) }
+      .map { ($0, suggestedService(for: $0.name.value)) }
   }
 
-  func service(meantBy name: String) -> Service? {
+  func suggestedService(for name: String) -> Service? {
     if let service = Service.named(name), release.facts(of: service) != nil { return service }
     if name == Service.zookeeper.name || release.droppedServices.contains(name) || isMonitoring(name) { return nil }
     if name.lowercased() == "kafka" { return .broker }
@@ -32,11 +32,11 @@ extension Resolver {
   /// Whether this entry under `services` defines a custom service rather than configuring a built-in one.
   ///
   /// A custom service has an `image`, and its name does not resemble the name of a built-in service.
-  func isOwn(_ settings: Profile.ServiceSettings) -> Bool {
+  func isCustom(_ settings: Profile.ServiceSettings) -> Bool {
     let name = settings.name.value
     if settings.image == nil || Service.named(name) != nil { return false }
     // Setting only `image` on a monitoring service such as Grafana replaces the image. It does not make the service a custom one.
-    if isMonitoring(name) { return profile.metrics == nil || !settings.own.keys.isEmpty }
+    if isMonitoring(name) { return profile.metrics == nil || !settings.custom.keys.isEmpty }
     return nearest(to: name, in: Service.all.map(\.name)) == nil
   }
 
@@ -46,7 +46,7 @@ extension Resolver {
     quorum: [Int],
     indices: [Int: Int]
   ) -> PlacedService {
-    var asked = settings.on.map { Set($0.map(\.value)) }
+    var asked = settings.nodeIDs.map { Set($0.map(\.value)) }
     // In the first stage of an expansion, the new nodes don't exist yet. If a service is placed only on new nodes, run
     // it on the first node for now.
     if asked?.allSatisfy({ indices[$0] == nil }) == true { asked = Set(patterns.prefix(1).map(\.id.value)) }
@@ -58,8 +58,8 @@ extension Resolver {
       }
     return PlacedService(
       facts: facts,
-      mark: settings.on?.first?.mark ?? settings.name.mark,
-      image: settings.image ?? Sourced(facts.image),
+      location: settings.nodeIDs?.first?.location ?? settings.name.location,
+      image: settings.image ?? Located(facts.image),
       on: on,
       firstIndex: on?.compactMap { indices[$0] }.min() ?? 0,
       heap: settings.heap,
@@ -69,5 +69,5 @@ extension Resolver {
 
   func settings(of service: Service) -> Profile.ServiceSettings? { settings(ofName: service.name) }
 
-  func settings(ofName name: String) -> Profile.ServiceSettings? { services.first { $0.name.value.isSame(as: name) } }
+  func settings(ofName name: String) -> Profile.ServiceSettings? { services.first { $0.name.value.bytewise.elementsEqual(name) } }
 }

@@ -1,4 +1,4 @@
-package import Findings
+package import Diagnostics
 import Text
 package import Catalog
 import Profile
@@ -7,12 +7,12 @@ import Services
 extension Cluster {
   package struct DataVolume: Sendable {
     package let device: String
-    package let mount: Sourced<String>
+    package let mount: Located<String>
     /// The mount options for /etc/fstab.
     package let options: String
     package let owner: Release.Owner
     /// Whether a booting instance finds the volume by tag; if not, the volume is created with the instance.
-    package let isClaimed: Sourced<Bool>
+    package let isClaimed: Located<Bool>
     package let format: FormatPolicy
     package let volume: Volume
   }
@@ -24,14 +24,14 @@ extension Resolver {
   /// In an Auto Scaling group, an instance attaches the existing data volume by default, so that the data survives a replacement.
   var dataVolume: Cluster.DataVolume {
     let asked = profile.data
-    let group = profile.delivery.forms.first(where: \.value.hasGroups)
+    let group = profile.delivery.methods.first(where: \.value.hasGroups)
     let isClaimed = profile.delivery.identity.value == .volume || (asked.claim?.value ?? (group != nil))
     return Cluster.DataVolume(
       device: asked.device.value,
       mount: asked.mount,
       options: asked.options.value,
       owner: ignoredOwner == nil ? asked.owner?.value ?? release.owner : release.owner,
-      isClaimed: Sourced(isClaimed, at: asked.claim?.mark ?? profile.delivery.forms.first?.mark),
+      isClaimed: Located(isClaimed, at: asked.claim?.location ?? profile.delivery.methods.first?.location),
       format: asked.format.value,
       volume: asked.volume
     )
@@ -50,7 +50,7 @@ extension Resolver {
   /// The value of `data.owner` if the setting has no effect; otherwise nil.
   ///
   /// Newer images ignore the setting, because they can run only as their built-in user.
-  var ignoredOwner: Sourced<Release.Owner>? {
+  var ignoredOwner: Located<Release.Owner>? {
     guard let owner = profile.data.owner, release.owner.uid != 0, owner.value.uid != release.owner.uid,
       settings(of: .broker)?.image == nil
     else { return nil }

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import Catalog
 import Profile
@@ -14,9 +14,9 @@ struct Resolver {
   let carryover: Carryover
   var patterns: [NodePattern]
   /// The services to run, with their settings.
-  lazy var wantedServices = findServices()
+  lazy var requestedServices = findServices()
   /// The quorum voters to use instead of the profile's during the first stage of an expansion.
-  var quorumOfStage: [Int]?
+  var stageQuorum: [Int]?
 
   init(profile: Profile, release: Release, carryover: Carryover) {
     self.profile = profile
@@ -30,19 +30,19 @@ struct Resolver {
   mutating func cluster() -> Cluster {
     let quorum = quorum
     let indices = Dictionary(zip(patterns.map(\.id.value), 0...)) { first, _ in first }
-    let services = wantedServices.map { placed($0.facts, $0.settings, quorum: quorum, indices: indices) }
+    let services = requestedServices.map { placed($0.facts, $0.settings, quorum: quorum, indices: indices) }
     let places = Dictionary(zip(quorum, 1...)) { first, _ in first }
-    let nodes = patterns.enumerated().map { node(of: $1, index: $0, placeInQuorum: places[$1.id.value]) }
+    let nodes = patterns.enumerated().map { node(of: $1, index: $0, quorumIndex: places[$1.id.value]) }
     let properties = properties
     var cluster = Cluster(
       name: profile.cluster.value,
-      mark: profile.cluster.mark,
-      givenID: profile.clusterID,
+      location: profile.cluster.location,
+      explicitClusterID: profile.clusterID,
       account: profile.account?.value,
       release: release,
-      releaseMark: profile.release.mark,
+      releaseLocation: profile.release.location,
       nodes: nodes,
-      nodesMark: profile.nodes.mark,
+      nodesLocation: profile.nodes.location,
       metadata: metadata(on: quorum.compactMap { indices[$0] }.map { nodes[$0] }),
       kafkaClusterID: profile.kafkaClusterID,
       migration: migration,
@@ -52,12 +52,12 @@ struct Resolver {
       security: security,
       hasMetrics: profile.metrics != nil,
       services: services,
-      base: release.base(with: services.map(\.facts).filter { Service.named($0.service.name) == nil }),
+      baseComposeFile: release.baseComposeFile(with: services.map(\.facts).filter { Service.named($0.service.name) == nil }),
       brokerProperties: profile.broker,
       // Skip properties that no environment variable can set. `BrokerPropertyRule` reports them.
       brokerVariables: profile.broker.compactMap { property in
         release.variable(ofBrokerProperty: property.name.value).map {
-          ($0, Node.number(or: property.value.value.composeText).marked(property.value.mark))
+          ($0, YAMLNode.number(or: property.value.value.composeEscaped).withLocation(property.value.location))
         }
       },
       replicationFactor: min(3, nodes.count),
@@ -81,13 +81,13 @@ struct Resolver {
       securityGroups: profile.instance.securityGroups.map(\.value),
       instanceProfile: profile.instance.instanceProfile,
       tags: profile.instance.tags,
-      forms: profile.delivery.forms,
+      deliveryMethods: profile.delivery.methods,
       identity: profile.delivery.identity,
-      hostedZone: profile.delivery.hostedZone?.value ?? ownDomain(of: nodes),
+      hostedZone: profile.delivery.hostedZone?.value ?? managedZoneDomain(of: nodes),
       // If the user supplies an IAM instance profile, add no lifecycle hook by default. That role may lack permission to complete the hook.
       hasLifecycleHook: profile.delivery.hasLifecycleHook?.value
         ?? (dataVolume.isClaimed.value && profile.instance.instanceProfile == nil
-          && profile.delivery.forms.contains { $0.value == .terraform }),
+          && profile.delivery.methods.contains { $0.value == .terraform }),
       alarmReceiver: profile.alarms.flatMap { alarms in
         alarms.email.map { .email($0.value) } ?? alarms.topic.map { .topic($0.value) }
       },
@@ -102,7 +102,7 @@ struct Resolver {
       Topic($0, partitions: partitions, replicas: cluster.defaultReplicationFactor)
     }
     cluster.privateImages = PrivateImage.all(of: services.map(\.image.value) + [cluster.composeImage])
-    cluster.launches = cluster.launches(
+    cluster.nodeGroups = cluster.nodeGroups(
       image: profile.instance.image?.value,
       metadataHopLimit: profile.instance.metadataHopLimit?.value
     )
@@ -115,13 +115,13 @@ struct Resolver {
   ///
   /// A zone is created only if all host names are in `CLUSTER.internal`. A private zone for a shared domain would hide
   /// that domain's other DNS records.
-  private func ownDomain(of nodes: [ClusterNode]) -> String? {
+  private func managedZoneDomain(of nodes: [ClusterNode]) -> String? {
     let domain = "\(profile.cluster.value).internal"
     let delivery = profile.delivery
-    guard !carryover.lacksHostedZone, delivery.forms.allSatisfy(\.value.keepsState),
+    guard !carryover.lacksHostedZone, delivery.methods.allSatisfy(\.value.tracksResources),
       profile.instance.securityGroups.isEmpty,
       profile.instance.instanceProfile == nil, dataVolume.isClaimed.value,
-      nodes.allSatisfy({ $0.address == nil && $0.host.ends(with: ".\(domain)") })
+      nodes.allSatisfy({ $0.address == nil && $0.host.bytewise.hasSuffix(".\(domain)") })
     else { return nil }
     return domain
   }
@@ -137,7 +137,7 @@ struct Resolver {
     return checkout.commit?.value ?? (isOwn ? release.commit : nil)
   }
 
-  var firstInstanceType: Sourced<String> {
+  var firstInstanceType: Located<String> {
     if case .list(let nodes) = profile.nodes, let type = nodes.first?.instanceType { return type }
     return profile.instance.type
   }
@@ -152,7 +152,7 @@ struct Resolver {
   /// Whether the brokers run in ZooKeeper mode or KRaft mode.
   var mode: Release.Mode { hasZooKeeper && migration?.stage ?? .controllers < .kraft ? .zookeeper : .kraft }
 
-  private func metadata(on nodes: [ClusterNode]) -> Metadata {
+  private func metadata(on nodes: [ClusterNode]) -> MetadataQuorum {
     let id = (profile.kafkaClusterID ?? profile.clusterID)?.value ?? Cluster.id(ofName: profile.cluster.value)
     return mode == .kraft ? .kraft(id: id, voters: nodes) : .zookeeper(ensemble: nodes)
   }
@@ -163,17 +163,17 @@ struct Resolver {
   }
 
   /// The ports on which Kafka and ZooKeeper serve metrics.
-  var portsOfMetrics: [Int] { profile.metrics == nil ? [] : [MetricsAgent.brokerPort, MetricsAgent.quorumPort] }
+  var metricsPorts: [Int] { profile.metrics == nil ? [] : [MetricsAgent.brokerPort, MetricsAgent.quorumPort] }
 
   /// Whether every listener requires authentication.
   var isFullySecured: Bool { profile.security != nil && profile.security?.plaintext == nil }
 
   var isIsolated: Bool { settings(of: .controller) != nil }
 
-  var markOfCount: SourceMark? {
+  var countLocation: SourceRange? {
     switch profile.nodes {
-    case .pattern(let pattern): pattern.count.mark
-    case .list(let nodes): nodes.last?.id.mark
+    case .pattern(let pattern): pattern.count.location
+    case .list(let nodes): nodes.last?.id.location
     }
   }
 

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 
 /// The rules for a resolved profile.
 enum ClusterRules {

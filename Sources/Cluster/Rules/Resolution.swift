@@ -16,7 +16,7 @@ final class Resolution {
   init(_ resolver: Resolver) {
     var resolver = resolver
     cluster = resolver.cluster()
-    wantedServices = resolver.wantedServices
+    wantedServices = resolver.requestedServices
     profile = resolver.profile
     mode = resolver.mode
     self.resolver = resolver

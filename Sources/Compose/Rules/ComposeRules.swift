@@ -1,5 +1,5 @@
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import YAML
 
@@ -55,7 +55,7 @@ enum ComposeRules {
       BrokerVariableRule(),
     ]
 
-    func check(_ context: EditedFile, into diagnostics: inout Diagnostics) {
+    func check(_ context: EditedFile, into diagnostics: inout DiagnosticCollector) {
       guard let broker = context.services[Service.broker.name]?.mapping else { return }
       diagnostics.check(BrokerContainer(cluster: context.cluster, broker: broker), with: Self.all)
     }
@@ -80,9 +80,9 @@ enum ComposeRules {
     ]
     static let companion: [any Rule<ContainerSettings>] = [ProducerSizeRule(), InternalTopicReplicaRule()]
 
-    func check(_ context: EditedFile, into diagnostics: inout Diagnostics) {
+    func check(_ context: EditedFile, into diagnostics: inout DiagnosticCollector) {
       for entry in context.written {
-        guard let placed = context.cluster.placement(ofName: entry.key), !placed.facts.service.isOwn else { continue }
+        guard let placed = context.cluster.placement(ofName: entry.key), !placed.facts.service.isCustom else { continue }
         let service = placed.facts.service
         var rules = service == .broker ? Self.brokerMemory : []
         if context.node.index == placed.firstIndex {

@@ -20,13 +20,13 @@ extension AcceptedHashes {
       else { continue }
       var text = "\(type)\n"
       var isSkipped = false
-      let document = String(decoding: userData, as: UTF8.self).putting("\n", for: "\r\n")
-      for line in document.split(at: "\n", omittingEmptySubsequences: false).dropLast() {
-        if let path = line.rest(after: "- path: ") {
+      let document = String(decoding: userData, as: UTF8.self).bytewise.replacing("\r\n", with: "\n")
+      for line in document.bytewise.split(separator: "\n", omittingEmptySubsequences: false).dropLast() {
+        if let path = line.removingPrefix("- path: ") {
           isSkipped =
-            path.ends(with: "docker-compose.yml") || path.ends(with: "acls")
-            || path.ends(with: ".yml") && path.begins(with: "/etc/kafka-node/broker-")
-        } else if let first = line.utf8.first, first.isLetter, !first.isCapital {
+            path.bytewise.hasSuffix("docker-compose.yml") || path.bytewise.hasSuffix("acls")
+            || path.bytewise.hasSuffix(".yml") && path.bytewise.hasPrefix("/etc/kafka-node/broker-")
+        } else if let first = line.utf8.first, first.isASCIILetter, !first.isASCIIUppercase {
           isSkipped = false
         }
         if !isSkipped { text += "\(line)\n" }

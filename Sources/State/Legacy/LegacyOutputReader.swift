@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Text
 import YAML
 
@@ -14,7 +14,7 @@ enum LegacyOutputReader {
   /// kafka-cloud-init 0.1 and 0.2 don't update it.
   ///
   /// `names` lists the directory. `read` returns a file's contents, or nil if the file is missing.
-  static func isLast(_ names: [String], read: (String) -> [UInt8]?) -> Bool {
+  static func isLegacyOutput(_ names: [String], read: (String) -> [UInt8]?) -> Bool {
     names.contains { name in
       guard StateLoader.isNodeDirectory(name), let userData = read("\(name)/user-data.yaml") else { return false }
       // Recognize kafka-cloud-init 0.1 and 0.2 by the comment on the third line of the user-data.
@@ -22,17 +22,17 @@ enum LegacyOutputReader {
         String(decoding: $0, as: UTF8.self)
       }
       return lines.count > 2
-        && (lines[2].begins(with: "# At every boot ") || lines[2].begins(with: "# Each boot runs "))
+        && (lines[2].bytewise.hasPrefix("# At every boot ") || lines[2].bytewise.hasPrefix("# Each boot runs "))
     }
   }
 
   /// Whether a `cluster.sh` from before the render manifest recorded this marks its cluster as possibly launched by hand.
   static func isMarkedAsPasted(_ script: [UInt8]) -> Bool {
-    String(decoding: script, as: UTF8.self).includes("\nPASTED='yes'\n")
+    String(decoding: script, as: UTF8.self).bytewise.contains("\nPASTED='yes'\n")
   }
 
   /// Whether a Terraform file declares or moves resources in the root module, where kafka-cloud-init 0.1 had them.
-  static func hasRootResources(_ file: Node) -> Bool {
+  static func hasRootResources(_ file: YAMLNode) -> Bool {
     file.mapping?["moved"] != nil || file.mapping?["terraform"] != nil && file.mapping?["resource"] != nil
   }
 
@@ -45,23 +45,23 @@ enum LegacyOutputReader {
   static func manifest(
     names: [String],
     text: (String) -> [UInt8]?,
-    document: (String) -> Node?
+    document: (String) -> YAMLNode?
   ) -> RenderManifest {
     let readme = (text("README.md") ?? []).split(separator: UInt8(ascii: "\n")).map {
       String(decoding: $0, as: UTF8.self)
     }
-    let hasVolumeIdentity = names.contains { $0.isSame(as: "brokers") }
+    let hasVolumeIdentity = names.contains { $0.bytewise.elementsEqual("brokers") }
     var nodes: [Int: Mapping] = [:]
     var devices: Int?
     for id in names.compactMap({ PathPattern("broker-{id}").id(in: $0) }) {
-      let folder = hasVolumeIdentity ? "brokers" : "broker-\(id)"
+      let directory = hasVolumeIdentity ? "brokers" : "broker-\(id)"
       // Skip a directory that has neither a compose file nor user-data. It is left over from a broker that was removed.
-      guard text("broker-\(id)/docker-compose.yml") != nil || text("\(folder)/user-data.yaml") != nil else { continue }
-      var facts = given(to: id, in: document("\(folder)/user-data.yaml"))
-      if let template = document("\(folder)/launch-template.json") {
+      guard text("broker-\(id)/docker-compose.yml") != nil || text("\(directory)/user-data.yaml") != nil else { continue }
+      var facts = manifestEntry(for: id, in: document("\(directory)/user-data.yaml"))
+      if let template = document("\(directory)/launch-template.json") {
         let profile = template.mapping?["IamInstanceProfile"]?.mapping?["Name"]
         let isMade =
-          profile?.scalar?.text.begins(with: "kafka-\(facts["node.env.CLUSTER"]?.scalar?.text ?? "")") ?? false
+          profile?.scalar?.text.bytewise.hasPrefix("kafka-\(facts["node.env.CLUSTER"]?.scalar?.text ?? "")") ?? false
         facts.add(template: template, isProfileGiven: profile != nil && !isMade)
         facts["instance_profile"] = profile
         let all = template.mapping?["BlockDeviceMappings"]?.sequence
@@ -74,22 +74,22 @@ enum LegacyOutputReader {
     var facts = Mapping()
     facts["identity"] = hasVolumeIdentity ? "volume" : "fixed"
     facts["claims_volumes"] = devices.map { .boolean($0 == 1) }
-    if names.contains(where: { $0.isSame(as: "autoscaling") }) { facts["delivery"] = ["autoscaling"] }
-    if !readme.isEmpty { facts["openings"] = Node(.sequence(openings(in: readme).map(Node.string))) }
+    if names.contains(where: { $0.bytewise.elementsEqual("autoscaling") }) { facts["delivery"] = ["autoscaling"] }
+    if !readme.isEmpty { facts["openings"] = YAMLNode(.sequence(ingressRules(in: readme).map(YAMLNode.string))) }
     facts["kms_key"] = commands("aws ssm put-parameter ", in: readme).first.map {
       .string(option("--key-id", of: $0) ?? "")
     }
     let upstream = readme.lazy.compactMap { line -> Substring? in
-      let parts = line.split(at: " with `--upstream` and ", maxSplits: 1, omittingEmptySubsequences: false)
-      return parts.count == 2 ? parts[1].before("; change the profile") : nil
+      let parts = line.bytewise.split(separator: " with `--upstream` and ", maxSplits: 1, omittingEmptySubsequences: false)
+      return parts.count == 2 ? parts[1].prefix(before: "; change the profile") : nil
     }.first
-    facts["upstream"] = upstream.map { ["name": .string($0.putting("", for: "`"))] }
+    facts["upstream"] = upstream.map { ["name": .string($0.bytewise.replacing("`", with: ""))] }
     return RenderManifest(facts: facts, nodes: nodes)
   }
 
   // MARK: User-data
 
-  private static func given(to broker: Int, in userData: Node?) -> Mapping {
+  private static func manifestEntry(for broker: Int, in userData: YAMLNode?) -> Mapping {
     var facts: Mapping = [NodeEntry.stepsKey: 1]
     guard let userData = userData?.mapping else { return facts }
     let files = userData["write_files"]?.sequence ?? []
@@ -99,82 +99,82 @@ enum LegacyOutputReader {
     }
     let all = settings("/etc/kafka-node/node.env") + settings("/etc/kafka-node/broker-\(broker).env")
     let steps = all.last { $0.name == "STEPS" }?.value ?? ""
-    facts.add(settings: all, createsUsers: " \(steps) ".includes(" users "))
-    facts.add(files: files.filter { !isOwn($0.mapping?["path"]?.scalar?.text ?? "") })
+    facts.add(settings: all, createsUsers: " \(steps) ".bytewise.contains(" users "))
+    facts.add(files: files.filter { !isGenerated($0.mapping?["path"]?.scalar?.text ?? "") })
     var others = userData
     // Keep only the user's commands. Drop the first `runcmd` entry, which this program generated to start the node.
-    others["runcmd"] = Node(.sequence(Array((userData["runcmd"]?.sequence ?? []).dropFirst())))
+    others["runcmd"] = YAMLNode(.sequence(Array((userData["runcmd"]?.sequence ?? []).dropFirst())))
     facts.add(userData: others)
     return facts
   }
 
-  private static let ownPaths = [
+  private static let generatedPaths = [
     "/usr/sbin/kafka-node", "/etc/systemd/system/kafka-node.service",
     "/etc/systemd/system/docker.service.d/kafka-node.conf",
   ]
 
-  private static func isOwn(_ path: String) -> Bool {
-    ownPaths.contains { $0.isSame(as: path) }
-      || path.begins(with: "/etc/kafka-node/") && path != Security.aclsPath
-        && !path.begins(with: "/etc/kafka-node/services/")
+  private static func isGenerated(_ path: String) -> Bool {
+    generatedPaths.contains { $0.bytewise.elementsEqual(path) }
+      || path.bytewise.hasPrefix("/etc/kafka-node/") && path != Security.aclsPath
+        && !path.bytewise.hasPrefix("/etc/kafka-node/services/")
   }
 
   /// Parses shell variable assignments whose values are single-quoted and may span several lines.
   private static func variables(_ text: String) -> [(name: String, value: String)] {
     var variables: [(name: String, value: String)] = []
-    for line in text.split(at: "\n") {
-      let name = line.before("=")
-      let isName = name.utf8.allSatisfy { $0.isLetter || $0.isDigit || $0 == UInt8(ascii: "_") }
-      if isName, let value = line.rest(after: name + "='") {
+    for line in text.bytewise.split(separator: "\n") {
+      let name = line.prefix(before: "=")
+      let isName = name.utf8.allSatisfy { $0.isASCIILetter || $0.isASCIIDigit || $0 == UInt8(ascii: "_") }
+      if isName, let value = line.removingPrefix(name + "='") {
         variables.append((String(name), String(value)))
       } else if !variables.isEmpty {
         variables[variables.count - 1].value += "\n" + line
       }
     }
-    return variables.map { ($0.name, String($0.value.before("'"))) }
+    return variables.map { ($0.name, String($0.value.prefix(before: "'"))) }
   }
 
   // MARK: README
 
   /// Returns the arguments of each command that starts with `beginning`, with continuation lines joined.
   private static func commands(_ beginning: String, in readme: [String]) -> [Substring] {
-    readme.joined(separator: "\n").putting(" ", for: "\\\n").split(at: beginning).dropFirst().map { $0.before("\n") }
+    readme.joined(separator: "\n").bytewise.replacing("\\\n", with: " ").bytewise.split(separator: beginning).dropFirst().map { $0.prefix(before: "\n") }
   }
 
   private static func option(_ name: String, of command: Substring) -> String? {
-    let words = command.split(at: " ")
+    let words = command.bytewise.split(separator: " ")
     return zip(words, words.dropFirst()).first { $0.0 == name }.map { String($0.1) }
   }
 
   /// Extracts the ingress rules from the commands in the README.
   ///
   /// Each rule is returned as a port and a CIDR block.
-  private static func openings(in readme: [String]) -> [String] {
+  private static func ingressRules(in readme: [String]) -> [String] {
     var ports: [Substring] = []
-    var openings: Set<String> = []
+    var ingressPorts: Set<String> = []
     for line in readme {
-      let loop = line.split(at: "for PORT in ", maxSplits: 1, omittingEmptySubsequences: false)
-      if loop.count == 2 { ports = loop[1].before(";").split(at: " ") }
-      let rule = line.split(at: "--cidr ", maxSplits: 1, omittingEmptySubsequences: false)
+      let loop = line.bytewise.split(separator: "for PORT in ", maxSplits: 1, omittingEmptySubsequences: false)
+      if loop.count == 2 { ports = loop[1].prefix(before: ";").bytewise.split(separator: " ") }
+      let rule = line.bytewise.split(separator: "--cidr ", maxSplits: 1, omittingEmptySubsequences: false)
       // Skip a `--cidr` value that is a shell variable. It is only a placeholder for the user's own CIDR block.
-      if rule.count == 2, !rule[1].begins(with: "\"") { openings.formUnion(ports.map { "\($0) \(rule[1])" }) }
+      if rule.count == 2, !rule[1].bytewise.hasPrefix("\"") { ingressPorts.formUnion(ports.map { "\($0) \(rule[1])" }) }
     }
-    return openings.sorted()
+    return ingressPorts.sorted()
   }
 
   /// Reads each node's data volume settings from the `create-volume` commands in the README.
   private static func addVolumes(of commands: [Substring], to nodes: inout [Int: Mapping]) {
     for command in commands {
-      let tag = command.split(at: "\"\(Tag.brokerKey)\", \"Value\": \"", maxSplits: 1, omittingEmptySubsequences: false)
-      guard tag.count == 2, let broker = Int(tag[1].before("\"")), nodes[broker] != nil else { continue }
-      var volume: Mapping = ["Encrypted": .boolean(command.includes("--encrypted"))]
+      let tag = command.bytewise.split(separator: "\"\(Tag.brokerKey)\", \"Value\": \"", maxSplits: 1, omittingEmptySubsequences: false)
+      guard tag.count == 2, let broker = Int(tag[1].prefix(before: "\"")), nodes[broker] != nil else { continue }
+      var volume: Mapping = ["Encrypted": .boolean(command.bytewise.contains("--encrypted"))]
       for (key, name) in [
         ("VolumeType", "--volume-type"), ("VolumeSize", "--size"), ("Iops", "--iops"), ("Throughput", "--throughput"),
-      ] { volume[key] = option(name, of: command).map(Node.string) }
-      nodes[broker]?["volume"] = Node(.mapping(volume))
+      ] { volume[key] = option(name, of: command).map(YAMLNode.string) }
+      nodes[broker]?["volume"] = YAMLNode(.mapping(volume))
       // Ignore `ZONE`, which the README uses as a placeholder if the profile sets no zones.
       let zone = option("--availability-zone", of: command)
-      nodes[broker]?["zone"] = zone == "ZONE" ? nil : zone.map(Node.string)
+      nodes[broker]?["zone"] = zone == "ZONE" ? nil : zone.map(YAMLNode.string)
     }
   }
 }

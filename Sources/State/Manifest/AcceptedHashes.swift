@@ -21,7 +21,7 @@ package struct AcceptedHashes: Sendable {
   /// Removes the lines that list accepted hashes from the text of a render manifest or `cluster.sh`.
   package static func removed(from record: [UInt8]) -> [UInt8] {
     let others = record.lines.filter { line in
-      !line.starts(with: "ACCEPTED_HASHES=".utf8) && !String(decoding: line, as: UTF8.self).includes("\"\(prefix)")
+      !line.starts(with: "ACCEPTED_HASHES=".utf8) && !String(decoding: line, as: UTF8.self).bytewise.contains("\"\(prefix)")
     }
     return Array(others.joined(separator: [UInt8(ascii: "\n")]))
   }
@@ -31,13 +31,13 @@ package struct AcceptedHashes: Sendable {
   /// The placeholder for an instance whose user-data contains no hash.
   ///
   /// Earlier versions of this program didn't write one.
-  private static let unmarked = "none"
+  private static let missingHash = "none"
 
   private var parts: [Kind: [String]]
 
   /// Computes the hashes that a node would have if it were launched from the current files.
-  package init(launch mark: String, composeFile: [UInt8], acls: String) {
-    parts = [.launch: [mark], .composeFile: [Self.mark(of: composeFile)], .acls: [Self.mark(of: Array(acls.utf8))]]
+  package init(launch location: String, composeFile: [UInt8], acls: String) {
+    parts = [.launch: [location], .composeFile: [Self.hash(of: composeFile)], .acls: [Self.hash(of: Array(acls.utf8))]]
   }
 
   /// Reads the hashes from a node's entry in the render manifest.
@@ -46,11 +46,11 @@ package struct AcceptedHashes: Sendable {
   /// `acls`, and uses a placeholder for the launch template.
   package init(given: Mapping, composeFile: [UInt8], acls: [UInt8]) {
     parts = [
-      .launch: [Self.unmarked], .composeFile: [Self.mark(of: composeFile)], .acls: [Self.mark(of: acls)],
+      .launch: [Self.missingHash], .composeFile: [Self.hash(of: composeFile)], .acls: [Self.hash(of: acls)],
     ]
     for kind in Kind.allCases {
-      guard let marks = given[Self.prefix + kind.rawValue]?.scalar?.text else { continue }
-      parts[kind] = marks.split(at: " ").map(String.init)
+      guard let locations = given[Self.prefix + kind.rawValue]?.scalar?.text else { continue }
+      parts[kind] = locations.bytewise.split(separator: " ").map(String.init)
     }
   }
 
@@ -58,21 +58,21 @@ package struct AcceptedHashes: Sendable {
   ///
   /// Leaves out the old hashes of any part that the node must update.
   package mutating func add(_ earlier: AcceptedHashes, except isOutdated: (Kind) -> Bool) {
-    for (kind, marks) in earlier.parts where !isOutdated(kind) {
+    for (kind, locations) in earlier.parts where !isOutdated(kind) {
       let own = parts[kind] ?? []
-      parts[kind] = marks.filter { !own.contains($0) } + own
+      parts[kind] = locations.filter { !own.contains($0) } + own
     }
   }
 
   package subscript(kind: Kind) -> [String] { parts[kind] ?? [] }
 
   /// The node's entries in the render manifest.
-  package var entries: [(key: String, value: Node)] {
+  package var entries: [(key: String, value: YAMLNode)] {
     Kind.allCases.map { (Self.prefix + $0.rawValue, .string(self[$0].joined(separator: " "))) }
   }
 
   /// The start of the SHA-256.
-  package static func mark(of bytes: [UInt8]) -> String {
+  package static func hash(of bytes: [UInt8]) -> String {
     String(String(decoding: bytes, as: UTF8.self).sha256.prefix(8))
   }
 }

@@ -24,7 +24,7 @@ package enum NodeEntry {
   ]
 
   /// The JSON key under which the render manifest stores a hash of the profile's users and ACLs.
-  package static let rightsKey = "rights"
+  package static let aclDigestKey = "rights"
 
   /// The JSON key of a hash of the deny ACLs, which this program adds.
   package static let denialsKey = "denials"
@@ -42,9 +42,9 @@ package enum NodeEntry {
 /// Their input may come from this version of the program or from an earlier version.
 extension Mapping {
   /// Adds the data of a launch template.
-  package mutating func add(template: Node, isProfileGiven: Bool) {
+  package mutating func add(template: YAMLNode, isProfileGiven: Bool) {
     for entry in template.mapping?.entries ?? [] {
-      let value: Node?
+      let value: YAMLNode?
       switch entry.key {
       case "UserData", "TagSpecifications": continue
       // Record the instance profile only if the user chose it. A generated name is not a setting, so it must not count as a change.
@@ -55,7 +55,7 @@ extension Mapping {
         // For the data volume, record only the device name. Changing its other settings in the launch template has no
         // effect, because a replacement instance reuses the existing volume.
         let devices = entry.value.sequence ?? []
-        value = Node(
+        value = YAMLNode(
           .sequence(devices.prefix(1) + devices.dropFirst().map { ["DeviceName": $0.mapping?["DeviceName"] ?? .null] })
         )
       default: value = entry.value
@@ -74,25 +74,25 @@ extension Mapping {
     {
       // Strip the `# kafka-node` comment, so that it doesn't count as a change. kafka-cloud-init has added that comment
       // to its /etc/hosts lines since version 0.3.
-      self["node.env.\(name)"] = .string(value.putting("", for: " # kafka-node"))
+      self["node.env.\(name)"] = .string(value.bytewise.replacing(" # kafka-node", with: ""))
     }
     if createsUsers { self["node.env.STEPS"] = "users" }
   }
 
   /// Adds the profile's files, given as `write_files` entries.
-  package mutating func add(files: [Node]) {
+  package mutating func add(files: [YAMLNode]) {
     for file in files {
       guard let path = file.mapping?["path"]?.scalar?.text else { continue }
       self["write_files.\(path)"] = file.digest
-      if path.isSame(as: Security.aclsPath), let list = file.mapping?["content"]?.scalar?.text {
+      if path.bytewise.elementsEqual(Security.aclsPath), let list = file.mapping?["content"]?.scalar?.text {
         // The ACLs of built-in services are not user settings, so leave them out of the digest.
-        let own = list.split(at: "\n").filter { line in
-          !line.begins(with: "--deny-principal ")
-            && line.rest(after: "--allow-principal User:CN=").flatMap { Service.named(String($0.before(" "))) } == nil
+        let own = list.bytewise.split(separator: "\n").filter { line in
+          !line.bytewise.hasPrefix("--deny-principal ")
+            && line.removingPrefix("--allow-principal User:CN=").flatMap { Service.named(String($0.prefix(before: " "))) } == nil
         }
-        self[NodeEntry.rightsKey] = Node.string(own.joined(separator: "\n")).digest
-        let denials = list.split(at: "\n").filter { $0.begins(with: "--deny-principal ") }
-        self[NodeEntry.denialsKey] = denials.isEmpty ? nil : Node.string(denials.joined(separator: "\n")).digest
+        self[NodeEntry.aclDigestKey] = YAMLNode.string(own.joined(separator: "\n")).digest
+        let denials = list.bytewise.split(separator: "\n").filter { $0.bytewise.hasPrefix("--deny-principal ") }
+        self[NodeEntry.denialsKey] = denials.isEmpty ? nil : YAMLNode.string(denials.joined(separator: "\n")).digest
       }
     }
   }

@@ -18,7 +18,7 @@ package struct RenderManifest: Sendable {
   package static let upgradeOriginKey = "upgraded_from"
 
   /// The cluster-wide settings.
-  package var facts: Mapping
+  package var settings: Mapping
   /// The settings of each node, by broker id.
   ///
   /// Each key says where the setting is used, such as `node.env.MOUNT`, `launch_template.ImageId`, `user_data.timezone`
@@ -27,12 +27,12 @@ package struct RenderManifest: Sendable {
 
   /// Creates a render manifest, empty by default.
   package init(facts: Mapping = Mapping(), nodes: [Int: Mapping] = [:]) {
-    self.facts = facts
+    self.settings = facts
     self.nodes = nodes
   }
 
   /// Reads a render manifest, and returns nil if the document is not a valid render manifest.
-  package init?(_ document: Node) {
+  package init?(_ document: YAMLNode) {
     guard var facts = document.mapping, facts["format"] != nil, let all = facts["instances"]?.mapping,
       let own = facts["nodes"]?.mapping
     else { return nil }
@@ -43,40 +43,40 @@ package struct RenderManifest: Sendable {
     }
     facts["instances"] = nil
     facts["nodes"] = nil
-    self.facts = facts
+    self.settings = facts
   }
 
   /// The render manifest as a JSON document.
   ///
   /// Settings that all nodes share are written once, under `instances`.
-  package var document: Node {
+  package var document: YAMLNode {
     let first = nodes.values.first ?? Mapping()
-    let all = first.entries.filter { entry in nodes.values.allSatisfy { entry.value.isSame(as: $0[entry.key]) } }
+    let all = first.entries.filter { entry in nodes.values.allSatisfy { entry.value.isEquivalent(to: $0[entry.key]) } }
     let common = Set(all.map(\.key))
-    var document = facts
+    var document = settings
     document["format"] = .integer(Self.format)
-    document["instances"] = Node(.mapping(Mapping(all)))
+    document["instances"] = YAMLNode(.mapping(Mapping(all)))
     document["nodes"] = .mapping(
       nodes.map { id, facts in
-        (String(id), Node(.mapping(Mapping(facts.entries.filter { !common.contains($0.key) }))))
+        (String(id), YAMLNode(.mapping(Mapping(facts.entries.filter { !common.contains($0.key) }))))
       }
     )
-    return Node(.mapping(document)).sorted
+    return YAMLNode(.mapping(document)).sorted
   }
 
   /// The value of a cluster-wide scalar setting, or nil if it is absent.
-  package func text(_ key: String) -> String? { facts[key]?.scalar?.text }
+  package func text(_ key: String) -> String? { settings[key]?.scalar?.text }
 
   /// The value of a cluster-wide list setting, or nil if it is absent.
-  package func texts(_ key: String) -> [String]? { facts[key]?.sequence?.compactMap { $0.scalar?.text } }
+  package func texts(_ key: String) -> [String]? { settings[key]?.sequence?.compactMap { $0.scalar?.text } }
 }
 
-extension Node {
+extension YAMLNode {
   /// A copy of the YAML tree in which the keys of every mapping are sorted bytewise.
-  fileprivate var sorted: Node {
+  fileprivate var sorted: YAMLNode {
     switch content {
     case .scalar: self
-    case .sequence(let items): Node(.sequence(items.map(\.sorted)))
+    case .sequence(let items): YAMLNode(.sequence(items.map(\.sorted)))
     case .mapping(let mapping):
       .mapping(
         mapping.entries.map { ($0.key, $0.value.sorted) }.sorted { $0.0.utf8.lexicographicallyPrecedes($1.0.utf8) }
@@ -85,13 +85,13 @@ extension Node {
   }
 
   /// Whether two YAML trees have the same content, ignoring style and key order.
-  package func isSame(as other: Node?) -> Bool {
+  package func isEquivalent(to other: YAMLNode?) -> Bool {
     switch (content, other?.content) {
-    case (.scalar(let one), .scalar(let other)): one.text.isSame(as: other.text)
+    case (.scalar(let one), .scalar(let other)): one.text.bytewise.elementsEqual(other.text)
     case (.sequence(let one), .sequence(let other)):
-      one.count == other.count && zip(one, other).allSatisfy { $0.isSame(as: $1) }
+      one.count == other.count && zip(one, other).allSatisfy { $0.isEquivalent(to: $1) }
     case (.mapping(let one), .mapping(let other)):
-      one.entries.count == other.entries.count && one.entries.allSatisfy { $0.value.isSame(as: other[$0.key]) }
+      one.entries.count == other.entries.count && one.entries.allSatisfy { $0.value.isEquivalent(to: other[$0.key]) }
     default: false
     }
   }
@@ -99,5 +99,5 @@ extension Node {
   /// The SHA-256 of the value, independent of its YAML style.
   ///
   /// The render manifest stores this hash in place of a long value.
-  package var digest: Node { .string(String(decoding: jsonBytes, as: UTF8.self).sha256) }
+  package var digest: YAMLNode { .string(String(decoding: jsonBytes, as: UTF8.self).sha256) }
 }

@@ -67,13 +67,13 @@ package struct StageRecord: Sendable {
 
   /// Reads the manifest, and the lines `stage NUMBER started` and `stage NUMBER done` that `roll` adds to `history`.
   init(manifest: RenderManifest, history: [UInt8]) {
-    let events = String(decoding: history.normalizedText, as: UTF8.self).split(at: "\n")
-      .compactMap { $0.rest(after: "stage ") }
-    let stage = manifest.facts[Self.key]?.mapping
+    let events = String(decoding: history.normalizedText, as: UTF8.self).bytewise.split(separator: "\n")
+      .compactMap { $0.removingPrefix("stage ") }
+    let stage = manifest.settings[Self.key]?.mapping
     kind = stage?["name"]?.scalar.flatMap { StageKind(rawValue: $0.text) }
     number = Int(stage?["number"]?.scalar.flatMap { Int32($0.text) } ?? 0)
-    nextNumber = max(number, Int(events.compactMap { Int32($0.before(" ")) }.max() ?? 0)) + 1
-    func has(_ event: String, _ number: Int) -> Bool { events.contains { $0.isSame(as: "\(number) \(event)") } }
+    nextNumber = max(number, Int(events.compactMap { Int32($0.prefix(before: " ")) }.max() ?? 0)) + 1
+    func has(_ event: String, _ number: Int) -> Bool { events.contains { $0.bytewise.elementsEqual("\(number) \(event)") } }
     hasHistory = !history.isEmpty
     isDone = has("done", number)
     isStarted = isDone || has("started", number)

@@ -8,7 +8,7 @@ enum CatalogCommand {
 
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {
     if invocation.has(.json) {
-      try writeOutput(Node(.sequence(Release.all.map(\.json))).jsonBytes)
+      try writeOutput(YAMLNode(.sequence(Release.all.map(\.json))).jsonBytes)
     } else {
       try printOutput(ReleaseLine.all.map(\.text).joined(separator: "\n"))
     }

@@ -2,7 +2,7 @@ import Arguments
 import Catalog
 import Change
 import Cluster
-import Findings
+import Diagnostics
 import Rendering
 import Text
 import Verification
@@ -21,7 +21,7 @@ enum CheckCommand {
   )
 
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {
-    var run = Run(invocation)
+    var run = CommandContext(invocation)
     let renderings = run.renderings(for: .write) ?? []
     for rendering in run.hasErrors ? [] : renderings {
       let changes = try run.changes(of: rendering, ignoringUnreadable: true)
@@ -41,23 +41,23 @@ enum CheckCommand {
       rendering.cluster.suggestAlarms(into: &run.diagnostics)
     }
     let status = run.finish()
-    if status == .success { try printOutput("\(listed(renderings.map(\.cluster.name))): no errors\n") }
+    if status == .success { try printOutput("\(formattedList(renderings.map(\.cluster.name))): no errors\n") }
     return status
   }
 
   /// Warns if the installed AWS CLI is too old for the generated Auto Scaling input.
   ///
   /// The check uses `--generate-cli-skeleton`, which makes no API call.
-  private static func checkTool(of rendering: Rendering, into diagnostics: inout Diagnostics) {
+  private static func checkTool(of rendering: Rendering, into diagnostics: inout DiagnosticCollector) {
     let command = ["autoscaling", "create-auto-scaling-group", "--generate-cli-skeleton"]
     // If the AWS CLI is not installed, don't warn. The cluster is probably launched from another machine.
-    guard let reply = try? Programs.replies(to: [(.aws, command)], timeout: 20).first, reply.status == 0,
-      !String(decoding: reply.output, as: UTF8.self).includes("AvailabilityZoneDistribution")
+    guard let reply = try? ProcessPool.results(to: [(.aws, command)], timeout: 20).first, reply.status == 0,
+      !String(decoding: reply.output, as: UTF8.self).bytewise.contains("AvailabilityZoneDistribution")
     else { return }
     diagnostics.warning(
       .oldTool,
       "the installed AWS CLI is too old to set the zone distribution of an Auto Scaling group",
-      at: rendering.cluster.forms.first { $0.value == .autoscaling }?.mark ?? rendering.cluster.mark,
+      at: rendering.cluster.deliveryMethods.first { $0.value == .autoscaling }?.location ?? rendering.cluster.location,
       help: "install a version from November 2024 or later before you run `cluster.sh launch`"
     )
   }

@@ -1,6 +1,6 @@
 import Arguments
 import Cluster
-import Findings
+import Diagnostics
 import Profile
 import Rendering
 import Services
@@ -52,7 +52,7 @@ enum CompletionCommand {
     let completion = Program.kafkaCloudInit.completion(of: whole)
     for (name, summary) in completion.names + values(for: completion).map({ ($0, "") }) {
       let candidate = completion.prefix + name
-      if candidate.begins(with: word) {
+      if candidate.bytewise.hasPrefix(word) {
         let shown = String(Substring(candidate.utf8.dropFirst(kept)))
         try printOutput(summary.isEmpty ? "\(shown)\n" : "\(shown)\t\(summary)\n")
       }
@@ -67,13 +67,13 @@ enum CompletionCommand {
     case .choice(let words)?, .suggestion(let words)?: return words.all()
     case .file?: return paths(beginningWith: text) { _ in true }
     case .directory?: return paths(beginningWith: text) { _ in false }
-    case .profile?: return profileNames() + paths(beginningWith: text) { $0.ends(with: ".yaml") }
+    case .profile?: return profileNames() + paths(beginningWith: text) { $0.bytewise.hasSuffix(".yaml") }
     case .assignment(let keys)?:
-      return (text.includes("=") ? [] : keys.all().map { "\($0)=" }) + Schema.assignments(beginningWith: text)
+      return (text.bytewise.contains("=") ? [] : keys.all().map { "\($0)=" }) + Schema.assignments(beginningWith: text)
     case .node?:
       guard let profile = completion.operands.first else { return [] }
       var input = Input()
-      var ignored = Diagnostics()
+      var ignored = DiagnosticCollector()
       let clusters = Pipeline(profiles: [input.profile(profile)]).clusters(into: &ignored)
       return clusters.flatMap(\.nodes).map { "\($0.id)" }
     }
@@ -86,9 +86,9 @@ enum CompletionCommand {
     let end = text.utf8.lastIndex(of: UInt8(ascii: "/")).map(text.utf8.index(after:)) ?? text.startIndex
     let directory = String(text[..<end])
     let home = variable("HOME")
-    let place = directory.rest(after: "~/").map { "\(home)/\($0)" } ?? (directory.isEmpty ? "./" : directory)
+    let place = directory.removingPrefix("~/").map { "\(home)/\($0)" } ?? (directory.isEmpty ? "./" : directory)
     return ((try? names(in: place)) ?? []).compactMap { name in
-      if name.begins(with: ".") && !text[end...].begins(with: ".") { return nil }
+      if name.bytewise.hasPrefix(".") && !text[end...].bytewise.hasPrefix(".") { return nil }
       if kind(at: "\(place)\(name)/") == .directory { return "\(directory)\(name)/" }
       return accepts(name) ? directory + name : nil
     }

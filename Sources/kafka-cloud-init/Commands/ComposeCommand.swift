@@ -13,7 +13,7 @@ enum ComposeCommand {
   )
 
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {
-    var run = Run(invocation)
+    var run = CommandContext(invocation)
     guard let (_, _, node) = run.renderedNode(for: .inspect) else { return run.finish() }
     try writeOutput(node.composeFile)
     return run.finish()

@@ -1,6 +1,6 @@
 import Arguments
 import Change
-import Findings
+import Diagnostics
 import Rendering
 import YAML
 
@@ -17,10 +17,10 @@ enum DiffCommand {
   )
 
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {
-    var run = Run(invocation)
+    var run = CommandContext(invocation)
     guard let renderings = run.renderings(for: .write) else { return run.finish() }
-    let colour = invocation.value(of: .color) ?? .auto
-    var documents: [Node] = []
+    let color = invocation.value(of: .color) ?? .auto
+    var documents: [YAMLNode] = []
     var text = ""
     var isSame = true
     for rendering in renderings {
@@ -32,14 +32,14 @@ enum DiffCommand {
         continue
       }
       // Show the diff even if the change was rejected. The plan then lists no steps.
-      let summary = plan.text(colour: colour.isOnOutput)
-      let difference = DirectoryDifference(of: files, in: plan.folder).text(colour: colour.isOnOutput)
+      let summary = plan.text(color: color.isOnOutput)
+      let difference = DirectoryDiff(of: files, in: plan.directory).text(color: color.isOnOutput)
       text += difference + (summary.isEmpty || difference.isEmpty ? "" : "\n") + summary
     }
     run.diagnostics.removeSteps()
     let status = run.finish()
     if invocation.has(.json) {
-      try writeOutput(Node(.sequence(documents)).jsonBytes)
+      try writeOutput(YAMLNode(.sequence(documents)).jsonBytes)
     } else {
       try printOutput(text)
     }

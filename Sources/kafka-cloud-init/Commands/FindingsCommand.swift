@@ -1,10 +1,10 @@
 import Arguments
-import Findings
+import Diagnostics
 import Text
 import YAML
 
 /// Explains diagnostic ids.
-enum FindingsCommand {
+enum DiagnosticsCommand {
   static let command = Command(
     "findings",
     operand: Operand(
@@ -26,7 +26,7 @@ enum FindingsCommand {
     let id = invocation.operands.first.map { formerIDs[$0]?.rawValue ?? $0 }
     let explanations = Explanation.all.filter { id == nil || $0.id == id }
     if invocation.has(.json) {
-      try writeOutput(Node(.sequence(explanations.map(\.json))).jsonBytes)
+      try writeOutput(YAMLNode(.sequence(explanations.map(\.json))).jsonBytes)
     } else {
       try printOutput(explanations.map(\.text).joined(separator: "\n"))
     }
@@ -38,21 +38,21 @@ enum FindingsCommand {
 private struct Explanation {
   let id: String
   let meaning: String
-  let remedy: String
+  let fix: String
 
   static var all: [Explanation] {
-    DiagnosticReference.findings.text.split(at: "\n").compactMap { line in
-      guard let row = line.rest(after: "| `") else { return nil }
-      let cells = row.split(at: " | ")
+    DiagnosticReference.diagnostics.text.bytewise.split(separator: "\n").compactMap { line in
+      guard let row = line.removingPrefix("| `") else { return nil }
+      let cells = row.bytewise.split(separator: " | ")
       return Explanation(
-        id: String(cells[0].before("`")),
+        id: String(cells[0].prefix(before: "`")),
         meaning: String(cells[1]),
-        remedy: String(cells[2].before(" |"))
+        fix: String(cells[2].prefix(before: " |"))
       )
     }
   }
 
-  var text: String { "\(id)\n  \(meaning.ends(with: ".") ? "" : "for example: ")\(meaning)\n  \(remedy)\n" }
+  var text: String { "\(id)\n  \(meaning.bytewise.hasSuffix(".") ? "" : "for example: ")\(meaning)\n  \(fix)\n" }
 
-  var json: Node { ["id": .string(id), "meaning": .string(meaning), "remedy": .string(remedy)] }
+  var json: YAMLNode { ["id": .string(id), "meaning": .string(meaning), "remedy": .string(fix)] }
 }

@@ -1,6 +1,6 @@
 import Arguments
 import Catalog
-import Findings
+import Diagnostics
 import Cluster
 import Profile
 import Rendering
@@ -52,13 +52,13 @@ enum InitCommand {
         at: nil,
         help: "name the cluster: `init orders`"
       )
-      report([missing] + questions.findings, color: color)
+      report([missing] + questions.diagnostics, color: color)
       return .usage
     }
-    let isPath = name.includes("/") || name.ends(with: ".yaml") || name.ends(with: ".yml")
+    let isPath = name.bytewise.contains("/") || name.bytewise.hasSuffix(".yaml") || name.bytewise.hasSuffix(".yml")
     let path = isPath ? name : "profiles/\(name).yaml"
-    let file = name.split(at: "/").last.map(String.init) ?? name
-    let cluster = [".yaml", ".yml"].contains { file.ends(with: $0) } ? String(file.before(".y")) : file
+    let file = name.bytewise.split(separator: "/").last.map(String.init) ?? name
+    let cluster = [".yaml", ".yml"].contains { file.bytewise.hasSuffix($0) } ? String(file.prefix(before: ".y")) : file
     if kind(at: path) != nil {
       let help =
         "edit the file, or choose another name. If the cluster was never launched, you can remove \(path) and output/\(cluster) and start again"
@@ -76,11 +76,11 @@ enum InitCommand {
     let answered = questions.profile(of: cluster)
     if questions.isUnanswered { return refuseUnanswered(color) }
     guard let profile = answered else {
-      report(questions.findings, color: color)
+      report(questions.diagnostics, color: color)
       return .usage
     }
     let bytes = profile.yamlBytes
-    var found = Diagnostics()
+    var found = DiagnosticCollector()
     let resolved = Pipeline(profiles: [Pipeline.Document(Source(name: path, bytes: bytes))]).clusters(into: &found)
       .first
     resolved?.suggestAlarms(into: &found)
@@ -93,7 +93,7 @@ enum InitCommand {
       try makeDirectory(String(path[..<slash]))
     }
     try writeFile(bytes, to: path)
-    let operand = isPath ? path.shellWordIfNeeded : name
+    let operand = isPath ? path.shellQuotedIfNeeded : name
     let brokers = "\(profile.brokers) \(profile.brokers == 1 ? "broker" : "brokers")"
     let kafka = "Kafka \(resolved?.release.kafkaVersion ?? "") (Confluent Platform \(profile.release))"
     let caveat = resolved?.priceCaveat ?? ""

@@ -2,7 +2,7 @@ import Arguments
 import Bootstrap
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Profile
 import Rendering
 import Text
@@ -20,7 +20,7 @@ struct InitQuestions {
   private var isAsking: Bool
   /// Whether the input ended before all prompts were answered.
   private(set) var isUnanswered = false
-  private(set) var findings: [Diagnostic] = []
+  private(set) var diagnostics: [Diagnostic] = []
 
   /// Prompts only if standard input and standard error are terminals.
   init(_ invocation: Invocation) {
@@ -95,7 +95,7 @@ struct InitQuestions {
         "Application names; each gets its own user and topics (Enter for one user with access to all topics)"
       profile.users = items(.users, isComplete ? nil : question) { ($0.isSecured, $0.users) = (true, $1) }
     }
-    let asksForEmail = forms.allSatisfy(\.keepsState) && !isComplete
+    let asksForEmail = forms.allSatisfy(\.tracksResources) && !isComplete
     profile.email =
       items(
         .email,
@@ -106,7 +106,7 @@ struct InitQuestions {
     profile.account = invocation.value(of: .account) ?? lookup?.accountID()
     profile.keyName = invocation.value(of: .keyName)
     check(profile, hasGroups: hasGroups)
-    return findings.isEmpty ? profile : nil
+    return diagnostics.isEmpty ? profile : nil
   }
 
   /// Whether to skip the prompts for optional settings, which is the case with `--zones` or `--dev`.
@@ -143,24 +143,24 @@ struct InitQuestions {
       fail("`--address` lists \(profile.brokers), but `--brokers` is \(asked)", .brokers)
     }
     if let overlap = Self.overlap(in: profile.users) {
-      findings.append(Diagnostic(.error, .usage, overlap.message, at: nil, help: overlap.help))
+      diagnostics.append(Diagnostic(.error, .usage, overlap.message, at: nil, help: overlap.help))
     }
   }
 
   /// Finds a user whose prefix `NAME-` also matches the topics of another user.
   private static func overlap(in users: [String]) -> (message: String, help: String)? {
     for user in users {
-      guard let other = users.first(where: { $0.begins(with: "\(user)-") }) else { continue }
+      guard let other = users.first(where: { $0.bytewise.hasPrefix("\(user)-") }) else { continue }
       return (
         "user `\(user)` could read and write the topics of `\(other)`, because their names begin with `\(user)-`",
-        "rename one of the users, for example `\(other)` to `\(other.putting("_", for: "-"))`"
+        "rename one of the users, for example `\(other)` to `\(other.bytewise.replacing("-", with: "_"))`"
       )
     }
     return nil
   }
 
   private mutating func fail(_ message: String, _ option: Option, more: String = "") {
-    findings.append(
+    diagnostics.append(
       Diagnostic(
         .error,
         .usage,
@@ -251,8 +251,8 @@ struct InitQuestions {
     )
     set(&profile)
     if let overlap = Self.overlap(in: profile.users) { return "\(overlap.message); \(overlap.help)" }
-    var found = Diagnostics()
-    let document = Node.parse(Source(name: "", bytes: profile.yamlBytes), into: &found)
+    var found = DiagnosticCollector()
+    let document = YAMLNode.parse(Source(name: "", bytes: profile.yamlBytes), into: &found)
     _ = document.flatMap { Cluster.resolve($0, into: &found) }
     return found.all.first { $0.severity == .error }.map { $0.help ?? $0.message }
   }
@@ -272,7 +272,7 @@ struct InitQuestions {
   }
 
   private static func words(_ text: String) -> [String] {
-    text.putting(" ", for: ",").split(at: " ").map(String.init)
+    text.bytewise.replacing(",", with: " ").bytewise.split(separator: " ").map(String.init)
   }
 
   private mutating func answer(_ question: String, _ fallback: String) -> String {
@@ -295,8 +295,8 @@ struct InitQuestions {
     var generator = SystemRandomNumberGenerator()
     while true {
       let bytes = (0..<16).map { _ in UInt8.random(in: 0...255, using: &generator) }
-      let text = base64(bytes).putting("-", for: "+").putting("_", for: "/").before("=")
-      if !text.begins(with: "-"), !Cluster.isIDOfKafka(String(text)) { return String(text) }
+      let text = base64(bytes).bytewise.replacing("+", with: "-").bytewise.replacing("/", with: "_").prefix(before: "=")
+      if !text.bytewise.hasPrefix("-"), !Cluster.isKafkaUUID(String(text)) { return String(text) }
     }
   }
 }

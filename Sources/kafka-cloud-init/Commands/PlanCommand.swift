@@ -19,13 +19,13 @@ enum PlanCommand {
   )
 
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {
-    var run = Run(invocation)
+    var run = CommandContext(invocation)
     guard let rendering = run.renderings(for: .inspect)?.first else { return run.finish() }
     if invocation.has(.svg) {
-      try writeOutput(rendering.picture)
+      try writeOutput(rendering.diagram)
       return run.finish()
     }
-    let plan = Plan(of: rendering, rate: invocation.amount(of: .rate))
+    let plan = ClusterSummary(of: rendering, rate: invocation.amount(of: .rate))
     if invocation.has(.json) { try writeOutput(plan.json.jsonBytes) } else { try printOutput(plan.text) }
     return run.finish()
   }

@@ -5,7 +5,7 @@ import Catalog
 import Change
 import Delivery
 import Cluster
-import Findings
+import Diagnostics
 import Operations
 import Rendering
 import Text
@@ -39,7 +39,7 @@ enum RenderCommand {
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {
     if invocation.has(.check) { return try DiffCommand.run(invocation) }
     if invocation.has(.stdout) { return try renderOne(invocation) }
-    var run = Run(invocation)
+    var run = CommandContext(invocation)
     var output = OutputDirectory(invocation.outputPath)
     guard let renderings = run.renderings(for: .write), !run.hasErrors else { return run.finish() }
     try output.create()
@@ -60,17 +60,17 @@ enum RenderCommand {
         try replacement.add(file.path, bytes, isExecutable: file.isExecutable)
       }
       let plan = run.plan(of: changes, rendering)
-      let colour = (invocation.value(of: .color) ?? .auto).isOnOutput
+      let color = (invocation.value(of: .color) ?? .auto).isOnOutput
       summary += line(rendering, directory: place)
       if changes.isEmpty {
         summary += "  nothing changes\n"
-      } else if plan.isOfNewCluster {
-        summary += "  \(paint("next:", colour ? .note : nil)) \(nextStep(for: rendering, in: place))\n"
+      } else if plan.isNewCluster {
+        summary += "  \(styled("next:", color ? .note : nil)) \(nextStep(for: rendering, in: place))\n"
       } else {
-        summary += plan.text(colour: colour)
+        summary += plan.text(color: color)
       }
       plans.append(plan)
-      if changes.contains(where: { $0.path.ends(with: "/user-data.yaml") }) {
+      if changes.contains(where: { $0.path.bytewise.hasSuffix("/user-data.yaml") }) {
         run.diagnostics.addDeliveryNotes(for: rendering.cluster)
       }
     }
@@ -79,7 +79,7 @@ enum RenderCommand {
     run.diagnostics.removeSteps()
     let status = run.finish()
     if status == .success && invocation.has(.json) {
-      try writeOutput(Node(.sequence(plans.map(\.json))).jsonBytes)
+      try writeOutput(YAMLNode(.sequence(plans.map(\.json))).jsonBytes)
     } else if status == .success {
       try printOutput(summary)
     }
@@ -91,7 +91,7 @@ enum RenderCommand {
 
   private static func line(_ rendering: Rendering, directory: String) -> String {
     let nodes = rendering.cluster.nodes.count
-    let sizes = rendering.launches.map { $0.document.count > UserData.limit ? $0.launched.count : $0.document.count }
+    let sizes = rendering.launches.map { $0.document.count > UserData.limit ? $0.launchedBytes.count : $0.document.count }
     let size = sizes.max() ?? 0
     let isTight = size > UserData.limit - sizeMargin
     return "\(directory): \(nodes) \(nodes == 1 ? "node" : "nodes")"
@@ -102,17 +102,17 @@ enum RenderCommand {
   private static func nextStep(for rendering: Rendering, in directory: String) -> String {
     let cluster = rendering.cluster
     let pages = "\(directory)/README.md (or index.html)"
-    guard cluster.launchForm == .launchTemplate, let first = rendering.launches.first else {
+    guard cluster.launchMethod == .launchTemplate, let first = rendering.launches.first else {
       if cluster.mayLaunchInWrongVPC { return "follow \(pages), which starts with choosing the VPC" }
-      return "\("\(directory)/\(ClusterScript.path)".command) launch; \(pages) has the steps"
+      return "\("\(directory)/\(ClusterScript.path)".asShellCommand) launch; \(pages) has the steps"
     }
-    let file = "\(directory)/\(first.launch.folder)/user-data.\(first.form.fileExtension)"
+    let file = "\(directory)/\(first.launch.directoryName)/user-data.\(first.form.fileExtension)"
     let others = rendering.launches.count > 1 ? " (one for each broker)" : ""
     return "paste \(file) into a launch template\(others); \(pages) has every command"
   }
 
   private static func renderOne(_ invocation: Invocation) throws(FileError) -> ExitStatus {
-    var run = Run(invocation)
+    var run = CommandContext(invocation)
     guard let (cluster, launch, _) = run.renderedNode(for: .paste) else { return run.finish() }
     run.diagnostics.addDeliveryNotes(for: cluster)
     let requested: Encoding? = invocation.value(of: .encoding)

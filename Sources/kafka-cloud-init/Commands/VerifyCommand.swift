@@ -24,7 +24,7 @@ enum VerifyCommand {
   private static let interval = 5_000
 
   static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {
-    var run = Run(invocation)
+    var run = CommandContext(invocation)
     guard let cluster = run.clusters().first, !run.hasErrors else { return run.finish() }
     let properties = invocation.value(of: .clientProperties)
     var text: String?
@@ -36,14 +36,14 @@ enum VerifyCommand {
     let end = start + 1000 * (invocation.seconds(of: .wait) ?? 0)
     var lastProgress = ""
     while true {
-      var answers = Answers()
-      while case let questions = verification.questions(after: answers), !questions.isEmpty {
-        try answers.ask(questions, clientProperties: properties)
+      var results = ProbeResults()
+      while case let probes = verification.probes(after: results), !probes.isEmpty {
+        try results.run(probes, clientProperties: properties)
       }
-      let report = VerificationReport(verification, answers)
+      let report = VerificationReport(verification, results)
       if !report.canImprove || uptime() >= end {
         if invocation.has(.json) { try writeOutput(report.json.jsonBytes) } else { try printOutput(report.text) }
-        return report.holds ? .success : .failure
+        return report.passed ? .success : .failure
       }
       // Print the first report immediately, so that the user can start fixing problems during the wait.
       if lastProgress.isEmpty { writeErrors("\(report.text)\n") }
@@ -56,40 +56,40 @@ enum VerifyCommand {
   }
 }
 
-extension Answers {
+extension ProbeResults {
   /// Runs the checks, concurrently where possible.
-  fileprivate mutating func ask(_ questions: [Question], clientProperties: String?) throws(FileError) {
+  fileprivate mutating func run(_ probes: [Probe], clientProperties: String?) throws(FileError) {
     var hasWaited = false
-    for case .disks(let endpoint, let isRepeated) in questions {
-      if isRepeated && !hasWaited { pause(1000 * Question.diskSampleInterval) }
+    for case .disks(let endpoint, let isRepeated) in probes {
+      if isRepeated && !hasWaited { pause(1000 * Probe.diskSampleInterval) }
       hasWaited = hasWaited || isRepeated
       let answer = address(of: endpoint.host).flatMap {
         response(
           from: Endpoint(host: $0, port: endpoint.port),
           to: LogDirectories.request,
-          timeout: Question.patience
+          timeout: Probe.timeoutSeconds
         )
       }
-      take(answer.flatMap(LogDirectories.init), of: endpoint)
+      record(answer.flatMap(LogDirectories.init), of: endpoint)
     }
-    for case .topicConfig(let endpoint, let topic, let settings) in questions {
+    for case .topicConfig(let endpoint, let topic, let settings) in probes {
       let request = TopicConfig.request(topic: topic, settings: settings)
       let answer = address(of: endpoint.host).flatMap {
-        response(from: Endpoint(host: $0, port: endpoint.port), to: request, timeout: Question.patience)
+        response(from: Endpoint(host: $0, port: endpoint.port), to: request, timeout: Probe.timeoutSeconds)
       }
-      take(answer.flatMap(TopicConfig.init), ofTopic: topic)
+      record(answer.flatMap(TopicConfig.init), ofTopic: topic)
     }
-    let commands = questions.compactMap { question in
-      question.command(clientProperties: clientProperties).map { (question, $0) }
+    let commands = probes.compactMap { probe in
+      probe.command(clientProperties: clientProperties).map { (probe, $0) }
     }
-    let replies = try Programs.replies(to: commands.map(\.1), timeout: Question.patience)
-    for (command, reply) in zip(commands, replies) { take(reply, to: command.0) }
-    let endpoints = questions.compactMap { question -> (Endpoint, at: Endpoint)? in
-      guard case .connection(let endpoint) = question, let address = address(of: endpoint.host) else { return nil }
+    let replies = try ProcessPool.results(to: commands.map(\.1), timeout: Probe.timeoutSeconds)
+    for (command, reply) in zip(commands, replies) { record(reply, to: command.0) }
+    let endpoints = probes.compactMap { probe -> (Endpoint, at: Endpoint)? in
+      guard case .connection(let endpoint) = probe, let address = address(of: endpoint.host) else { return nil }
       return (endpoint, Endpoint(host: address, port: endpoint.port))
     }
-    for (endpoint, connection) in zip(endpoints, connections(to: endpoints.map(\.at), timeout: Question.patience)) {
-      take(connection, to: endpoint.0)
+    for (endpoint, connection) in zip(endpoints, connections(to: endpoints.map(\.at), timeout: Probe.timeoutSeconds)) {
+      record(connection, to: endpoint.0)
     }
   }
 }

@@ -1,37 +1,37 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Checks for limits that AWS or Terraform would not enforce until deployment.
 struct AWSLimitRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let subnets = context.profile.delivery.network.subnets
     for (index, item) in subnets.enumerated() {
       guard let other = subnets[..<index].first(where: { $0.subnet.value == item.subnet.value }) else { continue }
       diagnostics.warning(
         .duplicateSubnet,
         "zones `\(other.zone.value)` and `\(item.zone.value)` have the same subnet, but a subnet belongs to one zone",
-        at: item.subnet.mark,
+        at: item.subnet.location,
         help: "use a subnet in `\(item.zone.value)`"
       )
     }
-    if context.cluster.hostedZone != nil, let node = context.cluster.nodes.first(where: { !$0.host.includes(".") }) {
+    if context.cluster.hostedZone != nil, let node = context.cluster.nodes.first(where: { !$0.host.bytewise.contains(".") }) {
       diagnostics.error(
         .hostWithoutDomain,
         "host name `\(node.host)` has no domain, so it can't have a DNS record in the hosted zone",
-        at: node.mark ?? context.profile.nodes.mark,
+        at: node.location ?? context.profile.nodes.location,
         help: "add the hosted zone's domain, as in `\(node.host).example.internal`"
       )
     }
     let count = SecurityGroupRule.all(of: context.cluster).count
-    if context.cluster.makesSecurityGroup && count > Self.ruleQuota {
+    if context.cluster.createsSecurityGroup && count > Self.ruleQuota {
       diagnostics.warning(
         .manyRules,
         "the CIDR blocks in `network` need \(count) security group rules, but the default quota is \(Self.ruleQuota)",
-        at: context.profile.delivery.network.clients.first?.mark
-          ?? context.profile.delivery.network.administrators.first?.mark,
+        at: context.profile.delivery.network.clients.first?.location
+          ?? context.profile.delivery.network.administrators.first?.location,
         help:
           "use fewer, wider blocks, or request an increase of the quota \"Inbound or outbound rules per security group\""
       )
@@ -40,14 +40,14 @@ struct AWSLimitRule: Rule {
     if groups.count > Self.groupQuota {
       let message =
         "\(groups.count) security groups are listed, but the default quota is \(Self.groupQuota) per instance"
-      let mark = groups[Self.groupQuota].mark
+      let location = groups[Self.groupQuota].location
       if groups.count > Self.maximumGroupQuota {
-        diagnostics.error(.manyRules, message, at: mark, help: "list at most \(Self.groupQuota) security groups")
+        diagnostics.error(.manyRules, message, at: location, help: "list at most \(Self.groupQuota) security groups")
       } else {
         diagnostics.warning(
           .manyRules,
           message,
-          at: mark,
+          at: location,
           help:
             "list fewer security groups, or request an increase of the quota \"Security groups per network interface\""
         )
@@ -60,7 +60,7 @@ struct AWSLimitRule: Rule {
       diagnostics.error(
         .volumeThroughput,
         "Terraform's AWS provider rejects a throughput of \(throughput.value) MiB/s",
-        at: throughput.mark,
+        at: throughput.location,
         help: "use a value from 125 to 1000"
       )
     }

@@ -1,10 +1,10 @@
-import Findings
+import Diagnostics
 import Profile
 import Services
 
 /// Checks the CIDR blocks of clients and administrators.
 struct AddressRangeRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let network = context.profile.delivery.network
     checkBlocks(network.clients, "clients", into: &diagnostics)
     checkBlocks(network.administrators, "administrators", into: &diagnostics)
@@ -20,22 +20,22 @@ struct AddressRangeRule: Rule {
   ///
   /// By default, clients may connect from the whole VPC. `network.clients` replaces that default, so a list of only
   /// public blocks locks out applications in the VPC.
-  private func checkOwnVPC(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  private func checkOwnVPC(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let network = context.profile.delivery.network
-    guard context.cluster.makesSecurityGroup, let first = network.clients.first else { return }
+    guard context.cluster.createsSecurityGroup, let first = network.clients.first else { return }
     // Accept any private CIDR block, because the VPC's blocks are unknown here.
     let ranges = network.clients.compactMap { AddressRange($0.value) }
-    if ranges.contains(where: { range in ContainerNetworks.privateRanges.contains(where: range.touches) }) { return }
+    if ranges.contains(where: { range in ContainerNetworks.privateRanges.contains(where: range.overlaps) }) { return }
     let all = ([Network.defaultVPC] + network.clients.map(\.value)).joined(separator: ", ")
     diagnostics.warning(
       .vpcShutOut,
       "applications in the cluster's VPC can't connect, because `network.clients` lists no private CIDR block",
-      at: first.mark,
+      at: first.location,
       help: "add the VPC's CIDR block; for a default VPC, write `clients: [\(all)]`"
     )
   }
 
-  private func checkBlocks(_ ranges: [Sourced<String>], _ key: String, into diagnostics: inout Diagnostics) {
+  private func checkBlocks(_ ranges: [Located<String>], _ key: String, into diagnostics: inout DiagnosticCollector) {
     let all = 1 << 32
     let sum = unionSize(ranges.compactMap { AddressRange($0.value)?.addresses })
     var isReported = false
@@ -50,20 +50,20 @@ struct AddressRangeRule: Rule {
         } else {
           "`\(range.value)` allows connections from 1/\(all / count) of all IPv4 addresses"
         }
-      warnOfPublicAccess(message, at: range.mark, into: &diagnostics)
+      warnOfPublicAccess(message, at: range.location, into: &diagnostics)
     }
     // Also warn if many small CIDR blocks together cover at least half of all IPv4 addresses.
     if !isReported && sum >= all / 2 {
       warnOfPublicAccess(
         "`network.\(key)` allows connections from \(sum * 100 / all)% of all IPv4 addresses",
-        at: ranges.first?.mark,
+        at: ranges.first?.location,
         into: &diagnostics
       )
     }
   }
 
-  private func warnOfPublicAccess(_ message: String, at mark: SourceMark?, into diagnostics: inout Diagnostics) {
-    diagnostics.warning(.openToTheWorld, message, at: mark, help: "list only the CIDR blocks of your own networks")
+  private func warnOfPublicAccess(_ message: String, at location: SourceRange?, into diagnostics: inout DiagnosticCollector) {
+    diagnostics.warning(.openToTheWorld, message, at: location, help: "list only the CIDR blocks of your own networks")
   }
 
   /// The number of addresses in the union of the ranges.

@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -7,13 +7,13 @@ import YAML
 
 /// Checks that alarms can be created and have one recipient.
 struct AlarmRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     guard let alarms = context.profile.alarms else { return }
-    if !context.cluster.keepsState {
+    if !context.cluster.tracksResources {
       diagnostics.error(
         .noAlarms,
         "`alarms` needs Terraform or CloudFormation, but `delivery` has neither",
-        at: alarms.mark,
+        at: alarms.location,
         help: "write `delivery: [cloudformation]` or `delivery: [terraform]`, or remove `alarms`"
       )
     }
@@ -21,7 +21,7 @@ struct AlarmRule: Rule {
       diagnostics.error(
         .alarmReceiver,
         "`alarms` has both `email` and `sns`",
-        at: topic.mark,
+        at: topic.location,
         help: "remove `email`, and subscribe the email address to the SNS topic"
       )
     }
@@ -29,16 +29,16 @@ struct AlarmRule: Rule {
       diagnostics.error(
         .alarmReceiver,
         "`alarms` needs `email` or `sns`",
-        at: alarms.mark,
+        at: alarms.location,
         help: "write `alarms: {email: ops@example.com}`"
       )
     }
-    let region = alarms.topic.map { $0.value.split(at: ":")[3] }
+    let region = alarms.topic.map { $0.value.bytewise.split(separator: ":")[3] }
     if let region, let own = context.cluster.region, region != own {
       diagnostics.error(
         .alarmReceiver,
         "the SNS topic is in region `\(region)`, but the alarms are in `\(own)`",
-        at: alarms.topic?.mark,
+        at: alarms.topic?.location,
         help: "use a topic in `\(own)`"
       )
     }

@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -10,13 +10,13 @@ import YAML
 /// Auto Scaling replaces an unhealthy instance on its own (Amazon EC2 Auto Scaling user guide, "Health checks for
 /// instances").
 struct BlankReplacementRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     guard context.cluster.hasGroups else { return }
     if context.profile.data.claim?.value == false && !context.cluster.hasVolumeIdentity {
       diagnostics.warning(
         .blankReplacement,
         "with `claim: false`, each instance that Auto Scaling launches starts with an empty data volume",
-        at: context.profile.data.claim?.mark,
+        at: context.profile.data.claim?.location,
         help: "remove `claim: false`, so that a replacement instance attaches the previous instance's volume"
       )
     }

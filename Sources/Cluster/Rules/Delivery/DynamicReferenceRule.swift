@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -9,7 +9,7 @@ import YAML
 ///
 /// `{{resolve` is safe in the user-data, which is encoded.
 struct DynamicReferenceRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     guard context.cluster.delivers(.cloudformation) else { return }
     let instance = context.profile.instance
     var texts = instance.tags.map { (path: "instance.tags.\($0.name.value)", text: $0.value) }
@@ -18,7 +18,7 @@ struct DynamicReferenceRule: Rule {
       diagnostics.error(
         .dynamicReference,
         "`\(path)` is \(quoted(text.value)), which CloudFormation would treat as a dynamic reference",
-        at: text.mark,
+        at: text.location,
         help:
           "remove `{{resolve` from the value, or use another `delivery`. A CloudFormation template has no way to escape this text"
       )

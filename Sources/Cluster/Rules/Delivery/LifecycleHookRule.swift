@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -7,12 +7,12 @@ import YAML
 
 /// Checks that a lifecycle hook has an Auto Scaling group.
 struct LifecycleHookRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     if let hook = context.profile.delivery.hasLifecycleHook, hook.value, !context.cluster.hasGroups {
       diagnostics.error(
         .noGroup,
         "`lifecycle_hook` needs an Auto Scaling group, but `delivery` creates none",
-        at: hook.mark,
+        at: hook.location,
         help: "remove `lifecycle_hook`, or set `delivery` to `autoscaling`, `cloudformation` or `terraform`"
       )
     }

@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -7,16 +7,16 @@ import YAML
 
 /// Warns if there would be no way to log in to the instances.
 struct LoginRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
-    let group = context.cluster.forms.first(where: \.value.hasGroups)
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
+    let group = context.cluster.deliveryMethods.first(where: \.value.hasGroups)
     let instance = context.profile.instance
     let system = instance.operatingSystem
     // An AMI with the SSM Agent allows login through Session Manager. Such an AMI also accepts SSH keys from EC2
     // Instance Connect if port 22 is reachable. In a cluster without Auto Scaling groups, `cluster.sh` opens that port.
-    let hasSessions = system.value.hasSystemsManagerAgent && context.cluster.makesRoles
+    let hasSessions = system.value.hasSystemsManagerAgent && context.cluster.createsIAMRoles
     let acceptsKeys =
       system.value.hasSystemsManagerAgent
-      && !(group != nil && context.cluster.network.administrators.isEmpty && context.cluster.makesSecurityGroup)
+      && !(group != nil && context.cluster.network.administrators.isEmpty && context.cluster.createsSecurityGroup)
     let keys = ["users", "ssh_authorized_keys", "ssh_import_id", "chpasswd", "password"]
     let hasUsers =
       context.cluster.cloudConfig.entries.contains { keys.contains($0.key) }
@@ -25,7 +25,7 @@ struct LoginRule: Rule {
     diagnostics.warning(
       .noWayIn,
       "you can't log in to the instances: they have no key pair, and no role for Session Manager",
-      at: group?.mark ?? system.mark ?? context.cluster.mark,
+      at: group?.location ?? system.location ?? context.cluster.location,
       help: "set `instance: {key_name: NAME}`, or add users under `cloud_config.users`"
     )
   }

@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -7,7 +7,7 @@ import YAML
 
 /// Checks that all nodes are in one region, because volumes, AMIs and launch templates are regional.
 struct RegionRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     guard let region = context.cluster.region else { return }
     guard
       let other = context.cluster.nodes.first(where: { ($0.zone?.value).flatMap(Region.ofZone) ?? region != region })
@@ -17,7 +17,7 @@ struct RegionRule: Rule {
     diagnostics.error(
       .severalRegions,
       "node \(other.id) is in zone `\(other.zone?.value ?? "")`, but other nodes are in region `\(region)`",
-      at: other.zone?.mark,
+      at: other.zone?.location,
       help: "use zones that are all in the same region"
     )
   }

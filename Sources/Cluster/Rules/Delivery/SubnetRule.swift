@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -7,7 +7,7 @@ import YAML
 
 /// Checks the profile's subnets; a node without a subnet is launched into the default VPC.
 struct SubnetRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let network = context.profile.delivery.network
     let zone = context.cluster.nodes.first { $0.zone != nil && context.cluster.subnet(of: $0) == nil }?.zone
     let example = "`network: {subnets: {\(zone?.value ?? "eu-west-1a"): subnet-0123456789abcdef0}}`"
@@ -16,7 +16,7 @@ struct SubnetRule: Rule {
         diagnostics.warning(
           .missingZone,
           "`network.subnets` has no effect on nodes without an Availability Zone",
-          at: network.subnets[0].zone.mark ?? context.cluster.mark,
+          at: network.subnets[0].zone.location ?? context.cluster.location,
           help: "add zones under `nodes`, such as `zones: [\(network.subnets[0].zone.value)]`"
         )
       }
@@ -24,23 +24,23 @@ struct SubnetRule: Rule {
       diagnostics.warning(
         .missingSubnet,
         "a node is in zone `\(zone.value)`, but `network.subnets` has no subnet for that zone",
-        at: zone.mark ?? network.subnets[0].zone.mark ?? context.cluster.mark,
+        at: zone.location ?? network.subnets[0].zone.location ?? context.cluster.location,
         help: "add the subnet, such as \(example)"
       )
-    } else if let vpc = network.vpc, !context.cluster.hasGroups, context.cluster.makesSecurityGroup {
+    } else if let vpc = network.vpc, !context.cluster.hasGroups, context.cluster.createsSecurityGroup {
       diagnostics.warning(
         .missingSubnet,
         "`network.subnets` is missing, so the nodes launch into default subnets, which may not be in `\(vpc.value)`",
-        at: vpc.mark,
+        at: vpc.location,
         help: "unless that is the default VPC, add a subnet for each node's zone, such as \(example)"
       )
     } else if !context.cluster.hasGroups, let address = context.cluster.nodes.compactMap(\.address).first,
-      let range = AddressRange("\(address)/32"), AddressRange(Network.defaultVPC)?.touches(range) == false
+      let range = AddressRange("\(address)/32"), AddressRange(Network.defaultVPC)?.overlaps(range) == false
     {
       diagnostics.warning(
         .foreignAddress,
         "`cluster.sh` would launch the instances into the default VPC, but address \(address) isn't in that VPC",
-        at: context.cluster.nodes.first { $0.address != nil }?.mark ?? context.cluster.mark,
+        at: context.cluster.nodes.first { $0.address != nil }?.location ?? context.cluster.location,
         help: "add a subnet for each node's zone, such as \(example)"
       )
     }

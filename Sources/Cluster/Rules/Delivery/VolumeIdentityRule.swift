@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -7,14 +7,14 @@ import YAML
 
 /// Checks the requirements of `identity: volume`, where all nodes share one launch template.
 struct VolumeIdentityRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     guard context.cluster.hasVolumeIdentity else { return }
     let identity = context.cluster.identity
     if context.profile.data.claim?.value == false {
       diagnostics.error(
         .identityNeedsClaim,
         "`identity: volume` needs `data.claim`, because a node gets its broker id from the volume that it attaches",
-        at: context.profile.data.claim?.mark,
+        at: context.profile.data.claim?.location,
         help: "remove `claim: false`, or use `identity: fixed`"
       )
     }
@@ -22,7 +22,7 @@ struct VolumeIdentityRule: Rule {
       diagnostics.error(
         .identityAndAddress,
         "node \(node.id) can't have a fixed address with `identity: volume`. The address must be assigned at launch, before the instance has a broker id",
-        at: identity.mark,
+        at: identity.location,
         help: "use `identity: fixed`, or remove the addresses and use DNS, for example with `route53`"
       )
     }
@@ -32,7 +32,7 @@ struct VolumeIdentityRule: Rule {
       diagnostics.error(
         .identityAndTypes,
         "node \(node.id) has a different instance type, but with `identity: volume` all nodes share one launch template",
-        at: node.instanceType.mark,
+        at: node.instanceType.location,
         help: "use the same instance type for all nodes, or set `identity: fixed`"
       )
     }
@@ -41,7 +41,7 @@ struct VolumeIdentityRule: Rule {
       diagnostics.error(
         .unevenZones,
         "the brokers are spread unevenly over the zones, but an Auto Scaling group spreads its instances evenly",
-        at: identity.mark,
+        at: identity.location,
         help: "give each of the \(counts.count) zones the same number of brokers; for three brokers, list three zones"
       )
     }

@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -7,15 +7,15 @@ import YAML
 
 /// Requires an Availability Zone for a data volume that outlives its instance.
 struct ZoneRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
-    let group = context.cluster.forms.first(where: \.value.hasGroups)
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
+    let group = context.cluster.deliveryMethods.first(where: \.value.hasGroups)
     if let zoneless = context.cluster.nodes.first(where: { $0.zone == nil }),
       group != nil || context.cluster.claimsVolumes
     {
       diagnostics.error(
         .missingZone,
         "node \(zoneless.id) has no Availability Zone, but its data volume needs one",
-        at: group?.mark ?? context.profile.data.claim?.mark ?? context.cluster.mark,
+        at: group?.location ?? context.profile.data.claim?.location ?? context.cluster.location,
         help: "add a zone, such as `zones: [ap-northeast-2a]`"
       )
     }

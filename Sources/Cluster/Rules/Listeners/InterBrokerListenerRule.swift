@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -10,18 +10,18 @@ import Text
 /// group itself, and such a rule matches only private addresses (Amazon VPC user guide, "Security group
 /// referencing").
 struct InterBrokerListenerRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let listener = context.cluster.interBrokerListener
-    guard listener.advertises("public-ipv4"), context.cluster.makesSecurityGroup else { return }
+    guard listener.advertises("public-ipv4"), context.cluster.createsSecurityGroup else { return }
     let message =
       "inter-broker listener `\(listener.name.value)` advertises public addresses, but the security group allows only private "
       + "traffic between nodes"
-    let mark = listener.advertisedHosts.mark ?? listener.name.mark
+    let location = listener.advertisedHosts.location ?? listener.name.location
     let help = "put an internal listener first, such as `{name: INTERNAL, port: 29092}`"
     if context.cluster.hasGroups && context.cluster.nodes.count > 1 {
-      diagnostics.error(.publicBetweenBrokers, message, at: mark, help: help)
+      diagnostics.error(.publicBetweenBrokers, message, at: location, help: help)
     } else {
-      diagnostics.warning(.publicBetweenBrokers, message, at: mark, help: help)
+      diagnostics.warning(.publicBetweenBrokers, message, at: location, help: help)
     }
   }
 }

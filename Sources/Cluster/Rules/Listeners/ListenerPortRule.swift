@@ -1,16 +1,16 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Checks that no port on an instance is published twice.
 struct ListenerPortRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let services = context.cluster.services
     var owners = [22: "sshd"]
     for listener in context.resolver.controllerListeners { owners[listener.port] = Service.controller.name }
-    for port in context.resolver.portsOfMetrics { owners[port] = "metrics" }
+    for port in context.resolver.metricsPorts { owners[port] = "metrics" }
     for placed in services where placed.facts.service != .broker {
       for port in placed.facts.ports(
         hasCertificatePorts: context.resolver.isFullySecured && context.release.hasCertificatePorts
@@ -23,7 +23,7 @@ struct ListenerPortRule: Rule {
       diagnostics.error(
         .portInUse,
         "port \(listener.port.value) of listener `\(listener.name.value)` is already used by `\(owner)`",
-        at: listener.port.mark,
+        at: listener.port.location,
         help: "choose another port"
       )
     }

@@ -1,12 +1,12 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Checks the listeners' names, ports and advertised host names.
 struct ListenerRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let lastID = context.patterns.map(\.id.value).max() ?? 0
     let listeners = context.profile.listeners
     let controllers = context.resolver.controllerListeners.map(\.name)
@@ -14,7 +14,7 @@ struct ListenerRule: Rule {
       diagnostics.error(
         .controllerListener,
         "the listener name `\(taken.name.value)` is reserved for the controllers",
-        at: taken.name.mark,
+        at: taken.name.location,
         help: "choose another name"
       )
     }
@@ -24,7 +24,7 @@ struct ListenerRule: Rule {
       diagnostics.error(
         .noReachableListener,
         "every listener advertises `localhost`, which no other machine or container can reach",
-        at: listeners[0].advertise.mark,
+        at: listeners[0].advertise.location,
         help: "add a listener with `advertise: host`"
       )
     }
@@ -34,21 +34,21 @@ struct ListenerRule: Rule {
         diagnostics.error(
           .sharedAdvertisedName,
           "every broker would advertise `localhost` on listener `\(listener.name.value)`",
-          at: listener.advertise.mark,
+          at: listener.advertise.location,
           help: "remove the listener, or set `advertise: host`; Kafka requires a different address for each broker"
         )
       }
       checkPublicListener(listener, into: &diagnostics)
       if case .name(let name) = listener.advertise.value, isHost(name, of: listener, in: context, into: &diagnostics) {
         HostNameRule().check(
-          Sourced(name.putting(String(lastID), for: "{id}"), at: listener.advertise.mark),
+          Located(name.bytewise.replacing("{id}", with: String(lastID)), at: listener.advertise.location),
           into: &diagnostics
         )
-        if !name.includes("{id}"), context.patterns.count > 1 {
+        if !name.bytewise.contains("{id}"), context.patterns.count > 1 {
           diagnostics.error(
             .sharedAdvertisedName,
             "every broker would advertise `\(name)` on listener `\(listener.name.value)`",
-            at: listener.advertise.mark,
+            at: listener.advertise.location,
             help: "add {id} to the name; clients must reach each broker by its own name"
           )
         }
@@ -63,25 +63,25 @@ struct ListenerRule: Rule {
     _ name: String,
     of listener: Profile.Listener,
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) -> Bool {
     // Don't report a service name here, because `HostNameRule` already does. Also accept a name that contains a dot or
     // `{id}`, which is clearly meant as a host name.
     if Service.named(name.lowercased()) != nil { return true }
-    if name.includes(".") || name.includes("{id}") { return true }
+    if name.bytewise.contains(".") || name.bytewise.contains("{id}") { return true }
     let hosts =
       switch context.profile.nodes {
       case .list(let nodes): nodes.map { $0.host.value }
-      case .pattern(let pattern): [pattern.host.value.putting(String(pattern.firstID.value), for: "{id}")]
+      case .pattern(let pattern): [pattern.host.value.bytewise.replacing("{id}", with: String(pattern.firstID.value))]
       }
     let label = name.lowercased()
-    if hosts.contains(where: { $0.lowercased().before(".").isSame(as: label) }) { return true }
+    if hosts.contains(where: { $0.lowercased().prefix(before: ".").bytewise.elementsEqual(label) }) { return true }
     let words = Profile.Listener.Advertise.words
-    guard let meant = diagnostics.nearest(to: name, in: words, at: listener.advertise.mark) else {
+    guard let meant = diagnostics.nearest(to: name, in: words, at: listener.advertise.location) else {
       diagnostics.warning(
         .unknownAdvertise,
         "listener `\(listener.name.value)` would advertise \(quoted(name)), which only hosts in the same domain can resolve",
-        at: listener.advertise.mark,
+        at: listener.advertise.location,
         help: "use the fully qualified host name, or make sure that every client can resolve the short name"
       )
       return true
@@ -89,23 +89,23 @@ struct ListenerRule: Rule {
     diagnostics.error(
       .unknownAdvertise,
       "listener `\(listener.name.value)` would advertise \(quoted(name)), which is not a host of this cluster",
-      at: listener.advertise.mark,
+      at: listener.advertise.location,
       help: "did you mean `\(meant)`? Valid values are "
-        + listed(words.map { "`\($0)`" } + ["host names that contain a dot"])
+        + formattedList(words.map { "`\($0)`" } + ["host names that contain a dot"])
     )
     return false
   }
 
   /// Warns about a plaintext listener on a public address, where anyone who can connect can read and write.
-  private func checkPublicListener(_ listener: Profile.Listener, into diagnostics: inout Diagnostics) {
-    guard case .instanceMetadata(let category) = listener.advertise.value, category.begins(with: "public-"),
+  private func checkPublicListener(_ listener: Profile.Listener, into diagnostics: inout DiagnosticCollector) {
+    guard case .instanceMetadata(let category) = listener.advertise.value, category.bytewise.hasPrefix("public-"),
       listener.securityProtocol.value == .plaintext
     else { return }
     diagnostics.warning(
       .publicPlaintext,
       "listener `\(listener.name.value)` is \(listener.securityProtocol.value.rawValue) on a public address: anyone who can reach port "
         + "\(listener.port.value) can read, write and delete data",
-      at: listener.advertise.mark,
+      at: listener.advertise.location,
       help:
         "restrict the security group to known addresses, or set `advertise: host` and connect through a VPN"
     )

@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Services
 import Text
 
@@ -7,15 +7,15 @@ import Text
 struct TunnelRule: Rule {
   private static let highestPort = 65_535
 
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let cluster = context.cluster
     guard let tunnel = cluster.tunnelListener else { return }
     let base = tunnel.port
-    if let other = cluster.listeners.first(where: { $0.name.value.isSame(as: tunnel.name.value) }) {
+    if let other = cluster.listeners.first(where: { $0.name.value.bytewise.elementsEqual(tunnel.name.value) }) {
       diagnostics.error(
         .duplicateListener,
         "the listener name `\(other.name.value)` is reserved for `tunnel`",
-        at: other.name.mark,
+        at: other.name.location,
         help: "choose another name, or remove `tunnel`"
       )
     }
@@ -23,7 +23,7 @@ struct TunnelRule: Rule {
       diagnostics.error(
         .portInUse,
         "port \(base.value) of `tunnel` is already used by `\(owner)`",
-        at: base.mark,
+        at: base.location,
         help: "set `tunnel.base_port` to another port"
       )
     }
@@ -34,7 +34,7 @@ struct TunnelRule: Rule {
         .idTooLarge,
         "broker \(last.id) would advertise the invalid port \(tunnel.advertisedPort(on: last)), the sum of "
           + "`tunnel.base_port` and its id",
-        at: base.mark,
+        at: base.location,
         help: limit < 1024 ? "remove `tunnel`" : "set `tunnel.base_port` to at most \(limit)"
       )
     }
@@ -44,7 +44,7 @@ struct TunnelRule: Rule {
       diagnostics.error(
         .portInUse,
         "the tunnel would forward both broker \(node.id) and Schema Registry to port \(port)",
-        at: base.mark,
+        at: base.location,
         help: "set `tunnel.base_port` to another port"
       )
     }
@@ -58,6 +58,6 @@ struct TunnelRule: Rule {
       let context = others.context(of: placed, on: others.nodes[placed.firstIndex])
       return placed.facts.service.ports(context).contains { $0.port == port }
     }
-    return publisher?.facts.service.name ?? others.openings.first { $0.port == port }?.what
+    return publisher?.facts.service.name ?? others.ingressPorts.first { $0.port == port }?.purpose
   }
 }

@@ -1,12 +1,12 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Checks the controllers' node ids and host names.
 struct ControllerRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let nodes = context.cluster.nodes
     if !context.resolver.hasControllers { return }
     if context.resolver.isIsolated {
@@ -18,7 +18,7 @@ struct ControllerRule: Rule {
           diagnostics.error(
             .controllerID,
             "broker id \(node.id) is already used by the controller on node \(other)",
-            at: pattern.id.mark,
+            at: pattern.id.location,
             help: "choose another broker id: each controller uses its node's broker id plus \(Resolver.controllerIDs)"
           )
         }
@@ -26,7 +26,7 @@ struct ControllerRule: Rule {
           diagnostics.error(
             .idTooLarge,
             "the controller on node \(node.id) would have id \(id), but Kafka's maximum is \(Int32.max)",
-            at: pattern.id.mark,
+            at: pattern.id.location,
             help: "choose a smaller broker id"
           )
         }
@@ -42,7 +42,7 @@ struct ControllerRule: Rule {
         .controllerHostName,
         "host name `\(long.host)` is too long. A controller's container must use the node's host name in release "
           + "\(context.release.version), and a container's host name is limited to 64 characters",
-        at: context.patterns[long.index].host.mark,
+        at: context.patterns[long.index].host.location,
         help:
           "use host names of at most 64 characters\(later.map { ", or release \($0.version)" } ?? "")"
       )

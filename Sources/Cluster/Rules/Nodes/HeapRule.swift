@@ -1,12 +1,12 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Checks that the JVM heaps fit in each node's memory.
 struct HeapRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let cluster = context.cluster
     // Skip the check if the profile has errors, because a node's list of services may then be wrong.
     if diagnostics.hasErrors { return }
@@ -19,8 +19,8 @@ struct HeapRule: Rule {
         .heapsTooLarge,
         "the heaps of \(cluster.services(on: node).filter { $0.heap(on: node) != nil }.count) services total \(sum) MiB, "
           + "but `\(node.instanceType.value)` has only \(limit) MiB available for heaps. The remaining memory is needed for the operating system and the page cache",
-        at: cluster.services(on: node).compactMap { $0.heap?.mark }.first ?? node.instanceType.mark
-          ?? context.resolver.services.first?.name.mark,
+        at: cluster.services(on: node).compactMap { $0.heap?.location }.first ?? node.instanceType.location
+          ?? context.resolver.services.first?.name.location,
         help: (smallestType(for: node, in: cluster).map { "use `\($0)` (the smallest type in this family that fits)" }
           ?? "use an instance with more memory") + ", run fewer services, or set smaller heaps"
       )
@@ -29,7 +29,7 @@ struct HeapRule: Rule {
 
   /// The smallest instance type in the node's family that has enough memory for its services' heaps.
   private func smallestType(for node: ClusterNode, in cluster: Cluster) -> String? {
-    let family = node.instanceType.value.before(".")
+    let family = node.instanceType.value.prefix(before: ".")
     let services = cluster.services(on: node)
     return InstanceType.sizes(of: String(family)).first { type in
       let heaps = services.reduce(0) { $0 + ($1.heap?.value ?? $1.facts.service.heap?.size(memory: type.memory) ?? 0) }

@@ -1,17 +1,17 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Checks a host name after `{id}` has been substituted.
 struct HostNameRule: Rule {
-  func check(_ name: Sourced<String>, into diagnostics: inout Diagnostics) {
-    if !NameRule.host.allows(name.value) {
+  func check(_ name: Located<String>, into diagnostics: inout DiagnosticCollector) {
+    if !StringFormat.host.isValid(name.value) {
       diagnostics.error(
         .badHostName,
         "host name `\(name.value)` is too long",
-        at: name.mark,
+        at: name.location,
         help: "use at most 63 characters per label and 253 in total, including the broker id"
       )
     }
@@ -19,7 +19,7 @@ struct HostNameRule: Rule {
       diagnostics.error(
         .serviceName,
         "host name `\(name.value)` is also a service name, so containers would resolve it to that service",
-        at: name.mark,
+        at: name.location,
         help: "choose another host name, such as kafka.example.internal"
       )
     }

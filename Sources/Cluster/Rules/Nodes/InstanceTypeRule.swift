@@ -1,19 +1,19 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Checks each instance type's architecture and memory.
 struct InstanceTypeRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     for pattern in context.patterns { checkInstanceType(pattern, in: context, into: &diagnostics) }
   }
 
   private func checkInstanceType(
     _ pattern: Resolver.NodePattern,
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let type = InstanceType.named(pattern.instanceType.value)
     let architecture = InstanceType.architecture(of: pattern.instanceType.value)
@@ -21,8 +21,8 @@ struct InstanceTypeRule: Rule {
       diagnostics.error(
         .noImageForArchitecture,
         "`\(pattern.instanceType.value)` is an \(architecture.rawValue) instance type, but release \(context.release.version) has "
-          + "images only for \(listed(context.release.architectures.map(\.rawValue)))",
-        at: pattern.instanceType.mark,
+          + "images only for \(formattedList(context.release.architectures.map(\.rawValue)))",
+        at: pattern.instanceType.location,
         help: "use an instance type with a supported architecture, such as m5.large"
       )
     }
@@ -33,11 +33,11 @@ struct InstanceTypeRule: Rule {
       diagnostics.error(
         .unknownInstanceType,
         "cannot determine the memory of unknown instance type `\(pattern.instanceType.value)`",
-        at: pattern.instanceType.mark,
+        at: pattern.instanceType.location,
         help: diagnostics.nearest(
           to: pattern.instanceType.value,
-          in: InstanceType.sizes(of: String(pattern.instanceType.value.before("."))).map(\.name),
-          at: pattern.instanceType.mark
+          in: InstanceType.sizes(of: String(pattern.instanceType.value.prefix(before: "."))).map(\.name),
+          at: pattern.instanceType.location
         ).map { "did you mean `\($0)`? If not, set its memory, such as `instance: {memory: \(example)}`" }
           ?? "set its memory, such as `instance: {memory: \(example)}`"
       )
@@ -46,7 +46,7 @@ struct InstanceTypeRule: Rule {
       diagnostics.error(
         .badMemory,
         "`memory` is \(asked) MiB, but `\(pattern.instanceType.value)` has only \(type.memory) MiB",
-        at: context.profile.instance.memory?.mark ?? pattern.instanceType.mark,
+        at: context.profile.instance.memory?.location ?? pattern.instanceType.location,
         help: "remove `memory`: it is needed only for unknown instance types"
       )
     }

@@ -1,17 +1,17 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Checks that the nodes have valid and distinct ids, host names and addresses.
 struct NodeRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     switch context.profile.nodes {
     case .list:
       diagnostics.reportDuplicates(in: context.patterns.map(\.id), .duplicateID) { "duplicate broker id \($0)" }
       diagnostics.reportDuplicates(
-        in: context.patterns.map { Sourced($0.host.value.lowercased(), at: $0.host.mark) },
+        in: context.patterns.map { Located($0.host.value.lowercased(), at: $0.host.location) },
         .duplicateHost
       ) {
         "duplicate host name `\($0)`"
@@ -26,9 +26,9 @@ struct NodeRule: Rule {
         diagnostics.error(
           .oneHost,
           "all \(pattern.count.value) nodes would have the same host name `\(pattern.host.value)`",
-          at: pattern.host.mark,
+          at: pattern.host.location,
           help: "add {id} to the host name, such as kafka-{id}.example.internal",
-          notes: [Diagnostic.Note("the number of nodes is set here", at: pattern.count.mark)]
+          notes: [Diagnostic.Note("the number of nodes is set here", at: pattern.count.location)]
         )
       }
       // The last id has the most digits, so it gives the longest host name.
@@ -38,22 +38,22 @@ struct NodeRule: Rule {
         diagnostics.error(
           .idTooLarge,
           "the last broker id would be \(last.id.value), but Kafka's maximum is \(Int32.max)",
-          at: pattern.firstID.mark,
+          at: pattern.firstID.location,
           help: "use a smaller `first_id`"
         )
       }
     }
   }
 
-  private func checkAddresses(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  private func checkAddresses(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     guard let example = context.patterns.first(where: { $0.address != nil }) else { return }
     for node in context.patterns where node.address == nil {
       diagnostics.error(
         .missingAddress,
         "node \(node.id.value) has no `address`, but other nodes do",
-        at: node.id.mark,
+        at: node.id.location,
         help: "set `address` on every node, or remove it from all nodes and use DNS",
-        notes: [Diagnostic.Note("an address is given here", at: example.address?.mark)]
+        notes: [Diagnostic.Note("an address is given here", at: example.address?.location)]
       )
     }
   }

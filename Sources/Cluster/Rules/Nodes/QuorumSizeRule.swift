@@ -1,19 +1,19 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Checks the number of controllers or ZooKeeper servers.
 struct QuorumSizeRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
-    let (quorum, settings) = (context.resolver.quorum, context.resolver.settingsOfQuorum)
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
+    let (quorum, settings) = (context.resolver.quorum, context.resolver.quorumSettings)
     let servers = context.mode == .zookeeper ? "ZooKeeper servers" : "controllers"
     if context.mode == .zookeeper && quorum.count > 255 {
       diagnostics.error(
         .tooManyZooKeepers,
         "the ZooKeeper ensemble has \(quorum.count) servers, but the maximum is 255",
-        at: settings?.name.mark,
+        at: settings?.name.location,
         help: "use three or five servers, which is enough for any cluster"
       )
     } else if quorum.count == 1 && context.patterns.count > 1 {
@@ -22,7 +22,7 @@ struct QuorumSizeRule: Rule {
       diagnostics.warning(
         .evenQuorum,
         "a quorum of \(quorum.count) \(servers) tolerates no more failures than a quorum of \(quorum.count - 1)",
-        at: settings?.on?.first?.mark,
+        at: settings?.nodeIDs?.first?.location,
         help: "add or remove one node to make the number odd"
       )
     }
@@ -36,13 +36,13 @@ struct QuorumSizeRule: Rule {
     _ settings: Profile.ServiceSettings?,
     isPair: Bool,
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let server = context.mode == .zookeeper ? "ZooKeeper server" : "controller"
     diagnostics.warning(
       .oneServer,
       "node \(id) runs the only \(server). While the node is down, leader election and topic creation stop. If its volume is lost, all topics are lost",
-      at: settings?.on?.first?.mark ?? context.resolver.markOfCount,
+      at: settings?.nodeIDs?.first?.location ?? context.resolver.countLocation,
       help: isPair
         ? "use three nodes, or take snapshots of node \(id)'s volume"
         : "list three nodes in the service's `on` setting"

@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -8,32 +8,32 @@ import Text
 ///
 /// Sources: systemd-resolved.service(8), "Synthetic Records" and "Protocols and Routing"; RFC 6761, 6762 and 7686.
 struct ReservedDomainRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let cluster = context.cluster
     var lines: Set<Int?> = []
     // Skip nodes with a fixed address. Their names are in /etc/hosts, which takes precedence over DNS.
-    for node in context.patterns where node.address == nil && lines.insert(node.host.mark?.line).inserted {
-      warnAboutDomain(of: node.host.value, at: node.host.mark, in: context, into: &diagnostics)
+    for node in context.patterns where node.address == nil && lines.insert(node.host.location?.line).inserted {
+      warnAboutDomain(of: node.host.value, at: node.host.location, in: context, into: &diagnostics)
     }
     for hosts in cluster.listeners.map(\.advertisedHosts) {
       guard case .name(let name)? = hosts.value.first, name != cluster.nodes.first?.host else { continue }
-      warnAboutDomain(of: name, at: hosts.mark, in: context, into: &diagnostics)
+      warnAboutDomain(of: name, at: hosts.location, in: context, into: &diagnostics)
     }
   }
 
   private func warnAboutDomain(
     of host: String,
-    at mark: SourceMark?,
+    at location: SourceRange?,
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
-    guard let (domain, effect) = Self.reservedDomains.first(where: { host.lowercased().ends(with: $0.name) }) else {
+    guard let (domain, effect) = Self.reservedDomains.first(where: { host.lowercased().bytewise.hasSuffix($0.name) }) else {
       return
     }
     diagnostics.warning(
       .unresolvedHost,
       "host name `\(host)` ends in `\(domain)`, \(effect)",
-      at: mark,
+      at: location,
       help: "use another domain, such as `\(context.profile.cluster.value).internal`"
     )
   }

@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -8,7 +8,7 @@ import Text
 ///
 /// A broker without a certificate connects as `User:ANONYMOUS`, and Kafka's authorizers deny that user access by default.
 struct AuthorizerRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     guard !context.cluster.isSecured, let authorizer = context.properties.value("authorizer.class.name"),
       Self.authorizers.contains(authorizer.value)
     else {
@@ -21,7 +21,7 @@ struct AuthorizerRule: Rule {
         .propertyValue,
         "invalid class \(quoted(authorizer.value)) for `broker.authorizer.class.name`: "
           + "Kafka \(context.release.kafkaVersion) does not support it in \(context.mode == .kraft ? "KRaft" : "ZooKeeper") mode",
-        at: authorizer.mark,
+        at: authorizer.location,
         help: "use `\(own)`, or replace the property with `security: {}`"
       )
       return
@@ -29,17 +29,17 @@ struct AuthorizerRule: Rule {
     let nobody = "User:ANONYMOUS"
     let isAnonymous = context.listenersOfProperties.contains { $0.isForNodes && $0.securityProtocol == .plaintext }
     let isSuper =
-      context.properties.value("super.users")?.value.split(at: ";").contains { $0.putting("", for: " ") == nobody }
+      context.properties.value("super.users")?.value.bytewise.split(separator: ";").contains { $0.bytewise.replacing(" ", with: "") == nobody }
       ?? false
     if !isAnonymous || isSuper || context.properties.value("allow.everyone.if.no.acl.found")?.value == "true" { return }
     let message = "the authorizer would lock out the brokers, which connect over plaintext as `\(nobody)`"
     let help =
       "remove the property and add `security: {}` to give the brokers certificates, or add `\(nobody)` to `super.users`"
     if context.mode == .kraft {
-      diagnostics.error(.brokersShutOut, message, at: authorizer.mark, help: help)
+      diagnostics.error(.brokersShutOut, message, at: authorizer.location, help: help)
     } else {
       // In ZooKeeper mode, report only a warning: ZooKeeper may already hold an ACL that grants the brokers access.
-      diagnostics.warning(.brokersShutOut, message, at: authorizer.mark, help: help)
+      diagnostics.warning(.brokersShutOut, message, at: authorizer.location, help: help)
     }
   }
 

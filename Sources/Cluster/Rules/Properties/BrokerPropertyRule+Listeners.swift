@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -8,25 +8,25 @@ extension BrokerPropertyRule {
   /// Checks the listener name, optional mechanism, property name and value of a per-listener property.
   func checkListenerProperty(
     _ property: Setting,
-    _ known: BrokerProperty.Known,
+    _ known: BrokerProperty.VersionCatalog,
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let name = property.name
-    let parts = (name.value.rest(after: ListenerProperty.prefix) ?? "")
-      .split(at: ".", maxSplits: 2, omittingEmptySubsequences: false).map(String.init)
+    let parts = (name.value.removingPrefix(ListenerProperty.prefix) ?? "")
+      .bytewise.split(separator: ".", maxSplits: 2, omittingEmptySubsequences: false).map(String.init)
     guard parts.count > 1, !parts[1].isEmpty else {
       diagnostics.error(
         .unknownProperty,
         "`\(name.value)` is missing a property name after the listener name",
-        at: name.mark,
+        at: name.location,
         help: "use the form listener.name.LISTENER.PROPERTY, such as `listener.name.client.ssl.client.auth`"
       )
       return
     }
     checkListener(parts[0], name, in: context, into: &diagnostics)
     let prefix = "\(ListenerProperty.prefix)\(parts[0])."
-    let own = String(name.value.rest(after: prefix) ?? "")
+    let own = String(name.value.removingPrefix(prefix) ?? "")
     if let definition = known[own] {
       checkScope(own, name, into: &diagnostics)
       if let listener = listener(parts[0], in: context) {
@@ -57,29 +57,29 @@ extension BrokerPropertyRule {
 
   private func checkListener(
     _ listener: String,
-    _ name: Sourced<String>,
+    _ name: Located<String>,
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let listeners = context.listenersOfProperties.map { $0.name.lowercased() }
     if listeners.contains(listener) { return }
-    let meant = diagnostics.nearest(to: listener, in: listeners, at: name.mark)
+    let meant = diagnostics.nearest(to: listener, in: listeners, at: name.location)
     diagnostics.error(
       .unknownListener,
       "`\(name.value)` refers to unknown listener `\(listener)`",
-      at: name.mark,
+      at: name.location,
       help: meant.map { "did you mean `\(ListenerProperty.prefix)\($0)`?" }
-        ?? "use a listener name in lower case: \(listed(listeners.map { "`\($0)`" }, "or"))"
+        ?? "use a listener name in lower case: \(formattedList(listeners.map { "`\($0)`" }, "or"))"
     )
   }
 
   /// Warns if a broker-wide property has a listener prefix, because Kafka silently ignores such a setting.
-  private func checkScope(_ property: String, _ name: Sourced<String>, into diagnostics: inout Diagnostics) {
+  private func checkScope(_ property: String, _ name: Located<String>, into diagnostics: inout DiagnosticCollector) {
     if ListenerProperty.isReadByListener(property) { return }
     diagnostics.warning(
       .unreadProperty,
       "`\(property)` is a broker-wide property, so Kafka ignores it when it has a listener prefix",
-      at: name.mark,
+      at: name.location,
       help: "set `\(property)` without the listener prefix, unless a plugin reads the prefixed name"
     )
   }
@@ -87,7 +87,7 @@ extension BrokerPropertyRule {
   private func isMechanism(_ name: String, of listener: String, in context: Resolution) -> Bool {
     let enabled = ["sasl.enabled.mechanisms", "\(ListenerProperty.prefix)\(listener).sasl.enabled.mechanisms"]
     let own = context.profile.broker.filter { enabled.contains($0.name.value) }.flatMap { property in
-      property.value.value.split(at: ",").map { $0.putting("", for: " ").lowercased() }
+      property.value.value.bytewise.split(separator: ",").map { $0.bytewise.replacing(" ", with: "").lowercased() }
     }
     return ListenerProperty.mechanisms.contains(name) || own.contains(name)
   }
@@ -95,16 +95,16 @@ extension BrokerPropertyRule {
   private func checkMechanism(
     _ mechanism: String,
     of listener: String,
-    _ name: Sourced<String>,
+    _ name: Located<String>,
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     if isMechanism(mechanism, of: listener, in: context) { return }
-    let meant = diagnostics.nearest(to: mechanism, in: ListenerProperty.mechanisms, at: name.mark)
+    let meant = diagnostics.nearest(to: mechanism, in: ListenerProperty.mechanisms, at: name.location)
     diagnostics.error(
       .unknownMechanism,
       "`\(name.value)` refers to SASL mechanism `\(mechanism)`, which is not enabled",
-      at: name.mark,
+      at: name.location,
       help: meant.map { "did you mean `\(ListenerProperty.prefix)\(listener).\($0)`?" }
         ?? "add the mechanism to `sasl.enabled.mechanisms`, and use lower case in the property name"
     )

@@ -1,22 +1,22 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Checks that each broker property is valid for the Kafka version and is not managed by kafka-cloud-init.
 struct BrokerPropertyRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     if context.profile.broker.isEmpty { return }
-    let known = BrokerProperty.Known(to: context.release.kafka)
+    let known = BrokerProperty.VersionCatalog(to: context.release.kafka)
     for property in context.profile.broker { checkProperty(property, known, in: context, into: &diagnostics) }
   }
 
   private func checkProperty(
     _ property: Setting,
-    _ known: BrokerProperty.Known,
+    _ known: BrokerProperty.VersionCatalog,
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let name = property.name.value
     let definition = known[name]
@@ -26,7 +26,7 @@ struct BrokerPropertyRule: Rule {
       diagnostics.error(
         .ownedProperty,
         "`\(name)` is managed by kafka-cloud-init and cannot be set directly",
-        at: property.name.mark,
+        at: property.name.location,
         help: "remove the property, and use the profile key `\(key)` instead"
       )
       return
@@ -41,21 +41,21 @@ struct BrokerPropertyRule: Rule {
       diagnostics.error(
         .unsettableProperty,
         "`\(name)` is not a broker property: `\(variable)` is an environment variable that configures the Docker image",
-        at: property.name.mark,
+        at: property.name.location,
         help: "set the variable under `services.broker.environment`. To set the heap size, use `services.broker.heap`"
       )
       return
     }
-    if context.release.refusedBrokerVariables.contains(variable) {
+    if context.release.rejectedBrokerVariables.contains(variable) {
       diagnostics.error(
         .unsettableProperty,
         "`\(name)` cannot be set: the image does not start if `\(variable)` is set",
-        at: property.name.mark,
+        at: property.name.location,
         help: "remove the property and use `listeners`"
       )
       return
     }
-    if name.begins(with: ListenerProperty.prefix) {
+    if name.bytewise.hasPrefix(ListenerProperty.prefix) {
       checkListenerProperty(property, known, in: context, into: &diagnostics)
     } else if let definition {
       checkProtocol(name, property, in: context, into: &diagnostics)
@@ -67,25 +67,25 @@ struct BrokerPropertyRule: Rule {
 
   /// Help text for a user who wrote an environment variable's name instead of the property name.
   private func variable(_ text: String, in context: Resolution) -> String? {
-    guard let name = text.rest(after: "KAFKA_").map({ context.release.property(ofVariable: String($0)) }),
+    guard let name = text.removingPrefix("KAFKA_").map({ context.release.property(ofVariable: String($0)) }),
       !BrokerProperty.definitions(of: name).isEmpty
     else { return nil }
     return "use the property name `\(name)` instead of the variable name"
   }
 
   /// Reports a broker property that can't be passed to the image as an environment variable.
-  private func reportUnsettable(_ name: Sourced<String>, in context: Resolution, into diagnostics: inout Diagnostics) {
+  private func reportUnsettable(_ name: Located<String>, in context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let text = name.value
     let message = "the images of release \(context.release.version) cannot set `\(text)`"
-    if text.utf8.contains(where: \.isCapital) {
+    if text.utf8.contains(where: \.isASCIIUppercase) {
       let inLowerCase = text.lowercased()
       let isForListener =
-        inLowerCase.begins(with: ListenerProperty.prefix)
+        inLowerCase.bytewise.hasPrefix(ListenerProperty.prefix)
         && context.release.variable(ofBrokerProperty: inLowerCase) != nil
       diagnostics.error(
         .unsettableProperty,
         "the broker image cannot set `\(text)`",
-        at: name.mark,
+        at: name.location,
         help: isForListener
           ? "use `\(inLowerCase)`: listener and mechanism names must be lower case in property names"
           : variable(text, in: context) ?? "use lower case: the image converts all property names to lower case"
@@ -94,15 +94,15 @@ struct BrokerPropertyRule: Rule {
       diagnostics.error(
         .unsettableProperty,
         message,
-        at: name.mark,
+        at: name.location,
         help: "use a name without `_` or `-`: these images cannot pass either character to Kafka"
       )
     } else {
       diagnostics.error(
         .unsettableProperty,
         message,
-        at: name.mark,
-        help: context.release.skipsAfterOneLetter && text.split(at: ".").contains { $0.utf8.count == 1 }
+        at: name.location,
+        help: context.release.skipsAfterOneLetter && text.bytewise.split(separator: ".").contains { $0.utf8.count == 1 }
           ? "use a longer listener name: these images misread one-letter parts of a property name"
           : "don't put `.`, `_` or `-` next to each other. The images receive properties as environment variables, in which all three become underscores"
       )
@@ -111,25 +111,25 @@ struct BrokerPropertyRule: Rule {
 
   /// Checks a value against Kafka's definition of the property; `name` is spelled as in the profile.
   func checkValue(
-    _ value: Sourced<String>,
+    _ value: Located<String>,
     of name: String,
     by definition: BrokerProperty,
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let text = value.value
-    if let wanted = definition.typeWanted(insteadOf: text) {
+    if let wanted = definition.expectedType(for: text) {
       diagnostics.error(
         .propertyType,
         "invalid value \(quoted(text)) for `broker.\(name)`: Kafka requires \(wanted)",
-        at: value.mark,
+        at: value.location,
         help: definition.help(forValueWithUnit: text)
       )
-    } else if !context.properties.isReplication(name), let wanted = definition.valueWanted(insteadOf: text) {
+    } else if !context.properties.isReplication(name), let wanted = definition.expectedValues(for: text) {
       diagnostics.error(
         .propertyValue,
         "invalid value \(quoted(text)) for `broker.\(name)`: Kafka \(context.release.kafkaVersion) requires \(wanted)",
-        at: value.mark
+        at: value.location
       )
     }
   }
@@ -141,31 +141,31 @@ struct BrokerPropertyRule: Rule {
     _ property: Setting,
     after prefix: String = "",
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let name = property.name
     let message = "Kafka \(context.release.kafkaVersion) has no property `\(name.value)`"
-    let own = String(name.value.rest(after: prefix) ?? "")
+    let own = String(name.value.removingPrefix(prefix) ?? "")
     if let help = otherVersions(own, in: context) {
-      return diagnostics.error(.unknownProperty, message, at: name.mark, help: help)
+      return diagnostics.error(.unknownProperty, message, at: name.location, help: help)
     }
-    let known = BrokerProperty.Known(to: context.release.kafka).all
-    let suggestion = SettingSuggestion(for: own, value: property.value.value, at: name.mark, prefix: prefix)
+    let known = BrokerProperty.VersionCatalog(to: context.release.kafka).all
+    let suggestion = SettingSuggestion(for: own, value: property.value.value, at: name.location, prefix: prefix)
     let home = prefix.isEmpty ? BrokerProperty.advice(onMisplaced: own) : nil
     let help = home ?? suggestion.help(among: known, using: &diagnostics)
     // A name that resembles no property may belong to a plugin.
-    if diagnostics.nearest(to: own, in: known.map(\.name), at: name.mark) == nil {
+    if diagnostics.nearest(to: own, in: known.map(\.name), at: name.location) == nil {
       diagnostics.warning(
         .unknownProperty,
         message,
-        at: name.mark,
+        at: name.location,
         help: help ?? "remove the property unless a plugin needs it"
       )
     } else {
       diagnostics.error(
         .unknownProperty,
         message,
-        at: name.mark,
+        at: name.location,
         help: help ?? "use a property from \"Broker Configs\" in the Kafka documentation"
       )
     }
@@ -189,10 +189,10 @@ struct BrokerPropertyRule: Rule {
     let name = property.name.value
     // Before Kafka 2.8, a SASL listener cannot also require a client certificate (KIP-684).
     let addsCertificate =
-      name.ends(with: ".ssl.client.auth") && property.value.value != "none"
+      name.bytewise.hasSuffix(".ssl.client.auth") && property.value.value != "none"
       && context.release.kafka >= KafkaVersion(2, 8)
       && context.listenersOfProperties.contains {
-        !$0.isForNodes && name.begins(with: "\(ListenerProperty.prefix)\($0.name.lowercased()).")
+        !$0.isForNodes && name.bytewise.hasPrefix("\(ListenerProperty.prefix)\($0.name.lowercased()).")
       }
     return BrokerProperty.isOwnedBySecurity(name) && !addsCertificate
   }
@@ -203,15 +203,15 @@ struct BrokerPropertyRule: Rule {
     _ setting: Setting,
     of listener: PropertyListener? = nil,
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
-    let isTLSProperty = property.begins(with: "ssl.")
-    guard isTLSProperty || property.begins(with: "sasl."), setting.value.value != "none", !setting.value.value.isEmpty
+    let isTLSProperty = property.bytewise.hasPrefix("ssl.")
+    guard isTLSProperty || property.bytewise.hasPrefix("sasl."), setting.value.value != "none", !setting.value.value.isEmpty
     else {
       return
     }
     let asked = listener.map { [$0] } ?? context.listenersOfProperties
-    if asked.contains(where: { isTLSProperty ? $0.securityProtocol.hasKeys : $0.securityProtocol.hasUsers }) { return }
+    if asked.contains(where: { isTLSProperty ? $0.securityProtocol.usesTLS : $0.securityProtocol.usesSASL }) { return }
     let name = setting.name
     let what = isTLSProperty ? "TLS" : "SASL"
     let wanted = isTLSProperty ? "SSL" : "SASL_SSL"
@@ -220,14 +220,14 @@ struct BrokerPropertyRule: Rule {
         .listenerProtocol,
         "`\(name.value)` has no effect: the property applies to \(what), but listener `\(listener.name)` uses "
           + listener.securityProtocol.rawValue,
-        at: name.mark,
+        at: name.location,
         help: "set `protocol: \(wanted)` on the listener, or remove the property"
       )
     } else {
       diagnostics.warning(
         .listenerProtocol,
         "`\(name.value)` has no effect: the property applies to \(what), which no listener uses",
-        at: name.mark,
+        at: name.location,
         help: context.cluster.isSecured
           ? "remove the property"
           : "add `security: {}` to secure the cluster, or set `protocol: \(wanted)` on a listener"

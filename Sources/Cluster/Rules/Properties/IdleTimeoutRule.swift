@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -8,7 +8,7 @@ import Text
 ///
 /// Kafka closes an idle connection after 10 minutes by default. Nitro v6 instances drop it sooner, without notifying either side.
 struct IdleTimeoutRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     guard let type = context.cluster.nodes.map(\.instanceType).first(where: { InstanceType.isNitroV6($0.value) }) else {
       return
     }
@@ -20,7 +20,7 @@ struct IdleTimeoutRule: Rule {
     diagnostics.warning(
       .idleTimeout,
       "EC2 silently drops connections to \(type.value) instances that are idle for \(limit) seconds. The client's next request can then time out",
-      at: property?.value.mark ?? type.mark,
+      at: property?.value.location ?? type.location,
       help: "let the brokers close idle connections earlier: `broker: {connections.max.idle.ms: 300000}`"
     )
   }

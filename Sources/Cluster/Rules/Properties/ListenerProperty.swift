@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import Catalog
 import Profile
@@ -20,6 +20,6 @@ enum ListenerProperty {
       "connections.max.reauth.ms", "max.connection.creation.rate", "max.connections", "num.network.threads",
       "principal.builder.class",
     ]
-    return property.begins(with: "ssl.") || property.begins(with: "sasl.") || others.contains(property)
+    return property.bytewise.hasPrefix("ssl.") || property.bytewise.hasPrefix("sasl.") || others.contains(property)
   }
 }

@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Text
 
@@ -7,7 +7,7 @@ import Text
 ///
 /// Source: `validateValues` of kafka.server.KafkaConfig in github.com/apache/kafka.
 struct PropertyRelationRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     if context.profile.broker.isEmpty { return }
     checkUnits(context, into: &diagnostics)
     checkBounds(context, into: &diagnostics)
@@ -17,7 +17,7 @@ struct PropertyRelationRule: Rule {
     {
       report(
         name,
-        setting.mark,
+        setting.location,
         "0",
         "-1 or at least 1",
         help: "use -1 to keep records forever",
@@ -30,7 +30,7 @@ struct PropertyRelationRule: Rule {
     {
       report(
         "max.connections.per.ip",
-        most.mark,
+        most.location,
         "0",
         "at least 1",
         help: "use 1 or more, or list the allowed hosts in `max.connections.per.ip.overrides`",
@@ -40,16 +40,16 @@ struct PropertyRelationRule: Rule {
     }
     let protocols = "group.coordinator.rebalance.protocols"
     if let setting = context.properties.value(protocols),
-      !setting.value.split(at: ",").contains(where: { $0.putting("", for: " ") == "classic" })
+      !setting.value.bytewise.split(separator: ",").contains(where: { $0.bytewise.replacing(" ", with: "") == "classic" })
     {
-      report(protocols, setting.mark, setting.value, "a list that includes `classic`", in: context, into: &diagnostics)
+      report(protocols, setting.location, setting.value, "a list that includes `classic`", in: context, into: &diagnostics)
     }
     if let remote = context.properties.value("remote.log.storage.system.enable"), remote.value == "true",
       context.properties.value("remote.log.storage.manager.class.name") == nil
     {
       report(
         "remote.log.storage.system.enable",
-        remote.mark,
+        remote.location,
         "true",
         "`remote.log.storage.manager.class.name` to be set too",
         in: context,
@@ -58,11 +58,11 @@ struct PropertyRelationRule: Rule {
     }
     checkProtocolVersion(context, into: &diagnostics)
     checkFormats(context, into: &diagnostics)
-    if let reporters = context.properties.value("metric.reporters"), reporters.value.includes("io.confluent.") {
+    if let reporters = context.properties.value("metric.reporters"), reporters.value.bytewise.contains("io.confluent.") {
       diagnostics.warning(
         .propertyValue,
         "`broker.metric.reporters` lists a Confluent Server class. The broker image doesn't include that class, so the brokers would not start",
-        at: reporters.mark,
+        at: reporters.location,
         help: "remove the property; see docs/monitor.md for the metrics that are available"
       )
     }
@@ -71,17 +71,17 @@ struct PropertyRelationRule: Rule {
   /// Checks that Kafka supports the value of `inter.broker.protocol.version`.
   ///
   /// KRaft mode requires 3.0 or later (see Kafka's `validateValues`).
-  private func checkProtocolVersion(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  private func checkProtocolVersion(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let name = "inter.broker.protocol.version"
     guard let setting = context.properties.value(name) else { return }
-    let version = KafkaVersion(setting.value.before("-"))
+    let version = KafkaVersion(setting.value.prefix(before: "-"))
     let first = KafkaVersion(3, 0)
     if let version, version.exists, version <= context.release.kafka, context.mode == .zookeeper || first <= version {
       return
     }
     report(
       name,
-      setting.mark,
+      setting.location,
       setting.value,
       context.mode == .kraft
         ? "\(first) to \(min(context.release.kafka, KafkaVersion(3, 9)))" : "a version up to \(context.release.kafka)",
@@ -91,16 +91,16 @@ struct PropertyRelationRule: Rule {
   }
 
   /// Reports malformed property values that would make a broker fail at startup.
-  private func checkFormats(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  private func checkFormats(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let overrides = "max.connections.per.ip.overrides"
     if let setting = context.properties.value(overrides),
-      !setting.value.putting("", for: " ").split(at: ",").allSatisfy({
-        $0.split(at: ":").count > 1 && Int($0.split(at: ":").last ?? "") != nil
+      !setting.value.bytewise.replacing(" ", with: "").bytewise.split(separator: ",").allSatisfy({
+        $0.bytewise.split(separator: ":").count > 1 && Int($0.bytewise.split(separator: ":").last ?? "") != nil
       })
     {
       report(
         overrides,
-        setting.mark,
+        setting.location,
         setting.value,
         "a comma-separated list of HOST:NUMBER",
         in: context,
@@ -114,9 +114,9 @@ struct PropertyRelationRule: Rule {
     {
       report(
         "compression.type",
-        setting.mark,
+        setting.location,
         setting.value,
-        "\(listed(codecs, "or"))",
+        "\(formattedList(codecs, "or"))",
         in: context,
         into: &diagnostics
       )
@@ -126,7 +126,7 @@ struct PropertyRelationRule: Rule {
     if let setting = context.properties.setting(acknowledgements), !(-1...most).contains(setting.value) {
       report(
         acknowledgements,
-        setting.mark,
+        setting.location,
         "\(setting.value)",
         "-1 to \(most) (the offsets topic's replica count)",
         in: context,
@@ -136,7 +136,7 @@ struct PropertyRelationRule: Rule {
     if context.mode == .kraft, let setting = context.properties.value("control.plane.listener.name") {
       report(
         "control.plane.listener.name",
-        setting.mark,
+        setting.location,
         setting.value,
         "this property to be unset in KRaft mode",
         help: "remove the property",
@@ -152,7 +152,7 @@ struct PropertyRelationRule: Rule {
     ["log.roll.jitter.ms", "log.roll.jitter.hours"],
   ]
 
-  private func checkUnits(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  private func checkUnits(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     for names in Self.units {
       let set = context.profile.broker.filter { names.contains($0.name.value) }
       guard let holding = names.first(where: { name in set.contains { $0.name.value == name } }) else { continue }
@@ -160,45 +160,45 @@ struct PropertyRelationRule: Rule {
         diagnostics.warning(
           .hiddenProperty,
           "`\(property.name.value)` is ignored because `\(holding)` takes precedence",
-          at: property.name.mark,
+          at: property.name.location,
           help: "remove one of them",
           notes: [
-            Diagnostic.Note("this property takes precedence", at: set.first { $0.name.value == holding }?.name.mark)
+            Diagnostic.Note("this property takes precedence", at: set.first { $0.name.value == holding }?.name.location)
           ]
         )
       }
     }
   }
 
-  private func checkBounds(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  private func checkBounds(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     for relation in BrokerPropertyRelation.relations(
       of: context.profile.broker.map(\.name.value),
       inKafka: context.release.kafka
     )
-    where !context.properties.isReplication(relation.large.name) && relation.large.name != "reserved.broker.max.id" {
+    where !context.properties.isReplication(relation.greater.name) && relation.greater.name != "reserved.broker.max.id" {
       let (small, large) = (
-        context.properties.setting(relation.small.name), context.properties.setting(relation.large.name)
+        context.properties.setting(relation.lesser.name), context.properties.setting(relation.greater.name)
       )
-      let (least, most) = (small?.value ?? relation.small.standard, large?.value ?? relation.large.standard)
+      let (least, most) = (small?.value ?? relation.lesser.defaultValue, large?.value ?? relation.greater.defaultValue)
       if small == nil && large == nil || least < most || least == most && !relation.isStrict { continue }
       if let unbounded = relation.unbounded, most <= unbounded { continue }
       if let large {
         let bound = relation.isStrict ? "more than" : "at least"
         report(
-          relation.large.name,
-          large.mark,
+          relation.greater.name,
+          large.location,
           "\(most)",
-          "\(bound) `\(relation.small.name)` (\(least))",
+          "\(bound) `\(relation.lesser.name)` (\(least))",
           in: context,
           into: &diagnostics
         )
       } else {
         let bound = relation.isStrict ? "less than" : "at most"
         report(
-          relation.small.name,
-          small?.mark,
+          relation.lesser.name,
+          small?.location,
           "\(least)",
-          "\(bound) `\(relation.large.name)` (\(most))",
+          "\(bound) `\(relation.greater.name)` (\(most))",
           in: context,
           into: &diagnostics
         )
@@ -212,7 +212,7 @@ struct PropertyRelationRule: Rule {
       let name = "log.cleaner.dedupe.buffer.size"
       report(
         buffer == nil ? "log.cleaner.threads" : name,
-        buffer?.mark ?? threads.mark,
+        buffer?.location ?? threads.location,
         "\(buffer?.value ?? threads.value)",
         buffer == nil
           ? "fewer than 128, or a larger `\(name)`" : "more than \(threads.value << 20) (1 MiB per cleaner thread)",
@@ -224,17 +224,17 @@ struct PropertyRelationRule: Rule {
 
   private func report(
     _ name: String,
-    _ mark: SourceMark?,
+    _ location: SourceRange?,
     _ text: String,
     _ wanted: String,
     help: String? = nil,
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     diagnostics.error(
       .propertyValue,
       "invalid value \(quoted(text)) for `broker.\(name)`: Kafka \(context.release.kafkaVersion) requires \(wanted)",
-      at: mark,
+      at: location,
       help: help
     )
   }

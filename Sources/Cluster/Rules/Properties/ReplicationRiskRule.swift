@@ -1,17 +1,17 @@
 import Catalog
-import Findings
+import Diagnostics
 import Text
 
 /// Warns about settings that Kafka accepts but that can lose records or block writes later.
 struct ReplicationRiskRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let (least, factor) = ("min.insync.replicas", "default.replication.factor")
     let copies = context.properties.copies(factor)
     if let setting = context.properties.setting(least), copies > 1, setting.value == copies {
       diagnostics.warning(
         .allInSync,
         "`broker.\(least)` equals the replication factor (\(copies)), so writes with acks=all fail whenever one broker is down",
-        at: setting.mark,
+        at: setting.location,
         help: "lower the value to \(copies - 1)"
       )
     }
@@ -19,7 +19,7 @@ struct ReplicationRiskRule: Rule {
       diagnostics.warning(
         .singleCopies,
         "topics would have only one replica. If a broker's data volume is lost, the records on it are lost too",
-        at: setting.mark,
+        at: setting.location,
         help: "remove the property to use the default of \(min(3, context.patterns.count)) replicas"
       )
     }
@@ -34,7 +34,7 @@ struct ReplicationRiskRule: Rule {
     factor: String,
     least: String,
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let safe = min(3, context.patterns.count)
     // Avoid a duplicate warning. If the offsets topic's replication factor lowers the default min ISR,
@@ -46,7 +46,7 @@ struct ReplicationRiskRule: Rule {
         setting.value == 1
           ? "\(topic) only 1 replica. Clients that depend on it stall while a broker restarts, and lose their state if a data volume is lost"
           : "\(topic) only 2 replicas. While a broker is down, writes to it either fail or reach only one replica",
-        at: setting.mark,
+        at: setting.location,
         help: "remove `\(factor)` to use the default of \(safe) replicas"
       )
     }
@@ -56,14 +56,14 @@ struct ReplicationRiskRule: Rule {
       diagnostics.warning(
         .allInSync,
         "`broker.\(least)` equals the replication factor (\(copies)), so the topic's clients fail whenever one broker is down",
-        at: setting.mark,
+        at: setting.location,
         help: "lower the value to \(copies - 1)"
       )
     } else if copies > 2, setting.value == 1 {
       diagnostics.warning(
         .oneCopy,
         "`broker.\(least)` is 1, so a write can be acknowledged by a single replica. The write is lost if that replica's volume fails",
-        at: setting.mark,
+        at: setting.location,
         help: "remove the property to use the default of 2"
       )
     }

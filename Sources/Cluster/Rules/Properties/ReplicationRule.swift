@@ -1,17 +1,17 @@
 import Catalog
-import Findings
+import Diagnostics
 import Text
 
 /// Checks that the replication factor doesn't exceed the broker count, and that min ISR doesn't exceed the replication factor.
 struct ReplicationRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     for (factor, _, _) in BrokerProperties.factors {
       guard let setting = context.properties.setting(factor), !(1...context.patterns.count).contains(setting.value)
       else { continue }
       diagnostics.error(
         .replicationFactor,
         "`broker.\(factor)` is \(setting.value), but the cluster has \(context.patterns.count) \(context.patterns.count == 1 ? "broker" : "brokers")",
-        at: setting.mark,
+        at: setting.location,
         help: context.patterns.count == 1 ? "use 1" : "use a value from 1 to \(context.patterns.count)"
       )
     }
@@ -20,7 +20,7 @@ struct ReplicationRule: Rule {
       diagnostics.warning(
         .oneCopy,
         "the offsets topic has only \(fewer.value) \(fewer.value == 1 ? "replica" : "replicas"), which puts committed offsets at risk. To keep that topic writable, kafka-cloud-init also lowers `min.insync.replicas` to 1 for all topics",
-        at: fewer.mark,
+        at: fewer.location,
         help: "remove `\(offsets)`"
       )
     }
@@ -39,7 +39,7 @@ struct ReplicationRule: Rule {
           .minInsyncReplicas,
           "`broker.\(least)` is \(setting.value), but \(topics) \(copies) \(copies == 1 ? "replica" : "replicas")"
             + (isLowered ? ", so Kafka uses \(copies) instead" : ""),
-          at: setting.mark,
+          at: setting.location,
           help: copies == 1
             ? "use 1"
             : "use a value from 1 to \(copies). A value of \(copies - 1) keeps writes working while one broker is down"

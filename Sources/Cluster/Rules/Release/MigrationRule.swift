@@ -1,15 +1,15 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Checks that the cluster can migrate from ZooKeeper to KRaft.
 struct MigrationRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     guard let stage = context.profile.migration else { return }
-    func report(_ message: String, at mark: SourceMark? = nil, help: String) {
-      diagnostics.error(.migrationSetting, message, at: mark ?? stage.mark, help: help)
+    func report(_ message: String, at location: SourceRange? = nil, help: String) {
+      diagnostics.error(.migrationSetting, message, at: location ?? stage.location, help: help)
     }
     guard context.resolver.hasZooKeeper else {
       return report(
@@ -35,7 +35,7 @@ struct MigrationRule: Rule {
     if let plaintext = context.profile.security?.plaintext {
       report(
         "a cluster cannot migrate to KRaft and to TLS at the same time",
-        at: plaintext.mark,
+        at: plaintext.location,
         help: "finish one migration before you start the other"
       )
     }

@@ -1,19 +1,19 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Warns if the checkout is not pinned, because a branch or tag in another repository can move.
 struct PinnedCheckoutRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let (repository, ref) = (context.cluster.checkout.repository, context.cluster.checkout.ref)
     // No warning is needed if a commit is pinned, or if the ref is itself a commit id.
-    if context.cluster.commit != nil || NameRule.commit.allows(ref) { return }
+    if context.cluster.commit != nil || StringFormat.commit.isValid(ref) { return }
     diagnostics.warning(
       .movingCheckout,
       "branch or tag `\(ref)` of \(repository) is not pinned to a commit, so its files can change. The nodes may run those files as root",
-      at: context.profile.checkout.ref?.mark ?? context.profile.checkout.repository?.mark,
+      at: context.profile.checkout.ref?.location ?? context.profile.checkout.repository?.location,
       help: "run `git ls-remote \(repository) \(ref)` to get the commit id, and add `commit: ID` under `checkout`"
     )
   }

@@ -1,27 +1,27 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 
 /// Warns about a release or an operating system that is out of support or has a known bug.
 struct SupportRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let system = context.profile.instance.operatingSystem
     if let end = system.value.endOfSupport {
       diagnostics.warning(
         .operatingSystemSupport,
         "\(system.value.rawValue) has been out of support since \(end), and no longer receives fixes",
-        at: system.mark,
+        at: system.location,
         help:
           "use `\(OperatingSystem.amazonLinux2023.rawValue)`. The data volumes are kept when you change the operating system"
       )
     }
-    if let fault = context.release.knownFaults.first(where: \.dependsOnMachine) {
+    if let fault = context.release.knownIssues.first(where: \.dependsOnMachine) {
       let next = Version(context.release.number.major, context.release.number.minor, context.release.number.patch + 1)
       diagnostics.warning(
         .brokenImage,
         "release \(context.release.version) may not start: \(fault.description)",
-        at: context.profile.release.mark,
+        at: context.profile.release.location,
         help: "set `release: \(next.text)` or a later patch"
       )
     }
@@ -29,7 +29,7 @@ struct SupportRule: Rule {
     diagnostics.warning(
       .endOfSupport,
       "release \(context.release.version) has been out of support since \(context.release.endOfSupport), and its images may be removed",
-      at: context.profile.release.mark,
+      at: context.profile.release.location,
       help:
         "check that your nodes can pull \(context.release.facts(of: .broker)?.image ?? "its images"), or use mirrored images"
     )

@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -9,14 +9,14 @@ import Text
 /// ZooKeeper stores an ACL in a znode, whose name cannot contain a slash (`addAcl` of AclAuthorizer in
 /// github.com/apache/kafka).
 struct ACLNameRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     guard let asked = context.profile.security else { return }
     if !context.resolver.hasZooKeeper { return }
-    for acl in (asked.users ?? []).flatMap(\.acls) where acl.value.name.includes("/") {
+    for acl in (asked.users ?? []).flatMap(\.acls) where acl.value.name.bytewise.contains("/") {
       diagnostics.error(
         .badGroup,
         "ZooKeeper cannot store an ACL for \(quoted(acl.value.name)), because the name contains a slash",
-        at: acl.mark,
+        at: acl.location,
         help: "use only the part of the name before the slash, and add `prefix: true`"
       )
     }

@@ -1,28 +1,28 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Checks where the CA is stored, and who can read it.
 struct CertificateAuthorityRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     guard let asked = context.profile.security else { return }
     let hasParameter = context.cluster.security?.parameter != nil
     let mount = context.profile.data.mount.value
-    if let file = asked.file, file.value.begins(with: mount + "/") {
+    if let file = asked.file, file.value.bytewise.hasPrefix(mount + "/") {
       diagnostics.error(
         .pathBelowMount,
         "`security.authority_file` is under the data volume's mount point `\(mount)`",
-        at: file.mark,
+        at: file.location,
         help: "use a path such as /etc/kafka-authority.pem: the file is read before the volume is mounted"
       )
     }
-    if let file = asked.file, file.value.begins(with: "/opt/kafka-node/") {
+    if let file = asked.file, file.value.bytewise.hasPrefix("/opt/kafka-node/") {
       diagnostics.error(
         .badPath,
         "`security.authority_file` is in the git checkout directory. The node would skip the checkout, because that directory would already exist",
-        at: file.mark,
+        at: file.location,
         help: "choose a path such as /etc/kafka-authority.pem"
       )
     }
@@ -30,15 +30,15 @@ struct CertificateAuthorityRule: Rule {
       diagnostics.error(
         .twoAuthorities,
         "`security` sets both `authority_parameter` and `authority_file`",
-        at: file.mark,
+        at: file.location,
         help: "remove one of them",
-        notes: [Diagnostic.Note("`authority_parameter` is set here", at: parameter.mark)]
+        notes: [Diagnostic.Note("`authority_parameter` is set here", at: parameter.location)]
       )
     } else if let key = asked.kmsKey, !hasParameter {
       diagnostics.error(
         .unusedKMSKey,
         "`security.kms_key` has no effect, because the CA is not stored in Parameter Store",
-        at: key.mark,
+        at: key.location,
         help: "remove `security.kms_key`, or set `security.authority_parameter`"
       )
     }
@@ -46,14 +46,14 @@ struct CertificateAuthorityRule: Rule {
       diagnostics.warning(
         .authorityInReach,
         "with `metadata_hop_limit: \(limit.value)`, every container can use the instance role and read the CA's private key",
-        at: limit.mark,
+        at: limit.location,
         help: "remove `metadata_hop_limit`, and configure separate AWS credentials for connectors that need them"
       )
     }
     if !hasParameter { return }
-    for settings in context.profile.services ?? [] where settings.own.usesHostNetwork {
-      let mark = settings.own.keys.first { $0.value == "network_mode" }?.mark ?? settings.name.mark
-      diagnostics.warnAboutInstanceRole(in: settings.name.value, at: mark)
+    for settings in context.profile.services ?? [] where settings.custom.usesHostNetwork {
+      let location = settings.custom.keys.first { $0.value == "network_mode" }?.location ?? settings.name.location
+      diagnostics.warnAboutInstanceRole(in: settings.name.value, at: location)
     }
   }
 }

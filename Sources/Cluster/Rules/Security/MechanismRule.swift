@@ -1,18 +1,18 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Checks that the release supports the SASL mechanism.
 struct MechanismRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     guard let asked = context.profile.security else { return }
     if asked.mechanism.value != .scramSHA512 || context.release.hasScram(in: context.mode) { return }
     diagnostics.error(
       .noScram,
       "brokers of release \(context.release.version) do not support SCRAM-SHA-512 in KRaft mode",
-      at: asked.mechanism.mark ?? asked.mark,
+      at: asked.mechanism.location ?? asked.location,
       help: "use release 7.5.0 or later, or set `mechanism: PLAIN`"
     )
   }

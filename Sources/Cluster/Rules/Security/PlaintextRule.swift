@@ -1,12 +1,12 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Warns on every render that plaintext is still enabled, and shows the next step of the migration to TLS.
 struct PlaintextRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     guard let asked = context.profile.security else { return }
     guard let plaintext = asked.plaintext else { return }
     let own = context.profile.listeners.filter { $0.securityProtocol.value == .plaintext }.map(\.port.value)
@@ -14,8 +14,8 @@ struct PlaintextRule: Rule {
     if ports.isEmpty { return }
     diagnostics.warning(
       .plaintextOpen,
-      "anyone who can reach port \(listed(ports.map(String.init), "or")) has full, unencrypted access to the cluster",
-      at: plaintext.mark,
+      "anyone who can reach port \(formattedList(ports.map(String.init), "or")) has full, unencrypted access to the cluster",
+      at: plaintext.location,
       help: plaintext.value == .everybody
         ? "once this change is deployed to every node, set `plaintext: clients`"
         : "once this change is deployed and all clients authenticate, remove `plaintext`"

@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Text
 
@@ -11,9 +11,9 @@ struct PrefixOverlapRule: Rule {
   private struct Grant {
     let user: String
     let acl: ACL
-    let mark: SourceMark?
+    let location: SourceRange?
 
-    var isNamedAfterUser: Bool { acl.name.begins(with: user) }
+    var isNamedAfterUser: Bool { acl.name.bytewise.hasPrefix(user) }
 
     func overlaps(_ other: Grant) -> Bool {
       guard user != other.user, acl.resource == other.acl.resource, acl.name != other.acl.name else { return false }
@@ -21,22 +21,22 @@ struct PrefixOverlapRule: Rule {
     }
   }
 
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     guard let security = context.profile.security else { return }
     // In this order, the names that a prefix matches come directly after it.
     let grants = (security.users ?? [])
-      .flatMap { user in user.acls.map { Grant(user: user.name.value, acl: $0.value, mark: $0.mark) } }
+      .flatMap { user in user.acls.map { Grant(user: user.name.value, acl: $0.value, location: $0.location) } }
       .sorted { $0.acl.name < $1.acl.name }
     for (index, wide) in grants.enumerated() where wide.acl.isPrefix {
-      let matched = grants[(index + 1)...].prefix { $0.acl.name.begins(with: wide.acl.name) }
+      let matched = grants[(index + 1)...].prefix { $0.acl.name.bytewise.hasPrefix(wide.acl.name) }
       guard let narrow = matched.first(where: wide.overlaps) else { continue }
       diagnostics.warning(
         .aclOverlap,
         "the `\(wide.acl.resource.rawValue)` prefix \(quoted(wide.acl.name)) of user `\(wide.user)` also matches "
           + "\(quoted(narrow.acl.name)) of user `\(narrow.user)`",
-        at: wide.mark,
+        at: wide.location,
         help: "unless `\(wide.user)` should have that access, choose names of which neither begins with the other",
-        notes: [Diagnostic.Note("the ACL of `\(narrow.user)` is here", at: narrow.mark)]
+        notes: [Diagnostic.Note("the ACL of `\(narrow.user)` is here", at: narrow.location)]
       )
     }
   }

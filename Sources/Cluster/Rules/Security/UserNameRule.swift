@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -9,7 +9,7 @@ import Text
 /// A user with a service's name would get that service's ACLs. A user with a node's name could impersonate the node, if clients check
 /// only the certificate's subject.
 struct UserNameRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     guard let asked = context.profile.security else { return }
     let (services, nodes) = (context.cluster.services, context.cluster.nodes)
     let own = services.compactMap(\.facts.service.commonName) + nodes.map { $0.host.lowercased() }
@@ -18,7 +18,7 @@ struct UserNameRule: Rule {
       diagnostics.error(
         .userNameTaken,
         "user name `\(user.name.value)` is reserved for a service or node of the cluster",
-        at: user.name.mark,
+        at: user.name.location,
         help: "choose another name, such as `\(user.name.value)-user`"
       )
     }

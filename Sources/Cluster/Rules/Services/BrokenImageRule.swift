@@ -1,20 +1,20 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Rejects a service whose default image is known not to start.
 struct BrokenImageRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let release = context.release
     for (facts, settings) in context.wantedServices {
-      if let fault = release.knownFaults.first(where: { $0.stops == facts.service.name }), settings.image == nil {
+      if let fault = release.knownIssues.first(where: { $0.affectedService == facts.service.name }), settings.image == nil {
         diagnostics.error(
           .brokenImage,
           "`\(facts.service.name)` of release \(release.version) does not start: \(fault.description)",
-          at: settings.name.mark,
-          help: fault.remedy
+          at: settings.name.location,
+          help: fault.workaround
         )
       }
     }

@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -7,12 +7,12 @@ import YAML
 
 /// Checks the custom services against the other services and the nodes.
 struct CustomServiceConflictRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let (services, nodes) = (context.cluster.services, context.cluster.nodes)
-    let own = services.filter(\.facts.service.isOwn)
+    let own = services.filter(\.facts.service.isCustom)
     if own.isEmpty { return }
     let settings = Dictionary((context.profile.services ?? []).map { ($0.name.value, $0) }) { first, _ in first }
-    let ports = settings.mapValues { $0.own.ports.map(\.port.value) }
+    let ports = settings.mapValues { $0.custom.ports.map(\.port.value) }
     for placed in own {
       guard let settings = settings[placed.facts.service.name] else { continue }
       checkName(settings.name, nodes, in: context, into: &diagnostics)
@@ -24,10 +24,10 @@ struct CustomServiceConflictRule: Rule {
 
   /// Checks that a service name differs from every node's host name, because a container could not tell the two apart.
   private func checkName(
-    _ name: Sourced<String>,
+    _ name: Located<String>,
     _ nodes: [ClusterNode],
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let isHost = nodes.contains { $0.host.lowercased() == name.value }
     let isAdvertised = context.profile.listeners.contains { $0.advertise.value == .name(name.value) }
@@ -35,7 +35,7 @@ struct CustomServiceConflictRule: Rule {
     diagnostics.error(
       .serviceName,
       "service name `\(name.value)` is also a node's host name, so containers could not tell them apart",
-      at: name.mark,
+      at: name.location,
       help: "choose another name for the service"
     )
   }
@@ -43,28 +43,28 @@ struct CustomServiceConflictRule: Rule {
   private func checkDependencies(
     _ settings: Profile.ServiceSettings,
     _ services: [PlacedService],
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let names = services.map(\.facts.service.name).filter { $0 != settings.name.value }
-    for other in settings.own.dependsOn where !names.contains(other.value) {
+    for other in settings.custom.dependsOn where !names.contains(other.value) {
       if other.value == settings.name.value {
         let message = "service `\(other.value)` cannot depend on itself"
-        diagnostics.error(.circleOfDependencies, message, at: other.mark, help: "remove the entry")
+        diagnostics.error(.circleOfDependencies, message, at: other.location, help: "remove the entry")
         continue
       }
-      let meant = diagnostics.nearest(to: other.value, in: names, at: other.mark)
+      let meant = diagnostics.nearest(to: other.value, in: names, at: other.location)
       diagnostics.error(
         .unknownDependency,
         "service `\(settings.name.value)` depends on unknown service \(quoted(other.value))",
-        at: other.mark,
-        help: meant.map { "did you mean `\($0)`?" } ?? "use \(listed(names.map { "`\($0)`" }, "or"))"
+        at: other.location,
+        help: meant.map { "did you mean `\($0)`?" } ?? "use \(formattedList(names.map { "`\($0)`" }, "or"))"
       )
     }
   }
 
   /// Reports dependency cycles, because Compose refuses to start services in a cycle.
-  private func checkDependencyCycles(_ own: [Profile.ServiceSettings], into diagnostics: inout Diagnostics) {
-    let needs = Dictionary(own.map { ($0.name.value, $0.own.dependsOn) }) { first, _ in first }
+  private func checkDependencyCycles(_ own: [Profile.ServiceSettings], into diagnostics: inout DiagnosticCollector) {
+    let needs = Dictionary(own.map { ($0.name.value, $0.custom.dependsOn) }) { first, _ in first }
     // Repeatedly remove services whose dependencies can all start. The remaining services are blocked by a cycle.
     var started: Set<String> = []
     var waiting = needs
@@ -80,7 +80,7 @@ struct CustomServiceConflictRule: Rule {
     diagnostics.error(
       .circleOfDependencies,
       "service `\(first)` depends on `\(other?.value ?? "")`, whose `depends_on` entries lead to a dependency cycle",
-      at: other?.mark,
+      at: other?.location,
       help: "remove one of the `depends_on` entries"
     )
   }
@@ -90,15 +90,15 @@ struct CustomServiceConflictRule: Rule {
     _ settings: Profile.ServiceSettings,
     _ placed: PlacedService,
     _ services: [PlacedService],
-    _ portsOfOwn: [String: [Int]],
+    _ customPorts: [String: [Int]],
     _ nodes: [ClusterNode],
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
-    let own = settings.own
+    let own = settings.custom
     var owners = [22: "sshd"]
     for listener in context.resolver.controllerListeners { owners[listener.port] = Service.controller.name }
-    for port in context.resolver.portsOfMetrics { owners[port] = "`metrics`" }
+    for port in context.resolver.metricsPorts { owners[port] = "`metrics`" }
     for listener in context.profile.listeners { owners[listener.port.value] = "listener `\(listener.name.value)`" }
     let mine = nodes.filter(placed.runs(on:))
     for other in services where mine.contains(where: other.runs(on:)) {
@@ -107,7 +107,7 @@ struct CustomServiceConflictRule: Rule {
       let ports = other.facts.ports(
         hasCertificatePorts: context.resolver.isFullySecured && context.release.hasCertificatePorts
       )
-      for port in (other.facts.service == .broker ? [] : ports) + (portsOfOwn[name] ?? []) {
+      for port in (other.facts.service == .broker ? [] : ports) + (customPorts[name] ?? []) {
         owners[port] = "service `\(name)`"
       }
     }
@@ -116,7 +116,7 @@ struct CustomServiceConflictRule: Rule {
         diagnostics.error(
           .portInUse,
           "port \(port.port.value) of service `\(settings.name.value)` is already used by \(owner)",
-          at: port.port.mark,
+          at: port.port.location,
           help: own.usesHostNetwork
             ? "configure the service to use another port" : "choose another `port`; `target` can stay the same"
         )
@@ -126,7 +126,7 @@ struct CustomServiceConflictRule: Rule {
         diagnostics.error(
           .noTarget,
           "service `\(settings.name.value)` uses the host network, so its ports cannot be remapped",
-          at: port.port.mark,
+          at: port.port.location,
           help: "remove `target`, and set `port` to the port that the service listens on"
         )
       }

@@ -1,12 +1,12 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Checks the `environment` of each service in the profile.
 struct EnvironmentRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     for (facts, settings) in context.wantedServices {
       checkOwned(settings, facts, in: context, into: &diagnostics)
     }
@@ -17,7 +17,7 @@ struct EnvironmentRule: Rule {
     _ settings: Profile.ServiceSettings,
     _ facts: ServiceFacts,
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     for variable in settings.environment {
       let name = variable.name
@@ -32,7 +32,7 @@ struct EnvironmentRule: Rule {
           diagnostics.error(
             .unreadVariable,
             "the image of `\(facts.service.name)` ignores `\(name.value)`",
-            at: name.mark,
+            at: name.location,
             help: help
           )
         }
@@ -51,7 +51,7 @@ struct EnvironmentRule: Rule {
         owner == .brokerProperty
           ? "variable `\(name.value)` would set a broker property"
           : "variable `\(name.value)` is managed by kafka-cloud-init and cannot be set directly",
-        at: name.mark,
+        at: name.location,
         help: help
       )
     }
@@ -62,10 +62,10 @@ struct EnvironmentRule: Rule {
     _ variable: Setting,
     of facts: ServiceFacts,
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let (service, value) = (facts.service, variable.value.value)
-    let ports = value.split(at: ",").map { $0.split(at: ":").last.flatMap { Int($0.before("/")) } }
+    let ports = value.bytewise.split(separator: ",").map { $0.bytewise.split(separator: ":").last.flatMap { Int($0.prefix(before: "/")) } }
     let certificatePort =
       context.resolver.isFullySecured && context.release.hasCertificatePorts ? service.certificatePort : nil
     if service.portVariables.contains(variable.name.value), !service.isCoreService,
@@ -74,7 +74,7 @@ struct EnvironmentRule: Rule {
       diagnostics.error(
         .servicePortMoved,
         "`\(service.name)` would no longer listen on port \(port). Clients, other services and the health check all use that port",
-        at: variable.value.mark,
+        at: variable.value.location,
         help: "remove `\(variable.name.value)`, or include port \(port) in its value"
       )
     }
@@ -82,7 +82,7 @@ struct EnvironmentRule: Rule {
       diagnostics.warning(
         .serviceOpened,
         "`\(service.name)` would no longer require authentication, so anyone who can reach its port could use it",
-        at: variable.value.mark,
+        at: variable.value.location,
         help: "remove `\(variable.name.value)`, unless a proxy in front of the service authenticates users"
       )
     }

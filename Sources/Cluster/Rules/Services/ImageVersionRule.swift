@@ -1,20 +1,20 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Checks the version and the architectures of each service's image.
 struct ImageVersionRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     for placed in context.cluster.services {
-      if placed.image.mark != nil { checkImage(placed, in: context, into: &diagnostics) }
+      if placed.image.location != nil { checkImage(placed, in: context, into: &diagnostics) }
       checkArchitecture(placed, in: context, into: &diagnostics)
     }
   }
 
   /// Checks that an image's version is known and compatible with the release.
-  private func checkImage(_ placed: PlacedService, in context: Resolution, into diagnostics: inout Diagnostics) {
+  private func checkImage(_ placed: PlacedService, in context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let image = placed.image.value
     let release = context.cluster.release
     let reference = ImageReference(image)
@@ -22,49 +22,49 @@ struct ImageVersionRule: Rule {
       diagnostics.error(
         .licensedImage,
         "image `\(image)` requires an enterprise licence",
-        at: placed.image.mark,
+        at: placed.image.location,
         help: replacement.map { "use the community image `\($0)`" }
           ?? "remove the service: there is no equivalent community image"
       )
       return
     }
-    if placed.facts.service.isOwn {
+    if placed.facts.service.isCustom {
       checkOwnImage(placed, reference, in: context, into: &diagnostics)
       return
     }
     let tag = ImageReference(placed.facts.image).tag ?? release.version
     let example = "`\(reference.repository):\(tag)\(reference.digest == nil ? "" : "@sha256:…")`"
-    switch release.fit(of: image, for: placed.facts) {
-    case .fits: return
-    case .isLater(let version):
+    switch release.compatibility(of: image, for: placed.facts) {
+    case .compatible: return
+    case .laterPatch(let version):
       diagnostics.warning(
         .unknownVersion,
         "image `\(image)` is newer than any release that kafka-cloud-init knows, so it is treated as \(release.version)",
-        at: placed.image.mark,
+        at: placed.image.location,
         help: "set `release: \(version.text)` to use that version for all services"
       )
-    case .doesNot(let reason):
+    case .incompatible(let reason):
       diagnostics.error(
         .otherRelease,
         "image `\(image)` \(reason)",
-        at: placed.image.mark,
+        at: placed.image.location,
         help: "use `\(placed.facts.image)` or a mirror of it"
       )
-    case .moves:
+    case .floatingTag:
       diagnostics.append(
         Diagnostic(
           placed.facts.service.allowsMutableTag ? .warning : .error,
           .movingImage,
           "image `\(image)` has no fixed tag, so nodes could run different versions",
-          at: placed.image.mark,
+          at: placed.image.location,
           help: "pin a version, such as \(example)"
         )
       )
-    case .untold:
+    case .unknownVersion:
       diagnostics.warning(
         .unknownVersion,
         "the tag of image `\(image)` doesn't show whether the image is from release \(release.version)",
-        at: placed.image.mark,
+        at: placed.image.location,
         help: "verify the version yourself, or use a tag that contains the release, such as \(example)"
       )
     }
@@ -75,21 +75,21 @@ struct ImageVersionRule: Rule {
     _ placed: PlacedService,
     _ reference: ImageReference,
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let image = placed.image.value
-    if case .doesNot(let reason) = context.cluster.release.fit(of: image, for: nil) {
+    if case .incompatible(let reason) = context.cluster.release.compatibility(of: image, for: nil) {
       diagnostics.error(
         .otherRelease,
         "image `\(image)` \(reason)",
-        at: placed.image.mark,
+        at: placed.image.location,
         help: "use an image from release \(context.cluster.release.version)"
       )
-    } else if reference.isMoving {
+    } else if reference.hasFloatingTag {
       diagnostics.error(
         .movingImage,
         "image `\(image)` has no fixed tag, so nodes could run different versions",
-        at: placed.image.mark,
+        at: placed.image.location,
         help: "pin a version, such as `\(reference.repository):1.0.0`, or a digest"
       )
     }
@@ -98,10 +98,10 @@ struct ImageVersionRule: Rule {
   /// Checks that a service's image supports the architectures of its nodes.
   ///
   /// Some images support fewer architectures than the other images of the same release.
-  private func checkArchitecture(_ placed: PlacedService, in context: Resolution, into diagnostics: inout Diagnostics) {
+  private func checkArchitecture(_ placed: PlacedService, in context: Resolution, into diagnostics: inout DiagnosticCollector) {
     // Skip the check if the image's architectures are unknown, as they usually are for an image that the profile sets.
     let images =
-      placed.image.mark == nil ? placed.facts.architectures : Release.architectures(ofImage: placed.image.value)
+      placed.image.location == nil ? placed.facts.architectures : Release.architectures(ofImage: placed.image.value)
     guard let images else { return }
     // Ignore a node if the release has no images at all for its architecture. Another check reports that case.
     let unfit = context.cluster.nodes.first { node in
@@ -116,10 +116,10 @@ struct ImageVersionRule: Rule {
       .map { "place the service on another node, such as `\(name): {on: [\($0.id)]}`, " }
     diagnostics.error(
       .noImageForArchitecture,
-      "image `\(placed.image.value)` of `\(name)` supports only \(listed(images.map(\.rawValue))), but node \(node.id) "
+      "image `\(placed.image.value)` of `\(name)` supports only \(formattedList(images.map(\.rawValue))), but node \(node.id) "
         + "is \(node.architecture.rawValue) (`\(node.instanceType.value)`)",
-      at: placed.image.mark ?? settings?.on?.first { $0.value == node.id }?.mark ?? settings?.name.mark
-        ?? node.instanceType.mark,
+      at: placed.image.location ?? settings?.nodeIDs?.first { $0.value == node.id }?.location ?? settings?.name.location
+        ?? node.instanceType.location,
       help:
         "\(other ?? "")\(placed.facts.service.successor.map { "use `\($0)`" } ?? "remove the service"), or set "
         + "`services.\(name).image` to an image for \(node.architecture.rawValue)"

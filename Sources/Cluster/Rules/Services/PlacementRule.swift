@@ -1,12 +1,12 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Checks the nodes that a service lists under `on`.
 struct PlacementRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     for (facts, settings) in context.wantedServices {
       checkPlacement(facts, settings, in: context, into: &diagnostics)
     }
@@ -16,9 +16,9 @@ struct PlacementRule: Rule {
     _ facts: ServiceFacts,
     _ settings: Profile.ServiceSettings,
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
-    guard let asked = settings.on else { return }
+    guard let asked = settings.nodeIDs else { return }
     let name = facts.service.name
     let ids = context.patterns.map(\.id.value)
     let (on, all) = (Set(asked.map(\.value)), Set(ids))
@@ -26,7 +26,7 @@ struct PlacementRule: Rule {
       diagnostics.error(
         .unknownNode,
         "`services.\(name).on` lists node \(id.value), which does not exist",
-        at: id.mark,
+        at: id.location,
         help: "use the cluster's node ids: \(shortList(ids))"
       )
     }
@@ -35,21 +35,21 @@ struct PlacementRule: Rule {
       diagnostics.error(
         .noNode,
         "`services.\(name).on` is an empty list",
-        at: settings.name.mark,
+        at: settings.name.location,
         help: "list at least one node, or remove the service"
       )
     } else if facts.service.placement == .everyNode && on.isStrictSubset(of: all) {
       diagnostics.error(
         .brokerPlacement,
         "`services.\(name).on` omits some nodes, but every node must run a broker",
-        at: asked[0].mark,
+        at: asked[0].location,
         help: "remove `on`"
       )
     } else if facts.service.placement == .oneNode && on.count > 1 {
       diagnostics.error(
         .oneUserInterface,
         "\(name) is placed on \(on.count) nodes, but can run on only one",
-        at: asked[1].mark,
+        at: asked[1].location,
         help: "list one node; a single copy of the service covers the whole cluster"
       )
     }
@@ -58,6 +58,6 @@ struct PlacementRule: Rule {
   /// Lists up to ten ids, then the number of remaining ids.
   private func shortList(_ ids: [Int]) -> String {
     let shown = ids.prefix(10).map(String.init)
-    return ids.count > 10 ? shown.joined(separator: ", ") + " and \(ids.count - 10) more" : listed(shown)
+    return ids.count > 10 ? shown.joined(separator: ", ") + " and \(ids.count - 10) more" : formattedList(shown)
   }
 }

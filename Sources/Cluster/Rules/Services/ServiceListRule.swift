@@ -1,14 +1,14 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Checks that the listed services exist in the release, and that the required ones are listed.
 struct ServiceListRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     var asked: [Service: Profile.ServiceSettings] = [:]
-    for (settings, service) in context.resolver.servicesOfRelease {
+    for (settings, service) in context.resolver.releaseServices {
       checkKeys(settings, into: &diagnostics)
       if service?.name != settings.name.value {
         reportUnknownService(settings, meant: service, in: context, into: &diagnostics)
@@ -16,8 +16,8 @@ struct ServiceListRule: Rule {
         diagnostics.error(
           .duplicateService,
           "duplicate service `\(service.name)`",
-          at: settings.name.mark,
-          notes: [Diagnostic.Note("first listed here", at: earlier.name.mark)]
+          at: settings.name.location,
+          notes: [Diagnostic.Note("first listed here", at: earlier.name.location)]
         )
       }
       if let service { asked[service] = settings }
@@ -26,7 +26,7 @@ struct ServiceListRule: Rule {
       diagnostics.error(
         .missingService,
         "`services` is missing `\(service.name)`",
-        at: context.resolver.services.first?.name.mark,
+        at: context.resolver.services.first?.name.location,
         help: "add the service: release \(context.release.version) requires it"
       )
     }
@@ -34,13 +34,13 @@ struct ServiceListRule: Rule {
   }
 
   /// Rejects profile keys that are valid only for custom services.
-  private func checkKeys(_ settings: Profile.ServiceSettings, into diagnostics: inout Diagnostics) {
+  private func checkKeys(_ settings: Profile.ServiceSettings, into diagnostics: inout DiagnosticCollector) {
     guard let service = Service.named(settings.name.value) else { return }
-    for key in settings.own.keys {
+    for key in settings.custom.keys {
       diagnostics.error(
         .ownServiceKey,
         "`services.\(service.name).\(key.value)` cannot be set: it applies only to custom services",
-        at: key.mark,
+        at: key.location,
         help: "remove `\(key.value)`; `\(service.name)` accepts only `on`, `image`, `heap` and `environment`"
       )
     }
@@ -50,13 +50,13 @@ struct ServiceListRule: Rule {
   private func checkModes(
     _ asked: [Service: Profile.ServiceSettings],
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     if context.mode == .zookeeper, context.profile.migration == nil, let controller = asked[.controller] {
       diagnostics.error(
         .twoModes,
         "`services` has both `zookeeper` and `controller`",
-        at: controller.name.mark,
+        at: controller.name.location,
         help: "keep `controller` for a new cluster, or `zookeeper` for an existing ZooKeeper cluster"
       )
     }
@@ -66,15 +66,15 @@ struct ServiceListRule: Rule {
         diagnostics.error(
           .needsZooKeeper,
           "\(service.name) requires ZooKeeper, but this cluster uses KRaft",
-          at: settings.name.mark,
+          at: settings.name.location,
           help: "use `\(successor)`"
         )
       }
-      if service.hasDoubtfulLicence(context.release) {
+      if service.hasUnclearLicense(context.release) {
         diagnostics.warning(
           .doubtfulLicence,
           "Confluent's documentation is inconsistent on whether \(service.title) in release \(context.release.version) requires an enterprise licence",
-          at: settings.name.mark,
+          at: settings.name.location,
           help: "ask Confluent before you rely on it"
         )
       }
@@ -86,14 +86,14 @@ struct ServiceListRule: Rule {
     _ settings: Profile.ServiceSettings,
     meant: Service?,
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let name = settings.name
     if name.value == Service.zookeeper.name {
       diagnostics.error(
         .noZooKeeper,
         "release \(context.release.version) has no ZooKeeper: Kafka \(context.release.kafkaVersion) supports only KRaft",
-        at: name.mark,
+        at: name.location,
         help:
           "remove `zookeeper`. If the cluster already runs with ZooKeeper, migrate it to KRaft before you upgrade to 8.0 or later"
       )
@@ -103,7 +103,7 @@ struct ServiceListRule: Rule {
       diagnostics.error(
         .licensedService,
         "service `\(name.value)` is not available as a built-in service. kafka-cloud-init omits services that require an enterprise licence or only generate sample data",
-        at: name.mark,
+        at: name.location,
         help: "remove the service, or set `image` to run it as a custom service"
       )
       return
@@ -112,7 +112,7 @@ struct ServiceListRule: Rule {
       diagnostics.error(
         .unknownService,
         "`\(name.value)` is a monitoring service, but the profile has no `metrics` key",
-        at: name.mark,
+        at: name.location,
         help: "add `metrics: {}`, or set `image` to run it as a custom service"
       )
       return
@@ -120,12 +120,12 @@ struct ServiceListRule: Rule {
     diagnostics.error(
       .unknownService,
       "release \(context.release.version) has no service \(quoted(name.value))",
-      at: name.mark,
+      at: name.location,
       help: meant.map {
         "did you mean `\($0.name)`?"
           + (settings.image == nil ? "" : " For a custom service, choose a less similar name")
       }
-        ?? "use \(listed(context.release.services.map { "`\($0.service.name)`" }, "or")); for a custom service, set `image`"
+        ?? "use \(formattedList(context.release.services.map { "`\($0.service.name)`" }, "or")); for a custom service, set `image`"
     )
   }
 }

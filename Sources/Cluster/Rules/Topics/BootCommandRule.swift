@@ -1,10 +1,10 @@
 import Catalog
-import Findings
+import Diagnostics
 import YAML
 
 /// Rejects a command in `cloud_config` that deletes topics or records.
 struct BootCommandRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let cluster = context.cluster
     for key in ["bootcmd", "runcmd"] {
       for item in cluster.cloudConfig[key]?.sequence ?? [] {
@@ -13,7 +13,7 @@ struct BootCommandRule: Rule {
         diagnostics.error(
           .destructiveJob,
           "a command in `cloud_config.\(key)` deletes \(data), and would run again on every new instance",
-          at: item.mark,
+          at: item.location,
           help: "remove the command, and declare the topics under `topics`. To delete once, use `cluster.sh shell`"
         )
       }

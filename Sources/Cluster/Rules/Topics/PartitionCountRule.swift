@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Services
 import Text
 
@@ -7,7 +7,7 @@ import Text
 ///
 /// The controller writes one metadata record for the topic, one for each partition and one for each setting.
 struct PartitionCountRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let cluster = context.cluster
     guard cluster.mode == .kraft, let limit = cluster.release.metadataBatchLimit else { return }
     for topic in cluster.topics {
@@ -16,16 +16,16 @@ struct PartitionCountRule: Rule {
       diagnostics.error(
         .tooManyPartitions,
         "topic `\(topic.name.value)` has \(topic.partitions.value) partitions, but Kafka can create it with at most \(most)",
-        at: topic.partitions.mark,
+        at: topic.partitions.location,
         help: "use at most \(most) partitions"
       )
     }
-    for property in cluster.brokerProperties where property.name.value.ends(with: "num.partitions") {
+    for property in cluster.brokerProperties where property.name.value.bytewise.hasSuffix("num.partitions") {
       guard let count = Int(property.value.value), count >= limit else { continue }
       diagnostics.warning(
         .tooManyPartitions,
         "`broker.\(property.name.value)` is \(count), but Kafka cannot create a topic with \(limit) or more partitions",
-        at: property.value.mark,
+        at: property.value.location,
         help: "use fewer partitions"
       )
     }

@@ -1,19 +1,19 @@
 import Catalog
-import Findings
+import Diagnostics
 import Services
 import Text
 
 /// Rejects topic names that collide or that belong to an internal topic.
 struct TopicNameRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     var names: [String: String] = [:]
     for topic in context.cluster.topics {
       // Kafka rejects two topic names that differ only in `.` and `_` (Topic.hasCollision in org.apache.kafka.common.internals).
-      if let other = names.updateValue(topic.name.value, forKey: topic.name.value.putting("_", for: ".")) {
+      if let other = names.updateValue(topic.name.value, forKey: topic.name.value.bytewise.replacing(".", with: "_")) {
         diagnostics.error(
           .topicCollision,
           "topic `\(topic.name.value)` collides with `\(other)`: Kafka rejects topic names that differ only in `.` and `_`",
-          at: topic.name.mark,
+          at: topic.name.location,
           help: "rename one of the two topics"
         )
       }
@@ -21,11 +21,11 @@ struct TopicNameRule: Rule {
     }
   }
 
-  private func checkOwner(of topic: Topic, in context: Resolution, into diagnostics: inout Diagnostics) {
+  private func checkOwner(of topic: Topic, in context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let name = topic.name.value
     let service = context.cluster.services.first { placed in
       placed.facts.service.namesInKafka.contains { variable, standard in
-        variable.ends(with: "_TOPIC")
+        variable.bytewise.hasSuffix("_TOPIC")
           && (placed.environment.last { $0.name.value == variable }?.value.value ?? standard) == name
       }
     }
@@ -34,7 +34,7 @@ struct TopicNameRule: Rule {
     diagnostics.error(
       .internalTopic,
       "`\(name)` is an internal topic of \(owner), and changing its settings could destroy its data",
-      at: topic.name.mark,
+      at: topic.name.location,
       help: "remove the topic from `topics`; it is created automatically"
     )
   }

@@ -1,11 +1,11 @@
 import Catalog
-import Findings
+import Diagnostics
 import Services
 import Text
 
 /// Checks the topics' settings against the release's Kafka version.
 struct TopicSettingRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     if context.cluster.topics.isEmpty { return }
     let known = TopicSetting.known(to: context.release.kafka)
     for topic in context.cluster.topics {
@@ -18,64 +18,64 @@ struct TopicSettingRule: Rule {
     of topic: Topic,
     _ known: [BrokerProperty],
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let (name, text) = (setting.name.value, setting.value.value)
     guard let definition = known.first(where: { $0.name == name }) else {
       return reportUnknown(setting, known, in: context, into: &diagnostics)
     }
     let invalid = "invalid value \(quoted(text)) for `topics.\(topic.name.value).config.\(name)`"
-    if name.ends(with: ".throttled.replicas") {
+    if name.bytewise.hasSuffix(".throttled.replicas") {
       diagnostics.error(
         .ownedProperty,
         "`\(name)` cannot be set in the profile, because each partition reassignment sets it and then removes it",
-        at: setting.name.mark,
+        at: setting.name.location,
         help: "remove the setting"
       )
-    } else if let wanted = definition.typeWanted(insteadOf: text) {
+    } else if let wanted = definition.expectedType(for: text) {
       diagnostics.error(
         .propertyType,
         "\(invalid): Kafka requires \(wanted)",
-        at: setting.value.mark,
+        at: setting.value.location,
         help: definition.help(forValueWithUnit: text)
       )
     } else if text.isEmpty {
       diagnostics.error(
         .propertyValue,
         "\(invalid): `kafka-topics` cannot set an empty value",
-        at: setting.value.mark,
+        at: setting.value.location,
         help: name == "cleanup.policy" ? "to keep all records, use `retention.ms: -1`" : "remove the setting"
       )
-    } else if let wanted = valueWanted(insteadOf: text, by: definition, in: context) {
+    } else if let wanted = expectedValues(insteadOf: text, by: definition, in: context) {
       diagnostics.error(
         .propertyValue,
         "\(invalid): Kafka \(context.cluster.release.kafkaVersion) requires \(wanted)",
-        at: setting.value.mark
+        at: setting.value.location
       )
     } else if name == "unclean.leader.election.enable", text == "true" {
       diagnostics.warning(
         .uncleanElection,
         "`\(name)=true` lets an out-of-sync replica become leader, which can lose records",
-        at: setting.value.mark,
+        at: setting.value.location,
         help: "remove the property unless data loss is acceptable"
       )
     }
   }
 
-  private func valueWanted(insteadOf text: String, by definition: BrokerProperty, in context: Resolution) -> String? {
+  private func expectedValues(insteadOf text: String, by definition: BrokerProperty, in context: Resolution) -> String? {
     // Some topic settings have no range in Kafka's definition, because Kafka validates them in code. For those, use the
     // range of the broker property with the same name.
     let ofBroker =
-      definition.values == .any ? BrokerProperty.Known(to: context.cluster.release.kafka)[definition.name] : nil
-    if let wanted = (ofBroker ?? definition).valueWanted(insteadOf: text) { return wanted }
+      definition.values == .any ? BrokerProperty.VersionCatalog(to: context.cluster.release.kafka)[definition.name] : nil
+    if let wanted = (ofBroker ?? definition).expectedValues(for: text) { return wanted }
     let tiered = "remote.log.storage.system.enable"
     if definition.name == "remote.storage.enable", text == "true",
       !context.cluster.brokerProperties.contains(where: { $0.name.value == tiered && $0.value.value == "true" })
     {
       return "`false`, unless the brokers have `\(tiered)=true`"
     }
-    let isWord = text.split(at: ",", omittingEmptySubsequences: false).allSatisfy { item in
-      !item.isEmpty && item.utf8.allSatisfy { $0.isLetter || $0.isDigit || ".+-".utf8.contains($0) }
+    let isWord = text.bytewise.split(separator: ",", omittingEmptySubsequences: false).allSatisfy { item in
+      !item.isEmpty && item.utf8.allSatisfy { $0.isASCIILetter || $0.isASCIIDigit || ".+-".utf8.contains($0) }
     }
     return isWord ? nil : "a value that contains only letters, digits, `.` and `-`"
   }
@@ -84,10 +84,10 @@ struct TopicSettingRule: Rule {
     _ setting: Setting,
     _ known: [BrokerProperty],
     in context: Resolution,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let name = setting.name
-    let suggestion = SettingSuggestion(for: name.value, value: setting.value.value, at: name.mark)
+    let suggestion = SettingSuggestion(for: name.value, value: setting.value.value, at: name.location)
     let keys = [
       "partitions": "partitions", "num.partitions": "partitions", "replicas": "replicas",
       "replication.factor": "replicas", "default.replication.factor": "replicas",
@@ -108,7 +108,7 @@ struct TopicSettingRule: Rule {
     diagnostics.error(
       .unknownProperty,
       "Kafka \(context.cluster.release.kafkaVersion) has no topic setting `\(name.value)`",
-      at: name.mark,
+      at: name.location,
       help: help
     )
   }

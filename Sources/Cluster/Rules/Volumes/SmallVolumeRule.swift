@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -9,13 +9,13 @@ import Text
 /// Such a volume fills up quickly, because Kafka never deletes a partition's active segment. A segment grows to 1 GiB
 /// by default (`log.segment.bytes`).
 struct SmallVolumeRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let size = context.profile.data.volume.size
     if size.value >= 10 { return }
     diagnostics.warning(
       .smallVolume,
       "a data volume of \(size.value) GiB will fill up quickly: Kafka never deletes a partition's active segment, which grows to 1 GiB",
-      at: size.mark,
+      at: size.location,
       help: "use a larger size in GiB, such as 100"
     )
   }

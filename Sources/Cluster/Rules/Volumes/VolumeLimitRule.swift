@@ -1,5 +1,5 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
@@ -13,96 +13,96 @@ struct VolumeLimitRule: Rule {
 
   let kind: Kind
 
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let volume = kind == .data ? context.profile.data.volume : context.profile.instance.rootVolume
-    let findings = diagnostics.count
+    let diagnostics = diagnostics.count
     let type = volume.type.value
     if !type.sizes.contains(volume.size.value) {
       diagnostics.error(
         .volumeSize,
         "invalid size of \(volume.size.value) GiB for volume type \(type.rawValue)",
-        at: volume.size.mark ?? volume.type.mark,
+        at: volume.size.location ?? volume.type.location,
         help: "use a size from \(type.sizes.lowerBound) to \(type.sizes.upperBound) GiB"
       )
     }
-    switch (type.operations, volume.iops) {
+    switch (type.iopsRange, volume.iops) {
     case (nil, let iops?):
       diagnostics.error(
         .volumeIOPS,
         "volume type \(type.rawValue) doesn't support `iops`",
-        at: iops.mark,
+        at: iops.location,
         help: "remove `iops`, or use gp3"
       )
     case (let range?, let iops?) where !range.contains(iops.value):
       diagnostics.error(
         .volumeIOPS,
         "volume type \(type.rawValue) doesn't support \(iops.value) IOPS",
-        at: iops.mark,
+        at: iops.location,
         help: "use a value from \(range.lowerBound) to \(range.upperBound)"
       )
-    case (_, nil) where type.needsOperations:
+    case (_, nil) where type.requiresIOPS:
       diagnostics.error(
         .volumeIOPS,
         "volume type \(type.rawValue) requires `iops`",
-        at: volume.type.mark,
+        at: volume.type.location,
         help: "set `iops`, or use gp3"
       )
     default: break
     }
-    if let throughput = volume.throughput, type.operationsPerMiB == nil {
+    if let throughput = volume.throughput, type.iopsPerMiB == nil {
       diagnostics.error(
         .volumeThroughput,
         "volume type \(type.rawValue) doesn't support `throughput`",
-        at: throughput.mark,
+        at: throughput.location,
         help: "remove `throughput`, or use gp3"
       )
     }
-    if diagnostics.count == findings { checkRatios(volume, into: &diagnostics) }
+    if diagnostics.count == diagnostics { checkRatios(volume, into: &diagnostics) }
     checkKey(of: volume, in: context, into: &diagnostics)
   }
 
-  private func checkKey(of volume: Volume, in context: Resolution, into diagnostics: inout Diagnostics) {
+  private func checkKey(of volume: Volume, in context: Resolution, into diagnostics: inout DiagnosticCollector) {
     guard let key = volume.kmsKey else { return }
     if !volume.encrypted.value {
       diagnostics.error(
         .badKMSKey,
         "`kms_key` is set for a volume with `encrypted: false`",
-        at: key.mark,
+        at: key.location,
         help: "remove either `kms_key` or `encrypted: false`"
       )
     }
     // A KMS key can be used only in its own region (AWS KMS developer guide, "Key ARN").
     let region = context.patterns.lazy.compactMap(\.zone?.value).first.flatMap(Region.ofZone)
-    guard let region, let other = volume.customerKey?.split(at: ":")[3], other != region else { return }
+    guard let region, let other = volume.customerKey?.bytewise.split(separator: ":")[3], other != region else { return }
     diagnostics.error(
       .badKMSKey,
       "the KMS key is in region `\(other)`, but the volumes are in `\(region)`",
-      at: key.mark,
+      at: key.location,
       help: "use a KMS key in `\(region)`"
     )
   }
 
-  private func checkRatios(_ volume: Volume, into diagnostics: inout Diagnostics) {
+  private func checkRatios(_ volume: Volume, into diagnostics: inout DiagnosticCollector) {
     let type = volume.type.value
     let size = volume.size.value
     // A volume of any size may have its type's baseline IOPS. Apply the limit on IOPS per GiB only above that baseline.
-    if let ratio = type.operationsPerGiB, let iops = volume.iops, iops.value > type.standardOperations ?? 0,
+    if let ratio = type.maxIOPSPerGiB, let iops = volume.iops, iops.value > type.baselineIOPS ?? 0,
       iops.value > ratio * size
     {
       diagnostics.error(
         .volumeIOPS,
         "\(iops.value) IOPS is too many for a \(size) GiB \(type.rawValue) volume",
-        at: iops.mark,
+        at: iops.location,
         help: "use at most \(ratio * size) IOPS (\(ratio) per GiB), or enlarge the volume"
       )
     }
-    if let ratio = type.operationsPerMiB, let throughput = volume.throughput,
-      let operations = volume.iops?.value ?? type.standardOperations, throughput.value * ratio > operations
+    if let ratio = type.iopsPerMiB, let throughput = volume.throughput,
+      let operations = volume.iops?.value ?? type.baselineIOPS, throughput.value * ratio > operations
     {
       diagnostics.error(
         .volumeThroughput,
         "\(throughput.value) MiB/s is too much for a \(type.rawValue) volume with \(operations) IOPS",
-        at: throughput.mark,
+        at: throughput.location,
         help:
           "set `iops` to \(throughput.value * ratio) (\(ratio) per MiB/s), or use at most \(operations / ratio) MiB/s"
       )

@@ -1,18 +1,18 @@
 import Catalog
-import Findings
+import Diagnostics
 import Profile
 import Services
 import Text
 
 /// Warns that `data.owner` is ignored.
 struct VolumeOwnerRule: Rule {
-  func check(_ context: Resolution, into diagnostics: inout Diagnostics) {
+  func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     guard let owner = context.resolver.ignoredOwner else { return }
     diagnostics.warning(
       .ownerOfImage,
       "owner \(owner.value.uid):\(owner.value.gid) is ignored, because the images of release \(context.release.version) always run as "
         + "\(context.release.owner.uid):\(context.release.owner.gid)",
-      at: owner.mark,
+      at: owner.location,
       help: "remove `owner`; it applies only to releases up to 5.5"
     )
   }

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import YAML
 
@@ -6,16 +6,16 @@ import YAML
 ///
 /// Source: schema/compose-spec.json in github.com/compose-spec/compose-spec.
 struct ComposeSchemaRule: Rule {
-  func check(_ context: EditedFile, into diagnostics: inout Diagnostics) {
+  func check(_ context: EditedFile, into diagnostics: inout DiagnosticCollector) {
     guard context.hasUpstream else { return }
     checkKeys(of: context.file, ComposeFile.keys, "at the top level of the compose file", into: &diagnostics)
     for (section, what, keys) in Self.sections {
       for entry in context.file[section]?.mapping?.entries ?? [] {
         let settings = entry.value.mapping ?? Mapping()
-        checkKeys(of: settings, keys.split(at: " ").map(String.init), "in a \(what)", into: &diagnostics)
+        checkKeys(of: settings, keys.bytewise.split(separator: " ").map(String.init), "in a \(what)", into: &diagnostics)
         let hasSource = ["file", "environment", "external"].contains { settings[$0] != nil }
         if section == "secrets" && !hasSource {
-          diagnostics.reject("secret `\(entry.key)` has no `file`", at: entry.keyMark)
+          diagnostics.reject("secret `\(entry.key)` has no `file`", at: entry.keyLocation)
         }
       }
     }
@@ -71,21 +71,21 @@ struct ComposeSchemaRule: Rule {
     ("a list or a mapping", "annotations depends_on environment extra_hosts labels models networks sysctls"),
     ("a string or a list", "command dns dns_search entrypoint env_file gpus label_file tmpfs"),
     ("a string or a mapping", "build extends"),
-  ].map { ($0.0, $0.1.split(at: " ").map(String.init)) }
+  ].map { ($0.0, $0.1.bytewise.split(separator: " ").map(String.init)) }
 
-  private func checkKeys(of mapping: Mapping, _ keys: [String], _ place: String, into diagnostics: inout Diagnostics) {
-    for entry in mapping.entries where !entry.key.begins(with: "x-") && !keys.contains(entry.key) {
-      guard let mark = entry.keyMark else { continue }
-      let meant = diagnostics.nearest(to: entry.key, in: keys, at: mark)
+  private func checkKeys(of mapping: Mapping, _ keys: [String], _ place: String, into diagnostics: inout DiagnosticCollector) {
+    for entry in mapping.entries where !entry.key.bytewise.hasPrefix("x-") && !keys.contains(entry.key) {
+      guard let location = entry.keyLocation else { continue }
+      let meant = diagnostics.nearest(to: entry.key, in: keys, at: location)
       diagnostics.reject(
         "unknown key \(quoted(entry.key)) \(place)",
-        at: mark,
+        at: location,
         help: meant.map { "did you mean `\($0)`?" } ?? "remove \(quoted(entry.key)) from the compose file"
       )
     }
   }
 
-  private func checkValueTypes(of service: Mapping, into diagnostics: inout Diagnostics) {
+  private func checkValueTypes(of service: Mapping, into diagnostics: inout DiagnosticCollector) {
     for (kind, keys) in Self.valueTypes {
       for entry in service.entries where keys.contains(entry.key) && entry.value.scalar?.type != .null {
         let word =
@@ -95,29 +95,29 @@ struct ComposeSchemaRule: Rule {
           case .mapping: "mapping"
           }
         // Skip the `environment` key, because `environment(of:)` reports its errors.
-        if kind.includes(word) || entry.key == "environment" { continue }
-        diagnostics.reject("`\(entry.key)` must be \(kind), not a \(word)", at: entry.keyMark)
+        if kind.bytewise.contains(word) || entry.key == "environment" { continue }
+        diagnostics.reject("`\(entry.key)` must be \(kind), not a \(word)", at: entry.keyLocation)
       }
     }
   }
 
-  private func checkName(of service: Mapping.Entry, into diagnostics: inout Diagnostics) {
-    let isName = service.key.utf8.allSatisfy { $0.isLetter || $0.isDigit || "._-".utf8.contains($0) }
+  private func checkName(of service: Mapping.Entry, into diagnostics: inout DiagnosticCollector) {
+    let isName = service.key.utf8.allSatisfy { $0.isASCIILetter || $0.isASCIIDigit || "._-".utf8.contains($0) }
     if isName && !service.key.isEmpty { return }
     diagnostics.reject(
       "invalid service name \(quoted(service.key))",
-      at: service.keyMark,
+      at: service.keyLocation,
       help: "use letters, digits, `.`, `_` and `-`"
     )
   }
 
-  private func checkPorts(of service: Mapping, into diagnostics: inout Diagnostics) {
+  private func checkPorts(of service: Mapping, into diagnostics: inout DiagnosticCollector) {
     for item in service["ports"]?.sequence ?? [] {
-      guard item.mark != nil, ComposeFile.unsetVariables(in: item.scalar?.text ?? "").isEmpty else { continue }
+      guard item.location != nil, ComposeFile.unsetVariables(in: item.scalar?.text ?? "").isEmpty else { continue }
       if PortMapping(item)?.isValid == true { continue }
       diagnostics.reject(
         "invalid port mapping \(item.scalar.map { quoted($0.text) } ?? "in `ports`")",
-        at: item.mark,
+        at: item.location,
         help: "write the host port and the container port, such as `8080:80`; the maximum is 65535"
       )
     }

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -10,7 +10,7 @@ import YAML
 /// Container names must be unique on a host. The built-in services can't be renamed, because the boot steps and the
 /// README use their container names.
 struct ContainerNameRule: Rule {
-  func check(_ context: EditedFile, into diagnostics: inout Diagnostics) {
+  func check(_ context: EditedFile, into diagnostics: inout DiagnosticCollector) {
     let services = context.services
     var owners: [String: Mapping.Entry] = [:]
     for entry in services.entries {
@@ -20,7 +20,7 @@ struct ContainerNameRule: Rule {
       diagnostics.error(
         .containerNameTaken,
         "services `\(owner.key)` and `\(entry.key)` both have the container name \(quoted(text))",
-        at: name.mark ?? owner.value.mapping?["container_name"]?.mark,
+        at: name.location ?? owner.value.mapping?["container_name"]?.location,
         help: "choose another `container_name`"
       )
     }

@@ -1,16 +1,16 @@
-import Findings
+import Diagnostics
 import Text
 import YAML
 
 /// Rejects services that depend on each other, as `CheckCycle` in github.com/compose-spec/compose-go does.
 struct DependencyCycleRule: Rule {
-  func check(_ context: EditedFile, into diagnostics: inout Diagnostics) {
+  func check(_ context: EditedFile, into diagnostics: inout DiagnosticCollector) {
     guard context.hasUpstream else { return }
     let services = context.services
-    let places = services.places
+    let places = services.keyIndices
     let needed = services.entries.map { entry in
       ComposeFile.dependencies(of: entry.value.mapping ?? Mapping()).compactMap { needed in
-        places[Array(needed.name.utf8)].map { (place: $0, mark: needed.mark) }
+        places[Array(needed.name.utf8)].map { (place: $0, location: needed.location) }
       }
     }
     // Repeatedly remove services with no remaining dependencies. The remaining services are blocked by a cycle.
@@ -28,7 +28,7 @@ struct DependencyCycleRule: Rule {
       let names = (path[first...] + [next.place]).map { "`\(services.entries[$0].key)`" }
       diagnostics.reject(
         "dependency cycle between services: \(names.joined(separator: ", "))",
-        at: next.mark ?? services.entries[next.place].keyMark,
+        at: next.location ?? services.entries[next.place].keyLocation,
         help: "remove one of the `depends_on` entries that form the cycle"
       )
       return

@@ -1,5 +1,5 @@
 import Cluster
-import Findings
+import Diagnostics
 import Text
 import YAML
 
@@ -7,7 +7,7 @@ import YAML
 ///
 /// Compose doesn't create them, and they don't exist on a new node.
 struct ExternalResourceRule: Rule {
-  func check(_ context: EditedFile, into diagnostics: inout Diagnostics) {
+  func check(_ context: EditedFile, into diagnostics: inout DiagnosticCollector) {
     let (file, services) = (context.file, context.services)
     let used = Set(
       services.entries.flatMap { entry -> [String] in
@@ -31,7 +31,7 @@ struct ExternalResourceRule: Rule {
       diagnostics.error(
         .externalResource,
         "\(what) `\(entry.key)` is `external`, but nothing creates it on the nodes",
-        at: external.keyMark,
+        at: external.keyLocation,
         help: help
       )
     }

@@ -1,19 +1,19 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
 
 /// Finds files and variables that a compose file takes from the machine it was written on.
 struct LocalInputRule: Rule {
-  func check(_ context: EditedFile, into diagnostics: inout Diagnostics) {
+  func check(_ context: EditedFile, into diagnostics: inout DiagnosticCollector) {
     let variables = context.cluster.instanceMetadataPaths.map(AdvertisedHost.variable(ofInstanceMetadata:))
     for entry in context.services.entries {
       checkPaths(of: entry, of: context.file, in: context.cluster, into: &diagnostics)
       checkPassedVariables(of: entry, known: variables, into: &diagnostics)
     }
-    for entry in context.file.entries where !entry.key.begins(with: "x-") {
+    for entry in context.file.entries where !entry.key.bytewise.hasPrefix("x-") {
       checkVariables(in: entry.value, known: variables, into: &diagnostics)
     }
   }
@@ -26,7 +26,7 @@ struct LocalInputRule: Rule {
     of entry: Mapping.Entry,
     of file: Mapping,
     in cluster: Cluster,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let checkout = cluster.release.checkout
     guard cluster.checkout.repository == checkout.repository, cluster.checkout.directory == checkout.directory else {
@@ -38,23 +38,23 @@ struct LocalInputRule: Rule {
       .filter { $0.mapping?["required"]?.scalar?.type != .boolean(false) }.map { $0.mapping?["path"] ?? $0 }
     // A build context with a colon is a URL, not a directory.
     let builds = [service?["build"].map { $0.mapping?["context"] ?? $0 }].compactMap(\.self)
-      .filter { $0.scalar.map { !$0.text.includes(":") } ?? false }
+      .filter { $0.scalar.map { !$0.text.bytewise.contains(":") } ?? false }
     let contents = ["secrets", "configs"].flatMap { key in
       (service?[key]?.sequence ?? []).compactMap { item in
         (item.mapping?["source"] ?? item).scalar.flatMap { file[key]?.mapping?[$0.text]?.mapping?["file"] }
       }
     }
-    func isRelative(_ path: Node) -> Bool { path.scalar.map { !$0.text.begins(with: "/") } ?? false }
+    func isRelative(_ path: YAMLNode) -> Bool { path.scalar.map { !$0.text.bytewise.hasPrefix("/") } ?? false }
     let relative =
-      volumes.filter { $0.scalar?.text.begins(with: ".") ?? false }.map { ($0, false) }
+      volumes.filter { $0.scalar?.text.bytewise.hasPrefix(".") ?? false }.map { ($0, false) }
       + files.filter(isRelative).map { ($0, true) } + (builds + contents).filter(isRelative).map { ($0, false) }
     for (path, blocksAllServices) in relative {
-      let name = String((path.scalar?.text ?? "").before(":"))
+      let name = String((path.scalar?.text ?? "").prefix(before: ":"))
       if name == ".env" || name == "./.env" {
         diagnostics.error(
           .nodesSecrets,
           "service `\(entry.key)` would read `.env`, which contains the node's passwords",
-          at: path.mark,
+          at: path.location,
           help: "move the variables to `environment`, or give the path of another file on the node"
         )
         continue
@@ -67,11 +67,11 @@ struct LocalInputRule: Rule {
         diagnostics.error(
           .relativePath,
           "\(message), so Docker Compose would start none of the services",
-          at: path.mark,
+          at: path.location,
           help: help
         )
       } else {
-        diagnostics.warning(.relativePath, message, at: path.mark, help: help)
+        diagnostics.warning(.relativePath, message, at: path.location, help: help)
       }
     }
   }
@@ -79,15 +79,15 @@ struct LocalInputRule: Rule {
   /// Reports `environment` entries that have a name but no value.
   ///
   /// Compose copies the value of such a variable from the shell that runs Compose. On a node, that shell doesn't have the variable.
-  private func checkPassedVariables(of service: Mapping.Entry, known: [String], into diagnostics: inout Diagnostics) {
+  private func checkPassedVariables(of service: Mapping.Entry, known: [String], into diagnostics: inout DiagnosticCollector) {
     for variable in service.value.mapping?["environment"]?.mapping?.entries ?? [] {
-      guard variable.value.scalar?.type == .null, let mark = variable.keyMark ?? variable.value.mark,
+      guard variable.value.scalar?.type == .null, let location = variable.keyLocation ?? variable.value.location,
         !known.contains(variable.key)
       else { continue }
       diagnostics.error(
         .unsetVariable,
         "variable `\(variable.key)` is not set on the node",
-        at: mark,
+        at: location,
         help: "give the variable a value in the compose file, or remove it"
       )
     }
@@ -96,7 +96,7 @@ struct LocalInputRule: Rule {
   /// Reports references to unset variables.
   ///
   /// Compose would substitute an empty string. It would print a warning too, but only on the node, where the user is unlikely to see it.
-  private func checkVariables(in node: Node, known: [String], into diagnostics: inout Diagnostics) {
+  private func checkVariables(in node: YAMLNode, known: [String], into diagnostics: inout DiagnosticCollector) {
     switch node.content {
     case .mapping(let mapping):
       for entry in mapping.entries { checkVariables(in: entry.value, known: known, into: &diagnostics) }
@@ -104,12 +104,12 @@ struct LocalInputRule: Rule {
       for item in items { checkVariables(in: item, known: known, into: &diagnostics) }
     case .scalar(let scalar):
       // Skip values that this program generated, which have no source location.
-      guard let mark = node.mark else { return }
+      guard let location = node.location else { return }
       for name in ComposeFile.unsetVariables(in: scalar.text) where !known.contains(name) {
         diagnostics.error(
           .unsetVariable,
           "variable `\(name)` is not set on the node",
-          at: mark,
+          at: location,
           help:
             "write the value in the compose file, or add a default such as `${\(name):-value}`; "
             + "for a literal dollar sign, write `$$`"

@@ -1,11 +1,11 @@
 import Cluster
-import Findings
+import Diagnostics
 import Text
 import YAML
 
 /// Rejects a Docker subnet that overlaps the address of a real host, because containers could not reach that host.
 struct NetworkRule: Rule {
-  func check(_ context: EditedFile, into diagnostics: inout Diagnostics) {
+  func check(_ context: EditedFile, into diagnostics: inout DiagnosticCollector) {
     let (file, cluster) = (context.file, context.cluster)
     checkNetworkCount(of: file, in: cluster, into: &diagnostics)
     for network in file["networks"]?.mapping?.entries ?? [] {
@@ -17,9 +17,9 @@ struct NetworkRule: Rule {
           .containerRange,
           "subnet `\(range)` of network `\(network.key)` overlaps `\(host.value)`, "
             + "so containers would be unable to reach hosts in the overlap",
-          at: subnet.mark,
+          at: subnet.location,
           help: "choose an unused range, or remove `ipam`",
-          notes: [Diagnostic.Note("the overlapping address is set here", at: host.mark)]
+          notes: [Diagnostic.Note("the overlapping address is set here", at: host.location)]
         )
       }
     }
@@ -28,7 +28,7 @@ struct NetworkRule: Rule {
   /// Checks that the IP range for containers is large enough to give every Docker network a subnet.
   ///
   /// Skips the check if the profile supplies its own daemon.json.
-  private func checkNetworkCount(of file: Mapping, in cluster: Cluster, into diagnostics: inout Diagnostics) {
+  private func checkNetworkCount(of file: Mapping, in cluster: Cluster, into diagnostics: inout DiagnosticCollector) {
     let made = ComposeFile.createdNetworks(in: file)
     let isOwn = cluster.cloudConfig["write_files"]?.sequence?.contains {
       $0.mapping?["path"]?.scalar?.text == "/etc/docker/daemon.json"
@@ -39,7 +39,7 @@ struct NetworkRule: Rule {
       .tooManyNetworks,
       "the compose file has \(made.count) networks, "
         + "but the container range \(cluster.network.containers.range) only has enough addresses for \(most)",
-      at: made.lazy.compactMap(\.keyMark).first,
+      at: made.lazy.compactMap(\.keyLocation).first,
       help: "remove some networks, or choose a larger unused range, such as `network: {containers: 198.18.0.0/20}`"
     )
   }

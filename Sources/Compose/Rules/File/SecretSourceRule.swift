@@ -1,5 +1,5 @@
 import Cluster
-import Findings
+import Diagnostics
 import Text
 import YAML
 
@@ -7,7 +7,7 @@ import YAML
 ///
 /// Neither source exists on a node. Source: `create.go` in github.com/docker/compose.
 struct SecretSourceRule: Rule {
-  func check(_ context: EditedFile, into diagnostics: inout Diagnostics) {
+  func check(_ context: EditedFile, into diagnostics: inout DiagnosticCollector) {
     let (file, services) = (context.file, context.services)
     for (key, what) in [("secrets", "secret"), ("configs", "config")] {
       let used = Set(
@@ -21,14 +21,14 @@ struct SecretSourceRule: Rule {
           diagnostics.error(
             .externalResource,
             "\(what) `\(entry.key)` is `external`, but nothing creates it on the nodes",
-            at: external.keyMark,
+            at: external.keyLocation,
             help: help
           )
         } else if let variable = entry.value.mapping?["environment"]?.scalar {
           diagnostics.error(
             .unsetVariable,
             "\(what) `\(entry.key)` comes from variable \(quoted(variable.text)), which is not set on the node",
-            at: entry.value.mapping?["environment"]?.mark,
+            at: entry.value.mapping?["environment"]?.location,
             help: help
           )
         }

@@ -1,4 +1,4 @@
-import Findings
+import Diagnostics
 import Text
 import YAML
 
@@ -6,7 +6,7 @@ import YAML
 ///
 /// Source: `checkConsistency` and `Normalize` in github.com/compose-spec/compose-go.
 struct ServiceConsistencyRule: Rule {
-  func check(_ context: EditedFile, into diagnostics: inout Diagnostics) {
+  func check(_ context: EditedFile, into diagnostics: inout DiagnosticCollector) {
     guard context.hasUpstream else { return }
     for service in context.services.entries {
       guard let settings = service.value.mapping else { continue }
@@ -17,13 +17,13 @@ struct ServiceConsistencyRule: Rule {
     }
   }
 
-  private func checkImage(of service: Mapping.Entry, _ settings: Mapping, into diagnostics: inout Diagnostics) {
+  private func checkImage(of service: Mapping.Entry, _ settings: Mapping, into diagnostics: inout DiagnosticCollector) {
     if ["image", "build", "provider"].contains(where: { settings[$0].map { $0.scalar?.type != .null } ?? false }) {
       return
     }
     diagnostics.reject(
       "service `\(service.key)` has no `image`",
-      at: service.keyMark,
+      at: service.keyLocation,
       help: "add `image`. If another compose file sets the image, \(Self.mergeFilesHelp)"
     )
   }
@@ -36,17 +36,17 @@ struct ServiceConsistencyRule: Rule {
     of service: Mapping.Entry,
     _ settings: Mapping,
     in context: EditedFile,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let networks = ComposeFile.names(in: settings["networks"]).filter { $0.name != "default" }
     let volumes = (settings["volumes"]?.sequence ?? []).compactMap { item in
-      item.namedVolume.map { (name: $0, mark: item.mark) }
+      item.namedVolume.map { (name: $0, location: item.location) }
     }
     let contents = ["configs", "secrets"].map { key in
       (
         key,
         (settings[key]?.sequence ?? []).compactMap { item in
-          (item.mapping?["source"] ?? item).scalar.map { (name: $0.text, mark: item.mark) }
+          (item.mapping?["source"] ?? item).scalar.map { (name: $0.text, location: item.location) }
         }
       )
     }
@@ -54,10 +54,10 @@ struct ServiceConsistencyRule: Rule {
       ("models", ComposeFile.names(in: settings["models"]))
     ] {
       let defined = context.file[key]?.mapping
-      for (name, mark) in used where defined?[name] == nil && ComposeFile.unsetVariables(in: name).isEmpty {
+      for (name, location) in used where defined?[name] == nil && ComposeFile.unsetVariables(in: name).isEmpty {
         diagnostics.reject(
           "service `\(service.key)` uses \(quoted(name)), which is not defined under the top-level `\(key)`",
-          at: mark,
+          at: location,
           help: "define it under `\(key)`. If another compose file defines it, \(Self.mergeFilesHelp)"
         )
       }
@@ -73,35 +73,35 @@ struct ServiceConsistencyRule: Rule {
     of service: Mapping.Entry,
     _ settings: Mapping,
     in context: EditedFile,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
-    for (name, mark, key) in ComposeFile.dependencies(of: settings)
+    for (name, location, key) in ComposeFile.dependencies(of: settings)
     where isLeftOut(context.services[name]?.mapping) && !isLeftOut(settings) {
       let required = settings["depends_on"]?.mapping?[name]?.mapping?["required"]
       if required?.scalar?.type == .boolean(false) { continue }
       diagnostics.reject(
         "service `\(service.key)` depends on \(quoted(name)), which does not run because it sets `profiles`, "
           + "so Compose would not start any service",
-        at: mark,
+        at: location,
         help: "remove `profiles` from `\(name)`, or remove `\(name)` from `\(key)`"
       )
     }
-    for (name, mark, key) in ComposeFile.dependencies(of: settings) where context.services[name] == nil {
+    for (name, location, key) in ComposeFile.dependencies(of: settings) where context.services[name] == nil {
       diagnostics.reject(
         "service `\(service.key)` depends on undefined service \(quoted(name))",
-        at: mark,
+        at: location,
         help: "remove the entry from `\(key)`"
       )
     }
   }
 
-  private func checkContradictions(of service: Mapping.Entry, _ settings: Mapping, into diagnostics: inout Diagnostics)
+  private func checkContradictions(of service: Mapping.Entry, _ settings: Mapping, into diagnostics: inout DiagnosticCollector)
   {
     let subject = "service `\(service.key)`"
     if let mode = settings.entry("network_mode"), !ComposeFile.names(in: settings["networks"]).isEmpty {
       diagnostics.reject(
         "\(subject) has both `network_mode` and `networks`",
-        at: mode.keyMark,
+        at: mode.keyLocation,
         help: "remove one of them"
       )
     }
@@ -110,7 +110,7 @@ struct ServiceConsistencyRule: Rule {
     {
       diagnostics.reject(
         "a `healthcheck.test` list must start with `CMD`, `CMD-SHELL` or `NONE`",
-        at: word.mark,
+        at: word.location,
         help: "add `CMD` before the command"
       )
     }
@@ -126,7 +126,7 @@ struct ServiceConsistencyRule: Rule {
       if let value = others[other], value.byteCount == entry.value.byteCount { continue }
       diagnostics.reject(
         "\(subject) has conflicting values in `\(key)` and `deploy.resources`",
-        at: entry.keyMark,
+        at: entry.keyLocation,
         help: "use either the service-level keys or `deploy.resources`, not both"
       )
     }
@@ -135,23 +135,23 @@ struct ServiceConsistencyRule: Rule {
     if let scale = settings["scale"], let replicas = deploy?["replicas"], scale.scalar?.text != replicas.scalar?.text {
       diagnostics.reject(
         "\(subject) has conflicting values in `scale` and `deploy.replicas`",
-        at: scale.mark,
+        at: scale.location,
         help: "remove one of them"
       )
     }
     if containers > 1, let name = settings["container_name"] {
       diagnostics.reject(
         "\(subject) runs \(containers) containers, which can't share one `container_name`",
-        at: name.mark,
+        at: name.location,
         help: "remove `container_name`"
       )
     }
     let mounted = Set((settings["volumes"]?.sequence ?? []).compactMap(\.containerPath))
     for item in settings["tmpfs"].map({ $0.sequence ?? [$0] }) ?? [] {
-      guard let path = item.scalar.map({ String($0.text.before(":")) }), mounted.contains(path) else { continue }
+      guard let path = item.scalar.map({ String($0.text.prefix(before: ":")) }), mounted.contains(path) else { continue }
       diagnostics.reject(
         "\(subject) has both a volume and a `tmpfs` at \(quoted(path))",
-        at: item.mark,
+        at: item.location,
         help: "remove one of them"
       )
     }

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -14,14 +14,14 @@ struct BrokerContainer {
   /// The broker properties that the user's compose file sets through environment variables.
   ///
   /// Excludes the properties from the profile, which are checked elsewhere.
-  var propertiesOfFile: [(property: String, entry: Mapping.Entry, mark: SourceMark)] {
+  var propertiesOfFile: [(property: String, entry: Mapping.Entry, location: SourceRange)] {
     let release = cluster.release
     let own = Set(cluster.brokerVariables.map(\.name))
     return (broker["environment"]?.mapping?.entries ?? []).compactMap { entry in
-      guard let mark = entry.keyMark ?? entry.value.mark, let name = entry.key.rest(after: "KAFKA_"),
+      guard let location = entry.keyLocation ?? entry.value.location, let name = entry.key.removingPrefix("KAFKA_"),
         !own.contains(entry.key)
       else { return nil }
-      return (release.property(ofVariable: String(name)), entry, mark)
+      return (release.property(ofVariable: String(name)), entry, location)
     }
   }
 
@@ -42,7 +42,7 @@ struct BrokerContainer {
   func isMounted(_ path: String) -> Bool {
     let data = Set(cluster.placement(of: .broker)?.facts.volumes.map(\.path) ?? [])
     return (broker["volumes"]?.sequence ?? []).compactMap(\.containerPath).contains { place in
-      !data.contains(place) && (path + "/").begins(with: place.ends(with: "/") ? place : place + "/")
+      !data.contains(place) && (path + "/").bytewise.hasPrefix(place.bytewise.hasSuffix("/") ? place : place + "/")
     }
   }
 }

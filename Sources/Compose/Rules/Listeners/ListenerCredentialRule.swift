@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -9,11 +9,11 @@ import YAML
 ///
 /// If the profile has no `security` section, the user must supply the key stores, SASL users and mounts.
 struct ListenerCredentialRule: Rule {
-  func check(_ context: BrokerContainer, into diagnostics: inout Diagnostics) {
+  func check(_ context: BrokerContainer, into diagnostics: inout DiagnosticCollector) {
     for listener in context.cluster.listeners {
       let securityProtocol = listener.securityProtocol
       let isPlain = securityProtocol.value == .plaintext
-      let mark = isPlain ? listener.name.mark : securityProtocol.mark
+      let location = isPlain ? listener.name.location : securityProtocol.location
       let subject = "listener `\(listener.name.value)` uses \(securityProtocol.value.rawValue), but"
       if let demand = imageRequirement(listener.name.value, in: context) {
         diagnostics.error(
@@ -21,7 +21,7 @@ struct ListenerCredentialRule: Rule {
           "the Kafka image assumes that a listener with `\(demand.text)` in its name uses \(demand.what). "
             + "The container then exits because it lacks "
             + demand.missing,
-          at: mark,
+          at: location,
           help: "choose a name without `\(demand.text)`, such as \(context.cluster.isSecured ? "CLIENT" : "INTERNAL")"
         )
       } else if isPlain || context.cluster.isSecured {
@@ -30,14 +30,14 @@ struct ListenerCredentialRule: Rule {
         diagnostics.error(
           .listenerNeedsKeys,
           "\(subject) \(missing.what)",
-          at: mark,
+          at: location,
           help: "use PLAINTEXT inside the VPC, or \(missing.help)"
         )
       } else {
         diagnostics.warning(
           .secretsInUserData,
           "\(subject) kafka-cloud-init doesn't manage this listener's key stores or users",
-          at: mark,
+          at: location,
           help:
             "restrict access to the user-data, because it contains any passwords and private keys that you set under `broker`"
         )
@@ -52,19 +52,19 @@ struct ListenerCredentialRule: Rule {
     what: String, text: String, missing: String
   )? {
     let files = ["KAFKA_SSL_KEYSTORE_FILENAME", "KAFKA_SSL_KEYSTORE_CREDENTIALS", "KAFKA_SSL_KEY_CREDENTIALS"]
-    if name.ends(with: "SSL"),
+    if name.bytewise.hasSuffix("SSL"),
       !context.isMounted("/etc/kafka/secrets") || files.contains(where: { context.variable($0) == nil })
     {
       return ("TLS", "SSL", "`\(files[0])` and the related variables for files in /etc/kafka/secrets")
     }
-    if name.includes("SASL_"), context.variable("KAFKA_OPTS") == nil {
+    if name.bytewise.contains("SASL_"), context.variable("KAFKA_OPTS") == nil {
       return ("SASL", "SASL_", "a JAAS file in `KAFKA_OPTS`")
     }
     return nil
   }
 
   private func missingKeys(_ listener: Listener, in context: BrokerContainer) -> (what: String, help: String)? {
-    guard listener.securityProtocol.value.hasKeys else { return nil }
+    guard listener.securityProtocol.value.usesTLS else { return nil }
     let store = "`ssl.keystore.location`"
     if context.property("ssl.keystore.type", of: listener) == "PEM",
       context.property("ssl.keystore.key", of: listener) != nil,
@@ -86,10 +86,10 @@ struct ListenerCredentialRule: Rule {
   }
 
   private func missingUsers(_ listener: Listener, in context: BrokerContainer) -> (what: String, help: String)? {
-    guard listener.securityProtocol.value.hasUsers else { return nil }
-    let mechanisms = (context.property("sasl.enabled.mechanisms", of: listener) ?? "GSSAPI").split(at: ",")
-      .map { $0.putting("", for: " ") }
-    let file = context.variable("KAFKA_OPTS")?.split(at: " ").compactMap { $0.rest(after: Self.loginFile) }.first.map(
+    guard listener.securityProtocol.value.usesSASL else { return nil }
+    let mechanisms = (context.property("sasl.enabled.mechanisms", of: listener) ?? "GSSAPI").bytewise.split(separator: ",")
+      .map { $0.bytewise.replacing(" ", with: "") }
+    let file = context.variable("KAFKA_OPTS")?.bytewise.split(separator: " ").compactMap { $0.removingPrefix(Self.loginFile) }.first.map(
       String.init
     )
     for mechanism in mechanisms where file.map({ !context.isMounted($0) }) ?? true {
@@ -108,7 +108,7 @@ struct ListenerCredentialRule: Rule {
       )
     }
     // SCRAM users are stored in cluster metadata, so they can only be created on a running cluster.
-    if between.begins(with: "SCRAM-") {
+    if between.bytewise.hasPrefix("SCRAM-") {
       return (
         "the inter-broker \(between) user can't be created before the brokers start",
         "put a separate inter-broker listener at the top of `listeners`"

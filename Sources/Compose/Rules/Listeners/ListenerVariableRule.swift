@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -9,28 +9,28 @@ import YAML
 ///
 /// Kafka would silently ignore the security setting in that variable.
 struct ListenerVariableRule: Rule {
-  func check(_ context: BrokerContainer, into diagnostics: inout Diagnostics) {
+  func check(_ context: BrokerContainer, into diagnostics: inout DiagnosticCollector) {
     let controllers =
       context.cluster.mode == .kraft
       ? KRaft.listeners(isSecured: context.cluster.isSecured, context.cluster.security?.plaintext) : []
     let listeners = context.cluster.advertisedListeners.map(\.name.value) + controllers.map(\.name)
     for entry in context.broker["environment"]?.mapping?.entries ?? [] {
-      guard let text = entry.key.rest(after: "KAFKA_LISTENER_NAME_"),
-        let mark = entry.keyMark ?? entry.value.mark
+      guard let text = entry.key.removingPrefix("KAFKA_LISTENER_NAME_"),
+        let location = entry.keyLocation ?? entry.value.location
       else { continue }
       let property = context.cluster.release.property(ofVariable: "LISTENER_NAME_\(text)")
-      if listeners.contains(where: { property.begins(with: "listener.name.\($0.lowercased()).") }) { continue }
-      let meant = listeners.first { text.begins(with: "\($0.uppercased())_") }
+      if listeners.contains(where: { property.bytewise.hasPrefix("listener.name.\($0.lowercased()).") }) { continue }
+      let meant = listeners.first { text.bytewise.hasPrefix("\($0.uppercased())_") }
       let written = meant.flatMap { listener in
-        let own = context.cluster.release.property(ofVariable: String(text.rest(after: "\(listener)_") ?? ""))
+        let own = context.cluster.release.property(ofVariable: String(text.removingPrefix("\(listener)_") ?? ""))
         return context.cluster.release.variable(ofBrokerProperty: "listener.name.\(listener.lowercased()).\(own)")
       }
       diagnostics.error(
         .unknownListener,
         "`\(entry.key)` sets the property `\(property)`, which matches no listener on the nodes",
-        at: mark,
+        at: location,
         help: written.map { "rename the variable to `\($0)`" }
-          ?? "the listeners are \(listed(listeners.map { "`\($0)`" })); rename a listener in the profile to match the variable, "
+          ?? "the listeners are \(formattedList(listeners.map { "`\($0)`" })); rename a listener in the profile to match the variable, "
           + "or remove the variable"
       )
     }

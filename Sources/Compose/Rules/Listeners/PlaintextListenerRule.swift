@@ -1,20 +1,20 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
 
 /// Requires a plaintext listener for the companion services and the boot-time checks.
 struct PlaintextListenerRule: Rule {
-  func check(_ context: BrokerContainer, into diagnostics: inout Diagnostics) {
+  func check(_ context: BrokerContainer, into diagnostics: inout DiagnosticCollector) {
     if context.cluster.isSecured { return }
-    let listener = context.cluster.clientListener
+    let listener = context.cluster.internalClientListener
     if listener.securityProtocol.value != .plaintext {
       diagnostics.error(
         .noPlainListener,
         "no listener uses PLAINTEXT. The `verify` boot step and services such as Schema Registry need a PLAINTEXT listener, because they have no credentials",
-        at: context.cluster.listeners.first?.securityProtocol.mark,
+        at: context.cluster.listeners.first?.securityProtocol.location,
         help: "add a PLAINTEXT listener for use inside the VPC, such as `{name: INTERNAL, port: 29092}`"
       )
       return
@@ -25,7 +25,7 @@ struct PlaintextListenerRule: Rule {
         .noPlainListener,
         "`\(client.facts.service.name)` can't connect to the brokers. The only PLAINTEXT listener advertises `localhost`, "
           + "and the service has no credentials for the other listeners",
-        at: listener.advertisedHosts.mark,
+        at: listener.advertisedHosts.location,
         help: "add a PLAINTEXT listener for use inside the VPC, such as `{name: INTERNAL, port: 29092}`"
       )
     }

@@ -1,13 +1,13 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
 
 /// Finds Docker drivers and runtimes that the nodes don't have.
 struct DriverRule: Rule {
-  func check(_ context: EditedService, into diagnostics: inout Diagnostics) {
+  func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {
     guard context.isFromUpstream else { return }
     let (service, settings) = (context.name, context.result)
     let networks =
@@ -21,7 +21,7 @@ struct DriverRule: Rule {
     let drivers = (named + [("logging", "its `logging`", settings["logging"])]).map { ($0, $1, $2?.mapping?["driver"]) }
     for (key, what, driver) in drivers + [("runtime", "its `runtime`", settings["runtime"])] {
       guard let driver, let name = driver.scalar?.text, Self.drivers[key]?.contains(name) == false else { continue }
-      if context.cluster.cloudConfigTexts.contains(where: { $0.includes("docker plugin") || $0.includes(name) })
+      if context.cluster.cloudConfigTexts.contains(where: { $0.bytewise.contains("docker plugin") || $0.bytewise.contains(name) })
         || context.cluster.hasCustomAMI
       {
         continue
@@ -32,7 +32,7 @@ struct DriverRule: Rule {
       diagnostics.warning(
         .notOnNode,
         "service `\(service)` will not start on the nodes: \(what) uses driver \(quoted(name)), which needs \(need)",
-        at: driver.mark,
+        at: driver.location,
         help:
           Self.needs[name] == nil
           ? "remove the driver, or install the plug-in with `cloud_config` in the profile" : "remove the driver"

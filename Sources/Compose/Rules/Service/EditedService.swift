@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -37,7 +37,7 @@ struct EditedService {
   /// The profile's settings for the service; nil for a third-party service.
   var placed: PlacedService? { edit?.placed }
   /// Whether the service is neither a third-party service nor a custom service of the profile.
-  var isBuiltIn: Bool { placed?.facts.service.isOwn == false }
+  var isBuiltIn: Bool { placed?.facts.service.isCustom == false }
   /// The variables that referred to an absent service and got a generated value.
   var regeneratedVariables: [Mapping.Entry] { variablesOfAbsentServices.filter { edit?.sets($0) == true } }
   /// The variables that referred to an absent service and are now unset.
@@ -46,8 +46,8 @@ struct EditedService {
 
 extension Cluster {
   /// Every string in the profile's `cloud_config`, which can add files, commands and mounts to the nodes.
-  var cloudConfigTexts: [String] { Node(.mapping(cloudConfig)).leaves.compactMap { $0.scalar?.text } }
+  var cloudConfigTexts: [String] { YAMLNode(.mapping(cloudConfig)).leaves.compactMap { $0.scalar?.text } }
 
   /// Whether the nodes use a custom AMI, which may contain anything.
-  var hasCustomAMI: Bool { launches.contains { $0.imageParameter == nil } }
+  var hasCustomAMI: Bool { nodeGroups.contains { $0.imageParameter == nil } }
 }

@@ -1,20 +1,20 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
 
 /// Finds files, directories and devices that a compose file expects but the nodes don't have, or don't keep.
 struct HostPathRule: Rule {
-  func check(_ context: EditedService, into diagnostics: inout Diagnostics) {
+  func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {
     guard context.isFromUpstream else { return }
     checkVolumes(of: context.name, context.result, in: context, into: &diagnostics)
     checkFiles(of: context.name, context.result, in: context, into: &diagnostics)
   }
 
   /// System directories; every path under them is assumed to exist on the nodes.
-  private static let folders = [
+  private static let directories = [
     "/bin", "/boot", "/dev", "/lib", "/lib64", "/proc", "/run", "/sbin", "/sys", "/usr/bin", "/usr/lib", "/usr/lib64",
     "/usr/share", "/var/lib/docker", "/var/log", "/var/run", "/etc/pki", "/etc/ssl", "/etc/kafka-node",
     "/opt/kafka-node",
@@ -33,15 +33,15 @@ struct HostPathRule: Rule {
   private func isOnNode(_ path: String, in context: EditedService) -> Bool {
     let isKnown =
       Self.paths.contains(path)
-      || (Self.folders + [context.cluster.data.mount.value]).contains { "\(path)/".begins(with: "\($0)/") }
+      || (Self.directories + [context.cluster.data.mount.value]).contains { "\(path)/".bytewise.hasPrefix("\($0)/") }
     if isKnown { return true }
     // Assume that the path exists if `cloud_config` mentions it or a parent directory. A command such as `git clone`
     // creates a directory together with its contents.
     let cloudConfigTexts = context.cluster.cloudConfigTexts
-    let names = path.split(at: "/")
+    let names = path.bytewise.split(separator: "/")
     return (min(2, names.count)...max(2, names.count)).contains { count in
-      let folder = "/" + names.prefix(count).joined(separator: "/")
-      return cloudConfigTexts.contains { $0.includes(folder) }
+      let directory = "/" + names.prefix(count).joined(separator: "/")
+      return cloudConfigTexts.contains { $0.bytewise.contains(directory) }
     }
   }
 
@@ -49,27 +49,27 @@ struct HostPathRule: Rule {
     of service: String,
     _ settings: Mapping,
     in context: EditedService,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let isCoreService = Service.named(service)?.isCoreService == true
-    for item in settings["volumes"]?.sequence ?? [] where item.mark != nil {
+    for item in settings["volumes"]?.sequence ?? [] where item.location != nil {
       guard let path = item.containerPath else { continue }
       let volume = item.namedVolume.flatMap { context.file["volumes"]?.mapping?[$0] }
       // A named volume can be backed by a host directory.
       let source = volume?.mapping?["driver_opts"]?.mapping?["device"]?.scalar?.text ?? item.hostPath
-      if let source, source.begins(with: "/") || source.begins(with: "~") {
-        let name = source.split(at: "/").last ?? ""
+      if let source, source.bytewise.hasPrefix("/") || source.bytewise.hasPrefix("~") {
+        let name = source.bytewise.split(separator: "/").last ?? ""
         // Guess whether the service expects the path to exist already. A read-only mount or a configuration file suggests that it does.
         let isGiven =
-          item.isMountedReadOnly || name.includes(".") && !name.begins(with: ".")
-          || ["/docker-entrypoint", "/etc/"].contains { path.begins(with: $0) }
+          item.isMountedReadOnly || name.bytewise.contains(".") && !name.bytewise.hasPrefix(".")
+          || ["/docker-entrypoint", "/etc/"].contains { path.bytewise.hasPrefix($0) }
         if isOnNode(source, in: context) { continue }
         if isCoreService || isGiven {
           report(
             "`\(source)`",
             of: service,
             "Docker will mount an empty directory instead",
-            at: item.mark,
+            at: item.location,
             in: context,
             into: &diagnostics
           )
@@ -79,7 +79,7 @@ struct HostPathRule: Rule {
             path,
             of: service,
             name: String(name),
-            at: item.mark,
+            at: item.location,
             in: context,
             into: &diagnostics
           )
@@ -93,7 +93,7 @@ struct HostPathRule: Rule {
           path,
           of: service,
           name: name,
-          at: item.mark,
+          at: item.location,
           in: context,
           into: &diagnostics
         )
@@ -109,17 +109,17 @@ struct HostPathRule: Rule {
     _ path: String,
     of service: String,
     name: String?,
-    at mark: SourceMark?,
+    at location: SourceRange?,
     in context: EditedService,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
-    let folder = name.map { $0 == service ? service : "\(service)-\($0)" } ?? service
+    let directory = name.map { $0 == service ? service : "\(service)-\($0)" } ?? service
     diagnostics.warning(
       .dataOnRootVolume,
       "service `\(service)` stores data in \(place), which is lost when the instance is replaced",
-      at: mark,
+      at: location,
       help:
-        "mount a directory on the data volume instead: `\(context.cluster.data.mount.value)/\(folder):\(path)`. If the container doesn't run as root, "
+        "mount a directory on the data volume instead: `\(context.cluster.data.mount.value)/\(directory):\(path)`. If the container doesn't run as root, "
         + "use `sudo chown` to make the container's user the owner of that directory"
     )
   }
@@ -129,7 +129,7 @@ struct HostPathRule: Rule {
     of service: String,
     _ settings: Mapping,
     in context: EditedService,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
     let variables = settings["env_file"].map { $0.sequence ?? [$0] } ?? []
     for item in variables where item.mapping?["required"]?.scalar?.type != .boolean(false) {
@@ -145,12 +145,12 @@ struct HostPathRule: Rule {
       }
     }
     for item in settings["devices"]?.sequence ?? [] {
-      guard let path = item.scalar?.text.before(":"), !Self.devices.contains(String(path)) else { continue }
+      guard let path = item.scalar?.text.prefix(before: ":"), !Self.devices.contains(String(path)) else { continue }
       report(
         "device `\(path)`",
         of: service,
         "the container will not start",
-        at: item.mark,
+        at: item.location,
         in: context,
         into: &diagnostics
       )
@@ -163,38 +163,38 @@ struct HostPathRule: Rule {
   ]
 
   private func checkPath(
-    _ path: Node,
+    _ path: YAMLNode,
     of service: String,
     _ loss: String,
     in context: EditedService,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
-    guard let text = path.scalar?.text, text.begins(with: "/") || text.begins(with: "~"), !isOnNode(text, in: context)
+    guard let text = path.scalar?.text, text.bytewise.hasPrefix("/") || text.bytewise.hasPrefix("~"), !isOnNode(text, in: context)
     else {
       return
     }
-    report("`\(text)`", of: service, loss, at: path.mark, in: context, into: &diagnostics)
+    report("`\(text)`", of: service, loss, at: path.location, in: context, into: &diagnostics)
   }
 
   private func report(
     _ what: String,
     of service: String,
     _ loss: String,
-    at mark: SourceMark?,
+    at location: SourceRange?,
     in context: EditedService,
-    into diagnostics: inout Diagnostics
+    into diagnostics: inout DiagnosticCollector
   ) {
-    if mark == nil || context.cluster.hasCustomAMI { return }
+    if location == nil || context.cluster.hasCustomAMI { return }
     diagnostics.warning(
       .notOnNode,
       "service `\(service)` needs \(what), which doesn't exist on the nodes, so \(loss)",
-      at: mark,
+      at: location,
       help: "create the path with `cloud_config` in the profile, or remove the path from the compose file"
     )
   }
 }
 
-extension Node {
+extension YAMLNode {
   /// Whether a named volume lives in Docker's data directory, with no custom driver, device or external source.
   fileprivate var isKeptByDocker: Bool {
     (mapping?.entries ?? []).allSatisfy { entry in

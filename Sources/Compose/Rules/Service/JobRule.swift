@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -10,29 +10,29 @@ import YAML
 /// The boot step `services` runs `compose up` at every boot and restart, which starts finished containers again
 /// (docker/compose, issue 11808).
 struct JobRule: Rule {
-  func check(_ context: EditedService, into diagnostics: inout Diagnostics) {
+  func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {
     if context.result["profiles"]?.sequence?.isEmpty == false { return }
     let commands = context.commands
-    if let (data, mark) = commands.lazy.compactMap({ command, mark in command.deletedData.map { ($0, mark) } }).first {
+    if let (data, location) = commands.lazy.compactMap({ command, location in command.deletedData.map { ($0, location) } }).first {
       diagnostics.error(
         .destructiveJob,
         "service `\(context.name)` deletes \(data), and would run \(schedule(of: context)). Every roll or replacement would lose data",
-        at: mark,
+        at: location,
         help:
           "remove the command, and declare the topics under `topics` in the profile. To delete once, use `cluster.sh shell`"
       )
-    } else if let mark = commands.first(where: \.command.resetsOffsets)?.mark {
+    } else if let location = commands.first(where: \.command.resetsOffsets)?.location {
       diagnostics.warning(
         .repeatedJob,
         "service `\(context.name)` resets consumer offsets, and will run \(schedule(of: context)). Consumers will then skip or repeat records",
-        at: mark,
+        at: location,
         help: "remove the command, and run it once with `cluster.sh shell`"
       )
     } else if context.isJob {
       diagnostics.note(
         .repeatedJob,
         "service `\(context.name)` looks like a one-time job, but will run \(schedule(of: context))",
-        at: context.written.keyMark ?? context.placed?.mark,
+        at: context.written.keyLocation ?? context.placed?.location,
         help:
           "make sure that the job, and any script that it runs, is safe to repeat. To create topics, use `topics` in the profile"
       )

@@ -1,13 +1,13 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
 
 /// Warns if the heap exceeds the container's memory limit, because the kernel would kill the process.
 struct MemoryLimitRule: Rule {
-  func check(_ context: EditedService, into diagnostics: inout Diagnostics) {
+  func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {
     guard let placed = context.placed else { return }
     let (service, node) = (context.result, context.node)
     let limits = service["deploy"]?.mapping?["resources"]?.mapping?["limits"]?.mapping
@@ -18,7 +18,7 @@ struct MemoryLimitRule: Rule {
         .memoryLimit,
         "container `\(name)` has a memory limit of \(quoted(limit.scalar?.text ?? "")), "
           + "which is less than its \(heap) MiB heap",
-        at: limit.mark,
+        at: limit.location,
         help: "raise or remove the limit, or lower `services.\(name).heap` in the profile"
       )
     }

@@ -1,18 +1,18 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
 
 /// Finds command-line tools that a service runs but that Confluent's images no longer contain.
 struct RemovedToolRule: Rule {
-  func check(_ context: EditedService, into diagnostics: inout Diagnostics) {
+  func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {
     guard context.isFromUpstream, context.result["image"]?.isConfluentImage == true else { return }
     let (service, settings) = (context.name, context.result)
     // Skip values that this program generated, which have no source location.
     let texts = ["entrypoint", "command", "post_start", "pre_stop", "healthcheck"].compactMap { settings[$0] }
-    for text in texts.flatMap(\.leaves) where text.mark != nil {
+    for text in texts.flatMap(\.leaves) where text.location != nil {
       let words =
         text.scalar?.text.utf8.split { !HostReferences.isHostNameByte($0) }.map { String(Substring($0)) } ?? []
       for (names, first, help) in Self.tools where first <= context.cluster.release.number {
@@ -20,7 +20,7 @@ struct RemovedToolRule: Rule {
         diagnostics.warning(
           .notInImage,
           "service `\(service)` runs `\(name)`, which was removed from Confluent's images in \(first.text)",
-          at: text.mark,
+          at: text.location,
           help: help
         )
       }

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -10,11 +10,11 @@ import YAML
 /// Editing preserves the source location of every value that it keeps or rewrites. If a location is missing from the
 /// edited file, that line was dropped.
 struct ReplacedSettingRule: Rule {
-  func check(_ context: EditedService, into diagnostics: inout Diagnostics) {
+  func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {
     guard context.isFromUpstream, let edit = context.edit else { return }
     let (service, edited, cluster) = (context.beforeSettings, context.result, context.cluster)
     let own = edit.placed.facts.service
-    let kept = SourceLocations(in: edited)
+    let kept = RetainedLocations(in: edited)
     var replaced = context.regeneratedVariables
     let chosen = Set(
       edit.placed.environment.map(\.name.value) + (own.isCoreService ? cluster.brokerVariables.map(\.name) : [])
@@ -22,11 +22,11 @@ struct ReplacedSettingRule: Rule {
     let settings = IndexedMapping(edited["environment"]?.mapping ?? Mapping())
     let addresses = edit.addresses
     for variable in service["environment"]?.mapping?.entries ?? [] {
-      guard let mark = variable.keyMark ?? variable.value.mark, let text = variable.value.scalar?.text else { continue }
+      guard let location = variable.keyLocation ?? variable.value.location, let text = variable.value.scalar?.text else { continue }
       let value = settings[variable.key]
       if kept.contains(variable.value) || value?.scalar?.startsWithItem(text) == true { continue }
       if addresses.contains(variable.key) && edit.refersOnlyToFile(text) { continue }
-      if own.withoutLicensedParts(variable) == nil { reportLicensed(variable.key, text, at: mark, into: &diagnostics) }
+      if own.withoutLicensedParts(variable) == nil { reportLicensed(variable.key, text, at: location, into: &diagnostics) }
       let owner = own.owner(of: variable.key, in: cluster.release)
       guard chosen.contains(variable.key) || owner == .heap else {
         replaced.append(variable)
@@ -36,22 +36,22 @@ struct ReplacedSettingRule: Rule {
         .replacedSetting,
         "`\(variable.key)` of service `\(own.name)` is \(quoted(text)) in the compose file, but "
           + (value?.scalar.map { "\(quoted($0.text)) on the nodes" } ?? "unset on the nodes"),
-        at: mark,
+        at: location,
         help: help(owner, of: variable.key, own.name)
       )
     }
-    // Skip `environment`, which the loop above handles. Also skip `ports`: `RecognisedService` and
+    // Skip `environment`, which the loop above handles. Also skip `ports`: `RecognizedService` and
     // `LocalhostPortRule` report port changes.
     for entry in service.entries where !["environment", "ports"].contains(entry.key) && !kept.contains(entry) {
-      guard let mark = entry.keyMark ?? entry.value.mark, entry.value.scalar?.text != own.name else { continue }
+      guard let location = entry.keyLocation ?? entry.value.location, entry.value.scalar?.text != own.name else { continue }
       if let value = edited[entry.key] {
-        if !value.isWritten(as: entry.value) { replaced.append(entry) }
+        if !value.hasSameText(as: entry.value) { replaced.append(entry) }
         continue
       }
       diagnostics.warning(
         .replacedSetting,
         "`\(entry.key)` of service `\(own.name)` is ignored on the nodes",
-        at: mark,
+        at: location,
         help: "remove the setting from the compose file"
       )
     }
@@ -65,8 +65,8 @@ struct ReplacedSettingRule: Rule {
     diagnostics.note(
       .nodesOwnSetting,
       "the generated compose files override these settings of service `\(own.name)`: "
-        + "\(listed((replaced.map(\.key) + replicationDefaults).map { "`\($0)`" }))",
-      at: first.keyMark ?? first.value.mark,
+        + "\(formattedList((replaced.map(\.key) + replicationDefaults).map { "`\($0)`" }))",
+      at: first.keyLocation ?? first.value.location,
       help: "run `kafka-cloud-init compose` to see the values that the nodes use"
     )
   }
@@ -77,14 +77,14 @@ struct ReplacedSettingRule: Rule {
   private func reportLicensed(
     _ variable: String,
     _ value: String,
-    at mark: SourceMark,
-    into diagnostics: inout Diagnostics
+    at location: SourceRange,
+    into diagnostics: inout DiagnosticCollector
   ) {
     if value.lowercased() != "true" || variable == "CONFLUENT_METRICS_ENABLE" { return }
     diagnostics.warning(
       .licensedFeature,
       "`\(variable)` enables a Confluent Server feature, which the Kafka image on the nodes doesn't have",
-      at: mark,
+      at: location,
       help: "check that nothing depends on the feature, then remove the variable"
     )
   }
@@ -100,36 +100,36 @@ struct ReplacedSettingRule: Rule {
 }
 
 /// The source locations that are still present in an edited YAML tree.
-struct SourceLocations {
+struct RetainedLocations {
   private struct Place: Hashable {
     let source: ObjectIdentifier
     let line: Int
     let column: Int
 
-    init(_ mark: SourceMark) {
-      source = ObjectIdentifier(mark.source)
-      line = mark.line
-      column = mark.column
+    init(_ location: SourceRange) {
+      source = ObjectIdentifier(location.source)
+      line = location.line
+      column = location.column
     }
   }
 
   private var all: Set<Place> = []
 
-  init(in mapping: Mapping) { add(Node(.mapping(mapping))) }
+  init(in mapping: Mapping) { add(YAMLNode(.mapping(mapping))) }
 
-  private mutating func add(_ node: Node) {
-    if let mark = node.mark { all.insert(Place(mark)) }
+  private mutating func add(_ node: YAMLNode) {
+    if let location = node.location { all.insert(Place(location)) }
     for item in node.sequence ?? [] { add(item) }
     for entry in node.mapping?.entries ?? [] {
-      if let mark = entry.keyMark { all.insert(Place(mark)) }
+      if let location = entry.keyLocation { all.insert(Place(location)) }
       add(entry.value)
     }
   }
 
   /// Whether every scalar in this YAML node survived editing.
-  func contains(_ node: Node) -> Bool {
+  func contains(_ node: YAMLNode) -> Bool {
     switch node.content {
-    case .scalar: node.mark.map { all.contains(Place($0)) } ?? true
+    case .scalar: node.location.map { all.contains(Place($0)) } ?? true
     case .sequence(let items): items.allSatisfy(contains)
     case .mapping(let mapping): mapping.entries.allSatisfy(contains)
     }
@@ -139,23 +139,23 @@ struct SourceLocations {
   ///
   /// If the entry has no value, checks the location of its YAML key instead.
   func contains(_ entry: Mapping.Entry) -> Bool {
-    entry.value.scalar?.type == .null ? entry.keyMark.map { all.contains(Place($0)) } ?? true : contains(entry.value)
+    entry.value.scalar?.type == .null ? entry.keyLocation.map { all.contains(Place($0)) } ?? true : contains(entry.value)
   }
 }
 
 extension Scalar {
   /// Whether this string equals `other`, or is a space- or comma-separated list that starts with `other`.
   fileprivate func startsWithItem(_ other: String) -> Bool {
-    text.isSame(as: other) || [" ", ","].contains { !other.isEmpty && text.begins(with: other + $0) }
+    text.bytewise.elementsEqual(other) || [" ", ","].contains { !other.isEmpty && text.bytewise.hasPrefix(other + $0) }
   }
 }
 
-extension Node {
+extension YAMLNode {
   /// Whether two YAML values serialize to the same text.
-  fileprivate func isWritten(as other: Node) -> Bool {
-    func bytes(of node: Node) -> [UInt8] {
+  fileprivate func hasSameText(as other: YAMLNode) -> Bool {
+    func bytes(of node: YAMLNode) -> [UInt8] {
       var bytes: [UInt8] = []
-      Node(node.content, isFlow: true).appendYAML(to: &bytes)
+      YAMLNode(node.content, isFlow: true).appendYAML(to: &bytes)
       return bytes
     }
     return bytes(of: self) == bytes(of: other)

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -9,28 +9,28 @@ import YAML
 ///
 /// Warns if a service can use the instance role, or connects to Kafka without credentials.
 struct ThirdPartyAccessRule: Rule {
-  func check(_ context: EditedService, into diagnostics: inout Diagnostics) {
+  func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {
     if context.isBuiltIn { return }
     let (service, cluster) = (context.entry, context.cluster)
     guard let settings = service.value.mapping, let security = cluster.security else { return }
     if let network = settings["network_mode"], network.scalar?.text == "host", security.parameter != nil,
       cluster.placement(ofName: service.key) == nil
     {
-      diagnostics.warnAboutInstanceRole(in: service.key, at: network.mark)
+      diagnostics.warnAboutInstanceRole(in: service.key, at: network.location)
     }
     if security.plaintext != nil { return }
-    let client = cluster.clientListeners.first { $0.securityProtocol.value.hasKeys } ?? cluster.interBrokerListener
+    let client = cluster.clientListeners.first { $0.securityProtocol.value.usesTLS } ?? cluster.interBrokerListener
     // Also look for the default plaintext ports, because the compose file probably still uses them.
     let ports = Set(cluster.listeners.map(\.port.value) + [9092, 29092]).subtracting([client.port.value])
     let brokers = Set([Service.broker.name] + cluster.nodes.map(\.host))
-    let texts = ["environment", "command", "entrypoint"].flatMap { key -> [Node] in
+    let texts = ["environment", "command", "entrypoint"].flatMap { key -> [YAMLNode] in
       guard let value = settings[key] else { return [] }
       return value.mapping?.entries.map(\.value) ?? value.sequence ?? [value]
     }
     let asking = texts.first { text in
       let words = text.scalar?.text.utf8.split { !HostReferences.isHostNameByte($0) && $0 != UInt8(ascii: ":") } ?? []
       return words.contains { word in
-        let parts = String(Substring(word)).split(at: ":")
+        let parts = String(Substring(word)).bytewise.split(separator: ":")
         return parts.count == 2 && brokers.contains(String(parts[0])) && Int(parts[1]).map(ports.contains) == true
       }
     }
@@ -38,7 +38,7 @@ struct ThirdPartyAccessRule: Rule {
     diagnostics.warning(
       .strangerAsks,
       "service `\(service.key)` connects to the brokers without credentials, but they require authentication",
-      at: asking.mark ?? service.keyMark,
+      at: asking.location ?? service.keyLocation,
       help:
         "connect the service to `\(Service.broker.name):\(client.port.value)` as a user from `security.users`, and mount "
         + "\(cluster.data.mount.value)/\(Certificate.directory)/ca.pem in its container"

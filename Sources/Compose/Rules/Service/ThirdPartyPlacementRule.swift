@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -9,14 +9,14 @@ import YAML
 ///
 /// If the service sets Compose's `profiles` key, warns instead that the service will not run at all.
 struct ThirdPartyPlacementRule: Rule {
-  func check(_ context: EditedService, into diagnostics: inout Diagnostics) {
+  func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {
     guard context.placed == nil else { return }
     let (entry, cluster) = (context.written, context.cluster)
     if let profiles = entry.value.mapping?.entry("profiles"), profiles.value.sequence?.isEmpty == false {
       diagnostics.warning(
         .serviceLeftOut,
         "service `\(entry.key)` in the compose file will not run on the nodes, because it sets `profiles`",
-        at: profiles.keyMark,
+        at: profiles.keyLocation,
         help: "to run the service, remove its `profiles` key"
       )
       return
@@ -26,7 +26,7 @@ struct ThirdPartyPlacementRule: Rule {
     diagnostics.note(
       .onEveryNode,
       "a separate copy of service `\(entry.key)` will run on each of the \(cluster.nodes.count) nodes",
-      at: entry.keyMark,
+      at: entry.keyLocation,
       help: "to run a single copy, move the service to `services` in the profile and choose its node with `on`"
     )
   }

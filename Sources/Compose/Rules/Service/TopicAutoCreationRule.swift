@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -9,7 +9,7 @@ import YAML
 ///
 /// Source: `auto.create.topics.enable` in the Kafka documentation, "Broker Configs".
 struct TopicAutoCreationRule: Rule {
-  func check(_ context: EditedService, into diagnostics: inout Diagnostics) {
+  func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {
     guard context.isFromUpstream, context.placed?.facts.service == .broker else { return }
     let (broker, edited) = (context.written, context.result)
     let name = "KAFKA_AUTO_CREATE_TOPICS_ENABLE"
@@ -17,12 +17,12 @@ struct TopicAutoCreationRule: Rule {
     // Don't warn if the environment can't be parsed, because it might set the variable.
     if written["environment"] != nil && ComposeFile.readableEnvironment(of: written) == nil { return }
     guard ComposeFile.variables(of: written)[name] == nil,
-      let value = edited["environment"]?.mapping?[name], value.mark == nil, value.scalar?.text == "false"
+      let value = edited["environment"]?.mapping?[name], value.location == nil, value.scalar?.text == "false"
     else { return }
     diagnostics.warning(
       .otherDefault,
       "topic auto-creation is off on the nodes, but your compose file leaves it on (Kafka's default)",
-      at: broker.keyMark,
+      at: broker.keyLocation,
       help: "if your applications rely on auto-creation, add `\(name): 'true'` to the compose file"
     )
   }

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -9,7 +9,7 @@ import YAML
 ///
 /// The log cleaner allocates them at startup (LogCleaner in github.com/apache/kafka).
 struct CleanerBufferRule: Rule {
-  func check(_ context: ContainerSettings, into diagnostics: inout Diagnostics) {
+  func check(_ context: ContainerSettings, into diagnostics: inout DiagnosticCollector) {
     guard let heap = context.placed.heap(on: context.node),
       context.property("log.cleaner.enable")?.value.lowercased() != "false"
     else {
@@ -32,7 +32,7 @@ struct CleanerBufferRule: Rule {
         .heapTooSmall,
         "the log cleaner allocates \(needed) MiB at startup, but the broker's heap is \(heap) MiB, so the broker "
           + (isFatal ? "cannot start" : "may run out of memory"),
-        at: setting?.mark ?? context.placed.heap?.mark,
+        at: setting?.location ?? context.placed.heap?.location,
         help: "set `services.broker.heap` to at least `\(needed + 512)m`, or lower `\(largest)`"
       )
     )

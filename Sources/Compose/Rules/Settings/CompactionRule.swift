@@ -1,11 +1,11 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Text
 
 /// Warns about settings that keep the log cleaner from compacting topics.
 struct CompactionRule: Rule {
-  func check(_ context: ContainerSettings, into diagnostics: inout Diagnostics) {
+  func check(_ context: ContainerSettings, into diagnostics: inout DiagnosticCollector) {
     let stoppers: [(name: String, stops: (String) -> Bool)] = [
       ("log.cleaner.enable", { $0.lowercased() == "false" }), ("log.cleaner.threads", { Int($0) == 0 }),
       (
@@ -22,7 +22,7 @@ struct CompactionRule: Rule {
       diagnostics.warning(
         .compactionOff,
         "`\(name)=\(setting.value)` turns off log compaction, so compacted topics such as `__consumer_offsets` grow until the disk is full",
-        at: setting.mark,
+        at: setting.location,
         help: "remove the property to use Kafka's default"
       )
     }

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -30,23 +30,23 @@ struct ContainerSettings {
   var name: String { placed.facts.service.name }
 
   /// The variables that the user set.
-  var userVariables: [(name: String, text: String, mark: SourceMark)] {
+  var userVariables: [(name: String, text: String, location: SourceRange)] {
     variables.entries.compactMap { entry in
-      guard let mark = entry.value.mark, let text = entry.value.scalar?.text else { return nil }
-      return (entry.key, text, mark)
+      guard let location = entry.value.location, let text = entry.value.scalar?.text else { return nil }
+      return (entry.key, text, location)
     }
   }
 
   /// Reads a broker property from the given `environment`, or by default from this service's variables.
-  func property(_ name: String, in environment: Mapping? = nil) -> Sourced<String>? {
+  func property(_ name: String, in environment: Mapping? = nil) -> Located<String>? {
     guard let variable = cluster.release.variable(ofBrokerProperty: name),
       let value = (environment ?? variables)[variable], let text = value.scalar?.text
     else { return nil }
-    return Sourced(ComposeFile.resolvingDefaults(text), at: value.mark)
+    return Located(ComposeFile.resolvingDefaults(text), at: value.location)
   }
 
-  func number(_ name: String, in environment: Mapping? = nil) -> Sourced<Int>? {
-    property(name, in: environment).flatMap { text in Int(text.value).map { Sourced($0, at: text.mark) } }
+  func number(_ name: String, in environment: Mapping? = nil) -> Located<Int>? {
+    property(name, in: environment).flatMap { text in Int(text.value).map { Located($0, at: text.location) } }
   }
 
   /// Whether a companion service connects to a different Kafka cluster.
@@ -54,7 +54,7 @@ struct ContainerSettings {
   /// This program can't check settings against that cluster.
   var usesOtherCluster: Bool {
     let own = cluster.clientSettings.bootstrapServers
-    return userVariables.contains { $0.name.ends(with: "BOOTSTRAP_SERVERS") && !$0.text.includes(own) }
+    return userVariables.contains { $0.name.bytewise.hasSuffix("BOOTSTRAP_SERVERS") && !$0.text.bytewise.contains(own) }
   }
 
   /// The size of the data volume in GiB.
@@ -66,19 +66,19 @@ struct ContainerSettings {
   var usableSpace: Double { Double(volume) * 0.95 }
 
   /// The broker properties that the user set and that this Kafka version knows.
-  var userProperties: [(name: String, value: Sourced<String>)] {
-    let known = BrokerProperty.Known(to: cluster.release.kafka)
-    return userVariables.compactMap { variable, text, mark in
-      guard let name = variable.rest(after: "KAFKA_").map({ cluster.release.property(ofVariable: String($0)) }),
+  var userProperties: [(name: String, value: Located<String>)] {
+    let known = BrokerProperty.VersionCatalog(to: cluster.release.kafka)
+    return userVariables.compactMap { variable, text, location in
+      guard let name = variable.removingPrefix("KAFKA_").map({ cluster.release.property(ofVariable: String($0)) }),
         known[name] != nil
       else { return nil }
-      return (name, Sourced(ComposeFile.resolvingDefaults(text), at: mark))
+      return (name, Located(ComposeFile.resolvingDefaults(text), at: location))
     }
   }
 }
 
 extension Topic {
-  func number(_ setting: String) -> Sourced<Int>? {
-    self[setting].flatMap { text in Int(text.value).map { Sourced($0, at: text.mark) } }
+  func number(_ setting: String) -> Located<Int>? {
+    self[setting].flatMap { text in Int(text.value).map { Located($0, at: text.location) } }
   }
 }

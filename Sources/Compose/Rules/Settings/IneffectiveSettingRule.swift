@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 
@@ -23,10 +23,10 @@ struct IneffectiveSettingRule: Rule {
     "controller.quorum.", "metadata.log.", "metadata.max.", "broker.heartbeat.interval.ms", "broker.session.timeout.ms",
   ]
 
-  func check(_ context: ContainerSettings, into diagnostics: inout Diagnostics) {
+  func check(_ context: ContainerSettings, into diagnostics: inout DiagnosticCollector) {
     for (name, value) in context.userProperties where !Self.neutralValues.contains(value.value) {
       guard let (cause, help) = reason(forProperty: name, in: context) else { continue }
-      diagnostics.warning(.ineffectiveSetting, "`\(name)` has no effect, because \(cause)", at: value.mark, help: help)
+      diagnostics.warning(.ineffectiveSetting, "`\(name)` has no effect, because \(cause)", at: value.location, help: help)
     }
     for topic in context.cluster.topics {
       for setting in topic.config where !Self.neutralValues.contains(setting.value.value) {
@@ -34,7 +34,7 @@ struct IneffectiveSettingRule: Rule {
         diagnostics.warning(
           .ineffectiveSetting,
           "`\(setting.name.value)` has no effect on topic `\(topic.name.value)`, because \(cause)",
-          at: setting.value.mark,
+          at: setting.value.location,
           help: help
         )
       }
@@ -57,7 +57,7 @@ struct IneffectiveSettingRule: Rule {
           : "remove the setting. If only the latest record of each key matters, add `cleanup.policy: compact`"
       )
     }
-    if name.begins(with: "local.retention.") || name.begins(with: "remote.log."),
+    if name.bytewise.hasPrefix("local.retention.") || name.bytewise.hasPrefix("remote.log."),
       topic["remote.storage.enable"]?.value != "true"
     {
       return (
@@ -76,27 +76,27 @@ struct IneffectiveSettingRule: Rule {
   private func reason(forProperty name: String, in context: ContainerSettings) -> Reason? {
     let cluster = context.cluster
     let remove = "remove the property"
-    if !cluster.hasZooKeeper, Self.zooKeeperPrefixes.contains(where: { name.begins(with: $0) }) {
+    if !cluster.hasZooKeeper, Self.zooKeeperPrefixes.contains(where: { name.bytewise.hasPrefix($0) }) {
       return ("it applies only to a cluster with ZooKeeper", remove)
     }
     if cluster.mode == .zookeeper, cluster.migration == nil,
-      Self.kraftPrefixes.contains(where: { name.begins(with: $0) })
+      Self.kraftPrefixes.contains(where: { name.bytewise.hasPrefix($0) })
     {
       return ("it applies only to KRaft mode", remove)
     }
-    if name.begins(with: "leader.imbalance."), context.property("auto.leader.rebalance.enable")?.value == "false" {
+    if name.bytewise.hasPrefix("leader.imbalance."), context.property("auto.leader.rebalance.enable")?.value == "false" {
       return ("`auto.leader.rebalance.enable` is `false`", "remove one of the two properties")
     }
     let tiered = "remote.log.storage.system.enable"
-    if name.begins(with: "log.local.retention."), context.property(tiered)?.value != "true" {
+    if name.bytewise.hasPrefix("log.local.retention."), context.property(tiered)?.value != "true" {
       return ("tiered storage is off", "\(remove); `log.retention.ms` and `log.retention.bytes` limit the topics")
     }
     let secrets = ["delegation.token.secret.key", "delegation.token.master.key"]
-    if name.begins(with: "delegation.token."), secrets.allSatisfy({ context.property($0) == nil }) {
+    if name.bytewise.hasPrefix("delegation.token."), secrets.allSatisfy({ context.property($0) == nil }) {
       return ("delegation tokens are off without a secret key", remove)
     }
     // A broker property is the default for every topic, so it has an effect if any topic meets its condition.
-    guard let setting = TopicSetting.overriding(name) ?? (name.begins(with: "compression.") ? name : nil),
+    guard let setting = TopicSetting.overriding(name) ?? (name.bytewise.hasPrefix("compression.") ? name : nil),
       cluster.topics.allSatisfy({ $0["compression.type"] == nil && $0["message.timestamp.type"] == nil })
     else { return nil }
     return reason(
@@ -114,7 +114,7 @@ struct IneffectiveSettingRule: Rule {
     timestamps: String?,
     in context: ContainerSettings
   ) -> Reason? {
-    if let codec = name.rest(after: "compression.")?.before("."), name.ends(with: ".level"),
+    if let codec = name.removingPrefix("compression.")?.prefix(before: "."), name.bytewise.hasSuffix(".level"),
       compression != String(codec)
     {
       return (
@@ -122,7 +122,7 @@ struct IneffectiveSettingRule: Rule {
         "set the level in the producer, or add `compression.type: \(codec)` to have the brokers recompress records"
       )
     }
-    if name.begins(with: "message.timestamp."), name.ends(with: ".max.ms"), timestamps == "LogAppendTime" {
+    if name.bytewise.hasPrefix("message.timestamp."), name.bytewise.hasSuffix(".max.ms"), timestamps == "LogAppendTime" {
       return ("the brokers replace every timestamp (`LogAppendTime`)", "remove one of the two settings")
     }
     let scheduler = "log.flush.scheduler.interval.ms"

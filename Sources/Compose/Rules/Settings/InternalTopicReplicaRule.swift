@@ -1,20 +1,20 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
 
 /// Checks the replication factors of a companion service's internal topics.
 struct InternalTopicReplicaRule: Rule {
-  func check(_ context: ContainerSettings, into diagnostics: inout Diagnostics) {
+  func check(_ context: ContainerSettings, into diagnostics: inout DiagnosticCollector) {
     if context.usesOtherCluster { return }
     let (brokers, safe) = (context.cluster.nodes.count, context.cluster.replicationFactor)
-    for (variable, text, mark) in context.userVariables
-    where variable.ends(with: "_REPLICATION_FACTOR") || variable.ends(with: "_REPLICAS") {
+    for (variable, text, location) in context.userVariables
+    where variable.bytewise.hasSuffix("_REPLICATION_FACTOR") || variable.bytewise.hasSuffix("_REPLICAS") {
       // Skip standby replica counts and min ISR settings, which are not replication factors. Also skip -1, which means
       // the broker's default.
-      guard !variable.includes("STANDBY"), !variable.includes("INSYNC"), let count = Int(text), count > 0 else {
+      guard !variable.bytewise.contains("STANDBY"), !variable.bytewise.contains("INSYNC"), let count = Int(text), count > 0 else {
         continue
       }
       if count > brokers {
@@ -22,14 +22,14 @@ struct InternalTopicReplicaRule: Rule {
           .replicationFactor,
           "`\(variable)` is \(count), but the cluster has \(brokers) \(brokers == 1 ? "broker" : "brokers"), "
             + "so `\(context.name)` cannot create a topic with that many replicas",
-          at: mark,
+          at: location,
           help: "use \(safe)"
         )
       } else if count < safe {
         diagnostics.warning(
           .singleCopies,
           "`\(variable)` is \(count), so `\(context.name)` may stall or lose its state when a broker is down",
-          at: mark,
+          at: location,
           help: "use \(safe)"
         )
       }

@@ -1,5 +1,5 @@
 import Cluster
-import Findings
+import Diagnostics
 import Text
 
 /// The settings that decide how large a topic's log gets: the topic's own, or else the broker's, or else Kafka's defaults.
@@ -10,21 +10,21 @@ struct LogSettings {
   /// Whether the retention limits apply.
   let deletesRecords: Bool
   /// Milliseconds; infinite if there is no limit.
-  let retentionTime: Sourced<Double>
+  let retentionTime: Located<Double>
   /// Nil if there is no limit.
-  let retentionBytes: Sourced<Int>?
-  let segmentBytes: Sourced<Int>
+  let retentionBytes: Located<Int>?
+  let segmentBytes: Located<Int>
   /// The milliseconds after which Kafka starts a new segment.
-  let segmentTime: Sourced<Double>
+  let segmentTime: Located<Double>
 
-  private static let week = Sourced(7 * 86_400_000.0)
+  private static let week = Located(7 * 86_400_000.0)
 
   /// Without `topic`, describes a topic that an application creates with the brokers' defaults.
   init(of topic: Topic? = nil, on broker: ContainerSettings) {
     /// The first of the settings that is set, in milliseconds.
-    func time(_ setting: String, _ properties: KeyValuePairs<String, Double>) -> Sourced<Double> {
+    func time(_ setting: String, _ properties: KeyValuePairs<String, Double>) -> Located<Double> {
       for (time, unit) in [(topic?.number(setting), 1)] + properties.map({ (broker.number($0), $1) }) {
-        if let time { return Sourced(time.value < 0 ? .infinity : Double(time.value) * unit, at: time.mark) }
+        if let time { return Located(time.value < 0 ? .infinity : Double(time.value) * unit, at: time.location) }
       }
       return Self.week
     }
@@ -32,8 +32,8 @@ struct LogSettings {
     let replicas = topic?.replicas.value ?? broker.cluster.defaultReplicationFactor
     replicasOnBroker = (Double(partitions) * Double(replicas) / Double(broker.cluster.nodes.count)).rounded(.up)
     let policy = (topic?["cleanup.policy"] ?? broker.property("log.cleanup.policy"))?.value ?? "delete"
-    isCompacted = policy.includes("compact")
-    deletesRecords = policy.includes("delete")
+    isCompacted = policy.bytewise.contains("compact")
+    deletesRecords = policy.bytewise.contains("delete")
     retentionTime = time(
       "retention.ms",
       ["log.retention.ms": 1, "log.retention.minutes": 60_000, "log.retention.hours": 3_600_000]
@@ -42,7 +42,7 @@ struct LogSettings {
       $0.value < 0 ? nil : $0
     }
     segmentBytes =
-      topic?.number("segment.bytes") ?? broker.number("log.segment.bytes") ?? Sourced(KafkaLimit.segmentSize)
+      topic?.number("segment.bytes") ?? broker.number("log.segment.bytes") ?? Located(KafkaLimit.segmentSize)
     segmentTime = time("segment.ms", ["log.roll.ms": 1, "log.roll.hours": 3_600_000])
   }
 

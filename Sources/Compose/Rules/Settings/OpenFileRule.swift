@@ -1,5 +1,5 @@
 import Cluster
-import Findings
+import Diagnostics
 import YAML
 
 /// Compares the number of log segments on a broker with its container's limit on open files.
@@ -7,17 +7,17 @@ import YAML
 /// A broker keeps the log file of every segment open, and shuts down when it cannot open the next one (Kafka
 /// documentation, "OS"). Index files are only memory-mapped, and the nodes' limit for those is ten times as high.
 struct OpenFileRule: Rule {
-  func check(_ context: ContainerSettings, into diagnostics: inout Diagnostics) {
+  func check(_ context: ContainerSettings, into diagnostics: inout DiagnosticCollector) {
     let nofile = context.service["ulimits"]?.mapping?["nofile"]
     // The JVM raises its soft limit to the hard limit at startup.
     guard let limit = (nofile?.mapping?["hard"] ?? nofile)?.scalar.flatMap({ Int($0.text) }), limit > 0 else { return }
     var total = 0.0
-    var largest: (count: Double, topic: Topic?, cause: SourceMark?) = (0, nil, nil)
+    var largest: (count: Double, topic: Topic?, cause: SourceRange?) = (0, nil, nil)
     let defaults = segments(of: LogSettings(on: context), space: context.usableSpace)
     for topic in context.cluster.topics {
       let (count, cause) = segments(of: LogSettings(of: topic, on: context), space: context.usableSpace)
       total += count
-      if count > largest.count { largest = (count, topic, cause ?? topic.partitions.mark) }
+      if count > largest.count { largest = (count, topic, cause ?? topic.partitions.location) }
     }
     if total < Double(limit) { (total, largest) = (defaults.count, (defaults.count, nil, defaults.cause)) }
     guard total >= Double(limit) else { return }
@@ -28,7 +28,7 @@ struct OpenFileRule: Rule {
     diagnostics.warning(
       .openFileLimit,
       "\(subject) can have \(Int(min(count, 1e15))) log segments on a broker, but a broker stops when it reaches its limit of \(limit) open files",
-      at: largest.cause ?? nofile?.mark ?? context.cluster.mark,
+      at: largest.cause ?? nofile?.location ?? context.cluster.location,
       help:
         "raise \(largest.topic == nil ? "`log.roll.ms` or `log.segment.bytes`" : "`segment.ms` or `segment.bytes`"), "
         + "or use a shorter retention or fewer partitions"
@@ -36,7 +36,7 @@ struct OpenFileRule: Rule {
   }
 
   /// The number of segments of a topic that is written to all the time, and the setting that causes that number.
-  private func segments(of log: LogSettings, space: Double) -> (count: Double, cause: SourceMark?) {
+  private func segments(of log: LogSettings, space: Double) -> (count: Double, cause: SourceRange?) {
     // Compaction merges the inactive segments.
     if log.isCompacted || !log.deletesRecords { return (2 * log.replicasOnBroker, nil) }
     // With unlimited retention, count the first year.
@@ -45,6 +45,6 @@ struct OpenFileRule: Rule {
     // A topic without a size limit is assumed to leave a fifth of the volume free.
     let gibibytes = min(log.largestSize ?? .infinity, 0.8 * space)
     let bySize = gibibytes * Double(1 << 30) / Double(max(log.segmentBytes.value, 1))
-    return byTime > bySize ? (byTime, log.segmentTime.mark) : (bySize, log.segmentBytes.mark)
+    return byTime > bySize ? (byTime, log.segmentTime.location) : (bySize, log.segmentBytes.location)
   }
 }

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -9,7 +9,7 @@ import YAML
 ///
 /// This program deliberately doesn't raise the producer's limits, because doing so would force running services to restart.
 struct ProducerSizeRule: Rule {
-  func check(_ context: ContainerSettings, into diagnostics: inout Diagnostics) {
+  func check(_ context: ContainerSettings, into diagnostics: inout DiagnosticCollector) {
     let broker = context.brokerVariables
     let limits =
       context.cluster.topics.compactMap { $0.number("max.message.bytes") }
@@ -26,14 +26,14 @@ struct ProducerSizeRule: Rule {
       return set.first.map { $0 < largest.value / 2 } ?? (standard < largest.value)
     }
     if low.isEmpty { return }
-    let names = low.map { "`\($0.0.lowercased().putting(".", for: "_"))`" }
+    let names = low.map { "`\($0.0.lowercased().bytewise.replacing("_", with: "."))`" }
     diagnostics.warning(
       .recordSize,
       "the brokers accept records of \(largest.value) bytes, but `\(context.name)` cannot produce them, "
-        + "because its producer is limited by \(listed(names))",
-      at: largest.mark,
+        + "because its producer is limited by \(formattedList(names))",
+      at: largest.location,
       help:
-        "add \(listed(low.map { "`\(prefix)\($0.0): \(largest.value)`" })) to `services.\(context.name).environment`"
+        "add \(formattedList(low.map { "`\(prefix)\($0.0): \(largest.value)`" })) to `services.\(context.name).environment`"
     )
   }
 }

@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -10,18 +10,18 @@ import YAML
 /// Confluent's images copy values into that file without escaping them. The warning omits the value, which may
 /// contain a password. Source: `java.util.Properties.load(InputStream)`.
 struct PropertiesEscapeRule: Rule {
-  func check(_ context: ContainerSettings, into diagnostics: inout Diagnostics) {
-    guard context.placed.facts.image.begins(with: "confluentinc/") else { return }
+  func check(_ context: ContainerSettings, into diagnostics: inout DiagnosticCollector) {
+    guard context.placed.facts.image.bytewise.hasPrefix("confluentinc/") else { return }
     let prefixes = ["KAFKA_", "CONNECT_", "KSQL_", "SCHEMA_REGISTRY_", "ZOOKEEPER_"]
-    for (variable, text, mark) in context.userVariables
-    where prefixes.contains(where: { variable.begins(with: $0) }) && !variable.ends(with: "_OPTS")
-      && !variable.includes("_LOG4J_")
+    for (variable, text, location) in context.userVariables
+    where prefixes.contains(where: { variable.bytewise.hasPrefix($0) }) && !variable.bytewise.hasSuffix("_OPTS")
+      && !variable.bytewise.contains("_LOG4J_")
     {
-      guard let (problem, help) = misreading(of: text, isPEM: text.includes("-----BEGIN ")) else { continue }
+      guard let (problem, help) = misreading(of: text, isPEM: text.bytewise.contains("-----BEGIN ")) else { continue }
       diagnostics.warning(
         .misreadValue,
         "the value of `\(variable)` changes when Java reads it from a .properties file: \(problem)",
-        at: mark,
+        at: location,
         help: help
       )
     }
@@ -35,14 +35,14 @@ struct PropertiesEscapeRule: Rule {
       )
     }
     // Ignore escape sequences that are probably deliberate: a doubled backslash, a line continuation, and `\n` in PEM text.
-    var rest = text.putting("", for: #"\\"#).putting("", for: "\\\n")
-    if isPEM { rest = rest.putting("", for: #"\n"#) }
-    let hasLoneBackslash = rest.split(at: "\\", omittingEmptySubsequences: false).dropFirst().contains { part in
-      guard let digits = part.rest(after: "u")?.utf8.prefix(4), digits.count == 4 else { return true }
+    var rest = text.bytewise.replacing(#"\\"#, with: "").bytewise.replacing("\\\n", with: "")
+    if isPEM { rest = rest.bytewise.replacing(#"\n"#, with: "") }
+    let hasLoneBackslash = rest.bytewise.split(separator: "\\", omittingEmptySubsequences: false).dropFirst().contains { part in
+      guard let digits = part.removingPrefix("u")?.utf8.prefix(4), digits.count == 4 else { return true }
       return UInt16(String(decoding: digits, as: UTF8.self), radix: 16) == nil
     }
     if hasLoneBackslash { return ("a backslash starts an escape sequence", #"write each backslash as `\\`"#) }
-    if rest.split(at: "\n").count > 1 {
+    if rest.bytewise.split(separator: "\n").count > 1 {
       return (
         "a line break ends the value", "write the value on one line, or end each line but the last with a backslash"
       )

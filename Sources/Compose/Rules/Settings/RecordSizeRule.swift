@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
@@ -9,7 +9,7 @@ import YAML
 ///
 /// Fetch sizes are not checked, because a fetch always returns the first record batch, whatever its size (KIP-74).
 struct RecordSizeRule: Rule {
-  func check(_ context: ContainerSettings, into diagnostics: inout Diagnostics) {
+  func check(_ context: ContainerSettings, into diagnostics: inout DiagnosticCollector) {
     // Skip the comparison if a value has already been rejected.
     if diagnostics.hasErrors { return }
     let largest = context.number("message.max.bytes")
@@ -29,7 +29,7 @@ struct RecordSizeRule: Rule {
       diagnostics.warning(
         .recordSize,
         "`message.max.bytes` allows \(size) bytes, but `\(name)` is \(setting?.value ?? standard), so the broker \(effect)",
-        at: setting?.mark ?? largest?.mark,
+        at: setting?.location ?? largest?.location,
         help: "set `\(name)` to more than \(size), or lower `message.max.bytes`"
       )
     }
@@ -37,7 +37,7 @@ struct RecordSizeRule: Rule {
     diagnostics.warning(
       .heapTooSmall,
       "`message.max.bytes` allows \(largest.value >> 20) MiB, so a few large records can fill the broker's \(heap) MiB heap",
-      at: largest.mark,
+      at: largest.location,
       help: "raise `services.broker.heap`, or lower `message.max.bytes`"
     )
   }

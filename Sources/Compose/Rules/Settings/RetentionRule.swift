@@ -1,16 +1,16 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Text
 
 /// Finds broker settings that will eventually fill the data volume.
 struct RetentionRule: Rule {
-  func check(_ context: ContainerSettings, into diagnostics: inout Diagnostics) {
-    if let policy = context.property("log.cleanup.policy"), !policy.value.includes("delete") {
+  func check(_ context: ContainerSettings, into diagnostics: inout DiagnosticCollector) {
+    if let policy = context.property("log.cleanup.policy"), !policy.value.bytewise.contains("delete") {
       diagnostics.warning(
         .keptForEver,
         "`log.cleanup.policy` does not include `delete`, so retention limits don't apply and topics can grow until the disk is full",
-        at: policy.mark,
+        at: policy.location,
         help: "remove the property, and set `cleanup.policy` only on the topics that need it"
       )
       return
@@ -23,7 +23,7 @@ struct RetentionRule: Rule {
         .limitAboveVolume,
         "each partition grows to `log.retention.bytes` plus one segment, so one topic can use \(Int(min(size, 1e15))) GiB on a broker. "
           + "The data volume has only \(Int(context.usableSpace)) GiB available",
-        at: log.retentionBytes?.mark,
+        at: log.retentionBytes?.location,
         help:
           "lower `log.retention.bytes` or `log.segment.bytes` so that all of a broker's partitions fit on the volume, or raise `data.volume.size`"
       )
@@ -31,7 +31,7 @@ struct RetentionRule: Rule {
       diagnostics.warning(
         .keptForEver,
         "retention is unlimited, so brokers will stop when their disks fill up",
-        at: retention.mark,
+        at: retention.location,
         help: "set a finite default retention time, and use unlimited retention only for individual topics"
       )
     }
@@ -41,7 +41,7 @@ struct RetentionRule: Rule {
       diagnostics.warning(
         .limitAboveVolume,
         "each partition keeps a segment of up to `log.segment.bytes`, so one topic can fill the \(context.volume) GiB data volume",
-        at: segment.mark,
+        at: segment.location,
         help: "use smaller segments, or raise `data.volume.size`"
       )
     }
@@ -52,7 +52,7 @@ struct RetentionRule: Rule {
       diagnostics.warning(
         .keptForEver,
         "`\(name)` delays the deletion of expired records by \(delay.value / 3_600_000) hours, so the disk can fill up",
-        at: delay.mark,
+        at: delay.location,
         help: "remove the property to use Kafka's default"
       )
     }
@@ -60,7 +60,7 @@ struct RetentionRule: Rule {
       diagnostics.warning(
         .limitAboveVolume,
         "`metadata.max.retention.bytes` lets the metadata log outgrow the \(context.volume) GiB data volume",
-        at: bytes.mark,
+        at: bytes.location,
         help: "remove the property to use Kafka's default"
       )
     }

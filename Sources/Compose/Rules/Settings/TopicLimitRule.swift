@@ -1,11 +1,11 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Text
 
 /// Applies the disk and record size checks to the topics that the profile declares.
 struct TopicLimitRule: Rule {
-  func check(_ context: ContainerSettings, into diagnostics: inout Diagnostics) {
+  func check(_ context: ContainerSettings, into diagnostics: inout DiagnosticCollector) {
     var total = 0.0
     let space = context.usableSpace
     for topic in context.cluster.topics {
@@ -28,7 +28,7 @@ struct TopicLimitRule: Rule {
         .limitAboveVolume,
         "each partition grows to `retention.bytes` plus one segment, so topic `\(topic.name.value)`\(isAlone ? "" : " and the topics above it") "
           + "can use \(Int(min(isAlone ? size : total, 1e15))) GiB on a broker. The data volume has only \(Int(space)) GiB available",
-        at: topic["retention.bytes"]?.mark ?? topic.name.mark,
+        at: topic["retention.bytes"]?.location ?? topic.name.location,
         help: hasLargeSegments
           ? "lower `segment.bytes` (now \(log.segmentBytes.value)) or `retention.bytes`, or raise `data.volume.size`"
           : "lower `retention.bytes`, or raise `data.volume.size`"
@@ -37,7 +37,7 @@ struct TopicLimitRule: Rule {
   }
 
   /// Warns if the active segments alone can fill the volume, because Kafka neither deletes nor compacts them.
-  private func checkSegmentSize(of topic: Topic, _ log: LogSettings, space: Double, into diagnostics: inout Diagnostics)
+  private func checkSegmentSize(of topic: Topic, _ log: LogSettings, space: Double, into diagnostics: inout DiagnosticCollector)
   {
     guard let segment = topic.number("segment.bytes"), segment.value > KafkaLimit.segmentSize,
       log.sizeOnBroker(segment.value) >= space
@@ -46,38 +46,38 @@ struct TopicLimitRule: Rule {
       .limitAboveVolume,
       "each partition keeps a segment of up to `segment.bytes`, so topic `\(topic.name.value)` can use "
         + "\(Int(log.sizeOnBroker(segment.value))) GiB on a broker. The data volume has only \(Int(space)) GiB available",
-      at: segment.mark,
+      at: segment.location,
       help: "use smaller segments, or raise `data.volume.size`"
     )
   }
 
-  private func checkRetentionTime(of topic: Topic, into diagnostics: inout Diagnostics) {
+  private func checkRetentionTime(of topic: Topic, into diagnostics: inout DiagnosticCollector) {
     guard let time = topic.number("retention.ms"), time.value < 0 || Double(time.value) >= KafkaLimit.forever else {
       return
     }
     diagnostics.warning(
       .keptForEver,
       "topic `\(topic.name.value)` never deletes records, so brokers will stop when their disks fill up",
-      at: time.mark,
+      at: time.location,
       help:
         "set `retention.bytes` to limit each partition. If only the latest record of each key matters, use `cleanup.policy: compact`"
     )
   }
 
-  private func checkCompaction(of topic: Topic, into diagnostics: inout Diagnostics) {
+  private func checkCompaction(of topic: Topic, into diagnostics: inout DiagnosticCollector) {
     let ratio = topic["max.compaction.lag.ms"] == nil ? [("min.cleanable.dirty.ratio", 1.0)] : []
     for (name, limit) in ratio + [("min.compaction.lag.ms", KafkaLimit.year)] {
       guard let setting = topic[name], let value = Double(setting.value), value >= limit else { continue }
       diagnostics.warning(
         .compactionOff,
         "`\(name)=\(setting.value)` turns off compaction for topic `\(topic.name.value)`, so the topic can grow until the disk is full",
-        at: setting.mark,
+        at: setting.location,
         help: "remove the property to use the brokers' default"
       )
     }
   }
 
-  private func checkRecordSize(of topic: Topic, in context: ContainerSettings, into diagnostics: inout Diagnostics) {
+  private func checkRecordSize(of topic: Topic, in context: ContainerSettings, into diagnostics: inout DiagnosticCollector) {
     let (own, segment) = (topic.number("max.message.bytes"), topic.number("segment.bytes"))
     guard own != nil || segment != nil, let largest = own ?? context.number("message.max.bytes"), largest.value > 0
     else { return }
@@ -93,7 +93,7 @@ struct TopicLimitRule: Rule {
       diagnostics.warning(
         .recordSize,
         "topic `\(topic.name.value)` allows records of \(largest.value) bytes, but `\(name)` limits them to \(limit) bytes",
-        at: (own ?? segment)?.mark,
+        at: (own ?? segment)?.location,
         help: "set `\(name)` to more than \(largest.value), or lower the topic's `max.message.bytes`"
       )
     }

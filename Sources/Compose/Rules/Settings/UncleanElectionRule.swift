@@ -1,19 +1,19 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Services
 import Text
 import YAML
 
 /// Warns if the brokers may elect an out-of-sync replica as leader.
 struct UncleanElectionRule: Rule {
-  func check(_ context: ContainerSettings, into diagnostics: inout Diagnostics) {
+  func check(_ context: ContainerSettings, into diagnostics: inout DiagnosticCollector) {
     let unclean = "unclean.leader.election.enable"
     guard let setting = context.property(unclean), setting.value.lowercased() == "true" else { return }
     diagnostics.warning(
       .uncleanElection,
       "`\(unclean)=true` lets an out-of-sync replica become leader, which can lose records",
-      at: setting.mark,
+      at: setting.location,
       help: "remove the property unless data loss is acceptable"
     )
   }

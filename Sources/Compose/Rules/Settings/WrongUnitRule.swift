@@ -1,6 +1,6 @@
 import Catalog
 import Cluster
-import Findings
+import Diagnostics
 import Text
 
 /// Finds valid times and sizes that were probably written in another unit, such as `retention.ms: 604800`.
@@ -26,13 +26,13 @@ struct WrongUnitRule: Rule {
     ("segment.index.bytes", 1_024), ("index.size.max.bytes", 1_024),
   ]
 
-  func check(_ context: ContainerSettings, into diagnostics: inout Diagnostics) {
+  func check(_ context: ContainerSettings, into diagnostics: inout DiagnosticCollector) {
     let ofTopics = context.cluster.topics.flatMap { topic in
       topic.config.map { (name: $0.name.value, value: $0.value, owner: " of topic `\(topic.name.value)`") }
     }
     for (name, value, owner) in context.userProperties.map({ ($0.name, $0.value, "") }) + ofTopics {
       guard let number = Int(value.value), let (problem, help) = doubt(about: number, of: name) else { continue }
-      diagnostics.warning(.wrongUnit, "`\(name)`\(owner) is \(problem)", at: value.mark, help: help)
+      diagnostics.warning(.wrongUnit, "`\(name)`\(owner) is \(problem)", at: value.location, help: help)
     }
   }
 
@@ -44,7 +44,7 @@ struct WrongUnitRule: Rule {
     }
     if unit == .milliseconds { return doubt(aboutMilliseconds: number, of: name) }
     if unit.dimension == .time { return doubt(about: number, in: unit) }
-    guard Self.sizes.contains(where: { name.ends(with: $0) && number < $1 }) else { return nil }
+    guard Self.sizes.contains(where: { name.bytewise.hasSuffix($0) && number < $1 }) else { return nil }
     return (
       "only \(number) bytes",
       "the value is in bytes: \(number) MiB is \(number << 20), and \(number) GiB is \(number << 30)"
@@ -53,10 +53,10 @@ struct WrongUnitRule: Rule {
 
   private func doubt(aboutMilliseconds number: Int, of name: String) -> Doubt? {
     let problem = "only \(number) milliseconds"
-    if number < 1_000, Self.timeouts.contains(where: { name.ends(with: $0) }) {
+    if number < 1_000, Self.timeouts.contains(where: { name.bytewise.hasSuffix($0) }) {
       return (problem, "for \(number) seconds, use \(number * 1_000)")
     }
-    guard Self.longDurations.contains(where: { name.ends(with: $0) }) else { return nil }
+    guard Self.longDurations.contains(where: { name.bytewise.hasSuffix($0) }) else { return nil }
     // A whole number of hours in seconds is rarely a round time in milliseconds.
     if number % 3_600 == 0, number % 30_000 != 0, number < 1_000_000_000 {
       let hours = number / 3_600
