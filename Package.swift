@@ -17,7 +17,7 @@ let settings: [SwiftSetting] = [
 /// The stages in order, each of which may import only earlier ones.
 ///
 /// Stages after Cluster do not import Profile: they use the decisions that Cluster made from it.
-let text: [Target.Dependency] = ["Text", "Findings"]
+let text: [Target.Dependency] = ["Text", "Diagnostics"]
 let facts: [Target.Dependency] = text + ["YAML", "Catalog"]
 let cluster: [Target.Dependency] = facts + ["Services", "Cluster"]
 let compose: [Target.Dependency] = cluster + ["Compose"]
@@ -40,7 +40,7 @@ let package = Package(
     .plugin(name: "EmbedFiles", capability: .buildTool(), exclude: ["generate.sh"]),
 
     .target(name: "Text"),
-    .target(name: "Findings", dependencies: ["Text"]),
+    .target(name: "Diagnostics", dependencies: ["Text"]),
     .target(name: "YAML", dependencies: text + ["CLibYAML"]),
     .target(name: "Catalog", dependencies: text, exclude: ["Tables"], plugins: ["EmbedFiles"]),
     .target(name: "Services", dependencies: facts),
@@ -70,7 +70,7 @@ let package = Package(
       exclude: ["ReleaseParser.java", "local_aws.py", "release_parser.py"]
     ),
     .testTarget(name: "TextTests", dependencies: ["Text", "TestSupport"]),
-    .testTarget(name: "FindingsTests", dependencies: text + ["TestSupport"]),
+    .testTarget(name: "DiagnosticsTests", dependencies: text + ["TestSupport"]),
     .testTarget(name: "YAMLTests", dependencies: text + ["YAML"]),
     .testTarget(
       name: "BootstrapTests",
@@ -89,8 +89,14 @@ let package = Package(
     .testTarget(
       name: "DeliveryTests",
       dependencies: rendering + ["kafka-cloud-init", "TestSupport"],
-      exclude: ["ClusterCommands", "page.py", "replaced.py", "single-module.tf.json", "stop.sh"]
+      exclude: ["replaced.py", "single-module.tf.json"]
     ),
+    .testTarget(
+      name: "OperationsTests",
+      dependencies: rendering + ["kafka-cloud-init", "TestSupport"],
+      exclude: ["ClusterCommands", "stop.sh"]
+    ),
+    .testTarget(name: "PagesTests", dependencies: rendering + ["kafka-cloud-init", "TestSupport"], exclude: ["page.py"]),
     .testTarget(name: "CommandTests", dependencies: text + ["kafka-cloud-init", "TestSupport"]),
   ]
 )

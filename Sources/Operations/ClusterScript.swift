@@ -83,7 +83,7 @@ package enum ClusterScript {
     if cluster.listeners.contains(where: \.isPublic) { parts.append(.publicAddresses) }
     parts += [.replace, .backups, .backupChoice, .restore, .roll, .move, .delete]
     if cluster.isSecured { parts.append(.renew) }
-    if cluster.security?.parameter != nil { parts.append(.sharedCA) }
+    if cluster.security?.parameter != nil { parts.append(.sharedAuthority) }
     if cluster.bundlePath != nil { parts.append(.bundle) }
     if cluster.nodes.count > 1 && cluster.nodes.contains(where: { $0.zone != nil }) { parts.append(.relocate) }
     let topics = partsOfTopics(of: cluster, stage: stage)
@@ -94,7 +94,7 @@ package enum ClusterScript {
     parts += [.onNode, .nodeChanges, .placement, .kafka, watchesZooKeeper ? .zookeeper : .controllers]
     parts += (cluster.hasZooKeeper ? [.zookeeperTools] : []) + topics.onNode + staged.onNode
     parts += [.firstRecord, .dailyOnNode, .restoredData]
-    if cluster.isSecured { parts += [.certificateAuthority, .access] }
+    if cluster.isSecured { parts += [.authority, .access] }
     return parts + [.health, .main]
   }
 

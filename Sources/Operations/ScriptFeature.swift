@@ -49,7 +49,7 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
   case replicas
   case roles
   case securityGroup = "security-group"
-  case sharedCA = "shared-authority"
+  case sharedAuthority = "shared-authority"
   case stage
   case stageGrowth = "stage-growth"
   case stageMigration = "stage-migration"
@@ -91,7 +91,7 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
     case .clientUsers: return !ClusterScript.clientUsers(of: cluster).isEmpty
     case .clusterID: return cluster.explicitClusterID != nil
     case .createsVolumes: return cluster.claimsVolumes && cluster.launchMethod != .terraform
-    case .deletesParameters: return parts.contains(.bundle) || parts.contains(.sharedCA)
+    case .deletesParameters: return parts.contains(.bundle) || parts.contains(.sharedAuthority)
     case .dynamicAddresses: return cluster.nodes.contains { $0.address == nil }
     case .dynamicQuorum: return cluster.hasDynamicQuorum
     case .findsClients:
@@ -118,7 +118,7 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
 
     case .backup, .bundle, .byHand, .cloudformation, .dns, .earlierVolumes, .groups, .instances, .relocate, .replicas,
       .roles,
-      .securityGroup, .sharedCA, .stage, .stageGrowth, .stageMigration, .terraform, .topicChanges, .tunnel,
+      .securityGroup, .sharedAuthority, .stage, .stageGrowth, .stageMigration, .terraform, .topicChanges, .tunnel,
       .untagged,
       .zookeeper,
       .zookeeperTools:

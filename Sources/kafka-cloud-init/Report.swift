@@ -37,7 +37,7 @@ func variable(_ name: String) -> String { unsafe getenv(name).map { unsafe Strin
 /// Prints diagnostics to standard error.
 func report(_ diagnostics: [Diagnostic], color: ColorChoice) {
   let isColored = color.isOn(STDERR_FILENO)
-  writeErrors(diagnostics.map { $0.text(isColored: isColored, program: "kafka-cloud-init") }.joined())
+  writeErrors(diagnostics.map { $0.text(color: isColored, program: "kafka-cloud-init") }.joined())
 }
 
 func printOutput(_ text: String) throws(FileError) {

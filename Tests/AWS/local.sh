@@ -5,7 +5,7 @@ set -eu
 AWS_TEST=$(dirname "${BASH_SOURCE[0]}")
 export LABS=$PWD/labs RESULTS=$PWD/results PATIENCE=0 CALM=0 AWS_MAX_ATTEMPTS=1
 direct_path=$PATH
-PATH=$AWS_TEST/Commands:${AWS_TEST%/*}/DeliveryTests/ClusterCommands:$PATH
+PATH=$AWS_TEST/Commands:${AWS_TEST%/*}/OperationsTests/ClusterCommands:$PATH
 mkdir labs
 
 # inject CODE: runs the code before each later AWS call, with the call's arguments.

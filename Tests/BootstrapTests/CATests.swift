@@ -76,7 +76,7 @@ struct CATests {
 
   @Test func `a new CA is accepted only if the current one signed it, or on an operator's command`() throws {
     let node = try node()
-    let change = "\(steps)/../../Operations/Commands/authority.sh"
+    let change = "\(steps)/../../Operations/Commands/OnNode/authority.sh"
     try node.machine.write(String(contentsOfFile: change, encoding: .utf8), to: "/change.sh")
     let run = try node.run(
       """
@@ -120,7 +120,7 @@ struct CATests {
 
   @Test func `a replacement node accepts only the pinned CA or its successor`() throws {
     let node = try node()
-    let change = "\(steps)/../../Operations/Commands/authority.sh"
+    let change = "\(steps)/../../Operations/Commands/OnNode/authority.sh"
     try node.machine.write(String(contentsOfFile: change, encoding: .utf8), to: "/change.sh")
     let run = try node.run(
       """

@@ -125,7 +125,7 @@ struct StatusTests {
   )
   func cause(example: (message: String, says: String)) throws {
     let machine = try Machine()
-    let functions = try String(contentsOfFile: "\(steps)/../../Operations/Commands/on-node.sh", encoding: .utf8)
+    let functions = try String(contentsOfFile: "\(steps)/../../Operations/Commands/OnNode/on-node.sh", encoding: .utf8)
     try machine.write(functions, to: "/on-node.sh")
     let run = try machine.run("echo; echo 'x \(example.message)' > /logs; echo > /journal; . /on-node.sh; find_causes")
     #expect(run.output.hasPrefix("\n\(example.says)") && run.output.split(separator: "\n").count == 1, "\(run.output)")

@@ -34,12 +34,12 @@ import Testing
       of: after,
       into: &diagnostics
     )
-    let diagnostics = diagnostics.diagnostics.filter {
+    let reported = diagnostics.diagnostics.filter {
       !["claim-changed", "closed-port", "instance-profile-changed", "service-gone"].contains($0.id)
     }.map(
       \.withoutNotes
     )
-    #expect(diagnostics == MarkedText(new).diagnostics(expected).map(\.withoutNotes), sourceLocation: sourceLocation)
+    #expect(reported == MarkedText(new).diagnostics(expected).map(\.withoutNotes), sourceLocation: sourceLocation)
   }
 
   @Test func `securing a cluster in one step is rejected with the staged procedure`() throws {

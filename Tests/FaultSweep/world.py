@@ -1,6 +1,6 @@
 """The local API and the stand-ins for nodes, as a graph of states that can be entered in any order.
 
-A call goes to the stand-in (DeliveryTests/ClusterCommands) only the first time that it is made in a state.
+A call goes to the stand-in (OperationsTests/ClusterCommands) only the first time that it is made in a state.
 """
 import contextlib
 import dataclasses
@@ -17,7 +17,7 @@ import local_aws
 from account import Account
 
 CLUSTER, REGION = "sweep", "ap-northeast-2"
-STAND_INS = local_aws.checkout / "Tests/DeliveryTests/ClusterCommands"
+STAND_INS = local_aws.checkout / "Tests/OperationsTests/ClusterCommands"
 # The files in which the stand-in keeps logs and the output of commands, not state.
 NOT_STATE = {"all", "calls", "changed", "commands", "error", "lock"}
 SCRATCH = re.compile(r"kafka-cluster\.\w{6}")

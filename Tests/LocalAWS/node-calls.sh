@@ -7,7 +7,7 @@ mkdir lab etc
 touch lab/no-claim etc/broker.env
 "$PROGRAM" render cluster.yaml >&2
 export CLUSTER
-LAB=$PWD/lab PATH=$CHECKOUT/Tests/DeliveryTests/ClusterCommands:$PATH PATIENCE=0 "output/$CLUSTER/cluster.sh" launch --no-wait >&2
+LAB=$PWD/lab PATH=$CHECKOUT/Tests/OperationsTests/ClusterCommands:$PATH PATIENCE=0 "output/$CLUSTER/cluster.sh" launch --no-wait >&2
 export AWS_DEFAULT_OUTPUT=text AWS_MAX_ATTEMPTS=1
 node=$(aws ec2 describe-instances --filters "Name=tag:kafka-cluster,Values=$CLUSTER" --query 'Reservations[0].Instances[0].InstanceId')
 aws ec2 describe-instance-attribute --instance-id "$node" --attribute userData --query UserData.Value | base64 --decode | gzip -dcf |

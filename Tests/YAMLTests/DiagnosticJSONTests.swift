@@ -3,9 +3,9 @@ import Testing
 import YAML
 
 @Suite struct DiagnosticJSONTests {
-  private func json(_ diagnostics: [Diagnostic]) -> String {
+  private func json(_ reported: [Diagnostic]) -> String {
     var diagnostics = DiagnosticCollector()
-    for diagnostic in diagnostics { diagnostics.append(diagnostic) }
+    for diagnostic in reported { diagnostics.append(diagnostic) }
     var output: [UInt8] = []
     diagnostics.appendJSON(to: &output)
     return String(decoding: output, as: UTF8.self)

@@ -22,18 +22,18 @@ extension ChangePlan {
       changed.contains { $0.bytewise.elementsEqual("\(launch.directoryName)/launch-template.json") }
     }
     guard cluster.launchMethod == .launchTemplate, let first = launches.first else { return nil }
-    let directory = launches.count == 1 ? first.directoryName : "broker-ID"
+    let subdirectory = launches.count == 1 ? first.directoryName : "broker-ID"
     // If the user-data is also written in another encoding, that file is the one to paste.
     let userData = changed.compactMap { $0.removingPrefix("\(first.directoryName)/user-data.") }
     let file = (userData.first { $0 != "yaml" } ?? userData.first).map {
-      "the user-data \(directory)/\(directory)/user-data.\($0)"
+      "the user-data \(directory)/\(subdirectory)/user-data.\($0)"
     }
     let settings = Set(
       groups.flatMap(\.parts).compactMap { if case .launchTemplate(let name) = $0 { name } else { nil } }
     )
-    let template = "\(directory)/\(directory)/launch-template.json"
+    let template = "\(directory)/\(subdirectory)/launch-template.json"
     let content = [file, settings.isEmpty ? nil : "the \(formattedList(settings.sorted())) of \(template)"].compactMap(\.self)
-    return "if you use a launch template other than `\(cluster.name)-\(directory)`, add a version to it with "
+    return "if you use a launch template other than `\(cluster.name)-\(subdirectory)`, add a version to it with "
       + (content.isEmpty ? "the settings of \(template)" : formattedList(content))
   }
 

@@ -16,7 +16,7 @@ from .places import checkout, sh
 from .runner import Skipped, scenario
 
 TOOLS = checkout / ".build" / "python" / "bin"
-COMMANDS = checkout / "Tests" / "DeliveryTests" / "ClusterCommands"
+COMMANDS = checkout / "Tests" / "OperationsTests" / "ClusterCommands"
 # Selects Debian's SSH user, and an AMI that exists in the local API.
 OPTIONS = ["--set", "instance.operating_system=debian-12", "--set", "instance.image=ami-0123456789abcdef0",
            "--set", "network.administrators=[10.42.0.0/24]"]

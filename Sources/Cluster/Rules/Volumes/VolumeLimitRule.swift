@@ -15,7 +15,7 @@ struct VolumeLimitRule: Rule {
 
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let volume = kind == .data ? context.profile.data.volume : context.profile.instance.rootVolume
-    let diagnostics = diagnostics.count
+    let countBefore = diagnostics.count
     let type = volume.type.value
     if !type.sizes.contains(volume.size.value) {
       diagnostics.error(
@@ -57,7 +57,7 @@ struct VolumeLimitRule: Rule {
         help: "remove `throughput`, or use gp3"
       )
     }
-    if diagnostics.count == diagnostics { checkRatios(volume, into: &diagnostics) }
+    if diagnostics.count == countBefore { checkRatios(volume, into: &diagnostics) }
     checkKey(of: volume, in: context, into: &diagnostics)
   }
 

@@ -1,0 +1,58 @@
+import Arguments
+import Diagnostics
+import Text
+import YAML
+
+/// Explains diagnostic ids.
+enum DiagnosticsCommand {
+  static let command = Command(
+    "findings",
+    operand: Operand(
+      "ID",
+      .choice(Kind.Words { Diagnostic.ID.allCases.map(\.rawValue) + formerIDs.keys }),
+      count: .optional,
+      "The diagnostic id; omit it to list all"
+    ),
+    "Explain errors and warnings",
+    details: "The id is shown in brackets at the end of a diagnostic's first line, and in `check --json`.",
+    options: [.json],
+    examples: [Example("findings zone-changed", "Explain `zone-changed`")]
+  )
+
+  /// Maps diagnostic ids from earlier versions of this program to their current names.
+  private static let formerIDs: [String: Diagnostic.ID] = ["node-named-twice": .duplicateID]
+
+  static func run(_ invocation: Invocation) throws(FileError) -> ExitStatus {
+    let id = invocation.operands.first.map { formerIDs[$0]?.rawValue ?? $0 }
+    let explanations = Explanation.all.filter { id == nil || $0.id == id }
+    if invocation.has(.json) {
+      try writeOutput(YAMLNode(.sequence(explanations.map(\.json))).jsonBytes)
+    } else {
+      try printOutput(explanations.map(\.text).joined(separator: "\n"))
+    }
+    return .success
+  }
+}
+
+/// A row of the table in docs/findings.md.
+private struct Explanation {
+  let id: String
+  let meaning: String
+  let fix: String
+
+  static var all: [Explanation] {
+    DiagnosticReference.findings.text.bytewise.split(separator: "\n").compactMap { line in
+      guard let row = line.removingPrefix("| `") else { return nil }
+      let cells = row.bytewise.split(separator: " | ")
+      return Explanation(
+        id: String(cells[0].prefix(before: "`")),
+        meaning: String(cells[1]),
+        fix: String(cells[2].prefix(before: " |"))
+      )
+    }
+  }
+
+  var text: String { "\(id)\n  \(meaning.bytewise.hasSuffix(".") ? "" : "for example: ")\(meaning)\n  \(fix)\n" }
+
+  var json: YAMLNode { ["id": .string(id), "meaning": .string(meaning), "remedy": .string(fix)] }
+}

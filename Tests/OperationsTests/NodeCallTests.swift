@@ -1,0 +1,87 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// How `cluster.sh` sends commands through Systems Manager, and fetches their output.
+@Suite(.waiting) struct NodeCallTests {
+  /// Runs a script with the functions of `cluster.sh`.
+  ///
+  /// Commands run on this machine, and are recorded in `sent`.
+  private func run(_ script: String) throws -> Outcome {
+    let scratch = try Scratch()
+    try scratch.write(
+      #"""
+      #!/bin/bash
+      set -eu
+      if [ "$2" = get-command-invocation ]; then printf 'Success\t%.24000s\n' "$(< reply)"; exit; fi
+      (($(wc -c <<< "${!#}") < 100000)) || { echo MaxDocumentSizeExceeded >&2; exit 254; }
+      jq -r '.commands[]' <<< "${!#}" | tee -a sent > command
+      sh command > reply < /dev/null
+      echo id
+      """#,
+      to: "bin/aws"
+    )
+    try scratch.write(
+      #"""
+      #!/bin/bash
+      script=${3//\/etc\/kafka-node/$PWD/node}
+      exec bash -c "${script//\/run\/kafka-node/$PWD/node/run}"
+      """#,
+      to: "bin/sudo"
+    )
+    try scratch.write(script, to: "test")
+    return try scratch.shell(
+      #"""
+      mkdir node tmp; touch node/node.env; chmod +x bin/*
+      {
+        echo "NODES=1 RELEASE=8.3.0 verbose='' all_online=yes scratch=$PWD"
+        cd '\#(Scratch.checkout.path)/Sources/Operations/Commands'
+        cat */{head,cli,shell,topics,topic-changes,on-node,node-changes,topic-list,health}.sh
+        cd "$OLDPWD"
+        cat test
+      } > cluster.sh
+      PATH=$PWD/bin:$PATH TMPDIR=$PWD/tmp bash cluster.sh
+      """#
+    )
+  }
+
+  @Test func `a command arrives unchanged, and the history shows it without a parameter reference`() throws {
+    let outcome = try run(
+      #"""
+      text=$'it\'s "a" \\n $HOME\t\033 é\n{{{ssm:/a}}'
+      call_node i-1 printf %s "$text" | cmp - <(printf %s "$text")
+      run_on_instance i-1 "printf %s $(quote "$text")" | cmp - <(printf %s "$text")
+      run_on_instance i-1 'echo out; echo error >&2; exit 7' || echo $?
+      call_node i-1 true visible
+      grep -c 'true visible' sent; grep -c '{{' sent || true
+      """#
+    )
+    #expect(outcome == Outcome(status: 0, bytes: Data("out\n7\n1\n0\n".utf8), errors: "error\n"))
+  }
+
+  @Test func `large inputs, files and replies travel in pieces, and leave nothing on the node`() throws {
+    let outcome = try run(
+      """
+      openssl rand -base64 150000 > acls
+      call_node i-1 with_input "$(gzip < acls | encode)" cat | cmp - acls
+      send_file i-1 acls
+      cmp acls node/acls.new
+      grep -cF "$(first < acls)" sent || true
+      ls node tmp | xargs
+      """
+    )
+    #expect(outcome == Outcome(status: 0, bytes: Data("0\nnode: acls.new node.env tmp:\n".utf8), errors: ""))
+  }
+
+  @Test func `a failed comparison of topics is not reported as a match`() throws {
+    let outcome = try run("serving_instance() { echo i-1; }; touch topics; show_topic_changes")
+    #expect(outcome.status == 1 && outcome.output == "" && outcome.errors.contains("the topic operation failed"))
+  }
+
+  @Test func `every topic change is sent once, in batches`() throws {
+    let outcome = try run(
+      #"call_topics() { sed -n '1p; $p' | xargs; }; send_topic_changes ''; send_topic_changes "$(seq 450)""#
+    )
+    #expect(outcome.output == "1 200\n201 400\n401 450\n")
+  }
+}

@@ -1,0 +1,132 @@
+import Foundation
+import Operations
+import TestSupport
+import Testing
+
+/// The phases of the commands of `cluster.sh`, and the rules that keep destructive calls inside them.
+@Suite(.waiting) struct PlanTests {
+  private static let commands = "\(Scratch.checkout.path)/Sources/Operations/Commands"
+
+  /// Runs a script with the plan's functions.
+  ///
+  /// The output lists the calls of `aws`, and the cluster's instances are the lines of the file `listed`.
+  private func run(_ script: String, options: String = "", input: String = "") throws -> Outcome {
+    let scratch = try Scratch()
+    try scratch.write(script, to: "test")
+    try scratch.write(input, to: "input")
+    return try scratch.shell(
+      #"""
+      echo '1 i-1' > listed
+      {
+        echo "NODES=1 name=replace options=' \#(options)' scratch=$PWD"
+        cat '\#(Self.commands)'/Core/{head,plan,destructive,resources}.sh
+        echo 'load_resources() { INSTANCES=$(cat listed) DATA_VOLUMES="" RESTORE_VOLUMES=""; }'
+        echo 'aws() { echo "$*" >> calls; }; sleep() { :; }; load_resources'
+        cat test
+      } > cluster.sh
+      bash cluster.sh < input && status=0 || status=$?
+      cat calls 2> /dev/null
+      exit $status
+      """#
+    )
+  }
+
+  private static let planned = """
+    plan_action terminate i-1 'Terminate i-1.'
+    plan_question 'Continue?'
+
+    """
+
+  @Test func `an approved plan is applied, and a resource that the command created can join it`() throws {
+    let outcome = try run(
+      Self.planned
+        + "review_plan; terminate_instances i-1; join_plan delete vol-1 'Delete vol-1.'; delete_volume vol-1",
+      input: "y\n"
+    )
+    #expect(outcome.output == "ec2 terminate-instances --instance-ids i-1\nec2 delete-volume --volume-id vol-1\n")
+    #expect(outcome.errors == "Plan:\n  Terminate i-1.\nContinue? [y/N] Added to the plan: Delete vol-1.\n")
+  }
+
+  @Test func `a dry run prints the plan, asks nothing and changes nothing`() throws {
+    let outcome = try run(Self.planned + "review_plan; terminate_instances i-1", options: "--dry-run")
+    #expect(outcome == Outcome(status: 0, bytes: Data("Plan:\n  Terminate i-1.\n".utf8), errors: ""))
+  }
+
+  @Test(arguments: [
+    ("terminate_instances i-1", "refusing to terminate i-1"),
+    ("review_plan; terminate_instances 'i-1 i-2'", "refusing to terminate i-2"),
+    ("review_plan; terminate_instances i-", "refusing to terminate i-,"),
+    ("review_plan; terminate_instances ''", "without an ID"),
+    ("review_plan; stop_instances i-1", "refusing to stop i-1"),
+    ("review_plan; plan_action delete vol-1 'Delete vol-1.'", "refusing to delete vol-1"),
+    ("plan_action delete vol-1 'Delete a volume.'", "does not show vol-1"),
+    ("echo '1 i-2' > listed; review_plan; terminate_instances i-1", "differ from those in the plan"),
+    (": > listed; review_plan; terminate_instances i-1", "differ from those in the plan"),
+    ("review_plan; confirm_exception 'Anyway?'; terminate_instances i-1", "No option answers this question"),
+    ("plan_question 'Blank?' --blank-volumes; review_plan; terminate_instances i-1", "pass --blank-volumes"),
+    ("review_plan; never() { reason='i-1 is running'; false; }; verify never", "planned state: i-1 is running"),
+  ])
+  func `--yes approves the printed plan and nothing else`(script: String, message: String) throws {
+    let outcome = try run(Self.planned + script, options: "--yes")
+    #expect(outcome.status == 1 && outcome.output.isEmpty && outcome.errors.contains(message), "\(outcome)")
+  }
+
+  @Test func `only destructive.sh makes destructive calls, and only plan.sh lets --yes answer a question`() throws {
+    let verbs =
+      "terminate|stop|reboot|delete|detach|remove|revoke|deregister|disassociate|disable|suspend|schedule|execute"
+    let calls = [
+      #"aws [a-z0-9-]+ "?(\#(verbs)|change-resource|update-stack|rm |rb |modify-instance|set-)"#, "--overwrite",
+      "--no-enable-", "--no-disable-", "aws cloudformation deploy",
+      "-chdir=terraform (apply|destroy|taint|state (rm|push))",
+    ]
+    // Commands in messages have --region. A session, the lock and the bundle, whose name is its hash, hold nothing that could be lost.
+    let harmless =
+      #"--region|terminate-session|--no-execute-changeset|--dry-run|put-parameter .*--name "\$(lock|name-\$number)""#
+    let outcome = try Scratch().shell(
+      #"""
+      cd '\#(Self.commands)'
+      code() { grep -nE "$1" */*.sh | grep -v "^Core/$2:" | grep -vE '^[^:]*:[0-9]+: *#'; }
+      code '\#(calls.joined(separator: "|"))' destructive.sh | grep -vE -e '\#(harmless)'
+      code '\bconfirm "|options=.*--yes' plan.sh
+      """#
+    )
+    #expect(outcome.output == "" && outcome.errors == "", "\(outcome)")
+  }
+
+  @Test func `each destructive function checks the plan`() throws {
+    let outcome = try Scratch().shell(
+      #"""
+      . '\#(Self.commands)/Core/destructive.sh'
+      for function in $(grep -oE '^[a-z_]+\(\)' '\#(Self.commands)/Core/destructive.sh' | tr -d '()'); do
+        declare -f $function | grep -q require_planned || echo $function
+      done
+      """#
+    )
+    #expect(outcome.output == "delete_lock\nsuspend_rebalancing\ndelete_change_set\n", "\(outcome)")
+  }
+
+  @Test func `the flags of the shell files are the cases of ScriptFeature`() throws {
+    let outcome = try Scratch().shell(#"sed -nE 's/^ *#if !?//p' '\#(Self.commands)'/*/*.sh"#)
+    let used = Set(outcome.output.split(separator: "\n").map(String.init))
+    #expect(used.symmetricDifference(ScriptFeature.allCases.map(\.rawValue)) == [])
+  }
+
+  @Test func `every conditional block of the shell files consists of whole statements`() throws {
+    // Each branch is written to a file that is named after its first line, and parsed on its own.
+    let outcome = try Scratch().shell(
+      #"""
+      for file in '\#(Self.commands)'/*/*.sh; do
+        awk -v name="${file##*/}" '
+          /^#(if |else|endif)/ && previous ~ /(\\|\||&&)$/ { print name ":" NR ": continues a statement" }
+          /^#if / { block[++depth] = name "-" NR; next }
+          /^#else/ { close(block[depth]); block[depth] = name "-" NR; next }
+          /^#endif/ { close(block[depth--]); next }
+          { for (level = 1; level <= depth; level++) print > block[level] }
+          !/^ *#/ { previous = $0 }' "$file"
+      done
+      for block in *.sh-*; do bash -n "$block" 2> /dev/null || echo "$block"; done
+      """#
+    )
+    #expect(outcome.output == "" && outcome.errors == "", "\(outcome)")
+  }
+}

@@ -1,0 +1,39 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// `cluster.sh stop` and `start` against a local AWS API.
+@Suite(.waiting) struct StopTests {
+  @Test(.enabled(if: hasAWS, missingAWS), arguments: ["launch-template", "autoscaling", "cloudformation"])
+  func `a stopped cluster keeps its instances and volumes, and refuses changes`(_ form: String) throws {
+    let name = "stop-\(form)"
+    let hasGroups = form != "launch-template"
+    let outcome = try ClusterScriptTests().run(
+      """
+      \(hasGroups ? "" : "touch lab/no-claim")
+      . '\(Scratch.checkout.path)/Tests/OperationsTests/stop.sh'
+      """,
+      name,
+      "delivery: [\(form)]"
+    )
+    let refusal = "cluster.sh: \(name) is stopped, or its stop or start was interrupted. Run SELF start."
+    #expect(
+      outcome.output == """
+        cluster.sh: cancelled. To confirm without a prompt, pass --yes.
+        Stopped \(name)
+        \(hasGroups ? "suspend-processes " : "")docker stop stop-instances
+        running: 0, suspended: \(hasGroups ? 3 : 0)
+        \(refusal)
+        could not start
+        Connection was closed
+        \(refusal)
+        All brokers are up.
+        suspended: 0
+        healthy
+        ConfigException: Invalid value
+
+        """,
+      "\(outcome.errors)"
+    )
+  }
+}
