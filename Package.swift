@@ -96,7 +96,11 @@ let package = Package(
       dependencies: rendering + ["kafka-cloud-init", "TestSupport"],
       exclude: ["ClusterCommands", "stop.sh"]
     ),
-    .testTarget(name: "PagesTests", dependencies: rendering + ["kafka-cloud-init", "TestSupport"], exclude: ["page.py"]),
+    .testTarget(
+      name: "PagesTests",
+      dependencies: rendering + ["kafka-cloud-init", "TestSupport"],
+      exclude: ["page.py"]
+    ),
     .testTarget(name: "CommandTests", dependencies: text + ["kafka-cloud-init", "TestSupport"]),
   ]
 )

@@ -40,7 +40,8 @@ extension Program {
         }
       } else if word == "--" {
         optionsEnded = true
-      } else if let option = options(of: command).first(where: { $0.forms.contains(String(word.prefix(before: "="))) }) {
+      } else if let option = options(of: command).first(where: { $0.forms.contains(String(word.prefix(before: "="))) })
+      {
         given.append(option)
         if option.value != nil && !word.bytewise.contains("=") { open = option }
       }
@@ -63,7 +64,9 @@ extension Program {
       completion.names = commands.map { ($0.name, $0.summary) }
     }
     if case .choices(let choices) = completion.kind {
-      let items = completion.text.bytewise.split(separator: ",", omittingEmptySubsequences: false).dropLast().map(String.init)
+      let items = completion.text.bytewise.split(separator: ",", omittingEmptySubsequences: false).dropLast().map(
+        String.init
+      )
       completion.kind = .choice(Kind.Words { choices.filter { !items.contains($0) } })
       completion.move(toPrefix: items.map { "\($0)," }.joined())
     }

@@ -52,7 +52,10 @@ package enum NodeEnvironment {
       ("OPTIONAL_STEPS", words(steps.optional)),
       ("DEVICE", cluster.data.device),
       ("FORMAT", cluster.data.format == .never ? cluster.data.format.rawValue : nil),
-      ("VOLUME_UUID", volumeUUID([cluster.name, String(node.id)] + [cluster.explicitClusterID?.value].compactMap(\.self))),
+      (
+        "VOLUME_UUID",
+        volumeUUID([cluster.name, String(node.id)] + [cluster.explicitClusterID?.value].compactMap(\.self))
+      ),
       ("EARLIER_UUID", cluster.explicitClusterID.map { _ in volumeUUID([cluster.name, String(node.id)]) }),
       ("MOUNT", cluster.data.mount.value),
       ("FSTAB_OPTIONS", cluster.data.options),

@@ -35,7 +35,8 @@ package struct UserData: Sendable {
   /// libyaml can't write comments, so the header comments are prepended to its output.
   fileprivate init(header: [String], tree: Mapping, isCompressed: Bool) {
     let comments = header + (isCompressed ? ["Too large for EC2 as text: paste user-data.gz.base64 instead."] : [])
-    document = Array("#cloud-config\n\(comments.map { "# \($0)\n" }.joined())".utf8) + YAMLNode(.mapping(tree)).yamlBytes
+    document =
+      Array("#cloud-config\n\(comments.map { "# \($0)\n" }.joined())".utf8) + YAMLNode(.mapping(tree)).yamlBytes
     gzip = isCompressed ? Bootstrap.gzip(document) : nil
     self.tree = tree
   }
@@ -71,7 +72,9 @@ package struct UserDataBuilder: Sendable {
       return NodeBundle(functions: script.bundled, files: files.filter(\.isBundled), below: cluster.bundlePath ?? "")
     }
     // cloud-init's schema requires the permissions as a string.
-    let main: YAMLNode = ["path": "/usr/sbin/kafka-node", "permissions": .string("0755"), "content": .literal(script.main)]
+    let main: YAMLNode = [
+      "path": "/usr/sbin/kafka-node", "permissions": .string("0755"), "content": .literal(script.main),
+    ]
     let file = NodeFile(path: "/etc/kafka-node/\(Self.supportName)", content: script.support)
     // If the whole document is gzipped, embed support.sh as plain text. Text compresses better than base64.
     let support: YAMLNode =

@@ -24,18 +24,22 @@ package struct ShellCommand {
         lines.append(String(line))
       }
     }
-    let commands = lines.flatMap { $0.bytewise.replacing("&&", with: ";").bytewise.replacing("||", with: ";").bytewise.split(separator: ";") }
+    let commands = lines.flatMap {
+      $0.bytewise.replacing("&&", with: ";").bytewise.replacing("||", with: ";").bytewise.split(separator: ";")
+    }
     return commands.compactMap { ShellCommand($0, image: ImageReference(image).name) }
   }
 
   private init?(_ text: Substring, image: String) {
     let all = text.lowercased().utf8.split { " \t\r\"'`\\()[]{},=|&".utf8.contains($0) }.map { String(Substring($0)) }
     // Skip the `delete` of `cleanup.policy=compact,delete`.
-    words = zip([""] + all, all).filter { $1 != "delete" || !($0.bytewise.hasSuffix("policy") || $0 == "compact") }.map { $1 }
+    words = zip([""] + all, all).filter { $1 != "delete" || !($0.bytewise.hasSuffix("policy") || $0 == "compact") }.map
+    { $1 }
     let names = words.map { String(($0.bytewise.split(separator: "/").last ?? "").prefix(before: ".sh")) }
     programs = Set(names + [image])
     let first = names.first { !["sh", "bash", "then", "else", "do"].contains($0) && !$0.bytewise.hasPrefix("-") }
-    let isMessage = ["echo", "printf"].contains(first) && !["|", ">", "$(", "`", "&"].contains { text.bytewise.contains($0) }
+    let isMessage =
+      ["echo", "printf"].contains(first) && !["|", ">", "$(", "`", "&"].contains { text.bytewise.contains($0) }
     if isMessage || words.contains("--help") || words.contains("--dry-run") { return nil }
   }
 

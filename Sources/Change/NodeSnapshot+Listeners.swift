@@ -29,7 +29,13 @@ extension NodeSnapshot {
       uniqueKeysWithValues: protocols.map { name, text in
         let address = addresses.first { $0.bytewise.hasPrefix("\(name)://") }
         return (
-          name, Listener(name: name, text: text, port: address?.bytewise.split(separator: ":").last.map(String.init) ?? "", location: location)
+          name,
+          Listener(
+            name: name,
+            text: text,
+            port: address?.bytewise.split(separator: ":").last.map(String.init) ?? "",
+            location: location
+          )
         )
       }
     )

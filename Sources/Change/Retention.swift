@@ -25,7 +25,9 @@ struct Retention {
       amount("log.retention.ms") ?? amount("log.retention.minutes", of: Self.minute)
       ?? amount("log.retention.hours", of: Self.hour) ?? 168 * Self.hour
     bytes = amount("log.retention.bytes") ?? .max
-    policies = (value("log.cleanup.policy") ?? Self.byAge).bytewise.split(separator: ",").map { $0.bytewise.replacing(" ", with: "") }
+    policies = (value("log.cleanup.policy") ?? Self.byAge).bytewise.split(separator: ",").map {
+      $0.bytewise.replacing(" ", with: "")
+    }
   }
 
   /// The cleanup policy that enforces the time and size limits, as opposed to `compact`.

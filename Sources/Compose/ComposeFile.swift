@@ -71,7 +71,11 @@ package enum ComposeFile {
         edit.apply(to: &service)
       }
       var result = entry
-      result.value = YAMLNode(.mapping(service), location: entry.value.location, isFlow: placed == nil && entry.value.isFlow)
+      result.value = YAMLNode(
+        .mapping(service),
+        location: entry.value.location,
+        isFlow: placed == nil && entry.value.isFlow
+      )
       edited.entries.append(result)
       let context = EditedService(
         cluster: cluster,
@@ -175,7 +179,11 @@ package enum ComposeFile {
     var variables = Mapping()
     var places: [[UInt8]: Int] = [:]
     for item in items {
-      let parts = (item.scalar?.text ?? "").bytewise.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
+      let parts = (item.scalar?.text ?? "").bytewise.split(
+        separator: "=",
+        maxSplits: 1,
+        omittingEmptySubsequences: false
+      )
       guard let name = parts.first, !name.isEmpty else {
         diagnostics.error(
           .badEnvironment,

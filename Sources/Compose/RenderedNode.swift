@@ -45,7 +45,8 @@ package final class RenderedNode: Sendable {
     }
     firstTopic =
       services.lazy.compactMap { name in
-        guard let state = Service.named(name)?.state, let copies = state.replicationVariable, let topic = state.names.first,
+        guard let state = Service.named(name)?.state, let copies = state.replicationVariable,
+          let topic = state.names.first,
           let variables = composeFile.mapping?["services"]?.mapping?[name]?.mapping?["environment"]?.mapping,
           let number = variables[copies]?.scalar?.text
         else { return nil }
@@ -59,7 +60,8 @@ extension YAMLNode {
   fileprivate var namesRelativeFile: Bool {
     switch content {
     case .scalar(let scalar):
-      scalar.text.utf8.first == UInt8(ascii: ".") && (scalar.text.bytewise.hasPrefix("./") || scalar.text.bytewise.hasPrefix("../"))
+      scalar.text.utf8.first == UInt8(ascii: ".")
+        && (scalar.text.bytewise.hasPrefix("./") || scalar.text.bytewise.hasPrefix("../"))
     case .sequence(let items): items.contains(where: \.namesRelativeFile)
     case .mapping(let mapping):
       ["build", "env_file", "file"].contains { mapping[$0] != nil }

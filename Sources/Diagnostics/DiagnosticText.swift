@@ -27,8 +27,13 @@ extension Diagnostic {
 }
 
 /// A heading, followed by the underlined source line if there is one.
-private func paragraph(_ label: String, _ message: String, at location: SourceRange?, _ program: String, style: ANSIStyle?) -> String
-{
+private func paragraph(
+  _ label: String,
+  _ message: String,
+  at location: SourceRange?,
+  _ program: String,
+  style: ANSIStyle?
+) -> String {
   let place = location.map { "\(printable($0.source.name)):\($0.line):\($0.column)" } ?? program
   let heading = "\(place): \(styled(label + ":", style)) \(printable(message))\n"
   guard let location, let line = location.source.bytes(ofLine: location.line) else { return heading }

@@ -6,9 +6,12 @@ extension Diagnostic {
   ///
   /// If the underlined text has no such character, the diagnostic is unchanged.
   var withLookalikeHelp: Diagnostic {
-    guard severity == .error, !id.rawValue.bytewise.hasPrefix("yaml-"), let location, let line = location.source.line(location.line)
+    guard severity == .error, !id.rawValue.bytewise.hasPrefix("yaml-"), let location,
+      let line = location.source.line(location.line)
     else { return self }
-    let text = String(String.UnicodeScalarView(line.unicodeScalars.dropFirst(location.column - 1).prefix(location.length)))
+    let text = String(
+      String.UnicodeScalarView(line.unicodeScalars.dropFirst(location.column - 1).prefix(location.length))
+    )
     guard let help = lookalikeHelp(in: text) else { return self }
     return Diagnostic(severity, id, message, at: location, help: help, notes: notes)
   }

@@ -66,7 +66,9 @@ extension ClusterScript {
   /// If the user isn't allowed to read the test topic, the row has a hyphen instead. The result is empty if clients
   /// don't authenticate.
   static func clientUsers(of cluster: Cluster) -> String {
-    guard let security = cluster.security, cluster.externalClientListener.securityProtocol.value.usesTLS else { return "" }
+    guard let security = cluster.security, cluster.externalClientListener.securityProtocol.value.usesTLS else {
+      return ""
+    }
     return security.users.map { user in
       let reads = user.acls.contains { acl in
         acl.resource == .topic && acl.operations.contains { [.read, .all].contains($0) }
@@ -149,7 +151,9 @@ extension ClusterScript {
   /// Whether `cluster.sh` must allow SSH from the machine that runs it.
   ///
   /// SSH is needed if the nodes have no IAM role, because Systems Manager then can't reach them.
-  static func needsSSH(_ cluster: Cluster) -> Bool { !cluster.createsIAMRoles && cluster.network.administrators.isEmpty }
+  static func needsSSH(_ cluster: Cluster) -> Bool {
+    !cluster.createsIAMRoles && cluster.network.administrators.isEmpty
+  }
 
   /// The security group's rules, one row for each source with its ports.
   ///

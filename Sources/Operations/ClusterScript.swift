@@ -109,7 +109,8 @@ package enum ClusterScript {
   /// The shell files that create AWS resources for a cluster that uses neither CloudFormation nor Terraform.
   private static func awsCLIParts(of cluster: Cluster) -> [CommandFile] {
     let hasGroups = cluster.launchMethod == .autoscaling
-    return (cluster.createsSecurityGroup && !hasGroups ? [.securityGroup] : []) + (cluster.createsIAMRoles ? [.roles] : [])
+    return (cluster.createsSecurityGroup && !hasGroups ? [.securityGroup] : [])
+      + (cluster.createsIAMRoles ? [.roles] : [])
       + [.volumes, hasGroups ? .groups : .instances, .backup]
   }
 

@@ -113,7 +113,8 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
     case .severalBrokers: return cluster.nodes.count > 1
     case .sshFromHere: return ClusterScript.needsSSH(cluster)
     case .suspendsRebalancing:
-      return cluster.launchMethod == .autoscaling || cluster.launchMethod == .cloudformation && cluster.hasVolumeIdentity
+      return cluster.launchMethod == .autoscaling
+        || cluster.launchMethod == .cloudformation && cluster.hasVolumeIdentity
     case .volumeIdentity: return cluster.hasVolumeIdentity
 
     case .backup, .bundle, .byHand, .cloudformation, .dns, .earlierVolumes, .groups, .instances, .relocate, .replicas,

@@ -52,7 +52,8 @@ package struct NewProfile: Sendable {
       YAMLNode(.mapping(Mapping([entry]))).appendYAML(to: &bytes)
       if entry.key == "broker" { bytes += Self.retentionExample.utf8 }
     }
-    return bytes + (isForDevelopment ? Self.topicsOfDevelopment : Self.topicsOfProduction).utf8 + Self.topicsExample.utf8
+    return bytes + (isForDevelopment ? Self.topicsOfDevelopment : Self.topicsOfProduction).utf8
+      + Self.topicsExample.utf8
   }
 
   /// A commented-out example that shows Kafka's default retention.

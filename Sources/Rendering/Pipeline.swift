@@ -32,7 +32,9 @@ package struct Pipeline {
   package init(profiles: [Document]) { self.profiles = profiles }
 
   /// The clusters whose profiles have no errors.
-  package func clusters(into diagnostics: inout DiagnosticCollector) -> [Cluster] { resolve(into: &diagnostics).map(\.cluster) }
+  package func clusters(into diagnostics: inout DiagnosticCollector) -> [Cluster] {
+    resolve(into: &diagnostics).map(\.cluster)
+  }
 
   /// Renders the clusters, as version `program` of this program.
   ///
@@ -54,7 +56,8 @@ package struct Pipeline {
     return resolved
   }
 
-  private func render(_ profile: ResolvedProfile, by program: String, into diagnostics: inout DiagnosticCollector) -> Rendering?
+  private func render(_ profile: ResolvedProfile, by program: String, into diagnostics: inout DiagnosticCollector)
+    -> Rendering?
   {
     let (cluster, state, upstream) = (profile.cluster, profile.state, upstream?.tree)
     guard let compose = ComposeFiles(of: cluster, upstream: upstream, carryover: profile.carryover, into: &diagnostics)

@@ -53,7 +53,8 @@ struct ResolvedProfile {
   ///
   /// The warning appears only on the first render, because a running cluster cannot be renamed.
   func checkName(into diagnostics: inout DiagnosticCollector) {
-    guard case .absent = state?.content, cluster.explicitClusterID == nil, Cluster.shippedNames.contains(cluster.name) else {
+    guard case .absent = state?.content, cluster.explicitClusterID == nil, Cluster.shippedNames.contains(cluster.name)
+    else {
       return
     }
     diagnostics.warning(

@@ -29,7 +29,9 @@ struct DamagedFile {
     } else {
       let lines = bytes.lines
       let locations = ["<<<<<<<", "|||||||", ">>>>>>>"].map { Array($0.utf8) }
-      guard let line = lines.firstIndex(where: { line in locations.contains { line.starts(with: $0) } }) else { return nil }
+      guard let line = lines.firstIndex(where: { line in locations.contains { line.starts(with: $0) } }) else {
+        return nil
+      }
       self.init(
         message: "the file has merge conflict markers, so changes to the running cluster can't be checked",
         location: location(line + 1),

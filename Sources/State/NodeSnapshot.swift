@@ -139,7 +139,8 @@ package struct NodeSnapshot: Sendable {
 
   /// The number of servers in the node's ZooKeeper ensemble.
   package var ensembleSize: Int {
-    variable("ZOOKEEPER_SERVERS", of: .zookeeper)?.text.bytewise.split(separator: ";").count ?? (zooKeeperServer == nil ? 0 : 1)
+    variable("ZOOKEEPER_SERVERS", of: .zookeeper)?.text.bytewise.split(separator: ";").count
+      ?? (zooKeeperServer == nil ? 0 : 1)
   }
 
   /// The inter-broker protocol version.

@@ -27,7 +27,8 @@ extension String {
   /// documentation, "Strings and Templates"). Terraform also drops a leading byte order mark (stripUTF8BOM in
   /// github.com/hashicorp/hcl). To preserve the mark, put an empty interpolation before it.
   package var terraformEscaped: String {
-    (bytewise.hasPrefix("\u{FEFF}") ? #"${""}"# : "") + bytewise.replacing("${", with: "$${").bytewise.replacing("%{", with: "%%{")
+    (bytewise.hasPrefix("\u{FEFF}") ? #"${""}"# : "")
+      + bytewise.replacing("${", with: "$${").bytewise.replacing("%{", with: "%%{")
   }
 
   /// Whether CloudFormation would treat part of the string as a dynamic reference.

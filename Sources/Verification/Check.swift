@@ -32,8 +32,11 @@ package struct Check: Sendable, Equatable {
   ///
   /// The JSON report uses `what` instead. Don't reword `what`, because scripts match it.
   var title: String {
-    subject.bytewise.replacing("copies of", with: "replicas of").bytewise.replacing("cluster id, by", with: "cluster ID on")
-      .bytewise.replacing("that take writes", with: "that accept writes")
+    subject.bytewise.replacing("copies of", with: "replicas of").bytewise.replacing(
+      "cluster id, by",
+      with: "cluster ID on"
+    )
+    .bytewise.replacing("that take writes", with: "that accept writes")
   }
 
   init(_ what: String, of owner: String, _ state: State, planned: String, seen: String, help: String? = nil) {

@@ -79,7 +79,8 @@ struct ClusterMetadata: Sendable {
   /// Extracts the version from librdkafka's debug line `…|INIT|CLIENT| librdkafka v2.0.2 (0x20002ff) …`.
   private static func librdkafka(in log: [Substring]) -> Version? {
     let line = log.first { $0.bytewise.contains("|INIT|") }?.bytewise.split(separator: " librdkafka v").last
-    let numbers = line?.prefix(before: " ").prefix(before: "-").bytewise.split(separator: ".").compactMap { Int($0) } ?? []
+    let numbers =
+      line?.prefix(before: " ").prefix(before: "-").bytewise.split(separator: ".").compactMap { Int($0) } ?? []
     return numbers.count == 3 ? Version(numbers[0], numbers[1], numbers[2]) : nil
   }
 

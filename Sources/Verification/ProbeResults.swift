@@ -62,7 +62,9 @@ package struct ProbeResults: Sendable {
 
   package init() {}
 
-  package mutating func record(_ connection: ConnectionResult, to endpoint: Endpoint) { connections[endpoint] = connection }
+  package mutating func record(_ connection: ConnectionResult, to endpoint: Endpoint) {
+    connections[endpoint] = connection
+  }
 
   /// Records one disk usage sample from a broker.
   package mutating func record(_ disks: LogDirectories?, of endpoint: Endpoint) {
@@ -118,7 +120,9 @@ extension ProcessResult {
     let line = UInt8(ascii: "\n")
     let end = output.lastIndex(of: line) ?? 0
     let status = Int(String(decoding: output[end...].drop { $0 == line }, as: UTF8.self)) ?? 0
-    if status > 0 { return HTTPResponse(status: status, body: YAMLNode.parseResponse(output[..<end]), text: "HTTP \(status)") }
+    if status > 0 {
+      return HTTPResponse(status: status, body: YAMLNode.parseResponse(output[..<end]), text: "HTTP \(status)")
+    }
     // Translate curl's exit status into a short reason (see curl(1)).
     let seen =
       switch self.status {

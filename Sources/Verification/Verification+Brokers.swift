@@ -16,7 +16,9 @@ extension Verification {
   }
 
   /// The metadata from the first listener that responded.
-  func observedMetadata(_ results: ProbeResults) -> ClusterMetadata? { listeners.lazy.compactMap { observedMetadata(by: $0, results) }.first }
+  func observedMetadata(_ results: ProbeResults) -> ClusterMetadata? {
+    listeners.lazy.compactMap { observedMetadata(by: $0, results) }.first
+  }
 
   /// The expected cluster ID, or nil in ZooKeeper mode, where Kafka generates it.
   private var expectedClusterID: String? { cluster.metadata.id }
@@ -109,7 +111,13 @@ extension Verification {
         case .success(let metadata):
           // The check is inconclusive if librdkafka didn't log the cluster ID. A broker responded, but it could belong to another cluster.
           guard let id = metadata.clusterID else {
-            return Check(what, of: label(of: node), .inconclusive, planned: planned, seen: "not reported by this kcat version")
+            return Check(
+              what,
+              of: label(of: node),
+              .inconclusive,
+              planned: planned,
+              seen: "not reported by this kcat version"
+            )
           }
           return Check(
             what,

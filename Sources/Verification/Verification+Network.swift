@@ -43,7 +43,13 @@ extension Verification {
       guard let connection = results.connections[port.endpoint] else {
         // Don't report the port if the node's own host name doesn't resolve. The host name check already reports that.
         if port.endpoint.host.bytewise.elementsEqual(port.node.host) { return nil }
-        return Check(what, of: label(of: port.node), false, planned: "open", seen: "\(port.endpoint.host) doesn't resolve")
+        return Check(
+          what,
+          of: label(of: port.node),
+          false,
+          planned: "open",
+          seen: "\(port.endpoint.host) doesn't resolve"
+        )
       }
       return Check(
         what,

@@ -32,8 +32,12 @@ package struct Verification: Sendable {
   /// Use the SASL user name if there is one. Otherwise use the certificate's file name, because the cluster's README
   /// tells you to name that file after the user.
   private static func user(in properties: String) -> String? {
-    let lines = properties.bytewise.split(separator: "\n").map { $0.bytewise.replacing(" ", with: "").bytewise.replacing("\r", with: "") }
-    func value(_ name: String) -> String? { lines.lazy.compactMap { $0.removingPrefix("\(name)=") }.last.map(String.init) }
+    let lines = properties.bytewise.split(separator: "\n").map {
+      $0.bytewise.replacing(" ", with: "").bytewise.replacing("\r", with: "")
+    }
+    func value(_ name: String) -> String? {
+      lines.lazy.compactMap { $0.removingPrefix("\(name)=") }.last.map(String.init)
+    }
     return value("sasl.username")
       ?? value("ssl.certificate.location")?.bytewise.split(separator: "/").last.map {
         $0.bytewise.hasSuffix(".pem") ? $0.bytewise.replacing(".pem", with: "") : String($0)
@@ -113,7 +117,8 @@ package struct Verification: Sendable {
         Port(node: node, endpoint: endpoint(of: listener, on: node), purpose: "listener \(listener.name.value)")
       }
       let others = cluster.ingressPorts(on: node).filter { ingressPort in
-        (ingressPort.isForClients || ingressPort.isForAdministrators && !ingressPort.isForMetrics) && !pages.contains(ingressPort.port)
+        (ingressPort.isForClients || ingressPort.isForAdministrators && !ingressPort.isForMetrics)
+          && !pages.contains(ingressPort.port)
           && !known.contains { $0.endpoint.port == ingressPort.port }
       }
       return known

@@ -47,7 +47,9 @@ package struct VerificationReport: Sendable {
   package var text: String {
     var rows: [(cells: [String], help: String?)] = []
     for (state, word) in [(Check.State.failed, "WRONG"), (.inconclusive, "?")] {
-      rows += checks.filter { $0.state == state }.map { ([word, $0.title, $0.scope, $0.expected, $0.observed], $0.help) }
+      rows += checks.filter { $0.state == state }.map {
+        ([word, $0.title, $0.scope, $0.expected, $0.observed], $0.help)
+      }
     }
     let holding = checks.filter { $0.state == .passed }
     var kinds: [String: [Check]] = [:]
@@ -81,7 +83,8 @@ package struct VerificationReport: Sendable {
       failing == 0
       ? "\(cluster) matches its profile"
       : "\(cluster) doesn't match its profile: \(failing) of \(checks.count) checks failed"
-    return head + (inconclusive == 0 ? "" : "; \(inconclusive) \(inconclusive == 1 ? "check" : "checks") can't be done from here")
+    return head
+      + (inconclusive == 0 ? "" : "; \(inconclusive) \(inconclusive == 1 ? "check" : "checks") can't be done from here")
   }
 
   // MARK: JSON

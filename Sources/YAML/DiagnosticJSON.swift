@@ -22,7 +22,9 @@ extension Diagnostic.Note {
 
 private func place(_ location: SourceRange?) -> [(String, YAMLNode)] {
   [
-    ("file", (location?.source.name).map(YAMLNode.string) ?? .null), ("line", (location?.line).map(YAMLNode.integer) ?? .null),
-    ("column", (location?.column).map(YAMLNode.integer) ?? .null), ("length", (location?.length).map(YAMLNode.integer) ?? .null),
+    ("file", (location?.source.name).map(YAMLNode.string) ?? .null),
+    ("line", (location?.line).map(YAMLNode.integer) ?? .null),
+    ("column", (location?.column).map(YAMLNode.integer) ?? .null),
+    ("length", (location?.length).map(YAMLNode.integer) ?? .null),
   ]
 }

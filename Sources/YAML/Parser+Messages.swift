@@ -9,7 +9,9 @@ extension Parser {
     let place = unsafe parser.pointee.problem_mark
     let here = location(from: place, to: place)
     let context = unsafe parser.pointee.context == nil ? nil : location(from: parser.pointee.context_mark)
-    func error(_ message: String, at location: SourceRange? = here, help: String? = nil, note: String? = nil) -> Diagnostic {
+    func error(_ message: String, at location: SourceRange? = here, help: String? = nil, note: String? = nil)
+      -> Diagnostic
+    {
       let notes = note.map { [Diagnostic.Note($0, at: context)] } ?? []
       return Diagnostic(.error, .yamlSyntax, message, at: location, help: help, notes: notes)
     }
@@ -20,7 +22,11 @@ extension Parser {
       return Diagnostic(.error, .yamlTab, "YAML doesn't allow tabs for indentation", at: here, help: "use spaces")
     }
     if let text = source.line(here.line), text.bytewise.contains(":\u{A0}") {
-      let location = SourceRange(source: source, line: here.line, column: text.prefix(before: "\u{A0}").unicodeScalars.count + 1)
+      let location = SourceRange(
+        source: source,
+        line: here.line,
+        column: text.prefix(before: "\u{A0}").unicodeScalars.count + 1
+      )
       return error(Self.noBreakSpace, at: location, help: Self.ordinary)
     }
     for number in [context?.line ?? here.line, here.line - 1, here.line, here.line + 1] {
@@ -164,7 +170,8 @@ extension Parser {
   ///
   /// YAML reads such a line as a single string.
   private func joinedLine(before line: Int) -> Int? {
-    guard line > 1, let text = source.line(line - 1), !text.bytewise.contains(": "), !text.bytewise.contains("://") else { return nil }
+    guard line > 1, let text = source.line(line - 1), !text.bytewise.contains(": "), !text.bytewise.contains("://")
+    else { return nil }
     let name = text.prefix(before: ":").utf8.drop { $0 == UInt8(ascii: " ") }
     let isKey = !name.isEmpty && name.allSatisfy { $0.isASCIILetter || $0.isASCIIDigit || $0 == UInt8(ascii: "_") }
     return isKey && text.utf8.count > text.prefix(before: ":").utf8.count + 1 ? line - 1 : nil
@@ -200,6 +207,7 @@ extension Parser {
   /// If the input doesn't end with a line break, libyaml adds one. The position after that added line break also counts
   /// as the end.
   func isEnd(_ location: yaml_mark_t) -> Bool {
-    location.line >= lineLengths.count || location.line == lineLengths.count - 1 && location.column == lineLengths[location.line]
+    location.line >= lineLengths.count
+      || location.line == lineLengths.count - 1 && location.column == lineLengths[location.line]
   }
 }

@@ -127,7 +127,9 @@ extension YAMLNode {
   package static func sequence(_ items: [YAMLNode]) -> YAMLNode { YAMLNode(.sequence(items)) }
 
   /// A mapping in block style, whose keys must be unique.
-  package static func mapping(_ pairs: some Sequence<(String, YAMLNode)>) -> YAMLNode { YAMLNode(.mapping(Mapping(pairs))) }
+  package static func mapping(_ pairs: some Sequence<(String, YAMLNode)>) -> YAMLNode {
+    YAMLNode(.mapping(Mapping(pairs)))
+  }
 
   package static let null = plain("null")
 
@@ -164,7 +166,9 @@ extension YAMLNode {
     }
   }
 
-  package func withLocation(_ location: SourceRange?) -> YAMLNode { YAMLNode(content, location: location, isFlow: isFlow) }
+  package func withLocation(_ location: SourceRange?) -> YAMLNode {
+    YAMLNode(content, location: location, isFlow: isFlow)
+  }
 }
 
 extension YAMLNode: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral, ExpressibleByBooleanLiteral,

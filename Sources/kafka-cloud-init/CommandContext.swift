@@ -26,7 +26,8 @@ struct CommandContext {
     pipeline = Pipeline(profiles: invocation.operands.map { input.profile($0) })
     pipeline.upstream = invocation.value(of: .upstream).map { input.composeFile($0) }
     pipeline.encoding = invocation.value(of: .encoding) ?? .plain
-    pipeline.allowedZoneChanges = invocation.value(of: .allowZoneChange)?.bytewise.split(separator: ",").map(String.init) ?? []
+    pipeline.allowedZoneChanges =
+      invocation.value(of: .allowZoneChange)?.bytewise.split(separator: ",").map(String.init) ?? []
     pipeline.loadState = { PreviousState(directory: invocation.directory(ofCluster: $0)) }
     failure = diagnostics.hasErrors ? .usage : input.isUnreadable ? .inputOrOutput : nil
   }
@@ -76,7 +77,8 @@ struct CommandContext {
       return nil
     }
     let nodes = clusters[0].nodes
-    let ids = nodes.count > 10 ? "\(nodes[0].id) to \(nodes[nodes.count - 1].id)" : formattedList(nodes.map { "\($0.id)" })
+    let ids =
+      nodes.count > 10 ? "\(nodes[0].id) to \(nodes[nodes.count - 1].id)" : formattedList(nodes.map { "\($0.id)" })
     if let wanted = invocation.value(of: .node) {
       if let node = nodes.first(where: { "\($0.id)" == wanted }) { return node }
       diagnostics.error(.unknownNode, "unknown node `\(wanted)`", at: nil, help: "valid ids: \(ids)")

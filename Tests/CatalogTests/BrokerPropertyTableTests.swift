@@ -97,7 +97,9 @@ import Testing
   ) throws {
     let relations = BrokerPropertyRelation.relations(of: [large], inKafka: try #require(KafkaVersion(version)))
     let relation = try #require(relations.first { $0.lesser.name == small && $0.greater.name == large })
-    #expect(relation.greater.defaultValue == standard && relation.isStrict == isStrict && relation.unbounded == unbounded)
+    #expect(
+      relation.greater.defaultValue == standard && relation.isStrict == isStrict && relation.unbounded == unbounded
+    )
   }
 
   @Test(arguments: ["", "2", "a.b", "latest"]) func `invalid Kafka versions are rejected`(_ text: String) {

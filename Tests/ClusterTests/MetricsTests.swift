@@ -8,8 +8,10 @@ import Testing
 @Suite struct MetricsTests {
   @Test func `metrics ports are open to nodes and administrators but not to clients`() throws {
     func ingressPorts(nodes: Int, _ more: String) throws -> [String] {
-      try cluster(profile(nodes: nodes, release: "7.9.0", more)).ingressPorts.filter { $0.purpose.hasPrefix("metrics of ") }
-        .map { "\($0.port) \($0.purpose), \($0.audienceDescription)" }
+      try cluster(profile(nodes: nodes, release: "7.9.0", more)).ingressPorts.filter {
+        $0.purpose.hasPrefix("metrics of ")
+      }
+      .map { "\($0.port) \($0.purpose), \($0.audienceDescription)" }
     }
     #expect(
       try ingressPorts(nodes: 3, "services: [zookeeper, broker]\nmetrics: {}") == [

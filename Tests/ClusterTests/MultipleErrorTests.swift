@@ -78,7 +78,8 @@ import Testing
 
   @Test(arguments: ["3s", "1.5h", "h", "90s"])
   func `no number is suggested if the conversion is not exact`(_ value: String) {
-    let diagnostics = resolve(MarkedText(profile(nodes: 3, "broker: {log.retention.hours: «\(value)»}")).source).diagnostics
+    let diagnostics = resolve(MarkedText(profile(nodes: 3, "broker: {log.retention.hours: «\(value)»}")).source)
+      .diagnostics
     #expect(diagnostics.first?.description.contains("(use") == false)
   }
   @Test func `a misspelt property is reported even if the listeners are invalid`() {

@@ -201,7 +201,9 @@ import Testing
       profile(nodes: 3, "{mechanism: certificates, users: {a.b: [{group: g}]}}", "services: [broker]")
     )
     #expect(safe.acls == ["user a.b", "--allow-principal User:CN=a.b --operation Read --group g"])
-    #expect(safe.ingressPorts.prefix(2).map { "\($0.port) \($0.audienceDescription)" } == ["29094 nodes", "9094 clients"])
+    #expect(
+      safe.ingressPorts.prefix(2).map { "\($0.port) \($0.audienceDescription)" } == ["29094 nodes", "9094 clients"]
+    )
   }
 
   @Test func `with SASL and SSL client listeners a user gets ACLs for both principals`() throws {

@@ -16,7 +16,9 @@ let incidentalWarnings: Set<String> = [
 ]
 
 /// Resolves a profile and returns its diagnostics, except those with an id in `besides`.
-func resolve(_ source: Source, besides: Set<String> = incidentalWarnings) -> (cluster: Cluster?, diagnostics: [ExpectedDiagnostic]) {
+func resolve(_ source: Source, besides: Set<String> = incidentalWarnings) -> (
+  cluster: Cluster?, diagnostics: [ExpectedDiagnostic]
+) {
   let (cluster, diagnostics) = decide(source)
   return (cluster, diagnostics.diagnostics.filter { !besides.contains($0.id) })
 }
@@ -29,7 +31,10 @@ func expect(
   sourceLocation: SourceLocation = #_sourceLocation
 ) {
   let text = MarkedText(profile)
-  #expect(resolve(text.source, besides: besides).diagnostics == text.diagnostics(expected), sourceLocation: sourceLocation)
+  #expect(
+    resolve(text.source, besides: besides).diagnostics == text.diagnostics(expected),
+    sourceLocation: sourceLocation
+  )
 }
 
 /// Resolves a profile that must have no diagnostics.

@@ -15,7 +15,8 @@ import Testing
       at: location(text, line: 2, column: 10, length: 4),
       help: "write a number from 1 to 9",
       notes: [
-        Diagnostic.Note("it counts these", at: location(text, column: 1, length: 5)), Diagnostic.Note("elsewhere", at: nil),
+        Diagnostic.Note("it counts these", at: location(text, column: 1, length: 5)),
+        Diagnostic.Note("elsewhere", at: nil),
       ]
     )
     #expect(
@@ -69,7 +70,9 @@ import Testing
   /// The source line and its underline.
   private func excerpt(_ text: String, column: Int, length: Int = 1) -> [String] {
     let diagnostic = Diagnostic(.error, .unknownKey, "m", at: location(text, column: column, length: length))
-    return diagnostic.text(color: false, program: "kafka-cloud-init").split(separator: "\n").dropFirst().map(String.init)
+    return diagnostic.text(color: false, program: "kafka-cloud-init").split(separator: "\n").dropFirst().map(
+      String.init
+    )
   }
 
   @Test(arguments: [
@@ -117,11 +120,18 @@ import Testing
   @Test func `control characters in the input never reach the terminal`() {
     let hostile = "\u{1B}[2J\u{7}\n\r\u{9B}\u{202E}"
     let location = SourceRange(source: Source(name: hostile, text: hostile), line: 1, column: 1)
-    let text = Diagnostic(.error, .unknownKey, hostile, at: location, help: hostile, notes: [.init(hostile, at: location)])
-      .text(
-        color: false,
-        program: "kafka-cloud-init"
-      )
+    let text = Diagnostic(
+      .error,
+      .unknownKey,
+      hostile,
+      at: location,
+      help: hostile,
+      notes: [.init(hostile, at: location)]
+    )
+    .text(
+      color: false,
+      program: "kafka-cloud-init"
+    )
     #expect(
       text.unicodeScalars.filter { $0 != "\n" }.allSatisfy {
         ![.control, .format].contains($0.properties.generalCategory)

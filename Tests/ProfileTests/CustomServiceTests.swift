@@ -9,7 +9,11 @@ import Testing
     try #require(try profile(minimal + "services:\n  proxy: {image: 'nginx:1', \(text)}\n").services?.first)
   }
 
-  private func expect(_ text: String, gives diagnostic: ExpectedDiagnostic, sourceLocation: SourceLocation = #_sourceLocation) {
+  private func expect(
+    _ text: String,
+    gives diagnostic: ExpectedDiagnostic,
+    sourceLocation: SourceLocation = #_sourceLocation
+  ) {
     ProfileTests.expect(
       minimal + "services:\n  proxy: {image: 'nginx:1', \(text)}\n",
       gives: diagnostic,

@@ -15,7 +15,11 @@ import Testing
 
   /// The text as a double-quoted YAML string, which can represent any character.
   private static func quoted(_ text: String) -> String {
-    "\"" + text.bytewise.replacing("\\", with: "\\\\").bytewise.replacing("\"", with: "\\\"").bytewise.replacing("\u{FEFF}", with: "\\uFEFF") + "\""
+    "\""
+      + text.bytewise.replacing("\\", with: "\\\\").bytewise.replacing("\"", with: "\\\"").bytewise.replacing(
+        "\u{FEFF}",
+        with: "\\uFEFF"
+      ) + "\""
   }
 
   private static let names = [
@@ -87,7 +91,10 @@ import Testing
   @Test(arguments: ["\u{600}", "\u{301}", "\u{200D}", "\u{FEFF}", "\u{212A}", "٣"])
   func `names reject non-ASCII characters, even those that Swift treats as equivalent`(_ location: String) {
     for text in Self.names where !text.contains("count: #") && !text.contains("on: [#]") && !text.contains("id: #") {
-      for name in ["a\(location)", "\(location)a", "K\(location)", "/dev/sdf\(location)", "/data\(location)", "/\(location)data", "1g\(location)"] {
+      for name in [
+        "a\(location)", "\(location)a", "K\(location)", "/dev/sdf\(location)", "/data\(location)", "/\(location)data",
+        "1g\(location)",
+      ] {
         let diagnostics = diagnostics(Array(text.bytewise.replacing("#", with: Self.quoted(name)).utf8))
         #expect(diagnostics.count == 1, "\(text) takes \(name.debugDescription)")
       }
@@ -96,7 +103,9 @@ import Testing
 
   @Test(arguments: ["\u{600}", "\u{301}", "\u{200D}", "\u{FEFF}"])
   func `combining characters next to slashes don't bypass the path checks`(_ location: String) {
-    for path in ["/a\(location)/../etc/shadow", "/a/../\(location)", "/\(location)/..", "/a\(location)//b", "\(location)/a"] {
+    for path in [
+      "/a\(location)/../etc/shadow", "/a/../\(location)", "/\(location)/..", "/a\(location)//b", "\(location)/a",
+    ] {
       let text = minimal + "cloud_config: {write_files: [{path: \(Self.quoted(path))}]}\n"
       #expect(diagnostics(Array(text.utf8)).map(\.id) == ["bad-path"], "\(path.debugDescription)")
     }

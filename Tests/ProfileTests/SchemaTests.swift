@@ -56,7 +56,10 @@ import YAML
       let key = entry.key
       let text = key.defaultValue?.scalar.map { Int($0.text) == nil ? "`\($0.text)` |" : "\($0.text) |" }
       let said = String(row[2])
-      #expect(said == (key.missingKeyHelp == nil ? text ?? said : "required |") && (key.missingKeyHelp == nil) == (said != "required |"))
+      #expect(
+        said == (key.missingKeyHelp == nil ? text ?? said : "required |")
+          && (key.missingKeyHelp == nil) == (said != "required |")
+      )
     }
   }
 
@@ -66,7 +69,9 @@ import YAML
     let validator = try #require(SchemaValidator.shared)
     func fault(_ text: String) throws -> String {
       var diagnostics = DiagnosticCollector()
-      return try validator.fault(of: try #require(YAMLNode.parse(Source(name: "t.yaml", text: text), into: &diagnostics)))
+      return try validator.fault(
+        of: try #require(YAMLNode.parse(Source(name: "t.yaml", text: text), into: &diagnostics))
+      )
     }
     #expect(try fault("cluster: a\nrelease: 8.3.0\nnodes: {count: 1, host: k.example}\n") == "")
     #expect(try fault("cluster: a\nrelease: 8.3\nnodes: {count: 1, host: k.example}\n").contains("8.3 is not valid"))

@@ -38,7 +38,11 @@ func profile(_ text: MarkedText, sourceLocation: SourceLocation = #_sourceLocati
 }
 
 /// Expects the JSON Schema to agree with the reader about whether a profile is valid.
-private func expectSchemaAgrees(_ document: YAMLNode, _ diagnostics: DiagnosticCollector, _ sourceLocation: SourceLocation) {
+private func expectSchemaAgrees(
+  _ document: YAMLNode,
+  _ diagnostics: DiagnosticCollector,
+  _ sourceLocation: SourceLocation
+) {
   guard let validator = SchemaValidator.shared else { return }
   #expect(throws: Never.self, sourceLocation: sourceLocation) {
     let disagreement = try validator.disagreement(about: document, found: diagnostics)

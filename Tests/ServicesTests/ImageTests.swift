@@ -4,7 +4,9 @@ import Testing
 
 /// Checks of an image reference against a release and an architecture.
 @Suite struct ImageTests {
-  private func fit(_ image: String, of service: Service = .broker, in version: String = "7.3.3") throws -> ImageCompatibility {
+  private func fit(_ image: String, of service: Service = .broker, in version: String = "7.3.3") throws
+    -> ImageCompatibility
+  {
     let release = try #require(Release.named(version))
     return release.compatibility(of: image, for: release.facts(of: service))
   }
@@ -124,14 +126,16 @@ import Testing
 
   @Test(arguments: [
     ("ghcr.io/kafbat/kafka-ui:v1.5.0", ImageCompatibility.compatible), ("provectuslabs/kafka-ui:v0.7.2", .compatible),
-    ("ghcr.io/kafbat/kafka-ui:main", .floatingTag), ("provectuslabs/kafka-ui:latest", .floatingTag), ("kafka-ui", .floatingTag),
+    ("ghcr.io/kafbat/kafka-ui:main", .floatingTag), ("provectuslabs/kafka-ui:latest", .floatingTag),
+    ("kafka-ui", .floatingTag),
   ])
   func `Kafka UI works with any release but needs a fixed tag`(_ image: String, _ expected: ImageCompatibility) throws {
     #expect(try fit(image, of: .kafkaUI) == expected)
   }
 
   @Test(arguments: [
-    ("confluentinc/ksqldb-server:0.29.0", ImageCompatibility.compatible), ("confluentinc/ksqldb-server:latest", .floatingTag),
+    ("confluentinc/ksqldb-server:0.29.0", ImageCompatibility.compatible),
+    ("confluentinc/ksqldb-server:latest", .floatingTag),
     ("confluentinc/cp-ksqldb-server:7.0.0", .incompatible("is from release 7.0.0, but the cluster uses 7.3.3")),
   ])
   func `standalone ksqlDB images work with any release`(_ image: String, _ expected: ImageCompatibility) throws {
@@ -141,7 +145,9 @@ import Testing
   @Test(arguments: [
     ("nginx", ImageCompatibility.compatible), ("a/b:latest", .compatible), ("confluentinc/cp-kcat:7.3.3", .compatible),
     ("confluentinc/cp-kcat:latest", .floatingTag),
-    ("confluentinc/confluent-local:7.3.3", .incompatible("has built-in settings for running Kafka on a single machine")),
+    (
+      "confluentinc/confluent-local:7.3.3", .incompatible("has built-in settings for running Kafka on a single machine")
+    ),
   ])
   func `an unknown service's image is checked only if it is a Confluent image`(
     _ image: String,

@@ -37,7 +37,8 @@ package let region: String = {
 }()
 
 package let hasTerraform = hasAWS && LocalAWS.has("terraform") && LocalAWS.providers != nil
-package let missingTerraform: Comment = "needs the AWS CLI, moto, terraform and a mirror of its provider hashicorp/aws 5"
+package let missingTerraform: Comment =
+  "needs the AWS CLI, moto, terraform and a mirror of its provider hashicorp/aws 5"
 
 /// A scratch directory in which the profile has been saved as `cluster.yaml` and rendered.
 package func rendered(_ profile: String, _ arguments: String...) throws -> Scratch {

@@ -24,7 +24,9 @@ package struct MarkedText {
         continue
       case "»", "›":
         let ingressPort: Character = character == "»" ? "«" : "‹"
-        guard let start = starts.removeValue(forKey: ingressPort) else { fatalError("\(character) without \(ingressPort)") }
+        guard let start = starts.removeValue(forKey: ingressPort) else {
+          fatalError("\(character) without \(ingressPort)")
+        }
         places[ingressPort, default: []].append(
           Place(line: start.line, column: start.column, length: column - start.column)
         )
@@ -114,10 +116,14 @@ package struct ExpectedDiagnostic: Equatable, CustomStringConvertible {
   }
 
   /// An expected error with this number of notes.
-  package static func error(_ id: String, notes: Int = 0) -> ExpectedDiagnostic { ExpectedDiagnostic(.error, id, notes: notes) }
+  package static func error(_ id: String, notes: Int = 0) -> ExpectedDiagnostic {
+    ExpectedDiagnostic(.error, id, notes: notes)
+  }
 
   /// An expected warning with this number of notes.
-  package static func warning(_ id: String, notes: Int = 0) -> ExpectedDiagnostic { ExpectedDiagnostic(.warning, id, notes: notes) }
+  package static func warning(_ id: String, notes: Int = 0) -> ExpectedDiagnostic {
+    ExpectedDiagnostic(.warning, id, notes: notes)
+  }
 
   /// An expected note.
   package static func note(_ id: String) -> ExpectedDiagnostic { ExpectedDiagnostic(.note, id, notes: 0) }

@@ -8,10 +8,16 @@ import Testing
   @Test(arguments: locations) func `a combining character doesn't hide its neighbor from a search`(_ location: String) {
     let text = "a\(location)/\(location)b"
     #expect(text.bytewise.contains("/"))
-    #expect(text.bytewise.split(separator: "/").map { Array($0.utf8) } == ["a\(location)", "\(location)b"].map { Array($0.utf8) })
+    #expect(
+      text.bytewise.split(separator: "/").map { Array($0.utf8) }
+        == ["a\(location)", "\(location)b"].map { Array($0.utf8) }
+    )
     #expect("/\(location)".bytewise.hasPrefix("/"))
     #expect("\(location)/".bytewise.hasSuffix("/"))
-    #expect(Array("\(location)$\(location)".bytewise.replacing("$", with: "$$").utf8) == Array("\(location)$$\(location)".utf8))
+    #expect(
+      Array("\(location)$\(location)".bytewise.replacing("$", with: "$$").utf8)
+        == Array("\(location)$$\(location)".utf8)
+    )
     #expect(text.prefix(before: "/").bytewise.elementsEqual("a\(location)"))
     #expect("/\(location)".removingPrefix("/")?.bytewise.elementsEqual(location) == true)
   }

@@ -37,7 +37,10 @@ import Testing
   @Test(arguments: locations) func `quotes, backslashes and line feeds are escaped in JSON next to any character`(
     _ location: String
   ) {
-    expect("\(location)\"\(location)\\\(location)\n\(location)".jsonQuoted, is: "\"\(location)\\\"\(location)\\\\\(location)\\n\(location)\"")
+    expect(
+      "\(location)\"\(location)\\\(location)\n\(location)".jsonQuoted,
+      is: "\"\(location)\\\"\(location)\\\\\(location)\\n\(location)\""
+    )
   }
 
   @Test(arguments: [

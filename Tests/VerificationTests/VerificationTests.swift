@@ -273,7 +273,9 @@ struct VerificationTests {
     var running = try RunningCluster(tls)
     let inconclusive = running.checks().filter { $0.state == .inconclusive }
     #expect(inconclusive.map(\.subject) == ["listener TLS", "controller"])
-    #expect(inconclusive.first?.help == "pass a client certificate or user name and password with `--client-properties FILE`")
+    #expect(
+      inconclusive.first?.help == "pass a client certificate or user name and password with `--client-properties FILE`"
+    )
     running.clientProperties = "sasl.username=client"
     #expect(running.checks().filter { $0.state == .inconclusive }.map(\.subject) == ["controller"])
     running.refusals["k.shop.test:9094"] = "SSL handshake failed: certificate verify failed"

@@ -50,7 +50,8 @@ struct InteroperabilityTests {
     let keys = Mapping(texts.map { Mapping.Entry(key: $0, value: 1) })
     let nodes =
       strings + [
-        YAMLNode(.sequence(strings)), YAMLNode(.sequence(strings)).inFlow, YAMLNode(.mapping(keys)), YAMLNode(.mapping(keys)).inFlow,
+        YAMLNode(.sequence(strings)), YAMLNode(.sequence(strings)).inFlow, YAMLNode(.mapping(keys)),
+        YAMLNode(.mapping(keys)).inFlow,
         ["nested": [YAMLNode(.sequence(strings)), YAMLNode(.mapping(keys))]],
       ]
     #expect(try PyYAML.differences(nodes.map { ($0.yaml, $0.json) }) == "")

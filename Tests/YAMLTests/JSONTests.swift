@@ -54,7 +54,10 @@ import YAML
     var generator = SeededGenerator(state: seed)
     for _ in 0..<20 {
       let texts = (0..<20).map { _ in generator.text() }
-      let read = try JSONDecoder().decode([String].self, from: Data(YAMLNode(.sequence(texts.map(YAMLNode.string))).json.utf8))
+      let read = try JSONDecoder().decode(
+        [String].self,
+        from: Data(YAMLNode(.sequence(texts.map(YAMLNode.string))).json.utf8)
+      )
       #expect(read.map { Array($0.utf8) } == texts.map { Array($0.utf8) })
     }
   }

@@ -44,7 +44,10 @@ import YAML
     )
     let entries = try #require(node.mapping?.entries)
     let items = try #require(entries[2].value.sequence)
-    let locations = [entries[0].keyLocation, entries[0].value.location, entries[1].value.location, items[0].location, items[1].location]
+    let locations = [
+      entries[0].keyLocation, entries[0].value.location, entries[1].value.location, items[0].location,
+      items[1].location,
+    ]
     #expect(
       locations.map { [$0?.line, $0?.column, $0?.length] } == [
         [1, 1, 4], [1, 7, 3], [2, 10, 1], [5, 8, 3], [5, 13, 4],

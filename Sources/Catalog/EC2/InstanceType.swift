@@ -35,9 +35,11 @@ extension InstanceType {
   }
 
   /// Instance types with up to 150 GiB of memory, for shell completion and the JSON Schema.
-  package static let commonNames: [String] = lines.flatMap { $0.bytewise.split(separator: ": ")[1].bytewise.split(separator: " ") }
-    .map(String.init).sorted()
-    .flatMap { family in sizes(of: family).filter { $0.memory <= 150 << 10 }.map(\.name) }
+  package static let commonNames: [String] = lines.flatMap {
+    $0.bytewise.split(separator: ": ")[1].bytewise.split(separator: " ")
+  }
+  .map(String.init).sorted()
+  .flatMap { family in sizes(of: family).filter { $0.memory <= 150 << 10 }.map(\.name) }
 
   /// A family's types with their memory in MiB, smallest first; empty for an unknown family.
   package static func sizes(of family: String) -> [(name: String, memory: Int)] {
@@ -58,7 +60,9 @@ extension InstanceType {
   }
 
   /// Whether a type uses CPU credits (Amazon EC2 user guide, "Burstable performance instances").
-  package static func isBurstable(_ name: String) -> Bool { ["t2", "t3", "t3a", "t4g"].contains(name.prefix(before: ".")) }
+  package static func isBurstable(_ name: String) -> Bool {
+    ["t2", "t3", "t3a", "t4g"].contains(name.prefix(before: "."))
+  }
 
   /// The number of seconds after which a security group drops an idle TCP connection on Nitro v6 instances.
   ///
@@ -88,7 +92,8 @@ extension InstanceType {
     case "large": return 1
     case "xlarge": return 2
     default:
-      guard parts[1].bytewise.hasSuffix("xlarge"), let count = Int(parts[1].prefix(before: "xlarge")), (2...96).contains(count)
+      guard parts[1].bytewise.hasSuffix("xlarge"), let count = Int(parts[1].prefix(before: "xlarge")),
+        (2...96).contains(count)
       else { return nil }
       return Double(2 * count)
     }

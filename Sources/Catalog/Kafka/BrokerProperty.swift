@@ -169,7 +169,9 @@ extension BrokerProperty {
       words[3].bytewise.contains("...")
       ? .ranges(
         choices.map { range in
-          let ends = range.bytewise.split(separator: "...", omittingEmptySubsequences: false).map { $0.isEmpty ? nil : String($0) }
+          let ends = range.bytewise.split(separator: "...", omittingEmptySubsequences: false).map {
+            $0.isEmpty ? nil : String($0)
+          }
           return Values.Range(least: ends[0], most: ends[ends.count - 1])
         }
       ) : .choice(choices.map(String.init))

@@ -24,8 +24,10 @@ package struct BrokerPropertyRelation: Sendable {
 
   /// Returns the given Kafka version's constraints on any of the properties in `names`.
   package static func relations(of names: [String], inKafka version: KafkaVersion) -> [BrokerPropertyRelation] {
-    Table.brokerPropertyRelations.bytewise.split(separator: "\n").filter { line in names.contains { line.bytewise.contains($0) } }
-      .compactMap { BrokerPropertyRelation($0, ofKafka: version) }
+    Table.brokerPropertyRelations.bytewise.split(separator: "\n").filter { line in
+      names.contains { line.bytewise.contains($0) }
+    }
+    .compactMap { BrokerPropertyRelation($0, ofKafka: version) }
   }
 
   /// Parses a table row of the form `VERSIONS SMALL DEFAULT OPERATOR LARGE DEFAULT [unless VALUE]`.

@@ -31,7 +31,9 @@ package struct SettingSuggestion {
   private static func words(of name: String) -> [String] {
     var bytes: [UInt8] = []
     for byte in name.utf8 {
-      if byte.isASCIIUppercase, let last = bytes.last, last.isASCIILetter, !last.isASCIIUppercase { bytes.append(UInt8(ascii: ".")) }
+      if byte.isASCIIUppercase, let last = bytes.last, last.isASCIILetter, !last.isASCIIUppercase {
+        bytes.append(UInt8(ascii: "."))
+      }
       bytes.append(byte)
     }
     return bytes.split { "._-".utf8.contains($0) }.map { String(decoding: $0, as: UTF8.self).lowercased() }
@@ -69,9 +71,12 @@ package struct SettingSuggestion {
   }
 
   /// The nearest name, if it differs from `written` only by misspelled or omitted words.
-  private func correction(of written: [String], among names: [String], using diagnostics: inout DiagnosticCollector) -> String?
+  private func correction(of written: [String], among names: [String], using diagnostics: inout DiagnosticCollector)
+    -> String?
   {
-    guard let name = diagnostics.nearest(to: written.joined(separator: "."), in: names, at: location) else { return nil }
+    guard let name = diagnostics.nearest(to: written.joined(separator: "."), in: names, at: location) else {
+      return nil
+    }
     let meant = Self.words(of: name)
     func has(_ word: String, _ words: [String]) -> Bool {
       words.joined().bytewise.contains(word) || nearest(to: word, in: words) != nil

@@ -5,7 +5,9 @@ import Text
 /// Kafka defines topic settings in the same format as broker properties, so both use the type `BrokerProperty`.
 package enum TopicSetting {
   /// The topic setting definitions of all Kafka versions, sorted by name and version.
-  package static let all: [BrokerProperty] = Table.topicSettings.bytewise.split(separator: "\n").compactMap(BrokerProperty.init)
+  package static let all: [BrokerProperty] = Table.topicSettings.bytewise.split(separator: "\n").compactMap(
+    BrokerProperty.init
+  )
 
   /// The topic settings that exist in the given Kafka version.
   package static func known(to version: KafkaVersion) -> [BrokerProperty] { all.filter { $0.isKnown(to: version) } }

@@ -42,7 +42,9 @@ extension Release {
   /// 8.3.0-post.
   package var checkout: Checkout {
     let (repository, directory) =
-      Self.checkoutDirectories.value(at: number) ?? ("https://github.com/confluentinc/cp-all-in-one", "cp-all-in-one-community")
+      Self.checkoutDirectories.value(at: number) ?? (
+        "https://github.com/confluentinc/cp-all-in-one", "cp-all-in-one-community"
+      )
     return Checkout(repository: repository, ref: "\(lastKnown)-post", directory: directory)
   }
 
@@ -51,7 +53,8 @@ extension Release {
 
   /// The full hash of the commit at the head of this release's branch in Confluent's cp-all-in-one or examples repository.
   package var commit: String? {
-    "\n\(Table.commits)".bytewise.split(separator: "\n\(lastKnown) ", maxSplits: 1, omittingEmptySubsequences: false).dropFirst().first
+    "\n\(Table.commits)".bytewise.split(separator: "\n\(lastKnown) ", maxSplits: 1, omittingEmptySubsequences: false)
+      .dropFirst().first
       .map { String($0.prefix(before: "\n")) }
   }
 

@@ -12,11 +12,15 @@ extension Release {
     // With this flag, the JVM ignores options it doesn't recognize.
     if options.contains(where: { $0 == "-XX:+IgnoreUnrecognizedVMOptions" }) { return nil }
     for option in options {
-      let word = option.prefix(before: "=").bytewise.replacing("-XX:+", with: "").bytewise.replacing("-XX:-", with: "").bytewise.replacing("-XX:", with: "")
+      let word = option.prefix(before: "=").bytewise.replacing("-XX:+", with: "").bytewise.replacing("-XX:-", with: "")
+        .bytewise.replacing("-XX:", with: "")
       guard
         let refusal = Self.rejectedJavaOptions.first(where: { refusal in
           refusal.first <= java
-            && refusal.names.contains { $0.bytewise.hasSuffix("*") ? word.bytewise.hasPrefix($0.prefix(before: "*")) : word.bytewise.elementsEqual($0) }
+            && refusal.names.contains {
+              $0.bytewise.hasSuffix("*")
+                ? word.bytewise.hasPrefix($0.prefix(before: "*")) : word.bytewise.elementsEqual($0)
+            }
         })
       else { continue }
       return (String(option), refusal.help)

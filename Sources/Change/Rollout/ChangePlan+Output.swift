@@ -19,7 +19,12 @@ extension ChangePlan {
       case .restart: id = .changeRestart
       case .replacement: id = .changeReplacement
       }
-      diagnostics.note(id, "\(directory), \(group.nodeDescription): \(group.message)", at: nil, help: group.help(directory, cluster))
+      diagnostics.note(
+        id,
+        "\(directory), \(group.nodeDescription): \(group.message)",
+        at: nil,
+        help: group.help(directory, cluster)
+      )
     }
     if topics.isEmpty { return }
     let names = topics.count > 5 ? "\(topics.count) topics" : formattedList(topics.map { "`\($0.name)`" })

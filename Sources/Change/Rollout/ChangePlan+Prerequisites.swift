@@ -32,7 +32,9 @@ extension ChangePlan {
       groups.flatMap(\.parts).compactMap { if case .launchTemplate(let name) = $0 { name } else { nil } }
     )
     let template = "\(directory)/\(subdirectory)/launch-template.json"
-    let content = [file, settings.isEmpty ? nil : "the \(formattedList(settings.sorted())) of \(template)"].compactMap(\.self)
+    let content = [file, settings.isEmpty ? nil : "the \(formattedList(settings.sorted())) of \(template)"].compactMap(
+      \.self
+    )
     return "if you use a launch template other than `\(cluster.name)-\(subdirectory)`, add a version to it with "
       + (content.isEmpty ? "the settings of \(template)" : formattedList(content))
   }

@@ -187,7 +187,8 @@ package struct ChangePlan: Sendable {
     for step in steps {
       let parts = step.bytewise.split(separator: "`", maxSplits: 2, omittingEmptySubsequences: false)
       // A step is a command and its effect, perhaps after the brokers that it applies to.
-      if parts.count == 3, parts[0].isEmpty || parts[0].bytewise.hasPrefix("broker"), parts[1].bytewise.contains("/cluster.sh"),
+      if parts.count == 3, parts[0].isEmpty || parts[0].bytewise.hasPrefix("broker"),
+        parts[1].bytewise.contains("/cluster.sh"),
         let last = all.last, last.bytewise.hasPrefix("`\(parts[1])` ") || last.bytewise.contains(": `\(parts[1])` ")
       {
         let brokers = parts[0].isEmpty ? "" : " (\(parts[0].prefix(before: ":")))"
@@ -207,7 +208,8 @@ package struct ChangePlan: Sendable {
     _ directory: String,
     _ cluster: Cluster
   ) -> [String] {
-    let paths = ["iam/policy", "iam/trust", "autoscaling/"] + cluster.deliveryMethods.compactMap { $0.value.updateMethod?.path }
+    let paths =
+      ["iam/policy", "iam/trust", "autoscaling/"] + cluster.deliveryMethods.compactMap { $0.value.updateMethod?.path }
     let isForAWS = changes.contains { path, content in
       if path.bytewise.contains("/user-data.") { return true }
       guard case .modified = content else { return false }

@@ -119,7 +119,10 @@ package struct NodeChange: Hashable, Sendable {
         }
         // With SASL/PLAIN, a change of users needs a restart, because brokers read those users only at startup.
         let isPlain = new["node.env.CLIENT_MECHANISM"]?.scalar?.text == "PLAIN"
-        add(path.bytewise.elementsEqual(Security.aclsPath) ? isPlain ? .restart : .users : .replacement, .file(String(path)))
+        add(
+          path.bytewise.elementsEqual(Security.aclsPath) ? isPlain ? .restart : .users : .replacement,
+          .file(String(path))
+        )
       }
     }
     if !variables.isEmpty { add(.replacement, .variables(variables, file: "node.env")) }

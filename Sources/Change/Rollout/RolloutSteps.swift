@@ -57,7 +57,9 @@ struct RolloutSteps {
     // Don't add a launch step for new ZooKeeper nodes: the steps of the ensemble change already launch them.
     let servers = orderedChanges.contains(Self.ensemble) ? change.cluster.metadata.nodes.map(\.id) : []
     let new = change.newNodes.filter { !servers.contains($0) }
-    if !steps.isEmpty, !new.isEmpty { ends.append(ChangePlan.launching(new, in: change.before.directory, change.cluster)) }
+    if !steps.isEmpty, !new.isEmpty {
+      ends.append(ChangePlan.launching(new, in: change.before.directory, change.cluster))
+    }
     let ids = change.after.map { String($0.id) }.joined(separator: ",")
     ends.append("`\(change.before.script) move \(ids)` rebalances the partitions across all brokers")
   }

@@ -33,5 +33,7 @@ extension Cluster {
 
   /// Whether instances must be launched with the commands in the cluster's README, because `launch` would ignore the profile's
   /// Auto Scaling group or VPC.
-  package var isLaunchedOnlyManually: Bool { needsUserManagedGroup || launchMethod == .launchTemplate && mayLaunchInWrongVPC }
+  package var isLaunchedOnlyManually: Bool {
+    needsUserManagedGroup || launchMethod == .launchTemplate && mayLaunchInWrongVPC
+  }
 }

@@ -20,7 +20,10 @@ extension Cluster: ClusterContext {
 
   /// How a node's services and health checks connect to Kafka.
   package var clientSettings: ClientSettings {
-    ClientSettings(securityProtocol: internalClientListener.securityProtocol.value, port: internalClientListener.port.value)
+    ClientSettings(
+      securityProtocol: internalClientListener.securityProtocol.value,
+      port: internalClientListener.port.value
+    )
   }
 
   /// The value of `--bootstrap-server` for Kafka's tools on a node.

@@ -22,7 +22,9 @@ extension Cluster {
   }
 
   /// A secured cluster demands the same credentials in the tunnel as on its client listener.
-  private var protocolOfTunnel: SecurityProtocol { isSecured ? externalClientListener.securityProtocol.value : .plaintext }
+  private var protocolOfTunnel: SecurityProtocol {
+    isSecured ? externalClientListener.securityProtocol.value : .plaintext
+  }
 
   /// Adds the listener of the profile's `tunnel` key.
   mutating func add(_ tunnel: Profile.Tunnel) {

@@ -187,7 +187,8 @@ extension Cluster {
     let reserved = ([ACL(.topic, [.alterConfigs, .delete, .write], on: topic)] + groups).map { $0.named(as: registry) }
     let denied = reserved.filter { reserved in
       acls.contains { acl in
-        acl.resource == reserved.resource && (acl.name == "*" || acl.isPrefix && reserved.name.bytewise.hasPrefix(acl.name))
+        acl.resource == reserved.resource
+          && (acl.name == "*" || acl.isPrefix && reserved.name.bytewise.hasPrefix(acl.name))
           && acl.operations.contains { $0 == .all || reserved.operations.contains($0) }
       }
     }

@@ -25,7 +25,9 @@ package struct SecurityGroupRule: Sendable {
     let network = cluster.network
     var rules: [SecurityGroupRule] = []
     for ingressPort in cluster.ingressPorts {
-      if ingressPort.forNodes { rules.append(SecurityGroupRule(port: ingressPort.port, what: ingressPort.purpose, range: nil)) }
+      if ingressPort.forNodes {
+        rules.append(SecurityGroupRule(port: ingressPort.port, what: ingressPort.purpose, range: nil))
+      }
       let clients = ingressPort.isForClients ? network.clients : []
       let administrators = ingressPort.isForAdministrators ? network.administrators : []
       rules += (clients + administrators.filter { !clients.contains($0) }).map {

@@ -36,7 +36,9 @@ extension Cluster {
   /// Pulling from ECR needs IAM permissions, so the launch templates' instance profiles are updated too.
   package mutating func registerPrivateImages(_ images: [String]) {
     privateImages = PrivateImage.all(of: images + [composeImage])
-    for index in nodeGroups.indices { nodeGroups[index].instanceProfile = roleName(of: nodeGroups[index].directoryName) }
+    for index in nodeGroups.indices {
+      nodeGroups[index].instanceProfile = roleName(of: nodeGroups[index].directoryName)
+    }
   }
 
   /// The default hop limit of the instance metadata service.

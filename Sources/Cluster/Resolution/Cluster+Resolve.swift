@@ -18,7 +18,8 @@ extension Cluster {
       profile.invalidKeys.isDisjoint(with: ["cluster"])
       ? carryover(profile.cluster.value, profile.isDraft.value) : .forPasting
     var invalidKeys = profile.invalidKeys
-    let release = Release.named(profile.release.value) ?? unknownRelease(profile.release, &invalidKeys, into: &diagnostics)
+    let release =
+      Release.named(profile.release.value) ?? unknownRelease(profile.release, &invalidKeys, into: &diagnostics)
     var resolver = Resolver(profile: profile, release: release, carryover: carryover)
     if profile.delivery.isUnspecified, !diagnostics.hasErrors {
       resolver.profile.delivery.methods = defaultDelivery(for: resolver)

@@ -47,7 +47,9 @@ extension Resolver {
     return settings.compactMap { setting in setting.value.map { (setting.key, $0) } }
   }
 
-  private func text(_ text: Located<String>) -> YAMLNode { YAMLNode.string(text.value.composeEscaped).withLocation(text.location) }
+  private func text(_ text: Located<String>) -> YAMLNode {
+    YAMLNode.string(text.value.composeEscaped).withLocation(text.location)
+  }
 
   /// Converts a custom service's volume to an item of Compose's `volumes` list.
   ///

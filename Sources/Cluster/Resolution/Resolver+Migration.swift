@@ -12,7 +12,9 @@ extension Resolver {
 
   /// Adds the KRaft controllers, and replaces services that work only in ZooKeeper mode.
   func adjustedForMigration(_ services: [Profile.ServiceSettings]) -> [Profile.ServiceSettings] {
-    func find(_ name: String) -> Profile.ServiceSettings? { services.first { $0.name.value.bytewise.elementsEqual(name) } }
+    func find(_ name: String) -> Profile.ServiceSettings? {
+      services.first { $0.name.value.bytewise.elementsEqual(name) }
+    }
     guard let stage = profile.migration, find(Service.zookeeper.name) != nil, release.canMigrate else {
       return services
     }

@@ -42,7 +42,10 @@ extension Profile {
       return nodes.map { node in
         Resolver.NodePattern(
           id: node.id,
-          host: Located(node.host.value.bytewise.replacing("{id}", with: String(node.id.value)), at: node.host.location),
+          host: Located(
+            node.host.value.bytewise.replacing("{id}", with: String(node.id.value)),
+            at: node.host.location
+          ),
           zone: node.zone,
           address: node.address,
           instanceType: node.instanceType ?? instance.type,

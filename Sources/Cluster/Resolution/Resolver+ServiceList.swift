@@ -13,7 +13,8 @@ extension Resolver {
   private var listedAndDefaultServices: [Profile.ServiceSettings] {
     if let asked = profile.services, !profile.keepsUnlistedServices { return asked }
     let asked = profile.services ?? []
-    let names = asked.map(\.name.value) + asked.compactMap { isCustom($0) ? nil : suggestedService(for: $0.name.value)?.name }
+    let names =
+      asked.map(\.name.value) + asked.compactMap { isCustom($0) ? nil : suggestedService(for: $0.name.value)?.name }
     // A cluster has ZooKeeper or controllers, never both.
     let metadataServices = [Service.zookeeper, .controller].map(\.name)
     let hasMetadataService = metadataServices.contains(where: names.contains)

@@ -69,5 +69,7 @@ extension Resolver {
 
   func settings(of service: Service) -> Profile.ServiceSettings? { settings(ofName: service.name) }
 
-  func settings(ofName name: String) -> Profile.ServiceSettings? { services.first { $0.name.value.bytewise.elementsEqual(name) } }
+  func settings(ofName name: String) -> Profile.ServiceSettings? {
+    services.first { $0.name.value.bytewise.elementsEqual(name) }
+  }
 }

@@ -52,7 +52,9 @@ struct Resolver {
       security: security,
       hasMetrics: profile.metrics != nil,
       services: services,
-      baseComposeFile: release.baseComposeFile(with: services.map(\.facts).filter { Service.named($0.service.name) == nil }),
+      baseComposeFile: release.baseComposeFile(
+        with: services.map(\.facts).filter { Service.named($0.service.name) == nil }
+      ),
       brokerProperties: profile.broker,
       // Skip properties that no environment variable can set. `BrokerPropertyRule` reports them.
       brokerVariables: profile.broker.compactMap { property in

@@ -21,7 +21,9 @@ extension ComposeFile {
     var kept: [(entry: Mapping.Entry, placed: PlacedService?)] = []
     for entry in services.entries {
       if let placed = cluster.placement(ofName: entry.key) {
-        if Service.named(entry.key) == nil && entry.value.location != nil { reportDuplicate(placed, entry, &diagnostics) }
+        if Service.named(entry.key) == nil && entry.value.location != nil {
+          reportDuplicate(placed, entry, &diagnostics)
+        }
         if placed.runs(on: node) { kept.append((entry, placed)) }
       } else if isDropped(entry, release) || isLicensed(entry.value, release) {
         if entry.keyLocation == nil { continue }
@@ -112,7 +114,8 @@ extension ComposeFile {
       let name = release.property(ofVariable: String(variable))
       // Don't copy properties that refer to custom classes or to TLS and SASL files. Only the broker's container has
       // those classes and files.
-      let isOthers = known[name]?.type == "class" && entry.value.scalar?.text.bytewise.hasPrefix("org.apache.kafka.") != true
+      let isOthers =
+        known[name]?.type == "class" && entry.value.scalar?.text.bytewise.hasPrefix("org.apache.kafka.") != true
       let isForFiles = name == "metric.reporters" || name.bytewise.hasPrefix("ssl.") || name.bytewise.hasPrefix("sasl.")
       // Don't copy consumer group and transaction properties: only brokers run those coordinators.
       let isForBrokers = ["offsets.", "transaction.", "group."].contains { name.bytewise.hasPrefix($0) }
@@ -137,8 +140,11 @@ extension ComposeFile {
   }
 
   /// Reports a service that both the compose file and the profile define.
-  private static func reportDuplicate(_ placed: PlacedService, _ entry: Mapping.Entry, _ diagnostics: inout DiagnosticCollector)
-  {
+  private static func reportDuplicate(
+    _ placed: PlacedService,
+    _ entry: Mapping.Entry,
+    _ diagnostics: inout DiagnosticCollector
+  ) {
     let isOwn = placed.facts.service.isCustom
     diagnostics.error(
       .serviceGivenTwice,

@@ -15,7 +15,8 @@ extension ServiceEdit {
     file.entries = file.entries.compactMap(facts.service.withoutLicensedParts)
     let own = variables(beside: file)
     file.entries.removeAll { entry in
-      facts.service.replaces(entry.key, in: context.cluster) && !own.contains { $0.name.bytewise.elementsEqual(entry.key) }
+      facts.service.replaces(entry.key, in: context.cluster)
+        && !own.contains { $0.name.bytewise.elementsEqual(entry.key) }
     }
     var variables = IndexedMapping(file)
     for variable in own {
@@ -31,7 +32,9 @@ extension ServiceEdit {
     }
     if let name = facts.heapVariable, let heap { variables[name] = .string(facts.service.heapOptions(heap)) }
     for setting in placed.environment {
-      variables[setting.name.value] = YAMLNode.string(setting.value.value.composeEscaped).withLocation(setting.value.location)
+      variables[setting.name.value] = YAMLNode.string(setting.value.value.composeEscaped).withLocation(
+        setting.value.location
+      )
     }
     for variable in own {
       let said = variables[variable.name]?.scalar?.text

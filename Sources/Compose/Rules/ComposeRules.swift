@@ -82,7 +82,9 @@ enum ComposeRules {
 
     func check(_ context: EditedFile, into diagnostics: inout DiagnosticCollector) {
       for entry in context.written {
-        guard let placed = context.cluster.placement(ofName: entry.key), !placed.facts.service.isCustom else { continue }
+        guard let placed = context.cluster.placement(ofName: entry.key), !placed.facts.service.isCustom else {
+          continue
+        }
         let service = placed.facts.service
         var rules = service == .broker ? Self.brokerMemory : []
         if context.node.index == placed.firstIndex {

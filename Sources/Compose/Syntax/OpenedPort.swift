@@ -36,7 +36,9 @@ struct OpenedPort {
           ? [port(text.utf8[...])]
           : words(of: text).map(port(ofOption:))
       for port in ports.compactMap(\.self) where !found.contains(where: { $0.port == port }) {
-        found.append(OpenedPort(port: port, isListener: isListener, variable: entry.key, location: entry.value.location))
+        found.append(
+          OpenedPort(port: port, isListener: isListener, variable: entry.key, location: entry.value.location)
+        )
       }
     }
     return found
@@ -46,7 +48,8 @@ struct OpenedPort {
   ///
   /// `KAFKA_LISTENERS` is excluded, because the broker's listeners come from `listeners` in the profile.
   private static func listens(_ name: String) -> Bool {
-    name.bytewise.hasSuffix("_LISTENERS") && name != "KAFKA_LISTENERS" && !name.bytewise.hasSuffix("ADVERTISED_LISTENERS")
+    name.bytewise.hasSuffix("_LISTENERS") && name != "KAFKA_LISTENERS"
+      && !name.bytewise.hasSuffix("ADVERTISED_LISTENERS")
   }
 
   /// The ports in a list of addresses such as `http://0.0.0.0:8081`, or of bare port numbers.

@@ -25,7 +25,9 @@ extension YAMLNode {
 ///
 /// Source: Go's `path.Clean`, which github.com/compose-spec/compose-go calls for every volume.
 private func cleaned(_ path: Substring) -> String {
-  if !path.bytewise.hasPrefix("/") || !path.bytewise.hasSuffix("/") && !path.bytewise.contains("//") && !path.bytewise.contains("/.") {
+  if !path.bytewise.hasPrefix("/")
+    || !path.bytewise.hasSuffix("/") && !path.bytewise.contains("//") && !path.bytewise.contains("/.")
+  {
     return String(path)
   }
   var names: [Substring] = []

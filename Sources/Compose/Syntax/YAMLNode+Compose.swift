@@ -12,7 +12,9 @@ extension YAMLNode {
   }
 
   /// Whether this `image` value names one of Confluent's own images, whose contents this program knows.
-  var isConfluentImage: Bool { scalar.map { ImageReference($0.text).path.bytewise.hasPrefix("confluentinc/") } ?? false }
+  var isConfluentImage: Bool {
+    scalar.map { ImageReference($0.text).path.bytewise.hasPrefix("confluentinc/") } ?? false
+  }
 
   /// The named volume that an item of `volumes` mounts, or nil for a bind mount or an anonymous volume.
   var namedVolume: String? {

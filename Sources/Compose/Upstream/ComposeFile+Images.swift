@@ -9,7 +9,8 @@ import YAML
 extension ComposeFile {
   /// The image to run instead of one that needs a licence or is known to be wrong; nil to keep the service's image.
   static func replacementImage(of service: Mapping, as placed: PlacedService, in release: Release) -> String? {
-    guard placed.image.location == nil, let image = service["image"], image.location != nil, let text = image.scalar?.text
+    guard placed.image.location == nil, let image = service["image"], image.location != nil,
+      let text = image.scalar?.text
     else {
       return nil
     }
@@ -20,7 +21,8 @@ extension ComposeFile {
   static func foreignCommands(of service: Mapping, as placed: PlacedService) -> [Mapping.Entry] {
     let text = service["image"]?.scalar?.text ?? placed.image.value
     let isOwn =
-      placed.image.location != nil || ImageReference(text).name.bytewise.elementsEqual(ImageReference(placed.facts.image).name)
+      placed.image.location != nil
+      || ImageReference(text).name.bytewise.elementsEqual(ImageReference(placed.facts.image).name)
     guard isOwn, ServiceRecognition.startsThirdPartyServer(service) else { return [] }
     return ["entrypoint", "command"].compactMap { service.entry($0) }
   }

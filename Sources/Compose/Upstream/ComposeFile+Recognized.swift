@@ -13,7 +13,9 @@ extension ComposeFile {
   /// `ServiceRecognition` identifies each service by its image or its variables. References to a renamed service are
   /// updated in `depends_on` and similar YAML keys, in the environment and in commands. A file that already uses the
   /// service names of cp-all-in-one is returned unchanged. Returns nil if the services can't be identified.
-  package static func recognized(_ file: YAMLNode, in cluster: Cluster, into diagnostics: inout DiagnosticCollector) -> YAMLNode? {
+  package static func recognized(_ file: YAMLNode, in cluster: Cluster, into diagnostics: inout DiagnosticCollector)
+    -> YAMLNode?
+  {
     let base = resolvingDefaults(in: file)
     guard var file = base.mapping, let services = file["services"]?.mapping else { return base }
     if reportIncludesAndExtends(file, services, &diagnostics) { return nil }
@@ -93,7 +95,11 @@ extension ComposeFile {
   /// Rejects Compose's `include` and `extends` keys.
   ///
   /// These keys refer to other files, which this program doesn't read, or to services that this program may rename.
-  private static func reportIncludesAndExtends(_ file: Mapping, _ services: Mapping, _ diagnostics: inout DiagnosticCollector)
+  private static func reportIncludesAndExtends(
+    _ file: Mapping,
+    _ services: Mapping,
+    _ diagnostics: inout DiagnosticCollector
+  )
     -> Bool
   {
     let include = file.entry("include").map { ("`include` is not supported", $0.keyLocation) }
@@ -142,7 +148,9 @@ extension ComposeFile {
             + "`\(group.service.name)` is a built-in service that uses a different image",
           at: outsider.keyLocation,
           help: "rename the service",
-          notes: own.map { [Diagnostic.Note("`\($0.key)` will be renamed to `\(group.service.name)`", at: $0.keyLocation)] }
+          notes: own.map {
+            [Diagnostic.Note("`\($0.key)` will be renamed to `\(group.service.name)`", at: $0.keyLocation)]
+          }
             ?? []
         )
         return nil
@@ -192,7 +200,9 @@ extension ComposeFile {
       let variables = variables(of: entry.value.mapping ?? Mapping())
       let text = names.lazy.compactMap { variables[$0]?.scalar?.text }.first ?? ""
       let path = text.removingPrefix(text.prefix(before: "/")) ?? ""
-      let hosts = text.prefix(before: "/").bytewise.split(separator: ",").map { String(($0.bytewise.split(separator: "@").last ?? "").prefix(before: ":")) }
+      let hosts = text.prefix(before: "/").bytewise.split(separator: ",").map {
+        String(($0.bytewise.split(separator: "@").last ?? "").prefix(before: ":"))
+      }
       // Services that use host networking all share one `localhost`. For any other service, `localhost` is its own container.
       let isOnHost = entry.value.mapping?["network_mode"]?.scalar?.text == "host"
       let metadataServers = hosts.compactMap { host in

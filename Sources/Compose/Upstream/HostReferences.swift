@@ -72,7 +72,8 @@ struct HostReferences {
         let service = text.prefix(before: ":")
         let rest = text.removingPrefix(service) ?? ""
         if target(service) == name || !seen.insert(target(service) + rest).inserted { return nil }
-        return hosts[String(service)] == nil ? item : YAMLNode.string(target(service) + rest).withLocation(item.location)
+        return hosts[String(service)] == nil
+          ? item : YAMLNode.string(target(service) + rest).withLocation(item.location)
       }
       return left.isEmpty ? nil : value.withContent(.sequence(left))
     case .mapping(let conditions):
@@ -104,7 +105,9 @@ struct HostReferences {
       guard let target = targets.first, targets.count == names.count else { continue }
       var services: [String] = []
       for target in targets where !services.contains(target.service) { services.append(target.service) }
-      rewritten.entries[index].value = YAMLNode.string(services.joined(separator: ",")).withLocation(entry.value.location)
+      rewritten.entries[index].value = YAMLNode.string(services.joined(separator: ",")).withLocation(
+        entry.value.location
+      )
       // Also rewrite the matching port variable: for `KAFKA_HOST`, that is `KAFKA_PORT` or `KAFKA_HOST_PORT`. Don't
       // rewrite a variable named just `PORT`, which is the service's own port.
       let start = entry.key.prefix(before: word)
@@ -112,7 +115,9 @@ struct HostReferences {
         guard let place = places[Array(name.utf8)], let value = variables.entries[place].value.scalar,
           let port = Int(value.text).flatMap({ target.ports[$0] })
         else { continue }
-        rewritten.entries[place].value = YAMLNode.string(String(port)).withLocation(variables.entries[place].value.location)
+        rewritten.entries[place].value = YAMLNode.string(String(port)).withLocation(
+          variables.entries[place].value.location
+        )
       }
     }
     return rewritten
@@ -121,7 +126,8 @@ struct HostReferences {
   /// Rewrites the hosts and ports in every scalar of a YAML tree.
   func texts(in node: YAMLNode) -> YAMLNode {
     node.replacingScalars { node, scalar in
-      rewriting(in: scalar.text).map { YAMLNode(.scalar(Scalar($0, style: scalar.style)), location: node.location) } ?? node
+      rewriting(in: scalar.text).map { YAMLNode(.scalar(Scalar($0, style: scalar.style)), location: node.location) }
+        ?? node
     }
   }
 
@@ -194,6 +200,7 @@ struct HostReferences {
   private static let hostVariableWords = ["HOST", "SERVER", "BROKER", "ADDRESS"]
 
   static func isHostNameByte(_ byte: UInt8) -> Bool {
-    byte.isASCIILetter || byte.isASCIIDigit || byte == UInt8(ascii: "-") || byte == UInt8(ascii: "_") || byte == UInt8(ascii: ".")
+    byte.isASCIILetter || byte.isASCIIDigit || byte == UInt8(ascii: "-") || byte == UInt8(ascii: "_")
+      || byte == UInt8(ascii: ".")
   }
 }

@@ -76,7 +76,9 @@ struct RecognizedService {
       variables[variable]?.scalar.map { ComposeFile.resolvingDefaults($0.text).bytewise.split(separator: ",") } ?? []
     }
     let addresses = service.portVariables.flatMap(items)
-    if addresses.isEmpty { return [service.defaultPort(in: cluster.release)].compactMap(\.self).map { ($0, false, nil) } }
+    if addresses.isEmpty {
+      return [service.defaultPort(in: cluster.release)].compactMap(\.self).map { ($0, false, nil) }
+    }
     let named = items("KAFKA_CONTROLLER_LISTENER_NAMES")
     // If the variable is not set, assume that the controller listener has the conventional name.
     let controllers = named.isEmpty ? ["CONTROLLER"] : named
@@ -113,7 +115,8 @@ struct RecognizedService {
         guard let number = Int(text) else { return String(item) }
         // Bind to all interfaces. A service bound to a host name would be unreachable from its health check and through
         // the published port.
-        let start = item.bytewise.contains("://") ? "\(item.prefix(before: "://"))://0.0.0.0:" : String(item.prefix(before: text))
+        let start =
+          item.bytewise.contains("://") ? "\(item.prefix(before: "://"))://0.0.0.0:" : String(item.prefix(before: text))
         guard let port = ports[number] else { return start + text }
         diagnostics.note(
           .otherPort,

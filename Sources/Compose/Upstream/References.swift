@@ -31,7 +31,9 @@ extension ComposeFile {
     }.map(\.key)
     if named.isEmpty { return [] }
     // If a Connect converter loses its Schema Registry URL, remove the converter setting too: the converter can't start without the URL.
-    let left = Set(named + named.compactMap { $0.bytewise.hasSuffix(registry) ? String($0.prefix(before: registry)) : nil })
+    let left = Set(
+      named + named.compactMap { $0.bytewise.hasSuffix(registry) ? String($0.prefix(before: registry)) : nil }
+    )
     let gone = variables.entries.filter { left.contains($0.key) }
     variables.entries.removeAll { left.contains($0.key) }
     service["environment"] = environment.withContent(.mapping(variables))
@@ -54,14 +56,15 @@ extension ComposeFile {
   /// The hosts in a value: names before a port or after a scheme, as in `connect:8083` and `http://connect/`.
   static func hosts(in value: String) -> [String] {
     if !value.bytewise.contains(":") { return [] }
-    return value.bytewise.replacing(",", with: " ").bytewise.replacing(";", with: " ").bytewise.split(separator: " ").compactMap { item in
-      let parts = item.bytewise.split(separator: "://", maxSplits: 1, omittingEmptySubsequences: false)
-      let certificateAuthority = parts[parts.count - 1].prefix(before: "/")
-      let address = certificateAuthority.bytewise.split(separator: "@").last ?? ""
-      let host = address.prefix(before: ":")
-      let hasPort = address.removingPrefix("\(host):")?.utf8.first?.isASCIIDigit == true
-      return parts.count > 1 || hasPort ? String(host) : nil
-    }
+    return value.bytewise.replacing(",", with: " ").bytewise.replacing(";", with: " ").bytewise.split(separator: " ")
+      .compactMap { item in
+        let parts = item.bytewise.split(separator: "://", maxSplits: 1, omittingEmptySubsequences: false)
+        let certificateAuthority = parts[parts.count - 1].prefix(before: "/")
+        let address = certificateAuthority.bytewise.split(separator: "@").last ?? ""
+        let host = address.prefix(before: ":")
+        let hasPort = address.removingPrefix("\(host):")?.utf8.first?.isASCIIDigit == true
+        return parts.count > 1 || hasPort ? String(host) : nil
+      }
   }
 
   /// Removes named volumes that no remaining service mounts.

@@ -65,7 +65,8 @@ struct ServiceRecognition {
     if found == .broker && Self.command(of: service).bytewise.contains("connect-distributed") { return nil }
     // Every image that supports KRaft reads the roles from one of these variables.
     let roles = (variables["KAFKA_PROCESS_ROLES"] ?? variables["KAFKA_CFG_PROCESS_ROLES"])?.scalar?.text ?? ""
-    return found == .broker && roles.bytewise.split(separator: ",").allSatisfy { $0.bytewise.elementsEqual("controller") } && !roles.isEmpty
+    return found == .broker
+      && roles.bytewise.split(separator: ",").allSatisfy { $0.bytewise.elementsEqual("controller") } && !roles.isEmpty
       ? .controller : found
   }
 

@@ -49,9 +49,11 @@ extension Alarm {
   /// can ignore missing data, because the other nodes keep reporting the metric when one node is down.
   var condition: [(name: String, value: YAMLNode)] {
     [
-      ("Statistic", firesBelowThreshold ? "Minimum" : "Maximum"), ("Period", 60), ("EvaluationPeriods", .integer(minutes)),
+      ("Statistic", firesBelowThreshold ? "Minimum" : "Maximum"), ("Period", 60),
+      ("EvaluationPeriods", .integer(minutes)),
       ("ComparisonOperator", firesBelowThreshold ? "LessThanThreshold" : "GreaterThanOrEqualToThreshold"),
-      ("Threshold", .integer(threshold)), ("TreatMissingData", firesBelowThreshold && brokerID != nil ? "breaching" : "notBreaching"),
+      ("Threshold", .integer(threshold)),
+      ("TreatMissingData", firesBelowThreshold && brokerID != nil ? "breaching" : "notBreaching"),
     ]
   }
 }

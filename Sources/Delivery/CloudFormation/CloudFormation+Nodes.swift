@@ -92,7 +92,9 @@ extension CloudFormation {
     // Store a new bundle before any instance can launch with the user-data that needs it.
     let bundle = resources.entries.map(\.key).filter { $0.bytewise.hasPrefix(bundleKey) }
     if !bundle.isEmpty { template["DependsOn"] = .sequence(bundle.map(YAMLNode.string)) }
-    template["Properties"] = ["LaunchTemplateName": .string(launch.name), "LaunchTemplateData": YAMLNode(.mapping(data))]
+    template["Properties"] = [
+      "LaunchTemplateName": .string(launch.name), "LaunchTemplateData": YAMLNode(.mapping(data)),
+    ]
     resources["\(key)Template"] = YAMLNode(.mapping(template))
 
     var resource = Mapping()

@@ -68,7 +68,8 @@ extension CloudFormation {
       "Type": "AWS::KMS::Alias",
       "Properties": [
         "AliasName": .string(alias),
-        "TargetKeyId": (["Fn::If": ["MakesAuthorityKey", ref("AuthorityKey"), ref("AuthorityKeyId")]] as YAMLNode).inFlow,
+        "TargetKeyId": (["Fn::If": ["MakesAuthorityKey", ref("AuthorityKey"), ref("AuthorityKeyId")]] as YAMLNode)
+          .inFlow,
       ],
     ]
   }
@@ -106,7 +107,8 @@ extension CloudFormation {
   /// IAM policy variables are escaped, so that `Fn::Sub` leaves them unchanged.
   private static func substituted(_ node: YAMLNode) -> YAMLNode {
     node.replacingScalars { node, scalar in
-      scalar.text.bytewise.contains("${AWS::") ? ["Fn::Sub": .string(scalar.text.bytewise.replacing("${ec2:", with: "${!ec2:"))] : node
+      scalar.text.bytewise.contains("${AWS::")
+        ? ["Fn::Sub": .string(scalar.text.bytewise.replacing("${ec2:", with: "${!ec2:"))] : node
     }
   }
 
@@ -120,7 +122,8 @@ extension CloudFormation {
     }
     // kafka-cloud-init 0.1 created one IAM role for all nodes, and running instances may still use it. Without the
     // previous CloudFormation template (in CI, for example) there is no way to tell, so keep that role.
-    guard before == nil, !cluster.hasGeneratedID, cluster.createsIAMRoles, !cluster.hasVolumeIdentity, !cluster.isSecured
+    guard before == nil, !cluster.hasGeneratedID, cluster.createsIAMRoles, !cluster.hasVolumeIdentity,
+      !cluster.isSecured
     else { return }
     var launch = cluster.nodeGroups[0]
     launch.nodes = cluster.nodes

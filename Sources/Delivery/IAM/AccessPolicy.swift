@@ -207,7 +207,9 @@ package struct AccessPolicy {
   }
 
   /// Allows finding the hosted zone by name; the action doesn't support resource-level permissions.
-  private static let zoneLookup: YAMLNode = ["Effect": "Allow", "Action": "route53:ListHostedZonesByName", "Resource": "*"]
+  private static let zoneLookup: YAMLNode = [
+    "Effect": "Allow", "Action": "route53:ListHostedZonesByName", "Resource": "*",
+  ]
 
   /// Allows changing only the A records of this launch template's nodes.
   ///

@@ -49,7 +49,9 @@ extension OperatorPolicy {
     /// The features of the previous render.
     ///
     /// Its policy lists them. Earlier versions of this program wrote none, so the template and the module are searched too.
-    package static func all(inPolicy policy: YAMLNode?, cloudFormation: YAMLNode?, terraform: [YAMLNode]) -> Set<Feature> {
+    package static func all(inPolicy policy: YAMLNode?, cloudFormation: YAMLNode?, terraform: [YAMLNode]) -> Set<
+      Feature
+    > {
       let names = (policy?.mapping?["Statement"]?.sequence ?? []).compactMap { $0.mapping?["Sid"]?.scalar?.text }
       let resources = cloudFormation?.mapping?["Resources"]?.mapping?.entries ?? []
       var types = Set(resources.compactMap { $0.value.mapping?["Type"]?.scalar?.text })

@@ -114,7 +114,9 @@ package struct OperatorPolicy {
     return YAMLNode(.mapping(statement))
   }
 
-  func list(_ texts: [String]) -> YAMLNode { texts.count == 1 ? .string(texts[0]) : .sequence(texts.map(YAMLNode.string)) }
+  func list(_ texts: [String]) -> YAMLNode {
+    texts.count == 1 ? .string(texts[0]) : .sequence(texts.map(YAMLNode.string))
+  }
 
   var partition: String { AccessPolicy.partition(of: cluster.region ?? "") }
 

@@ -47,7 +47,9 @@ package struct Stack: Sendable {
   var clientRules: [SecurityGroupRule] {
     guard cluster.createsSecurityGroup, cluster.network.clients.isEmpty, !carryover.lacksClientInput
     else { return [] }
-    return cluster.ingressPorts.filter(\.isForClients).map { SecurityGroupRule(port: $0.port, what: $0.purpose, range: nil) }
+    return cluster.ingressPorts.filter(\.isForClients).map {
+      SecurityGroupRule(port: $0.port, what: $0.purpose, range: nil)
+    }
   }
 }
 
@@ -90,7 +92,11 @@ package struct AutoScalingGroup: Sendable {
     volumes = cluster.claimsVolumes ? template.launch.nodes.map { DataVolume(of: $0, in: cluster) } : []
     let node = template.launch.nodes[0]
     if let address = node.address, let zone = node.zone?.value {
-      interface = NetworkInterface(address: address, zone: zone, tags: Tag.all(name: node.host, brokerID: node.id, cluster))
+      interface = NetworkInterface(
+        address: address,
+        zone: zone,
+        tags: Tag.all(name: node.host, brokerID: node.id, cluster)
+      )
     } else {
       interface = nil
     }

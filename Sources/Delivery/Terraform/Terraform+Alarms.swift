@@ -28,7 +28,8 @@ extension Terraform {
     }
     for alarm in Alarm.all(of: cluster) {
       var arguments: Mapping = [
-        "alarm_name": .string("\(cluster.stackName)-\(alarm.name)"), "alarm_description": .string(alarm.alarmDescription),
+        "alarm_name": .string("\(cluster.stackName)-\(alarm.name)"),
+        "alarm_description": .string(alarm.alarmDescription),
         "namespace": .string(cluster.stackName), "metric_name": .string(alarm.metric),
       ]
       arguments["dimensions"] = alarm.brokerID.map { ["Broker": .string(String($0))] }
@@ -37,7 +38,11 @@ extension Terraform {
       arguments["ok_actions"] = [topic]
       let groups = stack.groups(before: alarm).map { YAMLNode.string("aws_autoscaling_group.\(Self.key($0.launch))") }
       arguments["depends_on"] = YAMLNode(.sequence(groups))
-      resources.add("aws_cloudwatch_metric_alarm", alarm.name.bytewise.replacing("-", with: "_"), YAMLNode(.mapping(arguments)))
+      resources.add(
+        "aws_cloudwatch_metric_alarm",
+        alarm.name.bytewise.replacing("-", with: "_"),
+        YAMLNode(.mapping(arguments))
+      )
     }
   }
 }

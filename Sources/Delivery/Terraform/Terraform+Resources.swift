@@ -123,7 +123,9 @@ extension Terraform {
   /// All roles that were added before this call may decrypt with the key.
   private func addCAKey(_ alias: String, to resources: inout Resources) {
     let cluster = stack.cluster
-    let roles = resources.addresses.filter { $0.bytewise.hasPrefix("aws_iam_role.") }.map { YAMLNode.string("${\($0).arn}") }
+    let roles = resources.addresses.filter { $0.bytewise.hasPrefix("aws_iam_role.") }.map {
+      YAMLNode.string("${\($0).arn}")
+    }
     let place = AccessPolicy.ARNScope(
       partition: AccessPolicy.partition(of: cluster.region ?? ""),
       region: cluster.region,

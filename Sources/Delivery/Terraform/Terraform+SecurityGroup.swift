@@ -45,7 +45,8 @@ extension Terraform {
         Self.ruleType,
         "port_\(rule.port)_from_more_clients",
         [
-          "for_each": "${toset(var.more_clients)}", "security_group_id": id, "description": .string(rule.ruleDescription),
+          "for_each": "${toset(var.more_clients)}", "security_group_id": id,
+          "description": .string(rule.ruleDescription),
           "ip_protocol": "tcp", "from_port": .integer(rule.port), "to_port": .integer(rule.port),
           "cidr_ipv4": "${each.value}",
         ]
@@ -64,7 +65,10 @@ extension Terraform {
   package static let ruleType = "aws_vpc_security_group_ingress_rule"
 
   static func name(of rule: SecurityGroupRule) -> String {
-    "port_\(rule.port)_from_\(rule.range ?? "nodes")".bytewise.replacing(".", with: "_").bytewise.replacing("/", with: "_")
+    "port_\(rule.port)_from_\(rule.range ?? "nodes")".bytewise.replacing(".", with: "_").bytewise.replacing(
+      "/",
+      with: "_"
+    )
   }
 
   /// The port of a node-to-node rule; nil for any other rule.

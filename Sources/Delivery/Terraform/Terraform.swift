@@ -161,7 +161,9 @@ package struct Terraform: Sendable {
   /// The addresses of resources that were removed from the module and must not be destroyed.
   private var retainedAddresses: [String] {
     let addresses = Set(resources.addresses)
-    return Self.retainedAddresses(by: stack.cluster, before: stack.carryover.terraform).filter { !addresses.contains($0) }
+    return Self.retainedAddresses(by: stack.cluster, before: stack.carryover.terraform).filter {
+      !addresses.contains($0)
+    }
   }
 
   static func requirements(forgets: Bool, keepsImages: Bool = false, hasDistribution: Bool = false) -> YAMLNode {

@@ -35,7 +35,9 @@ struct ReadmePage {
     if let title = line.removingPrefix("### ") { return Element(.h3, [], Line.parts(of: title)) }
     if line.bytewise.hasPrefix("    ") { return code(from: line) }
     if line.bytewise.hasPrefix("![") { return picture }
-    if let title = line.removingPrefix("<details><summary>") { return details(String(title.prefix(before: "</summary>"))) }
+    if let title = line.removingPrefix("<details><summary>") {
+      return details(String(title.prefix(before: "</summary>")))
+    }
     if line.bytewise.hasPrefix("```") { return fence() }
     if line.bytewise.hasPrefix("| ") { return table(from: line) }
     if line.bytewise.hasPrefix("1. ") { return steps(from: line) }
@@ -77,7 +79,9 @@ struct ReadmePage {
 
   private mutating func table(from line: Substring) -> Element {
     let rows = rows(from: line, "| ").filter { !$0.bytewise.hasPrefix("---") }.map { row in
-      row.bytewise.split(separator: " | ").map { cell in cell.bytewise.hasSuffix(" |") ? Substring(cell.utf8.dropLast(2)) : cell }
+      row.bytewise.split(separator: " | ").map { cell in
+        cell.bytewise.hasSuffix(" |") ? Substring(cell.utf8.dropLast(2)) : cell
+      }
     }
     return Element(
       .table,

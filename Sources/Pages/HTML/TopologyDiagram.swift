@@ -158,7 +158,8 @@ private struct Drawing {
     }
     y += tallest + padding
     let rows =
-      ["\(Self.quorumSymbol) Quorum member", topology.quorum, topology.replication] + topology.parts.map { "AWS: \($0)" }
+      ["\(Self.quorumSymbol) Quorum member", topology.quorum, topology.replication]
+      + topology.parts.map { "AWS: \($0)" }
     for row in rows.flatMap({ metrics.wrapped($0, within: inner) }) {
       y += line
       drawn.append(text(row, x: margin, y: y, within: inner, "weak"))
@@ -214,7 +215,13 @@ private struct Drawing {
       if !box.others.isEmpty {
         baseline += line + padding
         drawn.append(
-          text(Self.similarBrokersLabel(box.others), x: left + padding, y: baseline + 4, within: inner - 2 * padding, "strong")
+          text(
+            Self.similarBrokersLabel(box.others),
+            x: left + padding,
+            y: baseline + 4,
+            within: inner - 2 * padding,
+            "strong"
+          )
         )
       }
       top += height + padding

@@ -235,6 +235,7 @@ extension PasteRecipe {
 extension String {
   /// The string as a value in the AWS CLI's shorthand syntax (awscli/shorthand.py of github.com/aws/aws-cli).
   fileprivate var shorthandValue: String {
-    shellQuotedIfNeeded == self ? self : "\"\(bytewise.replacing(#"\"#, with: #"\\"#).bytewise.replacing("\"", with: #"\""#))\""
+    shellQuotedIfNeeded == self
+      ? self : "\"\(bytewise.replacing(#"\"#, with: #"\\"#).bytewise.replacing("\"", with: #"\""#))\""
   }
 }

@@ -70,7 +70,9 @@ extension ClusterReadme {
         ("Data volume", cluster.claimsVolumes ? "none: the node attaches its own" : dataVolume),
         (
           "Security groups",
-          formattedList((cluster.createsSecurityGroup ? [cluster.stackName] : cluster.securityGroups).map(\.markdownCode))
+          formattedList(
+            (cluster.createsSecurityGroup ? [cluster.stackName] : cluster.securityGroups).map(\.markdownCode)
+          )
         ),
         ("Instance profile", profile.map { cluster.createsIAMRoles && !isShared ? "\($0) and so on" : $0 }),
         ("Metadata", "IMDSv2 required, hop limit \(cluster.nodeGroups.map(\.metadataHopLimit).max() ?? 1)"),
@@ -136,7 +138,8 @@ extension ClusterReadme {
       let ids = cluster.nodes.filter { $0.architecture == architecture }.map { String($0.id) }
       if ids.isEmpty { return nil }
       return ids.count == cluster.nodes.count
-        ? architecture.rawValue : "\(architecture.rawValue) (\(ids.count == 1 ? "broker" : "brokers") \(formattedList(ids)))"
+        ? architecture.rawValue
+        : "\(architecture.rawValue) (\(ids.count == 1 ? "broker" : "brokers") \(formattedList(ids)))"
     }
     return formattedList(all, "or")
   }

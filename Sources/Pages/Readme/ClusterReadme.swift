@@ -161,7 +161,8 @@ package enum ClusterReadme {
   static func outboundHosts(of cluster: Cluster) -> String {
     let registries = cluster.services.map { placed in
       let first = placed.image.value.bytewise.split(separator: "/").first ?? ""
-      let isHost = placed.image.value.bytewise.contains("/") && (first.bytewise.contains(".") || first.bytewise.contains(":"))
+      let isHost =
+        placed.image.value.bytewise.contains("/") && (first.bytewise.contains(".") || first.bytewise.contains(":"))
       return isHost ? String(first) : "Docker Hub"
     }
     let repository = (cluster.checkout.repository.removingPrefix("https://") ?? "").prefix(before: "/")

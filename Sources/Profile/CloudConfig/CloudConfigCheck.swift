@@ -40,7 +40,11 @@ extension Reader {
         help: "did you mean `\(near)`?"
       )
     } else {
-      warnUnchecked(path, at: entry.keyLocation, help: "check the spelling: cloud-init has no such key and may ignore it")
+      warnUnchecked(
+        path,
+        at: entry.keyLocation,
+        help: "check the spelling: cloud-init has no such key and may ignore it"
+      )
     }
   }
 

@@ -19,7 +19,8 @@ enum CloudConfigKey {
   static func rejectionReason(_ path: String) -> String? { refused[path] }
 
   /// All top-level cloud-init keys.
-  static let names = (Array(harmless.keys) + unassessed.keys + refused.keys.filter { !$0.bytewise.contains(".") }).sorted()
+  static let names = (Array(harmless.keys) + unassessed.keys + refused.keys.filter { !$0.bytewise.contains(".") })
+    .sorted()
 
   private static let modules =
     "it would replace cloud-init's default list of modules, and the node needs those modules to boot"

@@ -117,7 +117,13 @@ extension Reader {
       instance?["operating_system"]?.scalar.flatMap { OperatingSystem(rawValue: $0.text) } ?? .amazonLinux2023
     for entry in settings.entries {
       check(entry, path: path, at: content.location)
-      checkVersion(of: entry.key, on: system, hasCustomImage: instance?["image"] != nil, path: path, at: content.location)
+      checkVersion(
+        of: entry.key,
+        on: system,
+        hasCustomImage: instance?["image"] != nil,
+        path: path,
+        at: content.location
+      )
     }
     // Reject `default-ulimits` on Amazon Linux, whose docker.service passes the `--default-ulimit` flag. Docker refuses
     // to start if the same option is set both on its command line and in daemon.json (`findConfigurationConflicts` in

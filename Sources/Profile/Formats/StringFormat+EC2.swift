@@ -53,7 +53,8 @@ extension StringFormat {
   }
 
   private static func isARN(_ parts: [Substring], of service: Substring) -> Bool {
-    parts.count == 6 && parts[0] == "arn" && parts[1].bytewise.hasPrefix("aws") && parts[1].hasValidCharacters(3...20, allowing: "-")
+    parts.count == 6 && parts[0] == "arn" && parts[1].bytewise.hasPrefix("aws")
+      && parts[1].hasValidCharacters(3...20, allowing: "-")
       && parts[2] == service && parts[3].hasValidCharacters(1...30, allowing: "-") && isAccount(String(parts[4]))
   }
 

@@ -24,7 +24,8 @@ extension StringFormat {
     help: "use up to 249 letters, digits, `.`, `_` and `-`, or `*` for all topics",
     isValid: { text in
       text == "*"
-        || text.hasValidCharacters(1...249, allowing: "._-") && text != "." && text != ".." && !text.bytewise.hasPrefix("-")
+        || text.hasValidCharacters(1...249, allowing: "._-") && text != "." && text != ".."
+          && !text.bytewise.hasPrefix("-")
     },
     advice: wildcardHelp
   )

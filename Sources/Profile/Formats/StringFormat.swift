@@ -41,7 +41,8 @@ extension StringFormat {
     pattern: #"^(?!MkU3OEVBNTcwNTJENDM2Qk$)[A-Za-z0-9_][A-Za-z0-9_-]{21}$"#,
     help: "generate a unique 22-character ID with `kafka-storage random-uuid`, or remove `cluster_id`"
   ) { text in
-    text.hasValidCharacters(22...22, allowing: "-_") && !text.bytewise.hasPrefix("-") && text != "MkU3OEVBNTcwNTJENDM2Qk"
+    text.hasValidCharacters(22...22, allowing: "-_") && !text.bytewise.hasPrefix("-")
+      && text != "MkU3OEVBNTcwNTJENDM2Qk"
   }
 
   /// A cluster ID that Kafka generated in ZooKeeper mode.
@@ -65,7 +66,8 @@ extension StringFormat {
   ) { text in
     let isAddress = text.bytewise.contains("://") || text.bytewise.split(separator: ":").count == 2
     let name = (text.bytewise.split(separator: "://", maxSplits: 1).last ?? "").prefix(before: "/").prefix(before: ":")
-    return isAddress && isHostName(name.bytewise.replacing("{id}", with: "1")) ? "use only the host name: `\(name)`" : nil
+    return isAddress && isHostName(name.bytewise.replacing("{id}", with: "1"))
+      ? "use only the host name: `\(name)`" : nil
   }
 
   private static func isHostName(_ text: String) -> Bool {
@@ -167,7 +169,8 @@ extension StringFormat {
     pattern: #"^(?=.{1,200}$)\#(pathName)(?:/\#(pathName))*$"#,
     help: "use a relative path made of letters, digits, `.`, `_` and `-`, without `..`"
   ) { text in
-    text.utf8.count <= 200 && text.bytewise.split(separator: "/", omittingEmptySubsequences: false).allSatisfy { isPathName($0) }
+    text.utf8.count <= 200
+      && text.bytewise.split(separator: "/", omittingEmptySubsequences: false).allSatisfy { isPathName($0) }
   }
 
   /// A Git branch or tag that needs no shell quoting.
@@ -190,7 +193,9 @@ extension StringFormat {
     pattern: #"^(?=.{1,300}$)https://[A-Za-z0-9._~/:%+-]*/[A-Za-z0-9._~/:%+-]*$"#,
     help: "use an https:// URL with no user name or password"
   ) { text in
-    text.removingPrefix("https://").map { $0.bytewise.contains("/") && $0.hasValidCharacters(1...292, allowing: "-._~/:%+") } == true
+    text.removingPrefix("https://").map {
+      $0.bytewise.contains("/") && $0.hasValidCharacters(1...292, allowing: "-._~/:%+")
+    } == true
   }
 
   /// A full Git commit hash, either SHA-1 or SHA-256.
@@ -241,7 +246,8 @@ extension StringFormat {
     pattern: #"^[A-Za-z0-9][A-Za-z0-9+._:-]{0,99}$"#,
     help: "use letters, digits, `+`, `.`, `_` and `-`, with no leading `-`"
   ) { text in
-    text.hasValidCharacters(1...100, allowing: "+-._:") && text.utf8.first.map { $0.isASCIILetter || $0.isASCIIDigit } == true
+    text.hasValidCharacters(1...100, allowing: "+-._:")
+      && text.utf8.first.map { $0.isASCIILetter || $0.isASCIIDigit } == true
   }
 
   /// Mount options in the format of fstab(5).
@@ -265,7 +271,8 @@ extension StringFormat {
     help: "use the form family.size, such as m5.large"
   ) { text in
     let parts = text.bytewise.split(separator: ".", omittingEmptySubsequences: false)
-    return parts.count == 2 && parts.allSatisfy { isLabel(String($0)) } && !text.utf8.contains(where: \.isASCIIUppercase)
+    return parts.count == 2 && parts.allSatisfy { isLabel(String($0)) }
+      && !text.utf8.contains(where: \.isASCIIUppercase)
   }
 }
 
@@ -295,7 +302,8 @@ extension StringProtocol {
 
 /// Whether the text is a valid host name label (RFC 1123, section 2.1).
 private func isLabel(_ text: String) -> Bool {
-  text.hasValidCharacters(1...63, allowing: "-") && text.utf8.first != UInt8(ascii: "-") && text.utf8.last != UInt8(ascii: "-")
+  text.hasValidCharacters(1...63, allowing: "-") && text.utf8.first != UInt8(ascii: "-")
+    && text.utf8.last != UInt8(ascii: "-")
 }
 
 /// Whether `name` is a safe path component.

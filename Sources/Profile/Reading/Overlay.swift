@@ -11,7 +11,9 @@ extension YAMLNode {
   ///
   /// If `upper` defines a different cluster, it doesn't inherit the cluster ids or `migration`.
   fileprivate func inherited(by upper: YAMLNode) -> YAMLNode {
-    guard var taken = mapping, upper.mapping?["cluster"] != nil, !upper.describesSameCluster(as: self) else { return self }
+    guard var taken = mapping, upper.mapping?["cluster"] != nil, !upper.describesSameCluster(as: self) else {
+      return self
+    }
     for key in ["cluster_id", "kafka_cluster_id", "migration"] { taken[key] = nil }
     return withContent(.mapping(taken))
   }
@@ -121,7 +123,10 @@ package struct Override: Sendable {
     if text.isEmpty { return .string("").withLocation(location) }
     let hasLines = text.bytewise.contains("\n")
     var found = DiagnosticCollector()
-    let yaml = Source(name: "--set", text: blanks + (hasLines ? String(text) : text.bytewise.replacing("#", with: hashPlaceholder)))
+    let yaml = Source(
+      name: "--set",
+      text: blanks + (hasLines ? String(text) : text.bytewise.replacing("#", with: hashPlaceholder))
+    )
     let node = YAMLNode.parse(yaml, into: &found)?.moved(to: source)
     for diagnostic in found.all { diagnostics.append(diagnostic.moved(to: source)) }
     // Keep a multi-line value as written, because YAML would fold the lines of a plain scalar into one.
@@ -149,7 +154,9 @@ package struct Override: Sendable {
       guard let key = pieces.first, !key.isEmpty else { return nil }
       steps.append(.key(String(key)))
       for piece in pieces.dropFirst() {
-        guard piece.bytewise.hasSuffix("]"), let index = Int(Substring(piece.utf8.dropLast())), index >= 0 else { return nil }
+        guard piece.bytewise.hasSuffix("]"), let index = Int(Substring(piece.utf8.dropLast())), index >= 0 else {
+          return nil
+        }
         steps.append(.index(index))
       }
     }
@@ -169,7 +176,12 @@ package struct Override: Sendable {
     set(steps[...], in: isName ? profile.inherited(by: ["cluster": value]) : profile, path: "", &diagnostics)
   }
 
-  private func set(_ steps: ArraySlice<Step>, in node: YAMLNode?, path: String, _ diagnostics: inout DiagnosticCollector) -> YAMLNode {
+  private func set(
+    _ steps: ArraySlice<Step>,
+    in node: YAMLNode?,
+    path: String,
+    _ diagnostics: inout DiagnosticCollector
+  ) -> YAMLNode {
     guard let step = steps.first else { return value }
     let rest = steps.dropFirst()
     switch step {
@@ -214,7 +226,9 @@ package struct Override: Sendable {
     }
   }
 
-  private func rejection(_ node: YAMLNode?, _ message: String, _ help: String, _ diagnostics: inout DiagnosticCollector) -> YAMLNode {
+  private func rejection(_ node: YAMLNode?, _ message: String, _ help: String, _ diagnostics: inout DiagnosticCollector)
+    -> YAMLNode
+  {
     diagnostics.error(.badOverride, message, at: location, help: help)
     return node ?? .null
   }
@@ -254,6 +268,14 @@ extension SourceRange {
 extension Diagnostic {
   fileprivate func moved(to source: Source) -> Diagnostic {
     let notes = notes.map { Note($0.message, at: $0.location?.moved(to: source)) }
-    return Diagnostic(severity, id, message, at: location?.moved(to: source), help: help, example: example, notes: notes)
+    return Diagnostic(
+      severity,
+      id,
+      message,
+      at: location?.moved(to: source),
+      help: help,
+      example: example,
+      notes: notes
+    )
   }
 }

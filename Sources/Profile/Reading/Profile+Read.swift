@@ -30,7 +30,9 @@ extension Reader {
       (isSecured ? Self.securedListeners(security) : [])
       + (isSecured && !keepsPlaintext ? [] : Self.defaultListeners(isSingle: nodes.map { $0.count == 1 } ?? true))
     let listeners =
-      trackingErrors(forKey: "listeners") { $0.listeners(in: top, isSecured ? Self.securedListeners(security) : [], keepsPlaintext) }
+      trackingErrors(forKey: "listeners") {
+        $0.listeners(in: top, isSecured ? Self.securedListeners(security) : [], keepsPlaintext)
+      }
       ?? standard
     let services = trackingErrors(forKey: "services") { $0.services(in: top) }
     let data = trackingErrors(forKey: "data") { $0.dataVolume(in: top) }

@@ -92,7 +92,8 @@ extension Reader {
   /// Guesses which profile key the user meant by an unknown key.
   ///
   /// The guess is based on the spelling and on other tools' key names.
-  mutating func intendedKey(by entry: Mapping.Entry, in section: Section, from absent: [String], at place: String) -> String?
+  mutating func intendedKey(by entry: Mapping.Entry, in section: Section, from absent: [String], at place: String)
+    -> String?
   {
     if Schema.advice(on: entry.key, at: place) != nil { return nil }
     if let path = Self.synonym(entry, at: place) {
@@ -164,7 +165,8 @@ extension Reader {
     // Some keys, such as `network.subnets`, need a name for each value. Use the placeholder `ZONE` as that name in the example.
     let wantsName =
       keys.isEmpty
-      ? false : Schema.entries.first { $0.path.bytewise.elementsEqual(synonym ?? "") }?.key.shape.section?.additionalKeys != nil
+      ? false
+      : Schema.entries.first { $0.path.bytewise.elementsEqual(synonym ?? "") }?.key.shape.section?.additionalKeys != nil
     var entry = entry
     if wantsName, isScalar { entry.value = ["ZONE": entry.value] }
     let lines = keys.count > 1 && !synonymHasName && isScalar ? entry.unfolded(keys).yamlLines : []
@@ -213,10 +215,14 @@ extension Reader {
     let text = scalar.text
     switch key.shape {
     case .list(.choice(let known), _):
-      let words = text.bytewise.replacing(",", with: " ").bytewise.split(separator: " ").compactMap { nearest(to: String($0), in: known) }
+      let words = text.bytewise.replacing(",", with: " ").bytewise.split(separator: " ").compactMap {
+        nearest(to: String($0), in: known)
+      }
       return words.isEmpty ? key.usageHelp : "write it as `\(key.name): [\(words.joined(separator: ", "))]`"
     case .list(.text(let rule?), _)
-    where !text.bytewise.replacing(",", with: " ").bytewise.split(separator: " ").allSatisfy({ rule.isValid(String($0)) }):
+    where !text.bytewise.replacing(",", with: " ").bytewise.split(separator: " ").allSatisfy({
+      rule.isValid(String($0))
+    }):
       return key.usageHelp
     case .list(.integer, _) where text.bytewise.contains("-"):
       return "write it as a list, such as `\(key.name): [1, 2, 3]`"
@@ -299,7 +305,10 @@ extension Mapping.Entry {
   /// For example, `["instance", "type"]` gives `instance: {type: VALUE}`.
   fileprivate func unfolded(_ keys: [String]) -> YAMLNode {
     keys.reversed().reduce(value) { inner, key in
-      YAMLNode(.mapping(Mapping([Mapping.Entry(key: key, keyLocation: keyLocation, value: inner)])), location: keyLocation)
+      YAMLNode(
+        .mapping(Mapping([Mapping.Entry(key: key, keyLocation: keyLocation, value: inner)])),
+        location: keyLocation
+      )
     }
   }
 }

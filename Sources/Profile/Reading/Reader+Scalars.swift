@@ -85,7 +85,8 @@ extension Reader {
     integer(name, in: object) ?? Located(object.section[name].parsedDefault { Int($0) })
   }
 
-  mutating func integer(_ node: YAMLNode, path: String, _ range: ClosedRange<Int>, help: String? = nil) -> Located<Int>? {
+  mutating func integer(_ node: YAMLNode, path: String, _ range: ClosedRange<Int>, help: String? = nil) -> Located<Int>?
+  {
     guard let scalar = node.scalar, case .integer(let value) = scalar.type else {
       reportWrongType(node, path, "an integer from \(range.lowerBound) to \(range.upperBound)", help: help)
       return nil

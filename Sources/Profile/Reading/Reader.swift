@@ -77,7 +77,8 @@ struct Reader {
   ///
   /// A misspelled key is reported, and then read as if it were spelled correctly. It is ignored if the mapping also has
   /// the correctly spelled key.
-  mutating func open(_ node: YAMLNode, _ section: Section, path: String, place: String, shape: Shape? = nil) -> Object? {
+  mutating func open(_ node: YAMLNode, _ section: Section, path: String, place: String, shape: Shape? = nil) -> Object?
+  {
     guard var mapping = node.mapping else {
       let key = Schema.entries.first { $0.path.bytewise.elementsEqual(place) }?.key
       reportWrongType(

@@ -20,7 +20,9 @@ extension Schema {
     document.entries += writer.section(profile, at: "", isWhole: false).entries
     document["$defs"] = [
       "instanceType": ["enum": YAMLNode(.sequence(InstanceType.commonNames.map(YAMLNode.string)))],
-      "brokerProperty": profile["broker"].shape.section?.additionalKeys.map { writer.key($0, at: "broker.*", isWhole: false) }
+      "brokerProperty": profile["broker"].shape.section?.additionalKeys.map {
+        writer.key($0, at: "broker.*", isWhole: false)
+      }
         ?? [:],
     ]
     document["if"] = ["required": ["extends"]]

@@ -13,7 +13,9 @@ extension Schema {
   ///
   /// Markdown links are removed, because they work only in docs/profile.md.
   static let descriptions: [String: String] = {
-    let rows = reference.bytewise.split(separator: "\n").compactMap { $0.removingPrefix("| `")?.bytewise.split(separator: " | ") }
+    let rows = reference.bytewise.split(separator: "\n").compactMap {
+      $0.removingPrefix("| `")?.bytewise.split(separator: " | ")
+    }
     return Dictionary(uniqueKeysWithValues: rows.map { (String($0[0].prefix(before: "`")), plain($0[1])) })
   }()
 

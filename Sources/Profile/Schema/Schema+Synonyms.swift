@@ -20,7 +20,8 @@ extension Schema {
   static func advice(on word: String, at place: String) -> String? {
     let word = plain(word)
     return contextualAdvice.first { advice in
-      advice.places.contains(place) && advice.words.bytewise.split(separator: " ").contains { $0.bytewise.elementsEqual(word) }
+      advice.places.contains(place)
+        && advice.words.bytewise.split(separator: " ").contains { $0.bytewise.elementsEqual(word) }
     }?.help
   }
 

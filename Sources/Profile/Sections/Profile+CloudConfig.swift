@@ -112,7 +112,8 @@ extension Reader {
     let named = (config["users"]?.sequence ?? []).compactMap { ($0.mapping?["name"] ?? $0).scalar?.text }
     let users = Set(named + ["ec2-user", "ubuntu", "admin", "debian"])
     for file in config["write_files"]?.sequence ?? [] {
-      guard let owner = file.mapping?["owner"], let text = owner.scalar?.text, users.contains(String(text.prefix(before: ":"))),
+      guard let owner = file.mapping?["owner"], let text = owner.scalar?.text,
+        users.contains(String(text.prefix(before: ":"))),
         file.mapping?["defer"]?.scalar?.type != .boolean(true)
       else { continue }
       diagnostics.warning(

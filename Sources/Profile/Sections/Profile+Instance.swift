@@ -84,7 +84,8 @@ extension Reader {
           "use at most \(50 - count) tags: EC2 allows 50 per instance, and kafka-cloud-init adds \(count) of its own"
       )
     }
-    for entry in object.mapping.entries where (Tag.reservedKeys + [Tag.backupKey, Tag.requirementsKey]).contains(entry.key) {
+    for entry in object.mapping.entries
+    where (Tag.reservedKeys + [Tag.backupKey, Tag.requirementsKey]).contains(entry.key) {
       diagnostics.error(
         .ownedTag,
         "tag `\(entry.key)` is reserved by kafka-cloud-init",

@@ -96,7 +96,8 @@ extension Reader {
         && listener.advertise.value == .host && !listener.conflicts(with: forClients)
     }
     guard
-      let own = candidates.first(where: { listeners[$0].conflicts(with: forNodes) }) ?? candidates.first(where: { $0 == first })
+      let own = candidates.first(where: { listeners[$0].conflicts(with: forNodes) })
+        ?? candidates.first(where: { $0 == first })
     else { return [forNodes] + listeners }
     // Brokers connect to each other on the first SSL listener in the list, so move the inter-broker listener to the front if needed.
     let isFirst = !listeners[..<own].contains { $0.securityProtocol.value == .ssl }

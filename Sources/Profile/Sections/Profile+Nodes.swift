@@ -79,7 +79,9 @@ extension Reader {
     // Users often write `- count: 3` instead of `count: 3`, which makes `nodes` a list by mistake. Report a single
     // error for this.
     let entries = items.prefix(Schema.maxItems).flatMap { $0.mapping?.entries ?? [] }
-    guard let count = entries.first(where: { $0.key.bytewise.elementsEqual("count") }) else { return nodeList(node, in: top) }
+    guard let count = entries.first(where: { $0.key.bytewise.elementsEqual("count") }) else {
+      return nodeList(node, in: top)
+    }
     diagnostics.error(
       .wrongType,
       "`nodes` is a list, but `count` is allowed only when `nodes` is a mapping",

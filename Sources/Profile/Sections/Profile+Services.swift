@@ -137,7 +137,9 @@ extension Reader {
       let name = object.section.nameFormat.map { check(entry.name, $0, path: object.path) } ?? entry.name
       guard let name, let text = settingText(entry.value, path: entry.path) else { return nil }
       let value = rule.map { check(text, $0, path: entry.path) } ?? text
-      if entry.value.scalar?.style == .plain, ["“", "”", "„", "‘", "’", "«"].contains(where: text.value.bytewise.hasPrefix) {
+      if entry.value.scalar?.style == .plain,
+        ["“", "”", "„", "‘", "’", "«"].contains(where: text.value.bytewise.hasPrefix)
+      {
         diagnostics.warning(
           .typographicQuotes,
           "`\(entry.path)` starts with a curly quote, which YAML treats as part of the value",

@@ -48,7 +48,9 @@ extension Profile {
 
 extension Reader {
   mutating func topics(in top: Object) -> [Profile.Topic] {
-    guard let topics = section("topics", in: top), let section = topics.section.additionalKeys?.shape.section else { return [] }
+    guard let topics = section("topics", in: top), let section = topics.section.additionalKeys?.shape.section else {
+      return []
+    }
     return entries(of: topics).compactMap { entry in
       let name = check(entry.name, .declaredTopic, path: topics.path)
       var topic = Profile.Topic(name: entry.name)

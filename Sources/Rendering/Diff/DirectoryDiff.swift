@@ -90,7 +90,9 @@ package struct DirectoryDiff {
       // Build two fingerprints for the whole file: one from the changes as written, and one with `{id}` in place of the broker id.
       let wholes = [found.compactMap(\.changes.first), found.compactMap(\.changes.last)]
       if let broker, let place = wholes.compactMap({ files[file]?[$0] }).first {
-        if !sections[place].path.bytewise.hasPrefix("broker-\(broker)/"), !sections[place].additionalKeys.contains(broker) {
+        if !sections[place].path.bytewise.hasPrefix("broker-\(broker)/"),
+          !sections[place].additionalKeys.contains(broker)
+        {
           sections[place].additionalKeys.append(broker)
         }
         isShown = true

@@ -24,7 +24,9 @@ struct Hunk {
       Array(kind.rawValue.utf8) + text.drop { $0 == UInt8(ascii: " ") }
     }
     let texts = [Array(keys.utf8)] + changed
-    return broker.map { id in [texts, texts.map { $0.replacingNumber(Array(String(id).utf8), with: "{id}") }] } ?? [texts]
+    return broker.map { id in [texts, texts.map { $0.replacingNumber(Array(String(id).utf8), with: "{id}") }] } ?? [
+      texts
+    ]
   }
 }
 
@@ -96,7 +98,9 @@ private func keys(above index: Int, in lines: [Line]) -> String {
     if line.text.isEmpty || indentation(line) >= margin { continue }
     margin = indentation(line)
     let text = String(decoding: line.text.dropFirst(margin), as: UTF8.self).bytewise.replacing("\"", with: "")
-    if text.bytewise.contains(":") { keys.insert(String((text.removingPrefix("- ") ?? text[...]).prefix(before: ":")), at: 0) }
+    if text.bytewise.contains(":") {
+      keys.insert(String((text.removingPrefix("- ") ?? text[...]).prefix(before: ":")), at: 0)
+    }
   }
   return keys.joined(separator: ": ")
 }

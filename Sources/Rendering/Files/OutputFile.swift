@@ -87,7 +87,9 @@ extension Rendering {
       files += launches.map(\.launch).map { launch in
         .json(path: AccessPolicy.path(of: launch, in: cluster)) { AccessPolicy.document(of: launch, in: cluster) }
       }
-      if cluster.createsIAMRoles { files.append(.json(path: "iam/trust.json") { AccessPolicy.trustPolicy(of: cluster) }) }
+      if cluster.createsIAMRoles {
+        files.append(.json(path: "iam/trust.json") { AccessPolicy.trustPolicy(of: cluster) })
+      }
     }
     if cluster.delivers(.terraform) {
       // Copy the user-data into the Terraform directory, because a Terraform run may only have access to that directory.

@@ -21,7 +21,8 @@ extension Rendering {
     var facts: Mapping = [
       "program": .string(program), "cluster": .string(cluster.name), "release": .string(cluster.release.version),
       "identity": .string(cluster.identity.value.rawValue), "claims_volumes": .boolean(cluster.claimsVolumes),
-      "delivery": list(cluster.deliveryMethods.map(\.value.rawValue)), "launch_templates": list(names), "files": list(paths),
+      "delivery": list(cluster.deliveryMethods.map(\.value.rawValue)), "launch_templates": list(names),
+      "files": list(paths),
       "openings": list(ranges.compactMap { rule in rule.range.map { "\(rule.port) \($0)" } }),
     ]
     facts["cluster_id"] = (cluster.metadata.id ?? cluster.explicitClusterID?.value).map(YAMLNode.string)

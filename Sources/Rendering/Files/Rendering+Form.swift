@@ -23,7 +23,11 @@ extension Rendering {
   /// Reports that the user-data has another form than the files in the output directory.
   ///
   /// `exists` looks up a path in that directory. The files alone decide, so this also covers a draft and the output of any release.
-  package func reportFormChange(in directory: String, exists: (String) -> Bool, into diagnostics: inout DiagnosticCollector) {
+  package func reportFormChange(
+    in directory: String,
+    exists: (String) -> Bool,
+    into diagnostics: inout DiagnosticCollector
+  ) {
     let old = launches.map(\.launch.directoryName).filter { exists("\($0)/user-data.yaml") }.map { groupDirectory in
       Encoding.allCases.last { exists("\(groupDirectory)/user-data.\($0.fileExtension)") } ?? .plain
     }
@@ -46,7 +50,12 @@ extension Rendering {
     if actions.isEmpty {
       diagnostics.note(.formChanged, message, at: nil, help: paste)
     } else {
-      diagnostics.warning(.formChanged, message, at: cluster.location, help: ([paste] + actions).joined(separator: "; "))
+      diagnostics.warning(
+        .formChanged,
+        message,
+        at: cluster.location,
+        help: ([paste] + actions).joined(separator: "; ")
+      )
     }
   }
 

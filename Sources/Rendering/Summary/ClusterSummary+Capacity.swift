@@ -23,7 +23,9 @@ extension ClusterSummary {
     let limits = cluster.throughputLimits
     var lines = ["at most \(limits[0].rate / 1000) kB/s across the cluster, limited by \(name(of: limits[0]))"]
     let unknown = cluster.typesWithUnknownBandwidth
-    if !unknown.isEmpty { lines.append("the bandwidth of \(formattedList(unknown)) is unknown, so the limit may be lower") }
+    if !unknown.isEmpty {
+      lines.append("the bandwidth of \(formattedList(unknown)) is unknown, so the limit may be lower")
+    }
     guard let rate else { return lines }
     return lines
       + limits.filter { $0.rate < rate }.map {

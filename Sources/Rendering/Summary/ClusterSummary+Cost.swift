@@ -41,7 +41,9 @@ extension ClusterSummary {
         + "(assuming brokers and clients in \(zones))",
     ]
     var caveat: String?
-    if case (.full, let size?) = cluster.diskUsageForecast(at: rate), size <= cluster.data.volume.type.value.sizes.upperBound {
+    if case (.full, let size?) = cluster.diskUsageForecast(at: rate),
+      size <= cluster.data.volume.type.value.sizes.upperBound
+    {
       caveat = "the volumes are too small for this rate; for the real cost, add --set data.volume.size=\(size)"
     }
     return lines + [comparison(at: rate), caveat].compactMap(\.self)
@@ -52,7 +54,8 @@ extension ClusterSummary {
     let standard = PriceList.usEast1
     let place = cluster.monthlyCost.prices.region == standard.region ? "" : " (at the prices of \(standard.regionName))"
     let basis =
-      rate == 0 ? "for \(formattedList(types)) brokers and the same storage" : "at this rate, with no charge for replication"
+      rate == 0
+      ? "for \(formattedList(types)) brokers and the same storage" : "at this rate, with no charge for replication"
     if let own, managed < own {
       return "Amazon MSK is cheaper: about \(managed) USD \(basis), against \(own) USD\(place)"
     }

@@ -147,7 +147,9 @@ extension ClusterSummary {
       "memory_mib": .integer(node.memory),
       "zookeeper_server_id": node.zooKeeperServerID.map(YAMLNode.integer) ?? .null,
       "controller_id": node.controllerID.map(YAMLNode.integer) ?? .null,
-      "advertised_listeners": YAMLNode(.sequence(cluster.advertisedListeners.map { .string(advertised($0, on: node)) })),
+      "advertised_listeners": YAMLNode(
+        .sequence(cluster.advertisedListeners.map { .string(advertised($0, on: node)) })
+      ),
       "services": YAMLNode(.sequence(services)),
       "other_ports": YAMLNode(.sequence(entry.otherPorts.map(json))),
       "user_data_bytes": .integer(entry.size),

@@ -92,7 +92,9 @@ package struct ClusterSummary {
   }
 
   private var ports: [String] {
-    cluster.ingressPorts.map { "\($0.port) for \(cluster.isInterBroker($0) ? "nodes" : $0.audienceDescription): \($0.purpose)" }
+    cluster.ingressPorts.map {
+      "\($0.port) for \(cluster.isInterBroker($0) ? "nodes" : $0.audienceDescription): \($0.purpose)"
+    }
   }
 
   /// The encryption, users and unauthenticated ports of a secured cluster.

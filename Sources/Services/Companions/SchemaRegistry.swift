@@ -20,7 +20,9 @@ extension Service {
     images: ImageRules(
       names: ["cp-schema-registry", "schema-registry"],
       // The image exits if this variable is set (`configure` of github.com/confluentinc/schema-registry-images).
-      unsupportedVariables: ["SCHEMA_REGISTRY_PORT": "remove the variable, and set the port in `SCHEMA_REGISTRY_LISTENERS`"]
+      unsupportedVariables: [
+        "SCHEMA_REGISTRY_PORT": "remove the variable, and set the port in `SCHEMA_REGISTRY_LISTENERS`"
+      ]
     ),
     identifyingVariables: [
       "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS", "SCHEMA_REGISTRY_KAFKASTORE_CONNECTION_URL",

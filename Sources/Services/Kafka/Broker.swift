@@ -197,7 +197,12 @@ private func brokerVariables(_ context: ServiceContext) -> [Variable] {
       ]
       + (mechanism.loginModule == nil
         ? []
-        : [Variable(name: BrokerProperty.reauthenticationInterval.name, value: .unlessSet(.string(BrokerProperty.reauthenticationInterval.standard)))])
+        : [
+          Variable(
+            name: BrokerProperty.reauthenticationInterval.name,
+            value: .unlessSet(.string(BrokerProperty.reauthenticationInterval.standard))
+          )
+        ])
       + [
         // Protect the znodes with ACLs only after all brokers authenticate to ZooKeeper. A broker that doesn't
         // authenticate yet would be unable to update protected znodes.

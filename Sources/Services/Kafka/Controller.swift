@@ -64,7 +64,8 @@ private func controllerVariables(_ context: ServiceContext) -> [Variable] {
   let cluster = context.cluster
   let listeners = cluster.controllerListeners
   let brokers = cluster.hasMigratingControllers ? [cluster.interBrokerListener] : []
-  let protocols = listeners.map(\.protocolMapEntry) + brokers.map { "\($0.name.value):\($0.securityProtocol.value.rawValue)" }
+  let protocols =
+    listeners.map(\.protocolMapEntry) + brokers.map { "\($0.name.value):\($0.securityProtocol.value.rawValue)" }
   var variables = KRaft.variables(
     id: context.node.controllerID ?? context.node.id,
     roles: "controller",

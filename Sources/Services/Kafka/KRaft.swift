@@ -107,7 +107,9 @@ package enum KRaft {
         "debezium/kafka", "strimzi/kafka", "ubuntu/kafka",
       ],
       prefixes: (foreign: "KAFKA_CFG_", own: "KAFKA_"),
-      unsupportedVariables: ["KAFKA_CREATE_TOPICS": "create the topics after launch, as described in the cluster's README"],
+      unsupportedVariables: [
+        "KAFKA_CREATE_TOPICS": "create the topics after launch, as described in the cluster's README"
+      ],
       // Kafka listens on port 9092 if `listeners` is not set (Kafka documentation, "Broker Configs").
       port: 9092
     )

@@ -157,7 +157,9 @@ extension ClusterContext {
   package var plainZooKeeperPort: Int { plainZooKeeperPort(hasTLS: hasZooKeeperTLS) }
 
   /// ZooKeeper's plaintext port for the given TLS setting.
-  package func plainZooKeeperPort(hasTLS: Bool) -> Int { hasTLS ? 12181 : placement(ofService: .zookeeper)?.port ?? 2181 }
+  package func plainZooKeeperPort(hasTLS: Bool) -> Int {
+    hasTLS ? 12181 : placement(ofService: .zookeeper)?.port ?? 2181
+  }
 
   /// The variables that make a broker connect to ZooKeeper over TLS (KIP-515).
   var zooKeeperClientVariables: [Variable] {

@@ -71,13 +71,18 @@ extension Service {
   /// If the value is a list of classes or a class path, only the licensed entries are removed.
   package func withoutLicensedParts(_ variable: Mapping.Entry) -> Mapping.Entry? {
     let isLicensed = licensedVariables.contains { pattern in
-      pattern.bytewise.hasSuffix("*") ? variable.key.bytewise.hasPrefix(pattern.prefix(before: "*")) : variable.key.bytewise.elementsEqual(pattern)
+      pattern.bytewise.hasSuffix("*")
+        ? variable.key.bytewise.hasPrefix(pattern.prefix(before: "*")) : variable.key.bytewise.elementsEqual(pattern)
     }
     if !isLicensed { return variable }
     let isPath = variable.key == "CLASSPATH"
-    guard isPath || variable.key.bytewise.hasSuffix("_CLASSES") || variable.key.bytewise.hasSuffix("_REPORTERS") else { return nil }
+    guard isPath || variable.key.bytewise.hasSuffix("_CLASSES") || variable.key.bytewise.hasSuffix("_REPORTERS") else {
+      return nil
+    }
     let parts = (variable.value.scalar?.text ?? "").bytewise.split(separator: isPath ? ":" : ",")
-    let left = parts.filter { !$0.bytewise.contains("io.confluent.") && !$0.bytewise.contains("monitoring-interceptors/") }
+    let left = parts.filter {
+      !$0.bytewise.contains("io.confluent.") && !$0.bytewise.contains("monitoring-interceptors/")
+    }
     if left.count == parts.count { return variable }
     var variable = variable
     variable.value = YAMLNode.string(left.joined(separator: isPath ? ":" : ",")).withLocation(variable.value.location)

@@ -78,7 +78,9 @@ private func source(in cluster: any ClusterContext) -> YAMLNode {
   let service = Service.prometheus
   var source: Mapping = [
     "name": "Prometheus", "type": "prometheus", "uid": "prometheus", "isDefault": true,
-    "url": .string("\(service.scheme(in: cluster))://\(service.name):\(cluster.placement(ofService: service)?.port ?? 9090)"),
+    "url": .string(
+      "\(service.scheme(in: cluster))://\(service.name):\(cluster.placement(ofService: service)?.port ?? 9090)"
+    ),
   ]
   if cluster.isFullySecured {
     let certificate: YAMLNode = .string("$__file{\(Certificate.path)/node.pem}")

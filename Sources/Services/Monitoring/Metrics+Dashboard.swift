@@ -45,7 +45,8 @@ extension Metrics {
       var defaults = defaults
       defaults["unit"] = .string(unit)
       let place: YAMLNode = [
-        "x": .integer(gridPosition.x), "y": .integer(gridPosition.y), "w": .integer(gridPosition.width), "h": .integer(gridPosition.height),
+        "x": .integer(gridPosition.x), "y": .integer(gridPosition.y), "w": .integer(gridPosition.width),
+        "h": .integer(gridPosition.height),
       ]
       let target: YAMLNode = ["refId": "A", "expr": .string(query), "legendFormat": .string(legend)]
       return [

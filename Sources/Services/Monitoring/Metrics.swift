@@ -25,7 +25,9 @@ package struct Metrics: Sendable {
   private var jobs: [(service: Service, port: Int, nodes: [ClusterNode])] {
     [Service.broker, .controller, .zookeeper, .nodeExporter, .kminion].compactMap { service in
       // Skip a custom service that has the same name as one of these built-in services, because its metrics port is unknown.
-      guard let place = cluster.placement(ofService: service), let port = service.agent?.port ?? place.port else { return nil }
+      guard let place = cluster.placement(ofService: service), let port = service.agent?.port ?? place.port else {
+        return nil
+      }
       if service.agent != nil && service.metricsAgent(in: cluster) == nil { return nil }
       return (service, port, cluster.nodes.filter { place.on?.contains($0.id) ?? true })
     }

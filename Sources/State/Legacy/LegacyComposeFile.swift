@@ -44,7 +44,9 @@ package enum LegacyComposeFile {
       if service["security_opt"]?.isEquivalent(to: ["no-new-privileges:true"]) == true { service["security_opt"] = nil }
       if service["cap_drop"]?.isEquivalent(to: ["ALL"]) == true { service["cap_drop"] = nil }
       if let ports = service["ports"]?.sequence, services.entries[index].key == Service.localOnlyInVersion02.name {
-        service["ports"] = YAMLNode(.sequence(ports.map { .string($0.scalar?.text.bytewise.replacing("127.0.0.1:", with: "") ?? "") }))
+        service["ports"] = YAMLNode(
+          .sequence(ports.map { .string($0.scalar?.text.bytewise.replacing("127.0.0.1:", with: "") ?? "") })
+        )
       }
       // Ignore health checks, which only report a container's state.
       service["healthcheck"] = nil
@@ -52,7 +54,9 @@ package enum LegacyComposeFile {
       if service["stop_grace_period"]?.scalar?.text == "5m" { service["stop_grace_period"] = "6m" }
       // Ignore `depends_on`, which only affects the start and stop order.
       service["depends_on"] = nil
-      if let hosts = service["extra_hosts"]?.sequence?.filter({ $0.scalar?.text.bytewise.hasSuffix(":host-gateway") != true }) {
+      if let hosts = service["extra_hosts"]?.sequence?.filter({
+        $0.scalar?.text.bytewise.hasSuffix(":host-gateway") != true
+      }) {
         service["extra_hosts"] = hosts.isEmpty ? nil : YAMLNode(.sequence(hosts))
       }
       if var environment = service["environment"]?.mapping {

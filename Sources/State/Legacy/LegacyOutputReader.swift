@@ -56,7 +56,9 @@ enum LegacyOutputReader {
     for id in names.compactMap({ PathPattern("broker-{id}").id(in: $0) }) {
       let directory = hasVolumeIdentity ? "brokers" : "broker-\(id)"
       // Skip a directory that has neither a compose file nor user-data. It is left over from a broker that was removed.
-      guard text("broker-\(id)/docker-compose.yml") != nil || text("\(directory)/user-data.yaml") != nil else { continue }
+      guard text("broker-\(id)/docker-compose.yml") != nil || text("\(directory)/user-data.yaml") != nil else {
+        continue
+      }
       var facts = manifestEntry(for: id, in: document("\(directory)/user-data.yaml"))
       if let template = document("\(directory)/launch-template.json") {
         let profile = template.mapping?["IamInstanceProfile"]?.mapping?["Name"]
@@ -80,7 +82,11 @@ enum LegacyOutputReader {
       .string(option("--key-id", of: $0) ?? "")
     }
     let upstream = readme.lazy.compactMap { line -> Substring? in
-      let parts = line.bytewise.split(separator: " with `--upstream` and ", maxSplits: 1, omittingEmptySubsequences: false)
+      let parts = line.bytewise.split(
+        separator: " with `--upstream` and ",
+        maxSplits: 1,
+        omittingEmptySubsequences: false
+      )
       return parts.count == 2 ? parts[1].prefix(before: "; change the profile") : nil
     }.first
     facts["upstream"] = upstream.map { ["name": .string($0.bytewise.replacing("`", with: ""))] }
@@ -138,7 +144,8 @@ enum LegacyOutputReader {
 
   /// Returns the arguments of each command that starts with `beginning`, with continuation lines joined.
   private static func commands(_ beginning: String, in readme: [String]) -> [Substring] {
-    readme.joined(separator: "\n").bytewise.replacing("\\\n", with: " ").bytewise.split(separator: beginning).dropFirst().map { $0.prefix(before: "\n") }
+    readme.joined(separator: "\n").bytewise.replacing("\\\n", with: " ").bytewise.split(separator: beginning)
+      .dropFirst().map { $0.prefix(before: "\n") }
   }
 
   private static func option(_ name: String, of command: Substring) -> String? {
@@ -165,7 +172,11 @@ enum LegacyOutputReader {
   /// Reads each node's data volume settings from the `create-volume` commands in the README.
   private static func addVolumes(of commands: [Substring], to nodes: inout [Int: Mapping]) {
     for command in commands {
-      let tag = command.bytewise.split(separator: "\"\(Tag.brokerKey)\", \"Value\": \"", maxSplits: 1, omittingEmptySubsequences: false)
+      let tag = command.bytewise.split(
+        separator: "\"\(Tag.brokerKey)\", \"Value\": \"",
+        maxSplits: 1,
+        omittingEmptySubsequences: false
+      )
       guard tag.count == 2, let broker = Int(tag[1].prefix(before: "\"")), nodes[broker] != nil else { continue }
       var volume: Mapping = ["Encrypted": .boolean(command.bytewise.contains("--encrypted"))]
       for (key, name) in [

@@ -21,7 +21,8 @@ package struct AcceptedHashes: Sendable {
   /// Removes the lines that list accepted hashes from the text of a render manifest or `cluster.sh`.
   package static func removed(from record: [UInt8]) -> [UInt8] {
     let others = record.lines.filter { line in
-      !line.starts(with: "ACCEPTED_HASHES=".utf8) && !String(decoding: line, as: UTF8.self).bytewise.contains("\"\(prefix)")
+      !line.starts(with: "ACCEPTED_HASHES=".utf8)
+        && !String(decoding: line, as: UTF8.self).bytewise.contains("\"\(prefix)")
     }
     return Array(others.joined(separator: [UInt8(ascii: "\n")]))
   }

@@ -88,7 +88,9 @@ extension Mapping {
         // The ACLs of built-in services are not user settings, so leave them out of the digest.
         let own = list.bytewise.split(separator: "\n").filter { line in
           !line.bytewise.hasPrefix("--deny-principal ")
-            && line.removingPrefix("--allow-principal User:CN=").flatMap { Service.named(String($0.prefix(before: " "))) } == nil
+            && line.removingPrefix("--allow-principal User:CN=").flatMap {
+              Service.named(String($0.prefix(before: " ")))
+            } == nil
         }
         self[NodeEntry.aclDigestKey] = YAMLNode.string(own.joined(separator: "\n")).digest
         let denials = list.bytewise.split(separator: "\n").filter { $0.bytewise.hasPrefix("--deny-principal ") }

@@ -73,7 +73,9 @@ package struct StageRecord: Sendable {
     kind = stage?["name"]?.scalar.flatMap { StageKind(rawValue: $0.text) }
     number = Int(stage?["number"]?.scalar.flatMap { Int32($0.text) } ?? 0)
     nextNumber = max(number, Int(events.compactMap { Int32($0.prefix(before: " ")) }.max() ?? 0)) + 1
-    func has(_ event: String, _ number: Int) -> Bool { events.contains { $0.bytewise.elementsEqual("\(number) \(event)") } }
+    func has(_ event: String, _ number: Int) -> Bool {
+      events.contains { $0.bytewise.elementsEqual("\(number) \(event)") }
+    }
     hasHistory = !history.isEmpty
     isDone = has("done", number)
     isStarted = isDone || has("started", number)

@@ -3,7 +3,10 @@ import Catalog
 
 /// The options of `init`.
 extension Option {
-  static let dev = Option("dev", "Create the cheapest broker that works, to use from your machine with `cluster.sh tunnel`")
+  static let dev = Option(
+    "dev",
+    "Create the cheapest broker that works, to use from your machine with `cluster.sh tunnel`"
+  )
   static let brokers = Option("brokers", value: Value("NUMBER"), "Number of brokers, one per instance; 3 by default")
   static let release = Option(
     "release",

@@ -26,7 +26,9 @@ enum InitCommand {
       .securityGroups, .clients, .administrators, .secure, .users, .email, .hostedZone, .keyName,
       .clusterID, .account,
     ],
-    rules: [.excludes(.address, .hostedZone), .excludes(.address, .asg), .excludes(.dev, .brokers), .excludes(.dev, .asg)],
+    rules: [
+      .excludes(.address, .hostedZone), .excludes(.address, .asg), .excludes(.dev, .brokers), .excludes(.dev, .asg),
+    ],
     examples: [
       Example("init orders", "Prompt for settings, and write `profiles/orders.yaml`"),
       Example("init sandbox --dev --zones us-east-1a", "One cheap broker for development"),

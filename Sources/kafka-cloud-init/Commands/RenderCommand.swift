@@ -91,7 +91,9 @@ enum RenderCommand {
 
   private static func line(_ rendering: Rendering, directory: String) -> String {
     let nodes = rendering.cluster.nodes.count
-    let sizes = rendering.launches.map { $0.document.count > UserData.limit ? $0.launchedBytes.count : $0.document.count }
+    let sizes = rendering.launches.map {
+      $0.document.count > UserData.limit ? $0.launchedBytes.count : $0.document.count
+    }
     let size = sizes.max() ?? 0
     let isTight = size > UserData.limit - sizeMargin
     return "\(directory): \(nodes) \(nodes == 1 ? "node" : "nodes")"

@@ -23,7 +23,10 @@ struct AccountLookup {
         "Name=state,Values=available", "--query", "AvailabilityZones[].[ZoneName]", "--output", "text",
       ]
     )
-    identityQuery = ProcessPool(starting: .aws, ["sts", "get-caller-identity", "--query", "Account", "--output", "text"])
+    identityQuery = ProcessPool(
+      starting: .aws,
+      ["sts", "get-caller-identity", "--query", "Account", "--output", "text"]
+    )
   }
 
   mutating func zones() -> [String] { Self.lines(of: &zonesQuery).filter { Region.ofZone($0) != nil }.sorted() }

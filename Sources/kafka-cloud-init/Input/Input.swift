@@ -8,8 +8,10 @@ import YAML
 
 /// The names of the profiles in `profiles/`.
 func profileNames() -> [String] {
-  ((try? names(in: "profiles")) ?? []).filter { $0.bytewise.hasSuffix(".yaml") }.map { String(Substring($0.utf8.dropLast(5))) }
-    .sorted()
+  ((try? names(in: "profiles")) ?? []).filter { $0.bytewise.hasSuffix(".yaml") }.map {
+    String(Substring($0.utf8.dropLast(5)))
+  }
+  .sorted()
 }
 
 /// Reads profiles and upstream compose files.
@@ -74,7 +76,9 @@ struct Input {
 
   /// Reads a profile, given either its path or a bare name such as `prod` for profiles/prod.yaml.
   private mutating func document(of profile: String, into diagnostics: inout DiagnosticCollector) -> YAMLNode? {
-    let isPath = profile == "-" || profile.bytewise.contains("/") || profile.bytewise.hasSuffix(".yaml") || profile.bytewise.hasSuffix(".yml")
+    let isPath =
+      profile == "-" || profile.bytewise.contains("/") || profile.bytewise.hasSuffix(".yaml")
+      || profile.bytewise.hasSuffix(".yml")
     let path = isPath ? profile : "profiles/\(profile).yaml"
     if !isPath && kind(at: path) == nil {
       diagnostics.error(

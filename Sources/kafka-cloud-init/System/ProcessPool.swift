@@ -24,7 +24,9 @@ struct ProcessPool {
   /// Runs each command for at most `timeout` seconds, and returns the replies in the same order.
   ///
   /// - Throws: if a command can't be started, after those already running have exited.
-  static func results(to commands: [(tool: Tool, arguments: [String])], timeout: Int) throws(FileError) -> [ProcessResult] {
+  static func results(to commands: [(tool: Tool, arguments: [String])], timeout: Int) throws(FileError)
+    -> [ProcessResult]
+  {
     var programs = ProcessPool(replies: Array(repeating: nil, count: commands.count))
     var failure: FileError?
     for (place, command) in commands.enumerated() where failure == nil {

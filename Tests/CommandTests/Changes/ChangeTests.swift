@@ -47,7 +47,9 @@ import Testing
     let outcome = try scratch.run(["render", "prod", "dev", "--set", "data.mount=/srv/kafka"])
     #expect(outcome.status == 1)
     for directory in ["output/prod", "output/dev"] {
-      let diagnostics = outcome.errors.split(separator: "\n").filter { $0.contains("error: ") && $0.contains(directory) }
+      let diagnostics = outcome.errors.split(separator: "\n").filter {
+        $0.contains("error: ") && $0.contains(directory)
+      }
       #expect(diagnostics.count == 3, "\(outcome.errors)")
     }
   }

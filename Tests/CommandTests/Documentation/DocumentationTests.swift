@@ -114,7 +114,9 @@ import Testing
   @Test func `messages and generated pages refer to pages and sections that exist`() throws {
     let pattern = #"("[A-Z][a-z ]+\\?" in )?(docs/[a-z/-]+|DESIGN)\.md"#
     let search = ["/usr/bin/env", "grep", "-rhoE", pattern]
-    let found = try Scratch().execute(search + ["Sources", "profiles", "output"].map { "\(Scratch.checkout.path)/\($0)" })
+    let found = try Scratch().execute(
+      search + ["Sources", "profiles", "output"].map { "\(Scratch.checkout.path)/\($0)" }
+    )
     let references = Set(found.output.split(separator: "\n"))
     #expect(references.count > 10)
     for reference in references {

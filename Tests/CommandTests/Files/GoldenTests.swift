@@ -180,7 +180,10 @@ import Text
   func `editing a boot step affects only one golden`() throws {
     // Search for a step's function, its comment, and any base64-encoded gzip data.
     let signs = "step_mount|Adds the volume to fstab|H4sI"
-    let found = try Scratch().shell("grep -rlE '\(signs)' \"$GOLDENS\"", environment: ["GOLDENS": Golden.directory.path])
+    let found = try Scratch().shell(
+      "grep -rlE '\(signs)' \"$GOLDENS\"",
+      environment: ["GOLDENS": Golden.directory.path]
+    )
     let names = Set(
       found.output.split(separator: "\n").map { $0.dropFirst(Golden.directory.path.count + 1).prefix { $0 != "/" } }
     )

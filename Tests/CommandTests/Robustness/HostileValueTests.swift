@@ -27,10 +27,13 @@ import Testing
   /// Special characters of those programs, next to each of the marks.
   private static let beside = locations.flatMap { location in
     [
-      "\(location)$\(location)", "\(location)${KAFKA_UI_PASSWORD}\(location)", "$\(location){HOME}", "\(location)$(touch canary)\(location)",
-      "\(location)%\(location)", "\(location)%{if true}a%{endif}", "\(location)'; touch canary; '\(location)", "'\(location)'",
+      "\(location)$\(location)", "\(location)${KAFKA_UI_PASSWORD}\(location)", "$\(location){HOME}",
+      "\(location)$(touch canary)\(location)",
+      "\(location)%\(location)", "\(location)%{if true}a%{endif}", "\(location)'; touch canary; '\(location)",
+      "'\(location)'",
       "\(location)\"\(location)",
-      "\(location)/\(location)", "\(location){\(location)", "\(location)\\\(location)", "\\\(location)", "\(location)`touch canary`\(location)",
+      "\(location)/\(location)", "\(location){\(location)", "\(location)\\\(location)", "\\\(location)",
+      "\(location)`touch canary`\(location)",
       "a:\(location) b",
       "\(location){{\(location)", "#\(location)", "-\(location) a", location,
     ]

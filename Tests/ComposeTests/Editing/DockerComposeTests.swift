@@ -28,7 +28,8 @@ struct DockerComposeTests {
     """
 
   /// The output of `docker-compose config` for each file, given a node's `.env`.
-  private func configs(_ files: [ComposedFile], sourceLocation: SourceLocation = #_sourceLocation) throws -> [YAMLNode] {
+  private func configs(_ files: [ComposedFile], sourceLocation: SourceLocation = #_sourceLocation) throws -> [YAMLNode]
+  {
     let directory = try TemporaryDirectory()
     let variables = [
       "APPLICATION_SECRET=s", "KAFKA_MANAGER_PASSWORD=p", "KAFKA_UI_PASSWORD=p", "GRAFANA_PASSWORD=p",
@@ -43,7 +44,10 @@ struct DockerComposeTests {
     #expect(result.status == 0, "\(result.errors)", sourceLocation: sourceLocation)
     return try files.indices.map { index in
       var diagnostics = DiagnosticCollector()
-      let node = YAMLNode.parse(Source(name: "config", text: try directory.read("\(index)/config.yaml")), into: &diagnostics)
+      let node = YAMLNode.parse(
+        Source(name: "config", text: try directory.read("\(index)/config.yaml")),
+        into: &diagnostics
+      )
       return try #require(node, "\(diagnostics.diagnostics)", sourceLocation: sourceLocation)
     }
   }
@@ -63,7 +67,8 @@ struct DockerComposeTests {
     let profiles = [
       (profile(nodes: 1), 1), (profile(nodes: 3), 3), (profile(nodes: 1, everything), 1),
       (profile(nodes: 4, everything), 4),
-      (addressed + everything, 3), (CustomServiceTests.text, 3), (profile(nodes: 1, "services: [zookeeper, broker]"), 1),
+      (addressed + everything, 3), (CustomServiceTests.text, 3),
+      (profile(nodes: 1, "services: [zookeeper, broker]"), 1),
       (profile(nodes: 1, "listeners: [{name: A, port: 1, advertise: local-ipv4}]"), 1),
       (profile(nodes: 2, "metrics: {}"), 2),
     ]

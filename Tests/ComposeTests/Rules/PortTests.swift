@@ -121,7 +121,11 @@ import Testing
   ])
   func `an explicit bind address is kept, with a warning`(_ item: String, _ port: String) throws {
     let location = item.hasPrefix("{") ? "«{»\(item.dropFirst())" : "«\(item)»"
-    try expect(upstream("", "  web: {image: 'a/b:1', ports: [\(location)]}\n"), for: small(), gives: .warning("open-port"))
+    try expect(
+      upstream("", "  web: {image: 'a/b:1', ports: [\(location)]}\n"),
+      for: small(),
+      gives: .warning("open-port")
+    )
   }
 
   @Test(arguments: [

@@ -127,7 +127,9 @@ import Testing
         app: {image: 'app:1', \(keys)}
         db: {image: 'postgres:16.4', profiles: [local]}
       """
-    #expect(try diagnostics("services: [broker]", upstream: file).contains { $0.id == "refused-by-compose" } == isRejected)
+    #expect(
+      try diagnostics("services: [broker]", upstream: file).contains { $0.id == "refused-by-compose" } == isRejected
+    )
   }
 
   @Test(arguments: [("k-{id}.corp.local", true), ("k-{id}.LOCALHOST", true), ("k-{id}.local.example", false)])

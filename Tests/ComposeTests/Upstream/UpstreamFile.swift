@@ -223,7 +223,8 @@ struct UpstreamFile {
   private var controlCenter: [(name: String, service: YAMLNode)] {
     if !isEnterprise { return [] }
     let isNextGeneration = from(8, 0, 0)
-    let configuration: KeyValuePairs<String, YAMLNode> = isNextGeneration ? ["volumes": ["./vol/config:/mnt/config"]] : [:]
+    let configuration: KeyValuePairs<String, YAMLNode> =
+      isNextGeneration ? ["volumes": ["./vol/config:/mnt/config"]] : [:]
     let monitors = [("prometheus", 9090, []), ("alertmanager", 9093, ["prometheus"])].map { name, port, dependencies in
       service(
         name,

@@ -388,7 +388,9 @@ import YAML
     let warning = ExpectedDiagnostic.warning("relative-path")
     try expect(upstream, gives: warning)
     let own = profile(nodes: 1, "checkout: {repository: 'https://git.example.com/a'}")
-    #expect(edit(try cluster(own), node: 0, upstream: MarkedText(upstream).source).diagnostics.withoutRoutineNotes == [])
+    #expect(
+      edit(try cluster(own), node: 0, upstream: MarkedText(upstream).source).diagnostics.withoutRoutineNotes == []
+    )
   }
 
   @Test(arguments: [

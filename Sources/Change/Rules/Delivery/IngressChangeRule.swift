@@ -21,7 +21,8 @@ struct IngressChangeRule: ChangeRule {
   private func checkOpenings(in change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
     var rules = Ingress.all(of: change.cluster)
     let closed = change.cluster.ingressPorts.filter { ingressPort in
-      !change.before.nodes.contains { $0.publishes(ingressPort.port) } && rules.contains { $0.ports.contains(ingressPort.port) }
+      !change.before.nodes.contains { $0.publishes(ingressPort.port) }
+        && rules.contains { $0.ports.contains(ingressPort.port) }
     }
     if closed.isEmpty { return .none }
     for index in rules.indices { rules[index].ports.removeAll { port in !closed.contains { $0.port == port } } }

@@ -28,7 +28,9 @@ struct SecurityGroupChangeRule: ChangeRule {
   /// Warns if new instances would be in different security groups than the running instances.
   ///
   /// A security group typically admits node traffic only from its own members, so old and new nodes may be unable to connect.
-  private func checkSecurityGroups(in change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
+  private func checkSecurityGroups(in change: ClusterChange, into diagnostics: inout DiagnosticCollector)
+    -> RolloutSteps
+  {
     guard change.before.nodes.count > 1, let old = change.before.securityGroups, old != change.cluster.securityGroups,
       old.isEmpty || !old.allSatisfy(change.cluster.securityGroups.contains)
     else { return .none }

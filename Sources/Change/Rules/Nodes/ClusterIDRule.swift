@@ -27,7 +27,8 @@ struct ClusterIDRule: ChangeRule {
       return .none
     }
     // Skip the check if the previous render didn't record its launch template. Without it, the volumes' cluster id is unknown.
-    guard change.before.claimsVolumes != nil, change.before.explicitClusterID != change.cluster.explicitClusterID?.value else {
+    guard change.before.claimsVolumes != nil, change.before.explicitClusterID != change.cluster.explicitClusterID?.value
+    else {
       return .none
     }
     var rollout = RolloutSteps()

@@ -22,7 +22,8 @@ struct DataVolumeRule: ChangeRule {
         notes: [Diagnostic.Note("the previous render set the size here", at: location)]
       )
     }
-    if let (isEncrypted, location) = kept.compactMap(\.isEncrypted).first(where: { $0.value != volume.encrypted.value }) {
+    if let (isEncrypted, location) = kept.compactMap(\.isEncrypted).first(where: { $0.value != volume.encrypted.value })
+    {
       diagnostics.error(
         .encryptionChanged,
         "the data volumes are \(isEncrypted ? "" : "not ")encrypted, and EBS can't change the encryption of an existing volume",

@@ -24,7 +24,9 @@ struct MissingNodeRule: Rule {
   private func missingNode(in change: ClusterChange) -> Int? {
     let keepers = change.before.nodes.flatMap { node in
       [KRaft.voters, KRaft.bootstrapServers, "KAFKA_ZOOKEEPER_CONNECT"].compactMap { node.variable($0)?.text }
-    }.flatMap { $0.bytewise.split(separator: ",") }.compactMap { $0.bytewise.split(separator: "@").last?.prefix(before: ":") }
+    }.flatMap { $0.bytewise.split(separator: ",") }.compactMap {
+      $0.bytewise.split(separator: "@").last?.prefix(before: ":")
+    }
     let hosts = Set(keepers.map(String.init)).subtracting(change.before.nodes.compactMap(\.host))
     let keeping = Set(change.newNodes).intersection(change.cluster.metadata.nodes.map(\.id))
     return change.after.first { node in keeping.contains(node.id) && node.host.map(hosts.contains) == true }?.id

@@ -51,7 +51,11 @@ struct EnsembleRule: ChangeRule {
 
   private func servers(_ nodes: [Int]) -> String { "\(nodes.count) \(nodes.count == 1 ? "server" : "servers")" }
 
-  private func reportUnsafe(_ ensemble: EnsembleChange, in change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
+  private func reportUnsafe(
+    _ ensemble: EnsembleChange,
+    in change: ClusterChange,
+    into diagnostics: inout DiagnosticCollector
+  ) {
     func on(_ nodes: [Int]) -> String { "`on: [\(nodes.map(String.init).joined(separator: ", "))]`" }
     let safeStages = ensemble.safeStages ?? []
     var help: [String] = []

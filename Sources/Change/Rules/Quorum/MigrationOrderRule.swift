@@ -23,6 +23,11 @@ struct MigrationOrderRule: Rule {
           choices.joined(separator: "; ")
         )
       }
-    diagnostics.error(.stageOrder, message, at: change.cluster.migration?.location ?? change.cluster.location, help: help)
+    diagnostics.error(
+      .stageOrder,
+      message,
+      at: change.cluster.migration?.location ?? change.cluster.location,
+      help: help
+    )
   }
 }

@@ -15,7 +15,8 @@ struct ListenerSecurityRule: ChangeRule {
       let new = change.newNode.interBrokerListener
     else { return .none }
     let location =
-      change.cluster.security?.location ?? change.cluster.listeners.first?.securityProtocol.location ?? change.cluster.location
+      change.cluster.security?.location ?? change.cluster.listeners.first?.securityProtocol.location
+      ?? change.cluster.location
     if change.splitsBrokers {
       let hasBoth = change.oldNode.protocols.values.contains(SecurityProtocol.ssl.rawValue)
       let isSecuredNow = change.cluster.isSecured && old.text == SecurityProtocol.plaintext.rawValue
@@ -124,7 +125,11 @@ struct ListenerSecurityRule: ChangeRule {
   }
 
   /// Warns about removed SASL mechanisms, which clients may still have in their configuration.
-  private func checkMechanism(at location: SourceRange?, in change: ClusterChange, into diagnostics: inout DiagnosticCollector) {
+  private func checkMechanism(
+    at location: SourceRange?,
+    in change: ClusterChange,
+    into diagnostics: inout DiagnosticCollector
+  ) {
     let name = "KAFKA_SASL_ENABLED_MECHANISMS"
     let new = change.newNode.variable(name)?.text.bytewise.split(separator: ",") ?? []
     let gone = (change.oldNode.variable(name)?.text.bytewise.split(separator: ",") ?? []).filter { !new.contains($0) }

@@ -20,7 +20,8 @@ struct ZooKeeperTLSRule: ChangeRule, Rule {
           + "so nodes would lose contact with each other during a rolling change"
         : "ZooKeeper would switch from plaintext to TLS, "
           + "so nodes would lose contact with each other during a rolling change",
-      at: change.cluster.security?.hasZooKeeperTLS.location ?? change.cluster.security?.location ?? change.cluster.location,
+      at: change.cluster.security?.hasZooKeeperTLS.location ?? change.cluster.security?.location
+        ?? change.cluster.location,
       help: "\(hadTLS ? "set `zookeeper: tls` under `security`" : "remove `zookeeper` from `security`"), "
         + "or \(change.allAtOnce)"
     )

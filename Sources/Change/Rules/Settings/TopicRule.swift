@@ -32,7 +32,9 @@ struct TopicRule: ChangeRule {
   }
 
   /// The step that changes the settings which the new release rejects, while the old release still runs.
-  private func planChangesForRelease(in change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
+  private func planChangesForRelease(in change: ClusterChange, into diagnostics: inout DiagnosticCollector)
+    -> RolloutSteps
+  {
     let kafka = change.cluster.release.kafka
     let (removed, minimums) = (TopicSetting.removed(by: kafka), TopicSetting.raisedMinimums(in: kafka))
     let names = Set(change.cluster.topics.map(\.name.value))

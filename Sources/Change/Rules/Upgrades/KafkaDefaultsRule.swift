@@ -54,7 +54,9 @@ struct KafkaDefaultsRule: ChangeRule, Rule {
       help: "add `-D\(allowedURLs)=URL,URL` to `KAFKA_OPTS` under `services.broker.environment`"
     ) { node in
       node.variable("KAFKA_OPTS")?.text.bytewise.contains(allowedURLs) != true
-        && node.brokerVariableNames.contains { $0.bytewise.contains("SASL_OAUTHBEARER_") && $0.bytewise.hasSuffix("_ENDPOINT_URL") }
+        && node.brokerVariableNames.contains {
+          $0.bytewise.contains("SASL_OAUTHBEARER_") && $0.bytewise.hasSuffix("_ENDPOINT_URL")
+        }
     },
   ]
 

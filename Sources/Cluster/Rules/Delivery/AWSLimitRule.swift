@@ -17,7 +17,9 @@ struct AWSLimitRule: Rule {
         help: "use a subnet in `\(item.zone.value)`"
       )
     }
-    if context.cluster.hostedZone != nil, let node = context.cluster.nodes.first(where: { !$0.host.bytewise.contains(".") }) {
+    if context.cluster.hostedZone != nil,
+      let node = context.cluster.nodes.first(where: { !$0.host.bytewise.contains(".") })
+    {
       diagnostics.error(
         .hostWithoutDomain,
         "host name `\(node.host)` has no domain, so it can't have a DNS record in the hosted zone",

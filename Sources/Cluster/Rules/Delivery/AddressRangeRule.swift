@@ -62,7 +62,11 @@ struct AddressRangeRule: Rule {
     }
   }
 
-  private func warnOfPublicAccess(_ message: String, at location: SourceRange?, into diagnostics: inout DiagnosticCollector) {
+  private func warnOfPublicAccess(
+    _ message: String,
+    at location: SourceRange?,
+    into diagnostics: inout DiagnosticCollector
+  ) {
     diagnostics.warning(.openToTheWorld, message, at: location, help: "list only the CIDR blocks of your own networks")
   }
 

@@ -27,7 +27,8 @@ struct ReservedDomainRule: Rule {
     in context: Resolution,
     into diagnostics: inout DiagnosticCollector
   ) {
-    guard let (domain, effect) = Self.reservedDomains.first(where: { host.lowercased().bytewise.hasSuffix($0.name) }) else {
+    guard let (domain, effect) = Self.reservedDomains.first(where: { host.lowercased().bytewise.hasSuffix($0.name) })
+    else {
       return
     }
     diagnostics.warning(

@@ -29,7 +29,9 @@ struct AuthorizerRule: Rule {
     let nobody = "User:ANONYMOUS"
     let isAnonymous = context.listenersOfProperties.contains { $0.isForNodes && $0.securityProtocol == .plaintext }
     let isSuper =
-      context.properties.value("super.users")?.value.bytewise.split(separator: ";").contains { $0.bytewise.replacing(" ", with: "") == nobody }
+      context.properties.value("super.users")?.value.bytewise.split(separator: ";").contains {
+        $0.bytewise.replacing(" ", with: "") == nobody
+      }
       ?? false
     if !isAnonymous || isSuper || context.properties.value("allow.everyone.if.no.acl.found")?.value == "true" { return }
     let message = "the authorizer would lock out the brokers, which connect over plaintext as `\(nobody)`"

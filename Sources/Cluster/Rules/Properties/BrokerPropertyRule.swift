@@ -74,7 +74,11 @@ struct BrokerPropertyRule: Rule {
   }
 
   /// Reports a broker property that can't be passed to the image as an environment variable.
-  private func reportUnsettable(_ name: Located<String>, in context: Resolution, into diagnostics: inout DiagnosticCollector) {
+  private func reportUnsettable(
+    _ name: Located<String>,
+    in context: Resolution,
+    into diagnostics: inout DiagnosticCollector
+  ) {
     let text = name.value
     let message = "the images of release \(context.release.version) cannot set `\(text)`"
     if text.utf8.contains(where: \.isASCIIUppercase) {
@@ -206,7 +210,8 @@ struct BrokerPropertyRule: Rule {
     into diagnostics: inout DiagnosticCollector
   ) {
     let isTLSProperty = property.bytewise.hasPrefix("ssl.")
-    guard isTLSProperty || property.bytewise.hasPrefix("sasl."), setting.value.value != "none", !setting.value.value.isEmpty
+    guard isTLSProperty || property.bytewise.hasPrefix("sasl."), setting.value.value != "none",
+      !setting.value.value.isEmpty
     else {
       return
     }

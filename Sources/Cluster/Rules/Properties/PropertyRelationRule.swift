@@ -40,9 +40,18 @@ struct PropertyRelationRule: Rule {
     }
     let protocols = "group.coordinator.rebalance.protocols"
     if let setting = context.properties.value(protocols),
-      !setting.value.bytewise.split(separator: ",").contains(where: { $0.bytewise.replacing(" ", with: "") == "classic" })
+      !setting.value.bytewise.split(separator: ",").contains(where: {
+        $0.bytewise.replacing(" ", with: "") == "classic"
+      })
     {
-      report(protocols, setting.location, setting.value, "a list that includes `classic`", in: context, into: &diagnostics)
+      report(
+        protocols,
+        setting.location,
+        setting.value,
+        "a list that includes `classic`",
+        in: context,
+        into: &diagnostics
+      )
     }
     if let remote = context.properties.value("remote.log.storage.system.enable"), remote.value == "true",
       context.properties.value("remote.log.storage.manager.class.name") == nil
@@ -58,7 +67,8 @@ struct PropertyRelationRule: Rule {
     }
     checkProtocolVersion(context, into: &diagnostics)
     checkFormats(context, into: &diagnostics)
-    if let reporters = context.properties.value("metric.reporters"), reporters.value.bytewise.contains("io.confluent.") {
+    if let reporters = context.properties.value("metric.reporters"), reporters.value.bytewise.contains("io.confluent.")
+    {
       diagnostics.warning(
         .propertyValue,
         "`broker.metric.reporters` lists a Confluent Server class. The broker image doesn't include that class, so the brokers would not start",
@@ -175,7 +185,8 @@ struct PropertyRelationRule: Rule {
       of: context.profile.broker.map(\.name.value),
       inKafka: context.release.kafka
     )
-    where !context.properties.isReplication(relation.greater.name) && relation.greater.name != "reserved.broker.max.id" {
+    where !context.properties.isReplication(relation.greater.name) && relation.greater.name != "reserved.broker.max.id"
+    {
       let (small, large) = (
         context.properties.setting(relation.lesser.name), context.properties.setting(relation.greater.name)
       )

@@ -9,7 +9,9 @@ struct BrokenImageRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {
     let release = context.release
     for (facts, settings) in context.wantedServices {
-      if let fault = release.knownIssues.first(where: { $0.affectedService == facts.service.name }), settings.image == nil {
+      if let fault = release.knownIssues.first(where: { $0.affectedService == facts.service.name }),
+        settings.image == nil
+      {
         diagnostics.error(
           .brokenImage,
           "`\(facts.service.name)` of release \(release.version) does not start: \(fault.description)",

@@ -39,7 +39,8 @@ struct CustomServiceRule: Rule {
   }
 
   /// Checks that no container path is mounted twice.
-  private func checkTargets(_ own: Profile.CustomService, of name: String, into diagnostics: inout DiagnosticCollector) {
+  private func checkTargets(_ own: Profile.CustomService, of name: String, into diagnostics: inout DiagnosticCollector)
+  {
     var taken: [String: SourceRange?] = [:]
     for target in own.volumes.map(\.target) + own.files.map(\.path) {
       if let earlier = taken[target.value] {

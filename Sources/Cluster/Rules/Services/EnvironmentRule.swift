@@ -65,7 +65,9 @@ struct EnvironmentRule: Rule {
     into diagnostics: inout DiagnosticCollector
   ) {
     let (service, value) = (facts.service, variable.value.value)
-    let ports = value.bytewise.split(separator: ",").map { $0.bytewise.split(separator: ":").last.flatMap { Int($0.prefix(before: "/")) } }
+    let ports = value.bytewise.split(separator: ",").map {
+      $0.bytewise.split(separator: ":").last.flatMap { Int($0.prefix(before: "/")) }
+    }
     let certificatePort =
       context.resolver.isFullySecured && context.release.hasCertificatePorts ? service.certificatePort : nil
     if service.portVariables.contains(variable.name.value), !service.isCoreService,

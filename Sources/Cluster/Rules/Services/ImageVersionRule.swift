@@ -14,7 +14,8 @@ struct ImageVersionRule: Rule {
   }
 
   /// Checks that an image's version is known and compatible with the release.
-  private func checkImage(_ placed: PlacedService, in context: Resolution, into diagnostics: inout DiagnosticCollector) {
+  private func checkImage(_ placed: PlacedService, in context: Resolution, into diagnostics: inout DiagnosticCollector)
+  {
     let image = placed.image.value
     let release = context.cluster.release
     let reference = ImageReference(image)
@@ -98,7 +99,11 @@ struct ImageVersionRule: Rule {
   /// Checks that a service's image supports the architectures of its nodes.
   ///
   /// Some images support fewer architectures than the other images of the same release.
-  private func checkArchitecture(_ placed: PlacedService, in context: Resolution, into diagnostics: inout DiagnosticCollector) {
+  private func checkArchitecture(
+    _ placed: PlacedService,
+    in context: Resolution,
+    into diagnostics: inout DiagnosticCollector
+  ) {
     // Skip the check if the image's architectures are unknown, as they usually are for an image that the profile sets.
     let images =
       placed.image.location == nil ? placed.facts.architectures : Release.architectures(ofImage: placed.image.value)

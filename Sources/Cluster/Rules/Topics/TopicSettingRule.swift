@@ -62,11 +62,13 @@ struct TopicSettingRule: Rule {
     }
   }
 
-  private func expectedValues(insteadOf text: String, by definition: BrokerProperty, in context: Resolution) -> String? {
+  private func expectedValues(insteadOf text: String, by definition: BrokerProperty, in context: Resolution) -> String?
+  {
     // Some topic settings have no range in Kafka's definition, because Kafka validates them in code. For those, use the
     // range of the broker property with the same name.
     let ofBroker =
-      definition.values == .any ? BrokerProperty.VersionCatalog(to: context.cluster.release.kafka)[definition.name] : nil
+      definition.values == .any
+      ? BrokerProperty.VersionCatalog(to: context.cluster.release.kafka)[definition.name] : nil
     if let wanted = (ofBroker ?? definition).expectedValues(for: text) { return wanted }
     let tiered = "remote.log.storage.system.enable"
     if definition.name == "remote.storage.enable", text == "true",

@@ -12,7 +12,12 @@ struct ComposeSchemaRule: Rule {
     for (section, what, keys) in Self.sections {
       for entry in context.file[section]?.mapping?.entries ?? [] {
         let settings = entry.value.mapping ?? Mapping()
-        checkKeys(of: settings, keys.bytewise.split(separator: " ").map(String.init), "in a \(what)", into: &diagnostics)
+        checkKeys(
+          of: settings,
+          keys.bytewise.split(separator: " ").map(String.init),
+          "in a \(what)",
+          into: &diagnostics
+        )
         let hasSource = ["file", "environment", "external"].contains { settings[$0] != nil }
         if section == "secrets" && !hasSource {
           diagnostics.reject("secret `\(entry.key)` has no `file`", at: entry.keyLocation)
@@ -73,7 +78,12 @@ struct ComposeSchemaRule: Rule {
     ("a string or a mapping", "build extends"),
   ].map { ($0.0, $0.1.bytewise.split(separator: " ").map(String.init)) }
 
-  private func checkKeys(of mapping: Mapping, _ keys: [String], _ place: String, into diagnostics: inout DiagnosticCollector) {
+  private func checkKeys(
+    of mapping: Mapping,
+    _ keys: [String],
+    _ place: String,
+    into diagnostics: inout DiagnosticCollector
+  ) {
     for entry in mapping.entries where !entry.key.bytewise.hasPrefix("x-") && !keys.contains(entry.key) {
       guard let location = entry.keyLocation else { continue }
       let meant = diagnostics.nearest(to: entry.key, in: keys, at: location)

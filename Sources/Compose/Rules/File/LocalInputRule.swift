@@ -79,7 +79,11 @@ struct LocalInputRule: Rule {
   /// Reports `environment` entries that have a name but no value.
   ///
   /// Compose copies the value of such a variable from the shell that runs Compose. On a node, that shell doesn't have the variable.
-  private func checkPassedVariables(of service: Mapping.Entry, known: [String], into diagnostics: inout DiagnosticCollector) {
+  private func checkPassedVariables(
+    of service: Mapping.Entry,
+    known: [String],
+    into diagnostics: inout DiagnosticCollector
+  ) {
     for variable in service.value.mapping?["environment"]?.mapping?.entries ?? [] {
       guard variable.value.scalar?.type == .null, let location = variable.keyLocation ?? variable.value.location,
         !known.contains(variable.key)

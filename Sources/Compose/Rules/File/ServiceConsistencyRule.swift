@@ -95,8 +95,11 @@ struct ServiceConsistencyRule: Rule {
     }
   }
 
-  private func checkContradictions(of service: Mapping.Entry, _ settings: Mapping, into diagnostics: inout DiagnosticCollector)
-  {
+  private func checkContradictions(
+    of service: Mapping.Entry,
+    _ settings: Mapping,
+    into diagnostics: inout DiagnosticCollector
+  ) {
     let subject = "service `\(service.key)`"
     if let mode = settings.entry("network_mode"), !ComposeFile.names(in: settings["networks"]).isEmpty {
       diagnostics.reject(
@@ -148,7 +151,9 @@ struct ServiceConsistencyRule: Rule {
     }
     let mounted = Set((settings["volumes"]?.sequence ?? []).compactMap(\.containerPath))
     for item in settings["tmpfs"].map({ $0.sequence ?? [$0] }) ?? [] {
-      guard let path = item.scalar.map({ String($0.text.prefix(before: ":")) }), mounted.contains(path) else { continue }
+      guard let path = item.scalar.map({ String($0.text.prefix(before: ":")) }), mounted.contains(path) else {
+        continue
+      }
       diagnostics.reject(
         "\(subject) has both a volume and a `tmpfs` at \(quoted(path))",
         at: item.location,

@@ -87,9 +87,13 @@ struct ListenerCredentialRule: Rule {
 
   private func missingUsers(_ listener: Listener, in context: BrokerContainer) -> (what: String, help: String)? {
     guard listener.securityProtocol.value.usesSASL else { return nil }
-    let mechanisms = (context.property("sasl.enabled.mechanisms", of: listener) ?? "GSSAPI").bytewise.split(separator: ",")
-      .map { $0.bytewise.replacing(" ", with: "") }
-    let file = context.variable("KAFKA_OPTS")?.bytewise.split(separator: " ").compactMap { $0.removingPrefix(Self.loginFile) }.first.map(
+    let mechanisms = (context.property("sasl.enabled.mechanisms", of: listener) ?? "GSSAPI").bytewise.split(
+      separator: ","
+    )
+    .map { $0.bytewise.replacing(" ", with: "") }
+    let file = context.variable("KAFKA_OPTS")?.bytewise.split(separator: " ").compactMap {
+      $0.removingPrefix(Self.loginFile)
+    }.first.map(
       String.init
     )
     for mechanism in mechanisms where file.map({ !context.isMounted($0) }) ?? true {

@@ -14,7 +14,9 @@ struct AbsentServiceRule: Rule {
     let (entry, gone) = (context.written, context.absentServices)
     let service = entry.value.mapping ?? Mapping()
     let commands = ["command", "entrypoint"].compactMap { service[$0] }.flatMap { $0.sequence ?? [$0] }
-    let settings = ComposeFile.variables(of: service).entries.filter { $0.value.scalar?.text.bytewise.contains("\n") ?? false }
+    let settings = ComposeFile.variables(of: service).entries.filter {
+      $0.value.scalar?.text.bytewise.contains("\n") ?? false
+    }
     let texts = commands.map { ("the command", $0) } + settings.map { ("`\($0.key)`", $0.value) }
     guard let (what, text) = texts.first(where: { ComposeFile.names(gone, in: $0.1.scalar?.text ?? "") }) else {
       return

@@ -21,7 +21,9 @@ struct DriverRule: Rule {
     let drivers = (named + [("logging", "its `logging`", settings["logging"])]).map { ($0, $1, $2?.mapping?["driver"]) }
     for (key, what, driver) in drivers + [("runtime", "its `runtime`", settings["runtime"])] {
       guard let driver, let name = driver.scalar?.text, Self.drivers[key]?.contains(name) == false else { continue }
-      if context.cluster.cloudConfigTexts.contains(where: { $0.bytewise.contains("docker plugin") || $0.bytewise.contains(name) })
+      if context.cluster.cloudConfigTexts.contains(where: {
+        $0.bytewise.contains("docker plugin") || $0.bytewise.contains(name)
+      })
         || context.cluster.hasCustomAMI
       {
         continue

@@ -31,7 +31,9 @@ extension EditedService {
   private var scripts: [(text: String, location: SourceRange)] {
     if isBuiltIn && result["configs"] == nil { return [] }
     var files: [(path: String, text: String, location: SourceRange?)] = []
-    if let placed, !isBuiltIn { files = placed.facts.service.files(cluster).map { ($0.path, $0.content, placed.location) } }
+    if let placed, !isBuiltIn {
+      files = placed.facts.service.files(cluster).map { ($0.path, $0.content, placed.location) }
+    }
     for item in result["configs"]?.sequence ?? [] {
       guard let name = (item.mapping?["source"] ?? item).scalar?.text,
         let content = file["configs"]?.mapping?[name]?.mapping?["content"]

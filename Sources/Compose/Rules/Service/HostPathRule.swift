@@ -169,7 +169,8 @@ struct HostPathRule: Rule {
     in context: EditedService,
     into diagnostics: inout DiagnosticCollector
   ) {
-    guard let text = path.scalar?.text, text.bytewise.hasPrefix("/") || text.bytewise.hasPrefix("~"), !isOnNode(text, in: context)
+    guard let text = path.scalar?.text, text.bytewise.hasPrefix("/") || text.bytewise.hasPrefix("~"),
+      !isOnNode(text, in: context)
     else {
       return
     }

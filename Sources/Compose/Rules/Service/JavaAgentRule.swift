@@ -24,7 +24,10 @@ struct JavaAgentRule: Rule {
     let places = (settings["volumes"]?.sequence ?? []).filter { $0.location != nil }.compactMap(\.containerPath)
     for variable in variables.entries {
       for option in variable.value.scalar?.text.bytewise.split(separator: " ") ?? [] {
-        guard let path = (option.removingPrefix("-javaagent:") ?? option.removingPrefix("-agentpath:"))?.prefix(before: "="),
+        guard
+          let path = (option.removingPrefix("-javaagent:") ?? option.removingPrefix("-agentpath:"))?.prefix(
+            before: "="
+          ),
           !(places + ["/usr/share/java"]).contains(where: { "\(path)/".bytewise.hasPrefix("\($0)/") })
         else { continue }
         diagnostics.warning(

@@ -22,11 +22,14 @@ struct ReplacedSettingRule: Rule {
     let settings = IndexedMapping(edited["environment"]?.mapping ?? Mapping())
     let addresses = edit.addresses
     for variable in service["environment"]?.mapping?.entries ?? [] {
-      guard let location = variable.keyLocation ?? variable.value.location, let text = variable.value.scalar?.text else { continue }
+      guard let location = variable.keyLocation ?? variable.value.location, let text = variable.value.scalar?.text
+      else { continue }
       let value = settings[variable.key]
       if kept.contains(variable.value) || value?.scalar?.startsWithItem(text) == true { continue }
       if addresses.contains(variable.key) && edit.refersOnlyToFile(text) { continue }
-      if own.withoutLicensedParts(variable) == nil { reportLicensed(variable.key, text, at: location, into: &diagnostics) }
+      if own.withoutLicensedParts(variable) == nil {
+        reportLicensed(variable.key, text, at: location, into: &diagnostics)
+      }
       let owner = own.owner(of: variable.key, in: cluster.release)
       guard chosen.contains(variable.key) || owner == .heap else {
         replaced.append(variable)
@@ -43,7 +46,9 @@ struct ReplacedSettingRule: Rule {
     // Skip `environment`, which the loop above handles. Also skip `ports`: `RecognizedService` and
     // `LocalhostPortRule` report port changes.
     for entry in service.entries where !["environment", "ports"].contains(entry.key) && !kept.contains(entry) {
-      guard let location = entry.keyLocation ?? entry.value.location, entry.value.scalar?.text != own.name else { continue }
+      guard let location = entry.keyLocation ?? entry.value.location, entry.value.scalar?.text != own.name else {
+        continue
+      }
       if let value = edited[entry.key] {
         if !value.hasSameText(as: entry.value) { replaced.append(entry) }
         continue
@@ -139,7 +144,8 @@ struct RetainedLocations {
   ///
   /// If the entry has no value, checks the location of its YAML key instead.
   func contains(_ entry: Mapping.Entry) -> Bool {
-    entry.value.scalar?.type == .null ? entry.keyLocation.map { all.contains(Place($0)) } ?? true : contains(entry.value)
+    entry.value.scalar?.type == .null
+      ? entry.keyLocation.map { all.contains(Place($0)) } ?? true : contains(entry.value)
   }
 }
 

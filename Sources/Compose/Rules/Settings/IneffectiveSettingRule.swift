@@ -26,7 +26,12 @@ struct IneffectiveSettingRule: Rule {
   func check(_ context: ContainerSettings, into diagnostics: inout DiagnosticCollector) {
     for (name, value) in context.userProperties where !Self.neutralValues.contains(value.value) {
       guard let (cause, help) = reason(forProperty: name, in: context) else { continue }
-      diagnostics.warning(.ineffectiveSetting, "`\(name)` has no effect, because \(cause)", at: value.location, help: help)
+      diagnostics.warning(
+        .ineffectiveSetting,
+        "`\(name)` has no effect, because \(cause)",
+        at: value.location,
+        help: help
+      )
     }
     for topic in context.cluster.topics {
       for setting in topic.config where !Self.neutralValues.contains(setting.value.value) {
@@ -84,7 +89,8 @@ struct IneffectiveSettingRule: Rule {
     {
       return ("it applies only to KRaft mode", remove)
     }
-    if name.bytewise.hasPrefix("leader.imbalance."), context.property("auto.leader.rebalance.enable")?.value == "false" {
+    if name.bytewise.hasPrefix("leader.imbalance."), context.property("auto.leader.rebalance.enable")?.value == "false"
+    {
       return ("`auto.leader.rebalance.enable` is `false`", "remove one of the two properties")
     }
     let tiered = "remote.log.storage.system.enable"
@@ -122,7 +128,8 @@ struct IneffectiveSettingRule: Rule {
         "set the level in the producer, or add `compression.type: \(codec)` to have the brokers recompress records"
       )
     }
-    if name.bytewise.hasPrefix("message.timestamp."), name.bytewise.hasSuffix(".max.ms"), timestamps == "LogAppendTime" {
+    if name.bytewise.hasPrefix("message.timestamp."), name.bytewise.hasSuffix(".max.ms"), timestamps == "LogAppendTime"
+    {
       return ("the brokers replace every timestamp (`LogAppendTime`)", "remove one of the two settings")
     }
     let scheduler = "log.flush.scheduler.interval.ms"

@@ -14,7 +14,9 @@ struct InternalTopicReplicaRule: Rule {
     where variable.bytewise.hasSuffix("_REPLICATION_FACTOR") || variable.bytewise.hasSuffix("_REPLICAS") {
       // Skip standby replica counts and min ISR settings, which are not replication factors. Also skip -1, which means
       // the broker's default.
-      guard !variable.bytewise.contains("STANDBY"), !variable.bytewise.contains("INSYNC"), let count = Int(text), count > 0 else {
+      guard !variable.bytewise.contains("STANDBY"), !variable.bytewise.contains("INSYNC"), let count = Int(text),
+        count > 0
+      else {
         continue
       }
       if count > brokers {

@@ -22,13 +22,16 @@ struct MissingClassRule: Rule {
       let names: [String]
       if property.bytewise.hasSuffix(".sasl.jaas.config") {
         names = text.bytewise.split(separator: " ").prefix(1).map(String.init)
-      } else if ([".class", ".classes", ".class.name"] + Self.classLists).contains(where: { property.bytewise.hasSuffix($0) }) {
+      } else if ([".class", ".classes", ".class.name"] + Self.classLists).contains(where: {
+        property.bytewise.hasSuffix($0)
+      }) {
         names = text.bytewise.replacing(" ", with: "").bytewise.split(separator: ",").map(String.init)
       } else {
         continue
       }
       let missing = names.first { name in
-        name.bytewise.contains(".") && name.utf8.allSatisfy { $0.isASCIILetter || $0.isASCIIDigit || "._$".utf8.contains($0) }
+        name.bytewise.contains(".")
+          && name.utf8.allSatisfy { $0.isASCIILetter || $0.isASCIIDigit || "._$".utf8.contains($0) }
           && !included.contains { name.bytewise.hasPrefix($0) }
       }
       guard let missing else { continue }

@@ -37,7 +37,8 @@ struct PropertiesEscapeRule: Rule {
     // Ignore escape sequences that are probably deliberate: a doubled backslash, a line continuation, and `\n` in PEM text.
     var rest = text.bytewise.replacing(#"\\"#, with: "").bytewise.replacing("\\\n", with: "")
     if isPEM { rest = rest.bytewise.replacing(#"\n"#, with: "") }
-    let hasLoneBackslash = rest.bytewise.split(separator: "\\", omittingEmptySubsequences: false).dropFirst().contains { part in
+    let hasLoneBackslash = rest.bytewise.split(separator: "\\", omittingEmptySubsequences: false).dropFirst().contains {
+      part in
       guard let digits = part.removingPrefix("u")?.utf8.prefix(4), digits.count == 4 else { return true }
       return UInt16(String(decoding: digits, as: UTF8.self), radix: 16) == nil
     }

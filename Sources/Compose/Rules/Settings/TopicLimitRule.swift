@@ -37,8 +37,12 @@ struct TopicLimitRule: Rule {
   }
 
   /// Warns if the active segments alone can fill the volume, because Kafka neither deletes nor compacts them.
-  private func checkSegmentSize(of topic: Topic, _ log: LogSettings, space: Double, into diagnostics: inout DiagnosticCollector)
-  {
+  private func checkSegmentSize(
+    of topic: Topic,
+    _ log: LogSettings,
+    space: Double,
+    into diagnostics: inout DiagnosticCollector
+  ) {
     guard let segment = topic.number("segment.bytes"), segment.value > KafkaLimit.segmentSize,
       log.sizeOnBroker(segment.value) >= space
     else { return }
@@ -77,7 +81,11 @@ struct TopicLimitRule: Rule {
     }
   }
 
-  private func checkRecordSize(of topic: Topic, in context: ContainerSettings, into diagnostics: inout DiagnosticCollector) {
+  private func checkRecordSize(
+    of topic: Topic,
+    in context: ContainerSettings,
+    into diagnostics: inout DiagnosticCollector
+  ) {
     let (own, segment) = (topic.number("max.message.bytes"), topic.number("segment.bytes"))
     guard own != nil || segment != nil, let largest = own ?? context.number("message.max.bytes"), largest.value > 0
     else { return }
