@@ -11,6 +11,7 @@ CLUSTER_ID=''
 REGION=''
 DOMAIN='kafka-1.example.com'
 RELEASE='8.3.0'
+REQUIRES='release:8.3/metadata:kraft-combined/security:off/quorum:1'
 COST='84'
 PRICE_CAVEAT=' at us-east-1 prices'
 BOOTSTRAP_SERVERS='kafka-1.example.com:9092'
@@ -68,17 +69,8 @@ log_once() { exit_if_signed_out; grep -qsxF -e "$*" "$scratch/logged" || echo "$
 fail() { log "cluster.sh: $*"; exit 1; }
 first() { sed -n 1p; }
 has_option() { [[ "$options " = *" $1 "* ]]; }
+is_dry_run() { has_option --dry-run; }
 at_most() { echo $((PATIENCE < $1 ? PATIENCE : $1)); }
-
-# confirm QUESTION [OPTION]: exits unless the user answers yes or gave OPTION (default: --yes).
-confirm() {
-  local answer=''
-  exit_if_signed_out
-  if has_option "${2:---yes}"; then return; fi
-  printf '%s [y/N] ' "$1" >&2
-  read -r answer || log
-  [[ $answer = [yY]* ]] || fail "cancelled. To confirm without a prompt, pass ${2:---yes}."
-}
 
 # wait_until COMMAND...: retries COMMAND, which sets `reason` when it fails. On a timeout, prints `advice` if it is set.
 wait_until() {
@@ -103,7 +95,8 @@ hours_since() {
 }
 
 # select_rows COLUMNS OUTPUT [CONDITION...]: queries the table on standard input. OUTPUT is `all` or a comma-separated list
-# of columns. A condition is COLUMN=VALUES or COLUMN!=VALUES, with white space between the values.
+# of columns. A condition is COLUMN=VALUES or COLUMN!=VALUES, with white space between the values. Without values, = matches no
+# row, and != matches every row.
 select_rows() {
   awk 'BEGIN {
       for (i = split(ARGV[1], names); i; i--) column[names[i]] = i
@@ -117,7 +110,11 @@ select_rows() {
       ARGC = 1
     }
     NF {
-      for (n in tested) if (((n, $(tested[n])) in listed) == negated[n]) next
+      for (n in tested) {
+        is_listed = (n, $(tested[n])) in listed
+        if (negated[n] && is_listed) next
+        if (!negated[n] && !is_listed) next
+      }
       for (i = 1; i <= width; i++) printf "%s%s", $(column[output[i]]), (i < width ? " " : "\n")
     }' "$@"
 }
@@ -142,9 +139,14 @@ trap 'exit 130' HUP INT TERM
 trap 'trap "" USR1; exit 1' USR1
 
 take_lock() {
-  log "Cluster $CLUSTER in account $ACCOUNT, $REGION"
-  wait_until try_lock
+  lock_cluster
   load_cluster
+}
+
+# A dry run takes no lock, so that it can run beside another command.
+lock_cluster() {
+  log "Cluster $CLUSTER in account $ACCOUNT, $REGION"
+  is_dry_run || wait_until try_lock
 }
 
 # Tries once to take the lock. Don't read the parameter back after writing it: the read could be stale. After a parameter is deleted, its
@@ -167,13 +169,18 @@ try_lock() {
 # over. Validate the path first: anyone who can write the parameter controls it.
 is_abandoned() {
   local directory=${1##* in } process=${1##*, process }
-  [[ ${1%, process *} = "$machine" && $directory = */kafka-cluster.?????? && -O $directory ]] &&
+  # On macOS the host name changes with the network. The directory identifies the machine, because TMPDIR is local there.
+  [[ ${1%, process *} = "$machine" || $OSTYPE = darwin* ]] || return
+  [[ $directory = */kafka-cluster.?????? && -O $directory ]] &&
     ! kill -0 "${process%% *}" 2> /dev/null && mv "$directory" "$scratch/abandoned"
 }
 
 clean_up() {
   local status=$? is_locked=''
-  trap '' HUP INT TERM USR1
+  local -x AWS_MAX_ATTEMPTS=3
+  # A trap that does nothing, unlike an ignored signal, lets Ctrl-C stop an AWS call that hangs.
+  trap : HUP INT TERM
+  trap '' USR1
   exec 2>&8
   kill $(jobs -pr) 2> /dev/null || true
   [ -z "$lock_owner" ] || (release_lock) || is_locked=yes
@@ -193,7 +200,7 @@ report_signed_out() {
 release_lock() {
   local owner
   owner=$(or_empty ParameterNotFound aws ssm get-parameter --name "$lock" --query Parameter.Value) || exit
-  [ "${owner:-$lock_owner}" != "$lock_owner" ] || ignore_error ParameterNotFound aws ssm delete-parameter --name "$lock"
+  [ "${owner:-$lock_owner}" != "$lock_owner" ] || ignore_error ParameterNotFound delete_lock
 }
 
 # These variables override the user's AWS CLI settings, which would change the text that this script reads or make it wait for input. The
@@ -222,6 +229,7 @@ aws() {
   local error status=0
   exit_if_signed_out
   if [ "$verbose" ]; then log "+ aws $*"; fi
+  if is_dry_run && ! is_planning_call "$@"; then fail "internal error: a dry run must not call aws $1 $2."; fi
   # Use `env`, not `command`: with `command`, bash 3.2 (macOS) exits even on errors that the caller handles.
   { error=$(env ${cli_home:+"HOME=$cli_home"} aws "$@" 2>&1 >&3 3>&-) || status=$?; } 3>&1
   # The Free Tier API is called in us-east-1, which does not know the valid credentials of other partitions.
@@ -234,6 +242,12 @@ aws() {
   return $status
 }
 
+# Whether an AWS call changes no resource. The commands that a plan sends to a node only read.
+is_planning_call() {
+  [[ $2 =~ ^((describe|get|list|head)-.*|wait|send-command|send-ssh-public-key|delete-change-set)$ ]] ||
+    [[ " $* " = *' --dry-run '* || " $* " = *' --no-execute-changeset '* ]]
+}
+
 # or_empty PATTERN COMMAND...: prints the output, or nothing if the error matches PATTERN. Any other error is fatal.
 or_empty() {
   local error
@@ -241,6 +255,196 @@ or_empty() {
   "${@:2}" 2> "$error" || grep -qE "$1" "$error" || fail "$(grep . "$error")"
 }
 ignore_error() { or_empty "$@" > /dev/null; }
+
+# Every command that changes AWS has four phases, under the lock:
+#   plan     lists the resources, runs the checks, and calls plan_action, plan_step and plan_question. It changes nothing.
+#   confirm  review_plan prints the plan and asks. --dry-run ends here.
+#   apply    performs the plan. The destructive calls refuse any resource that the plan did not show.
+#   verify   lists the resources again, and compares them with what the command promised.
+# The plan is kept in files, so that subshells can add to it.
+mkdir "$scratch/plan"
+: > "$scratch/plan/actions"
+: > "$scratch/plan/sentences"
+: > "$scratch/plan/questions"
+: > "$scratch/plan/history"
+# Set by a plan that needs approval, unless the command asks a question of its own.
+needs_approval=''
+
+is_approved() { [ -e "$scratch/plan/approved" ]; }
+
+# plan_step SENTENCE...: adds a change that destroys nothing, or a consequence of one. After the plan was approved, it is printed at once.
+plan_step() {
+  if grep -qxF -e "  $*" "$scratch/plan/sentences"; then return; fi
+  echo "  $*" >> "$scratch/plan/sentences"
+  if is_approved; then log "Added to the plan: $*"; fi
+}
+
+# plan_action ACTION IDS SENTENCE...: allows the destructive ACTION on these resources. The sentence must show every ID. An approved plan
+# accepts no further resources.
+plan_action() {
+  if is_approved && [ "$2" ]; then require_planned "$1" "$2"; fi
+  join_plan "$@"
+}
+
+# join_plan ACTION IDS SENTENCE...: like plan_action, for resources that the command itself has created since the plan was approved.
+join_plan() {
+  local action=$1 id ids sentence=${*:3} is_new=''
+  read -r -d '' -a ids <<< "$2" || true
+  for id in ${ids[@]+"${ids[@]}"}; do
+    [[ $sentence = *"$id"* ]] || fail "internal error: the plan does not show $id: $sentence"
+    if is_planned "$action" "$id"; then continue; fi
+    echo "$action $id" >> "$scratch/plan/actions"
+    is_new=yes
+  done
+  if [ "$is_new" ]; then plan_step "${sentence//$'\n'/ }"; fi
+}
+
+# is_planned ACTION ID
+is_planned() { grep -qxF -e "$1 $2" "$scratch/plan/actions"; }
+
+# planned_ids ACTION PREFIX: prints the IDs that begin with PREFIX, so that a command applies the plan instead of a new listing.
+planned_ids() { awk -v action="$1" -v prefix="$2" '$1 == action && substr($2, 1, length(prefix)) == prefix {print $2}' "$scratch/plan/actions"; }
+
+# require_planned ACTION IDS: exits unless the approved plan allows ACTION on each of these resources.
+require_planned() {
+  local id ids
+  read -r -d '' -a ids <<< "$2" || true
+  [ "${ids[0]-}" ] || fail "internal error: refusing to $1 a resource without an ID."
+  for id in "${ids[@]}"; do
+    if is_approved && is_planned "$1" "$id"; then continue; fi
+    fail "refusing to $1 $id, because the plan did not show that. Run this command again for a new plan."
+  done
+}
+
+# plan_question QUESTION [OPTION]: review_plan asks the question, unless the user gave OPTION (default: --yes). With `none`, it always asks.
+plan_question() { echo "${2:---yes} $1" >> "$scratch/plan/questions"; }
+
+# review_plan [COMMAND...]: prints the plan, and returns once it is approved and still current. COMMAND asks a question of its own.
+review_plan() {
+  local listed option question line
+  exit_if_signed_out
+  listed=$(resource_ids)
+  if [ "${USE_SSH-}" ]; then plan_step "Reach the nodes over SSH if Systems Manager is denied, because USE_SSH is set."; fi
+  if [ "$needs_approval" ] && ! grep -q '^--yes ' "$scratch/plan/questions"; then plan_question "Apply this plan?"; fi
+  if is_dry_run; then
+    print_plan
+    exit 0
+  fi
+  print_plan >&2
+  while read -r -u 3 option question; do
+    confirm "$question" "$option"
+  done 3< "$scratch/plan/questions"
+  "$@"
+  load_resources
+  [ "$(resource_ids)" = "$listed" ] || fail "the cluster's resources differ from those in the plan, so nothing was changed." \
+    "Check $(echo "$listed"$'\n'"$(resource_ids)" | sort | uniq -u | cut -d ' ' -f 1 | uniq | xargs), then run this command again."
+  : > "$scratch/plan/approved"
+  while read -r line; do remember "$line"; done < "$scratch/plan/history"
+}
+
+# Starts a second plan, for changes that can be computed only after the first has been applied. The approved actions stay allowed.
+reopen_plan() {
+  rm "$scratch/plan/approved"
+  : > "$scratch/plan/sentences"
+  : > "$scratch/plan/questions"
+  : > "$scratch/plan/history"
+}
+
+print_plan() {
+  echo 'Plan:'
+  grep . "$scratch/plan/sentences" || echo '  Nothing to change.'
+}
+
+# Prints what a plan depends on. States and attachments are left out, because they change while an instance boots.
+resource_ids() { { instances id && volumes id,broker && restore_volumes id,role; } | sort; }
+
+# confirm QUESTION [OPTION]: exits unless the user answers yes or gave OPTION (default: --yes).
+confirm() {
+  local option=${2:---yes} answer=''
+  exit_if_signed_out
+  if has_option "$option"; then return; fi
+  printf '%s [y/N] ' "$1" >&2
+  read -r answer || log
+  if [[ $answer = [yY]* ]]; then return; fi
+  if [ "$option" = none ]; then fail "cancelled. No option answers this question; to confirm, type y."; fi
+  fail "cancelled. To confirm without a prompt, pass $option."
+}
+
+# confirm_exception QUESTION: asks about something that the plan did not foresee, so --yes does not answer it.
+confirm_exception() { confirm "$1" none; }
+
+# verify CHECK ARGUMENT...: lists the resources again, and exits unless CHECK succeeds. CHECK sets `reason` when it fails. It gets several
+# tries, because changes appear with a delay (EC2 API reference, "Eventual consistency").
+verify() {
+  local try reason=''
+  for try in 1 2 3 4 5 6; do
+    load_resources
+    if "$@"; then return; fi
+    if ((try < 6)); then sleep 5; fi
+  done
+  fail "$name did not reach the planned state: $reason. ${advice:-Check $self status, then run this command again.}"
+}
+
+# BEGIN destructive calls. Everything that this script can terminate, stop, detach, delete, overwrite or unprotect in AWS is in this section.
+# Each function first checks that the approved plan showed the resource.
+
+terminate_instances() {
+  require_planned terminate "$1"
+  aws ec2 terminate-instances --instance-ids $1 > /dev/null
+}
+
+stop_instances() {
+  require_planned stop "$1"
+  aws ec2 stop-instances --instance-ids $1 > /dev/null
+}
+
+# detach_volume VOLUME [--force]
+detach_volume() {
+  require_planned detach "$1"
+  aws ec2 detach-volume "${@:2}" --volume-id "$1" > /dev/null
+}
+
+delete_volume() {
+  require_planned delete "$1"
+  aws ec2 delete-volume --volume-id "$1"
+}
+
+# remove_tags IDS KEY...
+remove_tags() {
+  require_planned untag "$1"
+  aws ec2 delete-tags --resources $1 --tags $(printf 'Key=%s ' "${@:2}")
+}
+
+suspend_health_checks() {
+  require_planned suspend "$1"
+  aws autoscaling suspend-processes --auto-scaling-group-name "$1" --scaling-processes HealthCheck ReplaceUnhealthy
+}
+
+# The lock belongs to the running command, and is in no plan.
+delete_lock() { aws ssm delete-parameter --name "$lock"; }
+
+delete_backup_policy() {
+  require_planned delete "$1"
+  aws dlm delete-lifecycle-policy --policy-id "$1"
+}
+
+# overwrite_dns_record ZONE HOST ADDRESS
+overwrite_dns_record() {
+  require_planned overwrite "$2"
+  aws route53 change-resource-record-sets --hosted-zone-id "$1" --change-batch "Changes=[{Action=UPSERT,ResourceRecordSet={
+    Name=$2,Type=A,TTL=60,ResourceRecords=[{Value=$3}]}}]" > /dev/null
+}
+
+delete_launch_template() {
+  require_planned delete "$1"
+  aws ec2 delete-launch-template --launch-template-name "$1"
+}
+
+delete_security_group() {
+  require_planned delete "$1"
+  aws ec2 delete-security-group --group-id "$1" > /dev/null
+}
+# END destructive calls
 
 # Sets ACCOUNT and REGION, and checks them against the profile and the file launched-in. The first launch writes that file.
 check_account() {
@@ -256,11 +460,16 @@ check_account() {
     "render into another directory."
 }
 
-# remember LINE: adds LINE to the file launched-in, which holds the cluster's history.
+# remember LINE: adds LINE to the file launched-in, which holds the cluster's history. While a command is still planning, the line waits
+# for the plan's approval.
 remember() {
   local line
+  is_approved || { echo "$1" >> "$scratch/plan/history" && return; }
   for line in "$ACCOUNT $REGION" "$1"; do grep -qsx "$line" launched-in || echo "$line" >> launched-in; done
 }
+
+# Prints the cluster's history, including the lines that wait for the plan's approval.
+print_history() { cat launched-in "$scratch/plan/history" 2> /dev/null || true; }
 
 # Loads the AWS resources before a command changes them, and verifies that they belong to this cluster.
 load_cluster() {
@@ -268,13 +477,13 @@ load_cluster() {
   [ -z "$FOREIGN_INSTANCES" ] || fail "another cluster named $CLUSTER is running in this region. Choose a different name."
   if [[ $name != restore && $name != delete ]]; then check_no_pending_restore; fi
   if [[ $name != stop && $name != start && $name != delete ]]; then check_not_stopped; fi
-  if [ -z "$DATA_VOLUMES$INSTANCES" ] || [ -e launched-in ] || has_option --dry-run; then return; fi
+  if [ -z "$DATA_VOLUMES$INSTANCES" ] || [ -e launched-in ]; then return; fi
   log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
   # Prompt only on a terminal, so that scripts keep working. With --yes, or in an unattended delete or restore, fail instead.
-  if has_option --yes || { [ ! -t 0 ] && [[ $name = delete || $name = restore ]]; }; then
+  if ! is_dry_run && { has_option --yes || [[ ! -t 0 && ($name = delete || $name = restore) ]]; }; then
     fail "cannot verify that the cluster is yours. If it is, run: echo $ACCOUNT $REGION > ${self%/*}/launched-in"
   elif [ -t 0 ]; then
-    confirm "Is it your cluster?"
+    plan_question "Is it your cluster?" none
   fi
   remember "up $BROKERS"
 }
@@ -285,12 +494,18 @@ check_owner() {
   fail "$2 belongs to another cluster named $CLUSTER. Choose a different name, or delete that cluster from its own directory."
 }
 
+# refuse_unrelated KIND NAME: a resource has one of the cluster's names, but not its tags. `delete` leaves it alone; other commands exit.
+refuse_unrelated() {
+  [ "$name" = delete ] || fail "an unrelated $1 is named $2. Delete it, or choose a different cluster name."
+  plan_step "Keep the $1 $2, which does not belong to this cluster."
+}
+
 # Loads the cluster's AWS resources into tables, which the commands query by column name (see select_rows). The AWS CLI prints None for a
 # missing value.
 OWN_IDS=${CLUSTER_ID:-None}
-VOLUME_COLUMNS='broker id instance state zone size created volume-type iops throughput cluster_id backup role time'
+VOLUME_COLUMNS='broker id instance state zone size created volume-type iops throughput cluster_id backup requires role time'
 INSTANCE_COLUMNS='broker id state address type group zone cluster_id launched image subnet vpc disk stopped'
-SNAPSHOT_COLUMNS='broker id started size volume state backup cluster_id final'
+SNAPSHOT_COLUMNS='broker id started size volume state backup cluster_id final requires stage'
 volumes() { select_rows "$VOLUME_COLUMNS" "$@" <<< "$DATA_VOLUMES"; }
 restore_volumes() { select_rows "$VOLUME_COLUMNS" "$@" <<< "$RESTORE_VOLUMES"; }
 instances() { select_rows "$INSTANCE_COLUMNS" "$@" <<< "$INSTANCES"; }
@@ -298,14 +513,36 @@ snapshots() { select_rows "$SNAPSHOT_COLUMNS" "$@" <<< "$SNAPSHOTS"; }
 missing_brokers() { nodes broker "broker!=$(instances broker)" | xargs; }
 tag_query() { echo "Tags[?Key=='$1']|[0].Value"; }
 
+listed_instances='' listed_volumes=''
+
+# relist PREVIOUS COMMAND...: prints the rows of COMMAND, whose second column is an ID. An answer can omit a resource that exists (EC2 API
+# reference, "Eventual consistency"), so a resource of the PREVIOUS rows counts as gone only if two answers in a row omit it.
+relist() {
+  local previous=$1 rows
+  while true; do
+    rows=$("${@:2}") || exit
+    if has_all_ids "$previous" "$rows"; then break; fi
+    previous=$rows
+    sleep 4
+  done
+  echo "$rows"
+}
+
+# has_all_ids PREVIOUS ROWS
+has_all_ids() {
+  local id
+  while read -r _ id _; do [[ $2 = *"$id"* ]] || return; done <<< "$1"
+}
+
 load_resources() {
   local listed
   load_volumes
-  listed=$(aws ec2 describe-instances --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
+  listed=$(relist "$listed_instances" aws ec2 describe-instances --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
     Name=instance-state-name,Values=pending,running,stopping,stopped,shutting-down \
     --query "Reservations[].Instances[].[$(tag_query kafka-broker-id), InstanceId, State.Name, PrivateIpAddress, InstanceType,
       $(tag_query aws:autoscaling:groupName), Placement.AvailabilityZone, $(tag_query kafka-cluster-id), LaunchTime, ImageId,
       SubnetId, VpcId, BlockDeviceMappings[?DeviceName=='$DEVICE']|[0].Ebs.VolumeId, $(tag_query kafka-stopped)]") || exit
+  listed_instances=$listed
   FOREIGN_INSTANCES=$(select_rows "$INSTANCE_COLUMNS" id "cluster_id!=$OWN_IDS" state!=shutting-down <<< "$listed")
   TERMINATING=$(select_rows "$INSTANCE_COLUMNS" id "cluster_id=$OWN_IDS" state=shutting-down <<< "$listed")
   # Identify an instance without a broker tag by its volume.
@@ -319,10 +556,11 @@ load_resources() {
 # Loads the volumes. Omits root volumes. A volume in the state `error` counts as lost (Amazon EBS user guide, "Volume states").
 load_volumes() {
   local listed own
-  listed=$(aws ec2 describe-volumes --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
+  listed=$(relist "$listed_volumes" aws ec2 describe-volumes --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
     --query "Volumes[?State != 'deleting' && !(Attachments[0].DeleteOnTermination)].[$(tag_query kafka-broker-id), VolumeId,
       Attachments[0].InstanceId, State, AvailabilityZone, Size, CreateTime, VolumeType, Iops, Throughput, $(tag_query kafka-cluster-id),
-      $(tag_query kafka-backup), $(tag_query kafka-restore)]") || exit
+      $(tag_query kafka-backup), $(tag_query kafka-requires), $(tag_query kafka-restore)]") || exit
+  listed_volumes=$listed
   own=$(select_rows "$VOLUME_COLUMNS" all "cluster_id=$OWN_IDS" <<< "$listed")
   DATA_VOLUMES=$(select_rows "$VOLUME_COLUMNS" all broker!=None state!=error <<< "$own" | sort -n)
   # The last column is the tag kafka-restore, ROLE/BROKER/TIME (see set_aside).
@@ -332,7 +570,8 @@ load_volumes() {
 load_snapshots() {
   SNAPSHOTS=$(aws ec2 describe-snapshots --owner-ids self --filters "Name=tag:kafka-cluster,Values=$CLUSTER" \
     --query "Snapshots[].[$(tag_query kafka-broker-id), SnapshotId, StartTime, VolumeSize, VolumeId, State,
-      $(tag_query kafka-backup), $(tag_query kafka-cluster-id), $(tag_query kafka-final)]") || exit
+      $(tag_query kafka-backup), $(tag_query kafka-cluster-id), $(tag_query kafka-final), $(tag_query kafka-requires),
+      $(tag_query kafka-stage)]") || exit
   SNAPSHOTS=$(snapshots all "cluster_id=$OWN_IDS" broker!=None)
 }
 
@@ -344,6 +583,13 @@ only_one() {
   ids=$("$1" id "broker=$2" | xargs)
   [[ $ids != *' '* ]] || fail "broker $2 has more than one $3: $ids. $4"
   echo "$ids"
+}
+
+# check_unambiguous [IGNORED_VOLUMES]: exits if a broker has two instances or data volumes. AWS Backup can copy a volume with its tags.
+check_unambiguous() {
+  local broker
+  for broker in $(volumes broker "id!=${1-}" | uniq -d); do volume "$broker" > /dev/null; done
+  for broker in $(instances broker broker!=None | uniq -d); do instance "$broker" > /dev/null; done
 }
 
 require_instance() { instance "$1" | grep . || fail "broker $1 has no usable instance. Run $self launch."; }
@@ -364,12 +610,13 @@ have_instances() {
 
 # shellcheck disable=SC2059  # The argument is the format of each row.
 print_rows() { while read -r row; do printf "  $1\n" $row; done | grep . || echo '  none'; }
-print_instances() { instances broker,id,type "$@" | print_rows 'broker %s: %s, %s'; }
 print_volumes() { select_rows "$VOLUME_COLUMNS" broker,id,size,created | print_rows 'broker %s: %s, %s GiB, created %.10s'; }
 
 warn_of_unknown_volumes() {
-  instances broker "broker!=$(volumes broker) $(restore_volumes broker)" |
-    sed 's/.*/  broker &: no data volume found. Its data may be deleted with the instance./' >&2
+  local broker
+  for broker in $(instances broker "broker!=$(volumes broker) $(restore_volumes broker)"); do
+    plan_step "No data volume was found for broker $broker. Its data may be deleted with the instance."
+  done
 }
 
 # Checks that run before anything is changed.
@@ -382,9 +629,38 @@ check_zones() {
     # Without a subnet in the profile, the instance is launched in the volume's zone.
     if [ -z "$(node "$broker" subnet)" ]; then continue; fi
     [ "${expected:-$zone}" = "$zone" ] ||
-      fail "broker $broker is in $expected, but its data volume $volume is in $zone. See docs/backup.md to move a broker."
+      fail "broker $broker is in $expected, but its data volume $volume is in $zone. Restore the previous zone in the profile, or" \
+        "see docs/recover.md to move the broker with $self relocate or $self restore."
   done <<< "$1"
 }
+
+# check_successors BROKERS: exits unless their instances can be terminated, and new ones can be launched.
+check_successors() {
+  check_not_suspended "$1"
+  check_can_terminate "$(instances id "broker=$1")"
+  check_can_launch "$1"
+  find_security_group > /dev/null
+}
+
+check_not_suspended() {
+  local suspended
+  suspended=$(suspended_groups "broker=$1") || exit
+  [ -z "$suspended" ] || fail "the Auto Scaling group $(first <<< "$suspended") is suspended, so it would not replace a terminated" \
+    "instance. To resume it, run $self start."
+}
+
+# suspended_groups [CONDITION]: prints the Auto Scaling groups of these instances that would not replace a terminated instance (Auto Scaling
+# user guide, "Considerations for suspending processes").
+suspended_groups() {
+  local group processes
+  for group in $(instances group group!=None "$@" | sort -u); do
+    processes=$(describe_group "$group" 'SuspendedProcesses[].[ProcessName]') || exit
+    if grep -qxE 'Launch|Terminate|HealthCheck|ReplaceUnhealthy' <<< "$processes"; then echo "$group"; fi
+  done
+}
+
+# describe_group GROUP QUERY: prints nothing if the Auto Scaling group does not exist.
+describe_group() { aws autoscaling describe-auto-scaling-groups --auto-scaling-group-names "$1" --query "AutoScalingGroups[].$2"; }
 
 # check_can_terminate INSTANCES: fails if any has termination protection. Otherwise EC2 would terminate only some of them (EC2 API
 # reference, TerminateInstances).
@@ -392,7 +668,7 @@ check_can_terminate() {
   local instance protected
   for instance in $1; do
     protected=$(aws ec2 describe-instance-attribute --instance-id "$instance" --attribute disableApiTermination \
-      --query DisableApiTermination.Value)
+      --query DisableApiTermination.Value) || exit
     [ "$protected" != True ] || fail "$instance has termination protection. To turn it off, run:" \
       "aws ec2 modify-instance-attribute --region $REGION --instance-id $instance --no-disable-api-termination"
   done
@@ -430,30 +706,49 @@ resolve_image() {
 # restored, and `old` for a volume that was set aside. TIME is the timestamp of the volume's data.
 tag_restore() { aws ec2 create-tags --resources "$1" --tags "Key=kafka-restore,Value=$2"; }
 
-# set_aside VOLUMES TIME: removes the broker tags from data volumes, so that no node claims them.
-set_aside() {
-  local volume
-  if [ -z "$1" ]; then return; fi
-  for volume in $1; do tag_restore "$volume" "old/$(volumes broker "id=$volume")/$2"; done
-  # Untag all volumes in one call, so that an interruption cannot leave only some of them tagged.
-  aws ec2 delete-tags --resources $1 --tags Key=kafka-broker-id Key=kafka-backup
+# plan_set_aside VOLUMES
+plan_set_aside() {
+  local broker volume size
+  volumes broker,id,size "id=$1" | while read -r broker volume size; do
+    plan_action untag "$volume" "Set aside $volume of broker $broker ($size GiB): remove its broker and backup tags. It is kept, and still billed."
+  done
 }
 
-# Exits if a restore was interrupted: any command except restore or delete would give the brokers blank volumes.
+# set_aside VOLUMES TIME: removes the broker tags from data volumes, so that no node claims them.
+set_aside() {
+  local volume broker
+  if [ -z "$1" ]; then return; fi
+  for volume in $1; do
+    broker=$(volumes broker "id=$volume")
+    [ "$broker" ] || fail "EC2 no longer lists $volume as a data volume. Run this command again."
+    tag_restore "$volume" "old/$broker/$2"
+  done
+  # Untag all volumes in one call, so that an interruption cannot leave only some of them tagged.
+  remove_tags "$1" kafka-broker-id kafka-backup
+}
+
+# Exits if a restore was interrupted after it set the volumes aside. Any command except restore or delete would give the brokers blank
+# volumes, or start the old instances on the old data.
 check_no_pending_restore() {
   local time
+  if [ "$(restore_volumes id role=new "id=$(volumes id)" | sort)" != "$(volumes id | sort)" ]; then return; fi
   time=$(restore_volumes time role=new "broker!=$(volumes broker)" | first)
+  if [ "$(restore_volumes id role=old "instance=$(instances id)")" ]; then time=$(restore_volumes time role=new | first); fi
   [ -z "$time" ] || fail "a restore was interrupted. To finish it, run: $self restore $time"
 }
 
-# Once the brokers are healthy, restored volumes become ordinary data volumes, and unused ones are set aside.
-finish_restore() {
-  local in_use
-  in_use=$(restore_volumes id "id=$(volumes id)")
-  if [ "$in_use" ]; then aws ec2 delete-tags --resources $in_use --tags Key=kafka-restore; fi
-  restore_volumes broker,id,time role=new "id!=$(volumes id)" | while read -r broker volume time; do
-    tag_restore "$volume" "old/$broker/$time"
-  done
+# A restore can be interrupted just before it removes its tags. Once another command deploys, the volumes are in ordinary use, and a later
+# restore of the same backup must not resume with them.
+plan_restore_tag_removal() {
+  local tagged
+  tagged=$(volumes id role!=None | xargs)
+  if [ "$name" != restore ]; then plan_action untag "$tagged" "Remove the tag kafka-restore, which an interrupted restore left on $tagged."; fi
+}
+
+remove_restore_tags() {
+  local tagged
+  tagged=$(volumes id role!=None "id=$(planned_ids untag vol-)")
+  if [ "$name" != restore ] && [ "$tagged" ]; then remove_tags "$tagged" kafka-restore; fi
 }
 
 # create_volume BROKER TAGS OPTION...: prints the new volume's ID.
@@ -461,10 +756,45 @@ create_volume() {
   aws ec2 create-volume "${@:3}" --query VolumeId --tag-specifications "$(tag_specification volume Name "$(node "$1" host)" $2)"
 }
 
-# snapshot_volume BROKER VOLUME TIME: starts a snapshot that `restore TIME` can use, and prints its ID.
+# snapshot_volume BROKER VOLUME TIME [STAGE]: starts a snapshot that `restore TIME` can use, and prints its ID.
 snapshot_volume() {
-  aws ec2 create-snapshot --volume-id "$2" --description "Final snapshot of broker $1 of $CLUSTER" --query SnapshotId \
-    --tag-specifications "$(tag_specification snapshot kafka-broker-id "$1" kafka-final "$3")"
+  local description="Final snapshot of broker $1 of $CLUSTER" requires
+  if [ "${4-}" ]; then description="Broker $1 of $CLUSTER ${4%/*} the stage ${4#*/}"; fi
+  requires=$({ volumes id,requires && restore_volumes id,requires; } | select_rows 'id requires' requires "id=$2" requires!=None | first)
+  aws ec2 create-snapshot --volume-id "$2" --description "$description" --query SnapshotId --tag-specifications \
+    "$(tag_specification snapshot kafka-broker-id "$1" kafka-final "$3" ${requires:+kafka-requires $requires} ${4:+kafka-stage $4})"
+}
+
+# wait_for_snapshots IDS CONSEQUENCE: has no time limit, because the first snapshot of a large volume can take hours.
+wait_for_snapshots() {
+  local failed
+  log "Waiting for the snapshots $(xargs <<< "$1"). Large volumes can take hours; you can interrupt this and run it again."
+  until load_snapshots && (($(snapshots id "id=$1" state=completed | wc -l) == $(wc -w <<< "$1"))); do
+    failed=$(snapshots id "id=$1" state=error | xargs)
+    [ -z "$failed" ] || fail "the snapshot $failed failed, so $2. Run this command again."
+    sleep 15
+  done
+}
+
+# Records on the data volumes which settings their data requires. Daily snapshots copy the tag, and `restore` compares it.
+record_requirements() {
+  local outdated
+  outdated=$(volumes id "broker=$BROKERS" "requires!=$REQUIRES")
+  if [ "$outdated" ]; then aws ec2 create-tags --resources $outdated --tags "Key=kafka-requires,Value=$REQUIRES"; fi
+}
+
+# A launch template creates its volumes after the deployment, so this also tags them.
+has_recorded_requirements() {
+  reason="these data volumes lack the tag kafka-requires=$REQUIRES: $(volumes id "broker=$BROKERS" "requires!=$REQUIRES" | xargs)"
+  [ "$(volumes id "broker=$BROKERS" "requires!=$REQUIRES")" ] || return 0
+  record_requirements || exit
+  return 1
+}
+
+plan_requirements() {
+  local outdated
+  outdated=$(volumes id "broker=$BROKERS" "requires!=$REQUIRES" | xargs)
+  if [ "$outdated" ]; then plan_step "Tag $outdated with kafka-requires=$REQUIRES, so that restore can tell which backups fit."; fi
 }
 
 # tag_specification TYPE KEY VALUE...: prints a tag specification with the given tags and the cluster's tags.
@@ -472,15 +802,144 @@ tag_specification() { echo "[{\"ResourceType\": \"$1\", \"Tags\": [$(printf '{"K
 
 now() { date -u +%Y-%m-%dT%H:%M:%S; }
 
-## launch [--no-wait] [--blank-volumes]
+# Compares instances and launch templates with the rendered files.
+
+# verify_brokers [BROKERS]: every broker must have a running instance with its data volume. BROKERS must also run the rendered files.
+verify_brokers() {
+  local broker
+  verify have_volumes_attached
+  check_unambiguous
+  for broker in ${1-}; do verify runs_rendered_files "$broker"; done
+}
+
+have_volumes_attached() {
+  local broker instance
+  for broker in $BROKERS; do
+    instance=$(instances id "broker=$broker" state=running | xargs)
+    reason="broker $broker should have one running instance, but has ${instance:-none}"
+    [[ $instance && $instance != *' '* ]] || return
+    reason="$instance of broker $broker has no data volume attached"
+    [ "$(volumes id "broker=$broker" "instance=$instance")$(instances id "id=$instance" disk!=None)" ] || return
+  done
+}
+
+runs_rendered_files() {
+  local instance difference
+  instance=$(instance "$1") || exit
+  [ "$instance" ] || { reason="broker $1 has no instance" && return 1; }
+  difference=$(instance_difference "$1" "$instance") || exit
+  reason="the new instance $instance of broker $1 $difference"
+  [ -z "$difference" ]
+}
+
+# is_accepted BROKER PART HASH: whether HASH counts as up to date. PART is `launch` or a file name.
+is_accepted() { [[ " $ACCEPTED_HASHES " = *" $1:$2:$3 "* ]]; }
+
+# instance_difference BROKER INSTANCE: prints how the instance differs from the rendered files, or nothing.
+instance_difference() {
+  local data image
+  image=$(node "$1" image)
+  if [ "$new_image" ]; then image=$(resolve_image "$image") || exit; fi
+  data=$(user_data "$2") || exit
+  launch_difference "$1" "$(instances type "id=$2")" "$(instances image "id=$2")" "$image" <<< "$data"
+}
+
+# launch_difference BROKER TYPE IMAGE RENDERED_IMAGE: reads the user-data from standard input. Any AMI matches a parameter's latest one.
+launch_difference() {
+  if [ "$2" != "$(node "$1" type)" ]; then
+    echo "has the instance type $2, not $(node "$1" type)"
+  elif [[ $4 = ami-* && $3 != "$4" ]]; then
+    echo "has the AMI $3, not $4"
+  elif ! is_user_data_current "$1" "$2"; then
+    echo "does not have the rendered user-data"
+  fi
+}
+
+# is_user_data_current BROKER TYPE: reads the user-data from standard input.
+is_user_data_current() {
+  local data hash
+  data=$(cat)
+  hash=$(sed -n '2s/.*, launch \([0-9a-f]*\)$/\1/p' <<< "$data")
+  is_accepted "$1" launch "$hash"
+}
+
+user_data() {
+  local data
+  data=$(aws ec2 describe-instance-attribute --instance-id "$1" --attribute userData --query UserData.Value) || return
+  decode_user_data <<< "$data"
+}
+
+decode_user_data() { base64 --decode 2> /dev/null | gzip -dcf 2> /dev/null | tr -d '\0' || true; }
+
+# check_templates BROKERS: exits unless each broker's next instance would get the rendered files.
+check_templates() {
+  local broker difference
+  for broker in $1; do
+    difference=$(template_difference "$broker") || exit
+    [ -z "$difference" ] || fail "$difference, so broker $broker was not replaced. Run $self launch --no-wait to deploy the rendered files." \
+      "If the Auto Scaling group or its launch template is your own, update it yourself."
+  done
+}
+
+# has_rendered_template BROKER: no deployment updates an Auto Scaling group of the user's own, so that gets only a warning.
+has_rendered_template() {
+  reason=$(template_difference "$1") || exit
+  if [ -z "$reason" ]; then return; fi
+  [ "$(instances group "broker=$1" "group!=None $CLUSTER-$(node "$1" directory)")" ] || return
+  log "Warning: $reason. Update it: until then, a replacement of broker $1 would not get the rendered files."
+}
+
+# template_difference BROKER: prints how the launch template of the broker's next instance differs from the rendered files, or nothing.
+template_difference() {
+  local directory group selector template version row image type data expected difference
+  directory=$(node "$1" directory)
+  group=$(instances group "broker=$1" group!=None | first)
+  selector=--launch-template-name template=$CLUSTER-$directory version='$Latest'
+  if [ "$group" ]; then
+    row=$(describe_group "$group" \
+      '[LaunchTemplate || MixedInstancesPolicy.LaunchTemplate.LaunchTemplateSpecification][].[LaunchTemplateId, Version]') || exit
+    read -r template version <<< "$row"
+    [[ $template = lt-* ]] || { echo "found no launch template for the Auto Scaling group $group" && return; }
+    selector=--launch-template-id
+    if [ "$version" = None ]; then version='$Default'; fi
+  fi
+  row=$(or_empty 'NotFound|does not exist' aws ec2 describe-launch-template-versions $selector "$template" --versions "$version" \
+    --query 'LaunchTemplateVersions[].LaunchTemplateData.[ImageId, InstanceType, UserData]') || exit
+  [ "$row" ] || { echo "found no launch template $template" && return; }
+  read -r image type data <<< "$row"
+  data=$(decode_user_data <<< "$data")
+  expected=$(node "$1" image)
+  # A group can set the instance type itself, and a template can name a parameter instead of an AMI. The new instance is verified too.
+  if [ "$type" = None ]; then type=$(node "$1" type); fi
+  if [[ $image != ami-* ]]; then image=$expected; fi
+  difference=$(launch_difference "$1" "$type" "$image" "$expected" <<< "$data")
+  if [ -z "$difference" ] && [ "$(kafka_files <<< "$data")" != "$(kafka_files < "$directory/user-data.yaml")" ]; then
+    difference='does not have the rendered compose file or ACLs'
+  fi
+  if [ "$difference" ]; then echo "version $version of the launch template $template $difference"; fi
+}
+
+# Prints the files in the user-data that the launch hash leaves out, because a restart can update them. They may be in the bundle.
+kafka_files() {
+  tr -d '\r' | awk '
+    /^- path: / { is_shown = $3 ~ /(docker-compose.yml|broker-[0-9]+.yml|acls)$/ }
+    /^[a-z]/ { is_shown = 0 }
+    is_shown || /^ *BUNDLE=/'
+}
+
+## launch [--dry-run] [--no-wait] [--blank-volumes]
 ##   Create the cluster, or deploy the rendered files, and wait until it is ready for clients. Running brokers are not restarted.
 ##   --blank-volumes allows a blank volume for each broker whose data volume is lost.
 run_launch() {
-  local instance
+  local instance missing
   take_lock
   if [ -z "$DATA_VOLUMES$INSTANCES" ]; then check_untagged; fi
-  check_lost_volumes
-  before_launch
+  plan_lost_volumes
+  missing=$(missing_brokers)
+  check_capacity "$missing"
+  plan_deployment
+  review_plan pause_before_launch
+  save_remaining_volumes
   apply
   # Grow the file system of each enlarged volume. Nodes from earlier versions of this program do not do this on their own.
   for instance in $(instances id state=running); do
@@ -489,59 +948,110 @@ run_launch() {
   # Write the DNS records now: no broker starts before it can resolve the other brokers.
   wait_until have_instances
   update_dns
+  verify_deployment
   if has_option --no-wait; then return; fi
   log "Waiting for the brokers. A first boot takes several minutes."
   wait_healthy
+  verify_brokers "$missing"
   echo "All brokers are up. To send a test record, run: $self connect"
 }
 
-# Deploys the rendered files. It replaces no instance.
-apply() {
+
+# What the saved change set or Terraform plan depends on, at the time of planning.
+planned_inputs=''
+deployment_inputs() { echo "held: $held, volumes: $(volumes broker,id)"; }
+
+# Plans the deployment of the rendered files. Each form of delivery defines load_deployment, is_deployed, plan_deploy, deploy, plan_destroy
+# and destroy.
+plan_deployment() {
+  local broker
   load_deployment
+  check_unambiguous "${blank_volumes-}"
   check_zones "$(volumes broker,id,zone)"
+  plan_deploy
+  plan_requirements
+  plan_restore_tag_removal
+  for broker in $(missing_brokers); do plan_step "Launch an instance of type $(node "$broker" type) for broker $broker."; done
+  plan_dns
+  planned_inputs=$(deployment_inputs)
+}
+
+# Deploys the rendered files. It replaces no instance. If the command has changed the data volumes, or deploys a second time, the deployment
+# is planned again, and may then destroy only what the approved plan showed.
+apply() {
+  [ "$planned_inputs" = "$(deployment_inputs)" ] || plan_deployment
+  planned_inputs=''
   remember "$ACCOUNT $REGION"
   deploy
   remember "up $BROKERS"
   load_resources
+  record_requirements
+  remove_restore_tags
+}
+
+verify_deployment() {
+  local directory
+  verify has_deployment
+  for directory in $(nodes directory | uniq); do verify has_rendered_template "$(nodes broker "directory=$directory" | first)"; done
+  verify has_recorded_requirements
+  verify have_rendered_size
+}
+
+has_deployment() {
+  load_deployment
+  reason="AWS does not list the deployed resources"
+  is_deployed
 }
 
 # Brokers whose start is delayed because their volume is blank. If one started before the others, Kafka could elect it leader, and the other
 # replicas would truncate their logs.
 held=''
+# The rows "BROKER VOLUME" of the volumes to snapshot before an empty cluster starts on them.
+remaining_volumes=''
 
 # Prints the previously launched brokers whose data volume is missing. Omits brokers that are new in the profile.
 lost_brokers() {
-  nodes broker "broker=$(grep -s ^up launched-in)" "broker!=$(volumes broker) $(instances broker)" | xargs
+  nodes broker "broker=$(print_history | grep ^up)" "broker!=$(volumes broker) $(instances broker)" | xargs
 }
 
-check_lost_volumes() {
-  local lost time
+plan_lost_volumes() {
+  local lost
   lost=$(lost_brokers)
   if [ -z "$lost" ]; then return; fi
   log "No data volume found for broker ${lost// /, }, so the quorum is lost. With blank volumes the cluster starts without its" \
-    "topics and records. If the volumes exist but are untagged, or you have a backup, see docs/backup.md."
-  confirm "Start an empty cluster?" --blank-volumes
+    "topics and records. If the volumes exist but are untagged, or you have a backup, see docs/recover.md."
+  remaining_volumes=$(volumes broker,id)
+  if [ "$remaining_volumes" ]; then plan_step "Take a snapshot of each remaining data volume: $(volumes id | xargs)."; fi
+  plan_step "Give broker ${lost// /, } a blank volume, and start an empty cluster."
+  plan_question "Start an empty cluster?" --blank-volumes
+}
+
+save_remaining_volumes() {
+  local time broker volume snapshot
+  if [ -z "$remaining_volumes" ]; then return; fi
   time=$(now)
-  volumes broker,id | while read -r broker volume; do
-    volume=$(snapshot_volume "$broker" "$volume" "$time")
-    log "Broker $broker: saving its data volume as snapshot $volume"
-  done
+  while read -r broker volume; do
+    snapshot=$(snapshot_volume "$broker" "$volume" "$time")
+    log "Broker $broker: saving its data volume as snapshot $snapshot"
+  done <<< "$remaining_volumes"
 }
 
-confirm_blank_volumes() {
-  log "No data volume found for broker ${1// /, }. If the volume exists but is untagged, cancel and tag it (docs/replace.md). With a" \
+plan_blank_volumes() {
+  log "No data volume found for broker ${1// /, }. If the volume exists but is untagged, cancel and tag it (docs/recover.md). With a" \
     "blank volume the broker replicates from the others. Records with no other replica are lost, unless $self restore lists a backup."
-  confirm "Give broker ${1// /, } a blank volume?" --blank-volumes
+  plan_step "Give broker ${1// /, } a blank volume. Partitions whose last in-sync replica was on the lost volume get an unclean election."
+  plan_question "Give broker ${1// /, } a blank volume?" --blank-volumes
 }
 
-# Checks the AWS account before `launch` creates anything. Only problems that are certain to fail the launch are errors.
-before_launch() {
-  local missing types pause=5
+# check_capacity BROKERS: checks the AWS account before these brokers get new instances. Only problems that are certain to fail the launch
+# are errors.
+check_capacity() {
+  local launched=$1 types
   local -x AWS_MAX_ATTEMPTS=2
-  missing=$(missing_brokers)
   # An instance without a broker id is still booting.
-  if [ -z "$missing" ] || [ "$(instances id broker=None)" ]; then return; fi
-  types=$(nodes type "broker=$missing" | sort -u)
+  if [ -z "$launched" ] || [ "$(instances id broker=None)" ]; then return; fi
+  types=$(nodes type "broker=$launched" | sort -u)
+  pause=5
   run_check 'instance type' check_offerings
   run_check 'account plan' check_plan
   run_check 'vCPU quota' check_quota
@@ -550,16 +1060,22 @@ before_launch() {
   local key
   for key in $EBS_KEYS; do run_check 'EBS key' check_ebs_key "$key"; done
   if grep . "$scratch/checks" >&2; then pause=20; fi
-  if grep -q ^error "$scratch/checks"; then fail "Nothing was launched. Fix the errors above and run $self launch again."; fi
-  type session-manager-plugin &> /dev/null || log "note: $self ui and $self shell need the Session Manager plugin:" \
+  if grep -q ^error "$scratch/checks"; then fail "Nothing was launched. Fix the errors above and run $self $name again."; fi
+  type session-manager-plugin &> /dev/null || log "note: $self tunnel, ui and shell need the Session Manager plugin:" \
     https://docs.aws.amazon.com/systems-manager/latest/userguide/session-manager-working-with-install-plugin.html
-  types=$(nodes type "broker=$missing" | sort | uniq -c | awk '{printf "%s%s × %s", separator, $1, $2; separator = " and "}')
   if [ "$COST" ]; then
-    log "Launching $types. The cluster costs about $COST USD a month$PRICE_CAVEAT."
+    plan_step "The cluster costs about $COST USD a month$PRICE_CAVEAT."
   else
-    log "Launching $types. The monthly cost is unknown; run kafka-cloud-init plan to see which prices are missing."
+    plan_step "The monthly cost is unknown; run kafka-cloud-init plan to see which prices are missing."
   fi
-  if [ -t 0 ]; then log "Press Ctrl-C within $pause seconds to cancel." && sleep $pause; fi
+}
+
+# Gives the user time to read the plan of a launch, which asks no question.
+pause_before_launch() {
+  if [ "${pause-}" ] && [ -t 0 ] && [ ! -s "$scratch/plan/questions" ]; then
+    log "Press Ctrl-C within $pause seconds to cancel."
+    sleep "$pause"
+  fi
 }
 
 # run_check NAME COMMAND...: skips the check if an AWS call fails. Run it in the background: `||` would turn off set -e.
@@ -572,7 +1088,7 @@ run_check() {
 check_offerings() {
   offered=$(aws ec2 describe-instance-type-offerings --location-type availability-zone \
     --filters "Name=instance-type,Values=${types//$'\n'/,}" --query 'InstanceTypeOfferings[].[InstanceType, Location]')
-  nodes zone,type "broker=$missing" | sort -u | while read -r zone type; do
+  nodes zone,type "broker=$launched" | sort -u | while read -r zone type; do
     zones=$(select_rows 'type zone' zone "type=$type" <<< "$offered" | sort | xargs)
     [[ $zones && " - $zones " = *" $zone "* ]] ||
       echo "error: $type is not offered in ${zone/#-/$REGION}. Change instance.type${zones:+, or use these zones: $zones}"
@@ -595,16 +1111,17 @@ instance_types() {
 }
 
 # The standard instance families share one vCPU quota (EC2 user guide, "On-Demand Instance quotas"). Spot, reserved and dedicated capacity
-# does not count.
+# does not count, and neither do the instances that will be replaced.
 check_quota() {
   local code=L-1216C47A
   quota=$(aws service-quotas get-service-quota --service-code ec2 --quota-code $code --query Quota.Value)
   needed=$(instance_types type,vcpus | while read -r type vcpus; do
-    echo "$type $vcpus $(nodes broker "broker=$missing" "type=$type" | wc -l)"
+    echo "$type $vcpus $(nodes broker "broker=$launched" "type=$type" | wc -l)"
   done | sum_vcpus)
   used=$(aws ec2 describe-instances --filters Name=instance-state-name,Values=pending,running \
     --query "Reservations[].Instances[?!InstanceLifecycle && !CapacityReservationId && Placement.Tenancy != 'host'][].[
-      InstanceType, CpuOptions.CoreCount, CpuOptions.ThreadsPerCore]" | sum_vcpus)
+      InstanceType, CpuOptions.CoreCount, CpuOptions.ThreadsPerCore, InstanceId]" |
+    select_rows 'type cores threads id' all "id!=$(instances id "broker=$launched")" | sum_vcpus)
   ((needed == 0 || used + needed <= ${quota%.*})) ||
     echo "error: The brokers need $needed vCPUs, but the quota in $REGION is ${quota%.*}, with $used in use. Request an increase:" \
       "aws service-quotas request-service-quota-increase --region $REGION --service-code ec2 --quota-code $code --desired-value $((used + needed))"
@@ -616,12 +1133,13 @@ sum_vcpus() { awk '/^[acdhimrtz][0-9]/ {sum += $2 * $3} END {print sum + 0}'; }
 # A missing default route is only a warning: the nodes may use a proxy, VPC endpoints or mirrors.
 check_outbound_access() {
   local default="DestinationCidrBlock == '0.0.0.0/0' && State == 'active'" reason='Nodes must download packages and images.'
+  local attaches_interfaces=''
   vpc=$(find_vpc)
   subnets=$(list_subnets "$vpc" all)
   tables=$(aws ec2 describe-route-tables --filters "Name=vpc-id,Values=$vpc" \
     --query "RouteTables[].[RouteTableId, length(Routes[?$default]), length(Routes[?$default && starts_with(GatewayId || '-', 'igw-')]),
       join(' ', Associations[].to_string(SubnetId || Main))]")
-  for broker in $missing; do
+  for broker in $launched; do
     subnet=$(node "$broker" subnet)
     filter=${subnet:+id=$subnet}
     read -r _ subnet is_public <<< "$(select_rows "$SUBNET_COLUMNS" default,id,public "${filter:-zone=$(node "$broker" zone)}" <<< "$subnets" | sort -r)"
@@ -631,6 +1149,9 @@ check_outbound_access() {
     if [ "$routes" = 0 ]; then
       echo "warning: $subnet has no default route. $reason Add one:" \
         "aws ec2 create-route --region $REGION --route-table-id $table --destination-cidr-block 0.0.0.0/0 --nat-gateway-id NAT_GATEWAY"
+    elif [[ ${gateways:-0} != 0 && $attaches_interfaces && $(node "$broker" address) ]]; then
+      echo "warning: $subnet routes to an internet gateway, but a node with a fixed address gets no public IP address. $reason" \
+        "Use a subnet with a NAT gateway."
     elif [[ ${gateways:-0} != 0 && $is_public = False ]]; then
       echo "warning: $subnet routes to an internet gateway, but assigns no public IP addresses. $reason Use a subnet with a NAT" \
         "gateway, or run: aws ec2 modify-subnet-attribute --region $REGION --subnet-id $subnet --map-public-ip-on-launch"
@@ -702,33 +1223,42 @@ client_blocks() {
 # Looks for the cluster's name in the user-data of untagged instances. A cluster launched from pasted user-data may have no tags, and
 # `launch` would then create a second, empty cluster with the same host names.
 check_untagged() {
-  local listed data instance matches=''
+  local listed candidates zones data instance matches=''
+  # The history shows that any earlier cluster was launched with its tags.
+  if grep -qs ^up launched-in; then return; fi
+  zones=$(nodes zone zone!=- | sort -u | paste -sd , -)
   listed=$(aws ec2 describe-instances --filters Name=instance-state-name,Values=pending,running,stopping,stopped \
+    ${zones:+"Name=availability-zone,Values=$zones"} \
     --query "Reservations[].Instances[?!(Tags[?Key=='kafka-cluster'])][].[InstanceId, BlockDeviceMappings[1].Ebs.VolumeId]")
   # In a large account, check only instances with a second volume.
   if (($(wc -l <<< "$listed") > 50)); then listed=$(select_rows 'id disk' all disk!=None <<< "$listed"); fi
-  for instance in $(select_rows 'id disk' id <<< "$listed"); do
+  candidates=$(select_rows 'id disk' id <<< "$listed" | xargs)
+  if [ "$candidates" ]; then
+    log "Looking for a copy of $CLUSTER that was launched from pasted user-data. This reads the user-data of these untagged instances," \
+      "and stores none of it: $candidates"
+  fi
+  for instance in $candidates; do
     data=$(or_empty UnauthorizedOperation user_data "$instance")
-    if grep -qE "^# kafka-cloud-init: broker .* of (cluster )?$CLUSTER, |^ *CLUSTER='?$CLUSTER'?$" <<< "$data"; then
-      matches="$matches $instance"
-    fi
+    if is_own_user_data <<< "$data"; then matches="$matches $instance"; fi
   done
-  if [ -z "$matches" ]; then return; fi
-  [ -z "$matches" ] || log "These instances run cluster $CLUSTER but lack its tags:$matches"
+  if [ "$matches" ]; then
+    log "These instances run cluster $CLUSTER but lack its tags:$matches"
+    print_tagging_advice
+    plan_question "Launch a new, empty cluster?" none
+    return
+  fi
+}
+
+print_tagging_advice() {
   log "Tag each instance and its data volume, then run this command again:"
   log "  aws ec2 create-tags --region $REGION --resources INSTANCE VOLUME --tags Key=kafka-cluster,Value=$CLUSTER" \
     "Key=kafka-broker-id,Value=BROKER${CLUSTER_ID:+ Key=kafka-cluster-id,Value=$CLUSTER_ID}"
-  confirm "Launch a new, empty cluster?"
 }
 
-user_data() {
-  local data
-  data=$(aws ec2 describe-instance-attribute --instance-id "$1" --attribute userData --query UserData.Value) || return
-  base64 --decode <<< "$data" 2> /dev/null | gzip -dcf 2> /dev/null | tr -d '\0' || true
-}
+# Reads the user-data from standard input.
+is_own_user_data() { grep -E "^# kafka-cloud-init: broker .* of (cluster )?$CLUSTER, |^ *CLUSTER='?$CLUSTER'?$" > /dev/null; }
 
 # Without CloudFormation or Terraform, this script creates and deletes each resource itself.
-DEPLOYMENT="The cluster's launch templates, IAM roles, and Auto Scaling or security groups will be deleted"
 
 # latest_template DIRECTORY QUERY: prints nothing if the launch template does not exist.
 latest_template() {
@@ -736,48 +1266,72 @@ latest_template() {
     --versions '$Latest' --query "LaunchTemplateVersions[].$2"
 }
 
+# Sets `templates` to the names of the cluster's launch templates that exist.
 load_deployment() {
-  local directory tags
+  local directory tags data
+  templates=''
   for directory in $(nodes directory | uniq); do
-    tags=$(latest_template "$directory" 'LaunchTemplateData.TagSpecifications[].Tags[].[Key, Value]')
+    tags=$(latest_template "$directory" '[VersionNumber, LaunchTemplateData.TagSpecifications[].Tags[].[Key, Value]]') || exit
     if [ -z "$tags" ]; then continue; fi
-    [[ $tags = *kafka-cluster[[:space:]]"$CLUSTER"* ]] ||
-      fail "an unrelated launch template is named $CLUSTER-$directory. Delete it, or choose a different cluster name."
-    check_owner "$tags" "the launch template $CLUSTER-$directory"
+    if grep -qx "kafka-cluster[[:space:]]$CLUSTER" <<< "$tags"; then
+      check_owner "$tags" "the launch template $CLUSTER-$directory"
+    else
+      # A launch template for pasted user-data may leave the tags to its Auto Scaling group.
+      data=$(latest_template "$directory" '[LaunchTemplateData.UserData]') || exit
+      if [ -z "$INSTANCES" ] || ! decode_user_data <<< "$data" | is_own_user_data; then
+        refuse_unrelated 'launch template' "$CLUSTER-$directory"
+        continue
+      fi
+    fi
+    templates="$templates $CLUSTER-$directory"
   done
 }
 
-# Creates the resources that instances depend on. Create the IAM roles first, so that a name conflict stops the launch early.
-prepare() {
-  make_templates
-  make_security_group
+is_deployed() { [ "$templates" ]; }
+
+plan_deploy() {
+  local broker
+  for broker in $(instances broker "broker!=$BROKERS None"); do
+    plan_step "Broker $broker is no longer in the profile. Its instance $(instances id "broker=$broker" | xargs) keeps running until you" \
+      "terminate it (docs/change.md)."
+  done
+  plan_templates
+  plan_security_group
+  plan_volumes
+  plan_instances
+  plan_backup
 }
 
 deploy() {
-  if [ "$(instances id "broker!=$BROKERS None")" ]; then
-    log "These brokers are no longer in the profile. They keep running until you terminate them (docs/grow.md)."
-    print_instances "broker!=$BROKERS None" >&2
-  fi
-  prepare
+  make_templates
+  make_security_group
   make_volumes
   make_instances
   make_backup
 }
 
+plan_destroy() {
+  local template
+  plan_security_group_removal
+  for template in $templates; do plan_action delete "$template" "Delete the launch template $template."; done
+  plan_backup_removal
+}
+
+# destroy INSTANCES
 destroy() {
-  local directory
-  if [ "$INSTANCES" ]; then aws ec2 terminate-instances --instance-ids $(instances id) > /dev/null; fi
-  if [ "$INSTANCES$TERMINATING" ]; then aws ec2 wait instance-terminated --instance-ids $(instances id) $TERMINATING; fi
+  local template
+  if [ "$1" ]; then terminate_instances "$1"; fi
+  if [ "$1$TERMINATING" ]; then aws ec2 wait instance-terminated --instance-ids $1 $TERMINATING; fi
   remove_security_group
-  for directory in $(nodes directory | uniq); do
-    ignore_error NotFound aws ec2 delete-launch-template --launch-template-name "$CLUSTER-$directory"
-  done
+  for template in $templates; do ignore_error NotFound delete_launch_template "$template"; done
   remove_backup
 }
 
-# Creates or updates the launch templates. The version description holds the JSON file's checksum and the AMI's source.
-make_templates() {
+# Sets `template_changes` to one row for each launch template to create or update: directory, AWS CLI command and version description. The
+# description holds the JSON file's checksum and the AMI's source.
+plan_templates() {
   local directory file source image deployed_image description expected added pinned=''
+  template_changes=''
   for directory in $(nodes directory | uniq); do
     file=$directory/launch-template.json
     source=$(nodes image "directory=$directory" | first)
@@ -792,10 +1346,24 @@ make_templates() {
     expected="$(cksum < "$file") $source"
     if [ "$deployed_image $description" = "$image $expected" ]; then continue; fi
     added=$(added_settings "$directory")
-    sed "1s|{|{$added|; s|\"$source\"|\"$image\"|" "$file" > "$scratch/template.json"
-    set -- --launch-template-name "$CLUSTER-$directory" --version-description "$expected" --launch-template-data "file://$scratch/template.json"
-    if [ "$deployed_image" ]; then aws ec2 create-launch-template-version "$@"; else aws ec2 create-launch-template "$@"; fi > /dev/null
+    sed "1s|{|{$added|; s|\"$source\"|\"$image\"|" "$file" > "$scratch/$directory.json"
+    if [ "$deployed_image" ]; then
+      plan_step "Add a version to the launch template $CLUSTER-$directory, with the AMI $image."
+      template_changes+="$directory create-launch-template-version $expected"$'\n'
+    else
+      plan_step "Create the launch template $CLUSTER-$directory, with the AMI $image."
+      template_changes+="$directory create-launch-template $expected"$'\n'
+    fi
   done
+}
+
+make_templates() {
+  local directory command description
+  while read -r directory command description; do
+    if [ -z "$directory" ]; then continue; fi
+    aws ec2 "$command" --launch-template-name "$CLUSTER-$directory" --version-description "$description" \
+      --launch-template-data "file://$scratch/$directory.json" > /dev/null
+  done <<< "$template_changes"
 }
 
 # added_settings DIRECTORY: prints the JSON members that the README's commands add to launch-template.json, if the launch template has
@@ -812,6 +1380,17 @@ added_settings() {
   fi
 }
 
+plan_security_group() {
+  local security_group
+  security_group=$(find_security_group)
+  if [ "$security_group" ]; then
+    plan_step "Add any missing rules to the security group $security_group."
+  else
+    plan_step "Create the security group kafka-$CLUSTER."
+  fi
+  plan_step "Allow SSH from this machine's public IP address, as reported by checkip.amazonaws.com."
+}
+
 # Each line of RULES has a source and its ports. A source is `nodes`, `vpc`, `here` (this machine's public IP address) or a CIDR block.
 make_security_group() {
   local vpc source option ports port address security_group
@@ -821,15 +1400,15 @@ make_security_group() {
     --description "Kafka cluster $CLUSTER" --query GroupId)
   while read -r source ports; do
     option=--cidr
-    case $source in
-      nodes) option=--source-group source=$security_group ;;
-      vpc)
-        source=$(admitted_blocks "$security_group" "$ports")
-        source=$(client_blocks "$vpc" "$source") ;;
-      here)
-        source=$(curl -sS --max-time 20 https://checkip.amazonaws.com)/32 ||
-          fail "Cannot find this machine's public IP address for SSH. Set network.administrators in the profile, and render again." ;;
-    esac
+    if [ "$source" = nodes ]; then option=--source-group source=$security_group; fi
+    if [ "$source" = vpc ]; then
+      source=$(admitted_blocks "$security_group" "$ports")
+      source=$(client_blocks "$vpc" "$source")
+    fi
+    if [ "$source" = here ]; then
+      source=$(curl -sS --max-time 20 https://checkip.amazonaws.com)/32 ||
+        fail "Cannot find this machine's public IP address for SSH. Set network.administrators in the profile, and render again."
+    fi
     for port in $ports; do
       for address in $source; do
         ignore_error InvalidPermission.Duplicate aws ec2 authorize-security-group-ingress --group-id "$security_group" --protocol tcp \
@@ -846,19 +1425,46 @@ admitted_blocks() {
     awk '++ports[$1] > most { most++ } END { for (block in ports) if (ports[block] == most) printf "%s ", block }'
 }
 
+# Prints the ID of the cluster's security group, if it exists. It is the cluster's if it has its tag, or the description that this script
+# and the README's commands give it.
 find_security_group() {
-  local vpc
+  local vpc row id tag description
   vpc=$(find_vpc) || exit
-  aws ec2 describe-security-groups --filters "Name=group-name,Values=kafka-$CLUSTER" "Name=vpc-id,Values=$vpc" \
-    --query 'SecurityGroups[].[GroupId]'
+  row=$(aws ec2 describe-security-groups --filters "Name=group-name,Values=kafka-$CLUSTER" "Name=vpc-id,Values=$vpc" \
+    --query "SecurityGroups[].[GroupId, $(tag_query kafka-cluster), Description]") || exit
+  if [ -z "$row" ]; then return; fi
+  read -r id tag description <<< "$row"
+  if [[ $tag = "$CLUSTER" || $description = "Kafka cluster $CLUSTER" ]]; then echo "$id" && return; fi
+  log "If $id is the security group of $CLUSTER, give it the tag kafka-cluster=$CLUSTER."
+  refuse_unrelated 'security group' "kafka-$CLUSTER"
+}
+
+# Sets `own_security_group`.
+plan_security_group_removal() {
+  own_security_group=$(find_security_group)
+  plan_action delete "$own_security_group" "Delete the security group $own_security_group."
 }
 
 remove_security_group() {
-  local security_group
-  security_group=$(find_security_group)
-  if [ -z "$security_group" ]; then return; fi
-  aws ec2 delete-security-group --group-id "$security_group" > /dev/null ||
-    fail "Security group $security_group was not deleted. Detach it from all resources, and run this command again."
+  if [ -z "$own_security_group" ]; then return; fi
+  delete_security_group "$own_security_group" ||
+    fail "Security group $own_security_group was not deleted. Detach it from all resources, and run this command again."
+}
+
+plan_volumes() {
+  local broker volume changes
+  for broker in $(nodes broker "broker=$(volumes broker)"); do
+    volume=$(volumes id "broker=$broker" | first)
+    changes=$(volume_changes "$broker" "$volume")
+    if [ "$changes" ]; then plan_step "Modify the data volume $volume of broker $broker:${changes//--/}."; fi
+  done
+}
+
+have_rendered_size() {
+  local small
+  small=$(volumes id,size "broker=$BROKERS" | awk -v least="${VOLUME##* }" '$2 < least + 0 {print $1}' | xargs)
+  reason="these data volumes are smaller than ${VOLUME##* } GiB: $small"
+  [ -z "$small" ]
 }
 
 # Applies the profile's type, IOPS, throughput and size to the data volumes, and creates the volumes of new brokers.
@@ -868,8 +1474,8 @@ make_volumes() {
   for broker in $(nodes broker "broker=$(volumes broker)"); do modify_volume "$broker" "$(volumes id "broker=$broker" | first)"; done
 }
 
-# modify_volume BROKER VOLUME: never makes a volume smaller or slower than it is.
-modify_volume() {
+# volume_changes BROKER VOLUME: prints the options for modify-volume. They never make a volume smaller or slower than it is.
+volume_changes() {
   local type option wanted actual changes=''
   type=$(volumes volume-type "id=$2")
   while read -r option wanted; do
@@ -880,8 +1486,15 @@ modify_volume() {
     elif [ "$wanted" != "$actual" ] && ((wanted > ${actual/None/0})); then
       changes+=" $option $wanted" && continue
     fi
-    [ "$wanted" = "$actual" ] || log "Broker $1: keeping the manual change to $2: ${option#--} is $actual, not the profile's $wanted"
+    [ "$wanted" = "$actual" ] || log_once "Broker $1: keeping the manual change to $2: ${option#--} is $actual, not the profile's $wanted"
   done < <(xargs -n 2 <<< "$VOLUME")
+  echo "$changes"
+}
+
+# modify_volume BROKER VOLUME
+modify_volume() {
+  local changes
+  changes=$(volume_changes "$1" "$2")
   if [ -z "$changes" ]; then return; fi
   if ! aws ec2 modify-volume --volume-id "$2" $changes > /dev/null 2> "$scratch/volume"; then
     grep -qE 'ModificationRate|IncorrectModificationState|OPTIMIZING' "$scratch/volume" || fail "$(grep . "$scratch/volume")"
@@ -891,6 +1504,11 @@ modify_volume() {
   # Wait for the state `optimizing`, in which the new size becomes usable.
   while [ "$(aws ec2 describe-volumes-modifications --volume-ids "$2" \
     --query 'VolumesModifications[].[ModificationState]')" = modifying ]; do sleep 5; done
+}
+
+plan_instances() {
+  local instance
+  for instance in $(instances id state=stopped "broker=$BROKERS"); do plan_step "Start the stopped instance $instance."; done
 }
 
 # Gives each broker a running instance.
@@ -942,45 +1560,78 @@ attach_volume() {
 # All clusters of the account share this role.
 BACKUP_ROLE=AWSDataLifecycleManagerDefaultRole
 
+plan_backup() {
+  plan_backup_removal
+  plan_backup_tags
+}
+
 # Makes the Data Lifecycle Manager policy match the profile. A failure sets `backup_error`, which fails the command only at its
 # end, so that the brokers still come up.
 make_backup() {
-  # Skip the dlm calls if no volume is tagged for backup, so that no dlm permissions are needed.
-  if [ -z "$(volumes id backup!=None)" ]; then return; fi
-  echo "Stopping daily backups, because the profile no longer has \`backup\`. Existing snapshots are kept."
   remove_backup || log "Warning: could not delete the backup policy. The error is shown above."
   update_backup_tags
 }
 
 find_backup_policy() { aws dlm get-lifecycle-policies --target-tags "kafka-backup=${CLUSTER_ID:-$CLUSTER}" --query 'Policies[].[PolicyId]'; }
 
-remove_backup() {
+# Skips the dlm calls if no volume is tagged for backup, so that no dlm permissions are needed.
+plan_backup_removal() {
   local policy
   if [ -z "${BACKUP_TAG-}$(volumes id backup!=None)" ]; then return; fi
-  policy=$(AWS_MAX_ATTEMPTS=2 find_backup_policy) || log "Warning: the backup policy may still exist. The error is shown above."
-  if [ "$policy" ]; then aws dlm delete-lifecycle-policy --policy-id "$policy"; fi
+  policy=$(AWS_MAX_ATTEMPTS=2 find_backup_policy) || plan_step "A backup policy may remain, because the policies could not be listed."
+  plan_action delete "$policy" "Delete the backup policy $policy. Existing snapshots are kept, and no longer expire."
 }
 
-# Updates the kafka-backup tag. The backup policy selects volumes by this tag.
+remove_backup() {
+  local policy
+  for policy in $(planned_ids delete policy-); do delete_backup_policy "$policy" || return; done
+}
+
+# The backup policy selects volumes by the tag kafka-backup.
+plan_backup_tags() {
+  local outdated
+  outdated=$(volumes id "backup!=${BACKUP_TAG-None}" | xargs)
+  if [ -z "$outdated" ]; then return; fi
+  plan_action untag "$outdated" "Stop the daily backups of $outdated, because the profile no longer has \`backup\`. Existing snapshots are kept."
+}
+
 update_backup_tags() {
   local outdated
   load_volumes
   outdated=$(volumes id "backup!=${BACKUP_TAG-None}")
   if [ -z "$outdated" ]; then return; fi
-  aws ec2 delete-tags --resources $outdated --tags Key=kafka-backup
+  remove_tags "$outdated" kafka-backup
 }
 
 published=''
 
-# Writes the A records to the private hosted zone, or prints them if there is no zone. Does nothing until all brokers have instances.
+plan_dns() {
+  local vpc zone host old
+  vpc=$(instances vpc | first)
+  vpc=${vpc:-$(find_vpc)} || exit
+  zone=$(find_private_zone) || exit
+  for host in $(nodes host); do
+    old=''
+    if [ "$zone" ]; then old=$(dns_record "$host") || exit; fi
+    plan_action overwrite "$host" "Keep the DNS record $host${old:+ (now $old)} pointed at its broker's address."
+  done
+}
+
+find_private_zone() {
+  aws route53 list-hosted-zones-by-vpc --vpc-id "$vpc" --vpc-region "$REGION" \
+    --query "HostedZoneSummaries[?Name=='$DOMAIN.'].[HostedZoneId]"
+}
+
+# Writes the A records to the private hosted zone, or prints them if there is no zone. Does nothing until all brokers have instances, or if
+# the command has not planned it.
 update_dns() {
   local addresses vpc zone answer='' broker address
+  is_planned overwrite "$(nodes host | first)" || return 0
   if [ "$(nodes broker "broker!=$held $(instances broker)")" ]; then return; fi
   addresses=$(instances broker,address "broker=$BROKERS")
   if [ "$addresses" = "$published" ]; then return; fi
   vpc=$(instances vpc | first)
-  zone=$(aws route53 list-hosted-zones-by-vpc --vpc-id "$vpc" --vpc-region "$REGION" \
-    --query "HostedZoneSummaries[?Name=='$DOMAIN.'].[HostedZoneId]") || exit
+  zone=$(find_private_zone) || exit
   if [ -z "$zone" ] && [ -t 0 ]; then
     log "$vpc has no private hosted zone for $DOMAIN. Creating one would hide that domain's other DNS records inside the VPC."
     read -rp "Create it? [y/N] " answer
@@ -996,26 +1647,33 @@ update_dns() {
   published=$addresses
 }
 
-# write_record HOST ADDRESS: never overwrites another cluster's DNS record, because its clients would then connect here.
+# write_record HOST ADDRESS
 write_record() {
+  local old
+  old=$(dns_record "$1") || exit
+  [ "$old" = "$2" ] || overwrite_dns_record "$zone" "$1" "$2" || exit
+}
+
+# dns_record HOST: prints its addresses. Exits if it is another cluster's DNS record, whose clients would otherwise connect here.
+dns_record() {
   local old other
   old=$(aws route53 list-resource-record-sets --hosted-zone-id "$zone" \
     --query "ResourceRecordSets[?Name=='$1.' && Type=='A'].not_null(ResourceRecords[].Value, [AliasTarget.DNSName])[]" | xargs) || exit
-  if [ "$old" = "$2" ]; then return; fi
   [[ $old != *[a-z]* ]] || fail "$1 is an alias of $old. Choose different host names in the profile."
-  other=$([ -z "$old" ] || aws ec2 describe-instances --filters "Name=private-ip-address,Values=${old// /,}" --query "Reservations[].Instances[?
-    (VpcId == '$vpc' || Tags[?Key=='kafka-cluster']) && !(Tags[?Key=='kafka-cluster' && Value=='$CLUSTER'])][].[InstanceId]") || exit
-  [ -z "$other" ] || fail "$1 resolves to $other, which is not part of this cluster. Delete that record from the hosted zone" \
-    "$zone, or choose different host names in the profile."
-  aws route53 change-resource-record-sets --hosted-zone-id "$zone" --change-batch "Changes=[{Action=UPSERT,ResourceRecordSet={
-    Name=$1,Type=A,TTL=60,ResourceRecords=[{Value=$2}]}}]" > /dev/null || exit
+  if [ "$old" ] && [ -z "$(instances id "address=$old")" ]; then
+    other=$(aws ec2 describe-instances --filters "Name=private-ip-address,Values=${old// /,}" --query "Reservations[].Instances[?
+      (VpcId == '$vpc' || Tags[?Key=='kafka-cluster']) && !(Tags[?Key=='kafka-cluster' && Value=='$CLUSTER'])][].[InstanceId]") || exit
+    [ -z "$other" ] || fail "$1 resolves to $other, which is not part of this cluster. Delete that record from the hosted zone" \
+      "$zone, or choose different host names in the profile."
+  fi
+  echo "$old"
 }
 
 ## connect [USER]
 ##   Produce and consume a test record, then print connection settings for applications.
 run_connect() {
   local user=${1-} instance servers=$BOOTSTRAP_SERVERS
-  [ -z "$user" ] || fail "this cluster has no users. Anyone who can reach it has full access."
+  choose_user
   load_resources
   instance=$(serving_instance)
   time_limit=240 call_node "$instance" try_record > /dev/null || fail "could not write and read a record. Check $self status."
@@ -1024,10 +1682,15 @@ run_connect() {
   printf '%s\n' "${CLIENT_EXAMPLES//@SERVERS@/$servers}"
 }
 
+# Checks `user`, or sets it to the cluster's first user if it is empty.
+choose_user() {
+  [ -z "$user" ] || fail "this cluster has no users. Anyone who can reach it has full access."
+}
+
 ## status
 ##   Print one line for each broker, any problems and what to do about them, and the age of the newest backup.
 run_status() {
-  local broker running instance problems=''
+  local broker running instance suspended group problems=''
   load_resources
   if [ "$(instances id stopped=yes)" ]; then instances broker,id,state && check_not_stopped; fi
   running=$(instances id state=running "broker=$BROKERS")
@@ -1040,6 +1703,11 @@ run_status() {
   done
   wait
   for broker in $BROKERS; do print_broker "$broker" || problems=yes; done
+  suspended=$(suspended_groups)
+  for group in $suspended; do
+    echo "The Auto Scaling group $group is suspended, so it would not replace a failed instance. To resume it, run $self start"
+    problems=yes
+  done
   check_no_pending_restore
   print_image_age
   if [ "$problems" ]; then return 1; fi
@@ -1050,46 +1718,109 @@ run_status() {
 
 # Fails if the broker has a problem.
 print_broker() {
-  local instance state zone report advice='' line
-  read -r instance state zone <<< "$(instances id,state,zone "broker=$1" | first)"
+  local instance state report advice line
+  read -r instance state <<< "$(instances id,state "broker=$1" | first)"
   report=${state:-no instance}
   if [ "$state" = running ]; then report=$(grep -v '^cluster: ' "$scratch/$instance.status"); fi
   echo "$1 $(node "$1" host) $instance $(first <<< "$report")"
-  case $(first <<< "$report") in
-    'no instance')
-      advice="Run $self launch"
-      ;;
-    stopped) advice="Run $self start" ;;
-    'no answer')
-      advice="Neither Systems Manager nor SSH can reach it: $(tail -n 1 "$scratch/$instance.error")"
-      # Do not suggest `replace` after a permission or throttling error, which says nothing about the broker.
-      [[ $advice =~ AccessDenied|Throttling|RequestLimit ]] || advice="$advice. $(unreachable_advice "$1" "$instance")"
-      ;;
-    'not up, '*)
-      advice="Run $self shell $1 sudo kafka-node status"
-      [ "$(volumes id "broker=$1")" ] || advice="No data volume found. Run $self replace $1"
-      line=$(volumes zone "broker=$1" "zone!=$zone" | first)
-      if [ "$line" ]; then advice="The instance is in $zone, but its data volume is in $line. Run $self replace $1"; fi
-      ;;
-    *' volume 9'?% | *' volume 100%') advice="The data volume is nearly full. Increase data.volume.size, render, and run $self launch" ;;
-    *'not renewed, '*) advice="Run $self shell $1 sudo kafka-node status" ;;
-    up,*) ;;
-    *) advice="Wait for the instance to change its state" ;;
-  esac
+  advice=$(stuck_volume_advice "$1")
+  if [ -z "$advice" ]; then advice=$(advise "$1" "$instance" "$report"); fi
+  exit_if_signed_out
   report=$(sed 1d <<< "$report")
   # A problem that all brokers report is printed once.
   grep . <<< "$report" | while read -r line; do log_once "  $line" 2>&1; done
-  line=$(stuck_volume_advice "$1")
-  if [ "$line$advice" ]; then echo "  ${line:-$advice}"; fi
+  if [ "$advice" ]; then awk '{print "  " $0}' <<< "$advice"; fi
   [ -z "$report$advice" ]
 }
 
-# unreachable_advice BROKER INSTANCE: an instance without a role may be healthy, and a replacement would be just as unreachable.
-unreachable_advice() {
-  if [ "$(aws ec2 describe-instances --instance-ids "$2" --query 'Reservations[].Instances[].[IamInstanceProfile.Arn]')" = None ]; then
-    echo "It has no IAM role: attach one that allows Systems Manager, or open port 22. If it was reachable before, run $self replace $1"
+# advise BROKER INSTANCE REPORT: prints what to do. It suggests `replace` only for a broker that is known to be down.
+advise() {
+  local summary zone container
+  summary=$(first <<< "$3")
+  zone=$(instances zone "id=$2" "zone!=$(data_zone "$1")")
+  if [[ $summary != up,* && $zone && $(volumes id "broker=$1" instance=None) && $(instances id "id=$2" disk=None) ]]; then
+    echo "The instance is in $zone, but its data volume is in $(data_zone "$1"). Run $self replace $1"
+    return
+  fi
+  if advise_on_disks "$1" "$3"; then return; fi
+  case $summary in
+    'no instance') advise_on_missing_instance "$1" ;;
+    'no answer') advise_on_unreachable_instance "$1" "$2" ;;
+    stopped) echo "Run $self start" ;;
+    pending | *', still booting'*) echo "It is still booting, which takes several minutes. Wait, then run $self status again" ;;
+    booting | 'not up, '*)
+      if [ -z "$(volumes id "broker=$1")" ]; then
+        echo "No data volume found. Run $self replace $1"
+      elif [ "$2" ]; then
+        echo "Run $self shell $1 sudo kafka-node status"
+      else
+        echo "Wait until an instance in its zone attaches the data volume, then run $self status again"
+      fi
+      ;;
+    *'not renewed, '*) echo "Run $self shell $1 sudo kafka-node status" ;;
+    up,*)
+      container=$(sed -n 's/^container \([^ ]*\) is not up: .*/\1/p' <<< "$3" | first)
+      if grep -q '^step .* failed' <<< "$3"; then container=boot; fi
+      if [ "$container" ]; then echo "For details, run $self logs $1 $container"; fi
+      ;;
+    *) echo "Wait for the instance to change its state" ;;
+  esac
+}
+
+# Prints the Availability Zone that the broker's instance must be in, if it is known.
+data_zone() { { volumes zone "broker=$1" && node "$1" zone; } | first; }
+
+# advise_on_disks BROKER REPORT: fails if no disk is full.
+advise_on_disks() {
+  local status=1 data_is_full='volume (9[0-9]|100)%' root_is_full='^/ (or .* )?is full'
+  if [[ $(first <<< "$2") =~ $data_is_full ]]; then
+    echo "The data volume is nearly full. Increase data.volume.size, render, and run $self launch"
+    # Nodes from earlier versions of this program report "/ or /data is full" for either volume.
+    status=0 root_is_full='^/ is full'
+  fi
+  grep -qE "$root_is_full" <<< "$2" || return $status
+  echo "The root volume is nearly full. To delete unused images, run $self shell $1 sudo docker image prune -af"
+}
+
+advise_on_missing_instance() {
+  echo "Run $self launch"
+}
+
+# advise_on_unreachable_instance BROKER INSTANCE: Kafka does not depend on Systems Manager or SSH, so the broker may be healthy.
+advise_on_unreachable_instance() {
+  local error registered checks
+  error=$(tail -n 1 "$scratch/$2.error")
+  echo "Neither Systems Manager nor SSH can reach it: $error"
+  registered=$(sed -n 's/^up, sees \([0-9 ]*\),.*/\1/p' "$scratch"/*.status | xargs)
+  if [[ $error =~ AccessDenied|Throttling|RequestLimit ]]; then
+    echo "AWS refused the request, which says nothing about the broker. Fix that error, then run $self status again"
+    return
+  elif [[ " $registered " = *" $1 "* ]]; then
+    echo "Another broker reports that it is up, so leave it running. $(advise_on_access "$2")"
+    return
+  fi
+  # EC2 API reference, InstanceStatusSummary.
+  checks=$(aws ec2 describe-instance-status --instance-ids "$2" \
+    --query 'InstanceStatuses[].[InstanceStatus.Status, SystemStatus.Status]') || checks=unknown
+  if [[ $checks = *impaired* ]]; then
+    echo "It fails EC2's status checks. Run $self replace $1"
+  elif [[ $checks = *initializing* ]]; then
+    echo "It is still booting, which takes several minutes. Wait, then run $self status again"
+  elif [ -z "$registered" ]; then
+    echo "Kafka may be healthy, so leave it running. $(advise_on_access "$2")"
+  elif is_new "$2"; then
+    print_boot_error "$2"
+    echo "The other brokers do not see it. It started recently, and may still be booting. $(advise_on_access "$2")"
   else
-    echo "Unless it is still booting, run $self replace $1"
+    echo "The other brokers do not see it, so it is down. Run $self replace $1"
+  fi
+}
+
+advise_on_access() {
+  if [ "$(aws ec2 describe-instances --instance-ids "$1" --query 'Reservations[].Instances[].[IamInstanceProfile.Arn]')" = None ]; then
+    echo "It has no IAM role: attach one that allows Systems Manager, or open port 22. Then run $self status again"
+  else
+    echo "Check that its IAM role allows Systems Manager and that it has outbound internet access. Then run $self status again"
   fi
 }
 
@@ -1106,7 +1837,7 @@ print_image_age() {
 }
 
 ## lag [GROUP]
-##   Print the lag of a consumer group, or of all groups, for each partition.
+##   Print the lag of a consumer, share or streams group, or of all groups, for each partition.
 run_lag() {
   local instance
   load_resources
@@ -1135,28 +1866,41 @@ running_instance() {
   fail "no instance is running${1:+ for ${1/=/ }}. Check $self status."
 }
 
-## stop
+## stop [--dry-run]
 ##   Stop Kafka and the instances, to save money. Data volumes, private addresses and host names are kept.
 run_stop() {
-  local ids unsafe
+  local ids unsafe group groups
   take_lock
-  ids=$(instances id)
+  ids=$(instances id | xargs)
   [ "$ids" ] || fail "$CLUSTER has no instances."
   unsafe=$(instances id disk=None "id!=$(volumes instance)" | xargs)
   [ -z "$unsafe" ] || fail "no EBS data volume is attached to $unsafe, so a stop could erase data. Check $self status."
   ignore_error DryRunOperation aws ec2 stop-instances --dry-run --instance-ids $ids
-  log "Records and backups keep expiring while the cluster is stopped. Kafka deletes expired records when it starts again."
-  confirm "Kafka will be unavailable until you run $self start. Stop $CLUSTER?"
-  set_supervision suspend disable
+  load_groups
+  plan_action suspend "$groups" "Suspend the health checks of these Auto Scaling groups, which would replace stopped instances: $groups."
+  plan_action stop "$ids" "Stop Kafka, then these instances: $ids."
+  plan_step "Records and backups keep expiring while the cluster is stopped. Kafka deletes expired records when it starts again."
+  plan_question "Kafka will be unavailable until you run $self start. Stop $CLUSTER?"
+  review_plan
+  # Tag the instances first: if this command is interrupted, the other commands then ask for `start`.
   aws ec2 create-tags --resources $ids --tags Key=kafka-stopped,Value=yes
+  for group in $groups; do suspend_health_checks "$group"; done
   # A controlled shutdown needs the quorum, so controllers and ZooKeeper stop last, with their instances.
   log "Stopping the brokers. This can take six minutes."
   stop_brokers "broker!=$VOTERS"
   stop_brokers "broker=$VOTERS"
-  aws ec2 stop-instances --instance-ids $ids > /dev/null
+  stop_instances "$ids"
   aws ec2 wait instance-stopped --instance-ids $ids
+  verify are_stopped "$ids"
   echo "Stopped $CLUSTER. Its volumes and other resources are still billed${STOPPED_COST:+: about $STOPPED_COST USD a month$PRICE_CAVEAT}."
   echo "To start it again, run $self start."
+}
+
+are_stopped() {
+  reason="these instances are not stopped: $(instances id state!=stopped | xargs)"
+  [ -z "$(instances id state!=stopped)" ] || return
+  reason="EC2 no longer lists all of $1"
+  (($(instances id "id=$1" | wc -l) == $(wc -w <<< "$1")))
 }
 
 # stop_brokers CONDITION: stops the brokers in parallel. In combined mode, a controlled shutdown needs the other controllers.
@@ -1169,41 +1913,56 @@ stop_brokers() {
   for job in $pids; do wait "$job" || failed=yes; done
   if [ -z "$failed" ]; then return; fi
   log "A broker did not stop, and may need log recovery at its next start. If you cancel now, run $self start."
-  confirm "Stop the instances anyway?"
+  confirm_exception "Stop the instances anyway?"
 }
 
-## start
+## start [--dry-run]
 ##   Start a stopped cluster, and wait until it is ready for clients.
 run_start() {
-  local ids instance missing failed=''
+  local ids tagged instance group groups missing failed=''
   take_lock
-  if [ -z "$INSTANCES" ]; then set_supervision resume enable; fail "$CLUSTER has no instances. Run $self launch."; fi
+  load_groups
+  ids=$(instances id 'state=stopping stopped' | xargs)
+  tagged=$(instances id stopped=yes | xargs)
+  if [ "$ids" ]; then plan_step "Start these instances: $ids."; fi
+  if [ "$groups" ]; then plan_step "Resume the health checks of these Auto Scaling groups: $groups."; fi
+  plan_action untag "$tagged" "Remove the tag kafka-stopped from $tagged."
+  plan_dns
+  review_plan
   # After an interrupted `stop`, an instance can be running without its broker.
   for instance in $(instances id state=running stopped=yes); do call_node "$instance" start_broker > /dev/null || true; done
-  ids=$(instances id state=stopping)
-  if [ "$ids" ]; then aws ec2 wait instance-stopped --instance-ids $ids; fi
-  ids=$(instances id 'state=stopping stopped')
+  if [ "$(instances id state=stopping)" ]; then aws ec2 wait instance-stopped --instance-ids $(instances id state=stopping); fi
   log "Starting the brokers. This takes several minutes."
   for instance in $ids; do aws ec2 start-instances --instance-ids "$instance" > /dev/null || failed="$failed $instance"; done
   [ -z "$failed" ] || fail "could not start$failed. Run $self start again. If the zone has no capacity, you can change the" \
     "type of a stopped instance in the EC2 console."
-  ignore_error 'Max attempts exceeded' aws ec2 wait instance-status-ok --instance-ids $(instances id)
-  set_supervision resume enable
-  aws ec2 delete-tags --resources $(instances id) --tags Key=kafka-stopped
+  if [ "$INSTANCES" ]; then ignore_error 'Max attempts exceeded' aws ec2 wait instance-status-ok --instance-ids $(instances id); fi
+  for group in $groups; do
+    aws autoscaling resume-processes --auto-scaling-group-name "$group" --scaling-processes Launch Terminate HealthCheck ReplaceUnhealthy
+  done
+  if [ "$tagged" ]; then remove_tags "$tagged" kafka-stopped; fi
+  [ "$INSTANCES" ] || fail "$CLUSTER has no instances. Run $self launch."
   missing=$(missing_brokers)
   [ -z "$missing" ] || fail "broker ${missing// /, } has no instance. Run $self launch."
   wait_healthy
+  verify is_supervised
+  verify_brokers
   echo "All brokers are up."
 }
 
-# set_supervision suspend|resume disable|enable: pauses or resumes health checks and alarms. Otherwise Auto Scaling would replace stopped
-# instances (Auto Scaling user guide, "Considerations for suspending processes").
-set_supervision() {
-  local group groups
+is_supervised() {
+  local suspended
+  reason="these instances still have the tag kafka-stopped: $(instances id stopped=yes | xargs)"
+  [ -z "$(instances id stopped=yes)" ] || return
+  suspended=$(suspended_groups) || exit
+  reason="these Auto Scaling groups are still suspended: $(xargs <<< "$suspended")"
+  [ -z "$suspended" ]
+}
+
+# Sets `groups` to the Auto Scaling groups of the instances, and the cluster's own groups that have no instance.
+load_groups() {
   groups=$(instances group group!=None)
-  for group in $(printf '%s\n' $groups | sort -u); do
-    ignore_error 'not found' aws autoscaling "$1-processes" --auto-scaling-group-name "$group" --scaling-processes HealthCheck ReplaceUnhealthy
-  done
+  groups=$(printf '%s\n' $groups | sort -u | xargs)
 }
 
 check_not_stopped() { [ -z "$(instances id stopped=yes)" ] || fail "$CLUSTER is stopped, or its stop or start was interrupted. Run $self start."; }
@@ -1236,13 +1995,9 @@ has_agent() {
 # run_on_instance INSTANCE COMMAND: uses Systems Manager, or else SSH. Returns the command's status, 255 if the node is
 # unreachable, or 254 if AWS refuses the request. `time_limit` is in seconds.
 run_on_instance() {
-  local status=0
   if has_agent "$1"; then run_by_agent "$@"; return; fi
   run_ssh "$1" "if grep -sqvx $1 /var/lib/cloud/data/instance-id; then echo 'another instance now has this address' >&2; exit 255; fi
-    ${time_limit:+timeout $time_limit} bash -c $(quote "$2")" < /dev/null || status=$?
-  if [ $status != 255 ] || [ ! -s "$scratch/$1.denied" ]; then return $status; fi
-  grep . "$scratch/$1.denied" >&2
-  return 254
+    ${time_limit:+timeout $time_limit} bash -c $(quote "$2")" < /dev/null
 }
 
 # Systems Manager returns the first 24,000 characters of the output (API reference, GetCommandInvocation), and accepts about 100,000 bytes
@@ -1334,9 +2089,15 @@ escape_json() {
 }
 
 # run_ssh INSTANCE [ARGUMENT...]: tries EC2 Instance Connect and the user's own SSH keys. Stores the host key under the instance ID, because
-# IP addresses are reused.
+# IP addresses are reused. If AWS refused the request to Systems Manager, that may be a policy, so SSH needs the user's consent.
 run_ssh() {
   local address key=$scratch/$1.ssh
+  if [ -s "$scratch/$1.denied" ] && [ -z "${USE_SSH-}" ]; then
+    log "$(grep . "$scratch/$1.denied" | tail -n 1) (To use SSH instead of Systems Manager, set USE_SSH=yes.)"
+    return 254
+  fi
+  # The caller may have redirected standard error, so use the copy.
+  log_once "Note: $1 is not reachable through Systems Manager. Trying SSH, with a temporary key from EC2 Instance Connect." 2>&8
   address=$(aws ec2 describe-instances --instance-ids "$1" \
     --query "Reservations[].Instances[].[$SSH_ADDRESS || PrivateIpAddress]") || return
   if [ ! -e "$key" ]; then ssh-keygen -q -t ed25519 -N '' -f "$key"; fi
@@ -1352,62 +2113,142 @@ run_ui() {
   local instance broker port url user password local_port columns='service broker port url user password'
   read -r _ broker port url user password <<< "$(select_rows "$columns" all ${1:+"service=$1"} <<< "$UI" | first)"
   [ "$broker" ] || usage_error "unknown service $1. The web UIs are: $(select_rows "$columns" service <<< "$UI" | xargs)"
+  local_port=${LOCAL_PORT:-$port}
+  check_local_port "$local_port" 'the web UI' "choose another: LOCAL_PORT=18080 $self ui${1:+ $1}"
   load_resources
   instance=$(require_instance "$broker")
-  local_port=${LOCAL_PORT:-$port}
   url=${url/:$port/:$local_port}
   if [ "$user" ]; then
     password=$(run_on_instance "$instance" "sudo sed -n s/^$password=//p $MOUNT/.kafka-node")
     url="$url, user $user, password $password"
   fi
   echo "$url"
-  if has_agent "$instance"; then
-    aws ssm start-session --target "$instance" --document-name AWS-StartPortForwardingSession \
-      --parameters "portNumber=$port,localPortNumber=$local_port"
+  forward_port "$instance" "$port" "$local_port"
+}
+
+## tunnel [USER]
+##   Forward Kafka to localhost. This needs `tunnel: {}` in the profile.
+run_tunnel() {
+  fail "the brokers have no listener for a tunnel. Add \`tunnel: {}\` to the profile and render again. If the cluster is running, then run" \
+    "$self roll, which restarts each broker once."
+}
+
+# forward_port INSTANCE PORT LOCAL_PORT [SSH_OPTION...]: forwards a local port to the instance's loopback address, until the session ends.
+forward_port() {
+  if has_agent "$1"; then
+    aws ssm start-session --target "$1" --document-name AWS-StartPortForwardingSession --parameters "portNumber=$2,localPortNumber=$3"
   else
-    run_ssh "$instance" -N -L "$local_port:localhost:$port"
+    # A shared connection (ControlMaster) would keep the port open after this ssh exits.
+    run_ssh "$1" -o ControlPath=none -o ExitOnForwardFailure=yes "${@:4}" -N -L "$3:localhost:$2"
   fi
 }
 
-## replace BROKER [--blank-volumes]
+is_listening() { (exec 3<> "/dev/tcp/$1/$2") 2> /dev/null; }
+
+# check_local_port PORT PURPOSE [ADVICE]: exits if the port is in use, because clients would reach the other program. `localhost` can resolve
+# to either loopback address.
+check_local_port() {
+  if [[ ! $1 =~ ^[1-9][0-9]{0,4}$ ]] || (($1 > 65535)); then usage_error "invalid port $1 for LOCAL_PORT"; fi
+  if is_listening 127.0.0.1 "$1" || is_listening ::1 "$1"; then
+    fail "port $1 for $2 is already in use on this machine. Stop the program that uses it (see lsof -i :$1)${3:+, or $3}."
+  fi
+}
+
+## replace BROKER [--dry-run] [--blank-volumes]
 ##   Replace the broker's instance and keep its data volume. Nothing is terminated unless all other brokers are in sync.
 ##   --blank-volumes allows a blank volume if the broker's data volume is lost.
 run_replace() {
+  local volume
   take_lock
   check_replaceable "$1"
-  if [ -z "$(volumes id "broker=$1")" ]; then confirm_blank_volumes "$1"; fi
+  check_successors "$1"
+  volume=$(volume "$1")
+  if [ "$volume" ]; then
+    check_templates "$1"
+  else
+    plan_blank_volumes "$1"
+    plan_deployment
+  fi
+  plan_replacement "$1"
+  plan_outage "$1"
+  plan_dns
+  review_plan
+  if [ -z "$volume" ]; then create_blank_volume "$1"; fi
   replace "$1"
+  advice="Check $self status. Running replace again would terminate the new instance." verify_brokers "$1"
 }
 
 check_replaceable() {
-  local instance
   volume "$1" > /dev/null
+  check_zones "$(volumes broker,id,zone "broker=$1")"
+  local instance
   instance=$(instance "$1")
   [ -z "$(instances id "broker=$1" group!=None)" ] ||
     fail "the Auto Scaling group would give the new instance a blank volume, because data.claim is false. If every partition has" \
       "another replica, run: aws autoscaling terminate-instance-in-auto-scaling-group --region $REGION" \
       "--no-should-decrement-desired-capacity --instance-id $instance"
-  check_zones "$(volumes broker,id,zone "broker=$1")"
-  check_can_terminate "$instance"
+}
+
+# plan_replacement BROKER [REASON]
+plan_replacement() {
+  local instance volume
+  instance=$(instance "$1")
+  volume=$(volume "$1")
+  if [ "$instance" ]; then
+    plan_action terminate "$instance" \
+      "Replace broker $1: stop Kafka, terminate $instance, and wait for a new instance${volume:+ with the data volume $volume}.${2:+ $2}"
+  else
+    plan_step "Launch an instance of type $(node "$1" type) for broker $1."
+  fi
+}
+
+# plan_outage BROKER: shows the partitions that are offline while the broker is down.
+plan_outage() {
+  local partitions count
+  if [ "$1" = "$BROKERS" ]; then
+    plan_step "All partitions are offline while broker $1 is down, because it is the only broker."
+  elif load_single_replicas; then
+    partitions=$(select_rows 'broker partition' partition "broker=$1" < "$scratch/single-replicas")
+    count=$(grep -c . <<< "$partitions") || return 0
+    partitions=$(sed -n 1,20p <<< "$partitions" | xargs)
+    if ((count > 20)); then partitions="$partitions and $((count - 20)) more"; fi
+    plan_step "These partitions are offline while broker $1 is down, because it has their only replica: $partitions."
+  else
+    plan_step "No broker could list the partitions. Any partition with a single replica is offline while its broker is down."
+  fi
+}
+
+load_single_replicas() {
+  local instance
+  if [ -e "$scratch/single-replicas" ]; then return; fi
+  for instance in $(instances id state=running); do
+    if call_node "$instance" list_single_replicas > "$scratch/single-replicas" 2> /dev/null; then return; fi
+  done
+  rm -f "$scratch/single-replicas"
+  return 1
+}
+
+create_blank_volume() {
+  apply
+  check_templates "$1"
 }
 
 replace() {
   local old group status=0
   old=$(instance "$1")
   group=$(instances group "broker=$1" group!=None)
-  if [ -z "$(volumes id "broker=$1")" ]; then
-    apply
-  fi
   # Pasted user-data may run in a subnet that the profile does not list.
   local replaced_broker=$1 previous_subnet
   previous_subnet=$(instances subnet "broker=$1" "zone=$(volumes zone "broker=$1")" subnet!=None)
   if [ "$old" ]; then
+    require_planned terminate "$old"
     hint="If broker $1 is also down, terminate $old in the EC2 console and run $self launch. Its data volume is kept." wait_healthy "$1"
+    check_not_suspended "$1"
     log "Broker $1: stopping Kafka and terminating $old"
     time_limit=$(at_most 600) run_on_instance "$old" 'sudo systemctl stop kafka-node' || status=$?
-    if [ "$status" = 254 ]; then confirm "AWS refused the request to stop Kafka. Terminate the instance anyway?"; fi
+    if [ "$status" = 254 ]; then confirm_exception "AWS refused the request to stop Kafka. Terminate the instance anyway?"; fi
     [ "$status" = 0 ] || log "Could not stop Kafka. Terminating the instance without a controlled shutdown."
-    aws ec2 terminate-instances --instance-ids "$old" > /dev/null
+    terminate_instances "$old"
   fi
   # From here on, running `replace` again would terminate the new instance.
   if [ "$name" = replace ]; then resume="run $self launch"; fi
@@ -1422,92 +2263,209 @@ replace() {
 # Waits at most 10 minutes, and ignores a timeout: terminating an instance on a failed host can take hours.
 wait_terminated() { ignore_error 'Max attempts exceeded' aws ec2 wait instance-terminated --instance-ids $1; }
 
-# Sets BACKUPS to one row per snapshot or set-aside volume. Rows with the same time form one backup.
+# Sets BACKUPS to one row per snapshot or set-aside volume. Rows with the same time form one backup. `origin` is the volume whose data a
+# row holds, and `requires` is that volume's tag kafka-requires.
 load_backups() {
   load_snapshots
   BACKUPS=$(
-    restore_volumes time,broker,id,size,time state!=error | sed 's/$/ volumes/'
-    snapshots final,broker,id,size,final state=completed final!=None | sed 's/$/ final/'
+    restore_volumes time,broker,id,size,time,id,requires state!=error | sed 's/$/ None volumes/'
+    snapshots final,broker,id,size,final,volume,requires,stage state=completed final!=None | sed 's/$/ final/'
     # Snapshots that start within one hour form one backup (Data Lifecycle Manager API reference, CreateRule).
-    snapshots started,broker,id,size state=completed backup!=None | sort | awk '
-      function flush(broker) { for (broker in rows) print time, rows[broker], "daily"; split("", rows) }
+    snapshots started,broker,id,size,volume,requires state=completed backup!=None | sort | awk '
+      function flush(volume) { for (volume in rows) print time, rows[volume], "None daily"; split("", rows) }
       { minute = substr($1, 12, 2) * 60 + substr($1, 15, 2) }
-      substr($1, 1, 10) != substr(time, 1, 10) || minute - start >= 60 || $2 in rows { flush(); start = minute }
-      { time = substr($1, 1, 16); rows[$2] = $2 " " $3 " " $4 " " time }
+      substr($1, 1, 10) != substr(time, 1, 10) || minute - start >= 60 || $5 in rows { flush(); start = minute }
+      { time = substr($1, 1, 16); rows[$5] = $2 " " $3 " " $4 " " substr($1, 1, 19) " " $5 " " $6 }
       END { flush() }'
   )
 }
-backups() { select_rows 'time broker source size taken kind' "$@" <<< "$BACKUPS"; }
+backups() { select_rows 'time broker source size taken origin requires stage kind' "$@" <<< "$BACKUPS"; }
 
-# Prints one row per backup, oldest first. The column `missing` lists the brokers that are not in the backup, or "-".
+# Prints one row per backup, oldest first. `missing` lists the brokers that are not in the backup, or is "-". For `fits` and `requires`,
+# see print_fit.
 list_backups() {
   local time missing
   for time in $(backups time | LC_ALL=C sort -u); do
     missing=$(nodes broker "broker!=$(backups broker "time=$time")" | paste -sd , -)
-    echo "$time ${missing:--} $(backups kind "time=$time" | tail -n 1)"
-  done | select_rows 'time missing kind' "$@"
+    echo "$time ${missing:--} $(backups kind,stage "time=$time" | tail -n 1) $(print_fit "$time")"
+  done | select_rows 'time missing kind stage fits requires' "$@"
 }
 
-## restore [TIME]
-##   Restore all brokers from the last backup at or before TIME, such as 2026-12-21 or 2026-12-21T03:01 (UTC). Newer records are lost.
-##   The current volumes are kept. Without TIME, list the backups.
-run_restore() {
-  local time sources restored outdated stale holders
-  local format='^20[0-9]{2}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])(T([01][0-9]|2[0-3])(:[0-5][0-9]){0,2}[.0-9]*(Z|[+]00:00)?)?$'
-  if [ -z "${1-}" ]; then print_backups; return; fi
-  [[ $1 =~ $format ]] || usage_error "invalid time $1. Use 2026-12-21 or 2026-12-21T03:01."
-  take_lock
+# print_fit TIME: prints whether the backup fits the rendered files (yes, no or unknown), and what it requires: the value of REQUIRES,
+# during/STAGE or before/STAGE. On data that they do not fit, the brokers never start, or they start without their topics.
+print_fit() {
+  local requires taken later next_time next_stage next_requires stage
+  requires=$(backups requires "time=$1" requires!=None | sort -u | paste -sd / -)
+  taken=$(backups taken "time=$1" | LC_ALL=C sort | tail -n 1)
+  later=$(backups taken,stage,requires stage!=None | LC_ALL=C sort -u | awk -v taken="$taken" '$1 >= taken')
+  read -r next_time next_stage next_requires <<< "$later"
+  if [[ $next_stage = after/* && $next_time != "$taken" && $requires = "$next_requires" ]]; then
+    # The rest of the stage is missing from the data, so only that stage's files can complete it.
+    if [ "${next_stage#*/} $requires" = "${STAGE_NAME-} $REQUIRES" ]; then echo "yes during/$STAGE_NAME"; else echo "no during/${next_stage#*/}"; fi
+    return
+  fi
+  # Earlier versions of this program recorded nothing. Such a backup requires the same as the snapshots before the next stage.
+  if [[ -z $requires && $next_stage = before/* && $next_requires != None ]]; then requires=$next_requires; fi
+  stage=$(awk -v files="$REQUIRES" -v current="before/${STAGE_NAME-}" '$3 == files || $2 == current {print $2; exit}' <<< "$later")
+  if [ "$requires" = "$REQUIRES" ]; then
+    echo "yes $requires"
+  elif [ "$requires" ]; then
+    echo "no $requires"
+  elif [ "$stage" ]; then
+    echo "no before/${stage#*/}"
+  else
+    echo 'unknown -'
+  fi
+}
+
+# describe_mismatch REQUIREMENTS: prints why a backup does not fit the rendered files.
+describe_mismatch() {
+  case $1 in
+    during/* | before/*) echo "was taken ${1%/*} the stage ${1#*/}" ;;
+    *) echo "requires $(differing_fields "$1" "$REQUIRES"), but the rendered files have $(differing_fields "$REQUIRES" "$1")" ;;
+  esac
+}
+
+# differing_fields REQUIREMENTS OTHERS
+differing_fields() {
+  local fields
+  fields=$(tr / '\n' <<< "$1" | select_rows field all "field!=${2//\// }" | sort -u | xargs)
+  echo "${fields:-no protocol setting}"
+}
+
+print_backups() {
+  local time missing kind stage fits requires line
+  load_volumes
   load_backups
-  # To restore set-aside volumes, the user must give their exact time.
-  time=$(list_backups time,kind missing=- |
-    awk -v limit="$1" '$2 == "volumes" ? $1 == limit : substr($1, 1, length(limit)) <= limit {last = $1} END {print last}')
+  [ "$BACKUPS" ] || fail "there are no backups. For daily ones, add backup: {days: 7} to the profile, render, and run $self launch."
+  list_backups all | while read -r time missing kind stage fits requires; do
+    line=$time
+    if [ "$missing" != - ]; then line="$line, without broker $missing"; fi
+    case $kind/$stage in
+      final/None) line="$line, final snapshots" ;;
+      final/*) line="$line, ${stage%/*} the stage ${stage#*/}" ;;
+      volumes/*) line="$line, volumes set aside" ;;
+    esac
+    if [ "$fits" = no ]; then line="$line, does not fit the rendered files"; fi
+    echo "$line"
+  done
+}
+
+# choose_backup LIMIT: sets `time`, `fits` and `requires` (see list_backups), and `sources` to rows of "BROKER SOURCE SIZE".
+choose_backup() {
+  local listed chosen
+  load_backups
+  listed=$(list_backups time,kind,missing,fits,requires)
+  # To restore set-aside volumes, the user must give their exact time. A backup that does not fit may be complete for its own files.
+  chosen=$(awk -v limit="$1" '
+    $3 != "-" && $4 != "no" { next }
+    $2 == "volumes" ? $1 == limit : substr($1, 1, length(limit)) <= limit { last = $1 " " $4 " " $5 }
+    END { print last }' <<< "$listed")
+  read -r time fits requires <<< "$chosen"
   [ "$time" ] || fail "no backup up to $1 includes all brokers. Run $self restore to list the backups."
+  if [ "$fits" = no ]; then refuse_backup "$(select_rows 'time kind missing fits' time kind!=volumes missing=- fits!=no <<< "$listed" | tail -n 1)"; fi
   sources=$(choose_sources)
   # Don't reuse a volume from an earlier restore of these snapshots if a broker has used it since.
   if [[ $sources = *snap-* ]]; then sources=$(choose_sources "source!=$(volumes id)"); fi
   (($(wc -l <<< "$sources") == $(wc -w <<< "$BROKERS"))) || fail "the backup of $time is no longer complete. Choose another one."
-  restored=$(grep -o 'vol-[0-9a-f]*' <<< "$sources") || true
-  outdated=$(volumes id "id!=$restored")
-  holders=$(restore_volumes instance "id=$restored" instance!=None)
-  stale=$(instances id "id!=$holders")
-  check_restore
-  if [ "$holders" ] && [ -z "$outdated$stale" ]; then
-    log "Resuming the restore to $time (UTC). Records written since it started are kept; to discard them, restore again afterwards."
-  else
-    confirm_restore
-  fi
-  # Skip later confirmations: cancelling at one of them would leave no broker running.
-  options="$options --yes"
-  prepare
-  create_restored_volumes
-  set_aside "$outdated" "$(now)"
-  terminate_stale_instances
-  tag_restored_volumes
-  apply
-  log "Waiting for the brokers"
-  wait_healthy
-  echo "Restored the cluster to $time (UTC). These volumes hold the previous data, and are billed until you delete them:"
-  restore_volumes all "id!=$restored" | print_volumes
 }
 
-# Prints "BROKER SOURCE SIZE". BACKUPS lists volumes before snapshots, so the volumes of an interrupted run are reused.
-choose_sources() { backups broker,source,size "time=$time" "broker=$BROKERS" "$@" | awk '!seen[$1]++'; }
+# BACKUPS lists volumes before snapshots, so the volumes of an interrupted run are reused. A copy of a volume can have its tags (AWS Backup
+# copies them), and then its snapshots have them too.
+choose_sources() {
+  local broker kind tag candidates
+  for broker in $BROKERS; do
+    kind=$(backups kind "time=$time" "broker=$broker" "$@" | first)
+    if (($(backups origin "time=$time" "broker=$broker" "kind=$kind" "$@" | sort -u | wc -l) > 1)); then
+      tag=kafka-broker-id
+      if [ "$kind" = volumes ]; then tag=kafka-restore; fi
+      candidates=$(backups source,origin "time=$time" "broker=$broker" "kind=$kind" "$@" |
+        awk '{printf "%s%s", separator, ($1 == $2 ? $1 : $1 " of " $2); separator = ", "}')
+      fail "the backup of $time has data from more than one volume for broker $broker: $candidates. Remove the tag $tag from the wrong" \
+        "ones, then run this command again."
+    fi
+    backups broker,source,size "time=$time" "broker=$broker" "$@" | first
+  done
+}
 
-print_backups() {
-  load_volumes
-  load_backups
-  [ "$BACKUPS" ] || fail "there are no backups. For daily ones, add backup: {days: 7} to the profile, render, and run $self launch."
-  list_backups all | sed 's/ - / /; s/ \([0-9]\)/, without broker \1/; s/ daily//; s/ final/, final snapshots/; s/ volumes/, volumes set aside/'
+# refuse_backup NEWEST_THAT_FITS
+refuse_backup() {
+  local commit
+  log "The backup of $time $(describe_mismatch "$requires")."
+  log "To restore it, return the profile and the output directory to their state of that time, but keep the current launched-in and any" \
+    "Terraform state. Then run $self restore $time (docs/recover.md)."
+  commit=$(find_fitting_commit 2> /dev/null) || true
+  if [ "$commit" ]; then log "Commit $commit has such files: git -C $(printf %q "$PWD") restore --source $commit -- . ':!launched-in' ':!*.tfstate*'"; fi
+  fail "the backup of $time does not fit the rendered files, so nothing was changed.${1:+ The newest backup that fits is $1.}"
+}
+
+# Prints the newest commit whose cluster.sh accepts the backup, if the directory is in a git repository.
+find_fitting_commit() {
+  local setting=REQUIRES=$requires commit
+  if [[ $requires = during/* ]]; then setting=STAGE_NAME=${requires#*/}; fi
+  for commit in $(git log --format=%h -- cluster.sh); do
+    if git show "$commit:./cluster.sh" | tr -d "'" | grep -xF "$setting" > /dev/null; then
+      echo "$commit"
+      return
+    fi
+  done
+}
+
+## restore [TIME] [--dry-run]
+##   Restore all brokers from the last backup at or before TIME, such as 2026-12-21 or 2026-12-21T03:01 (UTC). Newer records are lost.
+##   The current volumes are kept. A backup that does not fit the rendered files is refused. Without TIME, list the backups.
+run_restore() {
+  local time fits requires sources restored outdated stale strays terminated=''
+  local format='^20[0-9]{2}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])(T([01][0-9]|2[0-3])(:[0-5][0-9]){0,2}[.0-9]*(Z|[+]00:00)?)?$'
+  if [ -z "${1-}" ]; then print_backups; return; fi
+  [[ $1 =~ $format ]] || usage_error "invalid time $1. Use 2026-12-21 or 2026-12-21T03:01."
+  take_lock
+  choose_backup "$1"
+  restored=$(grep -o 'vol-[0-9a-f]*' <<< "$sources" | xargs) || true
+  outdated=$(volumes id "id!=$restored" | xargs)
+  stale=$(list_stale_instances)
+  check_restore
+  plan_restore
+  review_plan
+
+  create_restored_volumes
+  set_aside "$outdated" "$(now)"
+  stop_stale_brokers
+  tag_restored_volumes
+  deploy_before_terminating
+  strays=$(join_stray_instances)
+  terminate_stale_instances "$stale $strays"
+  make_instances
+
+  log "Waiting for the brokers"
+  wait_healthy
+  verify_restore
+  echo "Restored the cluster to $time (UTC). These volumes hold the previous data, and are billed until you delete them:"
+  restore_volumes all "id!=$restored" | print_volumes
+  if [[ $requires = during/* ]]; then log "The backup was taken during the stage ${requires#*/}. To complete the stage, run $self roll."; fi
+}
+
+# Prints all instances, except those that an interrupted run has already given a restored volume and the rendered files.
+list_stale_instances() {
+  local broker instance difference current=''
+  while read -r -u 3 broker instance; do
+    if [ -z "$broker" ]; then continue; fi
+    difference=$(instance_difference "$broker" "$instance") || exit
+    if [ -z "$difference" ]; then current="$current $instance"; fi
+  done 3<<< "$(volumes broker,instance "id=$restored" role!=None "instance=$(instances id)")"
+  instances id "id!=$current" | xargs
 }
 
 check_restore() {
   local attached broker
+  check_unambiguous
   [ -z "$(instances id group!=None)" ] ||
     fail "the Auto Scaling groups would give new instances blank volumes. Set data.claim to true, render, and run $self roll first."
   for broker in $BROKERS; do [ "$(restore_zone "$broker")" ] || fail "broker $broker has no zone. Set nodes.zones and render again."; done
   check_zones "$(restore_volumes broker,id,zone "id=$restored")"
   attached=$(restore_volumes id,instance "id=$restored" "instance!=None $(instances id) $TERMINATING" | first)
   [ -z "$attached" ] || fail "${attached% *} is attached to ${attached#* }, which is not part of this cluster. Detach it first."
+  check_not_suspended "$BROKERS None"
   check_can_terminate "$stale"
   check_can_launch "$BROKERS"
   load_deployment
@@ -1515,55 +2473,72 @@ check_restore() {
 
 restore_zone() { { node "$1" zone && volumes zone "broker=$1" && restore_volumes zone "broker=$1"; } | first; }
 
-confirm_restore() {
-  log "Restoring to $time (UTC). Newer records, topics, users and offsets will be LOST, and Kafka will be down for several minutes."
-  backups broker,taken "source=$sources" | sort -n | print_rows 'broker %s: data as of %s' >&2
-  backups broker "time=$time" "broker!=$BROKERS" | sort -un | sed 's/.*/  broker &: not restored, because it is no longer in the profile/' >&2
-  log "These instances will be replaced. The new ones get the rendered files, including changes that roll has not applied:"
-  print_instances "id=$stale" >&2
-  log "These data volumes will be set aside and are still billed:"
-  volumes all "id=$outdated" | print_volumes >&2
+plan_restore() {
+  local broker source origin taken instance volume
+  if [ -z "$outdated$stale" ] && [ "$(volumes id "id=$restored" instance!=None)" ]; then
+    plan_step "Resume the restore to $time (UTC). Records written since it started are kept; to discard them, restore again afterwards."
+  else
+    plan_step "Restore to $time (UTC). Newer records, topics, users and offsets will be LOST, and Kafka will be down for several minutes."
+    plan_question "Continue?"
+  fi
+  if [ "$fits" = unknown ]; then
+    plan_step "The backup does not record which files it requires. If the cluster has been grown, migrated, secured or upgraded since," \
+      "use the files of that time instead."
+  fi
+  backups broker,source,origin,taken "time=$time" "source=$sources" | sort -n | while read -r broker source origin taken; do
+    if [ "$source" = "$origin" ]; then
+      plan_step "Give broker $broker the volume $source, with data as of $taken."
+    else
+      plan_step "Give broker $broker a new volume in $(restore_zone "$broker") from $source, a snapshot of $origin as of $taken."
+    fi
+  done
+  for broker in $(backups broker "time=$time" "broker!=$BROKERS" | sort -un); do
+    plan_step "Broker $broker is not restored, because it is no longer in the profile."
+  done
+  plan_action untag "$restored" "Remove the tag kafka-restore from $restored at the end."
+  plan_set_aside "$outdated"
+  plan_step "Deploy the rendered files. That plan depends on the restored volumes, so it is shown once they exist."
+  instances broker,id "id=$stale" | while read -r broker instance; do
+    plan_action terminate "$instance" "Stop Kafka on $instance of broker $broker, and terminate it."
+  done
+  plan_step "The new instances get the rendered files, including changes that roll has not applied."
+  { volumes id,instance && restore_volumes id,instance; } | select_rows 'id instance' all "instance=$stale $TERMINATING" |
+    while read -r volume instance; do
+      plan_action detach "$volume" "Detach $volume by force if $instance is still shutting down after 10 minutes."
+    done
   warn_of_unknown_volumes
-  confirm "Continue?"
 }
 
 # Creates volumes from the snapshots, and sets `sources` to "BROKER VOLUME" rows. No node can claim these volumes yet.
 create_restored_volumes() {
-  local broker source size settings created=''
+  local broker source size settings recorded created=''
   while read -r broker source size; do
     if [[ $source = vol-* ]]; then
       tag_restore "$source" "new/$broker/$time"
     else
       settings=$(awk -v least="$size" '$NF < least + 0 {$NF = least} {print}' <<< "$VOLUME")
+      recorded=$(snapshots requires "id=$source" requires!=None)
       # Drop --no-encrypted: a volume from an encrypted snapshot is always encrypted.
-      source=$(create_volume "$broker" "kafka-restore new/$broker/$time" --snapshot-id "$source" \
+      source=$(create_volume "$broker" "kafka-restore new/$broker/$time ${recorded:+kafka-requires $recorded}" --snapshot-id "$source" \
         --availability-zone "$(restore_zone "$broker")" $settings ${ENCRYPTED/--no-encrypted/})
+      [[ $source = vol-* ]] || fail "EC2 returned no volume for broker $broker. Run this command again."
+      join_plan untag "$source" "Remove the tag kafka-restore from the new volume $source at the end."
     fi
     created="$created"$'\n'"$broker $source"
   done <<< "$sources"
   sources=${created#?}
-  restored=$(cut -d ' ' -f 2 <<< "$sources")
+  restored=$(cut -d ' ' -f 2 <<< "$sources" | xargs)
   # Poll instead of using the CLI's waiter, which fails if EC2 does not list a new volume yet.
-  wait_until are_listed restore_volumes "$restored" 'state=available in-use'
+  wait_until are_listed restore_volumes "$restored" 'state=available in-use' role=new
 }
 
-# Terminates all old instances before any restored volume can be claimed: old and restored brokers must never run together.
-terminate_stale_instances() {
-  local volume
-  while [ "$stale$TERMINATING" ]; do
-    log "Terminating the old instances"
-    if [ "$stale" ]; then aws ec2 terminate-instances --instance-ids $stale > /dev/null; fi
-    wait_terminated "$stale $TERMINATING"
-    load_resources
-    # Check again: an Auto Scaling group may have launched an instance that claimed an old volume.
-    stale=$(instances id "id=$(restore_volumes instance "id!=$restored")")
-    if [ -z "$stale" ]; then break; fi
-  done
-  # Force-detach the volumes of stuck instances. A broker cannot run without its volume, so the restore can continue.
-  for volume in $(restore_volumes id "instance=$TERMINATING"); do
-    log "The instance of $volume is stuck shutting down. Detaching the volume by force."
-    ignore_error IncorrectState aws ec2 detach-volume --force --volume-id "$volume"
-  done
+# Old and restored brokers must never run together. The old instances are terminated only after the deployment, so that their Auto Scaling
+# groups launch the rendered files. Until then Kafka is stopped on them. Where that is not enough, they are terminated now.
+stop_stale_brokers() {
+  local unstopped=''
+  # There is no Auto Scaling group, and the deployment would attach the restored volumes to the old instances.
+  unstopped=$stale
+  terminate_stale_instances "$unstopped"
 }
 
 tag_restored_volumes() {
@@ -1573,45 +2548,204 @@ tag_restored_volumes() {
   done <<< "$sources"
   # Wait until EC2 lists the restored volumes by tag; otherwise the deployment creates blank volumes.
   wait_until are_listed volumes "$restored"
+  wait_until are_unlisted "$outdated"
+  # The history must describe the restored data: a broker that it lists counts as lost if it has no volume.
+  forget_lines '^up '
+}
+
+are_unlisted() {
+  load_volumes
+  reason="EC2 still lists the broker tags of $(volumes id "id=$1" | xargs)"
+  [ -z "$(volumes id "id=$1")" ]
+}
+
+forget_lines() {
+  if [ ! -e launched-in ]; then return; fi
+  sed "/$1/d" launched-in > launched-in.new
+  mv launched-in.new launched-in
+}
+
+# The deployment has a plan of its own, which asks again only if it deletes something.
+deploy_before_terminating() {
   load_resources
+  reopen_plan
+  plan_deployment
+  needs_approval=$(planned_ids delete '')
+  load_resources
+  review_plan
+  apply
+  check_templates "$(instances broker "id=$stale" "broker=$BROKERS")"
+}
+
+# Prints the instances that an Auto Scaling group has launched from the previous template, or that have claimed an old volume.
+join_stray_instances() {
+  local broker instance zone difference
+  while read -r -u 3 broker instance zone; do
+    if [ -z "$broker" ]; then continue; fi
+    difference=''
+    if [ "$broker" != None ]; then difference=$(instance_difference "$broker" "$instance") || exit; fi
+    if [ -z "$(volumes id "zone=$zone" "broker=${broker/None/$BROKERS}")" ]; then difference="is in the wrong zone"; fi
+    if [ "$(restore_volumes id "instance=$instance" "id!=$restored")" ]; then difference="has an old data volume"; fi
+    if [ -z "$difference" ]; then continue; fi
+    join_plan terminate "$instance" "Terminate $instance, which was launched during the restore, but $difference."
+    echo "$instance"
+  done 3<<< "$(instances broker,id,zone "id!=$stale" "broker=$BROKERS None")"
+}
+
+# terminate_stale_instances INSTANCES
+terminate_stale_instances() {
+  local awaited running volume
+  awaited=$(printf '%s\n' $1 $TERMINATING | select_rows id all "id!=$terminated" | sort -u | xargs)
+  if [ -z "$awaited" ]; then return; fi
+  log "Terminating the old instances"
+  running=$(tr ' ' '\n' <<< "$awaited" | select_rows id all "id!=$TERMINATING" | xargs)
+  if [ "$running" ]; then terminate_instances "$running"; fi
+  wait_terminated "$awaited"
+  terminated="$terminated $awaited"
+  load_resources
+  # A broker cannot run without its volume, so the restore can continue while an instance is stuck.
+  for volume in $(restore_volumes id "instance=$TERMINATING" "id=$(planned_ids detach vol-)"); do
+    log "The instance of $volume is stuck shutting down. Detaching the volume by force."
+    ignore_error IncorrectState detach_volume "$volume" --force
+  done
+}
+
+verify_restore() {
+  local lost
+  verify_deployment
+  verify_brokers "$BROKERS"
+  verify are_restored_volumes_in_use
+  lost=$(find_lost_topics)
+  remove_tags "$restored" kafka-restore
+  [ -z "$lost" ] || fail "the restored volumes have data of these topics, but the cluster does not list them: $lost. Unless they were" \
+    "deleted while the snapshots were taken, the backup of $time does not fit the rendered files. Do not start your applications." \
+    "Restore again with the files of that time, or return to the volumes that were set aside; $self restore lists them."
+}
+
+find_lost_topics() {
+  local broker instance lost=''
+  for broker in $BROKERS; do
+    instance=$(require_instance "$broker") || exit
+    lost+=$'\n'$(call_node "$instance" list_lost_topics) || fail "could not compare the topics of broker $broker. Run this command again."
+  done
+  sort -u <<< "$lost" | xargs
+}
+
+are_restored_volumes_in_use() {
+  reason="these restored volumes are not attached to a broker: $(volumes id "id=$restored" "instance!=$(instances id "id!=$stale")" | xargs)"
+  [ "$(volumes id "instance=$(instances id "id!=$stale")" | sort)" = "$(tr ' ' '\n' <<< "$restored" | sort)" ]
 }
 
 ## roll [--dry-run] [--new-image]
 ##   Apply the rendered changes by restarting or replacing one broker at a time. Brokers that are down go first, and the
 ##   quorum leader last. The roll stops at the first unhealthy broker; run it again to resume.
-##   --dry-run prints the plan. --new-image also moves the brokers to the latest AMI.
+##   --new-image also moves the brokers to the latest AMI.
 run_roll() {
-  local plan lost broker action replaced
+  local steps missing replaced broker action
   if has_option --new-image; then new_image=yes; fi
-  if has_option --dry-run; then load_cluster; else take_lock; fi
-  plan=$(plan_roll)
-  if has_option --dry-run; then
-    echo "${plan:-All brokers are up to date.}"
-    return
+  take_lock
+  check_can_roll
+  missing=$(missing_brokers)
+  steps=$(order_brokers "$(nodes broker "broker!=$missing")")
+  replaced=$(select_rows 'broker action' broker action=replace <<< "$steps")
+  for broker in $replaced; do
+    check_has_volume "$broker"
+    check_replaceable "$broker"
+  done
+  check_successors "$missing $replaced"
+  check_capacity "$(brokers_of_new_types "$missing $replaced")"
+  plan_deployment
+  plan_brokers "$steps"
+  [ "$steps$missing" ] || plan_step "All brokers are up to date."
+  review_plan
+  apply
+  check_templates "$replaced"
+  if [ "$missing" ]; then add_new_instances; fi
+  while read -r -u 3 broker action _; do
+    if [ "$broker" ]; then advice=$(rollback_advice "$broker") roll_broker "$broker" "$action"; fi
+  done 3<<< "$steps"
+  CALM=0 wait_healthy
+  verify_deployment
+  verify_brokers "$BROKERS"
+  echo "All brokers are up to date."
+}
+
+# A roll changes a cluster that exists. Without instances, it only resumes the replacement of the last one.
+check_can_roll() {
+  local lost
+  if [ -z "$INSTANCES" ]; then
+    load_deployment
+    if [ -z "$DATA_VOLUMES" ] || ! is_deployed; then
+      fail "no cluster $CLUSTER is running in account $ACCOUNT, $REGION. Check your credentials. To create the cluster, run $self launch."
+    fi
   fi
   lost=$(lost_brokers)
   [ -z "$lost" ] || fail "no data volume found for broker ${lost// /, }. Run $self launch first."
-  replaced=$(select_rows 'broker action' broker action=replace <<< "$plan")
-  for broker in $(instances broker "broker=$replaced"); do
-    [ "$(volumes id "broker=$broker")" ] || fail "no data volume found for broker $broker. Run $self replace $broker first."
-    check_replaceable "$broker"
+}
+
+check_has_volume() { [ "$(volumes id "broker=$1")" ] || fail "no data volume found for broker $1. Run $self replace $1 first."; }
+
+# brokers_of_new_types BROKERS: prints those that have no instance of their rendered type.
+brokers_of_new_types() {
+  local broker
+  for broker in $1; do
+    [ "$(instances id "broker=$broker" "type=$(node "$broker" type)")" ] || echo "$broker"
+  done | xargs
+}
+
+# plan_brokers STEPS
+plan_brokers() {
+  local broker action difference
+  while read -r -u 3 broker action difference; do
+    case $action in
+      replace) plan_replacement "$broker" "The instance $difference." ;;
+      restart) plan_step "Restart broker $broker on $(instance "$broker") with the new compose file." ;;
+      grant) plan_step "Update the users and ACLs on broker $broker, without a restart." ;;
+    esac
+    if [[ $action != replace && $action != restart ]]; then continue; fi
+    plan_outage "$broker"
+  done 3<<< "$1"
+}
+
+# An Auto Scaling group can launch an instance from the previous template just before the deployment. Put those instances first in `steps`.
+add_new_instances() {
+  local added broker instance
+  wait_until have_instances
+  added=$(order_brokers "$missing")
+  for broker in $(select_rows 'broker action' broker action=replace <<< "$added"); do
+    check_templates "$broker"
+    instance=$(instance "$broker")
+    join_plan terminate "$instance" "Replace broker $broker: terminate its new instance $instance, which lacks the rendered files."
   done
-  check_can_launch "$replaced"
-  replaced=$(missing_brokers)
-  apply
-  # Plan again if `apply` has just launched instances for brokers that had none.
-  if [ "$replaced" ]; then wait_until have_instances; plan=$(plan_roll); fi
-  set -- $plan
-  while (($#)); do
-    load_resources
-    advice=$(rollback_advice "$1" "$2") "$2" "$1"
-    [ "$2" != replace ] || is_instance_current "$1" "$(instance "$1")" ||
-      fail "the new instance of broker $1 does not have the rendered user-data or AMI. Update your launch template, and point your" \
-        "Auto Scaling group at the new version."
-    shift 2
-  done
-  CALM=0 wait_healthy
-  echo "All brokers are up to date."
+  steps=$(printf '%s\n' "$added" "$steps" | grep . || true)
+}
+
+# roll_broker BROKER ACTION
+roll_broker() {
+  load_resources
+  case $2 in
+    replace)
+      check_has_volume "$1"
+      replace "$1"
+      verify runs_rendered_files "$1" ;;
+    restart)
+      wait_healthy "$1"
+      log "Broker $1: restarting Kafka with the new compose file"
+      update_files "$1" restart_kafka "$1" "$(at_most 900)"
+      wait_healthy
+      verify has_rendered_compose_file "$1" ;;
+    grant)
+      log "Broker $1: updating users and ACLs"
+      update_files "$1" update_users ;;
+  esac
+}
+
+has_rendered_compose_file() {
+  local instance files
+  instance=$(require_instance "$1") || exit
+  reason="broker $1 does not have the rendered compose file"
+  files=$(call_node "$instance" describe_files) || { reason="cannot read the configuration of broker $1" && return 1; }
+  is_accepted "$1" docker-compose.yml "$(first <<< "$files")"
 }
 
 rollback_advice() {
@@ -1621,43 +2755,26 @@ rollback_advice() {
     "Do this soon: until then, any replacement instance gets the new configuration."
 }
 
-# Prints "BROKER ACTION" for each broker that is out of date, in the order of the roll.
-plan_roll() {
+# order_brokers BROKERS: prints "BROKER ACTION DIFFERENCE" for each that is out of date, in the order of the roll.
+order_brokers() {
   local broker
-  for broker in $BROKERS; do plan_broker "$broker"; done | sort -n | cut -d ' ' -f 2-
+  for broker in $1; do rank_broker "$broker"; done | sort -n | cut -d ' ' -f 2-
 }
 
-# Prints "RANK BROKER ACTION". The action is replace, restart or grant.
-plan_broker() {
-  local instance action='' files rank
-  instance=$(instance "$1") || exit
-  if [ -z "$instance" ]; then echo "0 $1 replace" && return; fi
-  is_instance_current "$1" "$instance" || action=replace
+# Prints "RANK BROKER ACTION DIFFERENCE". The action is replace, restart or grant.
+rank_broker() {
+  local instance difference action='' files rank
+  instance=$(require_instance "$1") || exit
+  difference=$(instance_difference "$1" "$instance") || exit
+  if [ "$difference" ]; then action=replace; fi
   wait_until read_node_files "$1" "$instance" "$action"
   # Put an unreachable instance first in the roll: after a failed roll, it may never respond.
-  if [ -z "$files" ]; then echo "0 $1 replace" && return; fi
-  [ "$(sed 1,2d <<< "$files" | quorum)" = "$(quorum < "broker-$1/docker-compose.yml")" ] ||
-    fail "roll cannot change the ZooKeeper servers or KRaft voters that broker $1 uses. Follow the steps that render printed" \
-      "(docs/upgrade.md)."
+  if [ -z "$files" ]; then echo "0 $1 replace $difference" && return; fi
+  check_same_quorum "$1" "$files"
   is_accepted "$1" docker-compose.yml "$(first <<< "$files")" || action=${action:-restart}
   if [ -z "$action" ]; then return; fi
   rank=$(call_node "$instance" roll_rank "$1") || fail "could not check whether broker $1 is up. Check $self status."
-  echo "$rank $1 $action"
-}
-
-# is_accepted BROKER PART HASH: whether HASH counts as up to date. PART is `launch` or a file name.
-is_accepted() { [[ " $ACCEPTED_HASHES " = *" $1:$2:$3 "* ]]; }
-
-# is_instance_current BROKER INSTANCE
-is_instance_current() {
-  local data hash
-  if [ "$new_image" ]; then
-    data=$(resolve_image "$(node "$1" image)") || exit
-    [ "$(instances image "id=$2")" = "$data" ] || return
-  fi
-  data=$(user_data "$2") || exit
-  hash=$(sed -n '2s/.*, launch \([0-9a-f]*\)$/\1/p' <<< "$data")
-  is_accepted "$1" launch "$hash"
+  echo "$rank $1 $action $difference"
 }
 
 # read_node_files BROKER INSTANCE ACTION: sets `files` to the output of describe_files. Waits for an unreachable node, unless it will be
@@ -1665,23 +2782,23 @@ is_instance_current() {
 read_node_files() {
   local status=0
   files=$(call_node "$2" describe_files 2> "$scratch/error") || status=$?
-  if [ $status = 0 ]; then return; fi
+  if [ $status = 0 ] && [ "$files" ]; then return; fi
   if [ "$3" ] && [ $status != 254 ]; then files='' && return; fi
   reason="cannot read the configuration of broker $1: $(tail -n 1 "$scratch/error")"
   advice="If the instance is broken, run $self replace $1."
-  if [ $status != 255 ] || has_option --dry-run; then fail "$reason. $advice"; fi
+  if [ $status != 255 ] || is_dry_run; then fail "$reason. $advice"; fi
   return 1
+}
+
+# check_same_quorum BROKER FILES: only a stage may change the quorum.
+check_same_quorum() {
+  [ "$(sed 1,2d <<< "$2" | quorum)" = "$(quorum < "broker-$1/docker-compose.yml")" ] ||
+    fail "roll cannot change the ZooKeeper servers or KRaft voters that broker $1 uses. Follow the steps that render printed" \
+      "(docs/change.md)."
 }
 
 # Prints the quorum settings without ports. Enabling security changes the controller port, which is not a change of voters.
 quorum() { grep -E 'ZOOKEEPER_SERVERS|QUORUM_VOTERS' | sed 's/:[0-9]*//g'; }
-
-restart() {
-  wait_healthy "$1"
-  log "Broker $1: restarting Kafka with the new compose file"
-  update_files "$1" restart_kafka "$1" "$(at_most 900)"
-  wait_healthy
-}
 
 # update_files BROKER FUNCTION ARGUMENT...: see install_files. Only a restart gets the compose file.
 update_files() {
@@ -1693,12 +2810,11 @@ update_files() {
     fail "the update of broker $1 failed, so the roll stopped. Fix the error shown above, render, and run $self roll again."
 }
 
-## move BROKER,BROKER...
+## move BROKER,BROKER... [--dry-run]
 ##   Reassign all partitions to these brokers, throttled to 50 MB/s. If interrupted, run it again to resume.
 run_move() {
-  local instance broker report reported=''
+  local instance broker others saved report reported=''
   take_lock
-  wait_healthy
   for broker in ${1//,/ }; do
     instance=$(require_instance "$broker")
     report=$(call_node "$instance" volume_usage)
@@ -1707,29 +2823,54 @@ run_move() {
         "Increase data.volume.size, render, and run $self launch." ;;
     esac
   done
+  # The last broker keeps the reassignment's plan.
+  saved=$(call_node "$instance" print_saved_move "$1")
+  others=$(nodes broker "broker!=${1//,/ }" | xargs)
+  if [ "$saved" ]; then
+    plan_step "Resume the reassignment of all partitions to brokers $1."
+  else
+    plan_step "Reassign all partitions to brokers $1, throttled to 50 MB/s."
+  fi
+  if [ "$others" ]; then plan_step "Broker ${others// /, } deletes each of its replicas once the new one is in sync."; fi
+  review_plan
+  # The new replicas of a running reassignment count as under-replicated, and can take hours to catch up.
+  if [ -z "$saved" ]; then wait_healthy; fi
   while report=$(call_node "$instance" continue_reassignment "$1") || fail "the reassignment failed. The error is shown above."; [ "$report" ]; do
     if [ "$report" != "$reported" ]; then log "$report"; fi
     reported=$report
     sleep 10
   done
+  advice="They may have been created during the reassignment. Run this command again." verify are_moved "$instance" "$1"
   echo "All partitions are on brokers $1, and the throttle is removed."
 }
 
-## delete [--and-data] [--no-snapshot]
+# are_moved INSTANCE BROKER,BROKER...
+are_moved() {
+  local names
+  names=$(call_node "$1" print_topics_elsewhere "$2") || fail "could not list the partitions. Check $self status, then run this command again."
+  reason="these topics still have replicas on other brokers: ${names//$'\n'/, }"
+  [ -z "$names" ]
+}
+
+## delete [--dry-run] [--and-data] [--no-snapshot]
 ##   Delete the cluster, after you type its name. Keeps the data volumes, and any DNS records in a hosted zone that you manage.
 ##   --and-data also deletes the volumes, after a final snapshot of each. --no-snapshot skips the snapshots.
 run_delete() {
+  local terminated in_use doomed time
   if has_option --no-snapshot && ! has_option --and-data; then usage_error "--no-snapshot requires --and-data."; fi
   take_lock
-  [ -e launched-in ] || fail "no cluster $CLUSTER was found in this account and region."
+  [ "$(print_history)" ] || fail "no cluster $CLUSTER was found in this account and region."
   load_deployment
-  confirm_delete
-  destroy
-  load_resources
-  [ -z "$INSTANCES" ] || fail "these instances were not terminated. Check them in the EC2 console:" $(instances id)
+  plan_destroy
+  plan_termination
+  if has_option --and-data; then plan_data_deletion; else plan_kept_volumes; fi
+  warn_of_unknown_volumes
+  review_plan confirm_name
+  destroy "$terminated"
+  advice="Check them in the AWS console, then run this command again." verify is_destroyed
   if has_option --and-data; then
     delete_data
-    echo "Deleted $CLUSTER and its volumes. Before you reuse the name, remove the directory ${self%/*}."
+    echo "Deleted $CLUSTER and its volumes. Before you reuse the name, remove the directory $PWD."
   else
     echo "Deleted $CLUSTER. Its data volumes are kept, and $self launch will use them again."
   fi
@@ -1741,72 +2882,110 @@ run_delete() {
   fi
 }
 
-confirm_delete() {
-  local answer='' all size
-  all=$(volumes all && restore_volumes all "id!=$(volumes id)")
-  size=$(select_rows "$VOLUME_COLUMNS" size <<< "$all" | awk '{sum += $1} END {print sum + 0}')
-  log "$DEPLOYMENT, and these instances will be terminated:"
-  print_instances >&2
-  if has_option --no-snapshot; then
-    log "These data volumes will be DELETED WITHOUT A SNAPSHOT:"
-  elif has_option --and-data; then
+# Sets `terminated`. Check termination protection first, because it does not stop Auto Scaling (EC2 user guide, "Change instance termination
+# protection").
+plan_termination() {
+  local broker instance type
+  terminated=$(instances id | xargs)
+  check_can_terminate "$terminated"
+  instances broker,id,type | while read -r broker instance type; do
+    plan_action terminate "$instance" "Terminate $instance ($type) of broker $broker."
+  done
+}
+
+all_volumes() { volumes "$1" && restore_volumes "$1" "id!=$(volumes id)"; }
+
+plan_kept_volumes() {
+  local broker volume size
+  all_volumes broker,id,size | while read -r broker volume size; do
+    plan_step "Keep the data volume $volume of broker $broker ($size GiB), which is still billed."
+  done
+}
+
+# Sets `in_use` to the brokers' volumes, and `doomed` to the rows "BROKER VOLUME TIME STATE" of all volumes. TIME identifies the snapshot.
+plan_data_deletion() {
+  local broker volume size created state manner
+  check_unambiguous
+  time=$(now)
+  in_use=$(volumes id | xargs)
+  doomed=$(volumes broker,id,state | awk -v time="$time" '{print $1, $2, time, $3}' && restore_volumes broker,id,time,state "id!=$in_use")
+  plan_action untag "$in_use" "Remove the broker and backup tags from $in_use."
+  all_volumes broker,id,size,created,state | while read -r broker volume size created state; do
+    manner='after a final snapshot'
+    if has_option --no-snapshot || [ "$state" = error ]; then manner='WITHOUT A SNAPSHOT'; fi
+    plan_action delete "$volume" "DELETE the data volume $volume of broker $broker ($size GiB, created ${created:0:10}) $manner."
+  done
+  size=$(all_volumes size | awk '{sum += $1} END {print sum + 0}')
+  if ((size > 0)) && ! has_option --no-snapshot; then
     # Amazon EBS pricing, standard snapshots in us-east-1.
-    log "These data volumes will be DELETED after a final snapshot. At about 0.05 USD per GB of written data, the snapshots cost" \
-      "up to $(((size + 19) / 20)) USD a month:"
-  else
-    log "These data volumes will be kept, and are still billed:"
+    plan_step "At about 0.05 USD per GB of written data, the snapshots cost up to $(((size + 19) / 20)) USD a month."
   fi
-  print_volumes <<< "$all" >&2
-  warn_of_unknown_volumes
+}
+
+confirm_name() {
+  local answer=''
   if has_option --yes; then return; fi
   printf "Type the cluster's name to confirm: " >&2
   read -r answer || log
   [ "$answer" = "$CLUSTER" ] || fail "cancelled, because the answer was not $CLUSTER. To confirm without a prompt, pass --yes."
 }
 
-# Deletes the data volumes. Hide them from the nodes first: their data then cannot change, so a rerun can reuse the snapshots.
+is_destroyed() {
+  reason="these instances were not terminated: $(instances id | xargs)"
+  [ -z "$INSTANCES" ] || return
+  load_deployment
+  reason="AWS still lists resources of the deployment"
+  ! is_deployed
+}
+
+have_no_volumes() {
+  reason="these volumes of $CLUSTER still exist: $(all_volumes id | xargs)"
+  [ -z "$DATA_VOLUMES$RESTORE_VOLUMES" ]
+}
+
+# Deletes the planned volumes. Hide them from the nodes first: their data then cannot change, so a rerun can reuse the snapshots.
 delete_data() {
-  local volume in_use failed=''
-  in_use=$(volumes id)
-  set_aside "$in_use" "$(now)"
+  local volume failed=''
+  wait_until are_listed volumes "$in_use"
+  set_aside "$in_use" "$time"
   wait_until are_listed restore_volumes "$in_use" role=old
   has_option --no-snapshot || take_final_snapshots
-  for volume in $(restore_volumes id); do
-    { [ "$(restore_volumes id "id=$volume" instance=None)" ] || aws ec2 wait volume-available --volume-ids "$volume"; } &&
-      aws ec2 delete-volume --volume-id "$volume" || failed="$failed $volume"
+  for volume in $(cut -d ' ' -f 2 <<< "$doomed"); do
+    if [ -z "$(restore_volumes id "id=$volume" instance=None)" ]; then aws ec2 wait volume-available --volume-ids "$volume" || true; fi
+    delete_volume "$volume" || failed="$failed $volume"
   done
   [ -z "$failed" ] || fail "could not delete$failed. Fix the error shown above, then run this command again."
+  advice="Run this command again for a new plan." verify have_no_volumes
   rm -f launched-in
 }
 
+# Returns only when every planned volume has a completed snapshot, except volumes that EBS reports as lost.
 take_final_snapshots() {
-  local broker volume time snapshot pending='' failed
+  local broker volume time state snapshot pending=''
   load_snapshots
-  while read -r broker volume time; do
-    if [ -z "$volume" ]; then return; fi
+  while read -r broker volume time state; do
+    if [ -z "$volume" ] || [ "$state" = error ]; then continue; fi
     snapshot=$(snapshots id "volume=$volume" "final=$time" 'state=pending completed' | first)
-    pending="$pending ${snapshot:-$(snapshot_volume "$broker" "$volume" "$time")}"
-  done <<< "$(restore_volumes broker,id,time state!=error)"
-  log "Waiting for the final snapshots:$pending. Large volumes can take hours; you can interrupt this and run it again."
-  until load_snapshots && (($(snapshots id "id=$pending" state=completed | wc -l) == $(wc -w <<< "$pending"))); do
-    failed=$(snapshots id "id=$pending" state=error | xargs)
-    [ -z "$failed" ] || fail "the snapshot $failed failed, so no volume was deleted. Run this command again."
-    sleep 15
-  done
+    snapshot=${snapshot:-$(snapshot_volume "$broker" "$volume" "$time")}
+    [[ $snapshot = snap-* ]] || fail "EC2 returned no snapshot of $volume, so no volume was deleted. Run this command again."
+    pending="$pending $snapshot"
+  done <<< "$doomed"
+  if [ -z "$pending" ]; then return; fi
+  wait_for_snapshots "$pending" "no volume was deleted"
 }
 
 ## topics
-##   List the topics. To create a topic, add it to `topics` in the profile (docs/topics.md).
+##   List the topics. To create a topic, add it to `topics` in the profile (docs/use.md).
 run_topics() {
   load_cluster
   call_topics list_topics < /dev/null
 }
 
-# call_topics FUNCTION: runs FUNCTION on a node with this standard input. Prefers the first broker, which creates topics at boot.
+# call_topics FUNCTION ARGUMENT...: runs FUNCTION on a node with this standard input. Prefers the first broker, which creates topics at boot.
 call_topics() {
   local instance
   instance=$(serving_instance) || exit
-  call_node "$instance" with_input "$(gzip | encode)" "$1" || fail "the topic operation failed. Check $self status."
+  call_node "$instance" with_input "$(gzip | encode)" "$@" || fail "the topic operation failed. Check $self status."
 }
 
 # BEGIN node functions. call_node runs them as root on a node, which an earlier version of this program may have launched.
@@ -1848,7 +3027,7 @@ report_status() {
   if [[ " $registered " = *" $1 "* ]]; then
     echo "up, sees $registered, ${certificates}volume $(volume_usage)"
   else
-    echo "not up, volume $(volume_usage), $(journalctl -b -t kafka-node -n 1 -o cat)"
+    echo "not up, volume $(volume_usage), $(describe_boot)"
   fi
   if [ "$problems" ]; then echo "$problems"; fi
   if [ "$problems" ] || [[ " $registered " != *" $1 "* ]]; then
@@ -1858,24 +3037,56 @@ report_status() {
   fi
 }
 
+# Prints how far the boot is: the step that runs for the first time, or else the last message.
+describe_boot() {
+  local step
+  step=$(grep -lsx running /run/kafka-node/steps/* | grep -v '[.]log$')
+  if [ ! -e /etc/kafka-node/node.env ]; then
+    echo "still booting"
+  elif [ "$step" ]; then
+    echo "still booting, at the step ${step##*/}"
+  else
+    journalctl -b -t kafka-node -n 1 -o cat
+  fi
+}
+
 # Explains well-known errors in the recent logs.
 find_causes() {
   local messages heap
   messages=$(
-    for container in $(docker ps -a --format '{{.Names}}'); do docker logs --since 5m -n 500 "$container" 2>&1; done
+    # Docker commands would hang while Docker waits for the data volume.
+    if systemctl -q is-active docker; then
+      for container in $(docker ps -a --format '{{.Names}}'); do docker logs --since 5m -n 500 "$container" 2>&1; done
+    fi
     journalctl -b -t kafka-node -n 20 -o cat
+    # Docker resets OOMKilled when it restarts a container, but the kernel's message stays (mm/oom_kill.c).
+    journalctl -k --since -10min -o cat
   )
   sed -nE "
     s/.*UnknownHostException: ([^ :]+).*/\1 does not resolve. Create its DNS record./p
     s/.*Recovering unflushed.*/Kafka is recovering its logs after an unclean shutdown. Wait, and do not restart other brokers./p
     s/.*No space left on device.*/No space left on a volume. Enlarge it./p
-    s/.*toomanyrequests.*/The registry's pull rate limit was reached. Wait, or run sudo docker login on the node./p
+    s/.*Killed process [0-9]+ \(java\).*/Linux killed a Java process for lack of memory. Set a smaller heap or a larger instance.type, render, and run roll./p
+    s/.*OutOfMemoryError: (Java heap|GC overhead).*/A Java process ran out of heap. Set a larger heap, render, and run roll./p
   " <<< "$messages" | sort -u
+  { echo "$messages" && grep -hs '^failed: ' /run/kafka-node/steps/*; } | explain_pull_errors | sort -u
   heap=$(sed -n 's/.*failed to map \([0-9]*\) bytes.*/\1/p' <<< "$messages" | tail -n 1)
   if [ "$heap" ]; then
     echo "Java cannot allocate a heap of $((heap >> 20)) MB on an instance with $(awk '/^MemTotal/ {print int($2 / 1024)}' /proc/meminfo) MB." \
       "Use a smaller heap or a larger instance.type."
   fi
+}
+
+# Explains the errors with which Docker fails to pull an image.
+explain_pull_errors() {
+  sed -nE "
+    s/.*toomanyrequests.*/The registry's pull rate limit was reached. Wait, or run sudo docker login on the node./p
+    /^(failed: |kafka-node: )|Error response from daemon/!d
+    s/.*(manifest unknown|manifest for .* not found|resolve reference .* not found).*/An image does not exist. Correct it in the profile, render, and run roll./p
+    s/.*no matching manifest.*/An image is not built for this instance's architecture. Correct it in the profile, render, and run roll./p
+    s/.*(pull access denied|no basic auth|unauthorized|denied: ).*/An image is private or does not exist. Correct it in the profile, or run sudo docker login on the node./p
+    s/.*https:..([^\/]+)\/v2\/.*(imeout|deadline|no such host|refused|unreachable).*/The registry \1 cannot be reached. Check the node's outbound internet access./p
+  "
 }
 
 # Prints the hashes of the compose file and the ACL file, then the lines that define the quorum and the users.
@@ -1884,6 +3095,11 @@ describe_files() {
   for file in docker-compose.yml acls; do sha256sum < <(cat /etc/kafka-node/$file 2> /dev/null) | cut -c -8; done
   grep -E 'SERVERS|VOTERS' /etc/kafka-node/docker-compose.yml || true
   grep -s '^user ' /etc/kafka-node/acls || true
+}
+
+# Prints "BROKER TOPIC-PARTITION" for each partition that has one replica.
+list_single_replicas() {
+  topics --describe | awk -F'\t' '/Partition: / && $5 ~ /^Replicas: [0-9]+$/ {print substr($5, 11), substr($2, 8) "-" substr($3, 12)}'
 }
 
 roll_rank() { if ! is_registered "$1"; then echo 0; elif is_quorum_leader "$1"; then echo 2; else echo 1; fi; }
@@ -1940,7 +3156,7 @@ continue_reassignment() {
   if [ ! -s "$plan" ]; then
     topics=$(topics --list | sed 's/.*/{"topic": "&"}/' | paste -sd , -)
     output=$(reassign --generate --broker-list "$1" --topics-to-move-json-file <<< "{\"version\": 1, \"topics\": [$topics]}")
-    if [[ $output != *Proposed* ]]; then echo "$output" >&2 && return 1; fi
+    if [[ $output != *'Proposed partition'* ]]; then echo "$output" >&2 && return 1; fi
     grep '^{' <<< "$output" | tail -n 1 > "$plan"
   fi
   output=$(reassign --verify --reassignment-json-file < "$plan") || return
@@ -1948,7 +3164,7 @@ continue_reassignment() {
     echo "Partitions still moving: $(grep -c 'still in progress' <<< "$output")"
   elif grep -qE 'no active reassignment| failed$' <<< "$output"; then
     output=$(reassign --execute --throttle 50000000 --reassignment-json-file < "$plan")
-    if [[ $output != *Successfully* ]]; then rm "$plan" && echo "$output" >&2 && return 1; fi
+    if [[ $output != *'Successfully started'* ]]; then rm "$plan" && echo "$output" >&2 && return 1; fi
     echo "Started the reassignment"
   else
     rm "$plan"
@@ -1961,10 +3177,19 @@ reassign() {
   $run timeout 60 sh -c 'cat > /var/tmp/move && exec kafka-reassign-partitions "$@" /var/tmp/move' sh $servers "$@"
 }
 
+# print_topics_elsewhere BROKER,BROKER...: prints the topics that have a replica on any other broker.
+print_topics_elsewhere() {
+  topics --describe | awk -F'\t' -v wanted=",$1," '
+    /Partition: / { for (i = split(substr($5, 11), ids, ","); i; i--) if (!index(wanted, "," ids[i] ",")) print substr($2, 8) }' | sort -u
+}
+
+# print_saved_move BROKER,BROKER...: prints the plan's path if an earlier run has started this reassignment.
+print_saved_move() { if [ -s "$MOUNT/.move-$1" ]; then echo "$MOUNT/.move-$1"; fi; }
+
 # Prints the ids of the brokers in the cluster. Succeeds if the local broker is among them.
 list_brokers() {
   tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
-    sed -n '\|ERROR|!s/.* (id: \([0-9]*\) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
+    sed -n '/-> ERROR/!s/.* (id: \([0-9]*\) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
 }
 
 # Reads `kafka-topics --describe`, and reports how many partitions have no leader or a replica that is not in sync.
@@ -1988,20 +3213,43 @@ tool() {
 # Fails if Docker is not running. Without this check, Docker commands would hang while the data volume is missing.
 docker_runs() { systemctl -q is-active docker || fail "Docker is not running."; }
 
-# check_quorum EXCLUDED_BROKER: reports controllers that lag by more than two metadata records. A controller's node.id is its broker's ID,
-# or that ID + 10,000.
+# A controller's node.id is its broker's ID, or that ID + 10,000.
+
+# check_quorum EXCLUDED_BROKER: reports voters that are dead or lagging.
 check_quorum() {
-  describe_quorum | awk -v excluded="$1" '
-    !lag { for (i = 1; i <= NF; i++) if ($i == "Lag") lag = i; next }
-    $NF != "Observer" && $lag > 2 && $1 != excluded && $1 != excluded + 10000 { print "controller " $1 " is lagging" }' ||
-    echo "the controller quorum is unavailable"
+  list_quorum | awk -v excluded="$1" '
+    $1 == excluded || (excluded != "" && $1 == excluded + 10000) { next }
+    $2 == "voter" && $3 == "lagging" { print "controller " $1 " is lagging" }
+    $2 == "voter" && $3 == "silent" { dead[$1] }
+    $2 == "observer" && $3 != "silent" { observing[$1] }
+    END {
+      for (id in dead) {
+        if (id in observing) print "controller " id " has a new volume, and has not replaced its old voter entry"
+        else print "controller " id " is a voter, but has stopped fetching from the quorum leader"
+      }
+    }' || echo "the controller quorum is unavailable"
 }
 
 is_quorum_leader() { describe_quorum | grep -E "^($1|$(($1 + 10000)))[^0-9].*Leader" > /dev/null; }
 
+# Prints "ID ROLE STATE DIRECTORY" for each voter and observer. STATE is current, lagging (by more than two records), or silent (for 15
+# seconds). Kafka lists a dead voter as a follower, so compare its last fetch with the leader's, which is the current time.
+list_quorum() {
+  describe_quorum | awk '
+    !("Lag" in column) { for (i = 1; i <= NF; i++) column[$i] = i; next }
+    {
+      fetched = $(column["LastFetchTimestamp"])
+      if ($NF == "Leader") now = fetched
+      state = "current"
+      if ($(column["Lag"]) > 2) state = "lagging"
+      if (now - fetched > 15000) state = "silent"
+      print $1, ($NF == "Observer" ? "observer" : "voter"), state, ("DirectoryId" in column ? $(column["DirectoryId"]) : "-")
+    }'
+}
+
 describe_quorum() { tool timeout 60 kafka-metadata-quorum --bootstrap-server $BOOTSTRAP describe --replication; }
 
-with_input() { base64 -d <<< "$1" | gzip -d | "$2"; }
+with_input() { base64 -d <<< "$1" | gzip -d | "${@:2}"; }
 
 list_topics() {
   topics --describe | awk '
@@ -2022,7 +3270,7 @@ try_record() {
   # Capture the producer's errors, because it exits with status 0 even if it cannot write.
   error=$(echo hello | tool timeout 60 kafka-console-producer $servers ${BOOTSTRAP/--command-config/--producer.config} --topic first 2>&1 > /dev/null) ||
     error="ERROR $error"
-  if [[ $error = *ERROR* ]]; then echo "$error" >&2 && return 1; fi
+  if [[ $error = *'ERROR '* ]]; then echo "$error" >&2 && return 1; fi
   tool timeout 60 kafka-console-consumer --bootstrap-server ${BOOTSTRAP/--command-config/--consumer.config} --topic first --from-beginning \
     --max-messages 1 --timeout-ms 50000 | grep .
 }
@@ -2031,16 +3279,54 @@ try_record() {
 stop_broker() { systemctl stop kafka-node-boot 2> /dev/null; docker stop -t 360 broker; }
 start_broker() { systemctl start kafka-node-boot 2> /dev/null || docker start broker; }
 
-# print_lag [GROUP]: kafka-consumer-groups prints most errors to standard output, and older releases still exit with status 0.
+# print_lag [GROUP]
 print_lag() {
-  local output groups=--all-groups
-  if ! output=$(consumer_groups --describe "${1:+--group=}${1:-$groups}" 2>&1) || grep -q ^Error <<< "$output"; then
-    fail "$(grep . <<< "$output" | head -n 3)"
+  local kind names name printed=''
+  # Share groups and streams groups exist since Kafka 4.1, and each kind has its own tool.
+  case $RELEASE in [5-7].* | 8.0.*) ;; *)
+    for kind in share streams; do
+      names=$(group_tool $kind --list) || { echo "Could not list the $kind groups, so their lag is missing." >&2 && continue; }
+      while IFS= read -r name; do
+        if [ -z "$name" ] || [ "$name" != "${1:-$name}" ]; then continue; fi
+        echo "The $kind group $name:"
+        group_tool $kind --describe "--group=$name" || return
+        printed=yes
+      done <<< "$names"
+    done ;;
+  esac
+  if [ "${1-}" ]; then
+    [ "$printed" ] || group_tool consumer --describe "--group=$1"
+  else
+    names=$(describe_consumer_groups) || return
+    echo "${names:-There are no consumer groups.}"
   fi
-  grep . <<< "${output:-There are no consumer groups.}"
 }
 
-consumer_groups() { tool timeout 100 kafka-consumer-groups --bootstrap-server $BOOTSTRAP --timeout 60000 "$@"; }
+describe_consumer_groups() {
+  local names name
+  # --all-groups came with Kafka 2.4.
+  if [[ $RELEASE != 5.3.* ]]; then group_tool consumer --describe --all-groups; return; fi
+  names=$(group_tool consumer --list) || return
+  while IFS= read -r name; do
+    if [ "$name" ]; then group_tool consumer --describe "--group=$name" || return; fi
+  done <<< "$names"
+}
+
+# group_tool KIND OPTION...: the tools print most errors to standard output, and may still exit with status 0. An error follows an
+# empty line (printError in ConsumerGroupCommand), unlike the name of a group in a list or a table.
+group_tool() {
+  local output status=0
+  output=$(
+    # Keep warnings out of a list of names.
+    [ "$2" = --list ] || exec 2>&1
+    tool timeout 100 "kafka-$1-groups" --bootstrap-server $BOOTSTRAP --timeout 60000 "${@:2}" < /dev/null
+  ) || status=$?
+  if [[ $status != 0 || $'\n'$output = *$'\n\nError: '* ]]; then
+    sed '/^$/d' <<< "$output" | sed -n 1,3p >&2
+    return 1
+  fi
+  sed '/^$/d' <<< "$output"
+}
 
 # print_log SERVICE
 print_log() {
@@ -2051,6 +3337,29 @@ print_log() {
   echo "$text"
 }
 
+# Prints the topics that have partitions on the data volume, but that the cluster does not list. A broker appends -stray to the directory
+# of such a partition when it starts (LogManager in Kafka). Older strays came with the backup; this instance wrote node.env.
+list_lost_topics() {
+  local known identity stored=''
+  known=$(topics --list) || return
+  for identity in "$MOUNT"/*/meta.properties; do
+    if [ ! -e "$identity" ]; then continue; fi
+    stored+=$(find "${identity%/*}" -mindepth 1 -maxdepth 1 -type d \( ! -name '*-stray' -o -cnewer /etc/kafka-node/node.env \) \
+      -printf '\n%f') || return
+  done
+  sed -E 's/\.[0-9a-f]{32}-stray$//' <<< "$stored" | sed -nE '/^__cluster_metadata-/d; s/-[0-9]+$//p' | sort -u |
+    comm -23 - <(cut -d ' ' -f 1 <<< "$known" | sort)
+}
+
+# Stops the boot steps first, because they would start the containers again.
+stop_containers() {
+  local containers
+  systemctl stop kafka-node-boot 2> /dev/null
+  systemctl -q is-active docker || return 0
+  containers=$(docker ps -q) || return
+  [ -z "$containers" ] || docker stop -t 60 $containers
+}
+
 # END node functions
 
 # call_node INSTANCE FUNCTION ARGUMENT...: runs FUNCTION on the instance, for up to `time_limit` seconds.
@@ -2058,7 +3367,7 @@ call_node() {
   local functions call start file=/run/kafka-node.call.$$.$RANDOM time_limit=${time_limit:-$(at_most 120)}
   # Only the functions are compressed and encoded, so that the history of Systems Manager shows which one was called.
   functions=$({
-    echo "set -o pipefail; BROKERS='$BROKERS' RELEASE=$RELEASE; . /etc/kafka-node/node.env"
+    echo "set -o pipefail; BROKERS='$BROKERS' VOTERS='$VOTERS' RELEASE=$RELEASE; . /etc/kafka-node/node.env"
     echo 'fail() { echo "$*" >&2; exit 1; }'
     sed -n '/^# BEGIN node/,/^# END node/p' "${0##*/}"
   } | gzip | encode)
@@ -2082,7 +3391,6 @@ wait_healthy() {
   wait_until is_healthy "${1-}" "${2-}"
   if [ "${1-}" ]; then return; fi
   remember "up $BROKERS"
-  finish_restore
 }
 
 is_healthy() {
@@ -2104,19 +3412,28 @@ is_healthy() {
   return 1
 }
 
-# Prints the boot errors of new instances, once each. Reads the serial console, which needs no SSM agent or network.
+# Prints the boot errors of new instances, once each.
 report_boot_errors() {
-  local text
-  instances broker,id,launched state=running | while read -r broker instance launched; do
-    if (($(hours_since "$launched") > 1)); then continue; fi
-    # Try --latest first. It returns live output, but only on Nitro instances (EC2 user guide, "Instance console output").
-    text=$(aws ec2 get-console-output --instance-id "$instance" --latest --query Output 2> /dev/null ||
-      aws ec2 get-console-output --instance-id "$instance" --query Output 2>&1) ||
-      log_once "Note: cannot read boot errors from the console $(grep -o '([A-Za-z.]*)' <<< "$text" | first)"
-    text=$(tr -d '\r' <<< "$text" | LC_ALL=C sed -n 's/.*kafka-node: \(step [^ ]* failed: \)/\1/p' | tail -n 1)
+  local broker instance text
+  instances broker,id state=running | while read -r broker instance; do
+    is_new "$instance" || continue
+    text=$(print_boot_error "$instance")
     if [ "$text" ]; then log_once "Broker ${broker/None/without an ID} ($instance) is retrying: $text"; fi
   done
   stuck_volume_advice "$BROKERS" | while read -r text; do log_once "$text"; done
+}
+
+# Whether the instance was launched or started less than two hours ago.
+is_new() { (($(hours_since "$(instances launched "id=$1")") < 2)); }
+
+# Prints the last error of a boot step from the instance's serial console, which needs no SSM agent or network.
+print_boot_error() {
+  local text
+  # Try --latest first. It returns live output, but only on Nitro instances (EC2 user guide, "Instance console output").
+  text=$(aws ec2 get-console-output --instance-id "$1" --latest --query Output 2> /dev/null ||
+    aws ec2 get-console-output --instance-id "$1" --query Output 2>&1) ||
+    log_once "Note: cannot read boot errors from the console $(grep -o '([A-Za-z.]*)' <<< "$text" | first)"
+  tr -d '\r' <<< "$text" | LC_ALL=C sed -n 's/.*kafka-node: \(step [^ ]* failed: \)/\1/p' | tail -n 1
 }
 
 # Prints how to detach a stuck volume. On a failed host it can stay attached for hours (EC2 user guide, "Delayed instance termination").
@@ -2130,7 +3447,8 @@ stuck_volume_advice() {
 # show_help [COMMAND]: prints the ## comments.
 show_help() {
   echo "usage: $self [--verbose] [--yes] COMMAND"
-  echo "  --verbose prints each AWS call. --yes confirms all prompts, except those about blank volumes or cluster ownership."
+  echo "  Commands that change the cluster print a plan first. --dry-run stops there, and --yes approves the plan."
+  echo "  --verbose prints each AWS call. With USE_SSH=yes in the environment, nodes are reached over SSH if Systems Manager is denied."
   sed -n 's/^## /  /p' "${0##*/}" | awk -v name="${1-}" '/^  [a-z]/ {shown = name == "" || $1 == name} shown'
 }
 

@@ -1,96 +1,4 @@
 #!/bin/bash
-export HOME=/root DEBIAN_FRONTEND=noninteractive LC_ALL=C
-
-fail() {
-  echo "kafka-node: $*" >&2
-  exit 1
-}
-
-# has_word LIST WORD: succeeds if the space-separated LIST contains WORD.
-has_word() { [[ " $1 " = *" $2 "* ]]; }
-
-# True if a function exists. A node has only the functions that its cluster needs.
-is_defined() { declare -F "$1" > /dev/null; }
-
-main() {
-  [ $EUID = 0 ] || fail "run this with sudo."
-  install -dm 700 /run/kafka-node
-  case ${1-} in
-    boot)
-      systemctl start kafka-node
-      rm -rf "$STATES"
-      run_steps
-      ;;
-    service)
-      # Flush the files that cloud-init wrote, so that they survive a power loss.
-      sync
-      # Check the disk space every minute. The loop runs in its own systemd scope, so it continues after this unit stops. The fixed
-      # scope name prevents a second loop from starting.
-      systemd-run --scope -u kafka-room sh -c "while sleep 60; do $0 room; done" &> /dev/null &
-      rm -rf "$STATES"
-      until run_steps; do sleep 30; done
-      ;;
-    stop)
-      systemctl stop kafka-node
-      compose stop
-      echo "Stopped until the next reboot. To start: sudo kafka-node boot"
-      ;;
-    status) show_status "${2-}" ;;
-    tool) run_tool "${@:2}" ;;
-    compose | check_volume | stop_containers) "$@" ;;
-    *)
-      if ! is_defined "step_${1-}"; then
-        echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
-        exit 64
-      fi
-      # Take a lock, so that the service and an operator can't run boot steps at the same time. LOCKED lets one step call another.
-      if has_word "$STEPS" "$1" && [ -z "${LOCKED-}" ]; then LOCKED=yes exec flock /run/kafka-node "$0" "$@"; fi
-      echo "kafka-node: $1"
-      "step_$1" "${@:2}"
-      ;;
-  esac
-}
-
-# This directory has a file for each step that has started. The file holds the step's state: `running`, `done`, `failed: ERROR` or
-# `optional: ERROR`. The last state means that one of the OPTIONAL_STEPS failed, which does not affect Kafka.
-STATES=/run/kafka-node/steps
-
-# Runs the steps in order, and stops if a required step fails. Until the broker is up, each retry starts from the first step,
-# because a volume may have been attached or detached in the meantime.
-run_steps() {
-  local step result=0
-  mkdir -p $STATES
-  for step in $STEPS; do
-    # Reload the settings, because the step `claim` can change them, including the list of steps.
-    . /etc/kafka-node/node.env
-    if ! has_word "$STEPS" "$step" || { is_done verify && is_done "$step"; }; then continue; fi
-    run_step "$step" || { result=1 && has_word "${OPTIONAL_STEPS-}" "$step"; } || break
-  done
-  return $result
-}
-
-is_done() { grep -qsx 'done' "$STATES/$1"; }
-
-# Runs a step in its own process, so that `set -e` applies. If the step fails, its last line of output is saved as the error
-# message.
-run_step() {
-  local state=failed error file=$STATES/$1
-  # While a failed step is retried, keep its previous error in the state file instead of writing `running`.
-  grep -qs : "$file" || echo running > "$file"
-  if "$0" "$1" 2>&1 | tee "$file.log"; then
-    echo 'done' > "$file"
-    return
-  fi
-  error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
-  if has_word "${OPTIONAL_STEPS-}" "$1"; then state=optional; fi
-  echo "$state: $error" > "$file"
-  echo "kafka-node: step $1 failed: $error" >&2
-  return 1
-}
-
-# Prints STEP:STATE for each step that has started.
-list_steps() { (cd $STATES && grep -sH . $STEPS) 2> /dev/null || true; }
-
 # This file holds the volume's serial number while mkfs runs.
 export MKFS_MARKER=/etc/kafka-node/formatting
 
@@ -129,6 +37,7 @@ volume_serial() { lsblk -dno SERIAL "$1" | grep -o 'vol[0-9a-f]*'; }
 check_disks_readable() {
   local disk
   lsblk -dnpo NAME -I 259,202 | while read -r disk; do
+    # If the read fails, the pattern is only `*`, which matches any UUID.
     [[ ${VOLUME_UUID//-/} != $(od -An -j32 -N16 -tx1 "$disk" | tr -d ' ')* ]] ||
       fail "$disk is unreadable and may be this broker's volume. Repair or detach it."
   done
@@ -152,6 +61,102 @@ lock_mount_point() {
   [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them."
   chattr +i "$MOUNT" || true
 }
+
+export HOME=/root DEBIAN_FRONTEND=noninteractive LC_ALL=C
+
+fail() {
+  echo "kafka-node: $*" >&2
+  exit 1
+}
+
+# has_word LIST WORD: succeeds if the space-separated LIST contains WORD.
+has_word() { [[ " $1 " = *" $2 "* ]]; }
+
+# True if a function exists. A node has only the functions that its cluster needs.
+is_defined() { declare -F "$1" > /dev/null; }
+
+main() {
+  [ $EUID = 0 ] || fail "run this with sudo."
+  install -dm 700 /run/kafka-node
+  case ${1-} in
+    boot)
+      systemctl start kafka-node
+      rm -rf "$STATES"
+      run_steps
+      ;;
+    service)
+      # Flush the files that cloud-init wrote, so that they survive a power loss.
+      sync
+      # Check the disk space every minute. The loop runs in its own systemd scope, so it continues after this unit stops. The fixed
+      # scope name prevents a second loop from starting.
+      systemd-run --scope -u kafka-room sh -c "while sleep 60; do $0 room; done" &> /dev/null &
+      rm -rf "$STATES"
+      # systemd counts SIGTERM as a successful exit, and would not restart the loop (systemd.service(5), Restart=).
+      trap 'exit 1' TERM
+      until run_steps; do sleep 30; done
+      ;;
+    stop)
+      systemctl stop kafka-node
+      compose stop
+      echo "Stopped until the next reboot. To start: sudo kafka-node boot"
+      ;;
+    status) show_status "${2-}" ;;
+    tool) run_tool "${@:2}" ;;
+    compose | check_volume | stop_containers) "$@" ;;
+    *)
+      if ! is_defined "step_${1-}"; then
+        echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
+        exit 64
+      fi
+      # Take a lock, so that the service and an operator can't run boot steps at the same time. LOCKED lets one step call another.
+      if has_word "$STEPS" "$1" && [ -z "${LOCKED-}" ]; then LOCKED=yes exec flock /run/kafka-node "$0" "$@"; fi
+      echo "kafka-node: $1"
+      "step_$1" "${@:2}"
+      ;;
+  esac
+}
+
+# This directory has a file for each step that has started. The file holds the step's state: `running`, `done`, `failed: ERROR` or
+# `optional: ERROR`. The last state means that one of the OPTIONAL_STEPS failed, which does not affect Kafka.
+STATES=/run/kafka-node/steps
+
+# Runs the steps in order, and stops if a required step fails. Until the broker is up, each retry starts from the first step,
+# because a volume may have been attached or detached in the meantime.
+run_steps() {
+  local step result=0
+  mkdir -p $STATES
+  for step in $STEPS; do
+    # Reload the settings, because the step `claim` can change them, including the list of steps.
+    . /etc/kafka-node/node.env
+    if ! has_word "$STEPS" "$step" || { is_done verify && is_done "$step"; }; then continue; fi
+    if run_step "$step"; then continue; fi
+    result=1
+    has_word "${OPTIONAL_STEPS-}" "$step" || break
+  done
+  return $result
+}
+
+is_done() { grep -qsx 'done' "$STATES/$1"; }
+
+# Runs a step in its own process, so that `set -e` applies. If the step fails, its last line of output is saved as the error
+# message.
+run_step() {
+  local state=failed error file=$STATES/$1
+  # While a failed step is retried, keep its previous error in the state file instead of writing `running`.
+  grep -qs : "$file" || echo running > "$file"
+  if "$0" "$1" 2>&1 | tee "$file.log"; then
+    echo 'done' > "$file"
+    return
+  fi
+  error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
+  if has_word "${OPTIONAL_STEPS-}" "$1"; then state=optional; fi
+  echo "$state: $error" > "$file"
+  echo "kafka-node: step $1 failed: $error" >&2
+  return 1
+}
+
+# Prints STEP:STATE for each step that has started.
+list_steps() { (cd $STATES && grep -sH . $STEPS) 2> /dev/null || true; }
 
 start_docker() {
   local plugins=/usr/local/lib/docker/cli-plugins container
@@ -181,7 +186,9 @@ stop_containers() {
 
 # Runs before Docker starts. Fails if both the data volume and a copy of it are attached, because the wrong one may be mounted.
 # Skips the check while containers are running (each has a containerd-shim process).
-check_volume() { pgrep containerd-shim || find_by_uuid; }
+check_volume() {
+  pgrep containerd-shim || find_by_uuid
+}
 
 # Installs Docker and the tools that the steps need, unless the machine image has them.
 step_packages() {
@@ -219,7 +226,8 @@ step_secrets() {
 # Waits until the broker is registered with the cluster.
 step_verify() {
   until list_brokers; do
-    ((SECONDS < 90)) || fail "this broker is not registered with the cluster. Check that most nodes are up."
+    ((SECONDS < 90)) || fail "this broker is not registered with the cluster." \
+      "$(check_container broker | grep memory || echo Check that a majority of the quorum is up.)"
     sleep 5
   done
 }
@@ -227,7 +235,7 @@ step_verify() {
 # Prints the ids of the brokers in the cluster. Succeeds if the local broker is among them.
 list_brokers() {
   tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
-    sed -n '\|ERROR|!s/.* (id: \([0-9]*\) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
+    sed -n '/-> ERROR/!s/.* (id: \([0-9]*\) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
 }
 
 # Reads `kafka-topics --describe`, and reports how many partitions have no leader or a replica that is not in sync.
@@ -260,8 +268,14 @@ step_schemas() { create_topic $SCHEMAS --partitions 1 --config cleanup.policy=co
 
 # Starts the companion services.
 step_services() {
+  local name text problems=''
+  text=$(compose config --services)
   # Start the services one at a time, so that an image that can't be pulled does not block the other services.
-  compose config --services | xargs -n 1 "$0" compose up -d --pull missing --quiet-pull
+  for name in $text; do
+    text=$(compose up -d --pull missing --quiet-pull "$name" 2>&1) || problems+=" $name (${text##*$'\n'})"
+    echo "$text"
+  done
+  [ -z "$problems" ] || fail "could not start$problems"
 }
 
 # Registers the cluster with Kafka Manager.
@@ -308,25 +322,28 @@ show_status() {
 to_json() { sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g' | sed -E "$1" | paste -sd ,; }
 
 describe_node() {
-  echo "broker $BROKER_ID of $CLUSTER sees brokers: ${brokers:-none}"
+  echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${brokers:-none}"
   echo "${problems:-healthy}"
-  if is_defined describe_certificates; then describe_certificates; fi
   df -h / "$MOUNT"
   list_steps
-  (docker_runs; docker ps -a; docker logs -n 99 broker |& grep -v $'^\tat ' | tail -n 9)
+  (docker_runs 2> /dev/null; docker ps -a; docker logs -n 99 broker |& grep -v $'^\tat ' | tail -n 9)
   journalctl -b -t kafka-node -n 20
 }
 
 find_problems() {
   local address name
   list_steps | sed -n 's/^\([^:]*\):failed/step \1 failed/p'
+  for name in / "$MOUNT"; do
+    # Docker waits for the data volume, and with `identity: volume` the node has no host name until then.
+    mountpoint -q "$name" || { echo "$name is not mounted yet." && return; }
+    ! df "$name" | grep -qE ' (9.|100)% ' || echo "$name is full. Enlarge the volume."
+  done
   docker_runs
   # Check that the host name resolves to this instance, not to the previous one. Skip public addresses, which do not appear on the
   # instance's network interfaces.
   read -r address _ < <(getent ahostsv4 "$NAME") || true
   [[ ! ${address:-10.} =~ ^(10|172|192)[.] || $(ip -o address) = *" $address/"* ]] ||
     echo "$NAME resolves to ${address:-nothing}, not this instance."
-  ! df / "$MOUNT" | grep -qE ' (9.|100)% ' || echo "/ or $MOUNT is full. Enlarge the volume."
   sed -n 's/.*container_name: //p' "$COMPOSE_FILE" | while read -r name; do check_container "$name"; done
   $up || { echo "this broker is not registered with the cluster." && return; }
   { topics --describe | count_under_replicated || echo "partitions are unknown"; } |
@@ -340,6 +357,8 @@ check_container() {
   status=$(docker ps -a -f "name=^$1$" --format '{{.Status}}')
   case "$status $(docker inspect -f '{{.RestartCount}} {{.HostConfig.RestartPolicy.Name}}' "$1" 2> /dev/null)" in
     *Paused* | Up*second*' '[1-9]*) ;;
+    # Status 137 is SIGKILL. Docker doesn't restart a container that it has killed itself, so the kernel probably did.
+    'Restarting (137)'*) status+='. Probably out of memory: use a smaller heap or a larger instance.type.' ;;
     Up* | 'Exited (0)'*no | 'Exited (0)'*on-failure) return ;;
   esac
   echo "container $1 is not up: ${status:-missing}"
@@ -348,19 +367,17 @@ check_container() {
 # Implements `kafka-node tool NAME ...`. It adds the broker's address and the client settings to the tool's arguments, unless the
 # arguments already name a server.
 run_tool() {
-  local servers=--bootstrap-server config=--command-config words=1
+  local servers=--bootstrap-server words=1
   case ${1-} in
-    kafka-acls | kafka-broker-* | kafka-configs | kafka-*-groups | kafka-*-records | kafka-features | kafka-log-dirs | \
-      kafka-*-quorum | kafka-*-partitions | kafka-topics) ;;
+    kafka-acls | kafka-broker-* | kafka-configs | kafka-*-groups | kafka-*-records | kafka-features | kafka-log-dirs) ;;
+    kafka-*-quorum | kafka-*-partitions | kafka-topics | kafka-console-consumer | kafka-leader-election) ;;
+    kafka-console-producer) servers=${PRODUCER_OPTION-$servers} ;;
     # kafka-cluster expects its subcommand before any options.
-    kafka-cluster) config=--config words=2 ;;
-    kafka-console-consumer) config=--consumer.config ;;
-    kafka-console-producer) config=--producer.config servers=${PRODUCER_OPTION-$servers} ;;
-    kafka-leader-election) config=--admin.config ;;
+    kafka-cluster) words=2 ;;
     *) servers='' ;;
   esac
   if [ "$servers" ] && [[ ! $* =~ --(bootstrap-|zookeeper)|producer.*--broker-list ]]; then
-    set -- "${@:1:words}" $servers ${BOOTSTRAP/--command-config/$config} "${@:words + 1}"
+    set -- "${@:1:words}" $servers $BOOTSTRAP "${@:words + 1}"
   fi
   tool "$@"
 }

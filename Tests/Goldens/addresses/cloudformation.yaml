@@ -177,7 +177,11 @@ Resources:
       VolumeType: gp3
       Size: 100
       Encrypted: true
-      Tags: [{Key: Name, Value: k1.example}, {Key: kafka-cluster, Value: addresses}, {Key: kafka-broker-id, Value: '1'}]
+      Tags:
+      - {Key: Name, Value: k1.example}
+      - {Key: kafka-cluster, Value: addresses}
+      - {Key: kafka-broker-id, Value: '1'}
+      - {Key: kafka-requires, Value: 'release:5.5/metadata:zookeeper/security:off/quorum:1'}
   Broker1Interface:
     Type: AWS::EC2::NetworkInterface
     Properties:
@@ -244,7 +248,11 @@ Resources:
       VolumeType: gp3
       Size: 100
       Encrypted: true
-      Tags: [{Key: Name, Value: k2.example}, {Key: kafka-cluster, Value: addresses}, {Key: kafka-broker-id, Value: '2'}]
+      Tags:
+      - {Key: Name, Value: k2.example}
+      - {Key: kafka-cluster, Value: addresses}
+      - {Key: kafka-broker-id, Value: '2'}
+      - {Key: kafka-requires, Value: 'release:5.5/metadata:zookeeper/security:off/quorum:1'}
   Broker2Interface:
     Type: AWS::EC2::NetworkInterface
     Properties:

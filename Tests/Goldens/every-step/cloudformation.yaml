@@ -147,6 +147,7 @@ Resources:
       - {Key: kafka-cluster-id, Value: Zm9vYmFyYmF6cXV4cXV1eA}
       - {Key: kafka-broker-id, Value: '1'}
       - {Key: team, Value: 'it''s $5 "%" ${x} %{y}'}
+      - {Key: kafka-requires, Value: 'release:5.3/metadata:zookeeper/security:off/quorum:1+2+3'}
   Broker2Volume:
     Type: AWS::EC2::Volume
     Condition: MakesBroker2Volume
@@ -164,6 +165,7 @@ Resources:
       - {Key: kafka-cluster-id, Value: Zm9vYmFyYmF6cXV4cXV1eA}
       - {Key: kafka-broker-id, Value: '2'}
       - {Key: team, Value: 'it''s $5 "%" ${x} %{y}'}
+      - {Key: kafka-requires, Value: 'release:5.3/metadata:zookeeper/security:off/quorum:1+2+3'}
   Broker3Volume:
     Type: AWS::EC2::Volume
     Condition: MakesBroker3Volume
@@ -181,6 +183,7 @@ Resources:
       - {Key: kafka-cluster-id, Value: Zm9vYmFyYmF6cXV4cXV1eA}
       - {Key: kafka-broker-id, Value: '3'}
       - {Key: team, Value: 'it''s $5 "%" ${x} %{y}'}
+      - {Key: kafka-requires, Value: 'release:5.3/metadata:zookeeper/security:off/quorum:1+2+3'}
   BrokersTemplate:
     Type: AWS::EC2::LaunchTemplate
     Properties:

@@ -188,7 +188,11 @@ Resources:
       VolumeType: gp3
       Size: 100
       Encrypted: true
-      Tags: [{Key: Name, Value: kafka-1.example}, {Key: kafka-cluster, Value: fixed-zookeeper}, {Key: kafka-broker-id, Value: '1'}]
+      Tags:
+      - {Key: Name, Value: kafka-1.example}
+      - {Key: kafka-cluster, Value: fixed-zookeeper}
+      - {Key: kafka-broker-id, Value: '1'}
+      - {Key: kafka-requires, Value: 'release:5.3/metadata:zookeeper/security:off/quorum:1+2+3'}
   Broker1Template:
     Type: AWS::EC2::LaunchTemplate
     Properties:
@@ -244,7 +248,11 @@ Resources:
       VolumeType: gp3
       Size: 100
       Encrypted: true
-      Tags: [{Key: Name, Value: kafka-2.example}, {Key: kafka-cluster, Value: fixed-zookeeper}, {Key: kafka-broker-id, Value: '2'}]
+      Tags:
+      - {Key: Name, Value: kafka-2.example}
+      - {Key: kafka-cluster, Value: fixed-zookeeper}
+      - {Key: kafka-broker-id, Value: '2'}
+      - {Key: kafka-requires, Value: 'release:5.3/metadata:zookeeper/security:off/quorum:1+2+3'}
   Broker2Template:
     Type: AWS::EC2::LaunchTemplate
     Properties:
@@ -300,7 +308,11 @@ Resources:
       VolumeType: gp3
       Size: 100
       Encrypted: true
-      Tags: [{Key: Name, Value: kafka-3.example}, {Key: kafka-cluster, Value: fixed-zookeeper}, {Key: kafka-broker-id, Value: '3'}]
+      Tags:
+      - {Key: Name, Value: kafka-3.example}
+      - {Key: kafka-cluster, Value: fixed-zookeeper}
+      - {Key: kafka-broker-id, Value: '3'}
+      - {Key: kafka-requires, Value: 'release:5.3/metadata:zookeeper/security:off/quorum:1+2+3'}
   Broker3Template:
     Type: AWS::EC2::LaunchTemplate
     Properties:

@@ -85,7 +85,11 @@ Resources:
       VolumeType: gp3
       Size: 100
       Encrypted: true
-      Tags: [{Key: Name, Value: kafka-1.example}, {Key: kafka-cluster, Value: lifecycle-hook}, {Key: kafka-broker-id, Value: '1'}]
+      Tags:
+      - {Key: Name, Value: kafka-1.example}
+      - {Key: kafka-cluster, Value: lifecycle-hook}
+      - {Key: kafka-broker-id, Value: '1'}
+      - {Key: kafka-requires, Value: 'release:7.4/metadata:zookeeper/security:off/quorum:1'}
   BrokersTemplate:
     Type: AWS::EC2::LaunchTemplate
     Properties:

@@ -163,7 +163,11 @@ Resources:
       VolumeType: gp3
       Size: 100
       Encrypted: true
-      Tags: [{Key: Name, Value: kafka.example.com}, {Key: kafka-cluster, Value: no-network}, {Key: kafka-broker-id, Value: '1'}]
+      Tags:
+      - {Key: Name, Value: kafka.example.com}
+      - {Key: kafka-cluster, Value: no-network}
+      - {Key: kafka-broker-id, Value: '1'}
+      - {Key: kafka-requires, Value: 'release:8.3/metadata:kraft-combined/security:off/quorum:1'}
   Broker1Template:
     Type: AWS::EC2::LaunchTemplate
     Properties:

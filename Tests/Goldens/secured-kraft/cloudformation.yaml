@@ -261,6 +261,7 @@ Resources:
       - {Key: Name, Value: kafka-1.example.internal}
       - {Key: kafka-cluster, Value: secured-kraft}
       - {Key: kafka-broker-id, Value: '1'}
+      - {Key: kafka-requires, Value: 'release:8.3/metadata:kraft-isolated/security:on/quorum:1+2+3'}
   Broker1Template:
     Type: AWS::EC2::LaunchTemplate
     Properties:
@@ -319,6 +320,7 @@ Resources:
       - {Key: Name, Value: kafka-2.example.internal}
       - {Key: kafka-cluster, Value: secured-kraft}
       - {Key: kafka-broker-id, Value: '2'}
+      - {Key: kafka-requires, Value: 'release:8.3/metadata:kraft-isolated/security:on/quorum:1+2+3'}
   Broker2Template:
     Type: AWS::EC2::LaunchTemplate
     Properties:
@@ -377,6 +379,7 @@ Resources:
       - {Key: Name, Value: kafka-3.example.internal}
       - {Key: kafka-cluster, Value: secured-kraft}
       - {Key: kafka-broker-id, Value: '3'}
+      - {Key: kafka-requires, Value: 'release:8.3/metadata:kraft-isolated/security:on/quorum:1+2+3'}
   Broker3Template:
     Type: AWS::EC2::LaunchTemplate
     Properties:

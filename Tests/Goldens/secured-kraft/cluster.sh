@@ -13,6 +13,7 @@ CLUSTER_ID=''
 REGION='eu-west-1'
 DOMAIN='example.internal'
 RELEASE='8.3.0'
+REQUIRES='release:8.3/metadata:kraft-isolated/security:on/quorum:1+2+3'
 COST='253'
 PRICE_CAVEAT=' at us-east-1 prices (those of eu-west-1 are unknown)'
 BOOTSTRAP_SERVERS='kafka-1.example.internal:9094,kafka-2.example.internal:9094,kafka-3.example.internal:9094'
@@ -20,7 +21,7 @@ STOPPED_COST='32'
 CLIENT_EXAMPLES='
 kcat and the Python and Node.js clients need librdkafka 2.6.1 or later for SCRAM with Kafka 4.3. Older versions, as in
 Debian 12 and Ubuntu 24.04, report "invalid credentials" for a correct password. Check with kcat -V. To upgrade, install
-librdkafka1 from the Confluent APT repository, or get the client from Homebrew, PyPI or npm. See docs/connect.md.
+librdkafka1 from the Confluent APT repository, or get the client from Homebrew, PyPI or npm. See docs/use.md.
 
 Java (kafka-clients):
 
@@ -62,5 +63,6 @@ ENCRYPTED='--encrypted'
 TAGS='{"Key": "kafka-cluster", "Value": "secured-kraft"}'
 EBS_KEYS='default'
 IMAGE_NAMES='al2023-ami-2023.*-x86_64'
+PRIVATE_ZONE=''
 IMAGES='Image /aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64 module.kafka.terraform_data.image_x86_64'
 ACCEPTED_HASHES='1:launch:b3bf8315 1:docker-compose.yml:b97e16c0 1:acls:b0a56f3b 2:launch:d7a4ac40 2:docker-compose.yml:7ce9ff91 2:acls:b0a56f3b 3:launch:d8a42f16 3:docker-compose.yml:ae49189a 3:acls:b0a56f3b'

@@ -119,7 +119,11 @@ Resources:
       VolumeType: gp3
       Size: 100
       Encrypted: true
-      Tags: [{Key: Name, Value: kafka-1.example}, {Key: kafka-cluster, Value: volume-kraft}, {Key: kafka-broker-id, Value: '1'}]
+      Tags:
+      - {Key: Name, Value: kafka-1.example}
+      - {Key: kafka-cluster, Value: volume-kraft}
+      - {Key: kafka-broker-id, Value: '1'}
+      - {Key: kafka-requires, Value: 'release:8.3/metadata:kraft-combined/security:off/quorum:1+2+3'}
   Broker2Volume:
     Type: AWS::EC2::Volume
     Condition: MakesBroker2Volume
@@ -130,7 +134,11 @@ Resources:
       VolumeType: gp3
       Size: 100
       Encrypted: true
-      Tags: [{Key: Name, Value: kafka-2.example}, {Key: kafka-cluster, Value: volume-kraft}, {Key: kafka-broker-id, Value: '2'}]
+      Tags:
+      - {Key: Name, Value: kafka-2.example}
+      - {Key: kafka-cluster, Value: volume-kraft}
+      - {Key: kafka-broker-id, Value: '2'}
+      - {Key: kafka-requires, Value: 'release:8.3/metadata:kraft-combined/security:off/quorum:1+2+3'}
   Broker3Volume:
     Type: AWS::EC2::Volume
     Condition: MakesBroker3Volume
@@ -141,7 +149,11 @@ Resources:
       VolumeType: gp3
       Size: 100
       Encrypted: true
-      Tags: [{Key: Name, Value: kafka-3.example}, {Key: kafka-cluster, Value: volume-kraft}, {Key: kafka-broker-id, Value: '3'}]
+      Tags:
+      - {Key: Name, Value: kafka-3.example}
+      - {Key: kafka-cluster, Value: volume-kraft}
+      - {Key: kafka-broker-id, Value: '3'}
+      - {Key: kafka-requires, Value: 'release:8.3/metadata:kraft-combined/security:off/quorum:1+2+3'}
   BrokersTemplate:
     Type: AWS::EC2::LaunchTemplate
     Properties:

@@ -345,7 +345,6 @@ write_files:
     }
 
     format_disk() {
-      if is_defined check_format_policy; then check_format_policy "$1"; fi
       volume_serial "$1" > "$MKFS_MARKER" || true
       sync
       # Random bytes can look like a signature.
@@ -434,73 +433,6 @@ write_files:
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
 - path: /etc/kafka-node/support.sh
   content: |
-    export HOME=/root DEBIAN_FRONTEND=noninteractive LC_ALL=C
-    fail() {
-      echo "kafka-node: $*" >&2
-      exit 1
-    }
-    has_word() { [[ " $1 " = *" $2 "* ]]; }
-    is_defined() { declare -F "$1" > /dev/null; }
-    main() {
-      [ $EUID = 0 ] || fail "run this with sudo."
-      install -dm 700 /run/kafka-node
-      case ${1-} in
-        boot)
-          systemctl start kafka-node
-          rm -rf "$STATES"
-          run_steps
-          ;;
-        service)
-          sync
-          systemd-run --scope -u kafka-room sh -c "while sleep 60; do $0 room; done" &> /dev/null &
-          rm -rf "$STATES"
-          until run_steps; do sleep 30; done
-          ;;
-        stop)
-          systemctl stop kafka-node
-          compose stop
-          echo "Stopped until the next reboot. To start: sudo kafka-node boot"
-          ;;
-        status) show_status "${2-}" ;;
-        tool) run_tool "${@:2}" ;;
-        compose | check_volume | stop_containers) "$@" ;;
-        *)
-          if ! is_defined "step_${1-}"; then
-            echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
-            exit 64
-          fi
-          if has_word "$STEPS" "$1" && [ -z "${LOCKED-}" ]; then LOCKED=yes exec flock /run/kafka-node "$0" "$@"; fi
-          echo "kafka-node: $1"
-          "step_$1" "${@:2}"
-          ;;
-      esac
-    }
-    STATES=/run/kafka-node/steps
-    run_steps() {
-      local step result=0
-      mkdir -p $STATES
-      for step in $STEPS; do
-        . /etc/kafka-node/node.env
-        if ! has_word "$STEPS" "$step" || { is_done verify && is_done "$step"; }; then continue; fi
-        run_step "$step" || { result=1 && has_word "${OPTIONAL_STEPS-}" "$step"; } || break
-      done
-      return $result
-    }
-    is_done() { grep -qsx 'done' "$STATES/$1"; }
-    run_step() {
-      local state=failed error file=$STATES/$1
-      grep -qs : "$file" || echo running > "$file"
-      if "$0" "$1" 2>&1 | tee "$file.log"; then
-        echo 'done' > "$file"
-        return
-      fi
-      error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
-      if has_word "${OPTIONAL_STEPS-}" "$1"; then state=optional; fi
-      echo "$state: $error" > "$file"
-      echo "kafka-node: step $1 failed: $error" >&2
-      return 1
-    }
-    list_steps() { (cd $STATES && grep -sH . $STEPS) 2> /dev/null || true; }
     export MKFS_MARKER=/etc/kafka-node/formatting
     was_mkfs_interrupted() {
       grep -qsx "$(volume_serial "$1" || echo none)" "$MKFS_MARKER" && [ "$(od -An -j126 -N1 -tx1 "$1")" = ' 01' ]
@@ -539,6 +471,76 @@ write_files:
       [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them."
       chattr +i "$MOUNT" || true
     }
+    export HOME=/root DEBIAN_FRONTEND=noninteractive LC_ALL=C
+    fail() {
+      echo "kafka-node: $*" >&2
+      exit 1
+    }
+    has_word() { [[ " $1 " = *" $2 "* ]]; }
+    is_defined() { declare -F "$1" > /dev/null; }
+    main() {
+      [ $EUID = 0 ] || fail "run this with sudo."
+      install -dm 700 /run/kafka-node
+      case ${1-} in
+        boot)
+          systemctl start kafka-node
+          rm -rf "$STATES"
+          run_steps
+          ;;
+        service)
+          sync
+          systemd-run --scope -u kafka-room sh -c "while sleep 60; do $0 room; done" &> /dev/null &
+          rm -rf "$STATES"
+          trap 'exit 1' TERM
+          until run_steps; do sleep 30; done
+          ;;
+        stop)
+          systemctl stop kafka-node
+          compose stop
+          echo "Stopped until the next reboot. To start: sudo kafka-node boot"
+          ;;
+        status) show_status "${2-}" ;;
+        tool) run_tool "${@:2}" ;;
+        compose | check_volume | stop_containers) "$@" ;;
+        *)
+          if ! is_defined "step_${1-}"; then
+            echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
+            exit 64
+          fi
+          if has_word "$STEPS" "$1" && [ -z "${LOCKED-}" ]; then LOCKED=yes exec flock /run/kafka-node "$0" "$@"; fi
+          echo "kafka-node: $1"
+          "step_$1" "${@:2}"
+          ;;
+      esac
+    }
+    STATES=/run/kafka-node/steps
+    run_steps() {
+      local step result=0
+      mkdir -p $STATES
+      for step in $STEPS; do
+        . /etc/kafka-node/node.env
+        if ! has_word "$STEPS" "$step" || { is_done verify && is_done "$step"; }; then continue; fi
+        if run_step "$step"; then continue; fi
+        result=1
+        has_word "${OPTIONAL_STEPS-}" "$step" || break
+      done
+      return $result
+    }
+    is_done() { grep -qsx 'done' "$STATES/$1"; }
+    run_step() {
+      local state=failed error file=$STATES/$1
+      grep -qs : "$file" || echo running > "$file"
+      if "$0" "$1" 2>&1 | tee "$file.log"; then
+        echo 'done' > "$file"
+        return
+      fi
+      error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
+      if has_word "${OPTIONAL_STEPS-}" "$1"; then state=optional; fi
+      echo "$state: $error" > "$file"
+      echo "kafka-node: step $1 failed: $error" >&2
+      return 1
+    }
+    list_steps() { (cd $STATES && grep -sH . $STEPS) 2> /dev/null || true; }
     start_docker() {
       local plugins=/usr/local/lib/docker/cli-plugins container
       sysctl -qw vm.max_map_count=1048576 || true
@@ -556,7 +558,10 @@ write_files:
       [ "$(systemctl is-system-running)" != stopping ] || docker stop -t 120 broker || true
       compose stop
     }
-    check_volume() { pgrep containerd-shim || find_by_uuid; }
+    check_volume() {
+      if is_defined check_claim; then check_claim; fi
+      pgrep containerd-shim || find_by_uuid
+    }
     instance_metadata() {
       local url=http://169.254.169.254/latest token
       token=$(curl -sfm 5 --noproxy '*' -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 60' $url/api/token)
@@ -588,18 +593,21 @@ write_files:
     yum_install() { yum -qy --setopt={timeout=10,amazonlinux.skip_if_unavailable=0} install "$@"; }
     step_claim() {
       local instance zone all volumes own broker volume others disk
+      [ -s $CLAIMED_BY ] || instance_metadata instance-id > $CLAIMED_BY
       disk=$(find_by_uuid)
-      if [ "$disk" ]; then return; fi
+      if [ "$disk" ] && ! is_copy; then return; fi
       use_aws
       instance=$(instance_metadata instance-id)
       zone=$(instance_metadata placement/availability-zone)
       all=$(list_volumes)
       volumes=$(one_per_broker "$all")
       own=$(awk -v instance="$instance" '$5 == instance {print; exit}' <<< "$volumes")
-      if [ -z "$own" ]; then
+      if [ "$disk" ]; then
+        [ "$own" ] || fail_as_copy
+        is_volume "$disk" "$(cut -f 2 <<< "$own")" || fail_as_copy
+      elif [ -z "$own" ]; then
         own=$(awk -v zone="$zone" '$3 == zone && $4 == "available" {print; exit}' <<< "$volumes")
-        [ "$own" ] || fail "no data volume is available in $zone. Found (broker, volume, zone, state, instance):" \
-          "$(cut -f 1-5 <<< "${volumes:-none}" | paste -sd ,)"
+        [ "$own" ] || fail_without_volume
         aws ec2 attach-volume --device "$DEVICE" --instance-id "$instance" --volume-id "$(cut -f 2 <<< "$own")"
       fi
       read -r broker volume _ <<< "$own"
@@ -610,13 +618,28 @@ write_files:
         fail "volume $volume is blank, and broker $broker also has $others." \
           "To use the other volume, run on your workstation: ./cluster.sh launch"
       fi
+      echo "$instance" > $CLAIMED_BY
     }
+    CLAIMED_BY=/etc/kafka-node/claimed-by
+    is_copy() { [ -s $CLAIMED_BY ] && instance_metadata instance-id | grep -qvxFf $CLAIMED_BY; }
+    check_claim() { ! is_copy || fail_as_copy; }
+    fail_as_copy() { fail "this instance is a copy of $(< $CLAIMED_BY), so its data may be stale. Terminate it."; }
+    fail_without_volume() {
+      local found
+      found=$(awk 'NF {print $2 " (broker " $1 ", " $3 ", " ($5 == "None" ? $4 : "attached to " $5) ")"}' <<< "$all" | xargs)
+      broker=$(awk -v zone="$zone" -v kept=" $(cut -f 1 <<< "$volumes" | xargs) " \
+        '$3 == zone && !index(kept, " " $1 " ") {print $1; exit}' <<< "$all")
+      [ -z "$broker" ] || fail "broker $broker has several volumes. Found: $found. Remove the tag kafka-broker-id from the wrong ones."
+      fail "no data volume is available in $zone. Found: ${found:-none}." \
+        "Wait for the old instance to terminate, launch in the volume's zone, or correct the volume's tags."
+    }
+    is_volume() { [ "$(volume_serial "$1" || echo "${2/-/}")" = "${2/-/}" ]; }
     wait_for_disk() {
       local attempt
       for attempt in {1..45}; do
         disk=$(lsblk -dnpo NAME,SERIAL | awk -v serial="${1/-/}" '$2 == serial {print $1}')
         disk=${disk:-$(find_by_name 2> /dev/null || true)}
-        if [ "$disk" ] && [ "$(volume_serial "$disk" || echo "${1/-/}")" = "${1/-/}" ]; then return; fi
+        if [ "$disk" ] && is_volume "$disk" "$1"; then return; fi
         if ((attempt % 15 == 0)); then tee /sys/bus/pci/rescan <<< 1 > /dev/null || true; fi
         sleep 2
       done
@@ -638,7 +661,6 @@ write_files:
         return
       fi
       own=$(instance_tag kafka-volumes) || exit
-      [ "$own" ] || echo "kafka-node: broker $several has several volumes. Remove the tag kafka-broker-id from the wrong ones." >&2
       awk -v several=" $several " -v own="$own" '!index(several, " " $1 " ") || index(own, $2)' <<< "$1"
     }
     become_broker() {
@@ -685,13 +707,14 @@ write_files:
     }
     step_verify() {
       until list_brokers; do
-        ((SECONDS < 90)) || fail "this broker is not registered with the cluster. Check that most nodes are up."
+        ((SECONDS < 90)) || fail "this broker is not registered with the cluster." \
+          "$(check_container broker | grep memory || echo Check that a majority of the quorum is up.)"
         sleep 5
       done
     }
     list_brokers() {
       tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
-        sed -n '\|ERROR|!s/.* (id: \([0-9]*\) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
+        sed -n '/-> ERROR/!s/.* (id: \([0-9]*\) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
     }
     count_under_replicated() {
       awk -F'\t' '
@@ -709,7 +732,13 @@ write_files:
     create_topic() { grep -Fx "$1" <<< "${known=$(topics --list)}" || topics --create --topic "$@"; }
     step_schemas() { create_topic $SCHEMAS --partitions 1 --config cleanup.policy=compact; }
     step_services() {
-      compose config --services | xargs -n 1 "$0" compose up -d --pull missing --quiet-pull
+      local name text problems=''
+      text=$(compose config --services)
+      for name in $text; do
+        text=$(compose up -d --pull missing --quiet-pull "$name" 2>&1) || problems+=" $name (${text##*$'\n'})"
+        echo "$text"
+      done
+      [ -z "$problems" ] || fail "could not start$problems"
     }
     step_room() {
       local used reserve=$MOUNT/reserve
@@ -738,22 +767,24 @@ write_files:
     }
     to_json() { sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g' | sed -E "$1" | paste -sd ,; }
     describe_node() {
-      echo "broker $BROKER_ID of $CLUSTER sees brokers: ${brokers:-none}"
+      echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${brokers:-none}"
       echo "${problems:-healthy}"
-      if is_defined describe_certificates; then describe_certificates; fi
       df -h / "$MOUNT"
       list_steps
-      (docker_runs; docker ps -a; docker logs -n 99 broker |& grep -v $'^\tat ' | tail -n 9)
+      (docker_runs 2> /dev/null; docker ps -a; docker logs -n 99 broker |& grep -v $'^\tat ' | tail -n 9)
       journalctl -b -t kafka-node -n 20
     }
     find_problems() {
       local address name
       list_steps | sed -n 's/^\([^:]*\):failed/step \1 failed/p'
+      for name in / "$MOUNT"; do
+        mountpoint -q "$name" || { echo "$name is not mounted yet." && return; }
+        ! df "$name" | grep -qE ' (9.|100)% ' || echo "$name is full. Enlarge the volume."
+      done
       docker_runs
       read -r address _ < <(getent ahostsv4 "$NAME") || true
       [[ ! ${address:-10.} =~ ^(10|172|192)[.] || $(ip -o address) = *" $address/"* ]] ||
         echo "$NAME resolves to ${address:-nothing}, not this instance."
-      ! df / "$MOUNT" | grep -qE ' (9.|100)% ' || echo "/ or $MOUNT is full. Enlarge the volume."
       sed -n 's/.*container_name: //p' "$COMPOSE_FILE" | while read -r name; do check_container "$name"; done
       $up || { echo "this broker is not registered with the cluster." && return; }
       { topics --describe | count_under_replicated || echo "partitions are unknown"; } |
@@ -764,23 +795,22 @@ write_files:
       status=$(docker ps -a -f "name=^$1$" --format '{{.Status}}')
       case "$status $(docker inspect -f '{{.RestartCount}} {{.HostConfig.RestartPolicy.Name}}' "$1" 2> /dev/null)" in
         *Paused* | Up*second*' '[1-9]*) ;;
+        'Restarting (137)'*) status+='. Probably out of memory: use a smaller heap or a larger instance.type.' ;;
         Up* | 'Exited (0)'*no | 'Exited (0)'*on-failure) return ;;
       esac
       echo "container $1 is not up: ${status:-missing}"
     }
     run_tool() {
-      local servers=--bootstrap-server config=--command-config words=1
+      local servers=--bootstrap-server words=1
       case ${1-} in
-        kafka-acls | kafka-broker-* | kafka-configs | kafka-*-groups | kafka-*-records | kafka-features | kafka-log-dirs | \
-          kafka-*-quorum | kafka-*-partitions | kafka-topics) ;;
-        kafka-cluster) config=--config words=2 ;;
-        kafka-console-consumer) config=--consumer.config ;;
-        kafka-console-producer) config=--producer.config servers=${PRODUCER_OPTION-$servers} ;;
-        kafka-leader-election) config=--admin.config ;;
+        kafka-acls | kafka-broker-* | kafka-configs | kafka-*-groups | kafka-*-records | kafka-features | kafka-log-dirs) ;;
+        kafka-*-quorum | kafka-*-partitions | kafka-topics | kafka-console-consumer | kafka-leader-election) ;;
+        kafka-console-producer) servers=${PRODUCER_OPTION-$servers} ;;
+        kafka-cluster) words=2 ;;
         *) servers='' ;;
       esac
       if [ "$servers" ] && [[ ! $* =~ --(bootstrap-|zookeeper)|producer.*--broker-list ]]; then
-        set -- "${@:1:words}" $servers ${BOOTSTRAP/--command-config/$config} "${@:words + 1}"
+        set -- "${@:1:words}" $servers $BOOTSTRAP "${@:words + 1}"
       fi
       tool "$@"
     }

@@ -108,7 +108,6 @@ write_files:
     }
 
     format_disk() {
-      if is_defined check_format_policy; then check_format_policy "$1"; fi
       volume_serial "$1" > "$MKFS_MARKER" || true
       sync
       # Random bytes can look like a signature.
