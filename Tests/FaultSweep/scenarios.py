@@ -176,7 +176,7 @@ SCENARIOS = {
     "roll": Scenario("roll", lambda cluster: cluster.render(cluster.launched, f"instance.type={NEW_TYPE}"), [serves, keeps_volumes, has_new_type]),
     "restart": Scenario("roll", lambda cluster: cluster.render(cluster.launched, "broker.log.retention.hours=72"),
                         [serves, keeps_volumes, keeps_instances]),
-    "move": Scenario("move 1", launched, [serves, keeps_volumes, keeps_instances, has_moved], acts_again=True),
+    "move": Scenario("move {brokers}", launched, [serves, keeps_volumes, keeps_instances, has_moved], acts_again=True),
     "stop": Scenario("stop", launched, [is_stopped, keeps_volumes, keeps_instances]),
     "start": Scenario("start", lambda cluster: cluster.after(cluster.launched, "stop", "--yes"), [serves, keeps_volumes, keeps_instances]),
     "restore": Scenario("restore 2099-12-31", lambda cluster: cluster.render(cluster.backed_up(), f"instance.type={NEW_TYPE}"),

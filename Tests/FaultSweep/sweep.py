@@ -26,7 +26,8 @@ class Verdict:
 class Sweep:
     def __init__(self, cluster: Cluster, scenario: Scenario) -> None:
         self.cluster, self.scenario, self.runner = cluster, scenario, cluster.runner
-        self.words, self.start = [*scenario.command.split(), "--yes"], scenario.start(cluster)
+        self.words = [*scenario.command.format(brokers=",".join(cluster.brokers)).split(), "--yes"]
+        self.start = scenario.start(cluster)
         self.data = set() if scenario.discards_data else set(self.start.state.inventory["volume"])
         self.checkpoints: list[Checkpoint] = []
         self.undisturbed = self.runner.run(self.words, self.start, self.data, 1, self.checkpoints)

@@ -21,6 +21,8 @@ run_delete() {
   remove_bundles
 #endif
   advice="Check them in the AWS console, then run this command again." verify is_destroyed
+  # Plan again. This exits if it finds a resource that the first listing omitted, because an approved plan accepts no more.
+  plan_destroy
   if has_option --and-data; then
     delete_data
     echo "Deleted $CLUSTER and its volumes. Before you reuse the name, remove the directory $PWD."
