@@ -64,11 +64,15 @@ snapshot_volume() {
 
 # wait_for_snapshots IDS CONSEQUENCE: has no time limit, because the first snapshot of a large volume can take hours.
 wait_for_snapshots() {
-  local failed
+  local failed missing misses=0
   log "Waiting for the snapshots $(xargs <<< "$1"). Large volumes can take hours; you can interrupt this and run it again."
   until load_snapshots && (($(snapshots id "id=$1" state=completed | wc -l) == $(wc -w <<< "$1"))); do
     failed=$(snapshots id "id=$1" state=error | xargs)
     [ -z "$failed" ] || fail "the snapshot $failed failed, so $2. Run this command again."
+    # A new snapshot can be listed with a delay (EC2 API reference, "Eventual consistency"), so allow five minutes.
+    missing=$(printf '%s\n' $1 | select_rows id all "id!=$(snapshots id)" | xargs)
+    if [ "$missing" ]; then misses=$((misses + 1)); else misses=0; fi
+    ((misses <= 20)) || fail "EC2 no longer lists the snapshot $missing, so $2. Run this command again."
     sleep 15
   done
 }
