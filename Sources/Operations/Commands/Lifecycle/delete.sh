@@ -3,7 +3,7 @@
 ##   Delete the cluster, after you type its name. Keeps the data volumes, and any DNS records in a hosted zone that you manage.
 ##   --and-data also deletes the volumes, after a final snapshot of each. --no-snapshot skips the snapshots.
 run_delete() {
-  local terminated in_use doomed time
+  local terminated in_use volumes_to_delete time
   if has_option --no-snapshot && ! has_option --and-data; then usage_error "--no-snapshot requires --and-data."; fi
   take_lock
   [ "$(print_history)" ] || fail "no cluster $CLUSTER was found in this account and region."
@@ -16,6 +16,9 @@ run_delete() {
   if has_option --and-data; then plan_data_deletion; else plan_kept_volumes; fi
   warn_of_unknown_volumes
   review_plan confirm_name
+#if !by-hand
+  terminate_ungrouped_instances
+#endif
   destroy "$terminated"
 #if bundle
   remove_bundles
@@ -26,6 +29,8 @@ run_delete() {
   if has_option --and-data; then
     delete_data
     echo "Deleted $CLUSTER and its volumes. Before you reuse the name, remove the directory $PWD."
+  elif [ "$(restore_volumes id "broker=$BROKERS" "broker!=$(volumes broker)")" ]; then
+    echo "Deleted $CLUSTER. Its data volumes are kept, but launch does not use those that are set aside. To list them, run $self restore."
   else
     echo "Deleted $CLUSTER. Its data volumes are kept, and $self launch will use them again."
   fi
@@ -48,22 +53,42 @@ plan_termination() {
   done
 }
 
+#if !by-hand
+# A stack or module terminates only the instances of its Auto Scaling groups. Any other instance would also block the deletion of the
+# security group.
+terminate_ungrouped_instances() {
+  local ungrouped
+  ungrouped=$(instances id group=None "id=$terminated" | xargs)
+  if [ -z "$ungrouped" ]; then return; fi
+  terminate_instances "$ungrouped"
+  aws ec2 wait instance-terminated --instance-ids $ungrouped
+}
+
+#endif
 all_volumes() { volumes "$1" && restore_volumes "$1" "id!=$(volumes id)"; }
 
 plan_kept_volumes() {
   local broker volume size
-  all_volumes broker,id,size | while read -r broker volume size; do
+  volumes broker,id,size | while read -r broker volume size; do
     plan_step "Keep the data volume $volume of broker $broker ($size GiB), which is still billed."
+  done
+  restore_volumes broker,id,size "id!=$(volumes id)" | while read -r broker volume size; do
+    plan_step "Keep the data volume $volume of broker $broker ($size GiB), which is still billed. It is set aside, so only restore can use it."
   done
 }
 
-# Sets `in_use` to the brokers' volumes, and `doomed` to the rows "BROKER VOLUME TIME STATE" of all volumes. TIME identifies the snapshot.
+# Sets `in_use` to the brokers' volumes, and `volumes_to_delete` to the rows "BROKER VOLUME TIME STATE" of all volumes. TIME identifies the
+# snapshot.
 plan_data_deletion() {
-  local broker volume size created state manner
+  local broker volume size created state manner attached
   check_unambiguous
+  # Another instance could write to a volume after its final snapshot.
+  attached=$(all_volumes id,instance | select_rows 'id instance' all "instance!=None $(instances id) $TERMINATING" | first)
+  [ -z "$attached" ] || fail "${attached% *} is attached to ${attached#* }, which is not part of this cluster. Detach it first."
   time=$(now)
   in_use=$(volumes id | xargs)
-  doomed=$(volumes broker,id,state | awk -v time="$time" '{print $1, $2, time, $3}' && restore_volumes broker,id,time,state "id!=$in_use")
+  volumes_to_delete=$(volumes broker,id,state | awk -v time="$time" '{print $1, $2, time, $3}' &&
+    restore_volumes broker,id,time,state "id!=$in_use")
   plan_action untag "$in_use" "Remove the broker and backup tags from $in_use."
   all_volumes broker,id,size,created,state | while read -r broker volume size created state; do
     manner='after a final snapshot'
@@ -108,7 +133,7 @@ delete_data() {
   set_aside "$in_use" "$time"
   wait_until are_listed restore_volumes "$in_use" role=old
   has_option --no-snapshot || take_final_snapshots
-  for volume in $(cut -d ' ' -f 2 <<< "$doomed"); do
+  for volume in $(cut -d ' ' -f 2 <<< "$volumes_to_delete"); do
     if [ -z "$(restore_volumes id "id=$volume" instance=None)" ]; then aws ec2 wait volume-available --volume-ids "$volume" || true; fi
     delete_volume "$volume" || failed="$failed $volume"
   done
@@ -117,8 +142,8 @@ delete_data() {
 #if shared-authority
   if ! has_option --no-snapshot; then
     log "The CA and its KMS key are kept, because a restore needs them. To delete them, run: $self delete --and-data --no-snapshot"
-    grep ^stage launched-in > "$scratch/stages" || true
-    echo "$ACCOUNT $REGION" | cat - "$scratch/stages" > launched-in
+    grep -E '^(stage|clients) ' launched-in > "$scratch/kept-history" || true
+    echo "$ACCOUNT $REGION" | cat - "$scratch/kept-history" > launched-in
     return
   fi
   delete_ca
@@ -136,7 +161,7 @@ take_final_snapshots() {
     snapshot=${snapshot:-$(snapshot_volume "$broker" "$volume" "$time")}
     [[ $snapshot = snap-* ]] || fail "EC2 returned no snapshot of $volume, so no volume was deleted. Run this command again."
     pending="$pending $snapshot"
-  done <<< "$doomed"
+  done <<< "$volumes_to_delete"
   if [ -z "$pending" ]; then return; fi
   wait_for_snapshots "$pending" "no volume was deleted"
 }
