@@ -122,7 +122,7 @@ plan_restore() {
 #if secured
   plan_step "Store the users' current passwords in Kafka."
 #endif
-  warn_of_unknown_volumes
+  check_unlisted_volumes "$stale"
 }
 
 # Creates volumes from the snapshots, and sets `sources` to "BROKER VOLUME" rows. No node can claim these volumes yet.

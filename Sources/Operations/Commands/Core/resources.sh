@@ -120,9 +120,24 @@ have_instances() {
 print_rows() { while read -r row; do printf "  $1\n" $row; done | grep . || echo '  none'; }
 print_volumes() { select_rows "$VOLUME_COLUMNS" broker,id,size,created | print_rows 'broker %s: %s, %s GiB, created %.10s'; }
 
-warn_of_unknown_volumes() {
-  local broker
-  for broker in $(instances broker "broker!=$(volumes broker) $(restore_volumes broker)"); do
-    plan_step "No data volume was found for broker $broker. Its data may be deleted with the instance."
-  done
+# check_unlisted_volumes INSTANCES: load_volumes omits a data volume that EC2 deletes with its instance. Exits if one of these instances has
+# such a volume, unless the user has asked to delete the data without a snapshot.
+check_unlisted_volumes() {
+  local broker instance disk deleted
+  while read -r -u 3 broker instance disk; do
+    if [ -z "$broker" ]; then continue; fi
+    deleted=''
+    if [[ $disk = vol-* && $listed_volumes != *"$disk"* ]]; then
+      deleted=$(aws ec2 describe-volumes --filters "Name=volume-id,Values=$disk" \
+        --query 'Volumes[?Attachments[0].DeleteOnTermination].[VolumeId]') || exit
+    fi
+    if [ "$deleted" ]; then
+      has_option --no-snapshot || fail "terminating $instance would delete $disk, the data volume of broker $broker, because" \
+        "DeleteOnTermination is set. To keep the volume, run: aws ec2 modify-instance-attribute --region $REGION --instance-id $instance" \
+        "--block-device-mappings 'DeviceName=$DEVICE,Ebs={DeleteOnTermination=false}'"
+      plan_step "DELETE the data volume $disk of broker $broker WITHOUT A SNAPSHOT: EC2 deletes it with $instance."
+    elif [ -z "$(volumes id "broker=$broker")$(restore_volumes id "broker=$broker")" ]; then
+      plan_step "No data volume was found for broker $broker. Its data may be deleted with the instance."
+    fi
+  done 3<<< "$(instances broker,id,disk "id=$1")"
 }

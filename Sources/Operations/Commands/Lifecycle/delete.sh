@@ -14,7 +14,7 @@ run_delete() {
   plan_bundle_removal
 #endif
   if has_option --and-data; then plan_data_deletion; else plan_kept_volumes; fi
-  warn_of_unknown_volumes
+  check_unlisted_volumes "$terminated"
   review_plan confirm_name
 #if !by-hand
   terminate_ungrouped_instances
