@@ -80,6 +80,9 @@ load_snapshots() {
     --query "Snapshots[].[$(tag_query kafka-broker-id), SnapshotId, StartTime, VolumeSize, VolumeId, State,
       $(tag_query kafka-backup), $(tag_query kafka-cluster-id), $(tag_query kafka-final), $(tag_query kafka-requires),
       $(tag_query kafka-stage)]") || exit
+#if shared-authority
+  FOREIGN_SNAPSHOTS=$(snapshots id "cluster_id!=$OWN_IDS None" broker!=None)
+#endif
   SNAPSHOTS=$(snapshots all "cluster_id=$OWN_IDS" broker!=None)
 }
 

@@ -189,9 +189,15 @@ is_key_deleted() {
 
 # Plans to delete the CA, and its KMS key if that was created for this cluster. Sets `ca_key` to that key.
 plan_ca_deletion() {
-  local description
+  local description foreign
   ca_key=$(current_ca_key) || exit
   if [ -z "$ca_key" ]; then return; fi
+  # The parameter's name has no cluster ID, so all clusters of this name share the CA.
+  load_snapshots
+  foreign=$({ select_rows "$VOLUME_COLUMNS" id "cluster_id!=$OWN_IDS" broker!=None <<< "$listed_volumes" && echo "$FOREIGN_SNAPSHOTS"; } | xargs)
+  [ -z "$foreign" ] || fail "another cluster named $CLUSTER may need the CA in $AUTHORITY_PARAMETER for its data: $foreign." \
+    "To keep the CA, run this command without --no-snapshot."
+  if [ "$(snapshots id)" ]; then plan_step "The cluster's snapshots are kept, but the certificates and passwords in them need this CA."; fi
   plan_action delete "$AUTHORITY_PARAMETER" "Delete the certificate authority (CA) in the parameter $AUTHORITY_PARAMETER."
   if [ "$AUTHORITY_KEY" = "alias/kafka-$CLUSTER" ]; then plan_action delete "$AUTHORITY_KEY" "Delete the KMS alias $AUTHORITY_KEY."; fi
   description=$(or_empty 'NotFound|AccessDenied' aws kms describe-key --key-id "$ca_key" --query KeyMetadata.Description) || exit
