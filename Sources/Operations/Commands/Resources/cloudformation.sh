@@ -158,6 +158,9 @@ discard_change_set() {
 
 deploy() {
   local last_event earlier='' created
+#if shared-authority
+  enable_retained_key
+#endif
   if [ "$empty_stack" ]; then
     if [[ $empty_stack = ROLLBACK* ]]; then unprotect_stack; fi
     delete_stack || fail_with_event '' "could not be deleted"

@@ -165,20 +165,28 @@ intended_ca_key() {
 }
 
 #if !by-hand
-# Prints the CA's KMS key if an earlier stack or module left it behind, and cancels its deletion. That can't wait for the plan's approval,
-# because Terraform imports the key while it plans, and treats a key that is pending deletion as missing.
+# Prints the CA's KMS key if an earlier stack or module left it behind, and plans to enable it if necessary.
 find_retained_key() {
   local key details
   key=$(current_ca_key) || exit
   if [ -z "$key" ] || [[ $key = alias/* ]]; then return; fi
   details=$(or_empty NotFound aws kms describe-key --key-id "$key" --query 'KeyMetadata.[KeyState, Description]') || exit
   if [[ $details != *"$KEY_DESCRIPTION" ]]; then return; fi
-  if [[ $details = *PendingDeletion* ]]; then plan_step "Cancel the deletion of the KMS key $key, which encrypts the CA."; fi
-  if [[ $details = *PendingDeletion* ]] && ! is_dry_run; then
-    aws kms cancel-key-deletion --key-id "$key" > /dev/null || exit
-    aws kms enable-key --key-id "$key" || exit
-  fi
+  case $details in
+    PendingDeletion*) plan_action enable "$key" "Cancel the deletion of the KMS key $key, which encrypts the CA." ;;
+    Disabled*) plan_action enable "$key" "Enable the KMS key $key, which encrypts the CA." ;;
+  esac
   echo "$key"
+}
+
+# Cancelling a deletion leaves the key disabled (KMS API reference, CancelKeyDeletion).
+enable_retained_key() {
+  local key key_state
+  for key in $(planned_ids enable ''); do
+    key_state=$(aws kms describe-key --key-id "$key" --query KeyMetadata.KeyState) || exit
+    if [ "$key_state" = PendingDeletion ]; then aws kms cancel-key-deletion --key-id "$key" > /dev/null || exit; fi
+    if [ "$key_state" != Enabled ]; then aws kms enable-key --key-id "$key" || exit; fi
+  done
 }
 
 #endif

@@ -28,6 +28,13 @@ plan_deploy() {
   local repairs arguments='' apply_arguments=" ${TF_CLI_ARGS_apply-} " status=0
   saved_plan=''
   plan_removed_brokers
+#if shared-authority
+  # Terraform treats a key that is pending deletion as missing, so this needs an approval of its own before Terraform can plan.
+  if [ "$(planned_ids enable '')" ] && ! is_dry_run; then
+    is_approved || confirm "The CA's KMS key $(planned_ids enable '') is disabled or pending deletion. Enable it, so that Terraform can plan?"
+    enable_retained_key
+  fi
+#endif
   load_tracked
   repairs=$(list_state_repairs)
   if [ "$repairs" ]; then
