@@ -21,6 +21,8 @@ run_restore() {
   apply_state_removal "$RETAINED_ADDRESSES"
 #endif
   set_aside "$outdated" "$(now)"
+  log "Kafka is down until the restore finishes. If this command fails or is interrupted, run: $self restore $time"
+  unfinished="Kafka was stopped, and the restore is not finished. To finish it, run: $self restore $time"
   stop_stale_brokers
   tag_restored_volumes
   deploy_before_terminating
@@ -32,6 +34,7 @@ run_restore() {
 
   log "Waiting for the brokers"
   wait_healthy
+  unfinished=''
 #if secured
   reconcile_passwords
 #endif
@@ -111,6 +114,9 @@ plan_restore() {
   plan_state_removal "$RETAINED_ADDRESSES"
 #endif
   plan_step "Deploy the rendered files. That plan depends on the restored volumes, so it is shown once they exist."
+#if !by-hand
+  plan_removed_resources
+#endif
   instances broker,id "id=$stale" | while read -r broker instance; do
     plan_action terminate "$instance" "Stop Kafka on $instance of broker $broker, and terminate it."
   done
@@ -207,12 +213,16 @@ forget_lines() {
   mv launched-in.new launched-in
 }
 
-# The deployment has a plan of its own, which asks again only if it deletes something.
+# The deployment has a plan of its own, which asks again only if it deletes something that the first plan did not show.
 deploy_before_terminating() {
+  local shown unseen
+  shown=$(planned_ids delete '')
   load_resources
   reopen_plan
   plan_deployment
-  needs_approval=$(planned_ids delete '')
+  needs_approval=''
+  unseen=$(planned_ids delete '' | select_rows id all "id!=$shown" | paste -sd ' ' -)
+  if [ "$unseen" ]; then plan_question "The first plan did not show that this deletes or replaces $unseen. Continue?" none; fi
   load_resources
   review_plan
   apply

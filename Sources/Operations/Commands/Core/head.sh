@@ -11,7 +11,13 @@ CALM=${CALM:-30}
 exit_if_signed_out() { [ ! -e "$scratch/signed-out" ] || exit 1; }
 log() { exit_if_signed_out; echo "$*" >&2; }
 log_once() { exit_if_signed_out; grep -qsxF -e "$*" "$scratch/logged" || echo "$*" | tee -a "$scratch/logged" >&2; }
-fail() { log "cluster.sh: $*"; exit 1; }
+# A command sets `unfinished` while a failure would leave the cluster down.
+unfinished=''
+fail() {
+  if [ "$unfinished" ]; then log "$unfinished"; fi
+  log "cluster.sh: $*"
+  exit 1
+}
 first() { sed -n 1p; }
 has_option() { [[ "$options " = *" $1 "* ]]; }
 is_dry_run() { has_option --dry-run; }

@@ -12,6 +12,8 @@ mkdir "$scratch/plan"
 : > "$scratch/plan/history"
 # Set by a plan that needs approval, unless the command asks a question of its own.
 needs_approval=''
+# What it means for the cluster if review_plan refuses the plan.
+refusal_outcome='nothing was changed'
 
 is_approved() { [ -e "$scratch/plan/approved" ]; }
 
@@ -79,7 +81,7 @@ review_plan() {
   done 3< "$scratch/plan/questions"
   "$@"
   load_resources
-  [ "$(resource_ids)" = "$listed" ] || fail "the cluster's resources differ from those in the plan, so nothing was changed." \
+  [ "$(resource_ids)" = "$listed" ] || fail "the cluster's resources differ from those in the plan, so $refusal_outcome." \
     "Check $(echo "$listed"$'\n'"$(resource_ids)" | sort | uniq -u | cut -d ' ' -f 1 | uniq | xargs), then run this command again."
   : > "$scratch/plan/approved"
   while read -r line; do remember "$line"; done < "$scratch/plan/history"
@@ -88,6 +90,7 @@ review_plan() {
 # Starts a second plan, for changes that can be computed only after the first has been applied. The approved actions stay allowed.
 reopen_plan() {
   rm "$scratch/plan/approved"
+  refusal_outcome='only the first plan was applied'
   : > "$scratch/plan/sentences"
   : > "$scratch/plan/questions"
   : > "$scratch/plan/history"

@@ -142,6 +142,17 @@ plan_stack_changes() {
   done <<< "$changes"
 }
 
+# Plans to delete the stack's resources that the rendered template lacks, for a command that cannot create its change set yet.
+plan_removed_resources() {
+  local resources resource id type
+  if ! is_deployed; then return; fi
+  resources=$(stack_resources name,id,type status!=DELETE_COMPLETE)
+  while read -r resource id type; do
+    if [ -z "$resource" ] || grep -q "^  $resource:" cloudformation.yaml; then continue; fi
+    plan_resource_deletion "$resource" "$type" "$id" Delete
+  done <<< "$resources"
+}
+
 # plan_resource_deletion RESOURCE TYPE ID VERB
 plan_resource_deletion() {
   if [[ $RETAINED_TYPES = *" $2 "* ]]; then

@@ -117,6 +117,17 @@ plan_terraform_changes() {
   done <<< "$changes"
 }
 
+# Plans to delete the module's resources that the rendered files lack, for a command that cannot run `terraform plan` yet.
+plan_removed_resources() {
+  local rendered address
+  load_tracked
+  rendered=$(awk -F '"' '/^    "/ {type = $2} /^      "/ {print "module.kafka." type "." $2}' terraform/kafka/main.tf.json)
+  while read -r address; do
+    if [[ $address != module.kafka.* ]] || grep -qxF "${address%%\[*}" <<< "$rendered"; then continue; fi
+    plan_action delete "$address" "Delete $address$(tracked_id "$address")."
+  done <<< "$(grep -vE "$RETAINED_ADDRESSES|(^|\.)data\." <<< "$state")"
+}
+
 deploy() {
   if [ -z "$saved_plan" ]; then return; fi
   while_watching apply_terraform_plan || fail "terraform apply failed. Fix the error shown above, then run this command again."
