@@ -40,7 +40,7 @@ package struct ShellCommand {
     let first = names.first { !["sh", "bash", "then", "else", "do"].contains($0) && !$0.bytewise.hasPrefix("-") }
     let isMessage =
       ["echo", "printf"].contains(first) && !["|", ">", "$(", "`", "&"].contains { text.bytewise.contains($0) }
-    if isMessage || words.contains("--help") || words.contains("--dry-run") { return nil }
+    if isMessage || has("--help", "--dry-run") { return nil }
   }
 
   private func has(_ candidates: String...) -> Bool { candidates.contains(where: words.contains) }

@@ -9,7 +9,6 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
   // Facts about the cluster.
   case advertisesAddresses = "advertises-addresses"
   case alarms
-  case allZones = "all-zones"
   case altersQuorum = "alters-quorum"
   case deployRecreatesLostVolumes = "cannot-hold"
   case claims
@@ -80,7 +79,6 @@ package enum ScriptFeature: String, CaseIterable, Sendable {
     switch self {
     case .advertisesAddresses: return ClientExamples.listenerWithAddresses(of: cluster) != nil
     case .alarms: return cluster.alarmReceiver != nil
-    case .allZones: return cluster.nodes.allSatisfy { $0.zone != nil }
     case .altersQuorum: return stage?.change.altersQuorum == true
     case .deployRecreatesLostVolumes:
       // Deploying would replace a lost volume with a blank volume while other brokers are still down.

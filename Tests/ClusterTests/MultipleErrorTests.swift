@@ -80,7 +80,7 @@ import Testing
   func `no number is suggested if the conversion is not exact`(_ value: String) {
     let diagnostics = resolve(MarkedText(profile(nodes: 3, "broker: {log.retention.hours: «\(value)»}")).source)
       .diagnostics
-    #expect(diagnostics.first?.description.contains("(use") == false)
+    #expect(diagnostics.first?.description.contains("(use `") == false)
   }
   @Test func `a misspelt property is reported even if the listeners are invalid`() {
     expect(

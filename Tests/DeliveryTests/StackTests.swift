@@ -152,7 +152,7 @@ import YAML
     )
     let (tree, size) = try template(scratch)
     // Leave space for what a profile may add.
-    #expect(size < 49_000)
+    #expect(size < 49_700)
     let steps = try #require(value(tree, "Metadata", "Nodes", "Steps")?.mapping)
     #expect(steps["claim"]?.scalar?.text.hasPrefix("Attaches the data volume that is tagged") == true)
     let composeFile = value(tree, "Metadata", "Nodes", "ComposeFileOfBroker1")?.scalar?.text

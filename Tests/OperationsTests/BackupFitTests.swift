@@ -17,6 +17,7 @@ import Testing
       load_volumes() { :; }
       load_snapshots() { :; }
       add() { for broker in 1 2 3; do SNAPSHOTS+="$broker snap-$1-$broker 2020-12-$1T03:00:0$broker 9 vol-$broker completed $2"$'\\n'; done; }
+      fits() { load_backups && list_backups fits | xargs; }
       daily() { add $1 "fit None None $2 None"; }
       stage() { add $1 "None None 2020-12-$1T03:00:00 $3 $2"; }
       \(commands)
@@ -33,11 +34,11 @@ import Testing
       daily 04 \(Self.controllers)
       stage 05 after/add-controllers \(Self.controllers)
       daily 06 \(Self.controllers)
-      list_backups fits | xargs
+      fits
       REQUIRES=\(Self.controllers)
-      list_backups fits | xargs
+      fits
       STAGE_NAME=add-controllers
-      list_backups fits | xargs
+      fits
       """
     #expect(try run(history) == "yes yes yes no no no\nno no no no yes yes\nno no no yes yes yes\n")
   }
@@ -45,12 +46,12 @@ import Testing
   @Test func `a backup without a record is refused only if a later stage led to these files`() throws {
     let history = """
       daily 01 None
-      list_backups fits | xargs
+      fits
       stage 03 before/add-controllers None
       stage 05 after/add-controllers \(Self.controllers)
-      list_backups fits | xargs
+      fits
       REQUIRES=\(Self.controllers)
-      list_backups fits | xargs
+      fits
       choose_backup 2020-12-02
       """
     let lines = try run(history).split(separator: "\n")

@@ -16,7 +16,7 @@ step_passwords() {
   done
   # Remove the derived passwords that earlier versions of this program stored on the data volume.
   if [ -e derived ]; then
-    grep -vxFf derived "$own" > "$own.new" || true
+    grep -vxFf derived "$own" > "$own.new" || [ $? = 1 ]
     sync "$own.new"
     mv "$own.new" "$own"
   fi

@@ -16,7 +16,7 @@ extension Cluster {
   ///
   /// A secured cluster forwards only the HTTPS port, because the HTTP port needs no credentials.
   package var forwardedRegistry: (port: Int, scheme: String, nodes: [ClusterNode])? {
-    guard let placed = placement(of: .schemaRegistry) else { return nil }
+    guard let placed = services.first(where: { $0.facts.service.certificatePort != nil }) else { return nil }
     let port = isFullySecured ? placed.facts.service.certificatePort(in: self) : placed.facts.port
     return port.map { ($0, isFullySecured ? "https" : "http", nodes.filter(placed.runs(on:))) }
   }

@@ -26,7 +26,7 @@ package struct IngressPort: Sendable {
   /// The ports of a service that other hosts must be able to reach.
   ///
   /// The ports of a web UI are open to administrators. Those of other services are open to clients and other nodes.
-  static func isForClients(_ facts: ServiceFacts, in cluster: any ClusterContext) -> [IngressPort] {
+  static func forClients(_ facts: ServiceFacts, in cluster: any ClusterContext) -> [IngressPort] {
     let forCertificates = facts.service.certificatePort(in: cluster).map {
       IngressPort(
         port: $0,

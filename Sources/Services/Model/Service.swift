@@ -143,7 +143,7 @@ package struct Service: Sendable {
   }
   /// The ports that must be reachable from other hosts.
   var ingressPorts: @Sendable (ServiceFacts, any ClusterContext) -> [IngressPort] = { facts, cluster in
-    IngressPort.isForClients(facts, in: cluster)
+    IngressPort.forClients(facts, in: cluster)
   }
   /// The metrics agent, for brokers, controllers and ZooKeeper.
   var agent: MetricsAgent?

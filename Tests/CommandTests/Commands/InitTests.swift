@@ -169,7 +169,10 @@ import Testing
     }
     #expect(!profile.contains("backup"))
     let rendered = try scratch.run(["render", "orders"])
-    #expect(rendered.status == 0 && !rendered.errors.contains("note:"), "\(rendered.errors)")
+    // The boot steps of a secured cluster need a bundle.
+    let notes = rendered.errors.matches(of: /note: .*/).filter { !$0.0.contains("too large even as gzip") }
+    #expect(rendered.status == 0 && notes.isEmpty, "\(rendered.errors)")
+    #expect(options == ["--secure"] || !rendered.errors.contains("note:"))
     #expect(rendered.output.contains("next: paste output/orders/brokers/user-data."))
     #expect(try scratch.tree("output").keys.filter { $0.hasSuffix("launch-template.json") }.count == 1)
   }

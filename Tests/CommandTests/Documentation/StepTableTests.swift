@@ -7,7 +7,8 @@ import Testing
   /// The step names listed in BootScript.swift.
   private static func steps() throws -> Set<String> {
     let list = Scratch.checkout.appending(path: "Sources/Bootstrap/BootScript.swift")
-    return Set(try String(contentsOf: list, encoding: .utf8).matches(of: #/ \.step\("(.+?)"/#).map { String($0.1) })
+    let properties = try String(contentsOf: list, encoding: .utf8).matches(of: #/ \.step\(\.(\w+)/#).map(\.1)
+    return Set(properties.map { String($0).replacing(/[A-Z]/) { "-" + $0.0.lowercased() } })
   }
 
   /// The first sentence of the comment at the top of a step's file.

@@ -57,7 +57,9 @@ import Testing
       "aws", "bin", "boot", "data", "dev", "etc", "mnt", "opt", "proc", "run", "sbin", "snap", "srv", "sys", "usr",
       "var",
       // ZooKeeper znodes and Systems Manager parameters.
-      "board", "brokers", "config", "kafka", "kafka-cloud-init",
+      "board", "brokers", "config", "kafka", "kafka-cloud-init", "admin",
+      // HTTP paths of companion services, and an awk pattern.
+      "connectors", "subjects", "topic", "topics", "aws_autoscaling_group",
     ]
     for (path, text) in try Self.sources() {
       for name in text.matches(of: #/(?:^|[^A-Za-z0-9._$)}\]/~-])/([A-Za-z][A-Za-z0-9._-]*)//#) {

@@ -50,7 +50,7 @@ import Testing
       "command: kafka-topics --create --topic a --config cleanup.policy=delete",
       "command: 'rpk topic create a -c cleanup.policy=compact,delete'",
       "command: kafka-configs --alter --topic a --delete-config retention.ms",
-      #"command: [sh, -c, "\#n# kafka-topics --delete --topic a\necho kafka-topics --delete --topic a"]"#,
+      #"command: [sh, -c, "\n# kafka-topics --delete --topic a\necho kafka-topics --delete --topic a"]"#,
       "command: 'curl -X POST -d @f http://connect:8083/connectors'", "restart: 'no'",
     ],
     [1, 3]

@@ -143,7 +143,7 @@ import Testing
 
   @Test(arguments: [
     ("broker: {max.request.size: 1}", "producer setting"), ("broker: {max.message.bytes: 1}", "`message.max.bytes`"),
-    ("broker: {retention.ms: 1}", "`log.retention.ms`"), ("retention.ms: 1", "`log.retention.ms`"),
+    ("broker: {retention.ms: 1}", "`log.retention.ms`"), ("retention.ms: 1", "`log.retention.hours`"),
     ("broker: {heap: 2g}", "`services.broker`"), ("KAFKA_NUM_PARTITIONS: 3", "`num.partitions`"),
     ("services: {broker: {KAFKA_OPTS: a}}", "`environment`"), ("instance: {size: 100}", "`data.volume`"),
   ])

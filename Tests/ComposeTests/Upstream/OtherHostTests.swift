@@ -35,7 +35,7 @@ import YAML
     )
   }
 
-  @Test(arguments: [("KAFKA_LOG_SEGMENT_BYTES", "16384"), ("KAFKA_LOG_RETENTION_HOURS", "abc")])
+  @Test(arguments: [("KAFKA_LOG_SEGMENT_BYTES", "1048575"), ("KAFKA_LOG_RETENTION_HOURS", "abc")])
   func `a property value that Kafka can't parse is rejected`(_ name: String, _ value: String) throws {
     try expect(file(", environment: {\(name): «\(value)»}"), for: Self.one, gives: .error("property-value"))
   }

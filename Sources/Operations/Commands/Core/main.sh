@@ -13,7 +13,10 @@ usage_error() {
   exit 64
 }
 
-verbose='' name='' usage='' options='' operands='' new_image='' resume='' backup_error=''
+verbose='' name='' usage='' options='' operands='' new_image='' resume=''
+#if backup
+backup_error=''
+#endif
 while (($#)); do
   case $1 in
     --verbose) verbose=yes ;;

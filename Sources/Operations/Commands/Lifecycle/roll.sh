@@ -133,7 +133,10 @@ roll_broker() {
       verify has_rendered_compose_file "$1" ;;
     grant)
       log "Broker $1: updating users and ACLs"
-      update_files "$1" update_users ;;
+#if secured
+      update_files "$1" update_users
+#endif
+      ;;
   esac
 }
 
