@@ -230,7 +230,7 @@ import Testing
       for block in 10.79.0.0/16 100.64.0.0/16; do aws ec2 associate-vpc-cidr-block --vpc-id $vpc --cidr-block $block > /dev/null; done
       sed -i /^instance:/d cluster.yaml
       launch
-      grep -oE '(Clients[0-9]?=[^ ]*|ImageId=ami-)' log
+      grep -oE '(Clients[0-9]?=[^ ]*|ImageId=ami-)' log | awk '!seen[$0]++'
       """
     )
     #expect(output == "launched\nClients=10.78.0.0/16\nClients2=10.79.0.0/16\nClients3=100.64.0.0/16\nImageId=ami-\n")

@@ -212,17 +212,23 @@ def keep_zones_private():
 
 
 def tag_volumes():
-    """moto ignores the tags of a stack's volumes."""
+    """moto ignores the tags of a stack's volumes, and forgets a volume that is updated. CloudFormation sets the tags that changed."""
     from moto.ec2.models.elastic_block_store import Volume
 
     create = Volume.create_from_cloudformation_json.__func__
 
     def created(cls, name, resource, *rest, **more):
         volume = create(cls, name, resource, *rest, **more)
-        volume.add_tags({tag["Key"]: tag["Value"] for tag in resource["Properties"]["Tags"]})
-        return volume
+        return updated(cls, volume, resource)
+
+    def updated(cls, original_resource, cloudformation_json, **_):
+        tags = {tag["Key"]: tag["Value"] for tag in cloudformation_json["Properties"]["Tags"]}
+        original_resource.add_tags(dict(tags.items() - getattr(original_resource, "stack_tags", {}).items()))
+        original_resource.stack_tags = tags
+        return original_resource
 
     Volume.create_from_cloudformation_json = classmethod(created)
+    Volume.update_from_cloudformation_json = classmethod(updated)
 
 
 def installed_clis() -> dict[tuple[int, ...], str]:

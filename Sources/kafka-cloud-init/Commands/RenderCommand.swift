@@ -41,6 +41,8 @@ enum RenderCommand {
     if invocation.has(.stdout) { return try renderOne(invocation) }
     var run = CommandContext(invocation)
     var output = OutputDirectory(invocation.outputPath)
+    // Hold the lock before reading, even in a new directory. Errors in the profile are reported before a failure to create it.
+    try? output.create()
     guard let renderings = run.renderings(for: .write), !run.hasErrors else { return run.finish() }
     try output.create()
     // Write every cluster to a staging directory before replacing any output. If a write fails, all output directories stay unchanged.

@@ -95,7 +95,9 @@ import Testing
       .filter { !["zookeeper", "controller", "broker"].contains($0) }
     #expect(names.count > 6)
     let use = "(Service|[^\\w)\\]])\\.(\(names.joined(separator: "|")))\\b"
-    #expect(try Self.lines(with: use).filter { !$0.hasPrefix("Sources/Services/") } == [])
+    // ClusterScript.swift lists connect.sh as `.connect`.
+    let exempt = ["Sources/Services/", "Sources/Operations/ClusterScript.swift"]
+    #expect(try Self.lines(with: use).filter { line in !exempt.contains(where: line.hasPrefix) } == [])
   }
 
   @Test func `the package has no dependencies`() throws {
