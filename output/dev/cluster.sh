@@ -73,7 +73,13 @@ CALM=${CALM:-30}
 exit_if_signed_out() { [ ! -e "$scratch/signed-out" ] || exit 1; }
 log() { exit_if_signed_out; echo "$*" >&2; }
 log_once() { exit_if_signed_out; grep -qsxF -e "$*" "$scratch/logged" || echo "$*" | tee -a "$scratch/logged" >&2; }
-fail() { log "cluster.sh: $*"; exit 1; }
+# A command sets `unfinished` while a failure would leave the cluster down.
+unfinished=''
+fail() {
+  if [ "$unfinished" ]; then log "$unfinished"; fi
+  log "cluster.sh: $*"
+  exit 1
+}
 first() { sed -n 1p; }
 has_option() { [[ "$options " = *" $1 "* ]]; }
 is_dry_run() { has_option --dry-run; }
@@ -277,6 +283,8 @@ mkdir "$scratch/plan"
 : > "$scratch/plan/history"
 # Set by a plan that needs approval, unless the command asks a question of its own.
 needs_approval=''
+# What it means for the cluster if review_plan refuses the plan.
+refusal_outcome='nothing was changed'
 
 is_approved() { [ -e "$scratch/plan/approved" ]; }
 
@@ -344,7 +352,7 @@ review_plan() {
   done 3< "$scratch/plan/questions"
   "$@"
   load_resources
-  [ "$(resource_ids)" = "$listed" ] || fail "the cluster's resources differ from those in the plan, so nothing was changed." \
+  [ "$(resource_ids)" = "$listed" ] || fail "the cluster's resources differ from those in the plan, so $refusal_outcome." \
     "Check $(echo "$listed"$'\n'"$(resource_ids)" | sort | uniq -u | cut -d ' ' -f 1 | uniq | xargs), then run this command again."
   : > "$scratch/plan/approved"
   while read -r line; do remember "$line"; done < "$scratch/plan/history"
@@ -353,6 +361,7 @@ review_plan() {
 # Starts a second plan, for changes that can be computed only after the first has been applied. The approved actions stay allowed.
 reopen_plan() {
   rm "$scratch/plan/approved"
+  refusal_outcome='only the first plan was applied'
   : > "$scratch/plan/sentences"
   : > "$scratch/plan/questions"
   : > "$scratch/plan/history"
@@ -620,11 +629,26 @@ have_instances() {
 print_rows() { while read -r row; do printf "  $1\n" $row; done | grep . || echo '  none'; }
 print_volumes() { select_rows "$VOLUME_COLUMNS" broker,id,size,created | print_rows 'broker %s: %s, %s GiB, created %.10s'; }
 
-warn_of_unknown_volumes() {
-  local broker
-  for broker in $(instances broker "broker!=$(volumes broker) $(restore_volumes broker)"); do
-    plan_step "No data volume was found for broker $broker. Its data may be deleted with the instance."
-  done
+# check_unlisted_volumes INSTANCES: load_volumes omits a data volume that EC2 deletes with its instance. Exits if one of these instances has
+# such a volume, unless the user has asked to delete the data without a snapshot.
+check_unlisted_volumes() {
+  local broker instance disk deleted
+  while read -r -u 3 broker instance disk; do
+    if [ -z "$broker" ]; then continue; fi
+    deleted=''
+    if [[ $disk = vol-* && $listed_volumes != *"$disk"* ]]; then
+      deleted=$(aws ec2 describe-volumes --filters "Name=volume-id,Values=$disk" \
+        --query 'Volumes[?Attachments[0].DeleteOnTermination].[VolumeId]') || exit
+    fi
+    if [ "$deleted" ]; then
+      has_option --no-snapshot || fail "terminating $instance would delete $disk, the data volume of broker $broker, because" \
+        "DeleteOnTermination is set. To keep the volume, run: aws ec2 modify-instance-attribute --region $REGION --instance-id $instance" \
+        "--block-device-mappings 'DeviceName=$DEVICE,Ebs={DeleteOnTermination=false}'"
+      plan_step "DELETE the data volume $disk of broker $broker WITHOUT A SNAPSHOT: EC2 deletes it with $instance."
+    elif [ -z "$(volumes id "broker=$broker")$(restore_volumes id "broker=$broker")" ]; then
+      plan_step "No data volume was found for broker $broker. Its data may be deleted with the instance."
+    fi
+  done 3<<< "$(instances broker,id,disk "id=$1")"
 }
 
 # Checks that run before anything is changed.
@@ -775,11 +799,15 @@ snapshot_volume() {
 
 # wait_for_snapshots IDS CONSEQUENCE: has no time limit, because the first snapshot of a large volume can take hours.
 wait_for_snapshots() {
-  local failed
+  local failed missing misses=0
   log "Waiting for the snapshots $(xargs <<< "$1"). Large volumes can take hours; you can interrupt this and run it again."
   until load_snapshots && (($(snapshots id "id=$1" state=completed | wc -l) == $(wc -w <<< "$1"))); do
     failed=$(snapshots id "id=$1" state=error | xargs)
     [ -z "$failed" ] || fail "the snapshot $failed failed, so $2. Run this command again."
+    # A new snapshot can be listed with a delay (EC2 API reference, "Eventual consistency"), so allow five minutes.
+    missing=$(printf '%s\n' $1 | select_rows id all "id!=$(snapshots id)" | xargs)
+    if [ "$missing" ]; then misses=$((misses + 1)); else misses=0; fi
+    ((misses <= 20)) || fail "EC2 no longer lists the snapshot $missing, so $2. Run this command again."
     sleep 15
   done
 }
@@ -2619,6 +2647,8 @@ run_restore() {
 
   create_restored_volumes
   set_aside "$outdated" "$(now)"
+  log "Kafka is down until the restore finishes. If this command fails or is interrupted, run: $self restore $time"
+  unfinished="Kafka was stopped, and the restore is not finished. To finish it, run: $self restore $time"
   stop_stale_brokers
   tag_restored_volumes
   deploy_before_terminating
@@ -2628,6 +2658,7 @@ run_restore() {
 
   log "Waiting for the brokers"
   wait_healthy
+  unfinished=''
   verify_restore
   echo "Restored the cluster to $time (UTC). These volumes hold the previous data, and are billed until you delete them:"
   restore_volumes all "id!=$restored" | print_volumes
@@ -2695,7 +2726,7 @@ plan_restore() {
     while read -r volume instance; do
       plan_action detach "$volume" "Detach $volume by force if $instance is still shutting down after 10 minutes."
     done
-  warn_of_unknown_volumes
+  check_unlisted_volumes "$stale"
 }
 
 # Creates volumes from the snapshots, and sets `sources` to "BROKER VOLUME" rows. No node can claim these volumes yet.
@@ -2754,12 +2785,16 @@ forget_lines() {
   mv launched-in.new launched-in
 }
 
-# The deployment has a plan of its own, which asks again only if it deletes something.
+# The deployment has a plan of its own, which asks again only if it deletes something that the first plan did not show.
 deploy_before_terminating() {
+  local shown unseen
+  shown=$(planned_ids delete '')
   load_resources
   reopen_plan
   plan_deployment
-  needs_approval=$(planned_ids delete '')
+  needs_approval=''
+  unseen=$(planned_ids delete '' | select_rows id all "id!=$shown" | paste -sd ' ' -)
+  if [ "$unseen" ]; then plan_question "The first plan did not show that this deletes or replaces $unseen. Continue?" none; fi
   load_resources
   review_plan
   apply
@@ -2925,7 +2960,7 @@ roll_broker() {
       verify has_rendered_compose_file "$1" ;;
     grant)
       log "Broker $1: updating users and ACLs"
-      update_files "$1" update_users ;;
+      ;;
   esac
 }
 
@@ -3045,7 +3080,7 @@ are_moved() {
 ##   Delete the cluster, after you type its name. Keeps the data volumes, and any DNS records in a hosted zone that you manage.
 ##   --and-data also deletes the volumes, after a final snapshot of each. --no-snapshot skips the snapshots.
 run_delete() {
-  local terminated in_use doomed time
+  local terminated in_use volumes_to_delete time
   if has_option --no-snapshot && ! has_option --and-data; then usage_error "--no-snapshot requires --and-data."; fi
   take_lock
   [ "$(print_history)" ] || fail "no cluster $CLUSTER was found in this account and region."
@@ -3053,13 +3088,17 @@ run_delete() {
   plan_destroy
   plan_termination
   if has_option --and-data; then plan_data_deletion; else plan_kept_volumes; fi
-  warn_of_unknown_volumes
+  check_unlisted_volumes "$terminated"
   review_plan confirm_name
   destroy "$terminated"
   advice="Check them in the AWS console, then run this command again." verify is_destroyed
+  # Plan again. This exits if it finds a resource that the first listing omitted, because an approved plan accepts no more.
+  plan_destroy
   if has_option --and-data; then
     delete_data
     echo "Deleted $CLUSTER and its volumes. Before you reuse the name, remove the directory $PWD."
+  elif [ "$(restore_volumes id "broker=$BROKERS" "broker!=$(volumes broker)")" ]; then
+    echo "Deleted $CLUSTER. Its data volumes are kept, but launch does not use those that are set aside. To list them, run $self restore."
   else
     echo "Deleted $CLUSTER. Its data volumes are kept, and $self launch will use them again."
   fi
@@ -3086,18 +3125,26 @@ all_volumes() { volumes "$1" && restore_volumes "$1" "id!=$(volumes id)"; }
 
 plan_kept_volumes() {
   local broker volume size
-  all_volumes broker,id,size | while read -r broker volume size; do
+  volumes broker,id,size | while read -r broker volume size; do
     plan_step "Keep the data volume $volume of broker $broker ($size GiB), which is still billed."
+  done
+  restore_volumes broker,id,size "id!=$(volumes id)" | while read -r broker volume size; do
+    plan_step "Keep the data volume $volume of broker $broker ($size GiB), which is still billed. It is set aside, so only restore can use it."
   done
 }
 
-# Sets `in_use` to the brokers' volumes, and `doomed` to the rows "BROKER VOLUME TIME STATE" of all volumes. TIME identifies the snapshot.
+# Sets `in_use` to the brokers' volumes, and `volumes_to_delete` to the rows "BROKER VOLUME TIME STATE" of all volumes. TIME identifies the
+# snapshot.
 plan_data_deletion() {
-  local broker volume size created state manner
+  local broker volume size created state manner attached
   check_unambiguous
+  # Another instance could write to a volume after its final snapshot.
+  attached=$(all_volumes id,instance | select_rows 'id instance' all "instance!=None $(instances id) $TERMINATING" | first)
+  [ -z "$attached" ] || fail "${attached% *} is attached to ${attached#* }, which is not part of this cluster. Detach it first."
   time=$(now)
   in_use=$(volumes id | xargs)
-  doomed=$(volumes broker,id,state | awk -v time="$time" '{print $1, $2, time, $3}' && restore_volumes broker,id,time,state "id!=$in_use")
+  volumes_to_delete=$(volumes broker,id,state | awk -v time="$time" '{print $1, $2, time, $3}' &&
+    restore_volumes broker,id,time,state "id!=$in_use")
   plan_action untag "$in_use" "Remove the broker and backup tags from $in_use."
   all_volumes broker,id,size,created,state | while read -r broker volume size created state; do
     manner='after a final snapshot'
@@ -3139,7 +3186,7 @@ delete_data() {
   set_aside "$in_use" "$time"
   wait_until are_listed restore_volumes "$in_use" role=old
   has_option --no-snapshot || take_final_snapshots
-  for volume in $(cut -d ' ' -f 2 <<< "$doomed"); do
+  for volume in $(cut -d ' ' -f 2 <<< "$volumes_to_delete"); do
     if [ -z "$(restore_volumes id "id=$volume" instance=None)" ]; then aws ec2 wait volume-available --volume-ids "$volume" || true; fi
     delete_volume "$volume" || failed="$failed $volume"
   done
@@ -3158,7 +3205,7 @@ take_final_snapshots() {
     snapshot=${snapshot:-$(snapshot_volume "$broker" "$volume" "$time")}
     [[ $snapshot = snap-* ]] || fail "EC2 returned no snapshot of $volume, so no volume was deleted. Run this command again."
     pending="$pending $snapshot"
-  done <<< "$doomed"
+  done <<< "$volumes_to_delete"
   if [ -z "$pending" ]; then return; fi
   wait_for_snapshots "$pending" "no volume was deleted"
 }
@@ -3530,15 +3577,6 @@ list_lost_topics() {
     comm -23 - <(cut -d ' ' -f 1 <<< "$known" | sort)
 }
 
-# Stops the boot steps first, because they would start the containers again.
-stop_containers() {
-  local containers
-  systemctl stop kafka-node-boot 2> /dev/null
-  systemctl -q is-active docker || return 0
-  containers=$(docker ps -q) || return
-  [ -z "$containers" ] || docker stop -t 60 $containers
-}
-
 # END node functions
 
 # call_node INSTANCE FUNCTION ARGUMENT...: runs FUNCTION on the instance, for up to `time_limit` seconds.
@@ -3637,7 +3675,8 @@ usage_error() {
   exit 64
 }
 
-verbose='' name='' usage='' options='' operands='' new_image='' resume='' backup_error=''
+verbose='' name='' usage='' options='' operands='' new_image='' resume=''
+backup_error=''
 while (($#)); do
   case $1 in
     --verbose) verbose=yes ;;

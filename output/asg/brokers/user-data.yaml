@@ -684,6 +684,7 @@ write_files:
     step_route53() {
       local address marker=/etc/kafka-node/route53
       address=$(instance_metadata local-ipv4)
+      if is_defined check_claim; then check_claim; fi
       if ! grep -qsxF "$address" $marker; then
         change_dns_record UPSERT "$address" || fail "could not write the DNS record of $HOST in hosted zone $HOSTED_ZONE."
         echo "$address" > $marker
