@@ -16,7 +16,9 @@ package struct Listener: Sendable {
   /// The name of the listener that the profile's `tunnel` key adds.
   package static let tunnelName = "TUNNEL"
 
-  /// The listener for `cluster.sh tunnel`. All brokers advertise `localhost`, so each needs a port of its own.
+  /// The listener for `cluster.sh tunnel`.
+  ///
+  /// All brokers advertise `localhost`, so each needs a port of its own.
   package init(tunnelAt basePort: Located<Int>, securityProtocol: SecurityProtocol, nodeCount: Int) {
     self.init(
       name: Located(Self.tunnelName),

@@ -13,9 +13,8 @@ struct JobRule: Rule {
   func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {
     if context.result["profiles"]?.sequence?.isEmpty == false { return }
     let commands = context.commands
-    if let (data, location) = commands.lazy.compactMap({ command, location in command.deletedData.map { ($0, location) }
-      }).first
-    {
+    let deletions = commands.lazy.compactMap { command, location in command.deletedData.map { ($0, location) } }
+    if let (data, location) = deletions.first {
       diagnostics.error(
         .destructiveJob,
         "service `\(context.name)` deletes \(data), and would run \(schedule(of: context)). Every roll or replacement would lose data",
