@@ -170,7 +170,7 @@ extension ClusterScriptTests {
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `status takes twelve AWS calls and reports the age of the newest backup and a newer AMI`() throws {
+  func `status takes fifteen AWS calls and reports the age of the newest backup and a newer AMI`() throws {
     let outcome = try run(
       """
       \(Self.snapshots)
@@ -197,7 +197,7 @@ extension ClusterScriptTests {
         Newest backup: TIME, 72 hours ago
         Warning: backups should be daily. Check the policy in Data Lifecycle Manager.
         healthy
-        12
+        15
         0
         A newer AMI than ami-0123456789abcdef0 has been available since DATE. To move to the latest one, run SELF roll --new-image.
         out

@@ -7,7 +7,7 @@ import Services
 extension Cluster {
   /// Reports an unknown release, and returns the release that the user probably meant.
   ///
-  /// Returning a guess lets the caller check the rest of the profile. `doubts` is the set of profile keys with invalid
+  /// Returning a guess lets the caller check the rest of the profile. `invalidKeys` is the set of profile keys with invalid
   /// values. Add the key `release` to it, unless the value is close enough to identify a release line such as 7.9.
   static func unknownRelease(
     _ written: Located<String>,
@@ -68,7 +68,7 @@ extension Cluster {
 extension Diagnostic {
   /// Whether the diagnostic is still reliable when some profile keys have invalid values.
   ///
-  /// `doubts` contains the invalid profile keys. If a diagnostic is not listed in `sources`, assume that it depends on
+  /// `invalidKeys` contains the invalid profile keys. If a diagnostic is not listed in `prerequisiteKeys`, assume that it depends on
   /// the whole profile.
   func isReliable(despite invalidKeys: Set<String>) -> Bool {
     guard location != nil, let sources = Self.prerequisiteKeys[id] else { return false }

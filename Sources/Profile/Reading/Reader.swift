@@ -40,7 +40,7 @@ struct Reader {
 
   /// Reads a top-level key with `read`.
   ///
-  /// If `read` reports a diagnostic, the key is added to `doubts`.
+  /// If `read` reports a diagnostic, the key is added to `invalidKeys`.
   mutating func trackingErrors<Value>(forKey key: String, _ read: (inout Reader) -> Value) -> Value {
     let count = diagnostics.count
     let value = read(&self)
