@@ -144,7 +144,7 @@ extension ClusterScriptTests {
       draw
       : > lab/said
       cluster --yes restore 2026-12-20 > /dev/null || tail -n 5 lab/said >&2
-      grep -o 'broker 4: not restored.*' lab/said
+      grep -o 'Broker 4 is not restored.*' lab/said
       grep -c 'delete-tags.*kafka-broker-id' lab/calls
       instances | comm -12 - first | wc -l
       # Another restore is interrupted, and the cluster is deleted instead.
@@ -170,7 +170,7 @@ extension ClusterScriptTests {
         cluster.sh: An error occurred (UnauthorizedOperation): You are not authorized
         cluster.sh: An error occurred (UnauthorizedOperation): You are not authorized
         4
-        broker 4: not restored, because it is no longer in the profile
+        Broker 4 is not restored, because it is no longer in the profile.
         1
         0
         An error occurred (RequestLimitExceeded): Request limit exceeded
@@ -256,6 +256,8 @@ extension ClusterScriptTests {
       cluster --yes restore 2026-12-21 > /dev/null || tail -n 5 lab/said >&2
       has 2026-12-21T03:00
       aside | cmp - <(sort first second)
+      # The brokers could have used these volumes after the deployment, so they are listed with the time when they were set aside again.
+      time=$(cluster restore | sed -n 's/, volumes set aside//p' | tail -n 1)
       cluster --yes restore $time > /dev/null || tail -n 5 lab/said >&2
       volumes | cmp - first
       """,

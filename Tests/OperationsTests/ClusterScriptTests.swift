@@ -276,8 +276,7 @@ import Testing
     )
     #expect(
       outcome.output == """
-        cluster.sh: timed out: INSTANCE is unreachable: An error occurred (ThrottlingException): Rate exceeded. \
-        Check SELF status, then run this command again.
+        cluster.sh: could not reach broker 2. Check SELF status, then run this command again.
         All partitions are on brokers 2,3, and the throttle is removed.
         move of {"version": 1, "topics": [{"topic": "__consumer_offsets"},{"topic": "failed-orders"}]}
         move to {"version":1,"partitions":["new"]} --execute --throttle 50000000

@@ -235,7 +235,7 @@ package struct Override: Sendable {
 }
 
 extension YAMLNode {
-  /// Turns each `noComment` placeholder back into `#`, and makes all locations refer to `source`.
+  /// Turns each `hashPlaceholder` placeholder back into `#`, and makes all locations refer to `source`.
   fileprivate func moved(to source: Source) -> YAMLNode {
     let content: Content =
       switch self.content {
