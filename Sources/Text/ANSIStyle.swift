@@ -13,7 +13,7 @@ package enum ANSIStyle: String, Sendable {
   case heading = "1"
 }
 
-/// Wraps `text` in the escape sequences for `ink`, or returns it unchanged if `ink` is nil.
+/// Wraps `text` in the escape sequences for `style`, or returns it unchanged if `style` is nil.
 package func styled(_ text: String, _ style: ANSIStyle?) -> String {
   style.map { "\u{1B}[\($0.rawValue)m\(text)\u{1B}[0m" } ?? text
 }

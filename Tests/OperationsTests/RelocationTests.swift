@@ -72,6 +72,8 @@ extension ClusterScriptTests {
       "zone-\(form)",
       more
     )
+    // The local API recreates a stack's Auto Scaling group whose subnets change, with all its instances. CloudFormation updates it in place.
+    let survivors = form == "shared" ? 0 : 2
     #expect(
       outcome.output == """
         render refuses
@@ -81,7 +83,7 @@ extension ClusterScriptTests {
         Check SELF status.
         Broker 2 is up in ap-northeast-2d.
         3 instances: 1aa 2dd 3cc
-        2
+        \(survivors)
         3
         3 instances: 1aa 2aa 3aa
 
