@@ -98,13 +98,15 @@ import Testing
         # module.kafka.aws_autoscaling_group.broker_2 will be updated in-place
         # module.kafka.aws_autoscaling_lifecycle_hook.broker_1 will be created
         # module.kafka.aws_autoscaling_lifecycle_hook.broker_2 will be created
+        # module.kafka.aws_ebs_volume.broker_1 will be updated in-place
+        # module.kafka.aws_ebs_volume.broker_2 will be updated in-place
         # module.kafka.aws_iam_instance_profile.broker_1 will be created
         # module.kafka.aws_iam_role.broker_1 will be created
         # module.kafka.aws_iam_role_policy.broker_1 will be created
         # module.kafka.aws_iam_role_policy.broker_2 will be updated in-place
         # module.kafka.aws_launch_template.broker_1 will be updated in-place
         # module.kafka.aws_launch_template.broker_2 will be updated in-place
-        Plan: 5 to add, 5 to change, 0 to destroy.
+        Plan: 5 to add, 7 to change, 0 to destroy.
         kafka-tf-moved\tkafka-tf-moved
         kafka-tf-moved-broker-1\tkafka-tf-moved-broker-1
         kafka-tf-moved-broker-2\tkafka-tf-moved-broker-2

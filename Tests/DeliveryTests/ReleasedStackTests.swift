@@ -67,10 +67,11 @@ import Testing
     let plan = """
       # module.kafka.aws_autoscaling_group.broker_1 will be updated in-place
       # module.kafka.aws_autoscaling_lifecycle_hook.broker_1 will be created
+      # module.kafka.aws_ebs_volume.broker_1 will be updated in-place
       # module.kafka.aws_iam_role_policy.broker_1 will be updated in-place
       # module.kafka.aws_launch_template.broker_1 will be updated in-place
       # module.kafka.terraform_data.image_x86_64 will be created
-      Plan: 2 to add, 3 to change, 0 to destroy.
+      Plan: 2 to add, 4 to change, 0 to destroy.
       Role with name kafka-terraform-broker-1 already exists
 
       """

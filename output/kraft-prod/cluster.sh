@@ -2882,7 +2882,7 @@ run_move() {
   take_lock
   for broker in ${1//,/ }; do
     instance=$(require_instance "$broker")
-    report=$(call_node "$instance" volume_usage)
+    report=$(call_node "$instance" volume_usage) || fail "could not reach broker $broker. Check $self status, then run this command again."
     case $report in
       8?% | 9?% | 100%) fail "the data volume of broker $broker is $report full, and a reassignment needs free space." \
         "Increase data.volume.size, render, and run $self launch." ;;
