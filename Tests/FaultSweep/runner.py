@@ -144,7 +144,8 @@ class Runner:
                     call, streams = receive(cleanup.enter_context(connection), self.listeners[ready[0]], cleanup)
                     if call is None:
                         continue
-                    text = SCRATCH.sub("", re.sub(r"process \d+", "", str(call)))
+                    # These numbers differ between two runs.
+                    text = SCRATCH.sub("", re.sub(r"(process|--command-id) \d+", "", str(call)))
                     identity = text, counts[text]
                     counts[text] += 1
                     fault = fault if fault == "expires" else (schedule or {}).get(identity)
