@@ -31,7 +31,9 @@ def take(account: Account, lab: Files) -> Inventory:
         return {path.partition("/")[2]: digest(content) for path, (_, content) in lab.items() if path.startswith(f"{instance.id}/")}
 
     def launch_data(version: Any) -> Resource:
-        return version.data | {"UserData": digest(version.user_data)}
+        # Terraform sends tags in no fixed order.
+        specifications = [one | {"Tags": sorted(one["Tags"], key=str)} for one in version.data.get("TagSpecifications", [])]
+        return version.data | {"UserData": digest(version.user_data), "TagSpecifications": specifications}
 
     volumes = {
         volume.id: {

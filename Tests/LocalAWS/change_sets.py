@@ -65,6 +65,9 @@ def describe_as_documented() -> None:
         resources, rows = self.stack.resource_map, []
         for action, names in resources.build_resource_diff(self.template_dict, self.parameters).items():
             for name in names:
+                # A resource whose condition was false does not exist.
+                if action == "Remove" and not resources._parsed_resources.get(name):
+                    continue
                 definition = (resources._resource_json_map if action == "Remove" else self.template_dict["Resources"])[name]
                 row = {"Action": action, "LogicalResourceId": name, "ResourceType": definition["Type"]}
                 row["PhysicalResourceId"] = getattr(resources._parsed_resources.get(name), "physical_resource_id", None)
