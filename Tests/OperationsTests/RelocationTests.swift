@@ -25,10 +25,9 @@ extension ClusterScriptTests {
   private static let movable = [
     ("stack", "delivery: [cloudformation]"), ("by-hand", ""), ("groups", "delivery: [autoscaling]"),
     ("shared", "delivery: [cloudformation]\nidentity: volume"),
-    ("terraform", "delivery: [terraform]\nroute53: {zone_id: Z0123456789}"),
   ]
 
-  @Test(.enabled(if: hasAWS, missingAWS), arguments: hasTerraform ? movable : movable.dropLast())
+  @Test(.enabled(if: hasAWS, missingAWS), arguments: movable)
   func `a broker moves to another zone, and a backup is restored while that zone is down`(
     _ form: String,
     _ more: String

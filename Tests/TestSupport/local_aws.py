@@ -56,6 +56,7 @@ def start_api(directory: str) -> int:
     keep_policies()
     keep_zones_private()
     tag_volumes()
+    keep_security_group_ids()
     reject_removed_role()
     prefix_zone_ids()
     balance_groups()
@@ -229,6 +230,23 @@ def tag_volumes():
 
     Volume.create_from_cloudformation_json = classmethod(created)
     Volume.update_from_cloudformation_json = classmethod(updated)
+
+
+def keep_security_group_ids():
+    """CloudFormation updates a security group's rules in place; moto creates the group again under a new id."""
+    from moto.ec2.models.security_groups import SecurityGroup
+
+    update = SecurityGroup.update_from_cloudformation_json.__func__
+
+    def updated(cls, original_resource, **more):
+        group = update(cls, original_resource, **more)
+        groups = group.ec2_backend.groups[group.vpc_id]
+        groups[original_resource.id] = groups.pop(group.id)
+        group.ec2_backend.tags[original_resource.id] = group.ec2_backend.tags.pop(group.id, {})
+        vars(group).update({name: original_resource.id for name in ("id", "group_id") if name in vars(group)})
+        return group
+
+    SecurityGroup.update_from_cloudformation_json = classmethod(updated)
 
 
 def installed_clis() -> dict[tuple[int, ...], str]:
