@@ -42,9 +42,10 @@ enum RenderCommand {
     var run = CommandContext(invocation)
     var output = OutputDirectory(invocation.outputPath)
     // Hold the lock before reading, even in a new directory. Errors in the profile are reported before a failure to create it.
-    try? output.create()
+    var failure: FileError?
+    do { try output.create() } catch { failure = error }
     guard let renderings = run.renderings(for: .write), !run.hasErrors else { return run.finish() }
-    try output.create()
+    if let failure { throw failure }
     // Write every cluster to a staging directory before replacing any output. If a write fails, all output directories stay unchanged.
     var replacements: [DirectoryReplacement] = []
     var summary = ""

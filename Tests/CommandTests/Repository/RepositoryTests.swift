@@ -95,8 +95,8 @@ import Testing
       .filter { !["zookeeper", "controller", "broker"].contains($0) }
     #expect(names.count > 6)
     let use = "(Service|[^\\w)\\]])\\.(\(names.joined(separator: "|")))\\b"
-    // ClusterScript.swift lists connect.sh as `.connect`.
-    let exempt = ["Sources/Services/", "Sources/Operations/ClusterScript.swift"]
+    // These two files list shell files, such as connect.sh as `.connect`.
+    let exempt = ["Sources/Services/", "Sources/Operations/ClusterScript.swift", "Sources/Bootstrap/BootScript.swift"]
     #expect(try Self.lines(with: use).filter { line in !exempt.contains(where: line.hasPrefix) } == [])
   }
 

@@ -31,7 +31,7 @@ plan_deploy() {
 #if shared-authority
   # Terraform treats a key that is pending deletion as missing, so this needs an approval of its own before Terraform can plan.
   if [ "$(planned_ids enable '')" ] && ! is_dry_run; then
-    is_approved || confirm "The CA's KMS key $(planned_ids enable '') is disabled or pending deletion. Enable it, so that Terraform can plan?"
+    is_approved || confirm_exception "The CA's KMS key $(planned_ids enable '') is disabled or pending deletion. Enable it, so that Terraform can plan?"
     enable_retained_key
   fi
 #endif
