@@ -35,6 +35,7 @@ import Testing
       mkdir node tmp; touch node/node.env; chmod +x bin/*
       {
         echo "NODES=1 VOTERS=1 RELEASE=8.3.0 verbose='' options='' all_online=yes scratch=$PWD"
+        echo "REMOVED_TOPIC_SETTINGS='' TOPIC_MINIMUMS=''"
         cd '\#(Scratch.checkout.path)/Sources/Operations/Commands'
         cat */{head,cli,shell,topics,topic-changes,on-node,node-changes,topic-list,health}.sh
         cd "$OLDPWD"
