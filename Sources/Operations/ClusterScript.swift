@@ -73,7 +73,7 @@ package enum ClusterScript {
   private static func parts(of cluster: Cluster, stage: Stage?, carryover: Carryover) -> [CommandFile] {
     let hasUI = cluster.services.contains { $0.facts.service.isUserInterface }
     var parts: [CommandFile] = [.head, .lock, .cli, .plan, .destructive, .account, .resources, .checks, .setAside]
-    parts += [.rendered, .launch, .lostVolumes]
+    parts += [.requirements, .rendered, .launch, .lostVolumes]
     parts += [.beforeLaunch, .vpc] + (cluster.usesAWSCLI || carryover.mayBeLaunchedManually ? [.untagged] : [])
     if cluster.claimsVolumes && cluster.tracksResources { parts.append(.earlierVolumes) }
     parts += partsOfForm(of: cluster) + (cluster.hostNamesFollowInstances ? [] : [.dns])

@@ -116,7 +116,7 @@ import Testing
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `the CA is replaced only if its KMS key is deleted`() throws {
+  func `the CA is replaced only if its KMS key is deleted and no data needs it`() throws {
     let outcome = try run(
       """
       cluster authority
@@ -126,6 +126,10 @@ import Testing
       authority | cmp - first
       aws kms schedule-key-deletion --key-id "$(parameter KeyId)" > /dev/null
       aws kms delete-alias --alias-name alias/kafka-key-lost
+      volume=$(aws ec2 create-volume --availability-zone ap-northeast-2a --size 1 --query VolumeId --output text \\
+        --tag-specifications 'ResourceType=volume,Tags=[{Key=kafka-cluster,Value=key-lost},{Key=kafka-broker-id,Value=1}]')
+      (cluster authority) | grep -o cancel-key-deletion
+      aws ec2 delete-volume --volume-id $volume
       cluster authority
       encryption
       authority | cmp -s - first || echo another
@@ -133,7 +137,7 @@ import Testing
       "key-lost",
       "launch-template"
     )
-    #expect(outcome.output == "alias/kafka-key-lost\nalias/kafka-key-lost\nanother\n")
+    #expect(outcome.output == "alias/kafka-key-lost\ncancel-key-deletion\nalias/kafka-key-lost\nanother\n")
     #expect(outcome.status == 0, "\(outcome.errors)")
   }
 

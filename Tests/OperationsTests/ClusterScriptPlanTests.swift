@@ -38,9 +38,9 @@ extension ClusterScriptTests {
         Plan:
           Replace broker 2: stop Kafka, terminate INSTANCE, and wait for a new instance with the data volume VOLUME.
           These partitions are offline while broker 2 is down, because it has their only replica: failed-orders-0.
-          Keep the DNS record kafka-1.successor.internal pointed at its broker's address.
-          Keep the DNS record kafka-2.successor.internal pointed at its broker's address.
-          Keep the DNS record kafka-3.successor.internal pointed at its broker's address.
+          Overwrite the DNS record kafka-1.successor.internal if its broker has another address.
+          Overwrite the DNS record kafka-2.successor.internal if its broker has another address.
+          Overwrite the DNS record kafka-3.successor.internal if its broker has another address.
         does not have the rendered compose file or ACLs, so broker 2 was not replaced
         has the instance type m5.large, not m5.xlarge, so broker 2 was not replaced
         An error occurred (AccessDeniedException): explicit deny (To use SSH instead of Systems Manager, set USE_SSH=yes.)
@@ -71,5 +71,70 @@ extension ClusterScriptTests {
       "data: {claim: true}"
     )
     #expect(outcome.output == "an unrelated IAM role\nan unrelated security group\n", "\(outcome.errors)")
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `a plan stops at whatever would delete a volume or replace an instance behind its back`() throws {
+    let outcome = try run(
+      """
+      cluster launch --no-wait
+      : > lab/calls
+      volumes > data
+      # The deployed template differs from the rendered one.
+      aws() { if [ "$2" = get-template ]; then "$LOCAL_AWS/aws" "$@" | sed 's/Policy: Retain.*/Policy: Delete/'; else "$LOCAL_AWS/aws" "$@"; fi; }
+      { declare -f aws; echo 'aws "$@"'; } > edited && chmod +x edited && unset -f aws
+      AWS_CLI=$PWD/edited failed cluster --yes delete | cut -d , -f 1
+      aws autoscaling create-auto-scaling-group --auto-scaling-group-name mine --min-size 0 --max-size 1 --desired-capacity 1 \\
+        --launch-template LaunchTemplateName=$CLUSTER-broker-1 --availability-zones ap-northeast-2a
+      failed cluster --yes delete | cut -d , -f 1
+      aws autoscaling delete-auto-scaling-group --auto-scaling-group-name mine --force-delete
+      instance=$(tagged describe-instances Name=tag:kafka-broker-id,Values=2 --query 'Reservations[].Instances[].InstanceId')
+      aws ec2 modify-instance-attribute --instance-id $instance --block-device-mappings 'DeviceName=/dev/sdf,Ebs={DeleteOnTermination=true}'
+      failed cluster replace 2 --blank-volumes | cut -d , -f 1
+      volumes | cmp - data
+      grep -c terminate-instances lab/calls || true
+      """,
+      "behind",
+      "delivery: [cloudformation]"
+    )
+    #expect(
+      outcome.output == """
+        cluster.sh: the stack kafka-behind would delete VOLUME
+        cluster.sh: the Auto Scaling group mine is your own
+        cluster.sh: terminating INSTANCE would delete VOLUME
+        0
+
+        """,
+      "\(outcome.errors)"
+    )
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `volumes keep their release until roll upgrades it, and restore deploys before it terminates`() throws {
+    let outcome = try run(
+      """
+      releases() { aws ec2 describe-volumes --volume-ids $(volumes) | grep -o 'release:[0-9.]*' | uniq; }
+      touch lab/no-claim
+      rm -r output
+      draw --set release=8.2.2
+      cluster launch > /dev/null
+      draw
+      cluster launch --no-wait
+      releases
+      cluster roll --yes > /dev/null
+      releases
+      instances > first
+      draw --set instance.type=m5.xlarge
+      fault 'ec2 create-launch-template-version*' 'An error occurred (UnauthorizedOperation)'
+      failed cluster --yes restore 2099-01-01
+      instances | cmp - first
+      """,
+      "release-tag"
+    )
+    #expect(
+      outcome.output == "release:8.2\nrelease:8.3\nAn error occurred (UnauthorizedOperation)\n",
+      "\(outcome.errors)"
+    )
+    #expect(outcome.status == 0, "\(outcome.errors)")
   }
 }

@@ -249,14 +249,14 @@ extension ClusterScriptTests {
       touch lab/headless
       : > lab/calls
       cluster launch --blank-volumes > /dev/null
-      grep -oE 'execute-change-set|kafka-leader-election|create-volume' lab/calls | xargs
+      grep -oE 'deploy --template|execute-change-set|kafka-leader-election|create-volume' lab/calls | xargs
       volumes | wc -l
       """,
       "held",
       "delivery: [cloudformation]"
     )
     #expect(
-      outcome.output == "execute-change-set kafka-leader-election create-volume execute-change-set\n3\n",
+      outcome.output == "deploy --template kafka-leader-election create-volume execute-change-set\n3\n",
       "\(outcome.errors)"
     )
   }

@@ -21,7 +21,7 @@ import Testing
         echo "NODES=1 name=replace options=' \#(options)' scratch=$PWD"
         cat '\#(Self.commands)'/Core/{head,plan,destructive,resources}.sh
         echo 'load_resources() { INSTANCES=$(cat listed) DATA_VOLUMES="" RESTORE_VOLUMES=""; }'
-        echo 'aws() { echo "$*" >> calls; }; sleep() { :; }; load_resources'
+        echo 'aws() { echo "$*" >> calls; }; sleep() { :; }; check_unlisted_volumes() { :; }; load_resources'
         cat test
       } > cluster.sh
       bash cluster.sh < input && status=0 || status=$?

@@ -307,7 +307,9 @@ join_plan() {
     echo "$action $id" >> "$scratch/plan/actions"
     is_new=yes
   done
-  if [ "$is_new" ]; then plan_step "${sentence//$'\n'/ }"; fi
+  if [ -z "$is_new" ]; then return; fi
+  plan_step "${sentence//$'\n'/ }"
+  if [ "$action" = terminate ]; then check_unlisted_volumes "$2"; fi
 }
 
 # is_planned ACTION ID
@@ -398,7 +400,8 @@ verify() {
 }
 
 # BEGIN destructive calls. Everything that this script can terminate, stop, detach, delete, overwrite or unprotect in AWS is in this section.
-# Each function first checks that the approved plan showed the resource.
+# Each function first checks that the approved plan showed the resource. Elsewhere, the script only creates resources, and updates the
+# cluster's own: its lock, bundle, tags, launch templates, Auto Scaling groups, volume settings, security group rules and policies.
 
 terminate_instances() {
   require_planned terminate "$1"
@@ -805,31 +808,37 @@ wait_for_snapshots() {
   done
 }
 
-# Records on the data volumes which settings their data requires. Daily snapshots copy the tag, and `restore` compares it.
+# tag_specification TYPE KEY VALUE...: prints a tag specification with the given tags and the cluster's tags.
+tag_specification() { echo "[{\"ResourceType\": \"$1\", \"Tags\": [$(printf '{"Key": "%s", "Value": "%s"}, ' "${@:2}")$TAGS]}]"; }
+
+now() { date -u +%Y-%m-%dT%H:%M:%S; }
+
+# The tag kafka-requires records on each data volume which settings its data requires. Snapshots copy the tag, and `restore` compares it.
+
+# Prints the volumes whose tag is out of date. Until `roll` starts a stage, the brokers run the previous files, whatever is deployed.
+unrecorded_volumes() {
+  volumes id "broker=$BROKERS" "requires!=$REQUIRES" | xargs
+}
+
+plan_requirements() {
+  local outdated
+  outdated=$(unrecorded_volumes)
+  if [ "$outdated" ]; then plan_step "Tag $outdated with kafka-requires=$REQUIRES, so that restore can tell which backups fit."; fi
+}
+
 record_requirements() {
   local outdated
-  outdated=$(volumes id "broker=$BROKERS" "requires!=$REQUIRES")
+  outdated=$(unrecorded_volumes)
   if [ "$outdated" ]; then aws ec2 create-tags --resources $outdated --tags "Key=kafka-requires,Value=$REQUIRES"; fi
 }
 
 # A launch template creates its volumes after the deployment, so this also tags them.
 has_recorded_requirements() {
-  reason="these data volumes lack the tag kafka-requires=$REQUIRES: $(volumes id "broker=$BROKERS" "requires!=$REQUIRES" | xargs)"
-  [ "$(volumes id "broker=$BROKERS" "requires!=$REQUIRES")" ] || return 0
+  reason="these data volumes lack the tag kafka-requires=$REQUIRES: $(unrecorded_volumes)"
+  [ "$(unrecorded_volumes)" ] || return 0
   record_requirements || exit
   return 1
 }
-
-plan_requirements() {
-  local outdated
-  outdated=$(volumes id "broker=$BROKERS" "requires!=$REQUIRES" | xargs)
-  if [ "$outdated" ]; then plan_step "Tag $outdated with kafka-requires=$REQUIRES, so that restore can tell which backups fit."; fi
-}
-
-# tag_specification TYPE KEY VALUE...: prints a tag specification with the given tags and the cluster's tags.
-tag_specification() { echo "[{\"ResourceType\": \"$1\", \"Tags\": [$(printf '{"Key": "%s", "Value": "%s"}, ' "${@:2}")$TAGS]}]"; }
-
-now() { date -u +%Y-%m-%dT%H:%M:%S; }
 
 # Compares instances and launch templates with the rendered files.
 
@@ -986,13 +995,12 @@ run_launch() {
   echo "All brokers are up. To send a test record, run: $self connect"
 }
 
-
 # What the saved change set or Terraform plan depends on, at the time of planning.
 planned_inputs=''
 deployment_inputs() { echo "held: $held, volumes: $(volumes broker,id)"; }
 
 # Plans the deployment of the rendered files. Each form of delivery defines load_deployment, is_deployed, plan_deploy, deploy, plan_destroy
-# and destroy.
+# (which sets `own_groups` to its Auto Scaling groups) and destroy.
 plan_deployment() {
   local broker
   load_deployment
@@ -1347,11 +1355,16 @@ plan_deploy() {
     plan_step "Broker $broker is no longer in the profile. Its instance $(instances id "broker=$broker" | xargs) keeps running until you" \
       "terminate it (docs/change.md)."
   done
-  plan_templates
-  plan_security_group
+  plan_launch_resources
   plan_volumes
   plan_instances
   plan_backup
+}
+
+# Plans what a new instance needs, apart from its volume.
+plan_launch_resources() {
+  plan_templates
+  plan_security_group
 }
 
 deploy() {
@@ -1372,7 +1385,6 @@ plan_destroy() {
 # destroy INSTANCES
 destroy() {
   local template
-  if [ "$1" ]; then terminate_instances "$1"; fi
   if [ "$1$TERMINATING" ]; then aws ec2 wait instance-terminated --instance-ids $1 $TERMINATING; fi
   remove_security_group
   for template in $templates; do ignore_error NotFound delete_launch_template "$template"; done
@@ -1440,7 +1452,9 @@ plan_security_group() {
   else
     plan_step "Create the security group kafka-$CLUSTER."
   fi
-  plan_step "Allow SSH from this machine's public IP address, as reported by checkip.amazonaws.com."
+  own_address=${own_address:-$(curl -fsS --max-time 20 https://checkip.amazonaws.com)} ||
+    fail "Cannot find this machine's public IP address for SSH. Set network.administrators in the profile, and render again."
+  plan_step "Allow SSH from this machine's public IP address, which checkip.amazonaws.com reports as $own_address."
 }
 
 # Each line of RULES has a source and its ports. A source is `nodes`, `vpc`, `here` (this machine's public IP address) or a CIDR block.
@@ -1457,10 +1471,7 @@ make_security_group() {
       source=$(admitted_blocks "$security_group" "$ports")
       source=$(client_blocks "$vpc" "$source")
     fi
-    if [ "$source" = here ]; then
-      source=$(curl -sS --max-time 20 https://checkip.amazonaws.com)/32 ||
-        fail "Cannot find this machine's public IP address for SSH. Set network.administrators in the profile, and render again."
-    fi
+    if [ "$source" = here ]; then source=$own_address/32; fi
     for port in $ports; do
       for address in $source; do
         ignore_error InvalidPermission.Duplicate aws ec2 authorize-security-group-ingress --group-id "$security_group" --protocol tcp \
@@ -1665,7 +1676,7 @@ plan_dns() {
   for host in $(nodes host); do
     old=''
     if [ "$zone" ]; then old=$(dns_record "$host") || exit; fi
-    plan_action overwrite "$host" "Keep the DNS record $host${old:+ (now $old)} pointed at its broker's address."
+    plan_action overwrite "$host" "Overwrite the DNS record $host${old:+ (now $old)} if its broker has another address."
   done
 }
 
@@ -2215,7 +2226,7 @@ check_local_port() {
 ##   Replace the broker's instance and keep its data volume. Nothing is terminated unless all other brokers are in sync.
 ##   --blank-volumes allows a blank volume if the broker's data volume is lost.
 run_replace() {
-  local volume
+  local volume advice=''
   take_lock
   check_replaceable "$1"
   check_successors "$1"
@@ -2232,7 +2243,9 @@ run_replace() {
   review_plan
   if [ -z "$volume" ]; then create_blank_volume "$1"; fi
   replace "$1"
-  advice="Check $self status. Running replace again would terminate the new instance." verify_brokers "$1"
+  advice="Check $self status. Running replace again would terminate the new instance."
+  verify_brokers "$1"
+  if [ -z "$volume" ]; then verify_deployment; fi
 }
 
 check_replaceable() {
@@ -2411,7 +2424,7 @@ print_backups() {
 
 # choose_backup LIMIT: sets `time`, `fits` and `requires` (see list_backups), and `sources` to rows of "BROKER SOURCE SIZE".
 choose_backup() {
-  local listed chosen
+  local listed chosen newer
   load_backups
   listed=$(list_backups time,kind,missing,fits,requires)
   # To restore set-aside volumes, the user must give their exact time. A backup that does not fit may be complete for its own files.
@@ -2422,6 +2435,8 @@ choose_backup() {
   read -r time fits requires <<< "$chosen"
   [ "$time" ] || fail "no backup up to $1 includes all brokers. Run $self restore to list the backups."
   if [ "$fits" = no ]; then refuse_backup "$(select_rows 'time kind missing fits' time kind!=volumes missing=- fits!=no <<< "$listed" | tail -n 1)"; fi
+  newer=$(awk -v limit="$1" -v time="$time" '$2 != "volumes" && $1 > time && substr($1, 1, length(limit)) <= limit {print $1}' <<< "$listed" | xargs)
+  if [ "$newer" ]; then plan_step "Skip these newer backups, because they lack a broker: $newer."; fi
   sources=$(choose_sources)
   # Don't reuse a volume from an earlier restore of these snapshots if a broker has used it since.
   if [[ $sources = *snap-* ]]; then sources=$(choose_sources "source!=$(volumes id)"); fi
@@ -2492,9 +2507,12 @@ run_restore() {
   unfinished="Kafka was stopped, and the restore is not finished. To finish it, run: $self restore $time"
   stop_stale_brokers
   tag_restored_volumes
+  # Otherwise the deployment would attach the restored volumes to the old instances.
+  held=$BROKERS
   deploy_before_terminating
   strays=$(join_stray_instances)
   terminate_stale_instances "$stale $strays"
+  held=''
   make_instances
 
   log "Waiting for the brokers"
@@ -2529,6 +2547,7 @@ check_restore() {
   check_not_suspended "$BROKERS None"
   check_can_terminate "$stale"
   check_can_launch "$BROKERS"
+  check_capacity "$(brokers_of_new_types "$BROKERS")"
   load_deployment
 }
 
@@ -2548,7 +2567,7 @@ plan_restore() {
   fi
   backups broker,source,origin,taken "time=$time" "source=$sources" | sort -n | while read -r broker source origin taken; do
     if [ "$source" = "$origin" ]; then
-      plan_step "Give broker $broker the volume $source, with data as of $taken."
+      plan_step "Give broker $broker the volume $source, with data as of $taken. Kafka then writes to it, so it is no longer a backup."
     else
       plan_step "Give broker $broker a new volume in $(restore_zone "$broker") from $source, a snapshot of $origin as of $taken."
     fi
@@ -2559,6 +2578,8 @@ plan_restore() {
   plan_action untag "$restored" "Remove the tag kafka-restore from $restored at the end."
   plan_set_aside "$outdated"
   plan_step "Deploy the rendered files. That plan depends on the restored volumes, so it is shown once they exist."
+  plan_launch_resources
+  plan_dns
   instances broker,id "id=$stale" | while read -r broker instance; do
     plan_action terminate "$instance" "Stop Kafka on $instance of broker $broker, and terminate it."
   done
@@ -2567,7 +2588,6 @@ plan_restore() {
     while read -r volume instance; do
       plan_action detach "$volume" "Detach $volume by force if $instance is still shutting down after 10 minutes."
     done
-  check_unlisted_volumes "$stale"
 }
 
 # Creates volumes from the snapshots, and sets `sources` to "BROKER VOLUME" rows. No node can claim these volumes yet.
@@ -2596,9 +2616,22 @@ create_restored_volumes() {
 # Old and restored brokers must never run together. The old instances are terminated only after the deployment, so that their Auto Scaling
 # groups launch the rendered files. Until then Kafka is stopped on them. Where that is not enough, they are terminated now.
 stop_stale_brokers() {
-  local unstopped=''
-  # There is no Auto Scaling group, and the deployment would attach the restored volumes to the old instances.
-  unstopped=$stale
+  local instance broker running='' unstopped=''
+  if [ "$stale" ]; then log "Stopping Kafka on the old instances"; fi
+  create_reply_key
+  for instance in $stale; do
+    { time_limit=$(at_most 180) call_node "$instance" stop_containers || touch "$scratch/$instance.running"; } &> /dev/null &
+  done
+  wait
+  for instance in $stale; do
+    if [ -e "$scratch/$instance.running" ]; then running="$running $instance"; fi
+  done
+  if [ "$running" ]; then log "Warning: could not stop Kafka on$running. Until the termination, it may accept records, which will be lost."; fi
+  for broker in $BROKERS; do
+    # A broker without an old instance in its zone can start during the deployment.
+    [ "$(instances id "broker=$broker" "zone=$(restore_zone "$broker")" "id=$stale")" ] || unstopped=$running
+  done
+  unstopped="$unstopped $(restore_volumes instance "id=$restored" "instance=$stale")"
   terminate_stale_instances "$unstopped"
 }
 
@@ -2652,9 +2685,9 @@ join_stray_instances() {
     if [ -z "$(volumes id "zone=$zone" "broker=${broker/None/$BROKERS}")" ]; then difference="is in the wrong zone"; fi
     if [ "$(restore_volumes id "instance=$instance" "id!=$restored")" ]; then difference="has an old data volume"; fi
     if [ -z "$difference" ]; then continue; fi
-    join_plan terminate "$instance" "Terminate $instance, which was launched during the restore, but $difference."
+    join_plan terminate "$instance" "Terminate $instance, which its Auto Scaling group launched during the restore, but $difference."
     echo "$instance"
-  done 3<<< "$(instances broker,id,zone "id!=$stale" "broker=$BROKERS None")"
+  done 3<<< "$(instances broker,id,zone "id!=$stale" "broker=$BROKERS None" group!=None)"
 }
 
 # terminate_stale_instances INSTANCES
@@ -2921,7 +2954,7 @@ are_moved() {
 ##   Delete the cluster, after you type its name. Keeps the data volumes, and any DNS records in a hosted zone that you manage.
 ##   --and-data also deletes the volumes, after a final snapshot of each. --no-snapshot skips the snapshots.
 run_delete() {
-  local terminated in_use volumes_to_delete time
+  local terminated own_groups='' in_use volumes_to_delete time
   if has_option --no-snapshot && ! has_option --and-data; then usage_error "--no-snapshot requires --and-data."; fi
   take_lock
   [ "$(print_history)" ] || fail "no cluster $CLUSTER was found in this account and region."
@@ -2929,8 +2962,8 @@ run_delete() {
   plan_destroy
   plan_termination
   if has_option --and-data; then plan_data_deletion; else plan_kept_volumes; fi
-  check_unlisted_volumes "$terminated"
   review_plan confirm_name
+  terminate_ungrouped_instances
   destroy "$terminated"
   advice="Check them in the AWS console, then run this command again." verify is_destroyed
   # Plan again. This exits if it finds a resource that the first listing omitted, because an approved plan accepts no more.
@@ -2938,6 +2971,7 @@ run_delete() {
   if has_option --and-data; then
     delete_data
     echo "Deleted $CLUSTER and its volumes. Before you reuse the name, remove the directory $PWD."
+    has_option --no-snapshot || log "Keep a copy of that directory and of the profile: restoring the final snapshots needs both."
   elif [ "$(restore_volumes id "broker=$BROKERS" "broker!=$(volumes broker)")" ]; then
     echo "Deleted $CLUSTER. Its data volumes are kept, but launch does not use those that are set aside. To list them, run $self restore."
   else
@@ -2954,12 +2988,27 @@ run_delete() {
 # Sets `terminated`. Check termination protection first, because it does not stop Auto Scaling (EC2 user guide, "Change instance termination
 # protection").
 plan_termination() {
-  local broker instance type
+  local broker instance type group
   terminated=$(instances id | xargs)
+  for group in $(instances group "group!=None $own_groups" | sort -u); do
+    # The status is "Delete in progress" or None (Auto Scaling API reference, AutoScalingGroup).
+    [ "$(describe_group "$group" '[Status]')" != None ] || fail "the Auto Scaling group $group is your own, and would replace the" \
+      "terminated instances. Delete it first: aws autoscaling delete-auto-scaling-group --region $REGION --force-delete" \
+      "--auto-scaling-group-name $group"
+  done
   check_can_terminate "$terminated"
   instances broker,id,type | while read -r broker instance type; do
     plan_action terminate "$instance" "Terminate $instance ($type) of broker $broker."
   done
+}
+
+# Deleting an Auto Scaling group terminates its instances. Any other instance would block the deletion of the security group.
+terminate_ungrouped_instances() {
+  local ungrouped
+  ungrouped=$(instances id "group!=$own_groups" "id=$terminated" | xargs)
+  if [ -z "$ungrouped" ]; then return; fi
+  terminate_instances "$ungrouped"
+  aws ec2 wait instance-terminated --instance-ids $ungrouped
 }
 
 all_volumes() { volumes "$1" && restore_volumes "$1" "id!=$(volumes id)"; }
@@ -3578,17 +3627,29 @@ list_lost_topics() {
     comm -23 - <(cut -d ' ' -f 1 <<< "$known" | sort)
 }
 
+# Stops the boot steps first, because they would start the containers again.
+stop_containers() {
+  local containers
+  systemctl stop kafka-node-boot 2> /dev/null
+  systemctl -q is-active docker || return 0
+  containers=$(docker ps -q) || return
+  [ -z "$containers" ] || docker stop -t 60 $containers
+}
+
 # END node functions
+
+# Read the node functions once, because `render` can replace this file while a command runs.
+node_functions=$(
+  echo "set -o pipefail; BROKERS='$BROKERS' VOTERS='$VOTERS' RELEASE=$RELEASE; . /etc/kafka-node/node.env"
+  echo 'fail() { echo "$*" >&2; exit 1; }'
+  sed -n '/^# BEGIN node/,/^# END node/p' "${0##*/}"
+)
 
 # call_node INSTANCE FUNCTION ARGUMENT...: runs FUNCTION on the instance, for up to `time_limit` seconds.
 call_node() {
   local functions call start file=/run/kafka-node.call.$$.$RANDOM time_limit=${time_limit:-$(at_most 120)}
   # Only the functions are compressed and encoded, so that the history of Systems Manager shows which one was called.
-  functions=$({
-    echo "set -o pipefail; BROKERS='$BROKERS' VOTERS='$VOTERS' RELEASE=$RELEASE; . /etc/kafka-node/node.env"
-    echo 'fail() { echo "$*" >&2; exit 1; }'
-    sed -n '/^# BEGIN node/,/^# END node/p' "${0##*/}"
-  } | gzip | encode)
+  functions=$(gzip <<< "$node_functions" | encode)
   call=$(printf '%q ' "${@:2}")
   if ((${#call} > PIECE_LENGTH)); then
     # Give the pieces' names equal lengths, so that the shell lists them in order.

@@ -1,7 +1,7 @@
 #!/bin/bash
 # choose_backup LIMIT: sets `time`, `fits` and `requires` (see list_backups), and `sources` to rows of "BROKER SOURCE SIZE".
 choose_backup() {
-  local listed chosen
+  local listed chosen newer
   load_backups
   listed=$(list_backups time,kind,missing,fits,requires)
   # To restore set-aside volumes, the user must give their exact time. A backup that does not fit may be complete for its own files.
@@ -12,6 +12,8 @@ choose_backup() {
   read -r time fits requires <<< "$chosen"
   [ "$time" ] || fail "no backup up to $1 includes all brokers. Run $self restore to list the backups."
   if [ "$fits" = no ]; then refuse_backup "$(select_rows 'time kind missing fits' time kind!=volumes missing=- fits!=no <<< "$listed" | tail -n 1)"; fi
+  newer=$(awk -v limit="$1" -v time="$time" '$2 != "volumes" && $1 > time && substr($1, 1, length(limit)) <= limit {print $1}' <<< "$listed" | xargs)
+  if [ "$newer" ]; then plan_step "Skip these newer backups, because they lack a broker: $newer."; fi
   sources=$(choose_sources)
   # Don't reuse a volume from an earlier restore of these snapshots if a broker has used it since.
   if [[ $sources = *snap-* ]]; then sources=$(choose_sources "source!=$(volumes id)"); fi

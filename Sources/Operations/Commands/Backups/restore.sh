@@ -25,10 +25,15 @@ run_restore() {
   unfinished="Kafka was stopped, and the restore is not finished. To finish it, run: $self restore $time"
   stop_stale_brokers
   tag_restored_volumes
+#if instances
+  # Otherwise the deployment would attach the restored volumes to the old instances.
+  held=$BROKERS
+#endif
   deploy_before_terminating
   strays=$(join_stray_instances)
   terminate_stale_instances "$stale $strays"
 #if instances
+  held=''
   make_instances
 #endif
 
@@ -73,6 +78,7 @@ check_restore() {
   check_not_suspended "$BROKERS None"
   check_can_terminate "$stale"
   check_can_launch "$BROKERS"
+  check_capacity "$(brokers_of_new_types "$BROKERS")"
   load_deployment
 #if cloudformation
   wait_for_stack
@@ -99,7 +105,7 @@ plan_restore() {
   fi
   backups broker,source,origin,taken "time=$time" "source=$sources" | sort -n | while read -r broker source origin taken; do
     if [ "$source" = "$origin" ]; then
-      plan_step "Give broker $broker the volume $source, with data as of $taken."
+      plan_step "Give broker $broker the volume $source, with data as of $taken. Kafka then writes to it, so it is no longer a backup."
     else
       plan_step "Give broker $broker a new volume in $(restore_zone "$broker") from $source, a snapshot of $origin as of $taken."
     fi
@@ -114,8 +120,13 @@ plan_restore() {
   plan_state_removal "$RETAINED_ADDRESSES"
 #endif
   plan_step "Deploy the rendered files. That plan depends on the restored volumes, so it is shown once they exist."
-#if !by-hand
+#if by-hand
+  plan_launch_resources
+#else
   plan_removed_resources
+#endif
+#if dns
+  plan_dns
 #endif
   instances broker,id "id=$stale" | while read -r broker instance; do
     plan_action terminate "$instance" "Stop Kafka on $instance of broker $broker, and terminate it."
@@ -128,7 +139,6 @@ plan_restore() {
 #if secured
   plan_step "Store the users' current passwords in Kafka."
 #endif
-  check_unlisted_volumes "$stale"
 }
 
 # Creates volumes from the snapshots, and sets `sources` to "BROKER VOLUME" rows. No node can claim these volumes yet.
@@ -157,30 +167,24 @@ create_restored_volumes() {
 # Old and restored brokers must never run together. The old instances are terminated only after the deployment, so that their Auto Scaling
 # groups launch the rendered files. Until then Kafka is stopped on them. Where that is not enough, they are terminated now.
 stop_stale_brokers() {
-  local unstopped=''
-#if claims
-  local instance broker
+  local instance broker running='' unstopped=''
   if [ "$stale" ]; then log "Stopping Kafka on the old instances"; fi
   create_reply_key
   for instance in $stale; do
     { time_limit=$(at_most 180) call_node "$instance" stop_containers || touch "$scratch/$instance.running"; } &> /dev/null &
   done
   wait
+  for instance in $stale; do
+    if [ -e "$scratch/$instance.running" ]; then running="$running $instance"; fi
+  done
+  if [ "$running" ]; then log "Warning: could not stop Kafka on$running. Until the termination, it may accept records, which will be lost."; fi
   for broker in $BROKERS; do
-    if [ "$(instances id "broker=$broker" "zone=$(restore_zone "$broker")" "id=$stale")" ]; then continue; fi
-    # This broker can start during the deployment.
-    for instance in $stale; do
-      if [ -e "$scratch/$instance.running" ]; then unstopped="$unstopped $instance"; fi
-    done
-    break
+    # A broker without an old instance in its zone can start during the deployment.
+    [ "$(instances id "broker=$broker" "zone=$(restore_zone "$broker")" "id=$stale")" ] || unstopped=$running
   done
   unstopped="$unstopped $(restore_volumes instance "id=$restored" "instance=$stale")"
 #if volume-identity
   unstopped="$unstopped $(instances id "broker!=$BROKERS None")"
-#endif
-#else
-  # There is no Auto Scaling group, and the deployment would attach the restored volumes to the old instances.
-  unstopped=$stale
 #endif
   terminate_stale_instances "$unstopped"
 }
@@ -239,9 +243,9 @@ join_stray_instances() {
     if [ -z "$(volumes id "zone=$zone" "broker=${broker/None/$BROKERS}")" ]; then difference="is in the wrong zone"; fi
     if [ "$(restore_volumes id "instance=$instance" "id!=$restored")" ]; then difference="has an old data volume"; fi
     if [ -z "$difference" ]; then continue; fi
-    join_plan terminate "$instance" "Terminate $instance, which was launched during the restore, but $difference."
+    join_plan terminate "$instance" "Terminate $instance, which its Auto Scaling group launched during the restore, but $difference."
     echo "$instance"
-  done 3<<< "$(instances broker,id,zone "id!=$stale" "broker=$BROKERS None")"
+  done 3<<< "$(instances broker,id,zone "id!=$stale" "broker=$BROKERS None" group!=None)"
 }
 
 # terminate_stale_instances INSTANCES

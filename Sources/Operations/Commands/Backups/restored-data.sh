@@ -12,7 +12,6 @@ list_lost_topics() {
   sed -E 's/\.[0-9a-f]{32}-stray$//' <<< "$stored" | sed -nE '/^__cluster_metadata-/d; s/-[0-9]+$//p' | sort -u |
     comm -23 - <(cut -d ' ' -f 1 <<< "$known" | sort)
 }
-#if claims
 
 # Stops the boot steps first, because they would start the containers again.
 stop_containers() {
@@ -22,4 +21,3 @@ stop_containers() {
   containers=$(docker ps -q) || return
   [ -z "$containers" ] || docker stop -t 60 $containers
 }
-#endif

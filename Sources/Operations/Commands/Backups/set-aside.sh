@@ -77,27 +77,6 @@ wait_for_snapshots() {
   done
 }
 
-# Records on the data volumes which settings their data requires. Daily snapshots copy the tag, and `restore` compares it.
-record_requirements() {
-  local outdated
-  outdated=$(volumes id "broker=$BROKERS" "requires!=$REQUIRES")
-  if [ "$outdated" ]; then aws ec2 create-tags --resources $outdated --tags "Key=kafka-requires,Value=$REQUIRES"; fi
-}
-
-# A launch template creates its volumes after the deployment, so this also tags them.
-has_recorded_requirements() {
-  reason="these data volumes lack the tag kafka-requires=$REQUIRES: $(volumes id "broker=$BROKERS" "requires!=$REQUIRES" | xargs)"
-  [ "$(volumes id "broker=$BROKERS" "requires!=$REQUIRES")" ] || return 0
-  record_requirements || exit
-  return 1
-}
-
-plan_requirements() {
-  local outdated
-  outdated=$(volumes id "broker=$BROKERS" "requires!=$REQUIRES" | xargs)
-  if [ "$outdated" ]; then plan_step "Tag $outdated with kafka-requires=$REQUIRES, so that restore can tell which backups fit."; fi
-}
-
 # tag_specification TYPE KEY VALUE...: prints a tag specification with the given tags and the cluster's tags.
 tag_specification() { echo "[{\"ResourceType\": \"$1\", \"Tags\": [$(printf '{"Key": "%s", "Value": "%s"}, ' "${@:2}")$TAGS]}]"; }
 

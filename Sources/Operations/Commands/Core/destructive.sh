@@ -1,6 +1,7 @@
 #!/bin/bash
 # BEGIN destructive calls. Everything that this script can terminate, stop, detach, delete, overwrite or unprotect in AWS is in this section.
-# Each function first checks that the approved plan showed the resource.
+# Each function first checks that the approved plan showed the resource. Elsewhere, the script only creates resources, and updates the
+# cluster's own: its lock, bundle, tags, launch templates, Auto Scaling groups, volume settings, security group rules and policies.
 
 terminate_instances() {
   require_planned terminate "$1"
@@ -135,6 +136,14 @@ delete_role() {
 }
 #endif
 #if cloudformation
+
+# `deploy` would update a stack that exists, so look for one again.
+create_stack() {
+  require_planned create "$STACK"
+  load_deployment
+  [ -z "$state" ] || fail "the plan was to create the stack $STACK, but it exists. Run this command again for a new plan."
+  aws cloudformation deploy $(print_deploy_options)
+}
 
 # A change set can delete and replace resources of the stack. It joins the plan only after those have.
 execute_change_set() {

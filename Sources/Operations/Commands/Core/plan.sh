@@ -41,7 +41,9 @@ join_plan() {
     echo "$action $id" >> "$scratch/plan/actions"
     is_new=yes
   done
-  if [ "$is_new" ]; then plan_step "${sentence//$'\n'/ }"; fi
+  if [ -z "$is_new" ]; then return; fi
+  plan_step "${sentence//$'\n'/ }"
+  if [ "$action" = terminate ]; then check_unlisted_volumes "$2"; fi
 }
 
 # is_planned ACTION ID

@@ -3,7 +3,7 @@
 ##   Delete the cluster, after you type its name. Keeps the data volumes, and any DNS records in a hosted zone that you manage.
 ##   --and-data also deletes the volumes, after a final snapshot of each. --no-snapshot skips the snapshots.
 run_delete() {
-  local terminated in_use volumes_to_delete time
+  local terminated own_groups='' in_use volumes_to_delete time
   if has_option --no-snapshot && ! has_option --and-data; then usage_error "--no-snapshot requires --and-data."; fi
   take_lock
   [ "$(print_history)" ] || fail "no cluster $CLUSTER was found in this account and region."
@@ -14,21 +14,21 @@ run_delete() {
   plan_bundle_removal
 #endif
   if has_option --and-data; then plan_data_deletion; else plan_kept_volumes; fi
-  check_unlisted_volumes "$terminated"
   review_plan confirm_name
-#if !by-hand
   terminate_ungrouped_instances
-#endif
   destroy "$terminated"
 #if bundle
   remove_bundles
 #endif
   advice="Check them in the AWS console, then run this command again." verify is_destroyed
+#if by-hand
   # Plan again. This exits if it finds a resource that the first listing omitted, because an approved plan accepts no more.
   plan_destroy
+#endif
   if has_option --and-data; then
     delete_data
     echo "Deleted $CLUSTER and its volumes. Before you reuse the name, remove the directory $PWD."
+    has_option --no-snapshot || log "Keep a copy of that directory and of the profile: restoring the final snapshots needs both."
   elif [ "$(restore_volumes id "broker=$BROKERS" "broker!=$(volumes broker)")" ]; then
     echo "Deleted $CLUSTER. Its data volumes are kept, but launch does not use those that are set aside. To list them, run $self restore."
   else
@@ -45,26 +45,29 @@ run_delete() {
 # Sets `terminated`. Check termination protection first, because it does not stop Auto Scaling (EC2 user guide, "Change instance termination
 # protection").
 plan_termination() {
-  local broker instance type
+  local broker instance type group
   terminated=$(instances id | xargs)
+  for group in $(instances group "group!=None $own_groups" | sort -u); do
+    # The status is "Delete in progress" or None (Auto Scaling API reference, AutoScalingGroup).
+    [ "$(describe_group "$group" '[Status]')" != None ] || fail "the Auto Scaling group $group is your own, and would replace the" \
+      "terminated instances. Delete it first: aws autoscaling delete-auto-scaling-group --region $REGION --force-delete" \
+      "--auto-scaling-group-name $group"
+  done
   check_can_terminate "$terminated"
   instances broker,id,type | while read -r broker instance type; do
     plan_action terminate "$instance" "Terminate $instance ($type) of broker $broker."
   done
 }
 
-#if !by-hand
-# A stack or module terminates only the instances of its Auto Scaling groups. Any other instance would also block the deletion of the
-# security group.
+# Deleting an Auto Scaling group terminates its instances. Any other instance would block the deletion of the security group.
 terminate_ungrouped_instances() {
   local ungrouped
-  ungrouped=$(instances id group=None "id=$terminated" | xargs)
+  ungrouped=$(instances id "group!=$own_groups" "id=$terminated" | xargs)
   if [ -z "$ungrouped" ]; then return; fi
   terminate_instances "$ungrouped"
   aws ec2 wait instance-terminated --instance-ids $ungrouped
 }
 
-#endif
 all_volumes() { volumes "$1" && restore_volumes "$1" "id!=$(volumes id)"; }
 
 plan_kept_volumes() {

@@ -12,6 +12,9 @@ run_launch() {
   if [ -z "$DATA_VOLUMES$INSTANCES" ]; then check_untagged; fi
 #endif
   plan_lost_volumes
+#if stage
+  if [ -z "$DATA_VOLUMES$INSTANCES" ]; then skip_stage; fi
+#endif
   missing=$(missing_brokers)
 #if PUBLIC_LISTENER
   check_public_addresses "$BROKERS"
@@ -66,13 +69,12 @@ has_users() {
 }
 #endif
 
-
 # What the saved change set or Terraform plan depends on, at the time of planning.
 planned_inputs=''
 deployment_inputs() { echo "held: $held, volumes: $(volumes broker,id)"; }
 
 # Plans the deployment of the rendered files. Each form of delivery defines load_deployment, is_deployed, plan_deploy, deploy, plan_destroy
-# and destroy.
+# (which sets `own_groups` to its Auto Scaling groups) and destroy.
 plan_deployment() {
   local broker
   load_deployment
@@ -134,7 +136,12 @@ has_deployment() {
 
 are_backed_up() {
   reason="these data volumes are not tagged for backup: $(volumes id "broker=$BROKERS" "backup!=$BACKUP_TAG" | xargs)"
-  [ -z "$(volumes id "broker=$BROKERS" "backup!=$BACKUP_TAG")" ]
+  [ "$(volumes id "broker=$BROKERS" "backup!=$BACKUP_TAG")" ] || return 0
+#if !terraform
+  # A launch template creates its volumes after the deployment.
+  update_backup_tags || exit
+#endif
+  return 1
 }
 #endif
 #if !by-hand

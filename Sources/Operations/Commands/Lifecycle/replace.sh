@@ -3,7 +3,7 @@
 ##   Replace the broker's instance and keep its data volume. Nothing is terminated unless all other brokers are in sync.
 ##   --blank-volumes allows a blank volume if the broker's data volume is lost.
 run_replace() {
-  local volume
+  local volume advice=''
   take_lock
   check_replaceable "$1"
   check_successors "$1"
@@ -25,7 +25,9 @@ run_replace() {
   review_plan
   if [ -z "$volume" ]; then create_blank_volume "$1"; fi
   replace "$1"
-  advice="Check $self status. Running replace again would terminate the new instance." verify_brokers "$1"
+  advice="Check $self status. Running replace again would terminate the new instance."
+  verify_brokers "$1"
+  if [ -z "$volume" ]; then verify_deployment; fi
 }
 
 check_replaceable() {

@@ -46,7 +46,11 @@ run_roll() {
   while read -r -u 3 broker action _; do
     if [ "$broker" ]; then advice=$(rollback_advice "$broker") roll_broker "$broker" "$action"; fi
   done 3<<< "$steps"
+#if replicas
+  CALM=0 wait_for_brokers
+#else
   CALM=0 wait_healthy
+#endif
 #if stage
   finish_stage
 #endif

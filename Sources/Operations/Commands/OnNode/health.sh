@@ -1,15 +1,18 @@
 #!/bin/bash
 # END node functions
 
+# Read the node functions once, because `render` can replace this file while a command runs.
+node_functions=$(
+  echo "set -o pipefail; BROKERS='$BROKERS' VOTERS='$VOTERS' RELEASE=$RELEASE; . /etc/kafka-node/node.env"
+  echo 'fail() { echo "$*" >&2; exit 1; }'
+  sed -n '/^# BEGIN node/,/^# END node/p' "${0##*/}"
+)
+
 # call_node INSTANCE FUNCTION ARGUMENT...: runs FUNCTION on the instance, for up to `time_limit` seconds.
 call_node() {
   local functions call start file=/run/kafka-node.call.$$.$RANDOM time_limit=${time_limit:-$(at_most 120)}
   # Only the functions are compressed and encoded, so that the history of Systems Manager shows which one was called.
-  functions=$({
-    echo "set -o pipefail; BROKERS='$BROKERS' VOTERS='$VOTERS' RELEASE=$RELEASE; . /etc/kafka-node/node.env"
-    echo 'fail() { echo "$*" >&2; exit 1; }'
-    sed -n '/^# BEGIN node/,/^# END node/p' "${0##*/}"
-  } | gzip | encode)
+  functions=$(gzip <<< "$node_functions" | encode)
   call=$(printf '%q ' "${@:2}")
   if ((${#call} > PIECE_LENGTH)); then
     # Give the pieces' names equal lengths, so that the shell lists them in order.

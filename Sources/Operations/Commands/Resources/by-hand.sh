@@ -36,6 +36,18 @@ plan_deploy() {
     plan_step "Broker $broker is no longer in the profile. Its instance $(instances id "broker=$broker" | xargs) keeps running until you" \
       "terminate it (docs/change.md)."
   done
+  plan_launch_resources
+  plan_volumes
+#if groups
+  plan_groups
+#else
+  plan_instances
+#endif
+  plan_backup
+}
+
+# Plans what a new instance needs, apart from its volume.
+plan_launch_resources() {
 #if roles
   plan_roles
 #endif
@@ -46,13 +58,6 @@ plan_deploy() {
 #if security-group
   plan_security_group
 #endif
-  plan_volumes
-#if groups
-  plan_groups
-#else
-  plan_instances
-#endif
-  plan_backup
 }
 
 deploy() {
@@ -95,8 +100,6 @@ destroy() {
   local template
 #if groups
   remove_groups
-#else
-  if [ "$1" ]; then terminate_instances "$1"; fi
 #endif
   if [ "$1$TERMINATING" ]; then aws ec2 wait instance-terminated --instance-ids $1 $TERMINATING; fi
 #if security-group

@@ -2,7 +2,7 @@
 STACK=kafka-$CLUSTER
 # The ARN of the change set that has been shown but not yet executed.
 change_set=''
-# A stack keeps resources of these types when it removes or replaces them.
+# A stack must keep resources of these types when it removes or replaces them.
 RETAINED_TYPES=' AWS::EC2::Volume AWS::KMS::Key '
 
 # Sets `state` to the stack's status and parameters, or to nothing if there is no stack.
@@ -76,7 +76,7 @@ plan_deploy() {
   plan_backup_tags
 }
 
-# The change set of a new stack is created after the approval, because creating it also creates an empty stack.
+# A new stack has no change set to show, because creating one would also create an empty stack.
 plan_new_stack() {
 #if claims
   local broker
@@ -88,7 +88,7 @@ plan_new_stack() {
     parameters="$parameters Broker${broker}VolumeId=vol-00000000000000000"
   done
 #endif
-  plan_step "Create the stack $STACK from cloudformation.yaml, with termination protection. Parameters:" ${parameters:-none}
+  plan_action create "$STACK" "Create the stack $STACK from cloudformation.yaml, with termination protection. Parameters:" ${parameters:-none}
 }
 
 plan_stack_update() {
@@ -105,18 +105,22 @@ is_template_large() { (($(wc -c < cloudformation.yaml) > 51200)); }
 template_bucket() { echo "kafka-templates-$REGION-$ACCOUNT"; }
 has_template_bucket() { aws s3api head-bucket --bucket "$(template_bucket)" --expected-bucket-owner "$ACCOUNT" &> /dev/null; }
 
+print_deploy_options() {
+  echo "--template-file cloudformation.yaml --stack-name $STACK --capabilities CAPABILITY_IAM"
+  if is_template_large; then echo "--s3-bucket $(template_bucket)"; fi
+  if [ "$parameters" ]; then echo "--parameter-overrides $parameters"; fi
+}
+
 # Sets `change_set` and adds its changes to the plan. Leaves it empty if the stack is up to date.
 create_change_set() {
-  local bucket='' output
-  if is_template_large; then bucket=$(template_bucket); fi
-  output=$(aws cloudformation deploy --no-execute-changeset --template-file cloudformation.yaml --stack-name "$STACK" \
-    --capabilities CAPABILITY_IAM --no-fail-on-empty-changeset ${bucket:+--s3-bucket $bucket} ${parameters:+--parameter-overrides $parameters}) ||
+  local output
+  output=$(aws cloudformation deploy --no-execute-changeset --no-fail-on-empty-changeset $(print_deploy_options)) ||
     fail "could not create a change set for the stack $STACK. Fix the error shown above, then run this command again."
   # Both texts are from awscli/customizations/cloudformation (deploy.py and exceptions.py).
   if [[ $output = *'No changes to deploy'* ]]; then return; fi
   change_set=$(grep -o 'arn:[^ ]*:changeSet/[^ ]*' <<< "$output") ||
     fail "CloudFormation returned no change set for the stack $STACK. Run this command again."
-  if [ "$stack_change" = update ]; then plan_stack_changes; fi
+  plan_stack_changes
   join_plan execute "$change_set" "Execute the change set $change_set on the stack $STACK."
 }
 
@@ -155,12 +159,18 @@ plan_removed_resources() {
 
 # plan_resource_deletion RESOURCE TYPE ID VERB
 plan_resource_deletion() {
-  if [[ $RETAINED_TYPES = *" $2 "* ]]; then
+  if [[ $RETAINED_TYPES != *" $2 "* ]]; then
+    plan_action delete "$1" "$4 $1 ($2 $3)."
+  elif [[ $(deployed_resource "$1") = *'DeletionPolicy: Retain'* ]]; then
     plan_step "Remove $1 ($2) from the stack, and keep ${3:-it}."
   else
-    plan_action delete "$1" "$4 $1 ($2 $3)."
+    fail "the stack $STACK would delete $3, because its deployed template does not retain $1. Give $1 the DeletionPolicy Retain in the" \
+      "CloudFormation console, then run this command again."
   fi
 }
+
+# deployed_resource RESOURCE: prints its definition in the deployed template.
+deployed_resource() { awk -v key="$1:" '/^  [^ ]/ {is_shown = $1 == key} is_shown' <<< "$deployed_template"; }
 
 discard_change_set() {
   if [ "$change_set" ]; then ignore_error NotFound delete_change_set; fi
@@ -168,7 +178,7 @@ discard_change_set() {
 }
 
 deploy() {
-  local last_event earlier='' created
+  local earlier='' created
 #if shared-authority
   enable_retained_key
 #endif
@@ -176,18 +186,14 @@ deploy() {
     if [[ $empty_stack = ROLLBACK* ]]; then unprotect_stack; fi
     delete_stack || fail_with_event '' "could not be deleted"
   fi
-  if [ "$stack_change" ] && [ -z "$change_set" ]; then
-    if is_template_large && ! has_template_bucket; then aws s3 mb "s3://$(template_bucket)" >&2; fi
-    create_change_set
+  if [ "$stack_change" ] && is_template_large && ! has_template_bucket; then aws s3 mb "s3://$(template_bucket)" >&2; fi
+  if [ "$stack_change" = create ]; then
+    while_watching create_stack || fail_with_event '' failed
+  elif [ "$stack_change" = update ]; then
+    earlier=$(stack_resources id type=AWS::EC2::Volume)
+    update_stack
   fi
-  if [ "$change_set" ]; then
-    last_event=$(stack_events | first)
-    if [ "$stack_change" = update ]; then earlier=$(stack_resources id type=AWS::EC2::Volume); fi
-    execute_change_set "$change_set"
-    change_set=''
-    log "Waiting for CloudFormation to $stack_change the stack $STACK"
-    while_watching aws cloudformation wait "stack-$stack_change-complete" --stack-name "$STACK" ||
-      fail_with_event "${last_event%%[[:space:]]*}" failed
+  if [ "$stack_change" ]; then
     # Wait until EC2 lists the volumes that the stack has created; otherwise their brokers would get a second one.
     created=$(stack_resources id type=AWS::EC2::Volume "id!=$earlier")
     if [ "$created" ]; then wait_until are_listed volumes "$created"; fi
@@ -199,6 +205,17 @@ deploy() {
 #if volume-identity
   suspend_rebalancing "$CLUSTER-brokers"
 #endif
+}
+
+update_stack() {
+  local last_event
+  if [ -z "$change_set" ]; then create_change_set; fi
+  if [ -z "$change_set" ]; then return; fi
+  last_event=$(stack_events | first)
+  execute_change_set "$change_set"
+  change_set=''
+  log "Waiting for CloudFormation to update the stack $STACK"
+  while_watching aws cloudformation wait stack-update-complete --stack-name "$STACK" || fail_with_event "${last_event%%[[:space:]]*}" failed
 }
 
 stack_resources() {
@@ -233,8 +250,9 @@ plan_destroy() {
   if is_stack_empty; then return; fi
   resources=$(stack_resources name,id,type status!=DELETE_COMPLETE)
   while read -r resource id type; do
-    if [ -z "$resource" ] || [[ $RETAINED_TYPES = *" $type "* ]]; then continue; fi
+    if [ -z "$resource" ]; then continue; fi
     plan_resource_deletion "$resource" "$type" "$id" Delete
+    if [ "$type" = AWS::AutoScaling::AutoScalingGroup ]; then own_groups="$own_groups $id"; fi
     if [ "$type" = AWS::Route53::HostedZone ]; then
       plan_action delete "$id" "Delete all DNS records in the hosted zone $id, including any that you added."
     fi

@@ -9,7 +9,7 @@ plan_dns() {
   for host in $(nodes host); do
     old=''
     if [ "$zone" ]; then old=$(dns_record "$host") || exit; fi
-    plan_action overwrite "$host" "Keep the DNS record $host${old:+ (now $old)} pointed at its broker's address."
+    plan_action overwrite "$host" "Overwrite the DNS record $host${old:+ (now $old)} if its broker has another address."
   done
 }
 

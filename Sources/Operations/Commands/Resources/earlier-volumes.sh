@@ -8,6 +8,7 @@ plan_earlier_volumes() {
     read -r blank instance <<< "$(volumes id,instance "broker=$broker" state=in-use | first)"
     earlier=$(volumes id "broker=$broker" "id!=$blank")
     if [ -z "$instance" ] || [ "$(wc -w <<< "$earlier")" -ne 1 ]; then continue; fi
+    # The node is repeating this step anyway. It fails while two volumes have the broker's tag, and names the blank one.
     output=$(time_limit=$(at_most 120) run_on_instance "$instance" 'sudo kafka-node claim 2>&1 || true') || continue
     if [[ $output != *"$blank is blank"* ]]; then continue; fi
     plan_action detach "$blank" "Detach the blank volume $blank from broker $broker, which then attaches its earlier volume $earlier."

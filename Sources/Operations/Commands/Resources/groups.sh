@@ -13,10 +13,10 @@ own_group_size() {
   fi
 }
 
-# Sets `existing_groups`.
+# Sets `own_groups`.
 plan_groups() {
   local group size current
-  existing_groups=''
+  own_groups=''
   while read -r group size _; do
     current=$(own_group_size "$group")
     if [ -z "$current" ]; then
@@ -26,14 +26,14 @@ plan_groups() {
     ((current <= size)) || fail "the Auto Scaling group $group has a capacity of $current, not $size, and Auto Scaling would choose which" \
       "instance to terminate. Terminate the extra instance yourself (docs/change.md), then run this command again."
     plan_step "Update the Auto Scaling group $group, with a capacity of $size."
-    existing_groups="$existing_groups $group"
+    own_groups="$own_groups $group"
   done <<< "$SCALING_GROUPS"
 }
 
 make_groups() {
   local group size subnets
   while read -r group size subnets; do
-    if [[ "$existing_groups " = *" $group "* ]]; then
+    if [[ "$own_groups " = *" $group "* ]]; then
       aws autoscaling update-auto-scaling-group --auto-scaling-group-name "$group" --min-size "$size" --max-size "$size" \
         --desired-capacity "$size" --vpc-zone-identifier "$subnets"
     else
@@ -45,16 +45,16 @@ make_groups() {
 
 plan_group_removal() {
   local group size
-  existing_groups=''
+  own_groups=''
   while read -r group _; do
     size=$(own_group_size "$group")
     if [ -z "$size" ]; then continue; fi
     plan_action delete "$group" "Delete the Auto Scaling group $group."
-    existing_groups="$existing_groups $group"
+    own_groups="$own_groups $group"
   done <<< "$SCALING_GROUPS"
 }
 
 remove_groups() {
   local group
-  for group in $existing_groups; do ignore_error 'not found' delete_group "$group"; done
+  for group in $own_groups; do ignore_error 'not found' delete_group "$group"; done
 }

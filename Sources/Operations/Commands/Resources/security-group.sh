@@ -8,7 +8,9 @@ plan_security_group() {
     plan_step "Create the security group kafka-$CLUSTER."
   fi
 #if ssh-from-here
-  plan_step "Allow SSH from this machine's public IP address, as reported by checkip.amazonaws.com."
+  own_address=${own_address:-$(curl -fsS --max-time 20 https://checkip.amazonaws.com)} ||
+    fail "Cannot find this machine's public IP address for SSH. Set network.administrators in the profile, and render again."
+  plan_step "Allow SSH from this machine's public IP address, which checkip.amazonaws.com reports as $own_address."
 #endif
 }
 
@@ -29,10 +31,7 @@ make_security_group() {
     fi
 #endif
 #if ssh-from-here
-    if [ "$source" = here ]; then
-      source=$(curl -sS --max-time 20 https://checkip.amazonaws.com)/32 ||
-        fail "Cannot find this machine's public IP address for SSH. Set network.administrators in the profile, and render again."
-    fi
+    if [ "$source" = here ]; then source=$own_address/32; fi
 #endif
     for port in $ports; do
       for address in $source; do

@@ -70,8 +70,11 @@ plan_ca_creation() {
   if [ -z "$key" ]; then
     plan_step "Create the certificate authority (CA) in the parameter $AUTHORITY_PARAMETER, encrypted with the KMS key $AUTHORITY_KEY."
   elif ! is_planned delete "$AUTHORITY_PARAMETER" && is_key_deleted "$key"; then
-    [ -z "$INSTANCES" ] || fail "the KMS key $key is scheduled for deletion, and the nodes need it to read $AUTHORITY_PARAMETER. Run:" \
-      "aws kms cancel-key-deletion --region $REGION --key-id $key && aws kms enable-key --region $REGION --key-id $key"
+    load_snapshots
+    [ -z "$INSTANCES$DATA_VOLUMES$RESTORE_VOLUMES$SNAPSHOTS" ] ||
+      fail "the KMS key $key is scheduled for deletion, and the nodes need it to read $AUTHORITY_PARAMETER. Run:" \
+        "aws kms cancel-key-deletion --region $REGION --key-id $key && aws kms enable-key --region $REGION --key-id $key" \
+        $'\n'"If the key no longer exists, delete that parameter, and run $self authority."
     # This happens if a failed first launch has rolled back.
     plan_action delete "$AUTHORITY_PARAMETER" "Delete the CA in $AUTHORITY_PARAMETER, whose KMS key $key is deleted, and create a new CA."
   fi

@@ -153,6 +153,7 @@ plan_destroy() {
   local address
   plan_state_removal "$RETAINED_ADDRESSES"
   load_tracked
+  own_groups=$(awk -F '\t' '$1 ~ /aws_autoscaling_group/ {print $2}' <<< "$tracked")
   while read -r address; do
     plan_action delete "$address" "Delete $address$(tracked_id "$address")."
   done <<< "$(grep -vE "$RETAINED_ADDRESSES|(^|\.)data\." <<< "$state")"

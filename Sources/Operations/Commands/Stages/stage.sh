@@ -3,6 +3,12 @@
 # `local`), and a function with its arguments. The stage's progress is recorded in the file launched-in, where `render` reads it.
 is_stage() { grep -qsx "stage $STAGE $1" launched-in; }
 
+# A new cluster starts with the files of the stage, so there is nothing to roll out.
+skip_stage() {
+  local progress
+  for progress in started prepared 'done'; do remember "stage $STAGE $progress"; done
+}
+
 plan_stage() {
   local phase sentence
   if is_stage 'done'; then return; fi
