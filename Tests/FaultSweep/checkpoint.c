@@ -1,8 +1,9 @@
 // The bash builtin `checkpoint`, which leaves a frozen copy of the shell behind. The sweep resumes that copy once for each fault, instead
 // of running the script from its start. hooks.sh calls it before every command.
 //
-// It acts only if the file CHECKPOINT_WANTED exists. It then connects to the socket CHECKPOINT_SOCKET, and waits for a byte. For each
-// further byte, the frozen copy forks a shell that continues the script, and answers with that shell's process ID and then its wait status.
+// With an argument, it only succeeds if the file CHECKPOINT_WANTED exists and the shell can be copied. Without one, it connects to the
+// socket CHECKPOINT_SOCKET, and leaves a copy if it receives a byte. For each further byte, the frozen copy forks a shell that continues the
+// script, and answers with that shell's process ID and then its wait status.
 #include <fcntl.h>
 #include <signal.h>
 #include <stdbool.h>
@@ -55,7 +56,8 @@ static void stay_frozen(int sweep, const off_t offsets[]) {
 
 static int checkpoint(void *arguments) {
   off_t offsets[descriptor_count];
-  if (getpid() != dollar_dollar_pid || access(getenv("CHECKPOINT_WANTED"), F_OK) || !is_self_contained(offsets)) return 0;
+  if (getpid() != dollar_dollar_pid || access(getenv("CHECKPOINT_WANTED"), F_OK) || !is_self_contained(offsets)) return arguments != NULL;
+  if (arguments) return 0;
   // bash's handler would reap the children of this function.
   sigset_t blocked, previous;
   sigemptyset(&blocked);

@@ -23,6 +23,8 @@ def digest(value: Any) -> str:
 
 def take(account: Account, lab: Files) -> Inventory:
     ec2, iam, stacks = account.backend("ec2"), account.backend("iam"), account.backend("cloudformation")
+    parameters = account.backend("ssm")._parameters
+    used_keys = {versions[-1].keyid for versions in parameters.values() if versions}
 
     def tags(resource: Any) -> dict[str, str]:
         return {key: value for key, value in ec2.tags.get(resource.id, {}).items() if not key.startswith("aws:")}
@@ -34,6 +36,12 @@ def take(account: Account, lab: Files) -> Inventory:
         # Terraform sends tags in no fixed order.
         specifications = [one | {"Tags": sorted(one["Tags"], key=str)} for one in version.data.get("TagSpecifications", [])]
         return version.data | {"UserData": digest(version.user_data), "TagSpecifications": specifications}
+
+    def parameter(versions: list[Any]) -> Resource:
+        value = versions[-1].value
+        if versions[-1].parameter_type != "SecureString":
+            return {"value": digest(value)}
+        return {"certificates": value.count("BEGIN CERTIFICATE"), "rotation": re.findall("RENEWAL=(.*)", value), "_version": len(versions)}
 
     volumes = {
         volume.id: {
@@ -78,10 +86,17 @@ def take(account: Account, lab: Files) -> Inventory:
             for zone in account.backend("route53").zones.values()
             if any(zone in stack.resource_map._parsed_resources.values() for stack in stacks.stacks.values())
         },
-        "parameter": {name: {} for name, versions in account.backend("ssm")._parameters.items() if versions and not name.startswith("/aws/")},
+        "parameter": {
+            name: parameter(versions) for name, versions in parameters.items() if versions and not name.startswith("/aws/")
+        },
+        # Leave out AWS's own keys, and a key that an interrupted command has left without an alias, which is never used.
+        "KMS key": {
+            key.id: {"aliases": sorted(key.aliases)} for key in account.backend("kms").keys.values()
+            if key.key_state != "PendingDeletion" and (key.id in used_keys or any(not name.startswith("alias/aws/") for name in key.aliases))
+        },
         # The stand-in keeps these in files.
         "backup policy": {lab["policy"][1].decode().strip(): {}} if "policy" in lab else {},
-        "setting": {name: {"value": lab[name][1].decode().strip()} for name in ("moving", "protection") if name in lab},
+        "setting": {name: {"value": lab[name][1].decode().strip()} for name in ("moving", "protection", "topics") if name in lab},
     }
 
 
@@ -98,7 +113,10 @@ def describe(inventory: Inventory, start: Inventory, with_history: bool = False)
         for name, resource in resources.items():
             facts = {key: value for key, value in resource.items() if with_history or not key.startswith("_")}
             lines.append(f"{kind} {name} {json.dumps(facts, sort_keys=True, default=str)}")
-    return sorted(masked("\n".join(lines), start).splitlines())
+    lines = masked("\n".join(lines), start).splitlines()
+    # The snapshots of a stage must be of one instant, so a second run takes all of them again if one is missing.
+    repeatable = set() if with_history else {line for line in lines if '"kafka-stage"' in line}
+    return sorted([*repeatable, *(line for line in lines if line not in repeatable)])
 
 
 def destructions(before: Inventory, after: Inventory) -> Iterator[tuple[str, list[str]]]:
@@ -113,6 +131,8 @@ def destructions(before: Inventory, after: Inventory) -> Iterator[tuple[str, lis
                     yield f"deleted {kind} {name}", names
             elif old.get("tags", {}).keys() - new.get("tags", {}).keys():
                 yield f"removed a tag from {name}", names
+            elif kind == "parameter" and new != old:
+                yield f"overwrote {name}", names
             elif kind == "instance" and (old["state"], new["state"]) == ("running", "stopped"):
                 yield f"stopped {name}", names
             elif kind == "volume" and old["instance"] in after["instance"] and new["instance"] != old["instance"]:

@@ -13,6 +13,7 @@ import socket
 import struct
 import subprocess
 import time
+from collections.abc import Hashable
 
 import faults
 import files
@@ -53,6 +54,8 @@ class Run:
     log: bytes = b""
     status: int | None = None
     has_met_fault: bool = False
+    # Each situation that the run has passed since its fault, with the number of violations until then.
+    situations: dict[Hashable, int] = dataclasses.field(default_factory=dict)
 
 
 @dataclasses.dataclass
@@ -65,6 +68,8 @@ class Runner:
     def __init__(self, directory: pathlib.Path, world: World) -> None:
         self.world, self.directory, self.log, self.wanted = world, directory, directory / "log", directory / "checkpoint-wanted"
         self.started = int(time.time())
+        # The finished run that passed each situation. Most faults leave no trace after a few calls, and the rest of the run is then known.
+        self.passed: dict[Hashable, Run] = {}
         self.listeners: dict[socket.socket, str] = {}
         compiler = shutil.which("cc") or "clang"
         (directory / "bin").mkdir()
@@ -79,7 +84,7 @@ class Runner:
         self.environment = world.environment | {
             "PATH": f"{directory}/bin:{world.environment['PATH']}", "BASH_ENV": f"{HERE}/hooks.sh", "TMPDIR": f"{world.home}/tmp",
             "TF_CLI_ARGS_apply": "-auto-approve -no-color", "CHECKPOINT_SOCKET": f"{directory}/checkpoint.socket",
-            "CHECKPOINT_WANTED": str(self.wanted), "CHECKPOINT_LOG": str(self.log),
+            "CHECKPOINT_WANTED": str(self.wanted), "CHECKPOINT_LOG": str(self.log), "CHECKPOINT_SHELL": f"{directory}/shell",
         }
 
     def restore(self, position: Position) -> None:
@@ -93,14 +98,14 @@ class Runner:
         if checkpoints is not None:
             environment["CHECKPOINT_BUILTIN"] = f"{self.directory}/checkpoint.so"
             self.wanted.touch()
+            self.passed = {}
         with open(self.log, "ab") as log:
             shell = subprocess.Popen([f"output/{CLUSTER}/cluster.sh", *words], cwd=self.world.home, env=environment, stdin=subprocess.DEVNULL,
                                      stdout=log, stderr=log, start_new_session=True)
         run = Run(start, start, data)
         with open(os.pidfd_open(shell.pid)) as exit:
             self.serve(run, shell.pid, exit.fileno(), checkpoints=checkpoints)
-        run.status = shell.wait()
-        return run
+        return self.finish(run, shell.wait())
 
     def resume(self, checkpoint: Checkpoint, step: Step, fault: str) -> Run:
         """Continues a run from the checkpoint, with the fault at that step."""
@@ -110,12 +115,26 @@ class Runner:
         checkpoint.shell.sendall(b"r")
         (process,) = struct.unpack("i", checkpoint.shell.recv(4, socket.MSG_WAITALL))
         self.serve(run, process, checkpoint.shell.fileno(), {step.identity: fault})
-        run.status = os.waitstatus_to_exitcode(*struct.unpack("i", checkpoint.shell.recv(4, socket.MSG_WAITALL)))
+        return self.finish(run, os.waitstatus_to_exitcode(*struct.unpack("i", checkpoint.shell.recv(4, socket.MSG_WAITALL))))
+
+    def finish(self, run: Run, status: int) -> Run:
+        """Completes a run that has ended, or that has reached a situation of an earlier run."""
+        run.status, last = status, next(reversed(run.situations), None)
+        if earlier := self.passed.get(last):
+            run.violations += earlier.violations[earlier.situations[last]:]
+            run.status, run.end, run.log = earlier.status, earlier.end, run.log + b"(continues like an earlier run)\n"
+        self.passed |= dict.fromkeys(run.situations, run)
         return run
+
+    def situation(self, run: Run) -> Hashable:
+        """The state of AWS, of the shell and of its files. Saved messages and temporary SSH keys don't matter."""
+        shell = re.sub(rb"(?m)^declare -\S+ (_|BASH\w+|PIPESTATUS|RANDOM|ca_job)=.*", b"", (self.directory / "shell").read_bytes())
+        home = frozenset(item for item in files.save(self.world.home).items() if not re.search(r"/(error\.\w+|logged|i-\w+\.(denied|ssh|ssh\.pub))$", item[0]))
+        return run.end.state, run.end.lock, inventory.digest(shell), hash(home)
 
     @staticmethod
     def copied(run: Run) -> Run:
-        return dataclasses.replace(run, steps=copy.copy(run.steps), violations=copy.copy(run.violations))
+        return dataclasses.replace(run, steps=copy.copy(run.steps), violations=copy.copy(run.violations), situations={})
 
     def save(self, run: Run) -> None:
         run.end, run.log = dataclasses.replace(run.end, home=files.save(self.world.home)), self.log.read_bytes()
@@ -136,9 +155,17 @@ class Runner:
                 connection, _ = ready[0].accept()
                 if self.listeners[ready[0]] == "checkpoint":
                     self.wanted.unlink()
-                    self.save(run)
-                    checkpoints.append(Checkpoint(connection, self.copied(run)))
-                    connection.sendall(b"s")
+                    situation = self.situation(run)
+                    # A loop can return to a situation, so move it to the end.
+                    run.situations[situation] = run.situations.pop(situation, len(run.violations))
+                    if situation in self.passed:
+                        break
+                    if checkpoints is None:
+                        connection.close()
+                    else:
+                        self.save(run)
+                        checkpoints.append(Checkpoint(connection, self.copied(run)))
+                        connection.sendall(b"s")
                     continue
                 with contextlib.ExitStack() as cleanup:
                     call, streams = receive(cleanup.enter_context(connection), self.listeners[ready[0]], cleanup)
@@ -154,7 +181,7 @@ class Runner:
                     answer = self.answer(call, fault, run)
                     run.steps.append(Step(call, identity, before.state, answer.state is not before.state))
                     self.watch(run, answer)
-                    if checkpoints is not None:
+                    if checkpoints is not None or run.has_met_fault and fault != "expires":
                         self.wanted.touch()
                     if fault == "killed":
                         os.killpg(process, signal.SIGKILL)
@@ -227,7 +254,9 @@ def receive(connection: socket.socket, program: str, cleanup: contextlib.ExitSta
     if len(texts) < 2 or len(texts) <= 2 + int(texts[1]):
         return None, streams
     end = 2 + int(texts[1])
-    return Call((program, *texts[2:end]), texts[0], dict(text.split("=", 1) for text in texts[end:])), streams
+    with open(streams[0], "rb", closefd=False) as stream:
+        content = stream.read() if "file:///dev/stdin" in texts else b""
+    return Call((program, *texts[2:end]), texts[0], dict(text.split("=", 1) for text in texts[end:]), content), streams
 
 
 def send(connection: socket.socket, streams: list[int], answer: Answer) -> None:

@@ -1,8 +1,10 @@
 """The forms of delivery, the commands, the situation in which each command starts, and what it promises."""
+import collections
 import dataclasses
 import functools
+import json
 import shlex
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 
 import files
 import inventory
@@ -10,8 +12,14 @@ from inventory import Inventory
 from runner import Position, Runner
 from world import CLUSTER, REGION
 
-FORMS = ["launch-template", "autoscaling", "cloudformation", "terraform"]
-NEW_TYPE = "m5.xlarge"
+BY_HAND = ("launch-template", "autoscaling")
+WITH_THREE_BROKERS = (*BY_HAND, "cloudformation")
+FORMS = (*WITH_THREE_BROKERS, "terraform")
+NEW_TYPE, OTHER_ZONE = "m5.xlarge", f"{REGION}d"
+CA = f"/kafka-cloud-init/{CLUSTER}"
+# Further keys of a profile.
+SECURED = "security: {users: {shop: [{topic: orders}]}}"
+BUNDLED = "security: {}\nmetrics: {}\nservices: [controller, broker, grafana]"
 
 
 class SetupFailed(Exception):
@@ -21,8 +29,8 @@ class SetupFailed(Exception):
 class Cluster:
     """The situations of a cluster with one form of delivery."""
 
-    def __init__(self, form: str, program: str, runner: Runner) -> None:
-        self.form, self.program, self.runner, self.world = form, program, runner, runner.world
+    def __init__(self, form: str, settings: str, program: str, runner: Runner) -> None:
+        self.form, self.settings, self.program, self.runner, self.world = form, settings, program, runner, runner.world
         # A run of Terraform costs seconds of CPU time for each broker.
         self.brokers = ["1"] if form == "terraform" else ["1", "2", "3"]
 
@@ -31,8 +39,8 @@ class Cluster:
         _, state = self.world.shell(script, position.state)
         return Position(state, files.save(self.world.home))
 
-    def render(self, position: Position, *settings: str) -> Position:
-        return self.shell(shlex.join([self.program, "render", "cluster.yaml", *(f"--set={one}" for one in settings)]) + " &> ../rendered", position)
+    def render(self, position: Position, *options: str) -> Position:
+        return self.shell(shlex.join([self.program, "render", "cluster.yaml", *options]) + " &> ../rendered", position)
 
     def after(self, position: Position, *words: str) -> Position:
         run = self.runner.run(list(words), position, set(), minute=0)
@@ -44,7 +52,7 @@ class Cluster:
         self.world.enter(self.world.blank)
         ec2 = self.world.account.backend("ec2")
         zones = [REGION + letter for letter in "abc"[: len(self.brokers)]]
-        subnets = ", ".join(f"{zone}: {ec2.get_default_subnets()[zone].id}" for zone in zones)
+        subnets = ", ".join(f"{zone}: {ec2.get_default_subnets()[zone].id}" for zone in [*zones, OTHER_ZONE])
         network = "" if self.form == "cloudformation" else f", vpc: {ec2.default_vpc.id}, subnets: {{{subnets}}}"
         groups = f", security_groups: [{ec2.describe_security_groups()[0].id}]" if self.form == "autoscaling" else ""
         # With Terraform, the local API supports neither Data Lifecycle Manager nor a new hosted zone.
@@ -57,6 +65,7 @@ nodes: {{count: {len(zones)}, host: 'kafka-{{id}}.{CLUSTER}.internal', zones: [{
 network: {{administrators: [10.9.0.0/24]{network}}}
 instance: {{image: ami-0123456789abcdef0{groups}}}
 {more}
+{self.settings}
 """
 
     @functools.cached_property
@@ -78,6 +87,19 @@ instance: {{image: ami-0123456789abcdef0{groups}}}
             lines.append(f"aws ec2 create-snapshot --volume-id {name} --tag-specifications 'ResourceType=snapshot,Tags=[{tags}]'")
         return self.shell("\n".join(lines), self.launched)
 
+    def without_second_volume(self) -> Position:
+        ((name, volume),) = of_broker(self.launched.state.inventory["volume"], "2").items()
+        return self.shell(f"aws ec2 detach-volume --volume-id {name} --instance-id {volume['instance']} --device /dev/sdf\n"
+                          f"aws ec2 delete-volume --volume-id {name}", self.launched)
+
+    def before_first_stage(self) -> Position:
+        """One broker runs, and the files of three are rendered."""
+        single = self.render(self.shell("rm -r output; echo 1 > $LAB/brokers", self.rendered), "--set=nodes.count=1")
+        return self.render(self.after(single, "launch", "--yes"))
+
+    def before_second_stage(self) -> Position:
+        return self.render(self.shell("seq 3 > $LAB/brokers", self.after(self.before_first_stage(), "roll", "--yes")))
+
 
 @dataclasses.dataclass
 class Result:
@@ -85,6 +107,9 @@ class Result:
     start: Inventory
     end: Inventory
     home: files.Files
+
+    def rendered_brokers(self) -> list[str]:
+        return [broker for broker in self.cluster.brokers if f"output/{CLUSTER}/broker-{broker}" in self.home]
 
 
 # A promise yields the ways in which a result breaks it.
@@ -96,7 +121,7 @@ def of_broker(resources: dict[str, inventory.Resource], broker: str) -> dict[str
 
 
 def serves(result: Result) -> Iterator[str]:
-    for broker in result.cluster.brokers:
+    for broker in result.rendered_brokers():
         instances, volumes = of_broker(result.end["instance"], broker), of_broker(result.end["volume"], broker)
         if [instance["state"] for instance in instances.values()] != ["running"]:
             yield f"broker {broker} does not have exactly one instance, which is running"
@@ -105,12 +130,15 @@ def serves(result: Result) -> Iterator[str]:
         compose = inventory.digest(result.home[f"output/{CLUSTER}/broker-{broker}/docker-compose.yml"][1])
         if any(instance["files"].get("docker-compose.yml") != compose for instance in instances.values()):
             yield f"broker {broker} does not have the rendered compose file"
+    if result.cluster.form != "terraform":
+        data = [volume for volume in result.end["volume"].values() if "kafka-broker-id" in volume["tags"]]
+        yield from (f"a data volume lacks the tag {key}" for key in ("kafka-backup", "kafka-requires") if not all(key in one["tags"] for one in data))
     yield from (f"{name} is suspended" for name, group in result.end["Auto Scaling group"].items() if "HealthCheck" in group["suspended"])
 
 
 def keeps_volumes(result: Result) -> Iterator[str]:
     for broker in result.cluster.brokers:
-        if of_broker(result.start["volume"], broker).keys() != of_broker(result.end["volume"], broker).keys():
+        if (had := of_broker(result.start["volume"], broker)) and had.keys() != of_broker(result.end["volume"], broker).keys():
             yield f"broker {broker} does not have the data volume that it had"
 
 
@@ -143,6 +171,41 @@ def has_moved(result: Result) -> Iterator[str]:
         yield "the reassignment is not complete"
 
 
+def has_topic(result: Result) -> Iterator[str]:
+    if "topics" not in result.end["setting"]:
+        yield "the topic was not created"
+
+
+def is_relocated(result: Result) -> Iterator[str]:
+    if [volume["zone"] for volume in of_broker(result.end["volume"], "2").values()] != [OTHER_ZONE]:
+        yield "the data volume of broker 2 is not in the new zone"
+
+
+def has_stage_backups(result: Result) -> Iterator[str]:
+    backups = collections.defaultdict(set)
+    for snapshot in result.end["snapshot"].values():
+        backups[snapshot["tags"].get("kafka-stage"), snapshot["tags"].get("kafka-final")].add(snapshot["volume"])
+    stage = json.loads(result.home[f"output/{CLUSTER}/cluster.json"][1])["stage"]["name"]
+    for label, volumes in (f"before/{stage}", result.start["volume"]), (f"after/{stage}", result.end["volume"]):
+        if volumes.keys() not in [sources for (name, _), sources in backups.items() if name == label]:
+            yield f"no backup {label} has all volumes"
+
+
+def has_ca(result: Result) -> Iterator[str]:
+    if CA not in result.end["parameter"]:
+        yield "there is no CA"
+
+
+def has_second_ca(result: Result) -> Iterator[str]:
+    if result.end["parameter"][CA]["certificates"] != 2:
+        yield "the parameter does not hold two CAs"
+
+
+def has_bundle(result: Result) -> Iterator[str]:
+    if not any(name.startswith(f"{CA}/board/") for name in result.end["parameter"]):
+        yield "no parameter holds the bundle"
+
+
 def is_deleted(result: Result) -> Iterator[str]:
     blank = result.cluster.world.blank.inventory
     for kind in sorted(result.end.keys() - {"setting", "snapshot", "volume"}):
@@ -163,25 +226,56 @@ class Scenario:
     acts_again: bool = False
     # Whether the user has asked to delete the data without a snapshot.
     discards_data: bool = False
+    settings: str = ""
+    forms: Sequence[str] = FORMS
+
+
+def rendered(cluster: Cluster) -> Position:
+    return cluster.rendered
 
 
 def launched(cluster: Cluster) -> Position:
     return cluster.launched
 
 
+def deleted(cluster: Cluster) -> Position:
+    return cluster.after(cluster.launched, "delete", "--yes")
+
+
+def edited(*options: str) -> Callable[[Cluster], Position]:
+    return lambda cluster: cluster.render(cluster.launched, *options)
+
+
 SCENARIOS = {
-    "launch": Scenario("launch", lambda cluster: cluster.rendered, [serves]),
-    "relaunch": Scenario("launch", lambda cluster: cluster.after(cluster.launched, "delete", "--yes"), [serves, keeps_volumes]),
+    "launch": Scenario("launch", rendered, [serves]),
+    "relaunch": Scenario("launch", deleted, [serves, keeps_volumes]),
     "replace": Scenario("replace 1", launched, [serves, keeps_volumes, replaces_only_broker_1], acts_again=True),
-    "roll": Scenario("roll", lambda cluster: cluster.render(cluster.launched, f"instance.type={NEW_TYPE}"), [serves, keeps_volumes, has_new_type]),
-    "restart": Scenario("roll", lambda cluster: cluster.render(cluster.launched, "broker.log.retention.hours=72"),
-                        [serves, keeps_volumes, keeps_instances]),
+    "roll": Scenario("roll", edited(f"--set=instance.type={NEW_TYPE}"), [serves, keeps_volumes, has_new_type]),
+    "restart": Scenario("roll", edited("--set=broker.log.retention.hours=72"), [serves, keeps_volumes, keeps_instances]),
     "move": Scenario("move {brokers}", launched, [serves, keeps_volumes, keeps_instances, has_moved], acts_again=True),
+    "topics": Scenario("topics --apply", edited("--set=topics.orders.partitions=1"), [keeps_volumes, keeps_instances, has_topic]),
     "stop": Scenario("stop", launched, [is_stopped, keeps_volumes, keeps_instances]),
     "start": Scenario("start", lambda cluster: cluster.after(cluster.launched, "stop", "--yes"), [serves, keeps_volumes, keeps_instances]),
-    "restore": Scenario("restore 2099-12-31", lambda cluster: cluster.render(cluster.backed_up(), f"instance.type={NEW_TYPE}"),
+    "restore": Scenario("restore 2099-12-31", lambda cluster: cluster.render(cluster.backed_up(), f"--set=instance.type={NEW_TYPE}"),
                         [serves, is_restored, has_new_type], acts_again=True),
     "delete": Scenario("delete", launched, [is_deleted, keeps_volumes]),
     "delete-data": Scenario("delete --and-data", launched, [is_deleted, has_no_volumes]),
     "discard-data": Scenario("delete --and-data --no-snapshot", launched, [is_deleted, has_no_volumes], discards_data=True),
+    "lost-volume": Scenario("replace 2 --blank-volumes", Cluster.without_second_volume, [serves, keeps_volumes], acts_again=True,
+                            forms=WITH_THREE_BROKERS),
+    "relocate": Scenario("relocate 2 --blank-volumes", edited("--allow-zone-change=2", f"--set=nodes.zones=[{REGION}a, {OTHER_ZONE}, {REGION}c]"),
+                         [serves, is_relocated], forms=WITH_THREE_BROKERS),
+    # Stages and a CA add the same calls to `roll` and `launch` in each form.
+    "first-stage": Scenario("roll", Cluster.before_first_stage, [serves, keeps_volumes, has_stage_backups], forms=["cloudformation"]),
+    "second-stage": Scenario("roll", Cluster.before_second_stage, [serves, keeps_volumes, has_stage_backups], forms=["cloudformation"]),
+    "secured-launch": Scenario("launch", rendered, [serves, has_ca], settings=SECURED, forms=["cloudformation"]),
+    "secured-relaunch": Scenario("launch", deleted, [serves, keeps_volumes, has_ca], settings=SECURED, forms=["cloudformation"]),
+    "secured-discard": Scenario("delete --and-data --no-snapshot", launched, [is_deleted, has_no_volumes], discards_data=True,
+                                settings=SECURED, forms=WITH_THREE_BROKERS),
+    "renew": Scenario("renew", launched, [keeps_volumes, keeps_instances, has_ca], settings=SECURED, forms=WITH_THREE_BROKERS),
+    "rotate": Scenario("renew --authority", launched, [keeps_volumes, keeps_instances, has_second_ca], acts_again=True,
+                       settings=SECURED, forms=WITH_THREE_BROKERS),
+    # With a stack or module, the first of these waits for the deployment, and the second does nothing.
+    "authority": Scenario("authority", rendered, [has_ca], settings=SECURED, forms=BY_HAND),
+    "upload-bundle": Scenario("upload-bundle", rendered, [has_bundle], settings=BUNDLED, forms=BY_HAND),
 }

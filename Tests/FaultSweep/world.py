@@ -28,6 +28,7 @@ class Call:
     words: tuple[str, ...]
     directory: str = dataclasses.field(compare=False)
     environment: dict[str, str] = dataclasses.field(compare=False)
+    input: bytes = b""
 
     def __str__(self) -> str:
         return " ".join(" ".join(self.words).split())
@@ -58,7 +59,7 @@ class World:
         self.home, self.denials = directory / "home", directory / "denied-calls"
         for path in self.tools, self.lab / "node", self.home / "tmp":
             path.mkdir(parents=True)
-        (self.lab / "node/node.env").write_text("MOUNT=$LAB/node BOOTSTRAP=localhost:29092\n")
+        (self.lab / "node/node.env").write_text("MOUNT=$LAB/node BOOTSTRAP=localhost:29092 BROKER_ID=1\n")
         for name in "behind", "down":
             (self.lab / name).touch()
         self.environment = {
@@ -132,7 +133,7 @@ class World:
             paths += map(str, pathlib.Path(call.directory, "terraform").rglob("*.tf*"))
         contents = [inventory.digest(path.read_bytes()) for path in map(pathlib.Path(call.directory).joinpath, sorted(paths)) if path.is_file()]
         # Terraform writes to the temporary directory, whose name differs between runs.
-        return repr((call.words if call.words[0] == "terraform" else [SCRATCH.sub("", word) for word in call.words], contents, settings))
+        return repr((call.words if call.words[0] == "terraform" else [SCRATCH.sub("", word) for word in call.words], contents, settings, call.input))
 
     def perform(self, call: Call, state: State) -> Answer:
         self.enter(state)
@@ -140,7 +141,7 @@ class World:
         before = None
         if call.words[0] == "terraform":
             environment, before = environment | self.terraform_environment, files.save(self.home)
-        done = subprocess.run(call.words, cwd=call.directory, env=environment, stdin=subprocess.DEVNULL, capture_output=True)
+        done = subprocess.run(call.words, cwd=call.directory, env=environment, input=call.input, capture_output=True)
         self.boot_nodes()
         denials = self.denials.read_text() if self.denials.exists() else ""
         self.denials.unlink(missing_ok=True)
