@@ -10,13 +10,32 @@ package struct ShellCommand {
   private let words: [String]
   /// The words without directories and without `.sh`, followed by the name of the image, whose entrypoint may be a tool.
   private let programs: Set<String>
+  private let script: Script
+
+  /// What a script does with several commands, or with a statement that spans several lines.
+  private struct Script {
+    /// Whether it runs ksqlDB's `DROP STREAM name DELETE TOPIC`, which usually arrives through a pipe or a here-document.
+    let dropsTopic: Bool
+    /// Whether it has the URL of a topic API, which a later request may take from a variable.
+    let hasTopicURL: Bool
+    /// Whether it removes a topic's retention, as it would after a purge.
+    let resetsRetention: Bool
+
+    init(words: [String], image: String) {
+      let pairs = zip(words, words.dropFirst())
+      dropsTopic =
+        words.contains { $0 == "drop" } && pairs.contains { $0 == "delete" && $1 == "topic" }
+        && (words + [image]).contains { $0.bytewise.contains("ksql") || $0.bytewise.contains(":8088") }
+      hasTopicURL = words.contains { $0.bytewise.hasSuffix("/topics") || $0.bytewise.hasSuffix("/topics/") }
+      resetsRetention = pairs.contains { $0 == "--delete-config" && $1.bytewise.hasPrefix("retention.") }
+    }
+  }
 
   /// Splits a script into commands, leaving out comments and messages.
   package static func all(in script: String, image: String = "") -> [ShellCommand] {
     var lines: [String] = []
-    for line in script.bytewise.replacing("\\\n", with: " ").bytewise.split(separator: "\n") {
-      let first = line.utf8.first { !" \t".utf8.contains($0) }
-      if first == UInt8(ascii: "#") { continue }
+    for line in script.bytewise.replacing("\\\n", with: " ").bytewise.split(separator: "\n").map(withoutComment) {
+      guard let first = line.utf8.first(where: { !" \t".utf8.contains($0) }) else { continue }
       // Compose splits a command that is a string at line breaks too, so an option may start a line.
       if first == UInt8(ascii: "-"), !lines.isEmpty {
         lines[lines.count - 1] += " \(line)"
@@ -27,11 +46,31 @@ package struct ShellCommand {
     let commands = lines.flatMap {
       $0.bytewise.replacing("&&", with: ";").bytewise.replacing("||", with: ";").bytewise.split(separator: ";")
     }
-    return commands.compactMap { ShellCommand($0, image: ImageReference(image).name) }
+    let name = ImageReference(image).name
+    let whole = Script(words: commands.flatMap(words(of:)), image: name)
+    return commands.compactMap { ShellCommand($0, in: whole, image: name) }
   }
 
-  private init?(_ text: Substring, image: String) {
-    let all = text.lowercased().utf8.split { " \t\r\"'`\\()[]{},=|&".utf8.contains($0) }.map { String(Substring($0)) }
+  /// Cuts a line at the first `#` that begins a word and is not quoted.
+  private static func withoutComment(_ line: Substring) -> Substring {
+    var (quote, previous): (UInt8?, UInt8) = (nil, UInt8(ascii: " "))
+    for (index, byte) in zip(line.utf8.indices, line.utf8) {
+      if quote == nil, byte == UInt8(ascii: "#"), " \t".utf8.contains(previous) {
+        return Substring(line.utf8[..<index])
+      }
+      if "\"'".utf8.contains(byte), quote == nil || quote == byte { quote = quote == nil ? byte : nil }
+      previous = byte
+    }
+    return line
+  }
+
+  private static func words(of text: Substring) -> [String] {
+    text.lowercased().utf8.split { " \t\r\"'`\\()[]{},=|&".utf8.contains($0) }.map { String(Substring($0)) }
+  }
+
+  private init?(_ text: Substring, in script: Script, image: String) {
+    self.script = script
+    let all = Self.words(of: text)
     // Skip the `delete` of `cleanup.policy=compact,delete`.
     words = zip([""] + all, all).filter { $1 != "delete" || !($0.bytewise.hasSuffix("policy") || $0 == "compact") }.map
     { $1 }
@@ -69,8 +108,7 @@ package struct ShellCommand {
     // Both tools delete the internal topics of a Kafka Streams application, which hold its state.
     if runs("kafka-streams-application-reset") || hasWord(containing: ".streamsresetter") { return true }
     if has("--delete-internal-topic", "--delete-all-internal-topics") { return true }
-    // ksqlDB's `DROP STREAM name DELETE TOPIC`.
-    if has("drop") && zip(words, words.dropFirst()).contains(where: { $0 == "delete" && $1 == "topic" }) { return true }
+    if script.dropsTopic { return true }
     if hasWord(containing: "/admin/delete_topics/") { return true }
     if has("deleteall", "rmr") && (has("/brokers") || hasWord(containing: "/brokers/topics")) { return true }
     // The admin clients of Python, Java, Go and JavaScript.
@@ -79,9 +117,10 @@ package struct ShellCommand {
 
   /// Whether the command calls the HTTP API of REST Proxy or of a web UI to delete a topic or its records.
   private var callsDeleteOnTopic: Bool {
-    guard hasWord(containing: "/topics/", "/topic/"), !hasWord(containing: "/configs", "/connectors/") else {
-      return false
-    }
+    let namesTopic =
+      hasWord(containing: "/topics/", "/topic/")
+      || script.hasTopicURL && runs("curl", "wget") && hasWord(containing: "$")
+    guard namesTopic, !hasWord(containing: "/configs", "/connectors/", "/subjects/") else { return false }
     // Kafdrop and CMAK delete a topic with a POST request.
     return has("delete", "-xdelete", "requests.delete") || words.contains { $0.bytewise.hasSuffix("/delete") }
   }
@@ -90,9 +129,10 @@ package struct ShellCommand {
     if runs("kafka-delete-records") { return true }
     if hasWord(containing: ".deleterecords", ".delete_records", ".deletetopicrecords") { return true }
     if runsSubcommandClient && (has("trim-prefix", "delete-records") || has("delete") && has("records")) { return true }
-    // A common way to empty a topic is to lower its retention to almost nothing for a moment.
+    // A common way to empty a topic is to lower its retention to almost nothing, or for a moment.
     let hasNoRetention = zip(words, words.dropFirst()).contains { name, value in
-      ["retention.ms", "retention.bytes"].contains(name) && Int(value).map((0...10_000).contains) == true
+      ["retention.ms", "retention.bytes"].contains(name)
+        && Int(value).map { $0 >= 0 && ($0 <= 10_000 || script.resetsRetention) } == true
     }
     if hasNoRetention && has("--alter", "alter-config", "alter", "set-config") { return true }
     let dataPaths = ["/var/lib/kafka", "/var/lib/kafka/data", "/var/lib/zookeeper", "/var/lib/zookeeper/data"]

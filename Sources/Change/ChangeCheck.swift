@@ -66,6 +66,7 @@ package enum ChangeCheck {
     // An unfinished stage must not prevent leaving a zone that is down or has no capacity.
     let hasOtherRollout = change.startingStage != nil || results.count { !$0.steps.isEmpty } > 1
     if hasOtherRollout, results.contains(where: { !$0.relocatedBrokers.isEmpty }) { names.append("the zones") }
+    if change.securingStage != nil { names.append(Stage.Change.security.name) }
     if let stage, stage.isPending { names.append(stage.stage.change.name) }
     var seen: Set<String> = []
     let ordered = names.filter { seen.insert($0).inserted }

@@ -36,11 +36,11 @@ struct ResolvedProfile {
       return carryover
     }
     guard let tree = profile.tree, let cluster = Cluster.resolve(tree, carryover: load, into: &found) else {
-      // A profile that skips to a release without ZooKeeper can't be resolved, so its route is listed here.
-      if found.all.contains(where: { $0.id == .noZooKeeper }), let deployment = state?.deployment,
+      // A distant release often rejects settings that the running one needs. The route says when to change them.
+      if let deployment = state?.deployment,
         let release = profile.tree?.mapping?["release"]?.scalar.flatMap({ Release.named($0.text) })
       {
-        route = UpgradeRoute(from: deployment, to: release, .kraft)
+        route = UpgradeRoute(from: deployment, toNewer: release)
       }
       return nil
     }

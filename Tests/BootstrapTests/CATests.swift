@@ -87,10 +87,11 @@ struct CATests {
       sed 's/^/\\r/' /planted > /returns; try /returns
       { cat /first; sed -n '/BEGIN CERT/,/END CERT/p' /planted; echo SIGNATURE=$(base64 -w 0 /bin/true | head -c 96); } > /added; try /added
       for step in 1 2 3; do change_authority $step < /first > /next; try /next; mv /next /first; done
-      cp /planted /ec2/parameter; kafka-node certificates &> /dev/null; diff <(openssl x509 -in /planted) <(openssl x509 -in /data/.certificates/ca.pem)
+      cp /planted /ec2/parameter; kafka-node certificates 2>&1 | grep -cF "unsigned CA has $(openssl x509 -noout -fingerprint -sha256 -in /planted)"
+      diff <(openssl x509 -in /planted) <(openssl x509 -in /data/.certificates/ca.pem)
       """
     )
-    #expect(run.output == "new CA\n1\nnew CA\n1\nnew CA\n1\n2\n2\n1\n")
+    #expect(run.output == "new CA\n1\nnew CA\n1\nnew CA\n1\n2\n2\n1\n1\n")
   }
 
   /// A node that accepted any of these would derive the passwords of new users from a secret that the writer knows.

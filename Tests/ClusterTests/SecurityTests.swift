@@ -55,6 +55,11 @@ import Testing
     expect(profile("{users: {report: [{topic: shop-, prefix: true}], shop: [\(acl)]}}"))
   }
 
+  @Test func `a prefix that matches the topic of Connect's connectors gets a warning`() {
+    let security = "{users: {safe: [{topic: «safe-», prefix: true}]}}"
+    expect(profile(security, "services: [broker, connect]"), gives: .warning("acl-overlap"))
+  }
+
   @Test func `the CA cannot be both a parameter and a file`() {
     expect(profile("{authority_parameter: ‹/a›, authority_file: «/b»}"), gives: .error("two-authorities", notes: 1))
   }

@@ -288,6 +288,11 @@ import Testing
     expect(minimal + "instance: {tags: {\(tags)}}\n", gives: .error("too-many-tags"))
   }
 
+  @Test func `a profile that leaves no tag for backups gets a warning`() {
+    let tags = (0..<45).map { $0 == 44 ? "«t\($0)»: x" : "t\($0): x" }.joined(separator: ", ")
+    expect(minimal + "instance: {tags: {\(tags)}}\n", gives: .warning("too-many-tags"))
+  }
+
   @Test func `the cluster ID counts toward the tag limit`() {
     let tags = (0..<47).map { $0 == 44 ? "«t\($0)»: x" : "t\($0): x" }.joined(separator: ", ")
     expect(

@@ -15,10 +15,10 @@ check_pin() {
   # A replacement instance has no ca.pem yet, so it uses the copy of the CA certificates on the data volume.
   if [ ! -e "$own" ]; then own=$MOUNT/.pinned-ca.pem; fi
   # Nothing is pinned if the volume is new, or was set up by an earlier version of this program.
-  if [ ! -e "$own" ] || [ "$subcommand" = certificates ]; then return; fi
-  is_signed ||
+  if [ ! -e "$own" ] || is_signed; then return; fi
+  echo "The unsigned CA has $(openssl x509 -noout -fingerprint -sha256 -in ca.pem)." >&2
+  [ "$subcommand" = certificates ] ||
     fail "$AUTHORITY_PARAMETER holds a new CA that the current CA did not sign." \
-      "The current CA has $(openssl x509 -noout -fingerprint -sha256 -in "$own")." \
       "If you replaced the CA or restored an old snapshot, run on this node: sudo kafka-node certificates." \
       "Otherwise restore the previous version of the parameter."
 }

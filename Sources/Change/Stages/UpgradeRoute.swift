@@ -70,6 +70,14 @@ package struct UpgradeRoute: Sendable {
     if steps.isEmpty || migrates && position.phase == .kraft { return nil }
   }
 
+  /// Finds the route for a profile of which only the release is known; nil unless that release is newer than the deployed one.
+  package init?(from before: Deployment, toNewer target: Release) {
+    guard let node = before.nodes.first, let running = node.release?.release, running.number < target.number else {
+      return nil
+    }
+    self.init(from: before, to: target, target.modes.contains(node.mode) ? node.mode : .kraft)
+  }
+
   /// Adds a note that lists the steps, unless the cluster has passed all that it can be seen to pass.
   package func report(into diagnostics: inout DiagnosticCollector) {
     guard let current = currentIndex, let end = steps.last?.goal.release else { return }

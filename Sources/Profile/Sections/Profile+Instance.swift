@@ -83,6 +83,14 @@ extension Reader {
         help:
           "use at most \(50 - count) tags: EC2 allows 50 per instance, and kafka-cloud-init adds \(count) of its own"
       )
+    } else if object.mapping.entries.count == 50 - count, let last = object.mapping.entries.last {
+      // Only a warning, because earlier releases accepted this number.
+      diagnostics.warning(
+        .tooManyTags,
+        "with \(50 - count) tags in `instance.tags`, backups and `cluster.sh restore` can exceed EC2's limit of 50 tags",
+        at: last.keyLocation,
+        help: "remove one tag"
+      )
     }
     for entry in object.mapping.entries
     where (Tag.reservedKeys + [Tag.backupKey, Tag.requirementsKey]).contains(entry.key) {

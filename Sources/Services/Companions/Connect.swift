@@ -18,6 +18,7 @@ extension Service {
       )
     },
     heap: Heap(divisor: 8, bounds: 512...4096),
+    credentialsTopic: ("CONNECT_CONFIG_STORAGE_TOPIC", { "\(groupID(inCluster: $0))-configs" }),
     // Give Connect the instance's IAM role, because connectors may call AWS services.
     usesInstanceRole: true,
     images: ImageRules(
@@ -80,6 +81,9 @@ extension Service {
   )
 }
 
+/// The default group id, with which the names of the storage topics begin.
+private func groupID(inCluster name: String) -> String { "\(name)-connect" }
+
 /// The group id and topic names that kafka-cloud-init 0.1 used, in the order of `State.names`.
 private let legacyNames = [
   "compose-connect-group", "docker-connect-configs", "docker-connect-offsets", "docker-connect-status",
@@ -124,7 +128,7 @@ private func connectVariables(_ context: ServiceContext) -> [Variable] {
   let registry = context.url(of: .schemaRegistry)
   // The group id and storage topics identify a Connect cluster. Keep any names that the compose file sets, because
   // Connect would start with no connectors under new names.
-  let name = "\(context.cluster.name)-connect"
+  let name = groupID(inCluster: context.cluster.name)
   let names = [
     ("CONNECT_GROUP_ID", name), ("CONNECT_CONFIG_STORAGE_TOPIC", "\(name)-configs"),
     ("CONNECT_OFFSET_STORAGE_TOPIC", "\(name)-offsets"), ("CONNECT_STATUS_STORAGE_TOPIC", "\(name)-status"),

@@ -69,6 +69,8 @@ package struct Service: Sendable {
   package var readsAES = true
   /// A topic that only this service may write to.
   package var privateTopic: String?
+  /// The variable that names a topic in which the service stores credentials, and its default for a cluster's name.
+  package var credentialsTopic: (variable: String, standard: @Sendable (String) -> String)?
   /// Whether this is a custom service defined in the profile.
   package var isCustom = false
   /// Whether the service connects to the brokers with `ClientSettings`.

@@ -38,6 +38,22 @@ import Testing
     #expect(try position(in: cluster.run("check").errors) == nil)
   }
 
+  @Test func `the route is listed beside the errors that the new release finds in the profile`() throws {
+    let cluster = try StagedCluster.zooKeeper([
+      "release": "5.3.1", "services": nil, "broker": "{zookeeper.session.timeout.ms: 18000}",
+    ])
+    let outcome = try cluster.run("check", ["release": "8.3.0"])
+    #expect(outcome.status == 1 && position(in: outcome.errors) == "1 of 10", "\(outcome.errors)")
+  }
+
+  @Test func `an upgrade and a step of securing the cluster are not rendered together`() throws {
+    let cluster = try StagedCluster([
+      "release": "8.2.2", "nodes": StagedCluster.three, "security": "{plaintext: clients}",
+    ])
+    let outcome = try cluster.run("render", ["release": "8.3.0", "security": "{}"])
+    #expect(outcome.status == 1 && outcome.errors.contains("[several-orders]"), "\(outcome.errors)")
+  }
+
   @Test func `an upgrade that is not on the way to KRaft ends at the profile's release`() throws {
     let cluster = try StagedCluster.zooKeeper(["release": "7.1.0"])
     let errors = try cluster.run("check", ["release": "7.1.16"]).errors

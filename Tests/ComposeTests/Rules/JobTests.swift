@@ -27,6 +27,11 @@ import Testing
     "command: [ksql, -e, 'DROP STREAM a DELETE TOPIC;']", "command: zookeeper-shell z deleteall /brokers/topics/a",
     #"command: [python, -c, "admin.delete_topics(['a'])"]"#, "post_start: [{command: kafka-topics --delete --topic a}]",
     "environment: {SCRIPT: kafka-topics --delete --topic a}",
+    #"command: [sh, -c, 'echo "DROP STREAM s DELETE TOPIC;" | ksql http://k:8088']"#,
+    #"command: [sh, -c, "ksql <<E\nDROP STREAM s\nDELETE TOPIC;\nE"]"#,
+    "command: [sh, -c, 'U=http://proxy:8082/v3/clusters/x/topics; curl -X DELETE $$U/a']",
+    "command: [sh, -c, 'kafka-configs --alter --add-config retention.ms=60000; kafka-configs --alter --delete-config retention.ms']",
+    ##"command: [sh, -c, 'echo "step # 1"; kafka-topics --delete --topic a']"##,
   ])
   func `a service that deletes topics or records is refused`(_ keys: String) throws {
     #expect(try ids("image: 'tools:1', \(keys)") == ["error destructive-job"])
@@ -51,6 +56,7 @@ import Testing
       "command: 'rpk topic create a -c cleanup.policy=compact,delete'",
       "command: kafka-configs --alter --topic a --delete-config retention.ms",
       #"command: [sh, -c, "\n# kafka-topics --delete --topic a\necho kafka-topics --delete --topic a"]"#,
+      ##"command: [sh, -c, "# kafka-topics --delete --topic a\nkafka-topics --create --topic a # was --delete"]"##,
       "command: 'curl -X POST -d @f http://connect:8083/connectors'", "restart: 'no'",
     ],
     [1, 3]

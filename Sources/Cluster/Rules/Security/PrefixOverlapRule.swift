@@ -1,6 +1,7 @@
 import Catalog
 import Diagnostics
 import Profile
+import Services
 import Text
 
 /// Warns if one user's prefix ACL also matches names that the profile sets apart for another user.
@@ -37,6 +38,28 @@ struct PrefixOverlapRule: Rule {
         at: wide.location,
         help: "unless `\(wide.user)` should have that access, choose names of which neither begins with the other",
         notes: [Diagnostic.Note("the ACL of `\(narrow.user)` is here", at: narrow.location)]
+      )
+    }
+    for placed in context.cluster.services { check(grants, against: placed, in: context.cluster, into: &diagnostics) }
+  }
+
+  /// Warns about a prefix that matches a topic with credentials, as that of a user named after the cluster can.
+  private func check(
+    _ grants: [Grant],
+    against placed: PlacedService,
+    in cluster: Cluster,
+    into diagnostics: inout DiagnosticCollector
+  ) {
+    guard let (variable, standard) = placed.facts.service.credentialsTopic else { return }
+    let topic = placed.environment.last { $0.name.value == variable }?.value.value ?? standard(cluster.name)
+    for grant in grants where grant.acl.resource == .topic && grant.acl.isPrefix {
+      guard topic.bytewise.hasPrefix(grant.acl.name) else { continue }
+      diagnostics.warning(
+        .aclOverlap,
+        "the `topic` prefix \(quoted(grant.acl.name)) of user `\(grant.user)` also matches \(quoted(topic)), "
+          + "where \(placed.facts.service.title) stores credentials",
+        at: grant.location,
+        help: "unless `\(grant.user)` should have that access, choose a prefix that does not match that topic"
       )
     }
   }

@@ -25,7 +25,7 @@ struct ThirdPartyPlacementRule: Rule {
     if cluster.nodes.count == 1 || context.isJob { return }
     diagnostics.note(
       .onEveryNode,
-      "a separate copy of service `\(entry.key)` will run on each of the \(cluster.nodes.count) nodes",
+      "a separate copy of service `\(entry.key)` will run on each of the \(cluster.nodes.count) nodes, and start at every boot",
       at: entry.keyLocation,
       help: "to run a single copy, move the service to `services` in the profile and choose its node with `on`"
     )
