@@ -56,6 +56,7 @@ def start_api(directory: str) -> int:
     keep_policies()
     keep_zones_private()
     tag_volumes()
+    report_delete_on_termination()
     keep_security_group_ids()
     reject_removed_role()
     prefix_zone_ids()
@@ -230,6 +231,17 @@ def tag_volumes():
 
     Volume.create_from_cloudformation_json = classmethod(created)
     Volume.update_from_cloudformation_json = classmethod(updated)
+
+
+def report_delete_on_termination() -> None:
+    """DescribeVolumes reports DeleteOnTermination (EC2 API reference, VolumeAttachment); moto obeys the flag, but omits it."""
+    from moto.ec2.models.elastic_block_store import VolumeAttachment
+
+    def is_set(attachment):
+        mapping = attachment.instance.block_device_mapping.get(attachment.device)
+        return attachment.device == "/dev/sdf" and getattr(mapping, "delete_on_termination", False) is True
+
+    VolumeAttachment.delete_on_termination = property(is_set)
 
 
 def keep_security_group_ids():

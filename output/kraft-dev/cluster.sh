@@ -1029,8 +1029,12 @@ verify_deployment() {
   local directory
   verify has_deployment
   for directory in $(nodes directory | uniq); do verify has_rendered_template "$(nodes broker "directory=$directory" | first)"; done
-  verify has_recorded_requirements
   verify have_rendered_size
+  verify_volume_tags
+}
+
+verify_volume_tags() {
+  verify has_recorded_requirements
 }
 
 has_deployment() {
@@ -2204,6 +2208,7 @@ run_replace() {
   volume=$(volume "$1")
   if [ "$volume" ]; then
     check_templates "$1"
+    plan_requirements
   else
     plan_blank_volumes "$1"
     plan_deployment
@@ -2216,7 +2221,8 @@ run_replace() {
   replace "$1"
   advice="Check $self status. Running replace again would terminate the new instance."
   verify_brokers "$1"
-  if [ -z "$volume" ]; then verify_deployment; fi
+  # The volume may be a blank one from this run, or from an interrupted one.
+  verify_volume_tags
 }
 
 check_replaceable() {

@@ -118,10 +118,14 @@ verify_deployment() {
   local directory
   verify has_deployment
   for directory in $(nodes directory | uniq); do verify has_rendered_template "$(nodes broker "directory=$directory" | first)"; done
-  verify has_recorded_requirements
 #if !terraform
   verify have_rendered_size
 #endif
+  verify_volume_tags
+}
+
+verify_volume_tags() {
+  verify has_recorded_requirements
 #if has-backup
   verify are_backed_up
 #endif

@@ -10,6 +10,12 @@ run_replace() {
   volume=$(volume "$1")
   if [ "$volume" ]; then
     check_templates "$1"
+#if !terraform
+    plan_requirements
+#if has-backup
+    plan_backup_tags
+#endif
+#endif
   else
 #if alters-quorum
     check_stage_prepared
@@ -27,7 +33,10 @@ run_replace() {
   replace "$1"
   advice="Check $self status. Running replace again would terminate the new instance."
   verify_brokers "$1"
-  if [ -z "$volume" ]; then verify_deployment; fi
+#if !terraform
+  # The volume may be a blank one from this run, or from an interrupted one.
+  verify_volume_tags
+#endif
 }
 
 check_replaceable() {
