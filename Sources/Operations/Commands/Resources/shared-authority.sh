@@ -80,20 +80,21 @@ plan_ca_creation() {
   fi
 }
 
+# This also runs during a deployment, where `set -e` is off.
 create_ca() {
   local key text
-  key=$(current_ca_key)
+  key=$(current_ca_key) || exit
   if [ "$key" ] && is_planned delete "$AUTHORITY_PARAMETER" && is_key_deleted "$key"; then
-    delete_parameter "$AUTHORITY_PARAMETER"
+    delete_parameter "$AUTHORITY_PARAMETER" || exit
   elif [ "$key" ]; then
     remember authority
     return
   fi
 #if stage-growth
   text=$(read_first_ca) || exit
-  if [ -z "$text" ]; then text=$(generate_ca); fi
+  if [ -z "$text" ]; then text=$(generate_ca) || exit; fi
 #else
-  text=$(generate_ca)
+  text=$(generate_ca) || exit
 #endif
   while key=$(intended_ca_key) || exit; [ -z "$key" ]; do
     sleep 5
@@ -101,7 +102,7 @@ create_ca() {
   done
   log "Creating the certificate authority $AUTHORITY_PARAMETER"
   echo "$text" | aws ssm put-parameter --key-id "$key" --name "$AUTHORITY_PARAMETER" --type SecureString --tier Intelligent-Tiering \
-    --value file:///dev/stdin > /dev/null
+    --value file:///dev/stdin > /dev/null || exit
   remember authority
 }
 
