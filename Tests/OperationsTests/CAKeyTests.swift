@@ -128,7 +128,7 @@ import Testing
       aws kms delete-alias --alias-name alias/kafka-key-lost
       volume=$(aws ec2 create-volume --availability-zone ap-northeast-2a --size 1 --query VolumeId --output text \\
         --tag-specifications 'ResourceType=volume,Tags=[{Key=kafka-cluster,Value=key-lost},{Key=kafka-broker-id,Value=1}]')
-      (cluster authority) | grep -o cancel-key-deletion
+      grep -o cancel-key-deletion <<< "$(cluster authority)"
       aws ec2 delete-volume --volume-id $volume
       cluster authority
       encryption
