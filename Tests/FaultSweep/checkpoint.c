@@ -38,11 +38,12 @@ static bool is_self_contained(off_t offsets[]) {
 // Returns only in a resumed shell.
 static void stay_frozen(int sweep, const off_t offsets[]) {
   char byte;
-  setsid();
+  setpgid(0, 0);
   while (read(sweep, &byte, 1) == 1) {
     int status, shell = fork();
     if (shell == 0) {
-      dollar_dollar_pid = setsid();
+      setpgid(0, 0);
+      dollar_dollar_pid = getpid();
       for (int descriptor = 0; descriptor < descriptor_count; descriptor++) {
         if (offsets[descriptor] >= 0) lseek(descriptor, offsets[descriptor], SEEK_SET);
       }

@@ -99,9 +99,10 @@ class Runner:
             environment["CHECKPOINT_BUILTIN"] = f"{self.directory}/checkpoint.so"
             self.wanted.touch()
             self.passed = {}
+        # Not a new session: Linux gives each session its own share of the CPU, whatever its priority (sched(7), "The autogroup feature").
         with open(self.log, "ab") as log:
             shell = subprocess.Popen([f"output/{CLUSTER}/cluster.sh", *words], cwd=self.world.home, env=environment, stdin=subprocess.DEVNULL,
-                                     stdout=log, stderr=log, start_new_session=True)
+                                     stdout=log, stderr=log, process_group=0)
         run = Run(start, start, data)
         with open(os.pidfd_open(shell.pid)) as exit:
             self.serve(run, shell.pid, exit.fileno(), checkpoints=checkpoints)
@@ -171,8 +172,8 @@ class Runner:
                     call, streams = receive(cleanup.enter_context(connection), self.listeners[ready[0]], cleanup)
                     if call is None:
                         continue
-                    # These numbers differ between two runs.
-                    text = SCRATCH.sub("", re.sub(r"(process|--command-id) \d+", "", str(call)))
+                    # These numbers differ between two runs. So do the IDs of new resources, if parallel calls came in another order.
+                    text = inventory.masked(SCRATCH.sub("", re.sub(r"(process|--command-id) \d+", "", str(call))), run.start.state.inventory)
                     identity = text, counts[text]
                     counts[text] += 1
                     fault = fault if fault == "expires" else (schedule or {}).get(identity)
