@@ -51,6 +51,32 @@ extension ClusterScriptTests {
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
+  func `a stack in review is deleted only if its change set is the cluster's`() throws {
+    let outcome = try run(
+      """
+      echo 'Resources: {Queue: {Type: "AWS::SQS::Queue"}}' > other.yaml
+      aws cloudformation deploy --no-execute-changeset --stack-name kafka-$CLUSTER --template-file other.yaml > /dev/null
+      failed cluster launch
+      aws cloudformation delete-stack --stack-name kafka-$CLUSTER
+      aws cloudformation deploy --no-execute-changeset --stack-name kafka-$CLUSTER --template-file output/$CLUSTER/cloudformation.yaml \
+        --capabilities CAPABILITY_IAM --parameter-overrides Vpc=$VPC SubnetApNortheast2{a,b,c}=subnet-0 > /dev/null
+      cluster launch --no-wait
+      grep -o 'Delete the empty stack' lab/said
+      """,
+      "run-review",
+      "delivery: [cloudformation]"
+    )
+    #expect(
+      outcome.output == """
+        cluster.sh: an unrelated stack is named kafka-run-review. Delete it, or choose a different cluster name.
+        Delete the empty stack
+
+        """,
+      "\(outcome.errors)"
+    )
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
   func `unrelated instances, launch templates and DNS records are left alone`() throws {
     let outcome = try run(
       """

@@ -7,13 +7,19 @@ RETAINED_TYPES=' AWS::EC2::Volume AWS::KMS::Key '
 
 # Sets `state` to the stack's status and parameters, or to nothing if there is no stack.
 load_deployment() {
-  local tags
+  local tags pending=''
   state=$(or_empty 'does not exist' aws cloudformation describe-stacks --stack-name "$STACK" \
     --query "Stacks[].[StackStatus, Parameters[].join('=', [ParameterKey, ParameterValue])]" | xargs) || exit
   deployed_template=''
-  if [[ -z $state || $state = REVIEW_IN_PROGRESS* ]]; then return; fi
-  deployed_template=$(or_empty 'does not exist' aws cloudformation get-template --stack-name "$STACK" --query TemplateBody) || exit
-  if [[ -z $deployed_template && $state = DELETE_IN_PROGRESS* ]]; then return; fi
+  if [ -z "$state" ]; then return; fi
+  if [[ $state = REVIEW_IN_PROGRESS* ]]; then
+    # Such a stack holds nothing but change sets, so only their templates show its owner.
+    pending=$(aws cloudformation list-change-sets --stack-name "$STACK" --query 'Summaries[].[ChangeSetId]' | first) || exit
+    if [ -z "$pending" ]; then return; fi
+  fi
+  deployed_template=$(or_empty 'does not exist' aws cloudformation get-template --stack-name "$STACK" ${pending:+--change-set-name "$pending"} \
+    --query TemplateBody) || exit
+  if [[ -z $deployed_template && ($state = DELETE_IN_PROGRESS* || $pending) ]]; then return; fi
   [ "$deployed_template" ] || fail "CloudFormation returned no template for the stack $STACK. Run this command again."
   if tags=$(grep -A 1 'Key: kafka-cluster' <<< "$deployed_template"); then
     check_owner "$tags" "the stack $STACK"
