@@ -27,23 +27,30 @@ check_registered() {
 # would return as the leader with an empty log, and the other replicas would truncate their logs.
 elect_leaders() {
   check_registered "$1" || return
-  if have_leaders "$1"; then return; fi
 #if kafka-2.3
   # Kafka 2.3 has no kafka-leader-election (KIP-460). Instead, briefly enable unclean.leader.election.enable, which triggers an election
-  # (DynamicLogConfig in DynamicBrokerConfig.scala).
-  local change
-  for change in '--add-config unclean.leader.election.enable=true' '--delete-config unclean.leader.election.enable'; do
-    tool timeout 50 kafka-configs --bootstrap-server $BOOTSTRAP --entity-type brokers --entity-default --alter $change > /dev/null
+  # (DynamicLogConfig in DynamicBrokerConfig.scala). An interrupted attempt can have left it enabled.
+  local setting=unclean.leader.election.enable defaults
+  defaults=$(broker_defaults --describe) || { echo "the brokers are not responding" && return 1; }
+  if [[ $defaults != *"$setting=true"* ]]; then
+    if have_leaders "$1"; then return; fi
+    broker_defaults --alter --add-config $setting=true > /dev/null
     sleep 5
-  done
+  fi
+  broker_defaults --alter --delete-config $setting > /dev/null || { echo "$setting may still be enabled" && return 1; }
 #else
+  if have_leaders "$1"; then return; fi
   # Ignore errors: the tool fails if any partition has no surviving replica.
   tool timeout 100 kafka-leader-election --bootstrap-server ${BOOTSTRAP/--command-config/--admin.config} --election-type unclean \
     --all-topic-partitions &> /dev/null || true
-  sleep 5
 #endif
+  sleep 5
   have_leaders "$1" || { echo "some partitions have no leader" && return 1; }
 }
+#if kafka-2.3
+
+broker_defaults() { tool timeout 50 kafka-configs --bootstrap-server $BOOTSTRAP --entity-type brokers --entity-default "$@"; }
+#endif
 
 # have_leaders LOST_BROKERS: whether every partition with a surviving replica has a leader.
 have_leaders() {
