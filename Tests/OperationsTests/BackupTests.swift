@@ -208,11 +208,17 @@ extension ClusterScriptTests {
       aws ec2 attach-volume --device /dev/sdx --instance-id $other --volume-id $(head -n 1 data) > /dev/null
       failed cluster --yes restore $time
       aws ec2 detach-volume --device /dev/sdx --instance-id $other --volume-id $(head -n 1 data) > /dev/null
-      cluster --yes restore $time > /dev/null || tail -n 5 lab/said >&2
+      cluster --yes restore ${time}Z > /dev/null || tail -n 5 lab/said >&2
+      failed cluster --yes restore $time | sed "s/$time/TIME/"
       volumes | cmp - data
       instances | wc -l
+      # The printed command deletes the cluster's snapshots, and spares that of another cluster with the same name.
+      aws ec2 create-snapshot --volume-id $(head -n 1 data) --tag-specifications \
+        "ResourceType=snapshot,Tags=[{Key=kafka-cluster,Value=$CLUSTER},{Key=kafka-cluster-id,Value=other}]" > /dev/null
       cluster --yes delete --and-data > /dev/null
       tagged describe-volumes --query 'Volumes[].[VolumeId]' | wc -l
+      eval "$(grep delete-snapshot lab/said)"
+      tagged describe-snapshots --query 'Snapshots[].[SnapshotId]' | wc -l
       """,
       "back-again",
       "delivery: [autoscaling]"
@@ -221,8 +227,10 @@ extension ClusterScriptTests {
       outcome.output == """
         0
         cluster.sh: VOLUME is attached to INSTANCE, which is not part of this cluster. Detach it first.
+        cluster.sh: the backup of TIME was already restored, and no longer exists. Run SELF restore to list the backups.
         3
         0
+        1
 
         """,
       "\(outcome.errors)"

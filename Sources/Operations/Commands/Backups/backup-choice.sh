@@ -10,6 +10,10 @@ choose_backup() {
     $2 == "volumes" ? $1 == limit : substr($1, 1, length(limit)) <= limit { last = $1 " " $4 " " $5 }
     END { print last }' <<< "$listed")
   read -r time fits requires <<< "$chosen"
+  # Set-aside volumes are a backup only once, and a repeated command must not fall back to older data.
+  if [ "$time" != "$1" ] && grep -qsxF "restored $1" launched-in; then
+    fail "the backup of $1 was already restored, and no longer exists. Run $self restore to list the backups."
+  fi
   [ "$time" ] || fail "no backup up to $1 includes all brokers. Run $self restore to list the backups."
   if [ "$fits" = no ]; then refuse_backup "$(select_rows 'time kind missing fits' time kind!=volumes missing=- fits!=no <<< "$listed" | tail -n 1)"; fi
   newer=$(awk -v limit="$1" -v time="$time" '$2 != "volumes" && $1 > time && substr($1, 1, length(limit)) <= limit {print $1}' <<< "$listed" | xargs)

@@ -8,7 +8,7 @@ run_restore() {
   if [ -z "${1-}" ]; then print_backups; return; fi
   [[ $1 =~ $format ]] || usage_error "invalid time $1. Use 2026-12-21 or 2026-12-21T03:01."
   take_lock
-  choose_backup "$1"
+  choose_backup "${1%%[.Z+]*}"
   restored=$(grep -o 'vol-[0-9a-f]*' <<< "$sources" | xargs) || true
   outdated=$(volumes id "id!=$restored" | xargs)
   stale=$(list_stale_instances)
@@ -272,6 +272,7 @@ verify_restore() {
   verify_brokers "$BROKERS"
   verify are_restored_volumes_in_use
   lost=$(find_lost_topics)
+  remember "restored $time"
   remove_tags "$restored" kafka-restore
   [ -z "$lost" ] || fail "the restored volumes have data of these topics, but the cluster does not list them: $lost. Unless they were" \
     "deleted while the snapshots were taken, the backup of $time does not fit the rendered files. Do not start your applications." \

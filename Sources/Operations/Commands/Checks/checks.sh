@@ -79,7 +79,9 @@ check_can_launch() {
       *DryRunOperation*) ;;
       *'(InvalidAMIID'* | *'(InvalidSubnetID'* | *'(InvalidParameterValue)'* | *'(Unsupported)'*)
         fail "EC2 would reject the new instance of broker $broker. Fix the profile and render again. $result" ;;
-      *) log_once "Note: skipped the dry run of the new instances. $result" ;;
+      *)
+        log_once "Note: skipped the dry run of the new instances. $result"
+        plan_step "EC2 did not confirm that new instances can be launched. If they cannot, a terminated broker stays down." ;;
     esac
   done
 }

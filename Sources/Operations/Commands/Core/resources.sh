@@ -139,7 +139,7 @@ check_unlisted_volumes() {
         "DeleteOnTermination is set. To keep the volume, run: aws ec2 modify-instance-attribute --region $REGION --instance-id $instance" \
         "--block-device-mappings 'DeviceName=$DEVICE,Ebs={DeleteOnTermination=false}'"
       plan_step "DELETE the data volume $disk of broker $broker WITHOUT A SNAPSHOT: EC2 deletes it with $instance."
-    elif [ -z "$(volumes id "broker=$broker")$(restore_volumes id "broker=$broker")" ]; then
+    elif [ -z "$(volumes id "broker=$broker")$(restore_volumes id "instance=$instance")" ]; then
       plan_step "No data volume was found for broker $broker. Its data may be deleted with the instance."
     fi
   done 3<<< "$(instances broker,id,disk "id=$1")"

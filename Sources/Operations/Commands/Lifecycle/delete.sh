@@ -3,7 +3,7 @@
 ##   Delete the cluster, after you type its name. Keeps the data volumes, and any DNS records in a hosted zone that you manage.
 ##   --and-data also deletes the volumes, after a final snapshot of each. --no-snapshot skips the snapshots.
 run_delete() {
-  local terminated own_groups='' in_use volumes_to_delete time
+  local terminated own_groups='' in_use volumes_to_delete time kept
   if has_option --no-snapshot && ! has_option --and-data; then usage_error "--no-snapshot requires --and-data."; fi
   take_lock
   [ "$(print_history)" ] || fail "no cluster $CLUSTER was found in this account and region."
@@ -34,11 +34,9 @@ run_delete() {
   else
     echo "Deleted $CLUSTER. Its data volumes are kept, and $self launch will use them again."
   fi
-  if [ "$(load_snapshots && snapshots id)" ]; then
+  if kept=$(load_snapshots && snapshots id | xargs) && [ "$kept" ]; then
     log "The cluster's snapshots are kept and still billed. $self restore lists them. To delete them, run:"
-    log "  aws ec2 describe-snapshots --region $REGION --owner-ids self --filters Name=tag:kafka-cluster,Values=$CLUSTER" \
-      "${CLUSTER_ID:+Name=tag:kafka-cluster-id,Values=$CLUSTER_ID }--query 'Snapshots[].[SnapshotId]' --output text |" \
-      "xargs -n 1 aws ec2 delete-snapshot --region $REGION --snapshot-id"
+    log "  echo $kept | xargs -n 1 aws ec2 delete-snapshot --region $REGION --snapshot-id"
   fi
 }
 
