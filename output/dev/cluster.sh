@@ -648,7 +648,7 @@ check_unlisted_volumes() {
         "DeleteOnTermination is set. To keep the volume, run: aws ec2 modify-instance-attribute --region $REGION --instance-id $instance" \
         "--block-device-mappings 'DeviceName=$DEVICE,Ebs={DeleteOnTermination=false}'"
       plan_step "DELETE the data volume $disk of broker $broker WITHOUT A SNAPSHOT: EC2 deletes it with $instance."
-    elif [ -z "$(volumes id "broker=$broker")$(restore_volumes id "broker=$broker")" ]; then
+    elif [ -z "$(volumes id "broker=$broker")$(restore_volumes id "instance=$instance")" ]; then
       plan_step "No data volume was found for broker $broker. Its data may be deleted with the instance."
     fi
   done 3<<< "$(instances broker,id,disk "id=$1")"
@@ -725,7 +725,9 @@ check_can_launch() {
       *DryRunOperation*) ;;
       *'(InvalidAMIID'* | *'(InvalidSubnetID'* | *'(InvalidParameterValue)'* | *'(Unsupported)'*)
         fail "EC2 would reject the new instance of broker $broker. Fix the profile and render again. $result" ;;
-      *) log_once "Note: skipped the dry run of the new instances. $result" ;;
+      *)
+        log_once "Note: skipped the dry run of the new instances. $result"
+        plan_step "EC2 did not confirm that new instances can be launched. If they cannot, a terminated broker stays down." ;;
     esac
   done
 }
@@ -1993,7 +1995,6 @@ run_start() {
     aws autoscaling resume-processes --auto-scaling-group-name "$group" --scaling-processes Launch Terminate HealthCheck ReplaceUnhealthy
   done
   if [ "$tagged" ]; then remove_tags "$tagged" kafka-stopped; fi
-  [ "$INSTANCES" ] || fail "$CLUSTER has no instances. Run $self launch."
   missing=$(missing_brokers)
   [ -z "$missing" ] || fail "broker ${missing// /, } has no instance. Run $self launch."
   wait_healthy
@@ -2598,6 +2599,10 @@ choose_backup() {
     $2 == "volumes" ? $1 == limit : substr($1, 1, length(limit)) <= limit { last = $1 " " $4 " " $5 }
     END { print last }' <<< "$listed")
   read -r time fits requires <<< "$chosen"
+  # Set-aside volumes are a backup only once, and a repeated command must not fall back to older data.
+  if [ "$time" != "$1" ] && grep -qsxF "restored $1" launched-in; then
+    fail "the backup of $1 was already restored, and no longer exists. Run $self restore to list the backups."
+  fi
   [ "$time" ] || fail "no backup up to $1 includes all brokers. Run $self restore to list the backups."
   if [ "$fits" = no ]; then refuse_backup "$(select_rows 'time kind missing fits' time kind!=volumes missing=- fits!=no <<< "$listed" | tail -n 1)"; fi
   newer=$(awk -v limit="$1" -v time="$time" '$2 != "volumes" && $1 > time && substr($1, 1, length(limit)) <= limit {print $1}' <<< "$listed" | xargs)
@@ -2658,7 +2663,7 @@ run_restore() {
   if [ -z "${1-}" ]; then print_backups; return; fi
   [[ $1 =~ $format ]] || usage_error "invalid time $1. Use 2026-12-21 or 2026-12-21T03:01."
   take_lock
-  choose_backup "$1"
+  choose_backup "${1%%[.Z+]*}"
   restored=$(grep -o 'vol-[0-9a-f]*' <<< "$sources" | xargs) || true
   outdated=$(volumes id "id!=$restored" | xargs)
   stale=$(list_stale_instances)
@@ -2879,6 +2884,7 @@ verify_restore() {
   verify_brokers "$BROKERS"
   verify are_restored_volumes_in_use
   lost=$(find_lost_topics)
+  remember "restored $time"
   remove_tags "$restored" kafka-restore
   [ -z "$lost" ] || fail "the restored volumes have data of these topics, but the cluster does not list them: $lost. Unless they were" \
     "deleted while the snapshots were taken, the backup of $time does not fit the rendered files. Do not start your applications." \
@@ -3119,7 +3125,7 @@ are_moved() {
 ##   Delete the cluster, after you type its name. Keeps the data volumes, and any DNS records in a hosted zone that you manage.
 ##   --and-data also deletes the volumes, after a final snapshot of each. --no-snapshot skips the snapshots.
 run_delete() {
-  local terminated own_groups='' in_use volumes_to_delete time
+  local terminated own_groups='' in_use volumes_to_delete time kept
   if has_option --no-snapshot && ! has_option --and-data; then usage_error "--no-snapshot requires --and-data."; fi
   take_lock
   [ "$(print_history)" ] || fail "no cluster $CLUSTER was found in this account and region."
@@ -3142,11 +3148,9 @@ run_delete() {
   else
     echo "Deleted $CLUSTER. Its data volumes are kept, and $self launch will use them again."
   fi
-  if [ "$(load_snapshots && snapshots id)" ]; then
+  if kept=$(load_snapshots && snapshots id | xargs) && [ "$kept" ]; then
     log "The cluster's snapshots are kept and still billed. $self restore lists them. To delete them, run:"
-    log "  aws ec2 describe-snapshots --region $REGION --owner-ids self --filters Name=tag:kafka-cluster,Values=$CLUSTER" \
-      "${CLUSTER_ID:+Name=tag:kafka-cluster-id,Values=$CLUSTER_ID }--query 'Snapshots[].[SnapshotId]' --output text |" \
-      "xargs -n 1 aws ec2 delete-snapshot --region $REGION --snapshot-id"
+    log "  echo $kept | xargs -n 1 aws ec2 delete-snapshot --region $REGION --snapshot-id"
   fi
 }
 

@@ -3,7 +3,6 @@
 # address to the subnet's attribute MapPublicIpOnLaunch (Amazon VPC user guide, "Modify the IP addressing attributes of your subnet").
 check_public_addresses() {
   local broker vpc subnets subnet zone instance address
-  if [ -z "$1" ]; then return; fi
   vpc=$(instances vpc vpc!=None | first)
   vpc=${vpc:-$(find_vpc)} || exit
   subnets=$(list_subnets "$vpc" all) || exit

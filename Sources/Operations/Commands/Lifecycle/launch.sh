@@ -97,9 +97,6 @@ plan_deployment() {
 # Deploys the rendered files. It replaces no instance. If the command has changed the data volumes, or deploys a second time, the deployment
 # is planned again, and may then destroy only what the approved plan showed.
 apply() {
-#if alters-quorum
-  check_stage_prepared
-#endif
   [ "$planned_inputs" = "$(deployment_inputs)" ] || plan_deployment
   planned_inputs=''
   remember "$ACCOUNT $REGION"

@@ -88,7 +88,6 @@ run_start() {
   alarm_batches | while read -r names; do aws cloudwatch enable-alarm-actions --alarm-names $names; done
 #endif
   if [ "$tagged" ]; then remove_tags "$tagged" kafka-stopped; fi
-  [ "$INSTANCES" ] || fail "$CLUSTER has no instances. Run $self launch."
   missing=$(missing_brokers)
   [ -z "$missing" ] || fail "broker ${missing// /, } has no instance. Run $self launch."
   wait_healthy

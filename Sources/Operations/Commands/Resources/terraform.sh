@@ -144,8 +144,6 @@ apply_state_removal() {
   local addresses
   addresses=$(grep -E "$1" <<< "$state") || return 0
   remove_from_state "$addresses"
-  # A saved plan is stale once the state has changed.
-  planned_inputs=''
 }
 
 # Terraform cannot plan a destroy while the state has protected volumes, so the plan is made from the state.

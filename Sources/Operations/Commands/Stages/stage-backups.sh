@@ -3,7 +3,6 @@
 # snapshots after it are the first backup that fits. Their tag kafka-stage is before/NAME or after/NAME.
 plan_stage_backups() {
   local moments='before and after'
-  check_unambiguous
   if [ -z "$DATA_VOLUMES" ]; then
     plan_step "No snapshots are taken for the stage, because no data volume has the cluster's tags."
     return
