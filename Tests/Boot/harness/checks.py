@@ -24,11 +24,7 @@ def expect_match(text, pattern, what):
 def is_up(lab, machine, broker_ids=None):
     """Checks the node against its profile: volume, fstab, ownership, compose file, containers, broker and checkout."""
     node, ids = machine.node, broker_ids or [machine.node.id]
-    # Under emulation, Kafka's tool can exceed its time limit while the other containers are starting.
-    for _ in range(3):
-        status = json.loads(machine.out("kafka-node status --json"))
-        if status["up"]:
-            break
+    status = json.loads(machine.out("kafka-node status --json"))
     expect((status["up"], status["sees"]), (True, ids), f"`up` and `sees` in the status {status}")
     expect({step: one["state"] for step, one in status["steps"].items()}, dict.fromkeys(node.STEPS.split(), "done"), "the steps' states")
     give_keys(lab, machine)

@@ -18,6 +18,7 @@ import urllib.request
 from dataclasses import dataclass
 
 from .disk_image import mirrors
+from .machine import PATIENCE
 from .places import cache, has_kafka_runtime, kafka_runtime, sh
 
 MEDIA_TYPE = "application/vnd.docker."
@@ -27,6 +28,9 @@ REAL = re.compile(r"confluentinc/cp-(?:kafka|zookeeper|server):([\d.]+)$")
 # Speeds up an emulated JVM without changing Kafka's behavior, by disabling the C2 compiler, bytecode verification of Kafka's
 # jars, and shared-memory performance counters.
 EMULATED = "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-UsePerfData"
+# Nodes give a tool about a minute, which an emulated JVM can need just to start. So an emulated tool ignores the signal of the node's
+# `timeout`, and has a limit of its own, in seconds. `kafka-node status` runs two tools, and must end within PATIENCE.
+EMULATED_TOOL = f"trap '' TERM; exec timeout -s KILL {PATIENCE // 2 - 30} /opt/java/bin/java {EMULATED}"
 
 
 @dataclass
@@ -144,7 +148,7 @@ def put(archive, name, data, mode):
 
 
 def emulated_tool_layer(layers):
-    """Builds a layer with the Kafka tools from `layers`, patched to use EMULATED.
+    """Builds a layer with the Kafka tools from `layers`, patched to use EMULATED_TOOL.
 
     The options must be in the scripts, because nodes run Kafka's tools without the image's environment.
     """
@@ -155,7 +159,7 @@ def emulated_tool_layer(layers):
                 for tool in files:
                     if tool.isfile() and tool.name.startswith("usr/bin/kafka-"):
                         script = files.extractfile(tool).read()
-                        put(archive, tool.name, script.replace(b"/opt/java/bin/java", b"/opt/java/bin/java " + EMULATED.encode()), 0o755)
+                        put(archive, tool.name, script.replace(b"exec /opt/java/bin/java", EMULATED_TOOL.encode()), 0o755)
     return buffer.getvalue()
 
 
