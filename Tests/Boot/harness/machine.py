@@ -196,7 +196,7 @@ class Machine:
             time.sleep(0.3)
 
     def evidence(self, outcome):
-        """Collects diagnostics. Container logs are skipped after a pass, because each takes seconds under emulation."""
+        """Collects diagnostics. The status and the container logs are skipped after a pass, because they are slow under emulation."""
         if not self.process or self.process.poll() is not None or not self.answers():
             return "the machine is not responding\n"
         script = base64.b64encode((guest / "evidence.sh").read_bytes()).decode()

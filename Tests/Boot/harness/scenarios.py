@@ -3,7 +3,6 @@
 Chained scenarios share their machines, because a boot takes minutes without KVM.
 """
 import gzip
-import re
 import threading
 import time
 
@@ -130,9 +129,7 @@ def late_volume(lab, machine):
     machine.attach(lab.volume(name="/dev/sdf"))
     machine.wait_for_console("kafka-node: checkout", 3600)
     machine.records = checks.write_records(lab, machine)
-    # Kafka's tool can time out while the other services are starting.
-    wanted = re.compile("^broker 1 of dev sees brokers: 1$(?s:.*)kafka-node: checkout", re.MULTILINE)
-    checks.wait_until(lambda: wanted.search(machine.out("kafka-node status; true")), 900, "a status that shows the broker and the checkout step")
+    expect_match(machine.out("kafka-node status"), "^broker 1 of dev sees brokers: 1$(?s:.*)kafka-node: checkout", "the status")
     started = "docker inspect -f '{{.State.StartedAt}}' broker"
     before = machine.out(started)
     machine.out("systemctl restart kafka-node-boot")
@@ -143,8 +140,8 @@ def late_volume(lab, machine):
     return machine
 
 
-@scenario("replaced-instance", "a new instance reuses the volume without formatting it, and keeps the broker id and records", after="late-volume", fast=True)
-def replaced_instance(lab, machine):
+def replace(machine):
+    """Powers on a new instance with the machine's volume. Returns the facts of that volume."""
     before = checks.facts(machine)
     # Kafka relies on Linux to flush records to disk, and a single broker has no other replica.
     machine.out("sync")
@@ -152,6 +149,22 @@ def replaced_instance(lab, machine):
     machine.new_instance()
     machine.data_first = True
     machine.power_on()
+    return before
+
+
+# Ends before Kafka starts again, which takes a quarter of an hour without KVM.
+@scenario("reused-volume", "a new instance mounts the volume without formatting it", after="late-volume", fast=True)
+def reused_volume(lab, machine):
+    before = replace(machine)
+    machine.wait_for_console("kafka-node: start", 3600)
+    machine.wait_for_agent()
+    expect(checks.facts(machine), before, "the volume's files after the replacement")
+    return machine
+
+
+@scenario("replaced-instance", "a new instance reuses the volume without formatting it, and keeps the broker id and records", after="reused-volume")
+def replaced_instance(lab, machine):
+    before = replace(machine)
     machine.wait_for_boot()
     checks.is_up(lab, machine)
     expect(checks.facts(machine), before, "the volume's files after the replacement")

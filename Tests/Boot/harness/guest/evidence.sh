@@ -6,7 +6,7 @@ show uname -a
 show cat /proc/uptime
 show cloud-init status --long
 show cat /run/cloud-init/result.json
-show kafka-node status
+[ "$1" = passed ] || show kafka-node status
 show systemctl --failed --plain --no-legend
 show systemctl status --no-pager -l kafka-node kafka-node-boot docker data.mount
 show lsblk -o NAME,TYPE,SIZE,FSTYPE,LABEL,UUID,SERIAL,MOUNTPOINT
