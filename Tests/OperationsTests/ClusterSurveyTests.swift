@@ -219,6 +219,11 @@ extension ClusterScriptTests {
       cluster replace 2 --blank-volumes > /dev/null || tail -n 5 lab/said
       grep -o 'kafka-leader-election .*' lab/calls
       volumes | comm -12 - kept | wc -l
+      # The broker has lost its instance as well.
+      instance=$(tagged describe-volumes Name=tag:kafka-broker-id,Values=2 --query 'Volumes[].Attachments[].InstanceId')
+      lose
+      aws ec2 terminate-instances --instance-ids $instance > /dev/null
+      cluster replace 2 --blank-volumes > /dev/null || tail -n 1 lab/said
       # A broker that is new in the profile has lost nothing.
       draw --set nodes.count=4
       echo 4 >> lab/brokers

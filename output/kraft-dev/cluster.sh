@@ -2202,11 +2202,12 @@ check_local_port() {
 ##   Replace the broker's instance and keep its data volume. Nothing is terminated unless all other brokers are in sync.
 ##   --blank-volumes allows a blank volume if the broker's data volume is lost.
 run_replace() {
-  local volume advice=''
+  local volume instance advice=''
   take_lock
   check_replaceable "$1"
   check_successors "$1"
   volume=$(volume "$1")
+  instance=$(instance "$1")
   if [ "$volume" ]; then
     check_templates "$1"
     plan_requirements
@@ -2219,7 +2220,8 @@ run_replace() {
   plan_dns
   review_plan
   if [ -z "$volume" ]; then create_blank_volume "$1"; fi
-  replace "$1"
+  # For a broker that had neither, the deployment of the blank volume has launched the new instance.
+  if [ "$volume$instance" ]; then replace "$1"; else wait_healthy; fi
   advice="Check $self status. Running replace again would terminate the new instance."
   verify_brokers "$1"
   # The volume may be a blank one from this run, or from an interrupted one.
