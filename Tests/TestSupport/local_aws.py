@@ -62,6 +62,7 @@ def start_api(directory: str) -> int:
     prefix_zone_ids()
     balance_groups()
     obey_suspension()
+    reject_existing_group()
     server = make_server("127.0.0.1", 0, guarded(DomainDispatcherApplication(create_backend_app)), threaded=True)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     return server.port
@@ -184,6 +185,21 @@ def obey_suspension() -> None:
         group.set_desired_capacity(group.desired_capacity)
 
     FakeAutoScalingGroup.replace_autoscaling_group_instances, AutoScalingBackend.resume_processes = launched, resumed
+
+
+def reject_existing_group() -> None:
+    """CreateAutoScalingGroup fails with AlreadyExists (Auto Scaling API reference); moto overwrites the group."""
+    from moto.autoscaling.responses import AutoScalingResponse
+    from moto.core.exceptions import ServiceException
+
+    create = AutoScalingResponse.create_auto_scaling_group
+
+    def created(self):
+        if self._get_param("AutoScalingGroupName") in self.autoscaling_backend.autoscaling_groups:
+            raise ServiceException("AlreadyExists", "AutoScalingGroup by this name already exists")
+        return create(self)
+
+    AutoScalingResponse.create_auto_scaling_group = created
 
 
 def keep_policies():
