@@ -13,8 +13,9 @@ from runner import Position, Runner
 from world import CLUSTER, REGION
 
 BY_HAND = ("launch-template", "autoscaling")
-WITH_THREE_BROKERS = (*BY_HAND, "cloudformation")
-FORMS = (*WITH_THREE_BROKERS, "terraform")
+FORMS = (*BY_HAND, "cloudformation", "terraform")
+# Both forms of BY_HAND create the CA and its key with the same calls.
+KEY_FORMS = ("launch-template", "cloudformation", "terraform")
 NEW_TYPE, OTHER_ZONE = "m5.xlarge", f"{REGION}d"
 CA = f"/kafka-cloud-init/{CLUSTER}"
 # Further keys of a profile.
@@ -29,10 +30,10 @@ class SetupFailed(Exception):
 class Cluster:
     """The situations of a cluster with one form of delivery."""
 
-    def __init__(self, form: str, settings: str, program: str, runner: Runner) -> None:
+    def __init__(self, form: str, settings: str, needs_replicas: bool, program: str, runner: Runner) -> None:
         self.form, self.settings, self.program, self.runner, self.world = form, settings, program, runner, runner.world
         # A run of Terraform costs seconds of CPU time for each broker.
-        self.brokers = ["1"] if form == "terraform" else ["1", "2", "3"]
+        self.brokers = ["1"] if form == "terraform" and not (needs_replicas or settings) else ["1", "2", "3"]
 
     def shell(self, script: str, position: Position) -> Position:
         self.runner.restore(position)
@@ -226,6 +227,7 @@ class Scenario:
     acts_again: bool = False
     # Whether the user has asked to delete the data without a snapshot.
     discards_data: bool = False
+    needs_replicas: bool = False
     settings: str = ""
     forms: Sequence[str] = FORMS
 
@@ -262,19 +264,18 @@ SCENARIOS = {
     "delete-data": Scenario("delete --and-data", launched, [is_deleted, has_no_volumes]),
     "discard-data": Scenario("delete --and-data --no-snapshot", launched, [is_deleted, has_no_volumes], discards_data=True),
     "lost-volume": Scenario("replace 2 --blank-volumes", Cluster.without_second_volume, [serves, keeps_volumes], acts_again=True,
-                            forms=WITH_THREE_BROKERS),
+                            needs_replicas=True),
     "relocate": Scenario("relocate 2 --blank-volumes", edited("--allow-zone-change=2", f"--set=nodes.zones=[{REGION}a, {OTHER_ZONE}, {REGION}c]"),
-                         [serves, is_relocated], forms=WITH_THREE_BROKERS),
-    # Stages and a CA add the same calls to `roll` and `launch` in each form.
+                         [serves, is_relocated], needs_replicas=True),
+    # A stage adds the same calls to `roll` in each form.
     "first-stage": Scenario("roll", Cluster.before_first_stage, [serves, keeps_volumes, has_stage_backups], forms=["cloudformation"]),
     "second-stage": Scenario("roll", Cluster.before_second_stage, [serves, keeps_volumes, has_stage_backups], forms=["cloudformation"]),
-    "secured-launch": Scenario("launch", rendered, [serves, has_ca], settings=SECURED, forms=["cloudformation"]),
-    "secured-relaunch": Scenario("launch", deleted, [serves, keeps_volumes, has_ca], settings=SECURED, forms=["cloudformation"]),
+    "secured-launch": Scenario("launch", rendered, [serves, has_ca], settings=SECURED, forms=KEY_FORMS),
+    "secured-relaunch": Scenario("launch", deleted, [serves, keeps_volumes, has_ca], settings=SECURED, forms=KEY_FORMS),
     "secured-discard": Scenario("delete --and-data --no-snapshot", launched, [is_deleted, has_no_volumes], discards_data=True,
-                                settings=SECURED, forms=WITH_THREE_BROKERS),
-    "renew": Scenario("renew", launched, [keeps_volumes, keeps_instances, has_ca], settings=SECURED, forms=WITH_THREE_BROKERS),
-    "rotate": Scenario("renew --authority", launched, [keeps_volumes, keeps_instances, has_second_ca], acts_again=True,
-                       settings=SECURED, forms=WITH_THREE_BROKERS),
+                                settings=SECURED),
+    "renew": Scenario("renew", launched, [keeps_volumes, keeps_instances, has_ca], settings=SECURED),
+    "rotate": Scenario("renew --authority", launched, [keeps_volumes, keeps_instances, has_second_ca], acts_again=True, settings=SECURED),
     # With a stack or module, the first of these waits for the deployment, and the second does nothing.
     "authority": Scenario("authority", rendered, [has_ca], settings=SECURED, forms=BY_HAND),
     "upload-bundle": Scenario("upload-bundle", rendered, [has_bundle], settings=BUNDLED, forms=BY_HAND),
