@@ -604,7 +604,11 @@ check_unambiguous() {
   for broker in $(instances broker broker!=None | uniq -d); do instance "$broker" > /dev/null; done
 }
 
-require_instance() { instance "$1" | grep . || fail "broker $1 has no usable instance. Run $self launch."; }
+require_instance() {
+  local id
+  id=$(instance "$1") || exit
+  grep . <<< "$id" || fail "broker $1 has no usable instance. Run $self launch."
+}
 
 # are_listed TABLE IDS [CONDITION...]: whether EC2 lists all these volumes yet. New volumes and tags appear with a delay (EC2 API reference,
 # "Eventual consistency").
