@@ -288,7 +288,10 @@ extension ClusterScriptTests {
       cluster launch --no-wait
       draw --set backup.days=7
       failed cluster launch --no-wait
+      # Another launch creates the role first.
       rm lab/fail
+      aws dlm create-default-role --resource-type snapshot > /dev/null || true
+      fault 'dlm create-default-role*' 'An error occurred (EntityAlreadyExists)'
       for days in 7 30; do
         draw --set backup.days=$days
         : > lab/calls

@@ -262,6 +262,21 @@ extension ClusterScriptTests {
   }
 
   @Test(.enabled(if: hasAWS, missingAWS))
+  func `launch uses the bucket that another launch has just created`() throws {
+    let outcome = try run(
+      """
+      AWS_SESSION_TOKEN='' aws s3 mb s3://kafka-templates-ap-northeast-2-123456789012 >&2 || true
+      fault 's3api head-bucket*' 'An error occurred (404)'
+      cluster launch --no-wait
+      instances | wc -l
+      """,
+      "second",
+      "delivery: [cloudformation]\nsecurity: {}\nmetrics: {}\nalarms: {email: ops@example.com}"
+    )
+    #expect(outcome.output == "3\n", "\(outcome.errors)")
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
   func `a cluster that is given a cluster_id keeps its volumes`() throws {
     let outcome = try run(
       """

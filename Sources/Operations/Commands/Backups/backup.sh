@@ -28,7 +28,8 @@ update_backup_policy() {
   local policy role
   policy=$(find_backup_policy) || return
   if [ -z "$policy" ]; then
-    role=$(aws dlm create-default-role --resource-type snapshot) || return
+    # Another cluster's launch may create the role at the same time.
+    role=$(aws dlm create-default-role --resource-type snapshot || aws iam get-role --role-name $BACKUP_ROLE) || return
     # Wait for the new IAM role to propagate.
     if [ "$role" ]; then sleep 15; fi
   fi

@@ -192,7 +192,10 @@ deploy() {
     if [[ $empty_stack = ROLLBACK* ]]; then unprotect_stack; fi
     delete_stack || fail_with_event '' "could not be deleted"
   fi
-  if [ "$stack_change" ] && is_template_large && ! has_template_bucket; then aws s3 mb "s3://$(template_bucket)" >&2; fi
+  if [ "$stack_change" ] && is_template_large && ! has_template_bucket; then
+    # The account's clusters share the bucket, so another launch may create it first.
+    ignore_error BucketAlreadyOwnedByYou aws s3 mb "s3://$(template_bucket)"
+  fi
   if [ "$stack_change" = create ]; then
     while_watching create_stack || fail_with_event '' failed
   elif [ "$stack_change" = update ]; then
