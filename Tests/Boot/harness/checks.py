@@ -5,7 +5,7 @@ import subprocess
 import time
 
 from .kafka import Client
-from .machine import PATIENCE, Failed
+from .machine import PATIENCE, Failed, Machine
 from .places import checkout, program
 from .security import give_keys
 from .volume import cluster_uuid
@@ -21,11 +21,22 @@ def expect_match(text, pattern, what):
         raise Failed(f"{what}: no match for {pattern!r} in {text[-1500:]!r}")
 
 
+def status_when_up(machine: Machine) -> dict:
+    """Polls the node's status until it shows the broker. An emulated JVM can miss the 5-second request timeout of Kafka's tool."""
+    status = {}
+
+    def is_registered() -> bool:
+        status.update(json.loads(machine.out("kafka-node status --json")))
+        return status["up"]
+    wait_until(is_registered, 900, lambda: f"a status that shows the broker, got {status}")
+    return status
+
+
 def is_up(lab, machine, broker_ids=None):
     """Checks the node against its profile: volume, fstab, ownership, compose file, containers, broker and checkout."""
     node, ids = machine.node, broker_ids or [machine.node.id]
-    status = json.loads(machine.out("kafka-node status --json"))
-    expect((status["up"], status["sees"]), (True, ids), f"`up` and `sees` in the status {status}")
+    status = status_when_up(machine)
+    expect(status["sees"], ids, "the brokers in the status")
     expect({step: one["state"] for step, one in status["steps"].items()}, dict.fromkeys(node.STEPS.split(), "done"), "the steps' states")
     give_keys(lab, machine)
     expect_match(machine.out("cloud-init status --long"), r"^status: done$", "cloud-init status")

@@ -129,7 +129,8 @@ def late_volume(lab, machine):
     machine.attach(lab.volume(name="/dev/sdf"))
     machine.wait_for_console("kafka-node: checkout", 3600)
     machine.records = checks.write_records(lab, machine)
-    expect_match(machine.out("kafka-node status"), "^broker 1 of dev sees brokers: 1$(?s:.*)kafka-node: checkout", "the status")
+    steps = checks.status_when_up(machine)["steps"]
+    expect([step for step, one in steps.items() if one["state"] != "done"], ["checkout"], "the unfinished steps")
     started = "docker inspect -f '{{.State.StartedAt}}' broker"
     before = machine.out(started)
     machine.out("systemctl restart kafka-node-boot")
