@@ -47,6 +47,21 @@ import Testing
     #expect(outcome.errors == "Plan:\n  Terminate i-1.\nContinue? [y/N] Added to the plan: Delete vol-1.\n")
   }
 
+  @Test func `the temporary directory is removed while a job's subshell still writes to it`() throws {
+    let outcome = try run(
+      """
+      mkdir temporary
+      CLUSTER=orders TMPDIR=$PWD/temporary
+      discard_change_set() { :; }
+      . '\(Self.commands)/Core/lock.sh'
+      trap 'clean_up; ls temporary' EXIT
+      { (for file in {1..20000}; do : > "$scratch/$file"; done); :; } &> /dev/null &
+      until [ -e "$scratch/1000" ]; do :; done
+      """
+    )
+    #expect(outcome == Outcome(status: 0, bytes: Data(), errors: ""))
+  }
+
   @Test func `a dry run prints the plan, asks nothing and changes nothing`() throws {
     let outcome = try run(Self.planned + "review_plan; terminate_instances i-1", options: "--dry-run")
     #expect(outcome == Outcome(status: 0, bytes: Data("Plan:\n  Terminate i-1.\n".utf8), errors: ""))

@@ -195,7 +195,14 @@ clean_up() {
   [ -z "$lock_owner" ] || (release_lock) || is_locked=yes
   if [ "$is_locked" ]; then echo "Could not release the lock. The next command on this machine will take it over." >&2; fi
   if [ -e "$scratch/signed-out" ]; then report_signed_out $status; fi
-  if [ "$is_locked" ]; then rm -rf "${scratch:?}"/*; else rm -rf "$scratch"; fi
+  if [ "$is_locked" ]; then rm -rf "${scratch:?}"/*; else remove_scratch; fi
+}
+
+# Moves the directory away first, because subshells of the killed jobs may still create files in it.
+remove_scratch() {
+  local trash
+  if trash=$(mktemp -d "$scratch.XXXXXX"); then mv "$scratch" "$trash"; fi
+  rm -rf "$scratch" "$trash"
 }
 
 # report_signed_out STATUS: `resume` replaces the advice where running the command again would be wrong.
