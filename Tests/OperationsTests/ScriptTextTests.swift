@@ -28,7 +28,7 @@ import Testing
     let bare = try scratch.shell(
       """
       mkdir bin
-      for tool in awk bash dirname echo grep hostname mkdir mktemp readlink rm sed wc xargs; do ln -s "$(type -P $tool)" bin; done
+      for tool in awk bash dirname echo grep hostname mkdir mktemp mv readlink rm sed wc xargs; do ln -s "$(type -P $tool)" bin; done
       PATH=$PWD/bin output/kraft-dev/cluster.sh status
       """
     )
