@@ -22,7 +22,10 @@ def expect_match(text, pattern, what):
 
 
 def status_when_up(machine: Machine) -> dict:
-    """Polls the node's status until it shows the broker. An emulated JVM can miss the 5-second request timeout of Kafka's tool."""
+    """Polls the node's status until it shows the broker.
+
+    An emulated JVM can miss the tool's 5-second request timeout (Kafka 2.3.1, DefaultRequestTimeoutMs in BrokerApiVersionsCommand).
+    """
     status = {}
 
     def is_registered() -> bool:
