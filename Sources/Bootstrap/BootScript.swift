@@ -146,8 +146,11 @@ struct BootScript {
   }
 
   private static func parts(of nodes: [RenderedNode], in cluster: Cluster) -> [Part] {
-    var names: Set<String> = []
-    return parts.filter { part in nodes.contains { part.isNeeded($0, cluster) } && names.insert(part.name).inserted }
+    var needed: [Part] = []
+    for part in parts where nodes.contains(where: { part.isNeeded($0, cluster) }) {
+      if !needed.contains(where: { $0.name == part.name }) { needed.append(part) }
+    }
+    return needed
   }
 
   /// The names of the boot steps that these nodes need, in boot order.

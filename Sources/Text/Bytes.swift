@@ -5,12 +5,19 @@
 #endif
 
 extension UnsafeBufferPointer<UInt8> {
+  /// Whether `part` occurs at the offset.
+  @usableFromInline func matches(_ part: Self, at offset: Int) -> Bool {
+    guard offset >= 0 && offset + part.count <= count else { return false }
+    guard let base = baseAddress, let wanted = part.baseAddress else { return true }
+    return unsafe memcmp(base + offset, wanted, part.count) == 0
+  }
+
   /// The offset of the first occurrence of `part` at or after `start`; nil if `part` is empty or doesn't occur.
-  func firstOffset(of part: Self, from start: Int) -> Int? {
-    guard let first = unsafe part.first, let wanted = part.baseAddress, let base = baseAddress else { return nil }
+  @usableFromInline func firstOffset(of part: Self, from start: Int) -> Int? {
+    guard let first = unsafe part.first else { return nil }
     var start = start
-    while let offset = unsafe firstOffset(of: first, from: start), offset + part.count <= count {
-      if unsafe memcmp(base + offset, wanted, part.count) == 0 { return offset }
+    while let offset = unsafe firstOffset(of: first, from: start) {
+      if unsafe matches(part, at: offset) { return offset }
       start = offset + 1
     }
     return nil

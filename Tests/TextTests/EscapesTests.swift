@@ -23,6 +23,16 @@ import Testing
     expect("$\(location){".terraformEscaped, is: location.isEmpty ? "$${" : "$\(location){")
   }
 
+  @Test(arguments: [("\"", #"\""#), ("\\", #"\\"#), ("\u{1F}", #"\u001f"#), ("é", "é")])
+  func `JSON is escaped at every position of the blocks that are searched at once`(text: String, escaped: String) {
+    for offset in 0..<40 {
+      let (before, after) = (String(repeating: " ", count: offset), String(repeating: "~", count: 39 - offset))
+      var bytes: [UInt8] = []
+      bytes.append(jsonString: before + text + after)
+      expect(String(decoding: bytes, as: UTF8.self), is: "\"\(before)\(escaped)\(after)\"")
+    }
+  }
+
   @Test func `a leading byte order mark is preserved for Terraform`() {
     expect("\u{FEFF}${a}".terraformEscaped, is: "${\"\"}\u{FEFF}$${a}")
   }

@@ -67,6 +67,7 @@ extension Release {
   package func variable(ofBrokerProperty name: String) -> String? {
     if name == "zookeeper.clientCnxnSocket" { return "KAFKA_ZOOKEEPER_CLIENT_CNXN_SOCKET" }
     var variable: [UInt8] = []
+    variable.reserveCapacity(name.utf8.count)
     for byte in name.uppercased().utf8 {
       switch byte {
       case UInt8(ascii: "."): variable.append(UInt8(ascii: "_"))

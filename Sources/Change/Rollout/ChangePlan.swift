@@ -104,9 +104,12 @@ package struct ChangePlan: Sendable {
     isRejected: Bool = false
   ) {
     let changes = Dictionary(files.map { ($0.path, $0.content) }) { first, _ in first }
+    let withNewUserData = Set(
+      files.filter { $0.path.bytewise.contains("/user-data.") }.map { $0.path.prefix(before: "/") }
+    )
     var groups: [Group] = []
     for launch in files.isEmpty || isRejected ? [] : cluster.nodeGroups {
-      let hasNewUserData = files.contains { $0.path.bytewise.hasPrefix("\(launch.directoryName)/user-data.") }
+      let hasNewUserData = withNewUserData.contains(launch.directoryName[...])
       for node in launch.nodes {
         let change = nodes[node.id]
         let action = change?.action ?? .launch

@@ -54,8 +54,9 @@ extension Topic {
     name = Located(String(words[0]))
     self.partitions = Located(partitions)
     self.replicas = Located(replicas)
-    config = words.dropFirst(5).map { $0.bytewise.split(separator: "=", maxSplits: 1) }.filter { $0.count == 2 }.map {
-      Setting(Located(String($0[0])), Located(String($0[1])))
+    config = words.dropFirst(5).compactMap { (word: Substring) -> Setting? in
+      let parts = word.bytewise.split(separator: "=", maxSplits: 1).map { Located(String($0)) }
+      return parts.count == 2 ? Setting(parts[0], parts[1]) : nil
     }
   }
 }
