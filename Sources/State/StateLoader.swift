@@ -98,7 +98,7 @@ package struct StateLoader {
     if manifest?.text(RenderManifest.launchedManuallyKey) != nil { return true }
     // Don't read a file in an operand of `&&` or `||` through a local function that captures a variable. The optimizer of
     // Swift 6.3.1 frees the variable's box on the path that skips the operand.
-    guard let script = bytes(at: ClusterScript.path) else { return true }
+    guard let script = bytes(at: ClusterScript.path) else { return manifest?.recordsManualLaunch != true }
     return LegacyOutputReader.isMarkedAsPasted(script)
   }
 

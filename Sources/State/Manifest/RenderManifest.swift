@@ -25,6 +25,14 @@ package struct RenderManifest: Sendable {
   /// or `write_files./etc/motd`. A long value from the profile is replaced by its SHA-256.
   package var nodes: [Int: Mapping]
 
+  /// Whether the version that wrote the manifest knew `launchedManuallyKey`.
+  ///
+  /// Versions 0.3 and 0.4 kept that fact only in `cluster.sh`.
+  var recordsManualLaunch: Bool {
+    guard let version = text("program") else { return false }
+    return !version.bytewise.hasPrefix("0.3.") && !version.bytewise.hasPrefix("0.4.")
+  }
+
   /// Creates a render manifest, empty by default.
   package init(facts: Mapping = Mapping(), nodes: [Int: Mapping] = [:]) {
     self.settings = facts

@@ -44,6 +44,41 @@ import Testing
     }
   }
 
+  @Test(arguments: ["ad84741", "8b3afd3", "8bc8c92", "b7dfc42"])
+  func `a launched cluster with a manifest needs nothing, and is still protected`(commit: String) throws {
+    let scratch = try released(commit)
+    func run(_ command: String, _ more: String...) throws -> Outcome {
+      try scratch.run([command, "profiles/launched.yaml"] + more, in: "released")
+    }
+    #expect(try run("check", "--set", "data.mount=/srv/kafka").errors.contains(/error: .*\[data-moved\]/))
+    #expect(try run("check", "--set", "instance.type=m5a.large").errors.contains("InstanceType needs a new instance"))
+    let history = try? scratch.read("released/output/launched/launched-in")
+    let outcome = try run("render")
+    #expect(outcome.status == 0 && !outcome.output.contains(" needs a "), "\(outcome.output)\(outcome.errors)")
+    #expect((try? scratch.read("released/output/launched/launched-in")) == history)
+    #expect(try !scratch.read("released/output/launched/cluster.json").contains("may_be_launched_manually"))
+  }
+
+  @Test(arguments: ["8bc8c92", "b7dfc42"], [true, false])
+  func `growth continues from the recorded stage`(commit: String, isDone: Bool) throws {
+    let scratch = try released(commit)
+    if !isDone { #expect(try scratch.shell("sed -i '/ done$/d' released/output/growing/launched-in").status == 0) }
+    let outcome = try scratch.run(["render", "profiles/growing.yaml"], in: "released")
+    #expect(outcome.errors.contains("these files are stage \(isDone ? 2 : 1) of 2"), "\(outcome.errors)")
+    #expect(scratch.exists("released/output/growing/broker-3") == isDone)
+  }
+
+  /// A clone lacks the script of most shipped profiles, and version 0.4 recorded a launch by hand only in that file.
+  @Test(arguments: [("8bc8c92", true), ("b7dfc42", false)])
+  func `a missing script suggests a launch by hand only if the manifest can't tell`(commit: String, isMarked: Bool)
+    throws
+  {
+    let scratch = try released(commit)
+    let render = "rm output/launched/{cluster.sh,launched-in}; \"$PROGRAM\" render profiles/launched.yaml"
+    #expect(try scratch.shell("cd released; \(render)").status == 0)
+    #expect(try scratch.read("released/output/launched/cluster.json").contains("may_be_launched_manually") == isMarked)
+  }
+
   @Test func `security fixes that need a new instance are reported`() throws {
     #expect(try check("secured", by: "a0ca915").errors.contains("`roll` does not apply the security fixes"))
   }
