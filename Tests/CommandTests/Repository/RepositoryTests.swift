@@ -35,15 +35,25 @@ import Testing
       .filter { $0.hasSuffix(".yaml") }.map { String($0.dropLast(".yaml".count)) }.sorted()
   }
 
-  @Test(arguments: try profiles())
-  func `the committed output is up to date; run make render`(profile: String) throws {
-    let scratch = try Scratch()
-    #expect(try scratch.run(["render", profile]).status == 0)
-    let committed = Scratch.checkout.appending(path: "output/\(profile)").path
-    let difference = try scratch.execute([
-      "/usr/bin/env", "diff", "--recursive", "--unified", committed, "output/\(profile)",
-    ])
-    #expect(difference.status == 0, "\(difference.output)\(difference.errors)")
+  /// Starts from what a clone would have: the files that Git tracks or would track.
+  @Test func `the committed output is up to date, and only a user's own cluster is new to Git; run make render`() throws
+  {
+    let outcome = try Scratch(keepsDrafts: true).shell(
+      """
+      set -eo pipefail
+      git -C '\(Scratch.checkout.path)' ls-files --cached --others --exclude-standard .gitignore output |
+        tar --create --directory '\(Scratch.checkout.path)' --files-from - | tar --extract
+      git init --quiet
+      git add --all
+      "$PROGRAM" render \(try Self.profiles().joined(separator: " ")) > /dev/null
+      "$PROGRAM" render prod --set cluster=own > /dev/null
+      git diff
+      git ls-files --others --exclude-standard | grep -v ^output/own/ || true
+      git ls-files --cached --others --exclude-standard '*/cluster.sh' '*/index.html' | sort
+      """
+    )
+    let listed = ["own/cluster.sh", "own/index.html", "prod/cluster.sh", "prod/index.html"].map { "output/\($0)\n" }
+    #expect(outcome.output == listed.joined(), "\(outcome.errors)")
   }
 
   @Test func `no source imports Foundation, which would bloat the static executable`() throws {
