@@ -6,7 +6,7 @@ SHELL := /bin/bash
 
 # The debug build takes a minute, and is enough for rendering and for the tests.
 plain := .build/debug/kafka-cloud-init
-# The release build takes three times as long.
+# The release build takes three times as long, and longer still with debug information.
 program := .build/release/kafka-cloud-init
 # The executable that users get: the release build, stripped, and unpacked from the archive of `make dist`.
 unpacked := .build/unpacked/bin/kafka-cloud-init
@@ -15,78 +15,82 @@ static := $(if $(filter Linux,$(shell uname -s)),-Xswiftc -static-executable)
 
 profiles := $(basename $(notdir $(wildcard profiles/*.yaml)))
 
-# Kafka's jars take 1.1 GB, so the tests install them unasked only from a cache. Without them, the tests that run Kafka are skipped.
+# Kafka's jars take 1.1 GB, so the slow tests install them unasked only from a cache. Without them, the tests that run Kafka are skipped.
 cached-runtime := $(if $(KAFKA_RUNTIME_CACHE),kafka-runtime)
 
 PREFIX ?= /usr/local
 share = $(DESTDIR)$(PREFIX)/share
 
-.PHONY: render test test-all dist-test boot-test release-test metrics-test fault-test aws-test plain test-build build install dist lint format schema \
-  goldens tables kafka-runtime bench clean
+.PHONY: render test slow-test test-all dist-test boot-test release-test metrics-test fault-test aws-test plain test-build build install dist lint \
+  format schema goldens tables kafka-runtime bench clean
 
 render: plain ## render the shipped profiles into output/
 	$(plain) render $(profiles)
 
 # The linters use the core that the build leaves idle while it links or compiles a single module.
-test: $(cached-runtime) ## run the linters and all tests except those in Tests/slow-suites.txt
+# PROGRAM: the executable that the tests run. The default is the debug build.
+test: ## run the linters and all tests except those in Tests/slow-suites.txt
 	Scripts/install-packages test
 	Scripts/install-prometheus
 	$(MAKE) --no-print-directory --jobs=2 lint test-build
-	$(plain) render $(profiles) --check
 	Scripts/run-tests --skip-build --fast
 
-test-all: test ## run `make test`, then the slow suites
+slow-test: test-build $(cached-runtime) ## run the tests in Tests/slow-suites.txt
+	Scripts/install-packages slow-test
+	Scripts/install-python-tools aws
 	Scripts/run-tests --skip-build --slow
 
-dist-test: dist test-build $(cached-runtime) ## compare the executable that `make dist` packs with the debug build, and run the command-line tests on it
-	Scripts/install-packages test
-	Scripts/install-prometheus
-	Scripts/install-python-tools
+test-all: test slow-test ## run both
+
+dist-test: dist plain ## unpack the executable that `make dist` packs, compare it with the debug build, and count its instructions
+	Scripts/install-packages bench
 	rm -rf .build/unpacked
 	mkdir .build/unpacked
 	tar --extract --file dist/*.tar.gz --directory .build/unpacked --strip-components 1
-	Tests/Distribution/compare $(plain) $(unpacked)
-	PROGRAM=$(abspath $(unpacked)) LOG=.build/test-dist.log Scripts/run-tests --skip-build --fast --filter '^CommandTests\.'
+	Tests/Harnesses/Distribution/compare $(plain) $(unpacked)
+	Benchmarks/instructions.py $(unpacked)
 
 # SCENARIOS: scenario names, or `fast` for those that CI runs. The default is all of them.
 boot-test: plain $(cached-runtime) ## boot the profiles in virtual machines (needs root; SCENARIOS="reboot power-cut" or fast)
 	Scripts/install-packages boot-test
-	Tests/Boot/run $(SCENARIOS) | tee .build/boot-test.log
+	$(if $(filter fast,$(SCENARIOS)),,Scripts/install-python-tools aws)
+	Tests/Harnesses/RealKafka/virtual-machines $(SCENARIOS) | tee .build/boot-test.log
 
 # RELEASES: versions. The default is the newest of every release line, followed by whole clusters and the distribution tests.
 release-test: plain $(cached-runtime) ## start Kafka of every release line under Docker, and test the packages (needs root)
 	Scripts/install-packages release-test
-	Tests/Boot/releases $(RELEASES)
-	$(if $(RELEASES),,Tests/Boot/clusters)
-	$(if $(RELEASES),,/usr/bin/python3 Tests/Boot/clients)
-	$(if $(RELEASES),,Tests/Boot/topics)
-	$(if $(RELEASES),,Tests/Boot/stages)
-	$(if $(RELEASES),,Tests/Boot/tunnel)
-	$(if $(RELEASES),,Tests/Distribution/run)
+	Scripts/install-python-tools aws
+	Tests/Harnesses/RealKafka/releases $(RELEASES)
+	$(if $(RELEASES),,Tests/Harnesses/RealKafka/clusters)
+	$(if $(RELEASES),,/usr/bin/python3 Tests/Harnesses/RealKafka/clients)
+	$(if $(RELEASES),,Tests/Harnesses/RealKafka/topics)
+	$(if $(RELEASES),,Tests/Harnesses/RealKafka/stages)
+	$(if $(RELEASES),,Tests/Harnesses/RealKafka/tunnel)
+	$(if $(RELEASES),,Tests/Harnesses/Distribution/run)
 
 # CASES: releases with their metadata mode, such as 8.3.0=kraft. The default is the four that differ most.
 metrics-test: plain kafka-runtime ## monitor real Kafka with Prometheus, and check that each alert fires and resolves (needs root; 30 minutes)
 	Scripts/install-packages metrics-test
 	Scripts/install-prometheus
-	Tests/Boot/metrics $(CASES)
+	Tests/Harnesses/RealKafka/metrics $(CASES)
 
-# SCHEDULES: forms of delivery, or single schedules (Tests/FaultSweep/run --help). Two run at a time. The journal lets an interrupted sweep
+# SCHEDULES: forms of delivery, or single schedules (Tests/Harnesses/FaultSweep/run --help). Two run at a time. The journal lets an interrupted sweep
 # resume; a new executable or a finished sweep removes it.
 SCHEDULES ?= terraform cloudformation autoscaling launch-template
 fault-test: plain ## inject four kinds of fault into every AWS call of cluster.sh, against the local API
-	Scripts/install-packages test
-	Scripts/install-python-tools
+	Scripts/install-packages slow-test
+	Scripts/install-python-tools aws
 	[ .build/fault-test.journal -nt $(plain) ] || rm -f .build/fault-test.journal
-	set -f; printf '%s\n' $(SCHEDULES) | xargs -n 1 -P 2 Tests/FaultSweep/run --journal .build/fault-test.journal | tee .build/fault-test.log
+	set -f; printf '%s\n' $(SCHEDULES) | xargs -n 1 -P 2 Tests/Harnesses/FaultSweep/run --journal .build/fault-test.journal | tee .build/fault-test.log
 	rm -f .build/fault-test.journal
 
 aws-test: plain ## test on real AWS in your account (costs money and asks first; AWS_REGION, INSTANCE_TYPE)
-	Tests/AWS/run
+	Tests/Harnesses/RealAWS/run
 
-# KAFKA_RUNTIME_CACHE, KAFKA_RUNTIME_DIR and MAVEN_REPOSITORY: see Tests/KafkaRuntime/install.
+# KAFKA_RUNTIME_CACHE, KAFKA_RUNTIME_DIR and MAVEN_REPOSITORY: see Tests/Harnesses/KafkaRuntime/install.
 kafka-runtime: ## download the jars of every Kafka release, for the tests that run real Kafka (1.1 GB on disk)
 	Scripts/install-packages kafka-runtime
-	Tests/KafkaRuntime/install
+	Tests/Harnesses/KafkaRuntime/install
 
 plain: ## build the debug executable
 	Scripts/install-packages build
@@ -101,7 +105,7 @@ test-build: ## build the debug executable and the tests
 build: ## build the release executable and its manual page
 	Scripts/install-packages build
 	Scripts/write-commit
-	swift build -c release $(static) --product kafka-cloud-init
+	swift build -c release -debug-info-format none $(static) --product kafka-cloud-init
 	$(program) completion --manual-page > .build/kafka-cloud-init.1
 
 install: build ## install the program, its manual page, its completion scripts and docs/ under PREFIX (/usr/local)
@@ -135,6 +139,7 @@ goldens: test-build ## regenerate Tests/Goldens and the tables in docs/findings.
 	RENEW_GOLDENS=1 Scripts/run-tests --skip-build --filter DiagnosticTableTests
 
 tables: test-build kafka-runtime ## regenerate the tables of broker properties, topic settings and instance types from Kafka's jars and moto's data
+	Scripts/install-python-tools aws
 	RENEW_GOLDENS=1 Scripts/run-tests --skip-build --filter 'BrokerPropertyTableTests|TopicSettingTests|InstanceTypeTests'
 
 bench: build ## run the benchmark

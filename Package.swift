@@ -62,12 +62,12 @@ let package = Package(
       plugins: ["EmbedFiles"]
     ),
 
-    .systemLibrary(name: "CSpawn", path: "Tests/CSpawn"),
+    .systemLibrary(name: "CSpawn", path: "Tests/TestSupport/CSpawn"),
     .testTarget(
       name: "TestSupport",
       dependencies: rendering + ["CSpawn", "Profile"],
       path: "Tests/TestSupport",
-      exclude: ["ReleaseParser.java", "local_aws.py", "release_parser.py"]
+      exclude: ["CSpawn", "ReleaseParser.java", "release_parser.py"]
     ),
     .testTarget(name: "TextTests", dependencies: ["Text", "TestSupport"]),
     .testTarget(name: "DiagnosticsTests", dependencies: text + ["TestSupport"]),
@@ -89,19 +89,23 @@ let package = Package(
     .testTarget(
       name: "DeliveryTests",
       dependencies: rendering + ["kafka-cloud-init", "TestSupport"],
-      exclude: ["replaced.py", "single-module.tf.json"]
+      exclude: ["node-calls.sh", "replaced.py", "single-module.tf.json"]
     ),
     .testTarget(
       name: "OperationsTests",
       dependencies: rendering + ["kafka-cloud-init", "TestSupport"],
-      exclude: ["ClusterCommands", "stop.sh"]
+      exclude: ["stop.sh", "tunnel.sh"]
     ),
     .testTarget(
       name: "PagesTests",
       dependencies: rendering + ["kafka-cloud-init", "TestSupport"],
       exclude: ["page.py"]
     ),
-    .testTarget(name: "CommandTests", dependencies: text + ["kafka-cloud-init", "TestSupport"]),
+    .testTarget(
+      name: "CommandTests",
+      dependencies: text + ["kafka-cloud-init", "TestSupport"],
+      exclude: ["Documentation/inspect-recipe.sh", "Documentation/stand-ins.sh"]
+    ),
   ]
 )
 

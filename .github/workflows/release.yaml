@@ -22,7 +22,7 @@ jobs:
       # In the container the workspace belongs to another user, which git rejects by default.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # Nothing is published unless the executable in the archive passes the tests.
-      - run: make dist-test
+      - run: make dist-test test PROGRAM=.build/unpacked/bin/kafka-cloud-init
       - run: mv dist/SHA256SUMS dist/SHA256SUMS-${{ matrix.architecture }}
       - uses: actions/upload-artifact@v4
         with:

@@ -28,10 +28,10 @@ jobs:
       - uses: actions/cache@v4
         with:
           path: ${{ env.KAFKA_RUNTIME_CACHE }}
-          key: kafka-jars-${{ hashFiles('Tests/KafkaRuntime/jars.txt') }}
+          key: kafka-jars-${{ hashFiles('Tests/Harnesses/KafkaRuntime/jars.txt') }}
           restore-keys: kafka-jars-
-      - run: make test-all dist-test
-      - run: Scripts/check-skips --allow .github/allowed-skips.txt .build/lint.log .build/test.log .build/test-slow.log .build/test-dist.log
+      - run: make dist-test test-all PROGRAM=.build/unpacked/bin/kafka-cloud-init
+      - run: Scripts/check-skips --allow .github/allowed-skips.txt .build/lint.log .build/test.log .build/test-slow.log
   boot:
     runs-on: ubuntu-24.04
     container:

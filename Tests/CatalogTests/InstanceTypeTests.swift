@@ -44,7 +44,7 @@ import Testing
   }
 
   @Test(
-    .enabled(if: LocalAWS.has("moto_server"), "needs moto: Scripts/install-python-tools"),
+    .enabled(if: LocalAWS.has("moto_server"), "needs moto: Scripts/install-python-tools aws"),
     arguments: ["instance-types", "instance-bandwidth"]
   )
   func `the table matches EC2's data; make tables regenerates it`(_ table: String) throws {

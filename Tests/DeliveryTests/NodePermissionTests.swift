@@ -27,7 +27,7 @@ import Testing
     let outcome = try #require(LocalAWS.shared).shell(
       """
       CHECKOUT=\(Scratch.checkout.path) CLUSTER=\(name)
-      . "$CHECKOUT/Tests/LocalAWS/node-calls.sh"
+      . "$CHECKOUT/Tests/DeliveryTests/node-calls.sh"
       """,
       in: scratch
     )

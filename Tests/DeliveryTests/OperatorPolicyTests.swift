@@ -24,7 +24,7 @@ import Testing
         "$PROGRAM" render cluster.yaml --set cluster=$1 --set "nodes={count: 3, host: 'kafka-{id}.$1.internal', zones: [ap-southeast-2a]}" \
           "${@:2}" > log 2>&1 || cat log
       }
-      check() { (cd output && python3 -B \(Scratch.checkout.path)/Tests/LocalAWS/check_policy.py "$@"); }
+      check() { (cd output && python3 -B \(Scratch.checkout.path)/Tests/Harnesses/LocalAWS/check_policy.py "$@"); }
       \(script)
       """,
       in: scratch

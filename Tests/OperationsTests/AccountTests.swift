@@ -127,7 +127,7 @@ import Testing
     let outcome = try #require(LocalAWS.shared).shell(
       """
       \(Self.twoBlocks("blocks-cli", "launch-template"))
-      export LAB=$PWD/lab CLUSTER=blocks-cli PATH=\(CAKeyTests.commands):$PATH PATIENCE=0
+      export LAB=$PWD/lab CLUSTER=blocks-cli PATH=\(LocalAWS.commands):$PATH PATIENCE=0
       mkdir lab
       output/blocks-cli/cluster.sh launch --no-wait < /dev/null > log 2>&1 || cat log
       sources

@@ -20,21 +20,14 @@ extension ClusterScriptTests {
     }
     """
 
-  private static let restorable = [
-    ("cloudformation", "delivery: [cloudformation]"), ("by-hand", ""),
-    ("groups", "delivery: [autoscaling]"), ("terraform", "delivery: [terraform]\nroute53: {zone_id: Z0123456789}"),
-  ]
+  private static let restorable = ["cloudformation", "launch-template", "autoscaling", "terraform"]
 
   @Test(.enabled(if: hasAWS, missingAWS), arguments: hasTerraform ? restorable : restorable.dropLast())
   func `restore uses one complete backup, keeps the current volumes, and resumes after a failure`(
-    _ form: String,
-    _ more: String
+    _ form: String
   ) throws {
-    let outcome = try run(
-      """
+    let script = """
       \(Self.snapshots)
-      if [ \(form) = by-hand ]; then touch lab/no-claim; fi
-      cluster launch > /dev/null
       instances > first
       volumes > data
       back_up 2026-12-20T03:00
@@ -60,10 +53,12 @@ extension ClusterScriptTests {
       instances | comm -12 - first | wc -l
       instances | wc -l
       tagged describe-volumes Name=tag-key,Values=kafka-restore --query 'Volumes[].[VolumeId]' | sort | cmp - data
-      """,
-      "back-\(form)",
-      more
-    )
+      """
+    // Terraform's resident provider works only in the shared account.
+    let outcome =
+      try form == "terraform"
+      ? run("cluster launch > /dev/null\n\(script)", "back", "delivery: [terraform]\nroute53: {zone_id: Z0123456789}")
+      : runLaunched(script, form)
     let kept = (1...3).map { "  broker \($0): VOLUME, 100 GiB, created\n" }.joined()
     #expect(
       outcome.output == """
@@ -86,19 +81,16 @@ extension ClusterScriptTests {
 
   @Test(.enabled(if: hasAWS, missingAWS))
   func `restore terminates every old instance, even one whose volume has lost its tag`() throws {
-    let outcome = try run(
+    let outcome = try runLaunched(
       """
       \(Self.snapshots)
-      touch lab/no-claim
-      cluster launch --no-wait > /dev/null
       instances > first
       back_up 2026-12-20T03:00
       aws ec2 delete-tags --resources $(volumes | head -n 1) --tags Key=kafka-broker-id
       cluster --yes restore 2026-12-20 > /dev/null || tail -n 5 lab/said >&2
       instances | comm -12 - first | wc -l
       instances | wc -l
-      """,
-      "back-untagged"
+      """
     )
     #expect(outcome.output == "0\n3\n", "\(outcome.errors)")
   }
@@ -108,20 +100,13 @@ extension ClusterScriptTests {
     let outcome = try run(
       """
       \(Self.snapshots)
-      mkdir bin
-      cat > bin/aws << 'END'
-      #!/bin/bash
-      PATH=${PATH#*:}
+      cat > lab/replies << 'END'
       if [ "$2" = describe-stacks ] && [ -s "$LAB/state" ]; then
         head -n 1 "$LAB/state"
-        sed -i 1d "$LAB/state"
-      elif [[ $* = *disableApiTermination* ]] && [ "${PROTECTED-}" ]; then
-        echo True
-      else
-        exec aws "$@"
+        exec sed -i 1d "$LAB/state"
       fi
+      if [[ $* = *disableApiTermination* ]] && [ "${PROTECTED-}" ]; then exec echo True; fi
       END
-      chmod +x bin/aws
       draw --set nodes.count=4
       cluster launch --no-wait
       instances > first
@@ -131,8 +116,8 @@ extension ClusterScriptTests {
       failed cluster restore 2026-12-20T03:20
       cluster restore
       echo UPDATE_ROLLBACK_FAILED > lab/state
-      PATH=$PWD/bin:$PATH failed cluster --yes restore 2026-12-20 | sed 's/ Fix .*//'
-      PROTECTED=yes PATH=$PWD/bin:$PATH failed cluster --yes restore 2026-12-20
+      failed cluster --yes restore 2026-12-20 | sed 's/ Fix .*//'
+      PROTECTED=yes failed cluster --yes restore 2026-12-20
       fault 'ec2 terminate-instances --dry-run*' 'An error occurred (UnauthorizedOperation): You are not authorized'
       failed cluster --yes restore 2026-12-20
       failed cluster replace 1
@@ -152,7 +137,7 @@ extension ClusterScriptTests {
       failed cluster --yes restore 2026-12-20
       rm lab/fail
       printf 'UPDATE_IN_PROGRESS\\nUPDATE_IN_PROGRESS\\n' > lab/state
-      PATH=$PWD/bin:$PATH cluster --yes delete --and-data > /dev/null || tail -n 5 lab/said >&2
+      cluster --yes delete --and-data > /dev/null || tail -n 5 lab/said >&2
       grep -c 'earlier operation on the stack' lab/said
       [ ! -s lab/state ]
       tagged describe-volumes --query 'Volumes[].[VolumeId]' | wc -l
@@ -185,10 +170,9 @@ extension ClusterScriptTests {
 
   @Test(.enabled(if: hasAWS, missingAWS))
   func `a restored cluster works normally, and can return to the volumes that were set aside`() throws {
-    let outcome = try run(
+    let outcome = try runLaunched(
       """
       \(Self.snapshots)
-      cluster launch --no-wait
       volumes > data
       back_up 2026-12-20T03:00
       cluster --yes restore 2026-12-20 > /dev/null || tail -n 5 lab/said >&2
@@ -220,8 +204,7 @@ extension ClusterScriptTests {
       eval "$(grep delete-snapshot lab/said)"
       tagged describe-snapshots --query 'Snapshots[].[SnapshotId]' | wc -l
       """,
-      "back-again",
-      "delivery: [autoscaling]"
+      "autoscaling"
     )
     #expect(
       outcome.output == """
@@ -240,11 +223,10 @@ extension ClusterScriptTests {
 
   @Test(.enabled(if: hasAWS, missingAWS))
   func `volumes that an abandoned restore did not use can still be restored`() throws {
-    let outcome = try run(
+    let outcome = try runLaunched(
       """
       \(Self.snapshots)
       aside() { tagged describe-volumes Name=tag-key,Values=kafka-restore --query 'Volumes[].[VolumeId]' | sort; }
-      cluster launch --no-wait
       volumes > first
       back_up 2026-12-20T03:00
       back_up 2026-12-21T03:00
@@ -269,8 +251,7 @@ extension ClusterScriptTests {
       cluster --yes restore $time > /dev/null || tail -n 5 lab/said >&2
       volumes | cmp - first
       """,
-      "back-undone",
-      "delivery: [autoscaling]"
+      "autoscaling"
     )
     let refused = "An error occurred (RequestLimitExceeded): Request limit exceeded\n"
     #expect(outcome.output == refused + refused, "\(outcome.errors)")

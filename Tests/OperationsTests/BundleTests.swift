@@ -11,7 +11,7 @@ import Testing
     let outcome = try #require(LocalAWS.shared).shell(
       """
       \(region)
-      export LAB=$PWD/lab CLUSTER=no-room PATH=\(CAKeyTests.commands):$PATH PATIENCE=0 AWS_MAX_ATTEMPTS=1
+      export LAB=$PWD/lab CLUSTER=no-room PATH=\(LocalAWS.commands):$PATH PATIENCE=0 AWS_MAX_ATTEMPTS=1
       mkdir lab
       touch lab/no-claim
       names() { aws ssm get-parameters-by-path --path /kafka-cloud-init/no-room/board --query 'Parameters[].[Name]' --output text | sort; }

@@ -4,9 +4,6 @@ import Testing
 
 /// Creating the CA of a secured cluster, and the KMS key that encrypts it.
 @Suite(.waiting, .serialized) struct CAKeyTests {
-  static let commands = URL(filePath: #filePath).deletingLastPathComponent()
-    .appending(path: "ClusterCommands").path
-
   /// Runs a script next to the output directory of a secured cluster, where `cluster` runs its cluster.sh.
   ///
   /// `encryption` prints the alias of the key that encrypts the CA.
@@ -18,7 +15,7 @@ import Testing
     return try #require(LocalAWS.shared).shell(
       """
       \(region)
-      export LAB=$PWD/lab CLUSTER=\(name) PATH=\(Self.commands):$PATH PATIENCE=0 AWS_MAX_ATTEMPTS=1 PARAMETER=/kafka-cloud-init/\(name)
+      export LAB=$PWD/lab CLUSTER=\(name) PATH=\(LocalAWS.commands):$PATH PATIENCE=0 AWS_MAX_ATTEMPTS=1 PARAMETER=/kafka-cloud-init/\(name)
       mkdir lab
       touch lab/no-claim
       cluster() { output/\(name)/cluster.sh "$@" 2>> lab/said < /dev/null || { cat lab/said; exit 1; }; }

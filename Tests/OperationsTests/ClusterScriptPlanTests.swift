@@ -5,10 +5,9 @@ import Testing
 extension ClusterScriptTests {
   @Test(.enabled(if: hasAWS, missingAWS))
   func `no instance is terminated unless its successor can start with the rendered files`() throws {
-    let outcome = try run(
+    let outcome = try runLaunched(
       """
       group=(--auto-scaling-group-name $CLUSTER-broker-2)
-      cluster launch --no-wait
       instances > first
       aws autoscaling suspend-processes "${group[@]}" --scaling-processes Launch
       failed cluster --yes replace 2
@@ -28,19 +27,18 @@ extension ClusterScriptTests {
       USE_SSH=yes cluster shell 1 echo reached
       instances | cmp - first
       """,
-      "successor",
-      "delivery: [autoscaling]"
+      "autoscaling"
     )
     #expect(
       outcome.output == """
-        cluster.sh: the Auto Scaling group successor-broker-2 is suspended, so it would not replace a terminated instance. To resume it, \
+        cluster.sh: the Auto Scaling group shop-broker-2 is suspended, so it would not replace a terminated instance. To resume it, \
         run SELF start.
         Plan:
           Replace broker 2: stop Kafka, terminate INSTANCE, and wait for a new instance with the data volume VOLUME.
           These partitions are offline while broker 2 is down, because it has their only replica: failed-orders-0.
-          Overwrite the DNS record kafka-1.successor.internal if its broker has another address.
-          Overwrite the DNS record kafka-2.successor.internal if its broker has another address.
-          Overwrite the DNS record kafka-3.successor.internal if its broker has another address.
+          Overwrite the DNS record kafka-1.shop.internal if its broker has another address.
+          Overwrite the DNS record kafka-2.shop.internal if its broker has another address.
+          Overwrite the DNS record kafka-3.shop.internal if its broker has another address.
         does not have the rendered compose file or ACLs, so broker 2 was not replaced
         has the instance type m5.large, not m5.xlarge, so broker 2 was not replaced
         An error occurred (AccessDeniedException): explicit deny (To use SSH instead of Systems Manager, set USE_SSH=yes.)
@@ -75,15 +73,14 @@ extension ClusterScriptTests {
 
   @Test(.enabled(if: hasAWS, missingAWS))
   func `a plan stops at whatever would delete a volume or replace an instance behind its back`() throws {
-    let outcome = try run(
+    let outcome = try runLaunched(
       """
-      cluster launch --no-wait
       : > lab/calls
       volumes > data
       # The deployed template differs from the rendered one.
-      aws() { if [ "$2" = get-template ]; then "$LOCAL_AWS/aws" "$@" | sed 's/Policy: Retain.*/Policy: Delete/'; else "$LOCAL_AWS/aws" "$@"; fi; }
-      { declare -f aws; echo 'aws "$@"'; } > edited && chmod +x edited && unset -f aws
-      AWS_CLI=$PWD/edited failed cluster --yes delete | cut -d , -f 1
+      echo '[ $2 != get-template ] || { "$real" "$@" | sed "s/Policy: Retain.*/Policy: Delete/"; exit; }' > lab/replies
+      failed cluster --yes delete | cut -d , -f 1
+      rm lab/replies
       aws autoscaling create-auto-scaling-group --auto-scaling-group-name mine --min-size 0 --max-size 1 --desired-capacity 1 \\
         --launch-template LaunchTemplateName=$CLUSTER-broker-1 --availability-zones ap-northeast-2a
       failed cluster --yes delete | cut -d , -f 1
@@ -94,12 +91,11 @@ extension ClusterScriptTests {
       volumes | cmp - data
       grep -c terminate-instances lab/calls || true
       """,
-      "behind",
-      "delivery: [cloudformation]"
+      "cloudformation"
     )
     #expect(
       outcome.output == """
-        cluster.sh: the stack kafka-behind would delete VOLUME
+        cluster.sh: the stack kafka-shop would delete VOLUME
         cluster.sh: the Auto Scaling group mine is your own
         cluster.sh: terminating INSTANCE would delete VOLUME
         0

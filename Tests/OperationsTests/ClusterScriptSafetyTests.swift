@@ -20,9 +20,8 @@ extension ClusterScriptTests {
 
   @Test(.enabled(if: hasAWS, missingAWS))
   func `delete removes DNS records last, and its final snapshots restore the cluster`() throws {
-    let outcome = try run(
+    let outcome = try runLaunched(
       """
-      cluster launch --no-wait
       volumes > data
       fault 'cloudformation delete-stack*' 'An error occurred (AccessDenied): not authorized'
       failed cluster --yes delete
@@ -42,12 +41,11 @@ extension ClusterScriptTests {
       eval "$remove"
       tagged describe-snapshots --query 'Snapshots[].[VolumeId]' | wc -l
       """,
-      "final",
-      "delivery: [cloudformation]"
+      "cloudformation"
     )
     #expect(
       outcome.output == """
-        cluster.sh: stack kafka-final could not be deleted. Fix the error shown above, then run this command again.
+        cluster.sh: stack kafka-shop could not be deleted. Fix the error shown above, then run this command again.
         0
         An error occurred (SnapshotLimitExceeded): too many
         up to 15 USD a month
@@ -150,21 +148,18 @@ extension ClusterScriptTests {
 
   @Test(.enabled(if: hasAWS, missingAWS))
   func `roll terminates no instance while the launch template is stale`() throws {
-    let outcome = try run(
+    let outcome = try runLaunched(
       """
-      touch lab/no-claim
-      cluster launch --no-wait
       instances > first
       draw --set instance.type=m5.xlarge
       fault 'ec2 create-launch-template-version*' ''
       failed cluster roll | sed 's/ Run .*//'
       instances | comm -12 - first | wc -l
-      """,
-      "stale"
+      """
     )
     #expect(
       outcome.output
-        == "cluster.sh: version $Latest of the launch template stale-broker-1 has the instance type m5.large, not m5.xlarge, so broker 1 was not replaced.\n3\n",
+        == "cluster.sh: version $Latest of the launch template shop-broker-1 has the instance type m5.large, not m5.xlarge, so broker 1 was not replaced.\n3\n",
       "\(outcome.errors)"
     )
   }
@@ -210,11 +205,9 @@ extension ClusterScriptTests {
 
   @Test(.enabled(if: hasAWS, missingAWS))
   func `a stuck instance and an eventually consistent API do not stop a restore`() throws {
-    let outcome = try run(
+    let outcome = try runLaunched(
       """
       \(Self.snapshots)
-      touch lab/no-claim
-      cluster launch --no-wait
       back_up 2026-12-20T03:00
       tagged describe-instances Name=tag:kafka-broker-id,Values=2 --query 'Reservations[].Instances[].[InstanceId]' > lab/stuck
       cluster status | grep force | masked || true
@@ -223,9 +216,8 @@ extension ClusterScriptTests {
       cluster --yes restore 2026-12-20 > /dev/null
       has 2026-12-20T03:00
       grep -c 'detach-volume --force' lab/calls
-      aws ssm describe-parameters --query 'Parameters[].[Name]' --output text | grep -c stuck/lock || true
-      """,
-      "stuck"
+      aws ssm describe-parameters --query 'Parameters[].[Name]' --output text | grep -c shop/lock || true
+      """
     )
     #expect(
       outcome.output == """
@@ -241,9 +233,8 @@ extension ClusterScriptTests {
 
   @Test(.enabled(if: hasAWS, missingAWS))
   func `a new stack creates the volume of a lost broker only after the election`() throws {
-    let outcome = try run(
+    let outcome = try runLaunched(
       """
-      cluster launch --no-wait
       cluster --yes delete > /dev/null
       aws ec2 delete-volume --volume-id $(tagged describe-volumes Name=tag:kafka-broker-id,Values=2 --query 'Volumes[].[VolumeId]')
       touch lab/headless
@@ -252,8 +243,7 @@ extension ClusterScriptTests {
       grep -oE 'deploy --template|execute-change-set|kafka-leader-election|create-volume' lab/calls | xargs
       volumes | wc -l
       """,
-      "held",
-      "delivery: [cloudformation]"
+      "cloudformation"
     )
     #expect(
       outcome.output == "deploy --template kafka-leader-election create-volume execute-change-set\n3\n",
@@ -278,10 +268,8 @@ extension ClusterScriptTests {
 
   @Test(.enabled(if: hasAWS, missingAWS))
   func `a cluster that is given a cluster_id keeps its volumes`() throws {
-    let outcome = try run(
+    let outcome = try runLaunched(
       """
-      touch lab/no-claim
-      cluster launch --no-wait
       volumes > data
       mv output/$CLUSTER/launched-in .
       rm -r output
@@ -291,8 +279,7 @@ extension ClusterScriptTests {
       cluster --yes launch --no-wait
       tagged describe-volumes Name=tag:kafka-cluster-id,Values=KW5G_gHGGG2lmAZFYR_8Ww --query 'Volumes[].[VolumeId]' | sort | cmp - data
       instances | wc -l
-      """,
-      "named"
+      """
     )
     #expect(
       outcome.output == "cluster.sh: cancelled. To confirm without a prompt, pass --yes.\n3\n",

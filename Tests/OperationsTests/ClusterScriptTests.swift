@@ -1,18 +1,49 @@
-import Foundation
 import TestSupport
 import Testing
 
-/// Runs `cluster.sh` against a local AWS API, with the stand-ins for nodes in ClusterCommands.
+/// Runs `cluster.sh` against a local AWS API, with its stand-ins for nodes.
 @Suite(.waiting) struct ClusterScriptTests {
-  private static let commands = URL(filePath: #filePath).deletingLastPathComponent()
-    .appending(path: "ClusterCommands").path
-
   /// Runs a script next to the output directory of a three-broker cluster.
   ///
   /// `cluster` runs its cluster.sh, and `draw` renders it again. `instances` and `volumes` print the resource IDs. `failed` runs a
   /// command that must fail and prints its last message. `fault CALL ERROR` makes AWS calls fail. `roll_plan` prints what
   /// `roll --dry-run` plans for each broker.
   func run(_ script: String, _ name: String, _ more: String = "") throws -> Outcome {
+    try run(after: "\(region)\ndraw", script, name, more)
+  }
+
+  /// Runs a script as `run` does, but with the cluster `shop` already up, in the account `$AWS_ACCESS_KEY_ID`.
+  ///
+  /// Only the first test with a profile launches it. The others get a copy of its files and of its account.
+  func runLaunched(_ script: String, _ form: String = "launch-template", _ more: String = "") throws -> Outcome {
+    let launch = """
+      export AWS_ACCESS_KEY_ID=\(LocalAWS.newAccount())
+      copy_account() { curl --silent --show-error --fail "$AWS_ENDPOINT_URL/copy-account/$1/$2"; }
+      launched=$LOCAL_AWS/launched-$(cksum < cluster.yaml | tr -d ' ')
+      {
+        flock 8
+        if [ ! -d "$launched" ]; then
+          \(findRegion) > region
+          \(form == "launch-template" ? "touch lab/no-claim" : "")
+          draw
+          cluster launch > /dev/null
+          echo $AWS_ACCESS_KEY_ID \(LocalAWS.newAccount()) > accounts
+          copy_account $(< accounts)
+          rm lab/{all,calls,said}
+          cp -a . "$launched"
+        else
+          cp -a "$launched"/. .
+          read -r first kept < accounts
+          copy_account $kept $AWS_ACCESS_KEY_ID
+          sed -i s/$first/$AWS_ACCESS_KEY_ID/ output/shop/launched-in
+          . ./region
+        fi
+      } 8> "$launched.lock"
+      """
+    return try run(after: launch, script, "shop", "delivery: [\(form)]\n\(more)")
+  }
+
+  private func run(after preparation: String, _ script: String, _ name: String, _ more: String) throws -> Outcome {
     let scratch = try Scratch()
     let zones = "[ap-northeast-2a, ap-northeast-2b, ap-northeast-2c]"
     let nodes = "nodes: {count: 3, host: 'kafka-{id}.\(name).internal', zones: \(zones)}"
@@ -23,8 +54,7 @@ import Testing
     try scratch.write("1\n2\n3\n", to: "lab/brokers")
     return try #require(LocalAWS.shared).shell(
       """
-      \(region)
-      export LAB=$PWD/lab CLUSTER=\(name) PATH=\(Self.commands):$PATH PATIENCE=0 CALM=0 AWS_MAX_ATTEMPTS=1
+      export LAB=$PWD/lab CLUSTER=\(name) PATH=\(LocalAWS.commands):$PATH PATIENCE=0 CALM=0 AWS_MAX_ATTEMPTS=1
       \(hasTerraform ? "export -f terraform; export TF_CLI_ARGS_apply='-auto-approve -no-color'" : "")
       draw() {
         if grep -q cloudformation cluster.yaml; then
@@ -41,7 +71,7 @@ import Testing
       instances() {
         tagged describe-instances Name=instance-state-name,Values=running --query 'Reservations[].Instances[].[InstanceId]' | sort
       }
-      masked() { sed -E 's/\\bi-[0-9a-f]+/INSTANCE/g; s/vol-[0-9a-f]+/VOLUME/g; s:output/\(name)/cluster.sh:SELF:g'; }
+      masked() { sed -E 's/\\bi-[0-9a-f]+/INSTANCE/g; s/vol-[0-9a-f]+/VOLUME/g; s:output/\(name)/cluster.sh:SELF:g'"; s/$AWS_ACCESS_KEY_ID/ACCOUNT/g"; }
       failed() { if "$@"; then echo "succeeded: $*"; else tail -n 1 lab/said | masked; fi; }
       trap '[ $? = 0 ] || tail -n 12 lab/said >&2' EXIT
       roll_plan() {
@@ -50,7 +80,7 @@ import Testing
       }
       fault() { printf '%s\\t%s\\n' "$@" > lab/fail; }
       volumes() { tagged describe-volumes Name=tag-key,Values=kafka-broker-id --query 'Volumes[].[VolumeId]' | sort; }
-      draw
+      \(preparation)
       \(script)
       """,
       in: scratch,
@@ -253,9 +283,8 @@ import Testing
 
   @Test(.enabled(if: hasAWS, missingAWS))
   func `move completes a reassignment, and ui connects through Systems Manager or SSH`() throws {
-    let outcome = try run(
+    let outcome = try runLaunched(
       """
-      cluster launch > /dev/null
       fault 'ssm send-command*' 'An error occurred (ThrottlingException): Rate exceeded'
       echo KAFKA_UI_PASSWORD=ab+c= > lab/node/.kafka-node
       : > lab/calls
@@ -267,12 +296,11 @@ import Testing
       grep -o 'port.*' lab/calls | tail -n 1
       touch lab/no-agent
       cluster ui
-      tail -n 1 lab/calls
+      grep -o -e '-L .*' lab/tunnels
       touch lab/shut
       failed cluster ui
       """,
-      "run-moved",
-      "delivery: [cloudformation]"
+      "cloudformation"
     )
     #expect(
       outcome.output == """
@@ -283,7 +311,7 @@ import Testing
         http://localhost:8080, user admin, password ab+c=
         portNumber=8080,localPortNumber=8080
         http://localhost:8080, user admin, password ab+c=
-        tunnel 8080:localhost:8080
+        -L 8080:localhost:8080
         ssh: connect to host 10.0.0.1 port 22: Connection timed out
 
         """
@@ -293,27 +321,26 @@ import Testing
 
   @Test(.enabled(if: hasAWS, missingAWS))
   func `a command that would lose data or the quorum is refused before anything is terminated`() throws {
-    let outcome = try run(
+    let outcome = try runLaunched(
       """
-      cluster launch > /dev/null
       instances > first
       echo 3 > lab/behind
       failed cluster replace 1
       : > lab/behind
       copy=$(aws ec2 create-volume --availability-zone ap-northeast-2a --size 1 --query VolumeId --output text)
-      aws ec2 create-tags --resources $copy --tags Key=kafka-cluster,Value=run-refused Key=kafka-broker-id,Value=1
+      aws ec2 create-tags --resources $copy --tags Key=kafka-cluster,Value=shop Key=kafka-broker-id,Value=1
       failed cluster replace 1
       aws ec2 delete-tags --resources $copy --tags Key=kafka-broker-id
-      aws ssm put-parameter --name /kafka-cloud-init/run-refused/lock --type String --value 'elsewhere, process 1' > /dev/null
+      aws ssm put-parameter --name /kafka-cloud-init/shop/lock --type String --value 'elsewhere, process 1' > /dev/null
       failed cluster roll
-      aws ssm delete-parameter --name /kafka-cloud-init/run-refused/lock
+      aws ssm delete-parameter --name /kafka-cloud-init/shop/lock
       # A forged lock cannot make the script remove an arbitrary directory.
       mkdir precious
-      aws ssm put-parameter --name /kafka-cloud-init/run-refused/lock --type String > /dev/null \
+      aws ssm put-parameter --name /kafka-cloud-init/shop/lock --type String > /dev/null \
         --value "$(echo $(hostname) $(readlink /proc/self/ns/pid)), process 4194305 in $PWD/precious"
       ! cluster launch
       rmdir precious
-      aws ssm delete-parameter --name /kafka-cloud-init/run-refused/lock
+      aws ssm delete-parameter --name /kafka-cloud-init/shop/lock
       fault 'ec2 describe-volumes*' 'An error occurred (UnauthorizedOperation): You are not authorized'
       failed cluster replace 1
       rm lab/fail
@@ -321,22 +348,21 @@ import Testing
       failed cluster move 1,2,3
       instances | cmp - first
       aws ec2 run-instances --image-id $IMAGE --tag-specifications \
-        'ResourceType=instance,Tags=[{Key=kafka-cluster,Value=run-refused},{Key=kafka-cluster-id,Value=other}]' > /dev/null
+        'ResourceType=instance,Tags=[{Key=kafka-cluster,Value=shop},{Key=kafka-cluster-id,Value=other}]' > /dev/null
       failed cluster launch
       """,
-      "run-refused",
-      "delivery: [cloudformation]"
+      "cloudformation"
     )
     #expect(
       outcome.output == """
         cluster.sh: timed out: 1 of 1 partitions are under-replicated. Check SELF status, then run this command again.
         cluster.sh: broker 1 has more than one data volume: VOLUME VOLUME. Remove the tag kafka-broker-id from the wrong ones.
         cluster.sh: the cluster is locked by elsewhere, process 1. If that process is gone, run: aws ssm delete-parameter \
-        --region ap-northeast-2 --name /kafka-cloud-init/run-refused/lock
+        --region ap-northeast-2 --name /kafka-cloud-init/shop/lock
         An error occurred (UnauthorizedOperation): You are not authorized
         cluster.sh: the data volume of broker 1 is 97% full, and a reassignment needs free space. Increase data.volume.size, \
         render, and run SELF launch.
-        cluster.sh: another cluster named run-refused is running in this region. Choose a different name.
+        cluster.sh: another cluster named shop is running in this region. Choose a different name.
 
         """
     )

@@ -5,17 +5,16 @@ import Testing
 extension ClusterScriptTests {
   @Test(.enabled(if: hasAWS, missingAWS))
   func `another cluster's resources are left alone, and an AWS error is never treated as an empty result`() throws {
-    let outcome = try run(
+    let outcome = try runLaunched(
       """
-      cluster launch --no-wait
       instances > first
       fault 'ec2 describe-instances*' 'An error occurred (RequestLimitExceeded): Request limit exceeded'
       failed cluster --yes delete
       rm lab/fail
       instances | cmp - first
-      echo 111122223333 ap-northeast-2 > output/run-namesake/launched-in
+      echo 111122223333 ap-northeast-2 > output/shop/launched-in
       failed cluster launch
-      echo 123456789012 us-east-1 > output/run-namesake/launched-in
+      echo $AWS_ACCESS_KEY_ID us-east-1 > output/shop/launched-in
       failed cluster launch
       rm -r output
       draw --set account=111122223333
@@ -24,24 +23,23 @@ extension ClusterScriptTests {
       draw --set cluster_id=KW5G_gHGGG2lmAZFYR_8Ww
       failed cluster launch
       for broker in 1 2 3; do
-        aws autoscaling update-auto-scaling-group --auto-scaling-group-name run-namesake-broker-$broker --min-size 0 --desired-capacity 0
+        aws autoscaling update-auto-scaling-group --auto-scaling-group-name shop-broker-$broker --min-size 0 --desired-capacity 0
       done
       failed cluster launch
       volumes | wc -l
       """,
-      "run-namesake",
-      "delivery: [cloudformation]"
+      "cloudformation"
     )
     #expect(
       outcome.output == """
         An error occurred (RequestLimitExceeded): Request limit exceeded
-        cluster.sh: run-namesake was launched in account 111122223333, ap-northeast-2, not in account 123456789012, ap-northeast-2. \
+        cluster.sh: shop was launched in account 111122223333, ap-northeast-2, not in account ACCOUNT, ap-northeast-2. \
         Switch credentials. For a second cluster, render into another directory.
-        cluster.sh: run-namesake was launched in account 123456789012, us-east-1, not in account 123456789012, ap-northeast-2. \
+        cluster.sh: shop was launched in account ACCOUNT, us-east-1, not in account ACCOUNT, ap-northeast-2. \
         Set nodes.zones to zones in us-east-1 and render again. For a second cluster, render into another directory.
-        cluster.sh: the profile is for account 111122223333, but your credentials are for account 123456789012. Switch credentials.
-        cluster.sh: another cluster named run-namesake is running in this region. Choose a different name.
-        cluster.sh: the stack kafka-run-namesake belongs to another cluster named run-namesake. Choose a different name, or \
+        cluster.sh: the profile is for account 111122223333, but your credentials are for account ACCOUNT. Switch credentials.
+        cluster.sh: another cluster named shop is running in this region. Choose a different name.
+        cluster.sh: the stack kafka-shop belongs to another cluster named shop. Choose a different name, or \
         delete that cluster from its own directory.
         3
 
@@ -155,30 +153,28 @@ extension ClusterScriptTests {
 
   @Test(.enabled(if: hasAWS, missingAWS))
   func `an instance in the wrong zone is replaced, and --yes does not start an empty cluster`() throws {
-    let outcome = try run(
+    let outcome = try runLaunched(
       """
-      cluster launch --no-wait
       volumes > data
       old=$(tagged describe-instances Name=tag:kafka-broker-id,Values=1 --query 'Reservations[].Instances[].[InstanceId]')
       aws ec2 terminate-instances --instance-ids $old > /dev/null
       aws ec2 run-instances --image-id $IMAGE --placement AvailabilityZone=ap-northeast-2c --tag-specifications \
-        'ResourceType=instance,Tags=[{Key=kafka-cluster,Value=run-astray},{Key=kafka-broker-id,Value=1}]' > /dev/null
+        'ResourceType=instance,Tags=[{Key=kafka-cluster,Value=shop},{Key=kafka-broker-id,Value=1}]' > /dev/null
       cluster replace 1 || tail -n 5 lab/said
       tagged describe-instances Name=instance-state-name,Values=running Name=tag:kafka-broker-id,Values=1 \
         --query 'Reservations[].Instances[].[Placement.AvailabilityZone]'
       volumes | cmp - data
       # The directory has no history of the cluster, and most volumes have lost their tags.
-      rm output/run-astray/launched-in
+      rm output/shop/launched-in
       aws ec2 terminate-instances --instance-ids $(instances) > /dev/null
       aws ec2 delete-tags --resources $(head -n 2 data) --tags Key=kafka-broker-id
       failed cluster launch
-      printf '%s\\n' '123456789012 ap-northeast-2' 'up 1 2 3' > output/run-astray/launched-in
+      printf '%s\\n' "$AWS_ACCESS_KEY_ID ap-northeast-2" 'up 1 2 3' > output/shop/launched-in
       failed cluster --yes launch
       volumes | wc -l
       cluster launch --no-wait --blank-volumes
       tagged describe-snapshots --query 'Snapshots[].[VolumeId]' | cmp - <(tail -n 1 data)
-      """,
-      "run-astray"
+      """
     )
     let refused = "cluster.sh: cancelled. To confirm without a prompt, pass --blank-volumes.\n"
     #expect(outcome.output == "ap-northeast-2a\n\(refused)\(refused)1\n", "\(outcome.errors)")
@@ -187,7 +183,7 @@ extension ClusterScriptTests {
 
   @Test(.enabled(if: hasAWS, missingAWS))
   func `a blank volume needs its own confirmation, and its broker starts after the others lead`() throws {
-    let outcome = try run(
+    let outcome = try runLaunched(
       """
       lose() {
         local volume instance
@@ -198,8 +194,6 @@ extension ClusterScriptTests {
         fi
         aws ec2 delete-volume --volume-id $volume
       }
-      touch lab/no-claim
-      cluster launch --no-wait
       aws ec2 terminate-instances --instance-ids $(instances) > /dev/null
       lose
       volumes > kept
@@ -208,7 +202,7 @@ extension ClusterScriptTests {
       failed cluster --yes launch
       touch lab/headless
       : > lab/calls
-      echo y | output/run-lost/cluster.sh launch > /dev/null 2>> lab/said
+      echo y | output/shop/cluster.sh launch > /dev/null 2>> lab/said
       grep -oE 'run-instances.*broker-.|kafka-leader-election' lab/calls | sed 's/.*broker-//' | xargs
       : > lab/calls
       # Now the others run.
@@ -229,19 +223,18 @@ extension ClusterScriptTests {
       echo 4 >> lab/brokers
       cluster launch
       volumes | wc -l
-      """,
-      "run-lost"
+      """
     )
     #expect(
       outcome.output == """
         cluster.sh: cancelled. To confirm without a prompt, pass --blank-volumes.
         cluster.sh: cancelled. To confirm without a prompt, pass --blank-volumes.
         1 3 kafka-leader-election 2
-          No data volume found. Run output/run-lost/cluster.sh replace 2
+          No data volume found. Run output/shop/cluster.sh replace 2
         cluster.sh: cancelled. To confirm without a prompt, pass --blank-volumes.
         kafka-leader-election --bootstrap-server localhost:29092 --election-type unclean --all-topic-partitions
         2
-        All brokers are up. To send a test record, run: output/run-lost/cluster.sh connect
+        All brokers are up. To send a test record, run: output/shop/cluster.sh connect
         4
 
         """,
@@ -252,9 +245,8 @@ extension ClusterScriptTests {
 
   @Test(.enabled(if: hasAWS, missingAWS))
   func `lag and topics ask the first broker that is up`() throws {
-    let outcome = try run(
+    let outcome = try runLaunched(
       """
-      cluster launch --no-wait
       for down in 3 1; do
         echo $down > lab/down
         for command in lag topics; do
@@ -264,8 +256,7 @@ extension ClusterScriptTests {
         done
       done
       """,
-      "asked",
-      "delivery: [autoscaling]"
+      "autoscaling"
     )
     #expect(outcome.output == "1\n1\n2\n2\n", "\(outcome.errors)")
   }

@@ -8,18 +8,16 @@ import Testing
   /// create something.
   ///
   /// The values are those of botocore's models for freetier, service-quotas and ec2.
-  private static let wrapper = """
-    #!/bin/bash
+  private static let replies = """
     if [[ " ${DENIED-} " = *" $2 "* ]]; then echo "An error occurred (AccessDenied) when calling $2" >&2 && exit 254; fi
     case $2 in
-      get-account-* | get-service-quota | get-ebs-*) AWS_SESSION_TOKEN=ask-$AWS_SESSION_TOKEN "$LOCAL_AWS/aws" "$@" 2> /dev/null ;;
+      get-account-* | get-service-quota | get-ebs-*) AWS_SESSION_TOKEN=ask-$AWS_SESSION_TOKEN "$real" "$@" 2> /dev/null || true ;;
     esac
     case $2 in
-      get-account-plan-state) echo "${PLAN-PAID}" ;;
-      get-service-quota) echo "${QUOTA-9999.0}" ;;
-      get-ebs-default-kms-key-id) echo "${DEFAULT_KEY-alias/aws/ebs}" ;;
+      get-account-plan-state) exec echo "${PLAN-PAID}" ;;
+      get-service-quota) exec echo "${QUOTA-9999.0}" ;;
+      get-ebs-default-kms-key-id) exec echo "${DEFAULT_KEY-alias/aws/ebs}" ;;
       create-* | deploy | run-instances) echo "launched: $*" >&2 && exit 254 ;;
-      *) PATH=${PATH#*:} exec aws "$@" ;;
     esac
 
     """
@@ -29,7 +27,7 @@ import Testing
   /// `launch ARGUMENTS` renders a new cluster with those arguments and prints what the checks report.
   private func run(_ name: String, _ script: String) throws -> String {
     let scratch = try Scratch()
-    try scratch.write(Self.wrapper, to: "bin/aws")
+    try scratch.write(Self.replies, to: "lab/replies")
     try scratch.write(
       """
       cluster: \(name)
@@ -42,14 +40,13 @@ import Testing
     )
     let outcome = try #require(LocalAWS.shared).shell(
       """
-      chmod +x bin/aws
       export AWS_REGION=us-east-1 AWS_DEFAULT_REGION=us-east-1 AWS_DEFAULT_OUTPUT=text
       vpc=$(aws ec2 create-vpc --cidr-block 10.78.0.0/16 --query Vpc.VpcId)
       subnet=$(aws ec2 create-subnet --vpc-id $vpc --cidr-block 10.78.1.0/24 --availability-zone us-east-1a --query Subnet.SubnetId)
       launch() {
         rm -rf output
         "$PROGRAM" render cluster.yaml --set network.vpc=$vpc "$@" > log 2>&1 || cat log
-        PATH=$PWD/bin:$PATH output/\(name)/cluster.sh launch --no-wait < /dev/null > log 2>&1 || true
+        LAB=$PWD/lab CLUSTER=\(name) PATH=\(LocalAWS.commands):$PATH output/\(name)/cluster.sh launch --no-wait < /dev/null > log 2>&1 || true
         grep -oE '^(error|warning|note: skipped|  aws ).*|^launched|Nothing was launched' log | grep -vE "${IGNORED-^$}"
       }
       \(script)

@@ -3,36 +3,16 @@ import TestSupport
 import Testing
 
 /// How `cluster.sh` sends commands through Systems Manager, and fetches their output.
-@Suite(.waiting) struct NodeCallTests {
+@Suite(.waiting, .enabled(if: hasAWS, missingAWS)) struct NodeCallTests {
   /// Runs a script with the functions of `cluster.sh`.
   ///
-  /// Commands run on this machine, and are recorded in `sent`.
+  /// Commands run on this machine, and `sent` prints them. The files of the instance i-1 are in lab/i-1.
   private func run(_ script: String) throws -> Outcome {
     let scratch = try Scratch()
-    try scratch.write(
+    try scratch.write("sent() { cat lab/commands/*.sh; }\n\(script)", to: "test")
+    return try #require(LocalAWS.shared).shell(
       #"""
-      #!/bin/bash
-      set -eu
-      if [ "$2" = get-command-invocation ]; then printf 'Success\t%.24000s\n' "$(< reply)"; exit; fi
-      (($(wc -c <<< "${!#}") < 100000)) || { echo MaxDocumentSizeExceeded >&2; exit 254; }
-      jq -r '.commands[]' <<< "${!#}" | tee -a sent > command
-      sh command > reply < /dev/null
-      echo id
-      """#,
-      to: "bin/aws"
-    )
-    try scratch.write(
-      #"""
-      #!/bin/bash
-      script=${3//\/etc\/kafka-node/$PWD/node}
-      exec bash -c "${script//\/run\/kafka-node/$PWD/node/run}"
-      """#,
-      to: "bin/sudo"
-    )
-    try scratch.write(script, to: "test")
-    return try scratch.shell(
-      #"""
-      mkdir node tmp; touch node/node.env; chmod +x bin/*
+      mkdir -p lab/i-1 tmp; touch lab/i-1/node.env
       {
         echo "NODES=1 VOTERS=1 RELEASE=8.3.0 verbose='' options='' all_online=yes scratch=$PWD"
         echo "REMOVED_TOPIC_SETTINGS='' TOPIC_MINIMUMS=''"
@@ -40,9 +20,10 @@ import Testing
         cat */{head,cli,shell,topics,topic-changes,on-node,node-changes,topic-list,health}.sh
         cd "$OLDPWD"
         cat test
-      } > cluster.sh
-      PATH=$PWD/bin:$PATH TMPDIR=$PWD/tmp bash cluster.sh
-      """#
+      } > functions.sh
+      LAB=$PWD/lab PATH=\#(LocalAWS.commands):$PATH TMPDIR=$PWD/tmp bash functions.sh
+      """#,
+      in: scratch
     )
   }
 
@@ -54,7 +35,7 @@ import Testing
       run_on_instance i-1 "printf %s $(quote "$text")" | cmp - <(printf %s "$text")
       run_on_instance i-1 'echo out; echo error >&2; exit 7' || echo $?
       call_node i-1 true visible
-      grep -c 'true visible' sent; grep -c '{{' sent || true
+      sent | grep -c 'true visible'; sent | grep -c '{{' || true
       """#
     )
     #expect(outcome == Outcome(status: 0, bytes: Data("out\n7\n1\n0\n".utf8), errors: "error\n"))
@@ -66,12 +47,12 @@ import Testing
       openssl rand -base64 150000 > acls
       call_node i-1 with_input "$(gzip < acls | encode)" cat | cmp - acls
       send_file i-1 acls
-      cmp acls node/acls.new
-      grep -cF "$(first < acls)" sent || true
-      ls node tmp | xargs
+      cmp acls lab/i-1/acls.new
+      sent | grep -cF "$(first < acls)" || true
+      ls lab/i-1 tmp | xargs
       """
     )
-    #expect(outcome == Outcome(status: 0, bytes: Data("0\nnode: acls.new node.env tmp:\n".utf8), errors: ""))
+    #expect(outcome == Outcome(status: 0, bytes: Data("0\nlab/i-1: acls.new node.env tmp:\n".utf8), errors: ""))
   }
 
   @Test func `a failed comparison of topics is not reported as a match`() throws {

@@ -4,12 +4,12 @@ import Testing
 
 /// The script of `make aws-test`, run against the local API with stand-ins for the nodes.
 @Suite(.waiting, .enabled(if: hasAWS, missingAWS)) struct RealAWSScriptTests {
-  /// Runs a script in an empty account, after the functions of Tests/AWS/local.sh.
-  private func run(_ script: String, account: Int) throws -> Outcome {
+  /// Runs a script in an empty account, after the functions of Tests/Harnesses/RealAWS/local.sh.
+  private func run(_ script: String) throws -> Outcome {
     try #require(LocalAWS.shared).shell(
       """
-      export AWS_ACCESS_KEY_ID=\(520_000_000_000 + account)
-      . "\(Scratch.checkout.path)/Tests/AWS/local.sh"
+      export AWS_ACCESS_KEY_ID=\(LocalAWS.newAccount())
+      . "\(Scratch.checkout.path)/Tests/Harnesses/RealAWS/local.sh"
       \(script)
       """,
       in: Scratch()
@@ -36,8 +36,7 @@ import Testing
       aws_test yes
       sort -u labs/keys
       grep -c 'costs about 0[.][0-9][0-9] USD per hour' printed
-      """,
-      account: 1
+      """
     )
     let cluster = """
       passed launch the cluster of init
@@ -56,8 +55,7 @@ import Testing
       inject '[[ $* != "ssm send-command"* || ! -s $LAB/topic ]] || sed -i 1d "$LAB/topic"'
       aws_test yes
       grep -oE 'differ from the 1000 written|step disk failed' results/*/report.txt
-      """,
-      account: 2
+      """
     )
     #expect(
       outcome.output == """
@@ -79,8 +77,7 @@ import Testing
       """
       inject '[[ $2 != update-termination-protection && $2 != delete-volume ]] || kill -INT 0'
       aws_test yes
-      """,
-      account: 3
+      """
     )
     #expect(
       outcome.output == "status 130\n\(Self.pasted)interrupted launch the cluster of init\n\(Self.deleted)",
@@ -97,8 +94,7 @@ import Testing
       inject ''
       eval "$(sed -n 's/^RESOURCES ARE LEFT.* Run: //p' printed)" > /dev/null
       resources | diff before -
-      """,
-      account: 4
+      """
     )
     #expect(
       outcome.output == """
@@ -125,8 +121,7 @@ import Testing
       cat printed
       "$AWS_TEST/delete" orders 2> /dev/null || echo "status $?"
       [ ! -e labs/called ]
-      """,
-      account: 5
+      """
     )
     #expect(
       outcome.output == """

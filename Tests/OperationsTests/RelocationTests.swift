@@ -23,8 +23,7 @@ extension ClusterScriptTests {
     """
 
   private static let movable = [
-    ("stack", "delivery: [cloudformation]"), ("by-hand", ""), ("groups", "delivery: [autoscaling]"),
-    ("shared", "delivery: [cloudformation]\nidentity: volume"),
+    ("cloudformation", ""), ("launch-template", ""), ("autoscaling", ""), ("cloudformation", "identity: volume"),
   ]
 
   @Test(.enabled(if: hasAWS, missingAWS), arguments: movable)
@@ -34,12 +33,10 @@ extension ClusterScriptTests {
   )
     throws
   {
-    let outcome = try run(
+    let outcome = try runLaunched(
       """
       \(Self.snapshots)
       \(Self.zones)
-      if [ \(form) = by-hand ]; then touch lab/no-claim; fi
-      cluster launch > /dev/null
       instances > first
       volumes > data
       in_zones adc || echo 'render refuses'
@@ -68,11 +65,11 @@ extension ClusterScriptTests {
       has 2026-12-20T03:00
       zones
       """,
-      "zone-\(form)",
+      form,
       more
     )
     // The local API recreates a stack's Auto Scaling group whose subnets change, with all its instances. CloudFormation updates it in place.
-    let survivors = form == "shared" ? 0 : 2
+    let survivors = more.isEmpty ? 2 : 0
     #expect(
       outcome.output == """
         render refuses

@@ -6,21 +6,16 @@ import Testing
 @Suite(.waiting) struct StopTests {
   @Test(.enabled(if: hasAWS, missingAWS), arguments: ["launch-template", "autoscaling", "cloudformation"])
   func `a stopped cluster keeps its instances and volumes, and refuses changes`(_ form: String) throws {
-    let name = "stop-\(form)"
     let hasGroups = form != "launch-template"
-    let outcome = try ClusterScriptTests().run(
-      """
-      \(hasGroups ? "" : "touch lab/no-claim")
-      . '\(Scratch.checkout.path)/Tests/OperationsTests/stop.sh'
-      """,
-      name,
-      "delivery: [\(form)]"
+    let outcome = try ClusterScriptTests().runLaunched(
+      ". '\(Scratch.checkout.path)/Tests/OperationsTests/stop.sh'",
+      form
     )
-    let refusal = "cluster.sh: \(name) is stopped, or its stop or start was interrupted. Run SELF start."
+    let refusal = "cluster.sh: shop is stopped, or its stop or start was interrupted. Run SELF start."
     #expect(
       outcome.output == """
         cluster.sh: cancelled. To confirm without a prompt, pass --yes.
-        Stopped \(name)
+        Stopped shop
         \(hasGroups ? "suspend-processes " : "")docker stop stop-instances
         running: 0, suspended: \(hasGroups ? 3 : 0)
         \(refusal)

@@ -2,25 +2,31 @@ import Foundation
 import TestSupport
 import Testing
 
-/// `cluster.sh tunnel`, with stand-ins for the AWS CLI, the Session Manager plugin and SSH.
+/// `cluster.sh tunnel`, against the local API, with stand-ins for the Session Manager plugin and SSH.
 ///
-/// Tests/Boot/tunnel sends records through it to real Kafka.
-@Suite(.waiting, .enabled(if: works("unshare --net ip link set lo up"), "needs root"))
+/// Tests/Harnesses/RealKafka/tunnel sends records through it to real Kafka.
+@Suite(.waiting, .enabled(if: works("unshare --net ip link set lo up"), "needs root"), .enabled(if: hasAWS, missingAWS))
 struct TunnelTests {
   private static let three = profile("shop", release: "8.3.0", "tunnel: {base_port: 19000}")
   private static let single = """
     cluster: shop
     release: 5.3.1
-    nodes: {count: 1, host: kafka.internal, zones: [us-east-1a]}
+    nodes: {count: 1, host: kafka.internal, zones: [ap-northeast-2a]}
     services: [zookeeper, broker]
 
     """
 
-  /// Runs the script with the functions of Tests/Tunnel/lab.sh, in namespaces that end with it.
+  /// Runs the script with the functions of tunnel.sh, in namespaces that end with it.
   private func run(_ profile: String, _ script: String) throws -> String {
     let scratch = try rendered(profile)
-    try scratch.write(". '\(Scratch.checkout.path)/Tests/Tunnel/lab.sh'\n\(script)", to: "test.sh")
-    let outcome = try scratch.shell("unshare --net --pid --fork --mount-proc env --default-signal bash test.sh 2>&1")
+    try scratch.write(". '\(Scratch.checkout.path)/Tests/OperationsTests/tunnel.sh'\n\(script)", to: "test.sh")
+    let outcome = try #require(LocalAWS.shared).shell(
+      """
+      export AWS_ACCESS_KEY_ID=\(LocalAWS.newAccount()) PATH=\(LocalAWS.commands):$PATH
+      unshare --net --pid --fork --mount-proc env --default-signal bash test.sh 2>&1
+      """,
+      in: scratch
+    )
     return outcome.output.replacing("output/shop/", with: "")
   }
 
@@ -28,10 +34,11 @@ struct TunnelTests {
     let output = try run(
       Self.three,
       """
-      instances 1:i-1 2:i-2 3:i-3
+      for broker in 1 2 3; do launch $broker i-$broker; done
       start_tunnel
       for port in 19001 19002 19003 8081; do ask $port; done
-      instances 1:i-1 2:i-new 3:i-3
+      aws ec2 terminate-instances --instance-ids $(< i-2) > /dev/null
+      launch 2 i-new
       kill -KILL $(cat 19002.pid)
       eventually grep -q Connected said
       ask 19002
@@ -84,13 +91,13 @@ struct TunnelTests {
     let output = try run(
       Self.three,
       """
-      instances 2:i-2 3:i-3
+      launch 2 i-2; launch 3 i-3
       touch no-agent
       LOCAL_PORT=18081 start_tunnel
       ask 19003; ask 18081
       stop_tunnel TERM
       grep -e Cannot -e registry.url said
-      grep -c BatchMode=yes ssh
+      grep -c BatchMode=yes tunnels
       """
     )
     #expect(
@@ -108,7 +115,7 @@ struct TunnelTests {
 
   @Test func `a single broker's localhost listener needs no key, and its port is freed after SIGKILL`() throws {
     #expect(
-      try run(Self.single, "instances 1:i-1; start_tunnel; ask 9092; stop_tunnel KILL") == "i-1:9092\nstatus 137\n"
+      try run(Self.single, "launch 1 i-1; start_tunnel; ask 9092; stop_tunnel KILL") == "i-1:9092\nstatus 137\n"
     )
   }
 
@@ -116,7 +123,6 @@ struct TunnelTests {
     let output = try run(
       Self.three,
       """
-      instances 1:i-1 2:i-2 3:i-3
       tunnel() { output/shop/cluster.sh tunnel 2>&1 | head -n 1; }
       occupy 8081; tunnel
       LOCAL_PORT=19001 tunnel
@@ -143,13 +149,14 @@ struct TunnelTests {
     let output = try run(
       Self.single,
       """
-      tunnel() { output/shop/cluster.sh tunnel > said 2>&1; echo "$? $(grep -v -e ^Opening -e 'shown above' said)"; }
-      instances; tunnel
-      instances 1:i-1
+      tunnel() { output/shop/cluster.sh tunnel > said 2>&1; echo "$? $(grep -v -e ^Opening -e 'shown above' said | named)"; }
+      tunnel
+      launch 1 i-1
       PLUGIN_VERSION=1.2.497.0 tunnel | cut -d : -f 1,2
-      touch i-1.closed; tunnel
-      echo 'An error occurred (AccessDeniedException) when calling the StartSession operation' > error; tunnel
-      echo 'An error occurred (ExpiredTokenException) when calling the StartSession operation' > error; tunnel | tail -n 1
+      touch $(< i-1).closed; tunnel
+      refuse() { printf 'ssm start-session*\\tAn error occurred (%s) when calling the StartSession operation\\n' $1 > fail; }
+      refuse AccessDeniedException; tunnel
+      refuse ExpiredTokenException; tunnel | tail -n 1
       eventually is_closed
       """
     )

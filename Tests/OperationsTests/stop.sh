@@ -4,7 +4,6 @@ suspended() {
   aws autoscaling describe-auto-scaling-groups --output text \
     --query "AutoScalingGroups[?starts_with(AutoScalingGroupName, '$CLUSTER-')].SuspendedProcesses[].[ProcessName]" | grep -c HealthCheck || true
 }
-cluster launch > /dev/null
 instances > first
 volumes > data
 failed cluster stop

@@ -1,15 +1,26 @@
 import Foundation
+import Synchronization
 
 /// A local AWS API (moto) for the AWS CLI and Terraform, which exits with the tests.
 ///
-/// The calls of `cluster.sh`, Terraform and the nodes are evaluated against their IAM policies; see Tests/LocalAWS/gate.py.
+/// The calls of `cluster.sh`, Terraform and the nodes are evaluated against their IAM policies; see Tests/Harnesses/LocalAWS/gate.py.
 ///
-/// Tests share account 123456789012. For an empty account, export an `AWS_ACCESS_KEY_ID` of twelve digits: its number.
+/// Tests share account 123456789012. For an empty account, export `newAccount()` as `AWS_ACCESS_KEY_ID`.
 package final class LocalAWS: Sendable {
   /// The calls that IAM would have denied.
   package struct Denied: Error, CustomStringConvertible {
     package let description: String
   }
+
+  private static let harness = Scratch.checkout.appending(path: "Tests/Harnesses/LocalAWS").path
+
+  /// The start of `PATH` for a test of `cluster.sh`: the stand-ins for the programs of the nodes and of the operator.
+  package static let commands = "\(harness)/nodes:\(harness)/bin"
+
+  private static let accounts = Atomic(700_000_000_000)
+
+  /// The number of an account that no other test uses.
+  package static func newAccount() -> String { String(accounts.add(1, ordering: .relaxed).newValue) }
 
   /// Where Scripts/install-python-tools installs commands.
   private static let tools = Scratch.checkout.appending(path: ".build/python/bin").path
@@ -44,7 +55,7 @@ package final class LocalAWS: Sendable {
   package static let shared = try? LocalAWS()
 
   private let port: String
-  /// Holds the commands of local_aws.py.
+  /// Holds the commands of server.py.
   private let directory: String
   /// The server exits when this is closed.
   private let input: Pipe
@@ -53,7 +64,7 @@ package final class LocalAWS: Sendable {
     struct Missing: Error {}
     guard Self.has("aws") else { throw Missing() }
     directory = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString).path
-    let script = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "local_aws.py").path
+    let script = "\(Self.harness)/server.py"
     let started = try Self.server(
       """
       tool=$(type -P moto_server) && exec "$(dirname "$tool")/python3" \(script) \(directory)
@@ -149,7 +160,7 @@ package final class LocalAWS: Sendable {
       "set -eo pipefail\n\(withTerraform ? terraform : "")\n\(script)",
       environment: Self.environment.merging(endpoint) { $1 }.merging([
         "PATH": "\(directory):\(Self.path)", "LOCAL_AWS": directory,
-        "BASH_ENV": Scratch.checkout.appending(path: "Tests/LocalAWS/callers.sh").path,
+        "BASH_ENV": "\(Self.harness)/callers.sh",
         "DENIED_CALLS": scratch.url.appending(path: "denied-calls").path,
         "CHECKPOINT_DISABLE": "1", "TF_IN_AUTOMATION": "1", "TF_INPUT": "0", "PROVIDERS": Self.providers ?? "",
         "PROVIDER": withTerraform ? Self.provider?.attachment ?? "" : "", "GOGC": "off",

@@ -1,7 +1,7 @@
 package import Foundation
 package import Synchronization
 
-/// The configuration parsers of real Kafka and ZooKeeper releases, from the jars of Tests/KafkaRuntime.
+/// The configuration parsers of real Kafka and ZooKeeper releases, from the jars of Tests/Harnesses/KafkaRuntime.
 ///
 /// One process serves all tests, because Java takes longer to start than to answer.
 package enum ReleaseParser {
@@ -14,7 +14,7 @@ package enum ReleaseParser {
     )
     let isCurrent = FileManager.default.contentsEqual(
       atPath: directory.appending(path: "installed.txt").path,
-      andPath: Scratch.checkout.appending(path: "Tests/KafkaRuntime/jars.txt").path
+      andPath: Scratch.checkout.appending(path: "Tests/Harnesses/KafkaRuntime/jars.txt").path
     )
     return isCurrent && isInstalled("java") && isInstalled("python3") ? directory : nil
   }()

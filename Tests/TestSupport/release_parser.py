@@ -14,7 +14,7 @@ import sys
 import tempfile
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "KafkaRuntime"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "Harnesses/KafkaRuntime"))
 import confluent  # noqa: E402
 import runtime  # noqa: E402
 

@@ -40,9 +40,8 @@ final class StagedCluster {
   @discardableResult func render(_ changes: [String: String?] = [:]) throws -> String? {
     let outcome = try run("render", changes)
     try #require(outcome.status == 0, "\(outcome.errors)")
-    let script = try read("cluster.sh")
-    for step in try steps { #expect(script.contains("\n\(step.split(separator: " ")[2])() {"), "\(step)") }
-    let functions = script.split(separator: "\n").compactMap { $0.prefixMatch(of: /[a-z_]+\(\) \{/)?.0 }
+    let functions = try find(#"^[a-z_]+(?=\(\) \{)"#)
+    for step in try steps { #expect(functions.contains(String(step.split(separator: " ")[2])), "\(step)") }
     #expect(functions.count == Set(functions).count, "a function is defined twice")
     return try stage?.name
   }
@@ -76,9 +75,16 @@ final class StagedCluster {
 
   /// The rows of `STAGE_STEPS` in cluster.sh.
   var steps: [String] {
-    get throws {
-      try read("cluster.sh").firstMatch(of: /STAGE_STEPS='([^']*)'/)?.1.split(separator: "\n").map(String.init) ?? []
-    }
+    get throws { try find(#"^STAGE_STEPS='\K[^']*"#) }
+  }
+
+  /// The lines of the matches of a Perl regular expression in cluster.sh.
+  ///
+  /// Swift's own regular expressions take ten times as long as a render.
+  private func find(_ expression: String) throws -> [String] {
+    let grep = ["/usr/bin/env", "grep", "--perl-regexp", "--null-data", "--only-matching", "(?m)\(expression)"]
+    return try scratch.execute(grep + ["output/shop/cluster.sh"]).bytes.split { $0 == 0 || $0 == UInt8(ascii: "\n") }
+      .map { String(decoding: $0, as: UTF8.self) }
   }
 
   private var stage: Manifest.Stage? {
@@ -96,7 +102,7 @@ final class StagedCluster {
 
 /// The stages of securing and upgrading.
 ///
-/// Tests/Boot/stages runs every kind of stage against real Kafka.
+/// Tests/Harnesses/RealKafka/stages runs every kind of stage against real Kafka.
 @Suite(.waiting) struct StageTests {
   @Test func `each stage of securing checks the previous one, and the last moves the tools to TLS`() throws {
     let cluster = try StagedCluster.zooKeeper()

@@ -24,7 +24,7 @@ import Testing
     log.dirs=data
     END
     classes=$(/usr/bin/python3 -Bc 'import sys; sys.path.insert(0, sys.argv[1]); import runtime
-    print(*runtime.class_path(runtime.kafka_version("8.3.0")), sep=":")' "$CHECKOUT/Tests/KafkaRuntime")
+    print(*runtime.class_path(runtime.kafka_version("8.3.0")), sep=":")' "$CHECKOUT/Tests/Harnesses/KafkaRuntime")
     # Write what kafka-storage format would, to avoid starting another JVM.
     mkdir data
     # Use tmpfs, because the local disk may be full.

@@ -76,7 +76,7 @@ import Testing
     let outcome = try #require(LocalAWS.shared).shell(
       """
       CHECKOUT='\(Scratch.checkout.path)' HOME=$PWD
-      . "$CHECKOUT/Tests/Documentation/stand-ins.sh"
+      . "$CHECKOUT/Tests/CommandTests/Documentation/stand-ins.sh"
       kafka-cloud-init \(Self.initOrders.joined(separator: " "))
       kafka-cloud-init render orders
       \(placeholders.joined(separator: "\n"))

@@ -25,12 +25,12 @@ import Testing
   private func follow(_ setup: String, withTerraform: Bool = false, after: String = "") throws -> String {
     let scratch = try Scratch()
     try scratch.write("MOUNT=$LAB/node BOOTSTRAP=localhost:29092\n", to: "lab/node/node.env")
-    let account = Int.random(in: 200_000_000_000..<300_000_000_000)
+    let account = LocalAWS.newAccount()
     func run(_ script: String) throws -> String {
       let outcome = try #require(LocalAWS.shared).shell(
         """
         export AWS_ACCESS_KEY_ID=\(account) AWS_REGION=us-east-1 AWS_DEFAULT_REGION=us-east-1 AWS_MAX_ATTEMPTS=1
-        export LAB=$PWD/lab CLUSTER=orders PATIENCE=0 CALM=0 PATH=\(Scratch.checkout.path)/Tests/OperationsTests/ClusterCommands:$PATH
+        export LAB=$PWD/lab CLUSTER=orders PATIENCE=0 CALM=0 PATH=\(LocalAWS.commands):$PATH
         kafka-cloud-init() { "$PROGRAM" "$@"; }
         curl() { echo 198.51.100.7; }
         export -f curl
@@ -69,7 +69,7 @@ import Testing
       {
       \(blocks.joined())
       } > log
-      inspect() { (. '\(Scratch.checkout.path)/Tests/Documentation/inspect-recipe.sh'); }
+      inspect() { (. '\(Scratch.checkout.path)/Tests/CommandTests/Documentation/inspect-recipe.sh'); }
       inspect
       # The check must pass without a retry.
       (sleep() { exit 1; }; \(check)) > log

@@ -6,7 +6,7 @@ import Testing
 @Suite(.waiting) struct MetricsFileTests {
   private static let promtool = Scratch.checkout.appending(path: ".build/prometheus/usr/bin/promtool").path
   private static let hasPromtool = FileManager.default.isExecutableFile(atPath: promtool)
-  private static let checkDashboard = Scratch.checkout.appending(path: "Tests/Grafana/check-dashboard").path
+  private static let checkDashboard = Scratch.checkout.appending(path: "Tests/Harnesses/Grafana/check-dashboard").path
 
   private func rendered(_ more: String = "services: [zookeeper, broker]") throws -> Scratch {
     let scratch = try Scratch()

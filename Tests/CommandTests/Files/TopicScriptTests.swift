@@ -4,7 +4,7 @@ import Testing
 
 /// The shell functions for topics, given the output of Kafka's tools.
 ///
-/// Tests/Boot/topics runs them against real Kafka.
+/// Tests/Harnesses/RealKafka/topics runs them against real Kafka.
 @Suite(.waiting) struct TopicScriptTests {
   /// Runs a script after some source files.
   ///

@@ -11,12 +11,12 @@ struct KafkaRuntimeTests {
     scratch = try Scratch()
     let outcome = try run(
       """
-      mkdir -p Tests/KafkaRuntime repository/org/example/demo/1.0 cache
-      cp "$CHECKOUT"/Tests/KafkaRuntime/{install,runtime.py} Tests/KafkaRuntime
+      mkdir -p Tests/Harnesses/KafkaRuntime repository/org/example/demo/1.0 cache
+      cp "$CHECKOUT"/Tests/Harnesses/KafkaRuntime/{install,runtime.py} Tests/Harnesses/KafkaRuntime
       echo code > Demo.class
       echo text > README
       python3 -m zipfile --create "$JAR" Demo.class README
-      echo "$(sha256sum Demo.class | sha256sum | cut -c -64)  org.example:demo:1.0" > Tests/KafkaRuntime/jars.txt
+      echo "$(sha256sum Demo.class | sha256sum | cut -c -64)  org.example:demo:1.0" > Tests/Harnesses/KafkaRuntime/jars.txt
       """
     )
     try #require(outcome.status == 0, "\(outcome.errors)")
@@ -38,7 +38,7 @@ struct KafkaRuntimeTests {
   @Test func `a download is cached, and only its verified files are installed`() throws {
     let outcome = try run(
       """
-      KAFKA_RUNTIME_CACHE=cache Tests/KafkaRuntime/install > /dev/null
+      KAFKA_RUNTIME_CACHE=cache Tests/Harnesses/KafkaRuntime/install > /dev/null
       cmp "$JAR" cache/demo-1.0.jar
       python3 -m zipfile --extract .build/kafka-runtime/jars/demo-1.0.jar installed
       ls installed
@@ -54,14 +54,16 @@ struct KafkaRuntimeTests {
       python3 -m zipfile --create demo-1.0.jar Demo.class
       tar -c demo-1.0.jar | zstd > cache/jars.tar.zst
       rm "$JAR"
-      KAFKA_RUNTIME_CACHE=cache Tests/KafkaRuntime/install
+      KAFKA_RUNTIME_CACHE=cache Tests/Harnesses/KafkaRuntime/install
       """
     )
     #expect(isComplete, "\(outcome.errors)")
   }
 
   @Test func `a damaged jar in the cache is downloaded again`() throws {
-    let outcome = try run("echo damaged > cache/demo-1.0.jar; KAFKA_RUNTIME_CACHE=cache Tests/KafkaRuntime/install")
+    let outcome = try run(
+      "echo damaged > cache/demo-1.0.jar; KAFKA_RUNTIME_CACHE=cache Tests/Harnesses/KafkaRuntime/install"
+    )
     #expect(outcome.errors.contains("ignoring demo-1.0.jar in cache"))
     #expect(isComplete)
   }
@@ -72,7 +74,7 @@ struct KafkaRuntimeTests {
     (#"echo '<html>' > "$JAR""#, "not a valid jar"),
   ])
   func `a download that differs from its checksum is rejected`(change: String, message: String) throws {
-    let outcome = try run("\(change); Tests/KafkaRuntime/install")
+    let outcome = try run("\(change); Tests/Harnesses/KafkaRuntime/install")
     #expect(outcome.status == 1)
     #expect(outcome.errors.contains(message))
     #expect(!isComplete && !scratch.exists(".build/kafka-runtime/jars/demo-1.0.jar"))
@@ -81,7 +83,7 @@ struct KafkaRuntimeTests {
   @Test func `every jar of a class path is pinned`() throws {
     let outcome = try run(
       #"""
-      cd "$CHECKOUT/Tests/KafkaRuntime"
+      cd "$CHECKOUT/Tests/Harnesses/KafkaRuntime"
       comm -23 <(sort -u class-paths/*) <(awk -F : '!/^#/ { print $2 "-" $3 ".jar" }' jars.txt | sort)
       """#
     )

@@ -43,12 +43,12 @@ import Testing
   }
 
   /// A renamed suite would otherwise move to `make test` unnoticed.
-  @Test func `every suite on the list of slow suites exists`() throws {
+  @Test func `everything on the list of slow suites exists`() throws {
     let outcome = try Scratch().shell(
       """
       cd "$CHECKOUT/Tests"
-      sed 's/ *#.*//; /^$/d' slow-suites.txt | while IFS=. read -r target suite; do
-        grep -rqw "struct $suite" "$target" || echo "$target.$suite"
+      sed 's/ *#.*//; /^$/d' slow-suites.txt | while IFS=./ read -r target suite test; do
+        grep -rlw "struct $suite" "$target" | xargs -r cat | grep -qF "func $test" || echo "$target.$suite/$test"
       done
       """,
       environment: ["CHECKOUT": Scratch.checkout.path]

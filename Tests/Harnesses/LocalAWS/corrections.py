@@ -1,0 +1,228 @@
+"""Makes moto answer as AWS does, where cluster.sh or a template depends on the difference."""
+import json
+
+
+def install() -> None:
+    keep_user_data()
+    follow_latest_version()
+    ignore_new_dependencies()
+    keep_retained()
+    keep_policies()
+    keep_zones_private()
+    tag_volumes()
+    report_delete_on_termination()
+    keep_security_group_ids()
+    reject_removed_role()
+    prefix_zone_ids()
+    balance_groups()
+    obey_suspension()
+    reject_existing_group()
+
+
+def keep_user_data():
+    """Parse the user-data of later launch template versions; moto does not, and Auto Scaling then launches nothing."""
+    from moto.ec2.models.launch_templates import LaunchTemplateVersion
+    from moto.ec2.utils import parse_user_data
+
+    user_data = LaunchTemplateVersion.user_data
+
+    def parsed(self):
+        if isinstance(self.data.get("UserData"), str):
+            self.data["UserData"] = parse_user_data(self.data["UserData"])
+        return user_data.fget(self)
+
+    LaunchTemplateVersion.user_data = property(parsed)
+
+
+def follow_latest_version():
+    """CloudFormation updates a group when the LatestVersionNumber that it refers to changes; moto compares only the template's text."""
+    from moto.ec2.models.launch_templates import LaunchTemplate
+
+    get = LaunchTemplate.get_cfn_attribute
+    LaunchTemplate.get_cfn_attribute = lambda self, name: "$Latest" if name == "LatestVersionNumber" else get(self, name)
+
+
+def ignore_new_dependencies():
+    """CloudFormation leaves a resource alone if only its DependsOn changes; moto would delete it and create it again."""
+    from moto.cloudformation.parsing import ResourceMap
+
+    compare = ResourceMap.build_resource_diff
+
+    def compared(self, template, parameters=None):
+        actions = compare(self, template, parameters)
+        for name in list(actions["Modify"]):
+            old, new = self._resource_json_map[name], template["Resources"][name]
+            if old != new and old | {"DependsOn": None} == new | {"DependsOn": None}:
+                actions["Modify"].remove(name)
+        return actions
+
+    ResourceMap.build_resource_diff = compared
+
+
+def keep_retained():
+    """Treat DeletionPolicy RetainExceptOnCreate as Retain when a stack is deleted; moto knows only Retain."""
+    from moto.cloudformation.parsing import ResourceMap
+
+    delete = ResourceMap.delete
+
+    def deleted(self):
+        for resource in self._resource_json_map.values():
+            if resource.get("DeletionPolicy") == "RetainExceptOnCreate":
+                resource["DeletionPolicy"] = "Retain"
+        delete(self)
+
+    ResourceMap.delete = deleted
+
+
+def reject_removed_role():
+    """Answer NoSuchEntity for a role that is not in the instance profile, as IAM does (RemoveRoleFromInstanceProfile); moto crashes."""
+    from moto.iam.exceptions import NotFoundException
+    from moto.iam.models import IAMBackend
+
+    remove = IAMBackend.remove_role_from_instance_profile
+
+    def removed(self, profile_name, role_name):
+        try:
+            remove(self, profile_name, role_name)
+        except ValueError:
+            raise NotFoundException(f"The role with name {role_name} cannot be found.") from None
+
+    IAMBackend.remove_role_from_instance_profile = removed
+
+
+def prefix_zone_ids() -> None:
+    """Start hosted zone ids with Z, as in Route 53's API reference (CreateHostedZone); moto's start with any character."""
+    from moto.route53 import models
+
+    create = models.create_route53_zone_id
+    models.create_route53_zone_id = lambda **options: f"Z{create(**options)}"
+
+
+def balance_groups() -> None:
+    """Launch each instance in the group's zone with the fewest (Auto Scaling user guide, "Availability Zone distribution"); moto uses one."""
+    from moto.autoscaling.models import FakeAutoScalingGroup
+
+    launch = FakeAutoScalingGroup.replace_autoscaling_group_instances
+
+    def balanced(self: FakeAutoScalingGroup, count_needed: int, propagated_tags: dict[str, str]) -> None:
+        subnets, zones = self.vpc_zone_identifier, self.availability_zones
+        if "," not in (subnets or ""):
+            return launch(self, count_needed, propagated_tags)
+        try:
+            for _ in range(count_needed):
+                used = [state.instance.subnet_id for state in self.instance_states]
+                self.vpc_zone_identifier = min(subnets.split(","), key=used.count)
+                self.availability_zones = [self.autoscaling_backend.ec2_backend.get_subnet(self.vpc_zone_identifier).availability_zone]
+                launch(self, 1, propagated_tags)
+        finally:
+            self.vpc_zone_identifier, self.availability_zones = subnets, zones
+
+    FakeAutoScalingGroup.replace_autoscaling_group_instances = balanced
+
+
+def obey_suspension() -> None:
+    """A group replaces no instance while one of these processes is suspended (Auto Scaling user guide, "Suspend and resume processes")."""
+    from moto.autoscaling.models import AutoScalingBackend, FakeAutoScalingGroup
+
+    launch, resume = FakeAutoScalingGroup.replace_autoscaling_group_instances, AutoScalingBackend.resume_processes
+
+    def launched(self: FakeAutoScalingGroup, count_needed: int, propagated_tags: dict[str, str]) -> None:
+        if {"HealthCheck", "Launch", "ReplaceUnhealthy"}.isdisjoint(getattr(self, "_suspended_processes", [])):
+            launch(self, count_needed, propagated_tags)
+
+    def resumed(self: AutoScalingBackend, group_name: str, scaling_processes: list[str]) -> None:
+        resume(self, group_name, scaling_processes)
+        group = self.autoscaling_groups[group_name]
+        group.set_desired_capacity(group.desired_capacity)
+
+    FakeAutoScalingGroup.replace_autoscaling_group_instances, AutoScalingBackend.resume_processes = launched, resumed
+
+
+def reject_existing_group() -> None:
+    """CreateAutoScalingGroup fails with AlreadyExists (Auto Scaling API reference); moto overwrites the group."""
+    from moto.autoscaling.responses import AutoScalingResponse
+    from moto.core.exceptions import ServiceException
+
+    create = AutoScalingResponse.create_auto_scaling_group
+
+    def created(self):
+        if self._get_param("AutoScalingGroupName") in self.autoscaling_backend.autoscaling_groups:
+            raise ServiceException("AlreadyExists", "AutoScalingGroup by this name already exists")
+        return create(self)
+
+    AutoScalingResponse.create_auto_scaling_group = created
+
+
+def keep_policies():
+    """Store the policy of a stack's KMS key as text; moto cannot describe the key otherwise."""
+    from moto.kms.models import Key
+
+    make = Key.create_from_cloudformation_json.__func__
+
+    def made(cls, name, resource, *rest, **more):
+        properties = resource["Properties"] | {"KeyPolicy": json.dumps(resource["Properties"]["KeyPolicy"])}
+        return make(cls, name, resource | {"Properties": properties}, *rest, **more)
+
+    Key.create_from_cloudformation_json = classmethod(made)
+
+
+def keep_zones_private():
+    """A stack's hosted zone with a VPC is private, and its name ends with a dot; moto omits both."""
+    from moto.route53.models import FakeZone
+
+    create = FakeZone.create_from_cloudformation_json.__func__
+
+    def created(cls, name, resource, *rest, **more):
+        zone = create(cls, name, resource, *rest, **more)
+        zone.name, zone.private_zone = resource["Properties"]["Name"].rstrip(".") + ".", "VPCs" in resource["Properties"]
+        return zone
+
+    FakeZone.create_from_cloudformation_json = classmethod(created)
+
+
+def tag_volumes():
+    """moto ignores the tags of a stack's volumes, and forgets a volume that is updated. CloudFormation sets the tags that changed."""
+    from moto.ec2.models.elastic_block_store import Volume
+
+    create = Volume.create_from_cloudformation_json.__func__
+
+    def created(cls, name, resource, *rest, **more):
+        volume = create(cls, name, resource, *rest, **more)
+        return updated(cls, volume, resource)
+
+    def updated(cls, original_resource, cloudformation_json, **_):
+        tags = {tag["Key"]: tag["Value"] for tag in cloudformation_json["Properties"]["Tags"]}
+        original_resource.add_tags(dict(tags.items() - getattr(original_resource, "stack_tags", {}).items()))
+        original_resource.stack_tags = tags
+        return original_resource
+
+    Volume.create_from_cloudformation_json = classmethod(created)
+    Volume.update_from_cloudformation_json = classmethod(updated)
+
+
+def report_delete_on_termination() -> None:
+    """DescribeVolumes reports DeleteOnTermination (EC2 API reference, VolumeAttachment); moto obeys the flag, but omits it."""
+    from moto.ec2.models.elastic_block_store import VolumeAttachment
+
+    def is_set(attachment):
+        mapping = attachment.instance.block_device_mapping.get(attachment.device)
+        return attachment.device == "/dev/sdf" and getattr(mapping, "delete_on_termination", False) is True
+
+    VolumeAttachment.delete_on_termination = property(is_set)
+
+
+def keep_security_group_ids():
+    """CloudFormation updates a security group's rules in place; moto creates the group again under a new id."""
+    from moto.ec2.models.security_groups import SecurityGroup
+
+    update = SecurityGroup.update_from_cloudformation_json.__func__
+
+    def updated(cls, original_resource, **more):
+        group = update(cls, original_resource, **more)
+        groups = group.ec2_backend.groups[group.vpc_id]
+        groups[original_resource.id] = groups.pop(group.id)
+        group.ec2_backend.tags[original_resource.id] = group.ec2_backend.tags.pop(group.id, {})
+        vars(group).update({name: original_resource.id for name in ("id", "group_id") if name in vars(group)})
+        return group
+
+    SecurityGroup.update_from_cloudformation_json = classmethod(updated)

@@ -1,0 +1,1 @@
+"""The code that the runners in the parent directory share."""

@@ -1,0 +1,324 @@
+"""Boot test scenarios and their expected results.
+
+Chained scenarios share their machines, because a boot takes minutes without KVM.
+"""
+import gzip
+import threading
+import time
+
+from . import checks, container_images, internet, kafka, volume
+from .checks import expect, expect_match
+from .kafka import Client
+from .lab import Lab
+from .machine import PATIENCE, Failed, Machine
+from .runner import Skipped, scenario
+
+
+def one_machine(lab, **options):
+    """A machine for the profile's first broker."""
+    return lab.machine(lab.profile.nodes[0], **options)
+
+
+def need_client():
+    if not kafka.available():
+        raise Skipped("no Kafka client on this machine: put Kafka's tools on PATH")
+
+
+# The life cycle of a single broker
+
+@scenario("first-boot", "a blank volume is formatted, and the broker starts and accepts records", fast=True)
+def first_boot(lab):
+    need_client()
+    # One CPU leaves a core to the test suites that CI runs meanwhile. It also avoids a kernel crash that occurs under emulation when
+    # one CPU patches code that another CPU runs (see `Machine.alive`).
+    machine = one_machine(lab, cpus=1)
+    machine.attach(lab.volume())
+    machine.power_on()
+    machine.wait_for_boot()
+    checks.is_up(lab, machine)
+    machine.records = checks.write_records(lab, machine)
+    checks.records_are_there(lab, machine, machine.records)
+    # `verify` cannot query a secured cluster without client credentials.
+    if not machine.node.settings:
+        expect(checks.verify(lab, wait="10m"), [], "failed verify checks")
+    return machine
+
+
+@scenario("reboot", "with the mirror, registry and git server down, the broker starts again with its data intact", after="first-boot")
+def reboot(lab, machine):
+    before = checks.facts(machine)
+    lab.internet.down = {internet.GIT, internet.SYSTEMS_MANAGER, *internet.REGISTRIES, *lab.mirrors}
+    machine.reboot()
+    machine.wait_for_boot()
+    lab.internet.down = set()
+    checks.is_up(lab, machine)
+    expect(checks.facts(machine), before, "the volume's files after the reboot")
+    expect_match(machine.out("journalctl -b -1 -u kafka-node"), r"kafka-node\[\d+\]: broker$", "the journal of the shutdown")
+    checks.records_are_there(lab, machine, machine.records)
+    return machine
+
+
+@scenario("shutdown", "a shutdown during a step stops the broker cleanly, and the next boot completes the steps", after="reboot")
+def shutdown(lab, machine):
+    lab.internet.down, seen = {internet.GIT}, len(machine.console())
+    machine.out("rm -r /opt/kafka-node; systemctl restart kafka-node-boot")
+    machine.wait_for_console("kafka-node: checkout", 3600, since=seen)
+    stops = "docker logs broker 2>&1 | grep -c 'KafkaServer id=1. shut down completed'"
+    before = int(machine.out(stops))
+    machine.shut_down()
+    lab.internet.down = set()
+    machine.power_on()
+    machine.wait_for_boot()
+    expect(int(machine.out(stops)), before + 1, "clean shutdowns in the broker's log")
+    checks.is_up(lab, machine)
+    checks.records_are_there(lab, machine, machine.records)
+    return machine
+
+
+@scenario("missing-volume", "without its volume the node waits and writes no data to the root disk; it continues when the enlarged volume is attached",
+          after="shutdown")
+def missing_volume(lab, machine):
+    machine.shut_down()
+    data = machine.detach()
+    machine.power_on()
+    checks.waits(machine, "no volume is attached as /dev/sdf")
+    expect(machine.out("ls -A /data; touch /data/written 2> /dev/null && echo written"), "", "the mount point on the root disk")
+    data.grow(2 * volume.SIZE)
+    machine.attach(data)
+    machine.wait_for_boot()
+    checks.is_up(lab, machine)
+    size = int(machine.out("findmnt -nbro SIZE /data"))
+    if size < 1.8 * volume.SIZE:
+        raise Failed(f"/data was not resized: it is {size} bytes on a volume of {2 * volume.SIZE} bytes")
+    checks.records_are_there(lab, machine, machine.records)
+    return machine
+
+
+# Wrong volumes and late attachments
+
+@scenario("other-volume", "a blank volume with a different device name is left untouched, and the node reports what it is waiting for")
+def other_volume(lab):
+    machine, other = one_machine(lab, cpus=1), lab.volume(name="/dev/sdg")
+    before = other.fingerprint()
+    machine.attach(other, "spare1")
+    machine.power_on()
+    checks.waits(machine, "no volume is attached as /dev/sdf")
+    expect(other.fingerprint(), before, "the other volume's bytes")
+    return machine
+
+
+@scenario("foreign-volume", "volumes with ext4, a partition table, another broker's data or unknown data are rejected and left unchanged",
+          after="other-volume")
+def foreign_volume(lab, machine):
+    for state in (volume.ext4, volume.partition_table, volume.other_broker, volume.no_signature):
+        data = lab.volume(state)
+        before, seen = data.fingerprint(), len(machine.console())
+        machine.attach(data)
+        checks.waits(machine, r"/dev/nvme\dn1 holds other data", seen)
+        machine.out("sync")
+        expect(data.fingerprint(), before, f"the bytes of {state.__name__}")
+        lab.note(f"rejected: {state.__name__}")
+        machine.detach()
+    return machine
+
+
+@scenario("late-volume", "a volume attached to a waiting node is used, and the broker starts even though the git server is down", after="foreign-volume")
+def late_volume(lab, machine):
+    need_client()
+    lab.internet.down = {internet.GIT}
+    machine.attach(lab.volume(name="/dev/sdf"))
+    machine.wait_for_console("kafka-node: checkout", 3600)
+    machine.records = checks.write_records(lab, machine)
+    steps = checks.status_when_up(machine)["steps"]
+    expect([step for step, one in steps.items() if one["state"] != "done"], ["checkout"], "the unfinished steps")
+    started = "docker inspect -f '{{.State.StartedAt}}' broker"
+    before = machine.out(started)
+    machine.out("systemctl restart kafka-node-boot")
+    lab.internet.down = set()
+    machine.wait_for_boot()
+    expect(machine.out(started), before, "the broker's start time after a restart of the unit that retries steps")
+    checks.is_up(lab, machine)
+    return machine
+
+
+@scenario("replaced-instance", "a new instance reuses the volume without formatting it, and keeps the broker id and records", after="late-volume")
+def replaced_instance(lab, machine):
+    before = checks.facts(machine)
+    # Kafka relies on Linux to flush records to disk, and a single broker has no other replica.
+    machine.out("sync")
+    machine.kill()
+    machine.new_instance()
+    machine.data_first = True
+    machine.power_on()
+    machine.wait_for_boot()
+    checks.is_up(lab, machine)
+    expect(checks.facts(machine), before, "the volume's files after the replacement")
+    checks.records_are_there(lab, machine, machine.records)
+    return machine
+
+
+scenario("replaced-reboot", "the replacement reboots without a network", after="replaced-instance")(reboot)
+scenario("kraft-first-boot", "KRaft: an unused volume is formatted, and the broker starts and accepts records", profile="kraft-dev")(first_boot)
+scenario("kraft-reboot", "KRaft: a reboot without a network keeps volume and records", after="kraft-first-boot")(reboot)
+scenario("kraft-replaced", "KRaft: a new instance on the old volume has the same records", after="kraft-reboot")(replaced_instance)
+
+
+# Other operating systems, other user-data encodings, and nodes from earlier releases
+
+@scenario("debian-13", "Debian 13 with its own Compose; KRaft; gzip'd user-data", image="trixie", profile="kraft-dev")
+def debian_13(lab):
+    machine = one_machine(lab, user_data=gzip.compress(lab.profile.nodes[0].user_data, mtime=0))
+    machine.attach(lab.volume())
+    machine.power_on()
+    machine.wait_for_boot()
+    checks.is_up(lab, machine)
+    return machine
+
+
+@scenario("bare-image", "a node boots without Docker, git or xfsprogs preinstalled, despite a one-minute mirror outage and CRLF user-data with an extra newline",
+          image="bookworm-bare")
+def bare_image(lab):
+    pasted = lab.profile.nodes[0].user_data.replace(b"\n", b"\r\n") + b"\r\n"
+    machine = one_machine(lab, user_data=pasted)
+    machine.attach(lab.volume())
+    lab.internet.down = set(lab.mirrors)
+    machine.power_on()
+    machine.wait_for_console("kafka-node: packages")
+    time.sleep(60)
+    lab.internet.down = set()
+    machine.wait_for_boot()
+    checks.is_up(lab, machine)
+    return machine
+
+
+@scenario("yum", "without apt, yum installs Docker at the second attempt; Docker first starts after the mount, with a current Compose; "
+          "the retry loop survives being killed", image="bookworm-yum")
+def yum(lab: Lab) -> Machine:
+    need_client()
+    compose = container_images.current_compose()
+    if not compose or not lab.internet.images:
+        raise Skipped("needs micromamba, which installs Compose, and Kafka's jars: make kafka-runtime")
+    images = [container_images.compose_image(), container_images.compose_image(compose)]
+    lab.internet.images |= images[1]
+    usual, current = (image[container_images.COMPOSE].digest.encode() for image in images)
+    machine = one_machine(lab, user_data=lab.profile.nodes[0].user_data.replace(usual, current), cpus=1)
+    machine.attach(lab.volume())
+    machine.power_on()
+    machine.wait_for_console("step packages failed: Error: Could not run transaction", 3600)
+    machine.wait_for_agent()
+    machine.out("systemctl kill --kill-whom=main -s KILL kafka-node-boot")
+    checks.wait_until(lambda: machine.out("systemctl show -P NRestarts kafka-node-boot") == "1", PATIENCE, "a restart of the retry loop")
+    machine.wait_for_boot()
+    checks.is_up(lab, machine)
+    expect(machine.out("docker compose version --short"), container_images.CURRENT_COMPOSE, "Compose's version")
+    expect_match(machine.out("ps -ww -o args= -C dockerd"), "--default-ulimit", "Docker's arguments")
+    mounted, started = (int(machine.out(f"systemctl show -P InactiveExitTimestampMonotonic {unit}")) for unit in ("data.mount", "containerd"))
+    expect(0 < mounted < started, True, "whether the mount preceded Docker's start")
+    expect(machine.out("systemctl is-enabled docker"), "enabled", "docker.service, which must start at the next boot")
+    checks.records_are_there(lab, machine, checks.write_records(lab, machine))
+    return machine
+
+
+@scenario("upgraded", "replacing a node from an earlier release keeps its file system, meta.properties, passwords and records", image="trixie")
+def upgraded(lab):
+    need_client()
+    machine = one_machine(lab, user_data=lab.profile.released_user_data(lab.folder / "released"))
+    machine.attach(lab.volume())
+    machine.power_on()
+    machine.wait_for_console("kafka-node: verify: done", 3600)
+    machine.wait_for_agent()
+    machine.records = checks.write_records(lab, machine)
+    machine.user_data = machine.node.user_data
+    return replaced_instance(lab, machine)
+
+
+# Power failures
+
+@scenario("power-cut", "the node recovers with its records after power failures during the first boot and during writes")
+def power_cut(lab):
+    need_client()
+    machine = one_machine(lab)
+    machine.attach(lab.volume())
+    for step in ("packages", "mount", "secrets", "services"):
+        machine.power_on()
+        machine.wait_for_console(f"kafka-node: {step}")
+        if step == "services":
+            # The first image pull takes a few seconds to reach the disk; docs/troubleshooting.md describes this limitation.
+            machine.wait_for_agent()
+            machine.out("sync")
+        machine.kill()
+        lab.note(f"power cut during step {step}, {time.monotonic() - machine.started:.0f} s after power-on")
+    machine.power_on()
+    machine.wait_for_boot()
+    checks.is_up(lab, machine)
+    records = checks.write_records(lab, machine)
+    machine.out("sync")
+    client = Client(lab.profile.release, machine.node.bootstrap)
+    producer = client.produce("orders", 100000, rate=50, prefix=9)
+    time.sleep(30)
+    machine.kill()
+    producer.kill()
+    producer.wait()
+    machine.power_on()
+    machine.wait_for_boot()
+    checks.is_up(lab, machine)
+    checks.records_are_there(lab, machine, records)
+    return machine
+
+
+# Three brokers.
+
+@scenario("prod", "three nodes started in reverse order form a quorum; an external client writes 10,000 records with acks=all and reads them back", profile="prod")
+def cluster(lab):
+    need_client()
+    profile = lab.profile
+    machines = [lab.machine(node, slot=slot, cpus=1, data_first=slot == 1) for slot, node in enumerate(profile.nodes)]
+    for machine in reversed(machines):
+        machine.attach(lab.volume())
+        machine.power_on()
+        time.sleep(20)
+    for machine in machines:
+        machine.wait_for_boot()
+    ids = [node.id for node in profile.nodes]
+    for machine in machines:
+        checks.is_up(lab, machine, ids)
+    machines[0].records = checks.write_records(lab, machines[0], count=10000, partitions=6, replicas=3)
+    checks.records_are_there(lab, machines[0], machines[0].records)
+    if not machines[0].node.settings:
+        expect(checks.verify(lab, wait="15m"), [], "failed verify checks")
+    return machines
+
+
+@scenario("prod-replaced", "one of three brokers is killed and replaced during writes; no records are lost and all replicas catch up", after="prod")
+def one_of_three_replaced(lab, machines):
+    profile, victim = lab.profile, machines[1]
+    before = checks.facts(victim)
+    client = Client(profile.release, profile.bootstrap, profile.nodes[0].settings)
+    producer = client.produce("orders", 15000, rate=50, prefix=9)
+    answered = []
+    reader = threading.Thread(target=lambda: answered.append(client.acknowledged(producer, 3600)), daemon=True)
+    reader.start()
+    time.sleep(40)
+    victim.kill()
+    lab.note("killed broker 2 while the producer is running")
+    time.sleep(20)
+    if not victim.node.settings:
+        expect_match("\n".join(checks.verify(lab)), "broker 2", "failed verify checks while the broker is down")
+    victim.new_instance()
+    victim.power_on()
+    victim.wait_for_boot()
+    checks.is_up(lab, victim, [node.id for node in profile.nodes])
+    expect(checks.facts(victim), before, "the volume's files after the replacement")
+    reader.join()
+    values = answered[0][0]
+    lab.note(f"{len(values)} of 15000 records acknowledged during the replacement")
+    if len(values) < 10000:
+        raise Failed(f"only {len(values)} of 15000 records acknowledged: {answered[0][1][-500:]}")
+    checks.wait_until(lambda: all(replicas == in_sync for replicas, in_sync in client.replicas("orders")), 900, "all replicas in sync")
+    lab.note("all replicas are in sync again")
+    checks.records_are_there(lab, machines[0], machines[0].records + values)
+    return machines
+
+
+scenario("kraft-prod", "KRaft: three controllers and three brokers; 10,000 records read back by an external client", profile="kraft-prod")(cluster)
+scenario("kraft-prod-replaced", "KRaft: one of three brokers is killed and replaced during writes; no records are lost", after="kraft-prod")(one_of_three_replaced)
