@@ -125,7 +125,7 @@ struct BootScript {
     .step(.kafkaManager) { node, cluster in
       cluster.services(on: node.node).contains { $0.facts.service.bootStep == "kafka-manager" }
     },
-    .step(.extraPackages) { !$1.packages.isEmpty },
+    .step(.extraPackages, isOptional: true) { !$1.packages.isEmpty },
     .step(.checkout, .main, isOptional: true) { node, _ in !node.needsCheckout },
     .functions(.room),
     .functions(.status),
@@ -204,7 +204,7 @@ struct BootScript {
   /// Only secured clusters have code whose indentation matters (Python), and their user-data is too large for that form.
   var packedSupport: [UInt8] {
     let lines = support.bytewise.split(separator: "\n").map { $0.utf8.drop { $0 == UInt8(ascii: " ") } }
-    return gzip(lines.flatMap { Array($0) + [UInt8(ascii: "\n")] })
+    return gzip(lines.flatMap { Array($0) + [UInt8(ascii: "\n")] }, isOneLanguage: true)
   }
 
   /// Removes each line `if is_defined NAME; then …; fi` whose function NAME none of `parts` defines.

@@ -72,9 +72,9 @@ package enum NodeEnvironment {
       // The `checkout` boot step fetches the pinned commit if there is one, otherwise the branch.
       ("COMMIT", cluster.commit ?? cluster.checkout.ref),
       ("DIRECTORY", cluster.checkout.directory),
-      ("PACKAGES", words(cluster.packages)),
+      ("PACKAGES", words(cluster.packages.map { $0.argument(on: cluster.operatingSystem) })),
       ("INSTANCE_METADATA", words(metadata)),
-      ("NAME", node.host),
+      ("NAME", cluster.needsHostNames ? node.host : nil),
       ("HOST", cluster.hostedZone.map { _ in node.host }),
       ("HOSTED_ZONE", cluster.hostedZone),
       (

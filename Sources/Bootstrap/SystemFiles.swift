@@ -33,10 +33,11 @@ enum SystemFiles {
     ] + (cluster.isSecured ? ["systemctl enable --now kafka-node-renewal.timer"] : [])
   }
 
-  /// A shell command that waits until the broker is up.
-  ///
-  /// This command runs before the profile's own `runcmd` commands, which may need the broker.
-  static let waitForBroker = "until kafka-node status --json | grep -q '\"up\": true'; do sleep 10; done"
+  /// The commands that run before the profile's own, which may need the broker and the profile's packages.
+  static func prerequisites(of cluster: Cluster) -> [String] {
+    ["until kafka-node status --json | grep -q '\"up\": true'; do sleep 10; done"]
+      + (cluster.packages.isEmpty ? [] : ["kafka-node extra-packages"])
+  }
 
   /// Returns the profile's `write_files`, plus a copy of each kafka-node.service drop-in for kafka-node-boot.service.
   ///

@@ -12,9 +12,10 @@ package struct UserData: Sendable {
 
   /// The document, as cloud-init reads it.
   package let document: [UInt8]
-  /// The document as gzip if any node's document is too large as text; otherwise nil.
+  /// The document as gzip if that was requested, or if any node's document is too large as text; otherwise nil.
   package let gzip: [UInt8]?
-  private let tree: Mapping
+  fileprivate let header: [String]
+  fileprivate let tree: Mapping
 
   /// Whether the user-data fits EC2's size limit.
   package var isWithinSizeLimit: Bool { (gzip ?? document).count <= Self.limit }
@@ -34,10 +35,11 @@ package struct UserData: Sendable {
   ///
   /// libyaml can't write comments, so the header comments are prepended to its output.
   fileprivate init(header: [String], tree: Mapping, isCompressed: Bool) {
-    let comments = header + (isCompressed ? ["Too large for EC2 as text: paste user-data.gz.base64 instead."] : [])
+    let comments = header + (isCompressed ? ["Paste the gzip file instead."] : [])
     document =
       Array("#cloud-config\n\(comments.map { "# \($0)\n" }.joined())".utf8) + YAMLNode(.mapping(tree)).yamlBytes
     gzip = isCompressed ? Bootstrap.gzip(document) : nil
+    self.header = header
     self.tree = tree
   }
 }
@@ -75,14 +77,31 @@ package struct UserDataBuilder: Sendable {
     let main: YAMLNode = [
       "path": "/usr/sbin/kafka-node", "permissions": .string("0755"), "content": .literal(script.main),
     ]
-    let file = NodeFile(path: "/etc/kafka-node/\(Self.supportName)", content: script.support)
+    let file = Self.supportFile(of: script)
     // If the whole document is gzipped, embed support.sh as plain text. Text compresses better than base64.
     let support: YAMLNode =
       isCompressed
       ? file.item
       : ["path": .string(file.path), "encoding": "gz+b64", "content": .string(base64(script.packedSupport))]
     commonFiles =
-      acls.filter { !$0.isBundled }.map(\.item) + [main] + SystemFiles.all(of: cluster).map(\.item) + [support]
+      acls.filter { !$0.isBundled }.map(\.item) + SystemFiles.all(of: cluster).map(\.item) + [main, support]
+  }
+
+  private static func supportFile(of script: BootScript) -> NodeFile {
+    NodeFile(path: "/etc/kafka-node/\(supportName)", content: script.support)
+  }
+
+  /// The document to compress, in which support.sh is not encoded a second time.
+  package func documentForGzip(of userData: UserData) -> [UInt8] {
+    if isCompressed { return userData.document }
+    let support = Self.supportFile(of: script)
+    var tree = userData.tree
+    tree["write_files"] = .sequence(
+      (tree["write_files"]?.sequence ?? []).map {
+        $0.mapping?["path"]?.scalar?.text == support.path ? support.item : $0
+      }
+    )
+    return UserData(header: userData.header, tree: tree, isCompressed: false).document
   }
 
   /// The user-data of a launch template, which may be too large for EC2.
@@ -90,7 +109,11 @@ package struct UserDataBuilder: Sendable {
   /// `launchHash` is the hash by which `cluster.sh` recognises instances of this launch template.
   package func userData(of launch: NodeGroup, _ nodes: [RenderedNode], launchHash: String) -> UserData {
     let files = NodeFile.all(of: nodes, in: cluster).compactMap(item) + commonFiles
-    return UserData(header: header(of: launch, launchHash: launchHash), tree: tree(files), isCompressed: isCompressed)
+    let header = header(of: launch, launchHash: launchHash)
+    let userData = UserData(header: header, tree: tree(files), isCompressed: isCompressed)
+    if userData.isWithinSizeLimit || cluster.packages.isEmpty { return userData }
+    // Version 0.5 listed the packages only once. Omit the advice, which the README has too, so that its profiles keep their form.
+    return UserData(header: [header[0]], tree: userData.tree, isCompressed: isCompressed)
   }
 
   private func item(_ file: NodeFile) -> YAMLNode? {
@@ -107,11 +130,19 @@ package struct UserDataBuilder: Sendable {
   private func tree(_ files: [YAMLNode]) -> Mapping {
     let config = cluster.cloudConfig
     let commands = config["runcmd"]?.sequence ?? []
-    let start = SystemFiles.commands(of: cluster) + (commands.isEmpty ? [] : [SystemFiles.waitForBroker])
+    let start = SystemFiles.commands(of: cluster) + (commands.isEmpty ? [] : SystemFiles.prerequisites(of: cluster))
     var tree: Mapping = [
       "write_files": YAMLNode(.sequence(files + SystemFiles.withBootDropIns(config["write_files"]?.sequence ?? []))),
       "runcmd": YAMLNode(.sequence(start.map(YAMLNode.string) + commands)),
     ]
+    if !cluster.packages.isEmpty {
+      tree["packages"] =
+        YAMLNode.sequence(
+          cluster.packages.map { package in
+            package.version.map { [.string(package.name), .string($0)] } ?? .string(package.name)
+          }
+        ).inFlow
+    }
     tree.entries += config.entries.filter { tree[$0.key] == nil }
     return tree
   }
@@ -131,7 +162,7 @@ package struct UserDataBuilder: Sendable {
       "Troubleshooting: sudo kafka-node status",
       cluster.claimsVolumes
         ? "Requires an existing data volume with the tags \(tags.joined(separator: " "))"
-        : "In an Auto Scaling group, a replacement starts empty. Set data.claim to prevent that.",
+        : "An Auto Scaling replacement starts empty without data.claim and route53.",
       cluster.needsPermissions
         ? launch.instanceProfile.map { "Requires the IAM role of instance profile \($0)." } : nil,
       cluster.hostedZone.map { "Requires the Route 53 hosted zone \($0)." },

@@ -85,7 +85,7 @@ extension ChangeCheck {
     )
   }
 
-  /// Warns once if the new files could not simply be rolled out, in case the user pasted the old ones and forgot the key.
+  /// Adds one note if the new files could not simply be rolled out, in case the user pasted the old ones and forgot the key.
   private static func checkDraft(
     _ cluster: Cluster,
     _ composeFiles: [Int: YAMLNode],
@@ -96,14 +96,11 @@ extension ChangeCheck {
     let order = check(from: deployment, to: nodes(of: cluster, composeFiles), of: cluster, into: &found)
     let error = found.all.first { $0.severity == .error }
     guard error != nil || order.isStagePending || !order.steps.isEmpty else { return }
-    diagnostics.warning(
+    UpgradeRoute(from: deployment, toNewer: cluster.release)?.report(isDraft: true, into: &diagnostics)
+    diagnostics.note(
       .draftChange,
       "`draft: true` allows this change, which would \(error == nil ? "need several rollouts" : "be rejected") for a running cluster",
-      at: error?.location ?? cluster.location,
-      help:
-        "if brokers already run from the previous files in \(deployment.directory), don't use the new ones: restore the "
-        + "previous files, delete `draft: true`, and render again",
-      notes: error.map { [Diagnostic.Note("for a running cluster: \($0.message)", at: nil)] } ?? []
+      at: error?.location ?? cluster.location
     )
   }
 
@@ -117,7 +114,8 @@ extension ChangeCheck {
     guard let stage = order.stage, let position = order.stagePosition else { return }
     let difference =
       cluster.postponed.isEmpty
-      ? "They match the profile" : "They leave out \(formattedList(cluster.postponed)), which the next stage adds"
+      ? "They match the profile"
+      : "They leave out \(formattedList(cluster.postponed)), which the next stage adds. \(cluster.growthOutlook)"
     let script = ChangePlan.script(in: state.directory)
     diagnostics.note(
       .stage,

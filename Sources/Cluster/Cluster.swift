@@ -29,6 +29,8 @@ package struct Cluster: Sendable {
   package let isAddingVoters: Bool
   /// The parts of the profile that are left out until a later stage, as phrases for a message.
   package internal(set) var postponed: [String] = []
+  /// The monthly cost of the whole profile in USD, if parts of it are postponed.
+  package internal(set) var finalCost: Int?
   package let listeners: [Listener]
   package internal(set) var tunnelListener: Listener?
   /// The security settings; nil for a cluster without authentication.
@@ -62,11 +64,12 @@ package struct Cluster: Sendable {
   /// The pinned commit, if any.
   package let commit: String?
   /// Extra packages from `cloud_config`.
-  package let packages: [String]
+  package let packages: [SystemPackage]
   /// The profile's `cloud_config`.
   ///
   /// Its `write_files` and `runcmd` are appended to the generated entries. All other YAML keys are copied to the user-data unchanged.
   package let cloudConfig: Mapping
+  package let previousCommands: PreviousCommands
 
   // MARK: The instances
 
@@ -87,6 +90,8 @@ package struct Cluster: Sendable {
   package let securityGroups: [String]
   /// The existing IAM instance profile to use; nil if the user did not specify one.
   package let instanceProfile: Located<String>?
+  /// The managed policies of the nodes' role: ARNs, or names of AWS managed policies.
+  package let policies: [Located<String>]
   /// The profile's tags for instances and volumes.
   package let tags: [Setting]
   package let deliveryMethods: [Located<DeliveryMethod>]
@@ -171,7 +176,7 @@ extension Cluster {
   package func runs(_ service: Service, on node: ClusterNode) -> Bool { placement(of: service)?.runs(on: node) == true }
 
   /// The names of the profiles that come with the program.
-  package static let shippedNames: Set<String> = ["asg", "dev", "prod", "kraft-dev", "kraft-prod"]
+  package static let shippedNames: Set<String> = ["asg", "dev", "prod", "kraft-dev", "kraft-prod", "quickstart"]
 
   /// Whether KRaft controllers run in separate containers.
   package var hasIsolatedControllers: Bool { placement(of: .controller) != nil }

@@ -34,6 +34,8 @@ extension ClusterScript {
       ("REGION", cluster.region ?? ""),
       ("VPC", network.vpc?.value ?? ""),
       ("DOMAIN", cluster.hostNamesFollowInstances ? "" : cluster.commonDomain ?? ""),
+      ("SHARED_DOMAIN", cluster.hasSharedDomain ? "yes" : ""),
+      ("POLICIES", AccessPolicy.managedPolicies(of: cluster).joined(separator: " ")),
       ("IDENTITY", cluster.identity.value.rawValue),
       ("CLAIMS", cluster.claimsVolumes ? "yes" : ""),
       ("RELEASE", cluster.release.version),

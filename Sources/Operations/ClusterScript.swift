@@ -76,7 +76,7 @@ package enum ClusterScript {
     parts += [.requirements, .rendered, .launch, .lostVolumes]
     parts += [.beforeLaunch, .vpc] + (cluster.usesAWSCLI || carryover.mayBeLaunchedManually ? [.untagged] : [])
     if cluster.claimsVolumes && cluster.tracksResources { parts.append(.earlierVolumes) }
-    parts += partsOfForm(of: cluster) + (cluster.hostNamesFollowInstances ? [] : [.dns])
+    parts += partsOfForm(of: cluster) + (cluster.scriptWritesDNSRecords ? [.dns] : [])
     parts += [.connect, .status, .logs, .stop, .shell] + (hasUI ? [.ui] : [])
     parts += cluster.forwardedListener == nil ? [.noTunnel] : [.tunnel, .tunnelSessions]
     if hasUI || cluster.forwardedListener != nil { parts.append(.forward) }

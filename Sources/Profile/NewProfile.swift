@@ -182,12 +182,10 @@ package struct NewProfile: Sendable {
       )
     }
     if let email { parts.append((nil, .init(key: "alarms", value: (["email": .string(email)] as YAMLNode).inFlow))) }
-    // Omit `backup` if the user will paste the user-data into a launch template by hand. In that case, nothing would
-    // create the snapshot policy.
-    if !isForDevelopment, !isForOneGroup || delivery != [.launchTemplate] {
+    if !isForDevelopment {
       parts.append(
         (
-          "`cluster.sh launch` sets up daily snapshots of the data volumes; `plan` shows the cost.",
+          "The launch sets up daily snapshots of the data volumes; `plan` shows the cost.",
           .init(key: "backup", value: (["days": 7] as YAMLNode).inFlow)
         )
       )

@@ -44,8 +44,9 @@ package struct Pipeline {
     let clusters = resolve(into: &diagnostics)
     if diagnostics.hasErrors { return nil }
     let renderings = clusters.compactMap { render($0, by: program, into: &diagnostics) }
-    // The advice for a cluster that isn't running makes the errors about it irrelevant, so it comes first.
+    // The route, and the advice for a cluster that isn't running, say what to do about the errors, so they come first.
     diagnostics.moveToFront(.neverLaunched)
+    diagnostics.moveToFront(.upgradeRoute)
     return renderings.count == clusters.count ? renderings : nil
   }
 

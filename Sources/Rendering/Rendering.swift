@@ -91,6 +91,6 @@ package struct Rendering: Sendable {
 
   /// The size in bytes of each launch template's user-data after gzip compression.
   package var compressedSizes: [Int] {
-    launches.map(\.compressed.count)
+    launches.map { ($0.userData.gzip ?? gzip(builder.documentForGzip(of: $0.userData))).count }
   }
 }

@@ -24,11 +24,11 @@ struct ResolvedProfile {
     // Keep each profile's errors separate, so that one run reports the errors of all profiles.
     var found = profile.diagnostics
     var route: UpgradeRoute?
-    defer {
-      diagnostics.append(contentsOf: found.sortedByLocation)
-      route?.report(into: &diagnostics)
-    }
     var state: PreviousState?
+    defer {
+      route?.report(isDraft: state?.replacedDraft != nil, into: &diagnostics)
+      diagnostics.append(contentsOf: found.sortedByLocation)
+    }
     var carryover = Carryover.forPasting
     let load = { (name: String, isDraft: Bool) in
       state = loadState(name).map { isDraft ? $0.forDraft : $0 }
@@ -37,7 +37,7 @@ struct ResolvedProfile {
     }
     guard let tree = profile.tree, let cluster = Cluster.resolve(tree, carryover: load, into: &found) else {
       // A distant release often rejects settings that the running one needs. The route says when to change them.
-      if let deployment = state?.deployment,
+      if let deployment = state?.deployment ?? state?.replacedDraft,
         let release = profile.tree?.mapping?["release"]?.scalar.flatMap({ Release.named($0.text) })
       {
         route = UpgradeRoute(from: deployment, toNewer: release)

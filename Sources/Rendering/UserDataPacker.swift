@@ -53,7 +53,7 @@ struct UserDataPacker {
         isCompressed: isCompressed
       )
     }
-    var fitted = attempt(cluster, isCompressed: false)
+    var fitted = attempt(cluster, isCompressed: encoding.isCompressed)
     let bundles: [BundleContent?] = [nil] + BundleContent.allCases.filter { $0 != .monitoring || cluster.hasMetrics }
     for content in bundles where fitted.needsSmallerForm {
       var cluster = cluster

@@ -37,6 +37,11 @@ package struct PreviousState: Sendable {
     if case .damaged = content { true } else { false }
   }
 
+  /// The nodes of the files that a draft replaces, if any.
+  package var replacedDraft: Deployment? {
+    if case .draft(let deployment) = content { deployment } else { nil }
+  }
+
   /// The nodes that are taken to be running, if any.
   package var deployment: Deployment? {
     if case .present(let deployment) = content { deployment } else { nil }

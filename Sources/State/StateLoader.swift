@@ -73,6 +73,7 @@ package struct StateLoader {
       deployment.stage = StageRecord(manifest: manifest, history: history)
       content = .present(deployment)
       carryover.add(deployment)
+      carryover.commands = PreviousCommands(in: nodes.map(\.composeFile) + userDataWithScripts(of: manifest))
     }
     return PreviousState(
       directory: directory,
@@ -132,6 +133,18 @@ package struct StateLoader {
     }
     guard let stored, has(ClusterScript.path) else { return (stored, generatedFiles) }
     return (AcceptedHashes.addingLaunchHashes(to: stored, read: readIfPossible), generatedFiles)
+  }
+
+  /// One user-data document for each distinct set of commands and files from the profile.
+  ///
+  /// A damaged document is left out, because `render` writes it again.
+  private func userDataWithScripts(of manifest: RenderManifest) -> [YAMLNode] {
+    var (loader, seen): (StateLoader, Set<[String]>) = (self, [[]])
+    return manifest.nodes.sorted { $0.key < $1.key }.compactMap { id, entry in
+      let keys = entry.entries.map(\.key).filter { $0 == "user_data.runcmd" || $0.bytewise.hasPrefix("write_files.") }
+      guard seen.insert(keys).inserted else { return nil }
+      return loader.document(at: "\(has("brokers") ? "brokers" : "broker-\(id)")/user-data.yaml")
+    }
   }
 
   private mutating func node(withID id: Int) -> NodeSnapshot? {

@@ -63,7 +63,13 @@ extension Parser {
       ("!!float", _, _):
       diagnostics.error(.yamlTag, "the tag \(quoted(name)) doesn't match the type of this value", at: node.location)
     default:
-      diagnostics.error(.yamlTag, "unknown tag \(quoted(name))", at: node.location, help: "remove the tag")
+      diagnostics.error(
+        .yamlTag,
+        "unknown tag \(quoted(name))",
+        at: node.location,
+        help: name == "!!binary"
+          ? "remove the tag. In `write_files`, also set `encoding: b64`, or `gz+b64` for gzip" : "remove the tag"
+      )
     }
   }
 

@@ -144,6 +144,15 @@ extension YAMLNode {
     if case .sequence(let items) = content { items } else { nil }
   }
 
+  /// All scalars in the tree, without the keys.
+  package var leaves: [YAMLNode] {
+    switch content {
+    case .scalar: [self]
+    case .sequence(let items): items.flatMap(\.leaves)
+    case .mapping(let mapping): mapping.entries.flatMap(\.value.leaves)
+    }
+  }
+
   package var mapping: Mapping? {
     if case .mapping(let mapping) = content { mapping } else { nil }
   }

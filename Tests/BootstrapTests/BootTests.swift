@@ -119,7 +119,7 @@ struct BootTests {
   @Test func `nothing starts without the volume`() throws {
     let run = try Machine().run("kafka-node boot; echo status $?; grep docker /calls")
     #expect(
-      run.output.hasSuffix("step disk failed: no volume is attached as /dev/sdf.\nstatus 1\n"),
+      run.output.hasSuffix("step disk failed: no volume is attached as /dev/sdf. Found: \nstatus 1\n"),
       "\(run.output)"
     )
   }
@@ -157,5 +157,16 @@ struct BootTests {
     #expect(
       run.output.hasPrefix("usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|packages|disk|mount|")
     )
+  }
+
+  @Test func `a blocked git server is tried less and less often, and holds up no other step`() throws {
+    let machine = try machine()
+    try machine.set(["STEPS": "verify checkout"])
+    try machine.replace(
+      "sleep",
+      by: "[ $1 = 30 ] || exit 1; printf . >> /rounds; [ $(wc -c < /rounds) -lt 12 ] || kill $PPID"
+    )
+    try machine.replace("git", by: "flock -n /run/kafka-node printf x >> /rounds; exit 1")
+    #expect(try machine.run("kafka-node service &> /dev/null; cat /rounds").output == "x.x..x....x.")
   }
 }

@@ -178,7 +178,7 @@ struct DiskTests {
     let other = try machine.attach(as: "sdg")
     try expectRefusal(
       machine,
-      "kafka-node: no volume is attached as /dev/sdf.",
+      "kafka-node: no volume is attached as /dev/sdf. Found: sdg",
       of: other
     )
   }

@@ -33,12 +33,12 @@ struct MountTests {
     )
   }
 
-  @Test func `the original fstab is kept as fstab.orig`() throws {
+  @Test func `an edited line of the volume is replaced, and the other lines stay`() throws {
     try machine.attach(Machine.makeOurs)
     try machine.write("LABEL=root / ext4 defaults 0 1\n", to: "/etc/fstab")
-    let again = "sed -i s/noatime/ro/ /etc/fstab; kafka-node mount 2> /dev/null; cat /etc/fstab /etc/fstab.orig"
+    let again = "sed -i s/noatime/ro/ /etc/fstab; kafka-node mount 2> /dev/null; cat /etc/fstab"
     let run = try machine.run("kafka-node mount; \(again)")
-    #expect(run.output == "LABEL=root / ext4 defaults 0 1\n\(line)\nLABEL=root / ext4 defaults 0 1\n")
+    #expect(run.output == "LABEL=root / ext4 defaults 0 1\n\(line)\n")
   }
 
   @Test func `the bare mount point can't be written to, but the volume can`() throws {

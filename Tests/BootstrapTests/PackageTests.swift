@@ -112,4 +112,11 @@ struct PackageTests {
     )
     #expect(run.output.components(separatedBy: "docker create").count == 2)
   }
+
+  @Test func `a package is retried in its version, and keeps its settings file`() throws {
+    let config = "cloud_config: {packages: [{apt: [[jq, 1.10]]}]}"
+    let debian = Machine.plain.replacing("type: m5.large", with: "operating_system: debian-13")
+    let run = try Machine(profile: "\(debian)\n\(config)\n").run("kafka-node extra-packages; cat /calls")
+    #expect(run.output.hasSuffix("--force-confold install jq=1.10\n"), "\(run.output)")
+  }
 }

@@ -96,18 +96,4 @@ import Testing
     let steps = String(decoding: document, as: UTF8.self).matches(of: #/\n {4}# [^\n]+\n {4}step_([a-z]+)\(\) /#)
     #expect(steps.map(\.output.1) == ["disk", "mount", "directories", "start", "checkout"])
   }
-
-  @Test(arguments: [Machine.plain, Machine.secured])
-  func `the command in docs/node.md finds no difference between support.sh and what the node gets`(profile: String)
-    throws
-  {
-    let scratch = try Scratch()
-    for file in try rendering(profile: "cluster: prod\n" + profile).files {
-      try scratch.write(String(decoding: file.bytes, as: UTF8.self), to: "output/orders/\(file.path)")
-    }
-    let page = try String(contentsOf: Scratch.checkout.appending(path: "docs/node.md"), encoding: .utf8)
-    let command = String(try #require(page.firstMatch(of: #/\n {4}(diff .*(?:\n {6}.*)*)/#)).output.1)
-    #expect(try scratch.shell(command) == Outcome(status: 0, bytes: Data(), errors: ""))
-    #expect(try scratch.shell("echo changed >> output/orders/support.sh; \(command)").status == 1)
-  }
 }

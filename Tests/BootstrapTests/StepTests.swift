@@ -143,4 +143,20 @@ struct StepTests {
         """
     )
   }
+
+  @Test func `the checkout points Compose at the node's file, shows our edits, and can't be edited`() throws {
+    let machine = try Machine()
+    try machine.makeRepository()
+    let run = try machine.run(
+      """
+      kafka-node checkout; echo '# rolled' >> /etc/kafka-node/docker-compose.yml; kafka-node checkout
+      cd /opt/kafka-node/cp-all-in-one
+      for edit in 'tee docker-compose.yml' 'tee .env' 'git checkout .' 'touch compose.override.yml'; do
+        $edit < /dev/null &> /dev/null && echo $edit
+      done
+      cat .env; git diff | grep -E '^-version|rolled'
+      """
+    )
+    #expect(run.output == "COMPOSE_FILE=/etc/kafka-node/docker-compose.yml\n-version: \"2\"\n+# rolled\n")
+  }
 }

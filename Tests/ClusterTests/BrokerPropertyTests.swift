@@ -151,7 +151,7 @@ import Testing
     ("transaction.state.log.min.isr: «3»", "all-in-sync"), ("transaction.state.log.min.isr: «1»", "one-copy"),
   ])
   func `settings that can lose records or block writes get a warning`(_ property: String, _ id: String) {
-    expect(profile(nodes: 3, "broker: {\(property)}"), besides: ["end-of-support"], gives: .warning(id))
+    expect(profile(nodes: 3, "broker: {\(property)}"), besides: ["end-of-support", "zone-quorum"], gives: .warning(id))
   }
 
   // MARK: Related properties
@@ -199,7 +199,7 @@ import Testing
   @Test func `a low replication factor on the offsets topic gets a warning`() {
     let text =
       "cluster: a\nrelease: 8.3.0\nnodes: {count: 3, host: 'k-{id}.example'}\nbroker: {offsets.topic.replication.factor: «1»}\n"
-    expect(text, besides: [], gives: .warning("one-copy"))
+    expect(text, besides: ["zone-quorum"], gives: .warning("one-copy"))
   }
 
   private func newest(_ more: String) -> String {

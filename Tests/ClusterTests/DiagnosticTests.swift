@@ -390,7 +390,7 @@ import YAML
 
   @Test(arguments: [1, 3])
   func `one node and three nodes get no redundancy warning`(_ nodes: Int) {
-    expect(profile(nodes: nodes), besides: ["end-of-support"])
+    expect(profile(nodes: nodes), besides: ["end-of-support", "zone-quorum"])
   }
 
   @Test(arguments: ["public-ipv4", "public-hostname"])

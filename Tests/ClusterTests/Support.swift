@@ -12,7 +12,7 @@ func profile(nodes: Int, release: String = "5.3.1", _ more: String = "") -> Stri
 /// Warnings that many test profiles trigger incidentally, and that tests ignore by default.
 let incidentalWarnings: Set<String> = [
   "end-of-support", "one-server", "one-copy", "public-plaintext", "stale-name", "foreign-address", "small-volume",
-  "all-in-sync", "single-copies", "kept-for-ever",
+  "all-in-sync", "single-copies", "kept-for-ever", "zone-quorum", "hidden-domain", "late-commands", "closed-ssh-port",
 ]
 
 /// Resolves a profile and returns its diagnostics, except those with an id in `besides`.

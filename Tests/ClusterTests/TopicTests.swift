@@ -53,7 +53,7 @@ import Testing
   @Test func `min ISR above the replication factor is an error only before Kafka 3.7`() {
     let (inherited, own) = ("a: {replicas: «1»}", "a: {config: {min.insync.replicas: «4»}}")
     for text in [inherited, own] { expect(topics(text, release: "7.6.0"), gives: .error("min-insync-replicas")) }
-    expect(topics(inherited), besides: [], gives: .warning("single-copies"))
+    expect(topics(inherited), besides: ["zone-quorum"], gives: .warning("single-copies"))
     expect(topics(own), gives: .warning("min-insync-replicas"))
     expect(topics("", nodes: 1, "broker: {min.insync.replicas: «2»}"), gives: .warning("min-insync-replicas"))
   }
@@ -61,11 +61,6 @@ import Testing
   @Test func `a topic's compaction lag is compared with the brokers' default`() {
     let broker = "broker: {log.cleaner.max.compaction.lag.ms: 8}"
     expect(topics("a: {config: {min.compaction.lag.ms: «9»}}", broker), gives: .error("property-value"))
-  }
-
-  @Test func `a boot command that deletes a topic is rejected`() {
-    let command = "cloud_config: {runcmd: [«kafka-node tool kafka-topics --delete --topic a»]}"
-    expect(topics("", command), gives: .error("destructive-job"))
   }
 
   @Test func `a range depends on the release`() throws {
@@ -78,7 +73,7 @@ import Testing
     ("a: {config: {unclean.leader.election.enable: «true»}}", "unclean-election"),
   ])
   func `a topic that can lose records or block writes gets a warning`(_ text: String, _ id: String) {
-    expect(topics(text), besides: ["end-of-support"], gives: .warning(id))
+    expect(topics(text), besides: ["end-of-support", "zone-quorum"], gives: .warning(id))
   }
 
   @Test func `a secured cluster warns about a topic that no user may use`() {

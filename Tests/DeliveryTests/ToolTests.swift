@@ -55,7 +55,9 @@ import Testing
     let outcome = try #require(LocalAWS.shared).shell(
       """
       \(region)
-      render --delivery terraform
+      policy=$(aws iam create-policy --policy-name tf-agent --query Policy.Arn --output text \
+        --policy-document '{"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "s3:GetObject", "Resource": "*"}]}')
+      render --delivery terraform --set "instance.policies=[$policy]"
       render --delivery terraform --set cluster=tf-volume --set identity=volume --set nodes.count=2
       render --delivery terraform --set cluster=tf-addresses \
         --set 'nodes=[{id: 1, host: k1.example, zone: ap-northeast-2a, address: 172.31.0.11}]'
@@ -77,6 +79,7 @@ import Testing
       ! terraform destroy -refresh=false -no-color -auto-approve > log 2>&1
       grep -c 'Instance cannot be destroyed' log
       cd ../../..
+      aws iam list-attached-role-policies --role-name kafka-tf-fixed-broker-2 --query 'AttachedPolicies[].PolicyName' --output text
       aws ec2 describe-volumes --filters Name=tag:kafka-cluster,Values=tf-fixed \
         --query "Volumes[0].Tags[?Key=='team'].Value" --output text
       \(Self.compareUserData)
@@ -84,7 +87,7 @@ import Testing
       in: scratch,
       withTerraform: true
     )
-    #expect(outcome == Outcome(status: 0, bytes: Data("6\na ${b} %{c}\n".utf8), errors: ""))
+    #expect(outcome == Outcome(status: 0, bytes: Data("6\ntf-agent\na ${b} %{c}\n".utf8), errors: ""))
   }
 
   private static let kinds = ["fixed", "volume", "one"]
@@ -95,7 +98,7 @@ import Testing
       profile(
         "cfn-\(kind)",
         "identity: \(kind == "volume" ? "volume" : "fixed")\nlifecycle_hook: true\nroute53: {zone_id: Z0123456789}\n"
-          + "alarms: {email: ops@example.com}\nbackup: {}"
+          + "alarms: {email: ops@example.com}\nbackup: {}\ninstance: {policies: [CloudWatchAgentServerPolicy]}"
       ),
       to: "cluster.yaml"
     )

@@ -69,7 +69,7 @@ import Testing
     )
     #expect(
       steps(in: text) == [
-        "Network", "Security group", "IAM", "Hosted zone", "Data volumes", "Launch template", "Auto Scaling group",
+        "Network", "Hosted zone", "Security group", "IAM", "Data volumes", "Launch template", "Auto Scaling group",
         "Check",
         "Profile",
       ]
@@ -96,7 +96,7 @@ import Testing
     let text = try readme(Self.three + "delivery: [launch-template]\n")
     #expect(
       steps(in: text) == [
-        "Network", "Security group", "IAM", "Hosted zone", "Launch templates", "Instances", "DNS records", "Check",
+        "Network", "Hosted zone", "Security group", "IAM", "Launch templates", "Instances", "DNS records", "Check",
         "Profile",
       ]
     )

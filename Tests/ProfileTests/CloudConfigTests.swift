@@ -112,7 +112,7 @@ struct CloudConfigTests {
     "/etc/systemd/system/data.mount", "/etc/systemd/system/data.automount", "/etc/systemd/system/service.d/a.conf",
     "/etc/systemd/system/kafka-.service.d/a.conf", "/etc/systemd/system/kafka-node.service.d/a.conf",
     "/etc/systemd/system/multi-user.target.wants/kafka-node.service", "/etc/cloud/cloud.cfg.d/99.cfg",
-    "/etc/cloud/cloud.cfg", "/var/lib/cloud/scripts/per-boot/a", "/dev/nvme1n1", "/dev/sdf", "/proc/sysrq-trigger",
+    "/etc/cloud/cloud.cfg", "/var/lib/cloud/instance/a", "/dev/nvme1n1", "/dev/sdf", "/proc/sysrq-trigger",
     "/sys/a", "/etc/repart.d/a.conf",
   ])
   func `a file that would break the broker is rejected with a reason`(_ path: String) {

@@ -238,7 +238,7 @@ import YAML
           timezone: Asia/Seoul
         """
     ).cloudConfig
-    #expect(config.packages.map(\.value) == ["jq", "g++"])
+    #expect(config.packages.map(\.name) == ["jq", "g++"])
     let files = try #require(config.others["write_files"]?.sequence)
     #expect(files.map { $0.mapping?["path"]?.scalar?.text } == ["/etc/motd", "/database/x"])
     #expect(files[0].mapping?["content"]?.scalar?.text == "a\0b $(id) ${X} 'q'")

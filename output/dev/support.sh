@@ -2,6 +2,8 @@
 # This file holds the volume's serial number while mkfs runs.
 export MKFS_MARKER=/etc/kafka-node/formatting
 
+# format_disk runs wipefs first, because the random bytes of a new volume can look like a signature.
+
 # True if this node started mkfs on the volume and did not finish. In that case sb_inprogress (byte 126 of the XFS superblock) is
 # still set.
 was_mkfs_interrupted() {
@@ -24,9 +26,18 @@ find_by_uuid() {
 find_by_name() {
   local disk
   readlink -e "${DEVICE/sd/xvd}" || for disk in /dev/nvme*n1; do
-    [[ /dev/$(nvme id-ctrl -b "$disk" | tail -c 1024 | head -c 32 | tr -d '\0 ') != *"$DEVICE" ]] || echo "$disk"
+    [[ /dev/$(device_name "$disk") != *"$DEVICE" ]] || echo "$disk"
   done | grep .
 }
+
+device_name() { nvme id-ctrl -b "$1" | tail -c 1024 | head -c 32 | tr -d '\0 '; }
+
+# Prints the device names of all attached volumes.
+device_names() {
+  local disk
+  for disk in /dev/nvme*n1; do device_name "$disk"; echo; done
+  ls /dev/xvd?
+} 2> /dev/null
 
 # Prints an NVMe disk's serial number, which is its volume id without the hyphen (EC2 user guide, "Amazon EBS and NVMe"). The
 # function fails for a Xen disk, which has no serial number.
@@ -76,8 +87,9 @@ has_word() { [[ " $1 " = *" $2 "* ]]; }
 is_defined() { declare -F "$1" > /dev/null; }
 
 main() {
+  local lock=/run/kafka-node
   [ $EUID = 0 ] || fail "run this with sudo."
-  install -dm 700 /run/kafka-node
+  install -dm 700 $lock
   case ${1-} in
     boot)
       systemctl start kafka-node
@@ -109,7 +121,9 @@ main() {
         exit 64
       fi
       # Take a lock, so that the service and an operator can't run boot steps at the same time. LOCKED lets one step call another.
-      if has_word "$STEPS" "$1" && [ -z "${LOCKED-}" ]; then LOCKED=yes exec flock /run/kafka-node "$0" "$@"; fi
+      # `checkout` has its own lock, because it can wait for minutes.
+      if [ "$1" = checkout ]; then lock=/opt; fi
+      if has_word "$STEPS" "$1" && [ -z "${LOCKED-}" ]; then LOCKED=yes exec flock $lock "$0" "$@"; fi
       echo "kafka-node: $1"
       "step_$1" "${@:2}"
       ;;
@@ -119,6 +133,7 @@ main() {
 # This directory has a file for each step that has started. The file holds the step's state: `running`, `done`, `failed: ERROR` or
 # `optional: ERROR`. The last state means that one of the OPTIONAL_STEPS failed, which does not affect Kafka.
 STATES=/run/kafka-node/steps
+round=0
 
 # Runs the steps in order, and stops if a required step fails. Until the broker is up, each retry starts from the first step,
 # because a volume may have been attached or detached in the meantime.
@@ -129,6 +144,8 @@ run_steps() {
     # Reload the settings, because the step `claim` can change them, including the list of steps.
     . /etc/kafka-node/node.env
     if ! has_word "$STEPS" "$step" || { is_done verify && is_done "$step"; }; then continue; fi
+    # The git server may be blocked for good, so try the last step only in rounds 1, 2, 4, 8 and so on.
+    if [ "$step" = checkout ] && is_done verify && ((++round & (round - 1))); then return 1; fi
     if run_step "$step"; then continue; fi
     result=1
     has_word "${OPTIONAL_STEPS-}" "$step" || break
@@ -175,6 +192,15 @@ start_docker() {
 # Since Compose 2.40.2, building with Bake needs Buildx 0.17, which Amazon Linux 2023 and Debian 13 lack (amazon-linux-2023#1032).
 compose() { docker_runs && COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"; }
 
+# write_immutable FILE [DIRECTORY]: writes a file of the checkout. Unless the containers run from the compose file there, its .env
+# makes Compose use the original, with the same project and variables (Compose manual, "Pre-defined environment variables"). So an
+# edit or an override file would have no effect, and `git checkout` could bring back a file without the data volume.
+write_immutable() {
+  chattr -f -i "$@" || true
+  cat > "$1"
+  chattr +i "$@" || true
+}
+
 # Runs when kafka-node.service stops. EC2 gives an instance about three minutes to shut down (awslabs/amazon-eks-ami#2390). During a
 # shutdown, the broker stops first and gets 120 seconds. The remaining time is for stopping the other containers and flushing the
 # volume.
@@ -197,7 +223,8 @@ step_packages() {
     dpkg --configure -a || true
     if type docker dockerd git mkfs.xfs nvme &> /dev/null && [ -z "$(dpkg --audit docker.io)" ]; then return; fi
     timeout 5m apt-get -qq update
-    apt-get -qyf install curl git nvme-cli xfsprogs
+    # apt also fails if it can't configure one of the profile's packages.
+    apt-get -qyf install curl git nvme-cli xfsprogs || type git mkfs.xfs nvme
     type dockerd &> /dev/null || apt-get -qy install docker.io
     # Since Debian 13 the client is a separate package, which docker.io only recommends.
     type docker &> /dev/null || apt-get -qy install docker-cli
@@ -298,7 +325,6 @@ step_room() {
 # Prints the node's status, and succeeds if no problem is found.
 show_status() {
   local brokers up=true problems text steps
-  [ ! -t 2 ] || echo "Querying Kafka..." >&2
   brokers=$(list_brokers) || up=false
   problems=$(find_problems 2>&1) || true
   text=$(describe_node 2>&1) || true
@@ -333,8 +359,8 @@ find_problems() {
   done
   docker_runs
   # Check that the host name resolves to this instance, not to the previous one. Skip public addresses, which do not appear on the
-  # instance's network interfaces.
-  read -r address _ < <(getent ahostsv4 "$NAME") || true
+  # instance's network interfaces. NAME is unset if clients connect by address.
+  read -r address _ < <(getent ahostsv4 "${NAME-localhost}") || true
   [[ ! ${address:-10.} =~ ^(10|172|192)[.] || $(ip -o address) = *" $address/"* ]] ||
     echo "$NAME resolves to ${address:-nothing}, not this instance."
   sed -n 's/.*container_name: //p' "$COMPOSE_FILE" | while read -r name; do check_container "$name"; done

@@ -12,6 +12,7 @@ CLUSTER='prod'
 CLUSTER_ID=''
 REGION='ap-northeast-2'
 DOMAIN='example.internal'
+SHARED_DOMAIN=''
 RELEASE='5.3.1'
 REQUIRES='release:5.3/metadata:zookeeper/security:off/quorum:1+2+3'
 COST='305'
@@ -1705,18 +1706,14 @@ find_private_zone() {
 # Writes the A records to the private hosted zone, or prints them if there is no zone. Does nothing until all brokers have instances, or if
 # the command has not planned it.
 update_dns() {
-  local addresses vpc zone answer='' broker address
+  local addresses vpc zone broker address
   is_planned overwrite "$(nodes host | first)" || return 0
   if [ "$(nodes broker "broker!=$held $(instances broker)")" ]; then return; fi
   addresses=$(instances broker,address "broker=$BROKERS")
   if [ "$addresses" = "$published" ]; then return; fi
   vpc=$(instances vpc | first)
   zone=$(find_private_zone) || exit
-  if [ -z "$zone" ] && [ -t 0 ]; then
-    log "$vpc has no private hosted zone for $DOMAIN. Creating one would hide that domain's other DNS records inside the VPC."
-    read -rp "Create it? [y/N] " answer
-  fi
-  if [[ $answer = [yY]* ]]; then
+  if [ -z "$zone" ] && [ -t 0 ] && wants_private_zone; then
     zone=$(aws route53 create-hosted-zone --name "$DOMAIN" --vpc "VPCRegion=$REGION,VPCId=$vpc" --caller-reference "$(date +%s)" \
       --query HostedZone.Id) || exit
   fi
@@ -1725,6 +1722,16 @@ update_dns() {
     if [ "$zone" ]; then write_record "$(node "$broker" host)" "$address"; else log "  $(node "$broker" host) A $address"; fi
   done <<< "$addresses"
   published=$addresses
+}
+
+wants_private_zone() {
+  local answer
+  log "$vpc has no private hosted zone for $DOMAIN. Creating one would hide that domain's other DNS records inside the VPC."
+  if [ "$SHARED_DOMAIN" ]; then
+    read -rp "No application in the VPC could resolve them. To create it anyway, type the domain: " answer && [ "$answer" = "$DOMAIN" ]
+  else
+    read -rp "Create it? [y/N] " answer && [[ $answer = [yY]* ]]
+  fi
 }
 
 # write_record HOST ADDRESS
@@ -1752,13 +1759,13 @@ dns_record() {
 ## connect [USER]
 ##   Produce and consume a test record, then print connection settings for applications.
 run_connect() {
-  local user=${1-} instance servers=$BOOTSTRAP_SERVERS
+  local user=${1-} instance servers=$BOOTSTRAP_SERVERS listed=''
   choose_user
   load_resources
   instance=$(serving_instance)
   time_limit=240 call_node "$instance" try_record > /dev/null || fail "could not write and read a record. Check $self status."
   echo "Wrote a record to the topic \`first\` and read it back."
-  printf 'Applications in the VPC connect to these bootstrap servers, without TLS or authentication:\n\n    %s\n' "$BOOTSTRAP_SERVERS"
+  printf 'Applications in the VPC connect to these bootstrap servers, without TLS or authentication:\n\n    %s\n' "${listed:-$BOOTSTRAP_SERVERS}"
   printf '%s\n' "${CLIENT_EXAMPLES//@SERVERS@/$servers}"
 }
 

@@ -2,6 +2,8 @@
 # This file holds the volume's serial number while mkfs runs.
 export MKFS_MARKER=/etc/kafka-node/formatting
 
+# format_disk runs wipefs first, because the random bytes of a new volume can look like a signature.
+
 # True if this node started mkfs on the volume and did not finish. In that case sb_inprogress (byte 126 of the XFS superblock) is
 # still set.
 was_mkfs_interrupted() {
@@ -24,9 +26,18 @@ find_by_uuid() {
 find_by_name() {
   local disk
   readlink -e "${DEVICE/sd/xvd}" || for disk in /dev/nvme*n1; do
-    [[ /dev/$(nvme id-ctrl -b "$disk" | tail -c 1024 | head -c 32 | tr -d '\0 ') != *"$DEVICE" ]] || echo "$disk"
+    [[ /dev/$(device_name "$disk") != *"$DEVICE" ]] || echo "$disk"
   done | grep .
 }
+
+device_name() { nvme id-ctrl -b "$1" | tail -c 1024 | head -c 32 | tr -d '\0 '; }
+
+# Prints the device names of all attached volumes.
+device_names() {
+  local disk
+  for disk in /dev/nvme*n1; do device_name "$disk"; echo; done
+  ls /dev/xvd?
+} 2> /dev/null
 
 # Prints an NVMe disk's serial number, which is its volume id without the hyphen (EC2 user guide, "Amazon EBS and NVMe"). The
 # function fails for a Xen disk, which has no serial number.

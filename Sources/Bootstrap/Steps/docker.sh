@@ -16,6 +16,15 @@ start_docker() {
 # Since Compose 2.40.2, building with Bake needs Buildx 0.17, which Amazon Linux 2023 and Debian 13 lack (amazon-linux-2023#1032).
 compose() { docker_runs && COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"; }
 
+# write_immutable FILE [DIRECTORY]: writes a file of the checkout. Unless the containers run from the compose file there, its .env
+# makes Compose use the original, with the same project and variables (Compose manual, "Pre-defined environment variables"). So an
+# edit or an override file would have no effect, and `git checkout` could bring back a file without the data volume.
+write_immutable() {
+  chattr -f -i "$@" || true
+  cat > "$1"
+  chattr +i "$@" || true
+}
+
 # Runs when kafka-node.service stops. EC2 gives an instance about three minutes to shut down (awslabs/amazon-eks-ami#2390). During a
 # shutdown, the broker stops first and gets 120 seconds. The remaining time is for stopping the other containers and flushing the
 # volume.

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Runs the STEPS of node.env in order, at every boot. Each is safe to repeat.
+# Runs the STEPS of node.env in order at each boot.
 set -euo pipefail
 . /etc/kafka-node/node.env
-# Helpers and the other steps. Commented source: support.sh in the output directory.
+# Commented source: the rendered support.sh.
 . /etc/kafka-node/support.sh

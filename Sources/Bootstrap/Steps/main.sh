@@ -1,7 +1,8 @@
 #!/bin/bash
 main() {
+  local lock=/run/kafka-node
   [ $EUID = 0 ] || fail "run this with sudo."
-  install -dm 700 /run/kafka-node
+  install -dm 700 $lock
   case ${1-} in
     boot)
       systemctl start kafka-node
@@ -33,7 +34,9 @@ main() {
         exit 64
       fi
       # Take a lock, so that the service and an operator can't run boot steps at the same time. LOCKED lets one step call another.
-      if has_word "$STEPS" "$1" && [ -z "${LOCKED-}" ]; then LOCKED=yes exec flock /run/kafka-node "$0" "$@"; fi
+      # `checkout` has its own lock, because it can wait for minutes.
+      if [ "$1" = checkout ]; then lock=/opt; fi
+      if has_word "$STEPS" "$1" && [ -z "${LOCKED-}" ]; then LOCKED=yes exec flock $lock "$0" "$@"; fi
       echo "kafka-node: $1"
       "step_$1" "${@:2}"
       ;;

@@ -7,7 +7,6 @@ step_mount() {
     awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > $new
     echo "$line" >> $new
     sync
-    [ -e /etc/fstab.orig ] || ln /etc/fstab /etc/fstab.orig
     mv $new /etc/fstab
     systemctl daemon-reload
   fi

@@ -6,7 +6,8 @@ step_packages() {
     dpkg --configure -a || true
     if type docker dockerd git mkfs.xfs nvme &> /dev/null && [ -z "$(dpkg --audit docker.io)" ]; then return; fi
     timeout 5m apt-get -qq update
-    apt-get -qyf install curl git nvme-cli xfsprogs
+    # apt also fails if it can't configure one of the profile's packages.
+    apt-get -qyf install curl git nvme-cli xfsprogs || type git mkfs.xfs nvme
     type dockerd &> /dev/null || apt-get -qy install docker.io
     # Since Debian 13 the client is a separate package, which docker.io only recommends.
     type docker &> /dev/null || apt-get -qy install docker-cli

@@ -2,6 +2,7 @@
 # This directory has a file for each step that has started. The file holds the step's state: `running`, `done`, `failed: ERROR` or
 # `optional: ERROR`. The last state means that one of the OPTIONAL_STEPS failed, which does not affect Kafka.
 STATES=/run/kafka-node/steps
+round=0
 
 # Runs the steps in order, and stops if a required step fails. Until the broker is up, each retry starts from the first step,
 # because a volume may have been attached or detached in the meantime.
@@ -12,6 +13,8 @@ run_steps() {
     # Reload the settings, because the step `claim` can change them, including the list of steps.
     . /etc/kafka-node/node.env
     if ! has_word "$STEPS" "$step" || { is_done verify && is_done "$step"; }; then continue; fi
+    # The git server may be blocked for good, so try the last step only in rounds 1, 2, 4, 8 and so on.
+    if [ "$step" = checkout ] && is_done verify && ((++round & (round - 1))); then return 1; fi
     if run_step "$step"; then continue; fi
     result=1
     has_word "${OPTIONAL_STEPS-}" "$step" || break

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Starts the broker, before any companion service.
+# Starts the broker.
 step_start() {
   start_docker
   compose up -d --pull missing --quiet-pull $BROKER_SERVICES

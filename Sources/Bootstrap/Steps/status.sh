@@ -2,7 +2,6 @@
 # Prints the node's status, and succeeds if no problem is found.
 show_status() {
   local brokers up=true problems text steps
-  [ ! -t 2 ] || echo "Querying Kafka..." >&2
   brokers=$(list_brokers) || up=false
   problems=$(find_problems 2>&1) || true
   text=$(describe_node 2>&1) || true
@@ -38,8 +37,8 @@ find_problems() {
   done
   docker_runs
   # Check that the host name resolves to this instance, not to the previous one. Skip public addresses, which do not appear on the
-  # instance's network interfaces.
-  read -r address _ < <(getent ahostsv4 "$NAME") || true
+  # instance's network interfaces. NAME is unset if clients connect by address.
+  read -r address _ < <(getent ahostsv4 "${NAME-localhost}") || true
   [[ ! ${address:-10.} =~ ^(10|172|192)[.] || $(ip -o address) = *" $address/"* ]] ||
     echo "$NAME resolves to ${address:-nothing}, not this instance."
   sed -n 's/.*container_name: //p' "$COMPOSE_FILE" | while read -r name; do check_container "$name"; done

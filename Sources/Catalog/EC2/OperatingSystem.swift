@@ -16,6 +16,21 @@ package enum OperatingSystem: String, Sendable, CaseIterable {
     }
   }
 
+  package var isAmazonLinux: Bool { self == .amazonLinux2023 || self == .amazonLinux2 }
+
+  /// The version of cloud-init in the operating system's packages.
+  ///
+  /// Ubuntu's updates follow cloud-init's releases.
+  package var cloudInitVersion: Version {
+    switch self {
+    case .amazonLinux2: Version(19, 3, 0)
+    case .amazonLinux2023: Version(22, 2, 2)
+    case .debian12: Version(22, 4, 2)
+    case .debian13: Version(25, 1, 4)
+    case .ubuntu24_04, .ubuntu22_04: Version(26, 1, 0)
+    }
+  }
+
   /// The default SSH user (Amazon EC2 user guide, "Manage system users").
   package var user: String {
     switch self {

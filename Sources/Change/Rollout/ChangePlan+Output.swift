@@ -85,9 +85,9 @@ extension ChangePlan {
 extension DiagnosticCollector {
   /// Removes the steps from the warnings, for a command that prints them as part of the plan.
   ///
-  /// A rejected change has no plan, so its steps stay.
+  /// A rejected change and a draft have no plan, so their steps stay.
   package mutating func removeSteps() {
-    if hasErrors { return }
+    if hasErrors || all.contains(where: { $0.id == .draftChange }) { return }
     removeNotes { $0.message.bytewise.hasPrefix(ChangePlan.stepLabel) }
     remove(.upgradeRoute)
   }

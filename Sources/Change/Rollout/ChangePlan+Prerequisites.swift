@@ -40,7 +40,7 @@ extension ChangePlan {
   }
 
   private static func ownRecords(_ groups: [Group], _ cluster: Cluster) -> String? {
-    guard !cluster.hostNamesFollowInstances, groups.contains(where: { [.launch, .replacement].contains($0.action) })
+    guard cluster.needsDNSRecords, groups.contains(where: { [.launch, .replacement].contains($0.action) })
     else { return nil }
     let exception = cluster.commonDomain.map { ", unless the VPC has a private hosted zone for `\($0)`" } ?? ""
     return

@@ -12,7 +12,7 @@ package struct RolloutPlan: Sendable {
   package internal(set) var ends: [String] = []
   /// The stage that `cluster.sh roll` applies next, if the change is rolled out in several stages.
   package internal(set) var stage: Stage?
-  /// Where the files are in an unfinished change of several stages, such as `stage 1 of 2 of growing the cluster`.
+  /// Where the files are in an unfinished change of several stages, such as `stage 1 of 3 of growing the cluster`.
   package internal(set) var stagePosition: String?
   /// The upgrade that the cluster is in, if any.
   package internal(set) var route: UpgradeRoute?

@@ -26,7 +26,8 @@ enum ChangeRules {
     (
       { $0.keepsIdentity },
       [
-        DeliveryMethodRule(), ClaimRule(), InstanceProfileRule(), VPCRule(), SecurityGroupChangeRule(), GroupSizeRule(),
+        DeliveryMethodRule(), ClaimRule(), InstanceProfileRule(), ManagedPolicyRule(), VPCRule(),
+        SecurityGroupChangeRule(), GroupSizeRule(),
         ZoneRule(), DataVolumeRule(), IngressChangeRule(),
       ]
     ),

@@ -7,7 +7,7 @@ import State
 /// The stage that the rendered files are.
 struct CurrentStage {
   let stage: Stage
-  /// Its place in an unfinished change, such as `stage 1 of 2 of growing the cluster`.
+  /// Its place in an unfinished change, such as `stage 1 of 3 of growing the cluster`.
   let position: String?
   /// Whether the plan must mention the stage.
   let isPending: Bool
@@ -44,7 +44,8 @@ extension ClusterChange {
     let (name, kinds) = kind.sequence
     var position: String?
     if let index = kinds.firstIndex(of: kind), index > 0 || !stage.next.isEmpty {
-      position = "stage \(index + 1) of \(kinds.count) of \(name)"
+      // Growing ends with an ordinary rollout, which turns on auto-join.
+      position = "stage \(index + 1) of \(kinds.count + (kind.change == .growth ? 1 : 0)) of \(name)"
     }
     return CurrentStage(stage: stage, position: position, isPending: isPending)
   }

@@ -12,7 +12,7 @@ extension ClusterChange {
   func stage(_ kind: StageKind, number: Int) -> Stage {
     var stage = Stage(of: kind.change, name: kind.rawValue, number: number)
     (stage.purpose, stage.steps, stage.next) = contents(of: kind)
-    stage.question = Self.questions[kind]
+    stage.question = Self.questions[kind].map { kind == .dynamicQuorum ? "\(cluster.growthOutlook). \($0)" : $0 }
     stage.restartsOnlyBroker = kind == .revertMetadata
     return stage
   }
@@ -173,5 +173,13 @@ extension ClusterChange {
     return (brokers.count > 1 ? [Step(.check, on: brokers, "has_setting \(listener)")] : [])
       + [Step(.prepare, on: brokers, useListener)]
       + (cluster.mode == .zookeeper ? [Step(.finish, on: firstVoter, "protect_znodes \(zooKeeper)")] : [])
+  }
+}
+
+extension Cluster {
+  /// What the user commits to with the first stage of growing.
+  var growthOutlook: String {
+    "Growing takes 3 rollouts"
+      + (finalCost.map { ", and the cluster then costs about \($0) USD a month\(priceCaveat)" } ?? "")
   }
 }

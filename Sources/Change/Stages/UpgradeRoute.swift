@@ -79,7 +79,7 @@ package struct UpgradeRoute: Sendable {
   }
 
   /// Adds a note that lists the steps, unless the cluster has passed all that it can be seen to pass.
-  package func report(into diagnostics: inout DiagnosticCollector) {
+  package func report(isDraft: Bool = false, into diagnostics: inout DiagnosticCollector) {
     guard let current = currentIndex, let end = steps.last?.goal.release else { return }
     let notes = steps.enumerated().flatMap { index, step in
       let label = "\(ChangePlan.stepLabel)\(index + 1)"
@@ -94,7 +94,10 @@ package struct UpgradeRoute: Sendable {
         .upgradeRoute,
         "\(before.directory) is at step \(current + 1) of \(steps.count) of the upgrade from release \(origin.version) to \(end.text)",
         at: nil,
-        help: "make one edit at a time. After each, run `render` and then `\(before.script) roll`"
+        help: (isDraft
+          ? "a new cluster needs none of these steps. For a running one, keep or restore its files, delete `draft: true`, and "
+          : "")
+          + "make one edit at a time. After each, run `render` and then `\(before.script) roll`"
           + (target.number < end ? ". Steps beyond release \(target.version) can wait" : ""),
         notes: notes.map { Diagnostic.Note($0, at: nil) }
       )

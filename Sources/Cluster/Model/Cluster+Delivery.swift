@@ -49,14 +49,51 @@ extension Cluster {
   /// Whether a node's host name automatically resolves to the new instance after a replacement.
   package var hostNamesFollowInstances: Bool { hostedZone != nil || nodes.allSatisfy { $0.address != nil } }
 
+  /// Whether anything outside a node must resolve the host names.
+  ///
+  /// Nothing does if a single broker advertises its address. Its own containers resolve the name without DNS.
+  package var needsHostNames: Bool {
+    if nodes.count > 1 || isSecured || hasMetrics || hostedZone != nil { return true }
+    return services.contains(where: \.facts.service.returnsHostName) || !externalClientListener.advertisesInstance
+      || clientListeners.contains { !isInterBroker($0) && !$0.advertisesInstance }
+  }
+
+  /// Whether somebody must point the host name at each new instance.
+  package var needsDNSRecords: Bool { !hostNamesFollowInstances && needsHostNames }
+
+  /// Whether `cluster.sh` writes DNS records.
+  ///
+  /// Clients may use a name with a domain as their bootstrap server, even if the broker advertises its address.
+  package var scriptWritesDNSRecords: Bool {
+    needsDNSRecords || !hostNamesFollowInstances && nodes[0].host.bytewise.contains(".")
+  }
+
+  /// Whether `commonDomain` probably has other DNS records, which a new private hosted zone would hide in the VPC.
+  ///
+  /// Source: Route 53 developer guide, "Considerations when working with a private hosted zone".
+  package var hasSharedDomain: Bool {
+    guard let labels = commonDomain?.lowercased().bytewise.split(separator: ".") else { return false }
+    // These top-level domains are not public, but EC2's own host names are in ec2.internal and compute.internal.
+    let isPrivate =
+      ["example", "test"].contains(labels.last)
+      || labels.last == "internal" && !["ec2", "compute", nil].contains(labels.dropLast().last)
+    if nodes.count == 1 { return labels.count == 2 && !isPrivate && !labels[0].bytewise.contains("kafka") }
+    return !isPrivate && !(labels.count > 2 && labels[0].bytewise.contains("kafka"))
+  }
+
+  /// Whether `route53.zone_id` is still the placeholder of the profile `asg`.
+  package var hasExampleZone: Bool { hostedZone == "Z0123456789ABCDEFGHIJ" }
+
   /// Whether the nodes call AWS at boot, and so need the AWS CLI and an instance role.
   package var callsAWS: Bool {
     claimsVolumes || hostedZone != nil || hasLifecycleHook || security?.parameter != nil || alarmReceiver != nil
       || bundle != nil
   }
 
-  /// Whether the nodes need IAM permissions, to call AWS or to pull their images.
-  package var needsPermissions: Bool { callsAWS || !privateImages.isEmpty }
+  /// Whether the boot steps need IAM permissions, to call AWS or to pull their images.
+  package var needsPermissionsToBoot: Bool { callsAWS || !privateImages.isEmpty }
+
+  package var needsPermissions: Bool { needsPermissionsToBoot || !policies.isEmpty }
 
   /// The name of the CloudFormation stack.
   ///

@@ -13,6 +13,13 @@ extension Cluster {
         || claimsVolumes && hostedZone != nil && nodes.allSatisfy { $0.address == nil })
   }
 
+  /// Whether the cluster needs nothing but an instance with a volume and open ports, in any subnet.
+  package var needsOnlyPaste: Bool {
+    !needsHostNames && instanceMetadataPaths == ["local-ipv4"] && !hasGroups && createsSecurityGroup
+      && nodeGroups[0].instanceProfile == nil && backupDays == nil && tunnelListener == nil && data.format == .ifUnused
+      && nodes[0].zone == nil && nodes[0].address == nil && network.vpc == nil && network.subnets.isEmpty
+  }
+
   /// The IAM role that the README's commands add only so that `cluster.sh` can reach the nodes; nil if they add none.
   ///
   /// by-hand.sh relies on this name.

@@ -23,7 +23,9 @@ package struct Ingress: Sendable {
   ///
   /// Without `network.clients`, the client ports are open to the VPC.
   package static func all(of cluster: Cluster) -> [Ingress] {
-    let ofVPC = cluster.network.clients.isEmpty ? cluster.ingressPorts.filter(\.isForClients) : []
+    let ofVPC =
+      cluster.network.clients.isEmpty
+      ? cluster.ingressPorts.filter { $0.isForClients && !(cluster.needsOnlyPaste && cluster.isInterBroker($0)) } : []
     let rules: [(source: Source, port: Int)] =
       SecurityGroupRule.all(of: cluster).map { ($0.range.map(Source.range) ?? .nodes, $0.port) }
       + ofVPC.map { (.vpc, $0.port) }
@@ -49,7 +51,7 @@ package struct Ingress: Sendable {
     func loop(_ source: String) -> [String] {
       [
         "for PORT in \(ports.map(String.init).joined(separator: " ")); do",
-        "  aws ec2 \(verb)-security-group-ingress\(options) --group-id $GROUP --protocol tcp --port $PORT \(source)",
+        "  aws ec2 \(verb)-security-group-ingress\(options) --group-id $GROUP --protocol tcp --port $PORT \(source) > /dev/null",
         "done",
       ]
     }

@@ -56,7 +56,7 @@ extension Resolver {
     guard hasDynamicQuorum, addsControllers, let before = carryover.quorum, !before.acceptsVoters else {
       return nil
     }
-    var resolver = self
+    var (resolver, whole) = (self, self)
     resolver.patterns.removeAll { before.hosts[$0.id.value] == nil }
     resolver.stageQuorum = before.voters
     // Postpone new topics, and settings that need more brokers, until the second stage adds the new nodes.
@@ -72,6 +72,7 @@ extension Resolver {
       + profile.broker.map(\.name.value).filter { !kept.contains($0) }.map { "`\($0)`" }
       + (cluster.topics.map(\.line) == carryover.topics.map(\.line) ? [] : ["the changes to `topics`"])
     cluster.topics = carryover.topics
+    cluster.finalCost = whole.cluster().monthlyCost.total
     return cluster
   }
 }

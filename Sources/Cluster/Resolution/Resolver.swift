@@ -72,8 +72,9 @@ struct Resolver {
         directory: profile.checkout.directory?.value ?? release.checkout.directory
       ),
       commit: commit,
-      packages: profile.cloudConfig.packages.map(\.value),
+      packages: profile.cloudConfig.packages,
       cloudConfig: profile.cloudConfig.others,
+      previousCommands: carryover.commands,
       data: dataVolume,
       network: network,
       operatingSystem: profile.instance.operatingSystem.value,
@@ -82,6 +83,7 @@ struct Resolver {
       keyName: profile.instance.keyName?.value,
       securityGroups: profile.instance.securityGroups.map(\.value),
       instanceProfile: profile.instance.instanceProfile,
+      policies: profile.instance.policies,
       tags: profile.instance.tags,
       deliveryMethods: profile.delivery.methods,
       identity: profile.delivery.identity,

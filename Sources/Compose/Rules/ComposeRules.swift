@@ -27,6 +27,7 @@ enum ComposeRules {
     ThirdPartyAccessRule(),
     SingleReplicaTopicRule(),
     JobRule(),
+    SecretVariableRule(),
   ]
 
   /// Run once all services are edited.

@@ -3,14 +3,6 @@ import Text
 import YAML
 
 extension YAMLNode {
-  var leaves: [YAMLNode] {
-    switch content {
-    case .scalar: [self]
-    case .sequence(let items): items.flatMap(\.leaves)
-    case .mapping(let mapping): mapping.entries.flatMap(\.value.leaves)
-    }
-  }
-
   /// Whether this `image` value names one of Confluent's own images, whose contents this program knows.
   var isConfluentImage: Bool {
     scalar.map { ImageReference($0.text).path.bytewise.hasPrefix("confluentinc/") } ?? false

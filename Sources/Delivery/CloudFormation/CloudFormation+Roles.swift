@@ -23,16 +23,16 @@ extension CloudFormation {
     // statements would be slow.
     let isShared = (2...16).contains(launches.count)
     let common = isShared ? policies[0].filter { one in policies.allSatisfy { $0.contains(one) } } : []
+    let managed = AccessPolicy.managedPolicies(of: cluster)
     for (launch, policy) in zip(launches, policies) {
       let key = roleKey(launch, cluster)
       let own = policy.filter { !common.contains($0) }
-      resources["\(key)Role"] = [
-        "Type": "AWS::IAM::Role",
-        "Properties": [
-          "AssumeRolePolicyDocument": AccessPolicy.trustPolicy(of: cluster),
-          "Policies": [["PolicyName": "boot", "PolicyDocument": AccessPolicy.document(own.map(\.node))]],
-        ],
-      ]
+      var role: Mapping = ["AssumeRolePolicyDocument": AccessPolicy.trustPolicy(of: cluster)]
+      if !own.isEmpty {
+        role["Policies"] = [["PolicyName": "boot", "PolicyDocument": AccessPolicy.document(own.map(\.node))]]
+      }
+      if !managed.isEmpty { role["ManagedPolicyArns"] = .sequence(managed.map(YAMLNode.string)) }
+      resources["\(key)Role"] = ["Type": "AWS::IAM::Role", "Properties": YAMLNode(.mapping(role))]
       resources["\(key)Profile"] = [
         "Type": "AWS::IAM::InstanceProfile", "Properties": ["Roles": [ref("\(key)Role")]],
       ]

@@ -72,6 +72,12 @@ package struct AccessPolicy {
     AccessPolicy(cluster: cluster, launch: launch, scope: place).statements
   }
 
+  /// The distinct ARNs of `instance.policies`.
+  package static func managedPolicies(of cluster: Cluster) -> [String] {
+    let prefix = "arn:\(partition(of: cluster.region ?? "")):iam::aws:policy/"
+    return Set(cluster.policies.map { $0.value.bytewise.hasPrefix("arn:") ? $0.value : prefix + $0.value }).sorted()
+  }
+
   /// The maximum total length of an IAM role's inline policies, not counting white space.
   ///
   /// Source: IAM user guide, "IAM and AWS STS quotas".
@@ -110,7 +116,8 @@ package struct AccessPolicy {
       } ?? [])
       + (cluster.hasLifecycleHook ? [hook] : []) + caAccess + bundle
       + (cluster.alarmReceiver == nil ? [] : [metrics]) + images
-      + (cluster.operatingSystem.hasSystemsManagerAgent ? [Self.sessions] : [])
+      // IAM rejects a policy without statements.
+      + (cluster.operatingSystem.hasSystemsManagerAgent || !cluster.needsPermissionsToBoot ? [Self.sessions] : [])
   }
 
   /// The actions that the SSM Agent needs for Session Manager.

@@ -25,7 +25,7 @@ extension OperatorPolicy {
       case .securityGroup: cluster.createsSecurityGroup
       case .interfaces: cluster.tracksResources && cluster.nodes.contains { $0.address != nil }
       case .roles: cluster.createsIAMRoles
-      case .dns: cluster.managedZone != nil || !cluster.hostNamesFollowInstances
+      case .dns: cluster.managedZone != nil || cluster.scriptWritesDNSRecords
       case .alarms: cluster.alarmReceiver != nil
       case .backup: cluster.backupDays != nil
       case .authorityKey: cluster.caKeyAlias != nil

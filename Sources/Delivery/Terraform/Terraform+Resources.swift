@@ -111,6 +111,17 @@ extension Terraform {
         "policy": Self.json(AccessPolicy.document(of: launch, in: stack.cluster)),
       ]
     )
+    let policies = AccessPolicy.managedPolicies(of: stack.cluster)
+    if !policies.isEmpty {
+      resources.add(
+        "aws_iam_role_policy_attachment",
+        key,
+        [
+          "for_each": .mapping(policies.map { ($0, true) }), "role": .string("${aws_iam_role.\(key).name}"),
+          "policy_arn": "${each.key}",
+        ]
+      )
+    }
     resources.add(
       "aws_iam_instance_profile",
       key,

@@ -68,10 +68,15 @@ package struct HTMLPage {
   private static let policy = "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'"
 
   private var body: Element {
-    let sections = ReadmePage(readme, picture: picture, files: files).sections
-      .enumerated().map { index, section in
-        Element(.section, [], [Element(index == 0 ? .h1 : .h2, [], section.title)] + section.content)
+    let sections = ReadmePage(readme).sections.enumerated().map { index, section in
+      var content = section.content
+      // The page opens with what to copy, and then the diagram. A stack or a module has only its launch command to copy.
+      if index == 0 && !userDataFiles.isEmpty {
+        content.insert(contentsOf: [files, picture], at: min(1, content.count))
       }
+      if index == 1 && userDataFiles.isEmpty { content.append(picture) }
+      return Element(.section, [], [Element(index == 0 ? .h1 : .h2, [], section.title)] + content)
+    }
     return Element(
       .body,
       [],
@@ -138,13 +143,13 @@ package struct HTMLPage {
   private static let style = """
     :root { color-scheme: light dark }
     body { font: 16px/1.5 system-ui, sans-serif; max-width: 62rem; margin: 2rem auto; padding: 0 1rem }
-    pre { overflow: auto; padding: .6rem; border: 1px solid #8886; border-radius: 4px; font-size: 14px; margin: 0 }
+    pre { white-space: pre-wrap; overflow-wrap: anywhere; padding: .6rem; border: 1px solid #8886; border-radius: 4px; font-size: 14px; margin: 0 }
     .picture { overflow-x: auto }
     .picture svg { height: auto }
     @media (min-width: 50rem) { .picture svg { max-width: 100% } }
     details { margin: .5rem 0 }
     summary { cursor: pointer }
-    .files { list-style: none; padding: 0 }
+    .files { list-style: none; padding: 0; max-height: 14rem; overflow: auto }
     .files li { margin: .5rem 0 }
     .command { display: flex; align-items: flex-start; gap: .4rem; margin: .8rem 0 }
     .command button { order: 1 }

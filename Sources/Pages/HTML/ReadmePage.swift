@@ -14,12 +14,7 @@ struct ReadmePage {
 
   private var lines: ArraySlice<Substring>
 
-  /// Elements that only the HTML page has: the inline diagram, and the buttons that copy each user-data file.
-  private let (picture, files): (Element?, Element?)
-
-  init(_ markdown: String, picture: Element? = nil, files: Element? = nil) {
-    self.picture = picture
-    self.files = files
+  init(_ markdown: String) {
     lines = markdown.bytewise.split(separator: "\n", omittingEmptySubsequences: false)[...]
     while let line = lines.popFirst() {
       if line.isEmpty { continue }
@@ -34,7 +29,8 @@ struct ReadmePage {
   private mutating func block(from line: Substring) -> Element? {
     if let title = line.removingPrefix("### ") { return Element(.h3, [], Line.parts(of: title)) }
     if line.bytewise.hasPrefix("    ") { return code(from: line) }
-    if line.bytewise.hasPrefix("![") { return picture }
+    // The page has its own diagram.
+    if line.bytewise.hasPrefix("![") { return nil }
     if let title = line.removingPrefix("<details><summary>") {
       return details(String(title.prefix(before: "</summary>")))
     }
@@ -108,7 +104,6 @@ struct ReadmePage {
     while let line = lines.popFirst(), !line.bytewise.hasPrefix("</details>") {
       if !line.isEmpty, let block = block(from: line) { blocks.append(block) }
     }
-    if title.bytewise.elementsEqual(ClusterReadme.pasteTitle), let files { blocks.append(files) }
     return Element(.details, [], blocks)
   }
 }

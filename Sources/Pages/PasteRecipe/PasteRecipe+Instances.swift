@@ -70,14 +70,17 @@ extension PasteRecipe {
   ///
   /// If the role exists, it may belong to such a cluster, so its policy must not be replaced.
   private func creating(role: String, trust: String, policy: String) -> String {
-    """
-    aws iam create-role --role-name \(role) --description "For \(cluster.name) in $AWS_REGION" --query Role.Arn \\
-      --assume-role-policy-document \(trust) &&
-      aws iam put-role-policy --role-name \(role) --policy-name boot \\
-        --policy-document \(policy)
-    aws iam create-instance-profile --instance-profile-name \(role) --query InstanceProfile.Arn
-    aws iam add-role-to-instance-profile --instance-profile-name \(role) --role-name \(role)
-    """
+    let attachments = AccessPolicy.managedPolicies(of: cluster).map {
+      " &&\n  aws iam attach-role-policy --role-name \(role) --policy-arn \($0)"
+    }
+    return """
+      aws iam create-role --role-name \(role) --description "For \(cluster.name) in $AWS_REGION" --query Role.Arn \\
+        --assume-role-policy-document \(trust) &&
+        aws iam put-role-policy --role-name \(role) --policy-name boot \\
+          --policy-document \(policy)\(attachments.joined())
+      aws iam create-instance-profile --instance-profile-name \(role) --query InstanceProfile.Arn
+      aws iam add-role-to-instance-profile --instance-profile-name \(role) --role-name \(role)
+      """
   }
 
   /// The node as JSON on one line.
@@ -216,10 +219,10 @@ extension PasteRecipe {
       "aws iam put-role-policy \(role) --policy-name \(cluster.stackName)-$AWS_REGION \\\n  --policy-document \($0.shellQuoted)"
     }
     let policy = """
-      aws dlm create-default-role --resource-type snapshot
+      aws dlm create-default-role --resource-type snapshot > /dev/null
       \(key ?? "")
       \(Self.waitForIAM)
-      aws dlm create-lifecycle-policy --description \(backup.description.shellQuoted) --state ENABLED \\
+      aws dlm create-lifecycle-policy --description \(backup.description.shellQuoted) --state ENABLED --query PolicyId \\
         --execution-role-arn "$(aws iam get-role \(role) --query Role.Arn --output text)" \\
         --policy-details \(backup.compactJSON.shellQuoted)
       """

@@ -52,7 +52,7 @@ extension PasteRecipe {
   }
 
   /// A description of the VPC, and the shell word for its id.
-  private var vpc: (place: String, id: String) {
+  var vpc: (place: String, id: String) {
     func lookup(_ call: String, _ list: String) -> String {
       "$(aws ec2 \(call) --query '\(list)[0].VpcId' --output text)"
     }
@@ -97,7 +97,7 @@ extension PasteRecipe {
   // MARK: DNS
 
   /// Whether the recipe writes the nodes' addresses to a hosted zone.
-  var writesRecords: Bool { !cluster.hostNamesFollowInstances && cluster.commonDomain != nil }
+  var writesRecords: Bool { cluster.needsDNSRecords && cluster.commonDomain != nil }
 
   /// Prepares the hosted zone, with a placeholder for each host name.
   ///
@@ -108,28 +108,38 @@ extension PasteRecipe {
     let (text, commands): (String, String)
     if let zone = cluster.hostedZone {
       text =
-        "Each node updates its DNS record in hosted zone `\(zone)` at boot. If that zone is public, skip the command with `associate-vpc-with-hosted-zone`."
+        (cluster.hasExampleZone ? "**First replace the placeholder** in `route53.zone_id`, and render again. " : "")
+        + "Each node updates its DNS record in hosted zone `\(zone)` at boot. If that zone is public, skip the command with `associate-vpc-with-hosted-zone`."
       commands = """
         ZONE=\(zone)
         \(zones) | grep $ZONE ||
-          aws route53 associate-vpc-with-hosted-zone --hosted-zone-id $ZONE \(vpc)
+          aws route53 associate-vpc-with-hosted-zone --hosted-zone-id $ZONE \(vpc) --query ChangeInfo.Status
         """
     } else if writesRecords, let domain = cluster.commonDomain {
+      let creation = [
+        "aws route53 create-hosted-zone --name \(domain) \(vpc)",
+        "--hosted-zone-config PrivateZone=true --caller-reference \"\(cluster.name)-$(date +%s)\" --query HostedZone.Id --output text",
+      ]
+      let warning =
+        ". If there is none, it stops, because **a new one would hide all of that domain's other DNS records from every application in the VPC**. "
+        + "Choose host names in a subdomain instead, or set `route53.zone_id` to the domain's existing zone.\n\nTo create the private zone anyway, first run `\(creation.joined(separator: " "))`."
       text =
-        "This uses the VPC's private hosted zone for `\(domain)`, or creates one, which hides that domain's public DNS records "
-        + "inside the VPC. The VPC must have DNS resolution and DNS hostnames enabled."
+        "This uses the VPC's private hosted zone for `\(domain)`\(cluster.hasSharedDomain ? warning : ", or creates one.") "
+        + "The VPC must have DNS resolution and DNS hostnames enabled."
+      let fallback =
+        cluster.hasSharedDomain
+        ? "?the VPC has no private hosted zone for \(domain)" : "-$(\(creation.joined(separator: " \\\n    ")))"
       commands = """
         ZONE=$(\(zones) \\
           --query "HostedZoneSummaries[?Name=='\(domain).'].HostedZoneId") &&
-          ZONE=${ZONE:-$(aws route53 create-hosted-zone --name \(domain) \(vpc) \\
-            --hosted-zone-config PrivateZone=true --caller-reference "\(cluster.name)-$(date +%s)" --query HostedZone.Id --output text)}
+          ZONE=${ZONE:\(fallback)}
         """
     } else {
       return nil
     }
     let function = """
       set_record() {
-        aws route53 change-resource-record-sets --hosted-zone-id $ZONE --query ChangeInfo.Status --change-batch \\
+        aws route53 change-resource-record-sets --hosted-zone-id ${ZONE:?} --query ChangeInfo.Status --change-batch \\
           "Changes=[{Action=$1,ResourceRecordSet={Name=$2,Type=A,TTL=$3,ResourceRecords=[{Value=$4}]}}]"
       }
       """
@@ -144,7 +154,7 @@ extension PasteRecipe {
 
   /// Points the host names at the instances, unless the nodes do that themselves.
   var records: Step? {
-    if cluster.hostedZone != nil { return nil }
+    if cluster.hostedZone != nil || !cluster.needsHostNames { return nil }
     let manual = "In your own DNS, resolve each host name under Nodes to its instance's private IP address."
     if cluster.hostNamesFollowInstances {
       return Step(title: "DNS records", text: "\(manual) Only clients need this; the nodes use `/etc/hosts`.")

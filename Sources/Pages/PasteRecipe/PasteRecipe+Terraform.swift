@@ -23,6 +23,15 @@ extension PasteRecipe {
     ]
     let tags = volumeTags.map { "\(literal($0.key)) = \(literal($0.value))" } + ["\"\(Tag.brokerKey)\" = each.key"]
     let zones = cluster.nodes.map { "\($0.id) = \"\($0.zone?.value ?? "")\"" }
+    let policies = AccessPolicy.managedPolicies(of: cluster).map(literal)
+    let attachments = """
+      resource "aws_iam_role_policy_attachment" "kafka" {
+        for_each = toset([\(policies.joined(separator: ", "))])
+        role = aws_iam_role.kafka.name
+        policy_arn = each.key
+      }
+
+      """
     return """
       **Use this instead of the steps IAM, Data volumes, Launch template and Auto Scaling group, not after them.** For a complete module \
       instead, use `delivery: [terraform]`.
@@ -42,7 +51,7 @@ extension PasteRecipe {
         policy = replace(\(file(AccessPolicy.path(of: launch, in: cluster))), \
       ":\(AccessPolicy.account):", ":${data.aws_caller_identity.current.account_id}:")
       }
-      resource "aws_iam_instance_profile" "kafka" {
+      \(policies.isEmpty ? "" : attachments)resource "aws_iam_instance_profile" "kafka" {
         name = \(role)
         role = aws_iam_role.kafka.name
       }

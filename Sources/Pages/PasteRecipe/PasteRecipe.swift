@@ -25,7 +25,9 @@ struct PasteRecipe {
     + "From then on, `render` rejects changes that would destroy the cluster."
 
   /// The numbered steps in Markdown.
-  var text: String {
+  var text: String { Self.text(of: steps) }
+
+  static func text(of steps: [Step]) -> String {
     steps.enumerated().map { index, step in
       let code = step.commands.flatMap { $0.bytewise.split(separator: "\n") }.map { "\n    \($0)" }.joined()
       return "**Step \(index + 1): \(step.title).** \(step.text)\(code.isEmpty ? "" : "\n")\(code)"
@@ -34,7 +36,7 @@ struct PasteRecipe {
 
   private var steps: [Step] {
     let steps: [Step?] = [
-      network, securityGroup, role, hostedZone, certificateAuthority, bundle, volumes, templates,
+      network, hostedZone, securityGroup, role, certificateAuthority, bundle, volumes, templates,
       cluster.isPastedIntoGroups ? groups : instances,
       records, caFile, backups, check, Step(title: "Profile", text: Self.endOfDraft),
     ]

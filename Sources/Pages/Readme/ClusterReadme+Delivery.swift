@@ -32,6 +32,8 @@ extension ClusterReadme {
       cluster.privateImages.isEmpty ? nil : "pull the cluster's images from Amazon ECR",
       cluster.alarmReceiver == nil ? nil : "publish metrics to the CloudWatch namespace `\(cluster.stackName)`",
       cluster.operatingSystem.hasSystemsManagerAgent ? "accept Systems Manager sessions" : nil,
+      cluster.policies.isEmpty
+        ? nil : "use the permissions of \(formattedList(cluster.policies.map(\.value.markdownCode)))",
     ].compactMap(\.self)
     let volumes =
       cluster.claimsVolumes

@@ -17,7 +17,10 @@ extension ClusterReadme {
       "Run all commands in one shell with the AWS CLI signed in, in the directory that contains `\(recipe.directory)`. Stop at the first error."
     let files = filesToPaste(cluster, encodings)
     let pasting = [
-      details(pasteTitle, cluster.usesAWSCLI ? ownTemplate(cluster, encodings) : ""),
+      details(
+        "Paste into the console, or into your own launch template",
+        cluster.usesAWSCLI ? ownTemplate(cluster, encodings) : ""
+      ),
       cluster.usesAWSCLI ? recipe.text : "",
       details("The same in your own Terraform configuration", recipe.terraform),
     ]

@@ -7,6 +7,7 @@ import Text
 /// The section on host names and DNS.
 extension ClusterReadme {
   static func names(of cluster: Cluster) -> String {
+    if !cluster.needsHostNames { return "" }
     if let zone = cluster.managedZone {
       return "The launch creates a private hosted zone for `\(zone)`. Each node updates its DNS record there at boot."
     }

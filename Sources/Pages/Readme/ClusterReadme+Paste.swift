@@ -8,9 +8,6 @@ import Text
 
 /// How to launch a cluster in the AWS console, or from a launch template that the user already has.
 extension ClusterReadme {
-  /// The title of the README section where the HTML page shows its buttons for copying user-data.
-  static let pasteTitle = "Paste into the console, or into your own launch template"
-
   /// The path of each node's user-data file.
   static func userDataPaths(_ cluster: Cluster, _ encodings: [Encoding]) -> [String] {
     zip(cluster.nodes, encodings).map { node, encoding in
@@ -22,7 +19,7 @@ extension ClusterReadme {
     let paths = userDataPaths(cluster, encodings)
     if cluster.nodeGroups.count == 1 { return "`\(paths[0])`" }
     return Set(encodings).count == 1
-      ? "each broker's `broker-ID/user-data.\(encodings[0].fileExtension)`"
+      ? "`\(paths[0])`, and likewise for each other broker"
       : "each broker's user-data (the file listed under Nodes)"
   }
 
@@ -60,11 +57,7 @@ extension ClusterReadme {
       "In the launch template",
       [
         ("Advanced details › User data", userData(cluster, encodings)),
-        (
-          "AMI",
-          first.imageParameter == nil
-            ? "`\(first.image)`" : "\(cluster.operatingSystem.rawValue) for \(architectures(of: cluster))"
-        ),
+        ("AMI", image(of: cluster)),
         ("Instance type", types.count == 1 ? cluster.nodes[0].instanceType.value : "as listed under Nodes"),
         ("Key pair", cluster.keyName?.markdownCode), ("Root volume", describe(cluster.rootVolume)),
         ("Data volume", cluster.claimsVolumes ? "none: the node attaches its own" : dataVolume),
@@ -106,13 +99,19 @@ extension ClusterReadme {
       """
   }
 
+  static func image(of cluster: Cluster) -> String {
+    let first = cluster.nodeGroups[0]
+    return first.imageParameter == nil
+      ? "`\(first.image)`" : "\(cluster.operatingSystem.rawValue) for \(architectures(of: cluster))"
+  }
+
   /// A table of the settings that have a value.
   private static func table(_ title: String, _ rows: [(setting: String, value: String?)]) -> String {
     "| \(title) | Value |\n| --- | --- |"
       + rows.compactMap { row in row.value.map { "\n| \(row.setting) | \($0) |" } }.joined()
   }
 
-  private static func describe(_ volume: Volume) -> String {
+  static func describe(_ volume: Volume) -> String {
     [
       "\(volume.size.value) GiB", volume.type.value.rawValue, volume.iops.map { "\($0.value) IOPS" },
       volume.throughput.map { "\($0.value) MiB/s" }, volume.encrypted.value ? "encrypted" : nil,
@@ -120,7 +119,7 @@ extension ClusterReadme {
     ].compactMap(\.self).joined(separator: ", ")
   }
 
-  private static func userData(_ cluster: Cluster, _ encodings: [Encoding]) -> String {
+  static func userData(_ cluster: Cluster, _ encodings: [Encoding]) -> String {
     let files = filesToPaste(cluster, encodings)
     if encodings.contains(.gzip) { return "Upload \(files)" }
     let checkbox = "\"User data has already been base64 encoded\""

@@ -49,7 +49,8 @@ extension ClusterReadme {
 
   private static func tunnel(_ cluster: Cluster) -> String {
     guard let listener = cluster.forwardedListener else {
-      return "To connect from your own machine, add `tunnel: {}` to the profile. Then run `./cluster.sh tunnel`."
+      return
+        "To connect from your own machine, add `tunnel: {}` to the profile and render. Then run `./cluster.sh roll`, which restarts each broker, and `./cluster.sh tunnel`."
     }
     return """
       To connect from your own machine, install the AWS CLI's [Session Manager plugin](\(plugin)) and run:
@@ -80,7 +81,10 @@ extension ClusterReadme {
   static func examples(_ cluster: Cluster) -> String {
     let requests = cluster.services.compactMap { placed -> String? in
       guard let request = placed.facts.service.exampleRequest,
-        let url = cluster.url(of: placed, on: cluster.nodes[placed.firstIndex].host)
+        let url = cluster.url(
+          of: placed,
+          on: cluster.needsHostNames ? cluster.nodes[placed.firstIndex].host : "$ADDRESS"
+        )
       else { return nil }
       return """
         \(request.prerequisite.map { "\n    # \($0)" } ?? "")
@@ -88,6 +92,8 @@ extension ClusterReadme {
               -d \(request.body.shellQuoted) \(url)/\(request.path)
         """
     }
-    return requests.isEmpty ? "" : "From a machine in the VPC:\n\(requests.joined())"
+    return requests.isEmpty
+      ? ""
+      : "From a machine in the VPC\(cluster.needsHostNames ? "" : ", with the instance's address in `ADDRESS`"):\n\(requests.joined())"
   }
 }

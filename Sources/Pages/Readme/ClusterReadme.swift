@@ -33,6 +33,7 @@ package enum ClusterReadme {
       details("Users and certificates", cluster.security.map { secured($0, cluster) } ?? ""),
       details("HTTP APIs", cluster.isSecured ? "" : examples(cluster)),
       details("Data volumes", disks(of: cluster)),
+      details("Review the user-data", review(of: cluster, encodings)),
       details("IAM permissions", permissions(cluster)),
       details("Terraform", cluster.delivers(.terraform) ? terraform(cluster) : ""),
     ]
@@ -42,6 +43,7 @@ package enum ClusterReadme {
       \(isSingle(cluster) ? "One broker" : "\(cluster.nodes.count) brokers") of Kafka \(cluster.release.kafkaVersion) (Confluent Platform \
       \(cluster.release.version))\(upstream.map { ", based on \($0.markdownCode)" } ?? "")\(regionAndCost(of: cluster)).
       """
+    if cluster.needsOnlyPaste { return tidied("\(title)\n\n\(quickStart(recipe, encodings))") }
     let rest = """
       \(connect(cluster))
       ## 3. Check
@@ -53,11 +55,18 @@ package enum ClusterReadme {
       \(userInterface(of: cluster))
       \(operate(cluster))
 
-      ![Diagram of the nodes, their services and their ports](topology.svg)
+      \(diagram)
 
       \(reference.joined(separator: "\n\n"))
       """
-    var whole = "\(title)\n\n\(launch(recipe, encodings))\n\n\(withPaths(rest, in: directory))\n\n"
+    return tidied("\(title)\n\n\(launch(recipe, encodings))\n\n\(withPaths(rest, in: directory))")
+  }
+
+  static let diagram = "![Diagram of the nodes, their services and their ports](topology.svg)"
+
+  /// Removes the blank lines that empty sections leave.
+  private static func tidied(_ text: String) -> String {
+    var whole = "\(text)\n\n"
     while whole.bytewise.contains("\n\n\n") { whole = whole.bytewise.replacing("\n\n\n", with: "\n\n") }
     return String(Substring(whole.utf8.dropLast()))
   }
@@ -125,6 +134,25 @@ package enum ClusterReadme {
       """
   }
 
+  /// How to check that the encoded part of the user-data is the readable file beside it.
+  static func review(of cluster: Cluster, _ encodings: [Encoding]) -> String {
+    let file = "DIRECTORY/\(cluster.nodeGroups[0].directoryName)/user-data"
+    if encodings[0].isCompressed {
+      return """
+        `user-data.yaml` is the text of the gzip file. This prints nothing if they match:
+
+            \(encodings[0] == .gzip ? "gunzip < \(file).gz" : "base64 --decode < \(file).gz.base64 | gunzip") | diff - \(file).yaml
+        """
+    }
+    return """
+      To fit EC2's limit, the user-data has [`support.sh`](support.sh) as one encoded line, without comments or indentation. This prints \
+      nothing if they match:
+
+          diff <(sed -E 's/^ +//; /^(#|$)/d' DIRECTORY/support.sh) \\
+            <(sed -n '/^- path: .etc.kafka-node.support.sh$/{n;n;s/.* //p;}' \(file).yaml | base64 --decode | gunzip)
+      """
+  }
+
   private static func ports(of cluster: Cluster, _ others: [OtherPort]) -> String {
     let rows =
       cluster.ingressPorts.map { ingressPort in
@@ -133,6 +161,7 @@ package enum ClusterReadme {
       + [cluster.tunnelListener].compactMap(\.self).map {
         "| \($0.port.value) | Kafka, listener \($0.name.value) | localhost only, for `cluster.sh tunnel` |"
       }
+      + (cluster.network.administrators.isEmpty ? [] : ["| 22 | SSH | administrators |"])
       + cluster.portsWithoutLogin.map { "| \($0.port) | \($0.what), without authentication | localhost only |" }
       + others.map { port in
         let number = port.port ?? "any, for container port \(port.target)"
@@ -166,7 +195,7 @@ package enum ClusterReadme {
       return isHost ? String(first) : "Docker Hub"
     }
     let repository = (cluster.checkout.repository.removingPrefix("https://") ?? "").prefix(before: "/")
-    let aws = cluster.needsPermissions || cluster.usesAWSCLI ? ["the AWS APIs"] : []
+    let aws = cluster.needsPermissions || cluster.usesAWSCLI && !cluster.needsOnlyPaste ? ["the AWS APIs"] : []
     return formattedList(["package mirrors", String(repository)] + Set(registries).sorted() + aws)
   }
 

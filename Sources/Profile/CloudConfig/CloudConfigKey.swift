@@ -27,13 +27,15 @@ enum CloudConfigKey {
 
   private static let refused = [
     "fs_setup":
-      "it could erase a disk that holds data. The `disk` boot step already formats the data volume",
-    "disk_setup": "it could overwrite a partition table. The `disk` boot step already prepares the data volume",
+      "it could erase a disk that holds data. The `disk` boot step already formats the data volume; format another disk in `runcmd`",
+    "disk_setup":
+      "it could overwrite a partition table. The `disk` boot step already prepares the data volume; partition another disk in `runcmd`",
     "mounts":
-      "cloud-init would apply it before the data volume is formatted. The `mount` boot step already mounts the volume",
+      "cloud-init would apply it before the data volume is formatted. The `mount` boot step already mounts the volume; mount another file system in `runcmd`",
     "bootcmd":
-      "its commands would run on every boot before the network is up; use `runcmd` or a systemd unit in `write_files`",
-    "power_state": "cloud-init would shut down the instance while the broker is starting",
+      "its commands would run before the node's files are written, and could block the boot. Use `runcmd`, or \(Profile.CloudConfig.earlyScriptHelp)",
+    "power_state":
+      "cloud-init would shut down the instance while the broker is starting. To reboot, end `runcmd` with `shutdown -r +1`",
     "disable_ec2_metadata": "the boot steps need the instance metadata service",
     "manual_cache_clean": "cloud-init would not detect that it is running on a new instance",
     "cloud_init_modules": modules,
@@ -130,6 +132,8 @@ enum CloudConfigKey {
       required: [["url"]]
     ),
     "prefer_fqdn_over_hostname": .boolean, "preserve_hostname": .boolean,
+    // Amazon Linux 2 adds these three (its /etc/cloud/cloud.cfg).
+    "repo_update": .boolean, "repo_upgrade": .either([.text, .boolean]), "repo_upgrade_exclude": .texts,
     "resize_rootfs": .either([.boolean, .choice(["noblock"])]),
     "rsyslog": .fields([
       "config_dir": .path, "config_filename": .path,
@@ -178,6 +182,8 @@ enum CloudConfigKey {
         "interfaces": .list(.fields(["name": .text, "config_path": .path, "content": .text])), "readinessprobe": .texts,
       ]
     ),
-    "zypper": mapping,
+    "zypper": mapping, "rpi": mapping,
+    // Amazon Linux adds these (its user guide, "Setting SELinux modes", and its /etc/cloud/cloud.cfg).
+    "selinux": mapping, "repo_releasever": .anything,
   ]
 }

@@ -61,7 +61,6 @@ struct NodePath {
 
   private static let refused: [(names: [String], reason: String)] = [
     (["etc", "fstab"], "the `mount` boot step adds the data volume to this file"),
-    (["etc", "fstab.orig"], "the `mount` boot step saves the original fstab here"),
     (["etc", "crypttab"], "the next boot would format or unlock the devices listed in this file"),
     (["etc", "docker"], docker), (["etc", "containerd"], docker), (["etc", "default", "docker"], docker),
     (["etc", "sysconfig", "docker"], docker), (["etc", "sysconfig", "docker-storage"], docker),
@@ -74,8 +73,10 @@ struct NodePath {
 
   /// Paths that users may write to although their parent directory is forbidden.
   ///
-  /// These are Docker's registry certificates and the kernel's random number devices.
-  private static let writablePaths = [["etc", "docker", "certs.d"], ["dev", "random"], ["dev", "urandom"]]
+  /// These are Docker's registry certificates, the kernel's random number devices, and the scripts that cloud-init runs.
+  private static let writablePaths =
+    [["etc", "docker", "certs.d"], ["dev", "random"], ["dev", "urandom"]]
+    + ["per-boot", "per-instance", "per-once"].map { ["var", "lib", "cloud", "scripts", $0] }
 
   /// The reason that users can't write to this path, or nil if they can.
   var restriction: Restriction? {

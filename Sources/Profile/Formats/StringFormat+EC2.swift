@@ -135,6 +135,26 @@ extension StringFormat {
     text.hasValidCharacters(1...128, allowing: "+=,.@_-") && !text.bytewise.hasPrefix("-")
   }
 
+  /// The ARN of a managed policy, or the path and name of an AWS managed policy (IAM API, CreatePolicy).
+  static let policy = StringFormat(
+    id: .badPolicy,
+    noun: "IAM policy",
+    pattern: #"^(?:arn:aws[a-z-]*:iam::(?:aws|[0-9]{12}):policy/)?[A-Za-z0-9+=,.@_/-]{1,640}$"#,
+    help: "use the name of an AWS managed policy, or an ARN such as arn:aws:iam::123456789012:policy/NAME"
+  ) { text in
+    let parts = text.bytewise.split(separator: ":", omittingEmptySubsequences: false)
+    var name: Substring? = text[...]
+    if parts.count == 6, parts[0] == "arn", parts[2] == "iam", parts[3].isEmpty,
+      parts[1].removingPrefix("aws")?.utf8.allSatisfy({
+        $0.isASCIILetter && !$0.isASCIIUppercase || $0 == UInt8(ascii: "-")
+      }) == true,
+      parts[4] == "aws" || parts[4].utf8.count == 12 && parts[4].utf8.allSatisfy(\.isASCIIDigit)
+    {
+      name = parts[5].removingPrefix("policy/")
+    }
+    return String(name ?? "").hasValidCharacters(1...640, allowing: "+=,.@_/-")
+  }
+
   /// A hosted zone's id (Route 53 API, ResourceId: up to 32 characters).
   static let hostedZone = StringFormat(
     id: .badHostedZone,

@@ -244,11 +244,20 @@ extension StringFormat {
     id: .badPackage,
     noun: "package name",
     pattern: #"^[A-Za-z0-9][A-Za-z0-9+._:-]{0,99}$"#,
-    help: "use letters, digits, `+`, `.`, `_` and `-`, with no leading `-`"
+    help:
+      "use letters, digits, `+`, `.`, `_` and `-`, with no leading `-`. Pin a version with `[name, version]`, and install a group or a URL in `runcmd`"
   ) { text in
     text.hasValidCharacters(1...100, allowing: "+-._:")
       && text.utf8.first.map { $0.isASCIILetter || $0.isASCIIDigit } == true
   }
+
+  /// The characters of deb-version(7) and rpm-version(7).
+  static let packageVersion = StringFormat(
+    id: .badPackage,
+    noun: "package version",
+    pattern: #"^[A-Za-z0-9+._:~^-]{1,100}$"#,
+    help: "use an exact version, such as 1.7.1-3"
+  ) { $0.hasValidCharacters(1...100, allowing: "+-._:~^") }
 
   /// Mount options in the format of fstab(5).
   static let mountOptions = StringFormat(

@@ -1,3 +1,4 @@
+package import Catalog
 package import Diagnostics
 import Text
 package import YAML
@@ -6,7 +7,7 @@ extension Schema {
   /// Additional cloud-init configuration.
   static let cloudConfig = Section(
     [
-      Key("packages", .list(.text(.package)), example: "[jq]"),
+      Key("packages", .list(.anything), example: "[jq]"),
       Key("write_files", .list(.anything), example: "[{path: /etc/motd, content: hello}]"),
       Key("runcmd", .list(.anything), example: "[echo done]"),
     ],
@@ -17,8 +18,12 @@ extension Schema {
 extension Profile {
   /// The user's additions to the user-data.
   package struct CloudConfig: Sendable {
+    /// How to run a command earlier than `runcmd` (cloud-init's module "Scripts Per Boot").
+    package static let earlyScriptHelp =
+      "add a script with `permissions: '0755'` to `write_files`, in /var/lib/cloud/scripts/per-instance or per-boot"
+
     /// Extra packages to install at boot.
-    package let packages: [Located<String>]
+    package let packages: [SystemPackage]
     /// All `cloud_config` keys except `packages`.
     ///
     /// The user's `write_files` and `runcmd` entries are added to the generated ones.
@@ -28,10 +33,15 @@ extension Profile {
 
 extension Reader {
   mutating func cloudConfig(in top: Object, mount: String) -> Profile.CloudConfig {
-    guard let object = section("cloud_config", in: top) else {
+    guard !reportOtherFormat(top.mapping["cloud_config"]), let object = section("cloud_config", in: top) else {
       return Profile.CloudConfig(packages: [], others: Mapping())
     }
-    let packages = texts("packages", in: object)
+    let system = top.mapping["instance"]?.mapping?["operating_system"]?.scalar.flatMap {
+      OperatingSystem(rawValue: $0.text)
+    }
+    let packages = (list("packages", in: object) ?? []).flatMap {
+      self.packages(in: $0.node, path: $0.path, hasApt: system?.isAmazonLinux == false)
+    }
     for file in list("write_files", in: object) ?? [] {
       checkFile(file.node, path: file.path, mount)
       if file.node.mapping?["path"]?.scalar?.text == Self.dockerSettings {
@@ -54,6 +64,20 @@ extension Reader {
       others.entries[index].value = others.entries[index].value.quotedForPyYAML(isText: isCommands)
     }
     return Profile.CloudConfig(packages: packages, others: others)
+  }
+
+  /// Rejects cloud-init's other user-data formats, such as scripts and MIME archives, and returns whether `node` is one.
+  private mutating func reportOtherFormat(_ node: YAMLNode?) -> Bool {
+    guard let node, node.mapping == nil, node.scalar?.type != .null else { return false }
+    reportWrongType(
+      node,
+      "cloud_config",
+      "a mapping of keys to values",
+      help:
+        "write cloud-config keys here, without `|`, because they are merged with the generated ones. Put a script under `runcmd`, "
+        + "and copy in the keys of an included file or of an archive's parts. For a boothook, \(Profile.CloudConfig.earlyScriptHelp)"
+    )
+    return true
   }
 
   /// Checks a `write_files` entry against cloud-init's schema and our restrictions on paths.

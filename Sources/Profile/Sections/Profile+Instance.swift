@@ -14,6 +14,7 @@ extension Schema {
     ),
     Key("image", .text(.machineImage), example: "ami-0123456789abcdef0"),
     Key("profile", .text(.instanceProfile), example: "kafka-broker"),
+    Key("policies", .list(.text(.policy)), example: "[CloudWatchAgentServerPolicy]"),
     Key(
       "compose_image",
       .text(.image),
@@ -44,6 +45,7 @@ extension Profile {
     /// The AMI id; nil for the operating system's latest AMI.
     package let image: Located<String>?
     package let instanceProfile: Located<String>?
+    package let policies: [Located<String>]
     /// The container image that provides the Docker Compose binary; nil for the default.
     package let composeImage: Located<String>?
     package let metadataHopLimit: Located<Int>?
@@ -63,6 +65,7 @@ extension Reader {
       operatingSystem: choiceOrDefault("operating_system", in: object, as: OperatingSystem.self),
       image: text("image", in: object),
       instanceProfile: text("profile", in: object),
+      policies: policies(in: object),
       composeImage: text("compose_image", in: object),
       metadataHopLimit: integer("metadata_hop_limit", in: object),
       securityGroups: texts("security_groups", in: object),
@@ -70,6 +73,27 @@ extension Reader {
       rootVolume: volume("root_volume", in: object),
       tags: tags(in: object, hasClusterID: top.mapping["cluster_id"] != nil)
     )
+  }
+
+  private mutating func policies(in instance: Object) -> [Located<String>] {
+    let policies = texts("policies", in: instance)
+    if let first = policies.first, instance.mapping["profile"] != nil {
+      diagnostics.error(
+        .badPolicy,
+        "`instance.policies` applies to a generated role, but you manage the role of `instance.profile`",
+        at: first.location,
+        help: "attach the policies to that role yourself, or remove `instance.profile`"
+      )
+    } else if policies.count > 10 {
+      // IAM user guide, "IAM and AWS STS quotas".
+      diagnostics.warning(
+        .badPolicy,
+        "`instance.policies` has \(policies.count) policies, which may exceed your account's quota for one role",
+        at: policies[10].location,
+        help: "use at most 10, or check the IAM quota \"Managed policies per role\""
+      )
+    }
+    return policies
   }
 
   private mutating func tags(in instance: Object, hasClusterID: Bool) -> [Setting] {

@@ -175,7 +175,7 @@ extension Rendering {
     }
     let nodes = launches.flatMap(\.nodes)
     let readings: [CloudFormation.ReadableUserData] = [
-      .document(launches[0].document),
+      .document(builder.documentForGzip(of: launches[0].userData)),
       .summary(steps: UserData.steps(of: nodes, in: cluster), composeFile: nodes[0].composeFile),
     ]
     let template = template(asGzip: true)
@@ -186,7 +186,7 @@ extension Rendering {
   func template(asGzip: Bool) -> CloudFormation.Template {
     CloudFormation.Template(
       of: stack,
-      userData: launches.map(\.document),
+      userData: launches.map { asGzip ? builder.documentForGzip(of: $0.userData) : $0.document },
       asGzip: asGzip
     )
   }

@@ -34,6 +34,7 @@ extension Rendering {
     facts["region"] = cluster.region.map(YAMLNode.string)
     if cluster.hasGroups { facts["groups"] = list(names) }
     if cluster.createsIAMRoles { facts["roles"] = list(launches.compactMap(\.launch.instanceProfile)) }
+    if !cluster.policies.isEmpty { facts["policies"] = list(AccessPolicy.managedPolicies(of: cluster)) }
     if cluster.createsSecurityGroup { facts["security_group"] = .string(cluster.stackName) }
     if let security = cluster.security, security.parameter != nil { facts["kms_key"] = .string(security.kmsKey ?? "") }
     if let upstream {
@@ -60,7 +61,11 @@ extension Rendering {
     facts["address"] = node.address.map(YAMLNode.string)
     facts["instance_profile"] = template.launch.instanceProfile.map(YAMLNode.string)
     facts["volume"] = LaunchTemplate.volume(cluster.data.volume, deleteOnTermination: nil)
-    facts.add(template: template.data(userData: []), isProfileGiven: cluster.instanceProfile != nil)
+    // If only `instance.policies` creates the role, no other setting shows that a running instance lacks it.
+    facts.add(
+      template: template.data(userData: []),
+      isProfileGiven: cluster.instanceProfile != nil || !cluster.needsPermissionsToBoot
+    )
     let variables = NodeEnvironment.variables(for: rendered, in: cluster)
     facts.add(settings: variables.map { ($0.name, $0.value) }, createsUsers: cluster.createsUsers(on: node))
     let own =

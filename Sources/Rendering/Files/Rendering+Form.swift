@@ -48,7 +48,7 @@ extension Rendering {
       cluster.usesAWSCLI ? "run `cluster.sh upload-bundle` first, and give the instances the role in iam/" : nil
     let actions = hasBundle && !hadBundle ? [upload, roleAdvice].compactMap(\.self) : []
     if actions.isEmpty {
-      diagnostics.note(.formChanged, message, at: nil, help: paste)
+      diagnostics.note(.formChanged, message, at: nil, help: cluster.usesAWSCLI ? paste : nil)
     } else {
       diagnostics.warning(
         .formChanged,

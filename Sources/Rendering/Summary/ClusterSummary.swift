@@ -76,7 +76,9 @@ package struct ClusterSummary {
       $0.name.value != cluster.nodesListener?.name.value && !cluster.isInterBroker($0)
     }
     return listeners.map { listener in
-      let servers = cluster.bootstrapServers(listener, limit: 3)
+      let servers =
+        cluster.needsHostNames || !listener.advertisesInstance
+        ? cluster.bootstrapServers(listener, limit: 3) : "ADDRESS:\(listener.port.value)"
       var remarks = [listener.name.value]
       if listener.securityProtocol.value != .plaintext { remarks.append(listener.securityProtocol.value.rawValue) }
       if listener.name.value == cluster.tunnelListener?.name.value {

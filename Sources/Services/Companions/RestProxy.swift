@@ -10,6 +10,7 @@ extension Service {
     },
     isDefault: { !$0.isSecured },
     heap: Heap(divisor: 32, bounds: 256...1024),
+    returnsHostName: true,
     images: ImageRules(
       names: ["cp-kafka-rest"],
       // The image exits if this variable is set (`configure` of github.com/confluentinc/kafka-rest-images).

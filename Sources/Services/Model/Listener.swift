@@ -51,6 +51,9 @@ package struct Listener: Sendable {
   /// Whether the listener advertises the instance's public address or host name, for clients outside the VPC.
   package var isPublic: Bool { advertises("public-") }
 
+  /// Whether the listener advertises an address or a name that EC2 assigns to the instance.
+  package var advertisesInstance: Bool { advertises("") }
+
   /// Whether the listener advertises an instance metadata value whose path starts with `path`.
   package func advertises(_ path: String) -> Bool {
     advertisedHosts.value.contains {

@@ -77,6 +77,8 @@ package struct Service: Sendable {
   package var isClient = true
   /// Whether the service gets AWS credentials from the instance role.
   package var usesInstanceRole = false
+  /// Whether the service sends its clients URLs with the node's host name.
+  package var returnsHostName = false
   /// Whether a file given with `--upstream` must contain the service.
   package var isRequiredInUpstream = false
   var images = ImageRules()

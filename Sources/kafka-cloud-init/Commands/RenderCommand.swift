@@ -8,6 +8,7 @@ import Cluster
 import Diagnostics
 import Operations
 import Rendering
+import State
 import Text
 import YAML
 
@@ -65,15 +66,16 @@ enum RenderCommand {
       let plan = run.plan(of: changes, rendering)
       let color = (invocation.value(of: .color) ?? .auto).isOnOutput
       summary += line(rendering, directory: place)
-      if changes.isEmpty {
-        summary += "  nothing changes\n"
-      } else if plan.isNewCluster {
+      if changes.isEmpty { summary += "  nothing changes\n" }
+      // An unchanged draft still needs its next step.
+      if rendering.rollout.changes.isEmpty {
         summary += "  \(styled("next:", color ? .note : nil)) \(nextStep(for: rendering, in: place))\n"
-      } else {
+      } else if !changes.isEmpty {
         summary += plan.text(color: color)
       }
       plans.append(plan)
-      if changes.contains(where: { $0.path.bytewise.hasSuffix("/user-data.yaml") }) {
+      let isEditedDraft = rendering.rollout.changes.isEmpty && kind(at: "\(place)/\(RenderManifest.path)") != nil
+      if !isEditedDraft, changes.contains(where: { $0.path.bytewise.hasSuffix("/user-data.yaml") }) {
         run.diagnostics.addDeliveryNotes(for: rendering.cluster)
       }
     }
@@ -113,7 +115,8 @@ enum RenderCommand {
     }
     let file = "\(directory)/\(first.launch.directoryName)/user-data.\(first.form.fileExtension)"
     let others = rendering.launches.count > 1 ? " (one for each broker)" : ""
-    return "paste \(file) into a launch template\(others); \(pages) has every command"
+    return
+      "\(cluster.hasExampleZone ? "set `route53.zone_id`, render again, and " : "")paste \(file) into a launch template\(others); \(pages) has every command"
   }
 
   private static func renderOne(_ invocation: Invocation) throws(FileError) -> ExitStatus {

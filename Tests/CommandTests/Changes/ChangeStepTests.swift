@@ -88,7 +88,7 @@ import Testing
     let output = try scratch.run(["render", "shop.yaml"]).output
     func command(_ verb: String, _ range: String) -> String {
       "; for PORT in 8081 8082 9092 29092; do aws ec2 \(verb)-security-group-ingress --region us-east-1 --group-id $GROUP --protocol tcp --port $PORT "
-        + "--cidr \(range); done\n"
+        + "--cidr \(range) > /dev/null; done\n"
     }
     #expect(output.contains("\(command("authorize", "10.1.0.0/16"))  step 2: GROUP=$(aws "), "\(output)")
     #expect(output.hasSuffix(command("revoke", "10.0.0.0/8")), "\(output)")

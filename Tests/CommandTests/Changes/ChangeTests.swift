@@ -65,10 +65,16 @@ import Testing
         --set:1:9: warning: this upgrades output/prod from release 7.1.0 to 7.9.8 [release-change]
           release=7.9.8
                   ^~~~~
-          help: follow the steps below; docs/change.md explains them
+          help: follow the numbered steps; docs/change.md explains them
         output/prod/broker-1/docker-compose.yml:19:12: note: the previous render set the release here
               image: confluentinc/cp-kafka:7.1.0
                      ^~~~~~~~~~~~~~~~~~~~~~~~~~~
+        """
+      )
+    )
+    #expect(
+      outcome.errors.hasPrefix(
+        """
         kafka-cloud-init: note: output/prod is at step 1 of 9 of the upgrade from release 7.1.0 to 8.3.0
           help: make one edit at a time. After each, run `render` and then `./output/prod/cluster.sh roll`. Steps beyond \
         release 7.9.8 can wait

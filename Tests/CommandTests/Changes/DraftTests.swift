@@ -41,10 +41,13 @@ import Testing
     }
   }
 
-  @Test func `one warning names the key, and deleting the key changes nothing`() throws {
+  @Test func `one note names the key, and deleting the key changes nothing`() throws {
     let scratch = try rendered()
     let errors = try render(Self.edits[0], in: scratch).errors
-    #expect(errors.ranges(of: "warning: `draft: true` allows this change").count == 1 && !errors.contains("error:"))
+    #expect(
+      errors.ranges(of: "note: `draft: true` allows this change").count == 1 && errors.ranges(of: "note:").count == 1
+    )
+    #expect(!errors.contains("error:"))
     #expect(try !render(Self.edits[0] + ["broker.num.partitions=6"], in: scratch).errors.contains("draft"))
     try scratch.endDraft(of: "profiles/prod.yaml")
     let files = try scratch.tree("output")
@@ -91,5 +94,18 @@ import Testing
     #expect(try scratch.run(["init", "orders", "--zones", "us-east-1a,us-east-1b,us-east-1c"]).status == 0)
     #expect(try scratch.run(["render", "orders"]).status == 0)
     #expect(try scratch.run(["render", "orders", "--set", "data.mount=/srv/kafka"]).status == 0)
+  }
+
+  @Test(arguments: ["8.3.0", "5.4.0"]) func `an upgrade of a draft prints its route first`(release: String) throws {
+    let errors = try render(["release=\(release)"], in: rendered()).errors
+    #expect(
+      errors.hasPrefix("kafka-cloud-init: note: output/prod is at step 1 of ")
+        && errors.contains("delete `draft: true`"),
+      "\(errors)"
+    )
+  }
+
+  @Test func `an unchanged draft still names the file to paste`() throws {
+    #expect(try render([], in: rendered()).output.contains("paste output/prod/broker-1/user-data.yaml"))
   }
 }

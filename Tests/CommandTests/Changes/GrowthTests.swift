@@ -34,7 +34,8 @@ import Testing
     let cluster = try single()
     let edit = Self.three.merging(["broker": "{min.insync.replicas: 2}"]) { $1 }
     func expectNote(_ outcome: Outcome) {
-      #expect(outcome.errors.contains("these files are stage 1 of 2 of growing the cluster"), "\(outcome.errors)")
+      #expect(outcome.errors.contains("Growing takes 3 rollouts, and the cluster then costs about 253 USD"))
+      #expect(outcome.errors.contains("these files are stage 1 of 3 of growing the cluster"), "\(outcome.errors)")
       #expect(outcome.errors.contains("They leave out brokers 2 and 3 and `min.insync.replicas`"))
     }
     for command in ["plan", "diff", "check", "render", "render"] { expectNote(try cluster.run(command, edit)) }
@@ -42,7 +43,7 @@ import Testing
     expectNote(try cluster.run("render", edit, "--stdout"))
     expectNote(try cluster.run("compose", edit, "--node", "2"))
     try cluster.roll()
-    #expect(try cluster.run("render").errors.contains(/stage 2 of 2 .* They match the profile/))
+    #expect(try cluster.run("render").errors.contains(/stage 2 of 3 .* They match the profile/))
     try cluster.roll()
     #expect(try !cluster.run("plan").errors.contains("[stage]"))
   }

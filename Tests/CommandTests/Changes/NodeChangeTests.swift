@@ -185,7 +185,9 @@ import Testing
 
   @Test func `every shipped profile's name gets the warning`() throws {
     let names = try FileManager.default.contentsOfDirectory(atPath: Scratch.checkout.appending(path: "profiles").path)
-    #expect(Set(names) == ["asg.yaml", "dev.yaml", "prod.yaml", "kraft-dev.yaml", "kraft-prod.yaml"])
+    #expect(
+      Set(names) == ["asg.yaml", "dev.yaml", "prod.yaml", "kraft-dev.yaml", "kraft-prod.yaml", "quickstart.yaml"]
+    )
     for name in names {
       let profile = String(name.dropLast(5))
       #expect(try Scratch().run(["check", profile]).errors.contains("`\(profile)` is the name of an example profile"))

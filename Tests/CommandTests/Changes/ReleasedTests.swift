@@ -39,7 +39,7 @@ import Testing
   func `running nodes need nothing after an upgrade`(commit: String, profile: String, brokers: String) throws {
     let outcome = try check(profile, by: commit)
     #expect(outcome.status == 0)
-    for line in diagnostics(outcome) {
+    for line in diagnostics(outcome) where !line.contains("note: `runcmd` waits") {
       #expect(line.hasPrefix("kafka-cloud-init: note: output/\(profile), \(brokers): nothing to do"), "\(line)")
     }
   }
@@ -64,7 +64,7 @@ import Testing
     let scratch = try released(commit)
     if !isDone { #expect(try scratch.shell("sed -i '/ done$/d' released/output/growing/launched-in").status == 0) }
     let outcome = try scratch.run(["render", "profiles/growing.yaml"], in: "released")
-    #expect(outcome.errors.contains("these files are stage \(isDone ? 2 : 1) of 2"), "\(outcome.errors)")
+    #expect(outcome.errors.contains("these files are stage \(isDone ? 2 : 1) of 3"), "\(outcome.errors)")
     #expect(scratch.exists("released/output/growing/broker-3") == isDone)
   }
 

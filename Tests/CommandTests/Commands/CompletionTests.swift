@@ -15,7 +15,7 @@ import Testing
     (
       "render ",
       [
-        "a folder/", "asg", "dev", "kraft-dev", "kraft-prod", "other.yaml", "prod", "profiles/",
+        "a folder/", "asg", "dev", "kraft-dev", "kraft-prod", "other.yaml", "prod", "profiles/", "quickstart",
         "x$(touch ran)`touch ran`",
       ]
     ),
@@ -37,7 +37,7 @@ import Testing
     ("compose --set cluster=x --color=never prod --node ", ["1", "2", "3"]), ("compose unknown --node ", []),
     ("render prod --delivery te", ["terraform"]),
     ("render prod --delivery terraform,l", ["terraform,launch-template"]), ("render prod --delivery=terraform,t", []),
-    ("init --release 8.3", ["8.3.0"]), ("findings zone-", ["zone-changed"]),
+    ("init --release 8.3", ["8.3.0"]), ("findings zone-", ["zone-changed", "zone-quorum"]),
   ]
 
   private func scratch() throws -> Scratch {

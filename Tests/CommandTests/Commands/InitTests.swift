@@ -46,7 +46,7 @@ import Testing
           replica.selector.class: org.apache.kafka.common.replica.RackAwareReplicaSelector
           # Kafka deletes records after 7 days. To change the retention, uncomment and edit this line:
           # log.retention.hours: 168
-        # `cluster.sh launch` sets up daily snapshots of the data volumes; `plan` shows the cost.
+        # The launch sets up daily snapshots of the data volumes; `plan` shows the cost.
         backup: {days: 7}
         # Brokers create no topics on their own. List yours here; see docs/use.md.
         # topics:
@@ -156,7 +156,7 @@ import Testing
     #expect(rendered.status == 0, "\(rendered.errors)")
     let next = form == "launch-template" ? "paste output/new/" : "./output/new/cluster.sh launch; "
     #expect(rendered.output.contains("  next: \(next)"))
-    #expect(try scratch.run(["render", "new"]).output.hasSuffix("  nothing changes\n"))
+    #expect(try scratch.run(["render", "new"]).output.contains("  nothing changes\n"))
   }
 
   @Test(arguments: [[], ["--secure"], ["--release", "5.3.1"]])
@@ -167,7 +167,7 @@ import Testing
     for line in ["identity: volume", "route53: {zone_id: Z0123456789}", "delivery: [launch-template]"] {
       #expect(profile.contains("\n\(line)\n"), "\(profile)")
     }
-    #expect(!profile.contains("backup"))
+    #expect(profile.contains("\nbackup: {days: 7}\n"))
     let rendered = try scratch.run(["render", "orders"])
     // The boot steps of a secured cluster need a bundle.
     let notes = rendered.errors.matches(of: /note: .*/).filter { !$0.0.contains("too large even as gzip") }

@@ -16,7 +16,7 @@ import Testing
   @Test(arguments: pages(with: "yaml")) func `every YAML block renders`(path: String) throws {
     for block in try MarkdownPage(path).blocks where block.language == "yaml" {
       if let file = block.argument, file != "compose" {
-        try expectExcerpt(block.text, of: file)
+        #expect(try MarkdownPage.read(file).contains(block.text), "\(file) lacks these contiguous lines")
         continue
       }
       let scratch = try Scratch()
@@ -53,15 +53,6 @@ import Testing
         if !shown.isDisjoint(with: ["release", "extends"]) { continue }
         #expect(shown.intersection(written) == [], "\(path):\n\(block.text)")
       }
-    }
-  }
-
-  /// Each line must be the start of a line of the file, in the file's order.
-  private func expectExcerpt(_ excerpt: String, of path: String) throws {
-    var lines = try MarkdownPage.read(path).split(separator: "\n")[...]
-    for line in excerpt.split(separator: "\n") {
-      let index = try #require(lines.firstIndex { $0.hasPrefix(line) }, "\(path) has no further line `\(line)`")
-      lines = lines[(index + 1)...]
     }
   }
 
@@ -126,14 +117,15 @@ import Testing
     }
   }
 
-  @Test func `the README starts with the make commands, and shows fifteen lines of real user-data`() throws {
+  @Test func `the README starts with the quickstart and the make commands, and shows a node's id and listeners`() throws
+  {
     let readme = try MarkdownPage("README.md")
     let firstScreen = readme.text.split(separator: "\n", omittingEmptySubsequences: false).prefix(24).joined()
-    for words in ["launch template", "Auto Scaling", "make render", "make test"] {
+    for words in ["launch template", "Auto Scaling", "quickstart/broker-1/user-data.yaml", "make render", "make test"] {
       #expect(firstScreen.contains(words))
     }
-    let excerpt = try #require(readme.blocks.first { $0.argument == "output/prod/broker-1/user-data.yaml" })
-    #expect(excerpt.text.split(separator: "\n").count == 15)
+    let excerpt = try #require(readme.blocks.first { $0.argument == "output/kraft-prod/broker-2/user-data.yaml" })
+    #expect(excerpt.text.contains("KAFKA_NODE_ID: 2") && excerpt.text.contains("KAFKA_ADVERTISED_LISTENERS"))
   }
 
   @Test func `the README quotes the price that init prints`() throws {

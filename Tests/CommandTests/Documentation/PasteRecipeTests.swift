@@ -213,4 +213,58 @@ import Testing
   func `the Terraform configuration creates the same resources as the commands`() throws {
     #expect(try follow(documented("An Auto Scaling group"), withTerraform: true) == Self.group)
   }
+
+  @Test func `the committed quickstart launches without a role or a hosted zone, and its deletion keeps the data`()
+    throws
+  {
+    let blocks = try MarkdownPage("output/quickstart/README.md").blocks.map(\.text)
+    let outcome = try #require(LocalAWS.shared).shell(
+      """
+      export AWS_ACCESS_KEY_ID=\(LocalAWS.newAccount())
+      ln -s '\(Scratch.checkout.path)/output' .
+      { \(blocks.prefix(3).joined()) } > log
+      sed -E 's/lt-[0-9a-f]+/TEMPLATE/; s/^[0-9.]+:/ADDRESS:/' log
+      aws ec2 describe-instance-attribute --instance-id $INSTANCE --attribute userData --query UserData.Value --output text |
+        base64 --decode | cmp - output/quickstart/broker-1/user-data.yaml
+      aws ec2 describe-security-groups --query 'sort(SecurityGroups[].IpPermissions[].FromPort)' --output text --group-ids \
+        $(aws ec2 describe-instances --query 'Reservations[].Instances[].SecurityGroups[].GroupId' --output text)
+      { \(blocks[blocks.count - 1]) } > log
+      aws ec2 describe-volumes --query 'length(Volumes[?Size==`20`])'
+      """,
+      in: Scratch()
+    )
+    #expect(outcome.output == "\"TEMPLATE\"\nADDRESS:9092\n8081\t9092\n1\n", "\(outcome.errors)")
+  }
+
+  @Test func `the steps create nothing for a company's domain that has no private hosted zone`() throws {
+    let setup = """
+      kafka-cloud-init init orders \(Self.zones) --delivery launch-template --host 'kafka-{id}.acme.com'
+      kafka-cloud-init render orders
+      sed -n '/Step 1: /,/Step 4: /s/^    //p' output/orders/README.md | { ! bash -e 2> log; }
+      grep -q 'no private hosted zone for acme.com' log
+      test -z "$(aws route53 list-hosted-zones --query HostedZones --output text)"
+      VPC=$(aws ec2 describe-vpcs --query 'Vpcs[0].VpcId' --output text)
+      eval "$(grep -o 'aws route53 create-hosted-zone[^`]*' output/orders/README.md)"
+      """
+    #expect(try follow(setup) == Self.three)
+  }
+
+  @Test func `the steps and cluster.sh attach managed policies, which don't block the role's deletion`() throws {
+    let setup = """
+      for name in a b; do
+        aws iam create-policy --policy-name $name --query Policy.Arn --output text > $name \
+          --policy-document '{"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "s3:GetObject", "Resource": "*"}]}'
+      done
+      kafka-cloud-init init orders --dev --zones us-east-1a --delivery launch-template
+      kafka-cloud-init render orders --set "instance.policies=[$(< a)]"
+      """
+    let after = """
+      kafka-cloud-init render orders --set "instance.policies=[$(< b)]" &> log
+      output/orders/cluster.sh launch --no-wait &> log
+      aws iam list-attached-role-policies --role-name kafka-orders-broker-1 --query 'AttachedPolicies[].PolicyName' --output text
+      output/orders/cluster.sh delete --yes &> log
+      aws iam list-roles --query 'length(Roles)'
+      """
+    #expect(try follow(setup, after: after).hasSuffix("healthy\na\tb\n0\n"))
+  }
 }

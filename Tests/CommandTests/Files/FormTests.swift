@@ -89,6 +89,56 @@ import Testing
     #expect(try form(in: render("8.3.0", lines + [Self.ownFile(size)])).hasSuffix("bundle"))
   }
 
+  @Test func `the shipped and the golden profiles have the form of version 0.5, and are no larger`() throws {
+    let rows = try MarkdownPage.read("Tests/Released/b7dfc42/forms.txt").matches(of: /(\S+) (\w+) (\d+)/)
+    try #require(rows.count > 20)
+    for (_, path, form, size) in rows.map(\.output) {
+      let scratch = try Scratch()
+      let found = try scratch.shell(
+        """
+        "$PROGRAM" render '\(Scratch.checkout.path)/\(path)' > /dev/null && mv output/* output/orders
+        for file in output/orders/*/launch-template.json; do jq -r .UserData $file | base64 --decode | wc -c; done | sort -n | tail -n 1
+        """
+      )
+      #expect(try self.form(in: scratch).hasSuffix(form), "\(path)")
+      #expect(Int(found.output.dropLast()) ?? .max <= Int(size) ?? 0, "\(path)")
+    }
+  }
+
+  /// With this file, version 0.5 wrote exactly 16,384 bytes.
+  @Test func `a profile with packages stays plain at the limit`() throws {
+    let file = "write_files: [{path: /a, content: \(String(repeating: "a", count: 2026))}]"
+    let config = "cloud_config: {packages: [amazon-cloudwatch-agent, htop, jq], runcmd: [date], \(file)}"
+    #expect(try form(in: render("8.3.0", [Self.one, Self.pasted, config])) == "plain")
+  }
+
+  @Test func `user-data in gzip has no second encoded file`() throws {
+    let nodes = Self.three.replacing("count: 3", with: "count: 17")
+    let scratch = try render("8.3.0", [nodes, Self.stack, "data: {claim: false}", "services: [broker]"])
+    #expect(try form(in: scratch) == "plain")
+    let found = try scratch.shell(
+      """
+      {
+        sed -n 's/^ *Gzip: //p' output/orders/cloudformation.yaml | base64 --decode
+        "$PROGRAM" render dev --stdout --encoding gzip
+      } | gunzip | grep -oE 'gz.b64|run_steps..'
+      """
+    )
+    #expect(!found.output.contains("b64") && found.output.ranges(of: "run_steps()").count == 2)
+  }
+
+  @Test(arguments: ["prod", "asg"]) func `the README's command detects a changed readable copy`(profile: String) throws
+  {
+    let scratch = try Scratch()
+    #expect(try scratch.run(["render", profile]).status == 0)
+    let blocks = MarkdownPage(text: try scratch.read("output/\(profile)/README.md")).blocks
+    try scratch.write(try #require(blocks.first { $0.text.contains("gunzip") }).text, to: "compare")
+    let edit = "echo reboot | tee -a output/*/support.sh output/*/*/user-data.yaml > /dev/null"
+    #expect(
+      try scratch.shell("bash compare && echo same; \(edit); bash compare | grep -o reboot").output == "same\nreboot\n"
+    )
+  }
+
   @Test func `all nodes use gzip if one of them needs it`() throws {
     let topics = "topics: {\((1...40).map { "events-\($0): " }.joined(separator: ", "))}"
     let scratch = try render("8.3.0", [Self.three, Self.pasted, topics])

@@ -78,7 +78,7 @@ import Testing
   ])
   func `launch is not suggested if it would ignore the profile's group or VPC`(arguments: [String]) throws {
     let outcome = try scratch.run(["render"] + arguments)
-    #expect(outcome.output.contains("next: paste ") && !outcome.output.contains("cluster.sh launch"))
+    #expect(outcome.output.contains(/next: .*paste output/) && !outcome.output.contains("cluster.sh launch"))
     for page in ["README.md", "index.html"] {
       #expect(try !scratch.read("output/\(arguments[0])/\(page)").contains("cluster.sh launch"))
     }
@@ -136,5 +136,38 @@ import Testing
     #expect(try scratch.run(["render", "kraft-dev"]).status == 0)
     #expect(try scratch.read("output/kraft-dev/README.md").contains("\n    kafka-1.example.com:9092\n"))
     #expect(try scratch.read("output/kraft-dev/broker-1/docker-compose.yml").contains("://kafka-1.example.com:9092"))
+  }
+
+  @Test func `the page opens with the copy button and the diagram`() throws {
+    let scratch = try Scratch()
+    #expect(try scratch.run(["render", "prod"]).status == 0)
+    let opening = try scratch.read("output/prod/index.html").components(separatedBy: "<h2>")[0]
+    #expect(opening.contains("Copy broker-1/user-data.yaml") && opening.contains("<svg"))
+  }
+
+  @Test(arguments: [("nodes.zones=[us-east-1a]", false), ("services=[broker, rest-proxy]", true)])
+  func `a cluster gets DNS steps only if something needs its host name`(edit: String, isNeeded: Bool) throws {
+    let scratch = try Scratch()
+    #expect(try scratch.run(["render", "quickstart", "--set", edit]).status == 0)
+    for (file, text) in [
+      ("README.md", "aws route53"), ("cluster.sh", "update_dns"), ("broker-1/user-data.yaml", " NAME="),
+    ] {
+      #expect(try scratch.read("output/quickstart/\(file)").contains(text) == isNeeded, "\(file)")
+    }
+  }
+
+  @Test(arguments: [("acme.com", "y", false), ("acme.com", "acme.com", true), ("shop.internal", "y", true)])
+  func `cluster.sh creates a zone for a shared domain only if you type it`(
+    domain: String,
+    answer: String,
+    creates: Bool
+  ) throws {
+    let scratch = try Scratch()
+    #expect(try scratch.run(["render", "prod", "--set", "nodes.host=k{id}.\(domain)"]).status == 0)
+    let part = "sed -n '/^[A-Z_]*DOMAIN=/p; /^wants_private_zone/,/^}/p' output/prod/cluster.sh"
+    let outcome = try scratch.shell(
+      "{ \(part); echo 'log() { :; }; wants_private_zone'; } > ask; echo \(answer) | bash ask"
+    )
+    #expect((outcome.status == 0) == creates)
   }
 }

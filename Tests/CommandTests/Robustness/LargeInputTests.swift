@@ -76,7 +76,8 @@ struct LargeInputTests {
   @Test(.timeLimit(.minutes(45)))
   func `a long value for a thousand nodes is rejected before it is copied to each`() throws {
     let scratch = try Scratch()
-    let nodes = "cluster: dev\nrelease: 8.3.0\nnodes: {count: 1000, host: 'a{id}.example'}\n"
+    let nodes =
+      "cluster: dev\nrelease: 8.3.0\nnodes: {count: 1000, host: 'a{id}.example', zones: [us-east-1a, us-east-1b, us-east-1c]}\n"
     let value = String(repeating: "$", count: 500_000)
     try scratch.write(nodes + "services: {broker: {environment: {A: '\(value)'}}}\n", to: "p.yaml")
     let outcome = try scratch.run(["check", "p.yaml"])

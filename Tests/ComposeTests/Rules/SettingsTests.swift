@@ -90,7 +90,7 @@ import Testing
     ("services: {ksqldb-server: {environment: {KSQL_KSQL_INTERNAL_TOPIC_REPLICAS: 1}}}", "single-copies"),
     ("services: {rest-proxy: {environment: {KAFKA_REST_PRODUCER_INTERCEPTOR_CLASSES: a.B}}}", "not-in-image"),
     ("services: {broker: {environment: {KAFKA_OPTS: '-javaagent:/opt/a.jar'}}}", "not-in-image"),
-    (#"services: {connect: {environment: {CONNECT_SSL_KEY_PASSWORD: 'a\b'}}}"#, "misread-value"),
+    (#"services: {connect: {environment: {CONNECT_CLIENT_ID: 'a\b'}}}"#, "misread-value"),
   ])
   func `related settings and the settings of companion services are checked`(_ more: String, _ id: String) throws {
     #expect(try diagnostics(more).map(\.id) == [id])

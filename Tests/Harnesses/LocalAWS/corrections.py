@@ -4,6 +4,7 @@ import json
 
 def install() -> None:
     keep_user_data()
+    inherit_source_version()
     follow_latest_version()
     ignore_new_dependencies()
     keep_retained()
@@ -32,6 +33,22 @@ def keep_user_data():
         return user_data.fget(self)
 
     LaunchTemplateVersion.user_data = property(parsed)
+
+
+def inherit_source_version() -> None:
+    """A new version inherits the parameters that it doesn't set (EC2 API, CreateLaunchTemplateVersion); moto ignores SourceVersion."""
+    from moto.ec2.responses.launch_templates import LaunchTemplates
+
+    create = LaunchTemplates.create_launch_template_version
+
+    def inheriting(self):
+        result = create(self)
+        if source := self._get_param("SourceVersion"):
+            template = self.ec2_backend.get_launch_template_by_name(self._get_param("LaunchTemplateName"))
+            template.versions[-1].data = template.get_version(source).data | template.versions[-1].data
+        return result
+
+    LaunchTemplates.create_launch_template_version = inheriting
 
 
 def follow_latest_version():

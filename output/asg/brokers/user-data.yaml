@@ -4,7 +4,7 @@
 # Requires an existing data volume with the tags kafka-cluster=asg kafka-broker-id=ID
 # Requires the IAM role of instance profile kafka-asg.
 # Requires the Route 53 hosted zone Z0123456789ABCDEFGHIJ.
-# Too large for EC2 as text: paste user-data.gz.base64 instead.
+# Paste the gzip file instead.
 write_files:
 - path: /etc/kafka-node/node.env
   content: |
@@ -309,97 +309,6 @@ write_files:
           KAFKAREST_HEAP_OPTS: -Xmx256m -XX:+ExitOnOutOfMemoryError
         ports: ['8082:8082']
         restart: unless-stopped
-- path: /usr/sbin/kafka-node
-  permissions: '0755'
-  content: |
-    #!/bin/bash
-    # Runs the STEPS of node.env in order, at every boot. Each is safe to repeat.
-    set -euo pipefail
-    . /etc/kafka-node/node.env
-    # Helpers and the other steps. Commented source: support.sh in the output directory.
-    . /etc/kafka-node/support.sh
-
-    # Formats the data volume if it is unused. Later boots find it by UUID.
-    step_disk() {
-      local disk
-      disk=$(find_by_uuid)
-      if [ -z "$disk" ]; then
-        check_disks_readable
-        disk=$(find_by_name) || fail "no volume is attached as $DEVICE."
-        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
-        format_disk "$disk"
-      elif was_mkfs_interrupted "$disk"; then
-        format_disk "$disk"
-      fi
-      rm -f "$MKFS_MARKER"
-      sync
-    }
-
-    # Unwritten EBS sectors read as zeros, or as random bytes if encrypted. A sector is in use if it mixes data with 8 zero bytes, or
-    # has 64 bytes of text.
-    is_unused() {
-      local written
-      written=$(read_samples "$1" | od -An -v -tx8 -w512 |
-        sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$written" ] || fail "$1 is unreadable."
-      [ -z "$written" ]
-    }
-
-    format_disk() {
-      volume_serial "$1" > "$MKFS_MARKER" || true
-      sync
-      # Random bytes can look like a signature.
-      wipefs -a "$1"
-      mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
-      udevadm trigger --settle --name-match="$1"
-    }
-
-    # Adds the volume to fstab and mounts it.
-    step_mount() {
-      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
-      mountpoint -q "$MOUNT" || lock_mount_point
-      if ! grep -qxF "$line" /etc/fstab; then
-        awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > $new
-        echo "$line" >> $new
-        sync
-        [ -e /etc/fstab.orig ] || ln /etc/fstab /etc/fstab.orig
-        mv $new /etc/fstab
-        systemctl daemon-reload
-      fi
-      mountpoint -q "$MOUNT" || mount "$MOUNT"
-      [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
-    }
-
-    # Creates the data directories, owned by the containers' user.
-    step_directories() {
-      local name
-      for name in $DATA_DIRECTORIES; do
-        mkdir -p "$MOUNT/$name"
-        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
-      done
-    }
-
-    # Starts the broker, before any companion service.
-    step_start() {
-      start_docker
-      compose up -d --pull missing --quiet-pull $BROKER_SERVICES
-    }
-
-    # Checks out cp-all-in-one and installs our compose file. Compare: git -C /opt/kafka-node diff
-    step_checkout() {
-      local repo=/opt/kafka-node
-      if [ ! -e $repo ]; then
-        rm -rf $repo.new
-        git init -q $repo.new
-        cd $repo.new
-        timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed. Check outbound access."
-        git checkout -q FETCH_HEAD
-        sync
-        mv $repo.new $repo
-      fi
-      cp /etc/kafka-node/docker-compose.yml "$repo/$DIRECTORY/"
-    }
-
-    main "$@"
 - path: /etc/systemd/system/kafka-node.service
   content: |
     [Unit]
@@ -431,6 +340,96 @@ write_files:
 - path: /etc/docker/daemon.json
   content: |
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /usr/sbin/kafka-node
+  permissions: '0755'
+  content: |
+    #!/bin/bash
+    # Runs the STEPS of node.env in order at each boot.
+    set -euo pipefail
+    . /etc/kafka-node/node.env
+    # Commented source: the rendered support.sh.
+    . /etc/kafka-node/support.sh
+
+    # Formats the data volume if it is unused.
+    step_disk() {
+      local disk
+      disk=$(find_by_uuid)
+      if [ -z "$disk" ]; then
+        check_disks_readable
+        disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
+        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
+        format_disk "$disk"
+      elif was_mkfs_interrupted "$disk"; then
+        format_disk "$disk"
+      fi
+      rm -f "$MKFS_MARKER"
+      sync
+    }
+
+    # Unwritten EBS sectors are zeros, or random if encrypted. Used ones mix data with 8 zero bytes, or have 64 bytes of text.
+    is_unused() {
+      local written
+      written=$(read_samples "$1" | od -An -v -tx8 -w512 |
+        sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$written" ] || fail "$1 is unreadable."
+      [ -z "$written" ]
+    }
+
+    format_disk() {
+      volume_serial "$1" > "$MKFS_MARKER" || true
+      sync
+      wipefs -a "$1"
+      mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
+      udevadm trigger --settle --name-match="$1"
+    }
+
+    # Adds the volume to fstab and mounts it.
+    step_mount() {
+      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
+      mountpoint -q "$MOUNT" || lock_mount_point
+      if ! grep -qxF "$line" /etc/fstab; then
+        awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > $new
+        echo "$line" >> $new
+        sync
+        mv $new /etc/fstab
+        systemctl daemon-reload
+      fi
+      mountpoint -q "$MOUNT" || mount "$MOUNT"
+      [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
+    }
+
+    # Creates the data directories, owned by the containers' user.
+    step_directories() {
+      local name
+      for name in $DATA_DIRECTORIES; do
+        mkdir -p "$MOUNT/$name"
+        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
+      done
+    }
+
+    # Starts the broker.
+    step_start() {
+      start_docker
+      compose up -d --pull missing --quiet-pull $BROKER_SERVICES
+    }
+
+    # Checks out cp-all-in-one and installs our compose file.
+    step_checkout() {
+      local repo=/opt/kafka-node
+      if [ ! -e $repo ]; then
+        rm -rf $repo.new
+        git init -q $repo.new
+        cd $repo.new
+        timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed."
+        git checkout -q FETCH_HEAD
+        sync
+        mv $repo.new $repo
+      fi
+      cd "$repo/$DIRECTORY"
+      write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
+      [ "$COMPOSE_FILE" -ef docker-compose.yml ] || write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+    }
+
+    main "$@"
 - path: /etc/kafka-node/support.sh
   content: |
     export MKFS_MARKER=/etc/kafka-node/formatting
@@ -447,9 +446,15 @@ write_files:
     find_by_name() {
       local disk
       readlink -e "${DEVICE/sd/xvd}" || for disk in /dev/nvme*n1; do
-        [[ /dev/$(nvme id-ctrl -b "$disk" | tail -c 1024 | head -c 32 | tr -d '\0 ') != *"$DEVICE" ]] || echo "$disk"
+        [[ /dev/$(device_name "$disk") != *"$DEVICE" ]] || echo "$disk"
       done | grep .
     }
+    device_name() { nvme id-ctrl -b "$1" | tail -c 1024 | head -c 32 | tr -d '\0 '; }
+    device_names() {
+      local disk
+      for disk in /dev/nvme*n1; do device_name "$disk"; echo; done
+      ls /dev/xvd?
+    } 2> /dev/null
     volume_serial() { lsblk -dno SERIAL "$1" | grep -o 'vol[0-9a-f]*'; }
     check_disks_readable() {
       local disk
@@ -479,8 +484,9 @@ write_files:
     has_word() { [[ " $1 " = *" $2 "* ]]; }
     is_defined() { declare -F "$1" > /dev/null; }
     main() {
+      local lock=/run/kafka-node
       [ $EUID = 0 ] || fail "run this with sudo."
-      install -dm 700 /run/kafka-node
+      install -dm 700 $lock
       case ${1-} in
         boot)
           systemctl start kafka-node
@@ -507,19 +513,22 @@ write_files:
             echo "usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|${STEPS// /|}" >&2
             exit 64
           fi
-          if has_word "$STEPS" "$1" && [ -z "${LOCKED-}" ]; then LOCKED=yes exec flock /run/kafka-node "$0" "$@"; fi
+          if [ "$1" = checkout ]; then lock=/opt; fi
+          if has_word "$STEPS" "$1" && [ -z "${LOCKED-}" ]; then LOCKED=yes exec flock $lock "$0" "$@"; fi
           echo "kafka-node: $1"
           "step_$1" "${@:2}"
           ;;
       esac
     }
     STATES=/run/kafka-node/steps
+    round=0
     run_steps() {
       local step result=0
       mkdir -p $STATES
       for step in $STEPS; do
         . /etc/kafka-node/node.env
         if ! has_word "$STEPS" "$step" || { is_done verify && is_done "$step"; }; then continue; fi
+        if [ "$step" = checkout ] && is_done verify && ((++round & (round - 1))); then return 1; fi
         if run_step "$step"; then continue; fi
         result=1
         has_word "${OPTIONAL_STEPS-}" "$step" || break
@@ -553,6 +562,11 @@ write_files:
       fi
     }
     compose() { docker_runs && COMPOSE_BAKE=false docker compose -f "$COMPOSE_FILE" "$@"; }
+    write_immutable() {
+      chattr -f -i "$@" || true
+      cat > "$1"
+      chattr +i "$@" || true
+    }
     stop_containers() {
       docker_runs
       [ "$(systemctl is-system-running)" != stopping ] || docker stop -t 120 broker || true
@@ -583,7 +597,7 @@ write_files:
         dpkg --configure -a || true
         if type docker dockerd git mkfs.xfs nvme &> /dev/null && [ -z "$(dpkg --audit docker.io)" ]; then return; fi
         timeout 5m apt-get -qq update
-        apt-get -qyf install curl git nvme-cli xfsprogs
+        apt-get -qyf install curl git nvme-cli xfsprogs || type git mkfs.xfs nvme
         type dockerd &> /dev/null || apt-get -qy install docker.io
         type docker &> /dev/null || apt-get -qy install docker-cli
       elif ! type cmp dockerd git mkfs.xfs nvme &> /dev/null; then
@@ -754,7 +768,6 @@ write_files:
     }
     show_status() {
       local brokers up=true problems text steps
-      [ ! -t 2 ] || echo "Querying Kafka..." >&2
       brokers=$(list_brokers) || up=false
       problems=$(find_problems 2>&1) || true
       text=$(describe_node 2>&1) || true
@@ -783,7 +796,7 @@ write_files:
         ! df "$name" | grep -qE ' (9.|100)% ' || echo "$name is full. Enlarge the volume."
       done
       docker_runs
-      read -r address _ < <(getent ahostsv4 "$NAME") || true
+      read -r address _ < <(getent ahostsv4 "${NAME-localhost}") || true
       [[ ! ${address:-10.} =~ ^(10|172|192)[.] || $(ip -o address) = *" $address/"* ]] ||
         echo "$NAME resolves to ${address:-nothing}, not this instance."
       sed -n 's/.*container_name: //p' "$COMPOSE_FILE" | while read -r name; do check_container "$name"; done

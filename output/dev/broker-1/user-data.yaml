@@ -1,7 +1,7 @@
 #cloud-config
 # kafka-cloud-init: broker 1 of dev, kafka-1.example.com, launch c28c5222
 # Troubleshooting: sudo kafka-node status
-# In an Auto Scaling group, a replacement starts empty. Set data.claim to prevent that.
+# An Auto Scaling replacement starts empty without data.claim and route53.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
@@ -120,97 +120,6 @@ write_files:
     COMMIT='22c78d174b0974e79910890866965fffd55caa52'
     DIRECTORY='cp-all-in-one'
     NAME='kafka-1.example.com'
-- path: /usr/sbin/kafka-node
-  permissions: '0755'
-  content: |
-    #!/bin/bash
-    # Runs the STEPS of node.env in order, at every boot. Each is safe to repeat.
-    set -euo pipefail
-    . /etc/kafka-node/node.env
-    # Helpers and the other steps. Commented source: support.sh in the output directory.
-    . /etc/kafka-node/support.sh
-
-    # Formats the data volume if it is unused. Later boots find it by UUID.
-    step_disk() {
-      local disk
-      disk=$(find_by_uuid)
-      if [ -z "$disk" ]; then
-        check_disks_readable
-        disk=$(find_by_name) || fail "no volume is attached as $DEVICE."
-        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
-        format_disk "$disk"
-      elif was_mkfs_interrupted "$disk"; then
-        format_disk "$disk"
-      fi
-      rm -f "$MKFS_MARKER"
-      sync
-    }
-
-    # Unwritten EBS sectors read as zeros, or as random bytes if encrypted. A sector is in use if it mixes data with 8 zero bytes, or
-    # has 64 bytes of text.
-    is_unused() {
-      local written
-      written=$(read_samples "$1" | od -An -v -tx8 -w512 |
-        sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$written" ] || fail "$1 is unreadable."
-      [ -z "$written" ]
-    }
-
-    format_disk() {
-      volume_serial "$1" > "$MKFS_MARKER" || true
-      sync
-      # Random bytes can look like a signature.
-      wipefs -a "$1"
-      mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
-      udevadm trigger --settle --name-match="$1"
-    }
-
-    # Adds the volume to fstab and mounts it.
-    step_mount() {
-      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
-      mountpoint -q "$MOUNT" || lock_mount_point
-      if ! grep -qxF "$line" /etc/fstab; then
-        awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > $new
-        echo "$line" >> $new
-        sync
-        [ -e /etc/fstab.orig ] || ln /etc/fstab /etc/fstab.orig
-        mv $new /etc/fstab
-        systemctl daemon-reload
-      fi
-      mountpoint -q "$MOUNT" || mount "$MOUNT"
-      [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
-    }
-
-    # Creates the data directories, owned by the containers' user.
-    step_directories() {
-      local name
-      for name in $DATA_DIRECTORIES; do
-        mkdir -p "$MOUNT/$name"
-        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
-      done
-    }
-
-    # Starts the broker, before any companion service.
-    step_start() {
-      start_docker
-      compose up -d --pull missing --quiet-pull $BROKER_SERVICES
-    }
-
-    # Checks out cp-all-in-one and installs our compose file. Compare: git -C /opt/kafka-node diff
-    step_checkout() {
-      local repo=/opt/kafka-node
-      if [ ! -e $repo ]; then
-        rm -rf $repo.new
-        git init -q $repo.new
-        cd $repo.new
-        timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed. Check outbound access."
-        git checkout -q FETCH_HEAD
-        sync
-        mv $repo.new $repo
-      fi
-      cp /etc/kafka-node/docker-compose.yml "$repo/$DIRECTORY/"
-    }
-
-    main "$@"
 - path: /etc/systemd/system/kafka-node.service
   content: |
     [Unit]
@@ -242,9 +151,99 @@ write_files:
 - path: /etc/docker/daemon.json
   content: |
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /usr/sbin/kafka-node
+  permissions: '0755'
+  content: |
+    #!/bin/bash
+    # Runs the STEPS of node.env in order at each boot.
+    set -euo pipefail
+    . /etc/kafka-node/node.env
+    # Commented source: the rendered support.sh.
+    . /etc/kafka-node/support.sh
+
+    # Formats the data volume if it is unused.
+    step_disk() {
+      local disk
+      disk=$(find_by_uuid)
+      if [ -z "$disk" ]; then
+        check_disks_readable
+        disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
+        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
+        format_disk "$disk"
+      elif was_mkfs_interrupted "$disk"; then
+        format_disk "$disk"
+      fi
+      rm -f "$MKFS_MARKER"
+      sync
+    }
+
+    # Unwritten EBS sectors are zeros, or random if encrypted. Used ones mix data with 8 zero bytes, or have 64 bytes of text.
+    is_unused() {
+      local written
+      written=$(read_samples "$1" | od -An -v -tx8 -w512 |
+        sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$written" ] || fail "$1 is unreadable."
+      [ -z "$written" ]
+    }
+
+    format_disk() {
+      volume_serial "$1" > "$MKFS_MARKER" || true
+      sync
+      wipefs -a "$1"
+      mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
+      udevadm trigger --settle --name-match="$1"
+    }
+
+    # Adds the volume to fstab and mounts it.
+    step_mount() {
+      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
+      mountpoint -q "$MOUNT" || lock_mount_point
+      if ! grep -qxF "$line" /etc/fstab; then
+        awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > $new
+        echo "$line" >> $new
+        sync
+        mv $new /etc/fstab
+        systemctl daemon-reload
+      fi
+      mountpoint -q "$MOUNT" || mount "$MOUNT"
+      [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
+    }
+
+    # Creates the data directories, owned by the containers' user.
+    step_directories() {
+      local name
+      for name in $DATA_DIRECTORIES; do
+        mkdir -p "$MOUNT/$name"
+        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
+      done
+    }
+
+    # Starts the broker.
+    step_start() {
+      start_docker
+      compose up -d --pull missing --quiet-pull $BROKER_SERVICES
+    }
+
+    # Checks out cp-all-in-one and installs our compose file.
+    step_checkout() {
+      local repo=/opt/kafka-node
+      if [ ! -e $repo ]; then
+        rm -rf $repo.new
+        git init -q $repo.new
+        cd $repo.new
+        timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed."
+        git checkout -q FETCH_HEAD
+        sync
+        mv $repo.new $repo
+      fi
+      cd "$repo/$DIRECTORY"
+      write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
+      [ "$COMPOSE_FILE" -ef docker-compose.yml ] || write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+    }
+
+    main "$@"
 - path: /etc/kafka-node/support.sh
   encoding: gz+b64
-  content: H4sIAAAAAAACA5VaaXvbOJL+zl9R4ahNSQlJSZ04sRJlRm0r216fazu9h+XooUjIZpsiGYL0EVnz26eqAB6yM7s7X2IRR6FQx1sHIh7SJMvh6ODL+exofHYwORu5IvfdW29x69lxEgh3kWRLL8/D+Nq49+RsebuQszDORZYVaS6CdgdWxnUmUrC/ywcwW+27JCqWYiZFFnoRDvRNeHoC4d8kECex6Jg41jjQhK0tuKSNSQD2OAb7z/5gG+zjPtj5Q58J4J4RWNDrW3BlrI1FGAez+eOsKEJ1fpT4eFQQyltp8L+jVnse3YZI0Ac3EHduXEQR0oOvX/f3RmZr9cfJ4dejyYw+beJqbYKdAK4MfdEhfi+h9Vc8dABXzP1DmBuXOMbU4dUIui1rGltduKJ5Y+GFeFUp7kRWMgI33p2A/CaUMM+SW5FZkk93YE/knn+DUwL8JH0ELw4gE/MkyYfQakcSOQc7iBM4Hh9N3pxPzvbHh+XJT/DgZdeyYxosUFMNmw2hxN5SPBOKkQkviMIYyQrcstqb/LG/O3Fl4D7cBWtWD2qZl0IYa4HdLUU37n+EIKGL81irTaMQBrafZyjOuT4fKUBOEkBp93uDt/h5gyfS568DmsvwPmBNe2B1WHZmS7FgKvFB4y6mEaA6cBPblIMX27Anuhk0RKSlo6xM7UE9WrjnsmfvePbiqmt9hLXh3wj/dsbCmpE0vHn0QkoV2VSJHux9GLzbeTPo0SXub8JIQMb3UrIqZbNhTa5ru2u6ZMOeUQhoztulPVciU2JBoWyaUUspQkIRl6yyjSy9R5g/NyklHQfOROqFGZAalXmFuaNkiSIkMjPpLdNIyMat5/gHbYr/GOqDHQd/oLrBtq9FLsMfYvut8kLy1GpZW+92ob/964e3HZo1ggDCxYi1MZej/vYBWngR56N3/QHI3MsLOSJvI0Ivl8rbMG0QtmGbqDa3oalkIi+y2CB75XVksG97O9vwob8zQKFL8R160GQPz0YyTbr9TqfDyvsnPJgtXmpq5vv/hActXFo6W9LKWZogMrKAl7cBasNOCetOvh5fmMYl2D8I5SLkYFwNI7KxB2jN8yAeG6M7xRIWaHISkpixIkOAYLtz4ChhaBFLVLF/g+icweuwokn08qwg3oTC999PjiYjlwnsTX7bHx/PvpydHF9MjvfoTozmnp+HSPRwdzY+PBztsinyTZRv1gEBMaprwuetgUGgCH085Qbjwn2SMRYDOoQJLbRzIEeH1gBMMm9ywlDOAoE4paIGGqofeZkA+4vy3881VNPqJYqAOUAPm6BnIb1eU1hZEStfuA/zG5BFkKA0UGq5R1AfLOF9rwcurmpEM8P3pECH7dtrNByDMLdjyEeZi6WfR6RnlFZjebZEZ18ge+cX44vJuWkguRmuTqXx8aOBkMTxAinEviYT2MSXbUuEdrxaoamh7JcgbwgSTYUkMhIIVts9MkRo9Ui9S/odC4yIDVHA1ksu8sxLwVLyt+BicnZkoPmhUCr2mKo64teeIssc50m6eeEkbd7XT5ZpghKica35c/yZigDUAWSIsXjIdcBy4CJRUhuyBhq0gOZNdSh5D3ryTXI/Ux8UhQY2hh6czpMk6jDn9Itm/jYcqKmSnSdQ+K3ADj+Jv5l2E5EhbbP1N97R7RjhAl5BbWoYllEgM9a5+ZEuEOubFdK7RnN+xvIT0X7SbF7a9p8yia+eNCdPzCIHB8dxnlqr84vJ6bnrgvu0bjjF9lsMx8RI6RmsO1xpKkvnjIfhYHV4snsw2SNRXCnmQI2MHtHzxYPwYcEw98yQcWvP5Ft/RJT4mZP2TUPfvG9WQiV1COn56LTKlkbP6LrKuCs7akQL+ka1yyLKR70a4LRRMiLzEgRkdVmGWAeeJ5T0jyPiO6Won0mIyDCKrViPhLqYWIWLRxJcOaKXIVJouZE5hHEhWCBIu7xDvfLlMn2dvtFgY3VyerF/cjw+nDFDpJoGS3OMpbcK+lUYgJYiYih8wwkGtzoltmjMqrzXRX0QvJXsbUjYy8WI0A3NFhNslChFgFG9s8q0YYgEabJOrpEgQvk1wqieISFoM0ETGHze6lPSIYSed6LkesMhNKP1/jLWon0RMxibVZYXQ79Jg/wRGbak+61pga5rdZ75wE9F2y81o66fpHmYxF7UsOsWz6BNMxtmg8OXds8ax/CjpNjYg76pFUYhKwplXls4tP2gNGSyMSVl+Ts42pQ7KL4GJOsAS2pk8EO1+5iONVSZRsU1xqKRW8jM5SE3CueuWuf6UWjrFVChGMEyYbL9/R7uls7Se5gtPUI5zkF6bz+8e79dhfYawkXMCaKN978HRV95lvoNJYaiB0kUrFZ47b6aD6PiA9VcbkVbz8lcdk+OTk/OJ7P9o/G/YdLOZZxRLiIHqzYP9RVtfaxZH6DXYzBrrDfJutYl0Ku0gNfN0Jwl6aI8+7fxwQR9I8KrPLuZvWiw+GX/cFIC49p4FidYQQ36BtedtSxDaasPWzsTpmeYyhOVlFyLsw99OodOrCj7g57OxivlbETRsvZQsYs5SNm+KrYCW96ES05sGoWtQdwjfKeef4txSvGOis0fMa/w0pyS841EQWs2SG+v0RqQ+iK8Lii98irGyu36CupPANcYsqiudx4WErjE20xAqmjV1sS9IsAtarsTJp06eCkXY9/Nw6VIihzeLSt27e/foUgDNCqjHnpcQJm1+QWWlcQNMWGjlwBylGbJtTQafAeb7OHlGsQqWhV3za3/wk463hARuxJT8Jfp/1NiWhOPxXJW0QwXiwITKFky8vNbsjM09rFD4Dfzh0mlQIvKRystWkSFN97S+5HEWNwXDw4VL7NwMSti7w7hj3Bh1FtX96qdAs1KCvTuvBnfqXGg4w3XEa7TSDeoUTFqrZpe9ovbXbscyIulhwVr7/17zOUKLD1LdKaUgKlySjDZPZtcqKRARzEwv7VofuSYL6KZqWYw5HCVbMMncFFGvosO6qIAYxG5GVbFydIlb0ET/FyHBQ7PlJRXI6Q8W1anEAKlj3wa49fGaOl5KudgCankl4OG8nVOsI12G291crx3jtzt9DqdujhpFOlUyccJZczXuF9kGCq5YuH+T1TQEN5/aqB7KaSogKHCFRWQlmKZZI+VhHZpMVLxcvBg6f2ZZGH+CMmCCX8vkgzNhpoIqdMxDVUKvKtq1sZN+IKc11Ye29NJsVphe2lo6/CBxatNWbKkEsSmAgj5a/12cnJxfnE2Pn0WJg3KCzBdsFz7M0zOzk7O3FfSdbrQDjE0T9vUo7nqTjvgdN1p300tSiWoYMU9utOlkwvTnc5bv52dHEzOZvt707n76nvf5MBBdXcRB4ToIo1C3yubkt79LZaW1jS3wDLcUwzTIWUWmJigT6E/vH79ESLv+pqA/fUIXrmHwkMyQ2CuXJKzRIJ5WxZzvG67tf0GtjtvIAzkGzDfmB1UulrQetccXRtYV1PquoC2pt+BNMMquzrOJDWZwE4JacmZBKqG+S52fRcT1hZeFB0/9FWy8nNdqQX/h3pKCCASDddHE1yGmHONLGsjPOIVLinGUd2togDGuwrrq112zoCvkY2LFjuEVjlfmrEqfy2eR9igNafji99HZov+mPDv4z/GM25VmK3qt4rlFm2mHyiJBoMsjjp8I6JgBNedDM1N5ZF76rt0RhXfnSYgcjH/AhFzqnYReRBMl5IERAOIS2WQV4GWwVkR6GziHi1nsHi2r0gZ1+yUPGUZSkmGYdvfi1DkalBBoMrcGVpKLl6PMK3iA9qtFZH9y19UO3pd94VpWAOhDt7l7o2OE/pPFLBEOJGtF5UgqIxr6cWYg6gEt/RpTPcPxl8OxrOj8TGmhWez0/H5+X+enO1R0otppBeg9ofk1ObLgILQa3C0t+X5YgmYQ9kHCPIs95tE5sOdXq/naniUiI62jWmDZ+MWEftcAP+4/R0XyjpdZcPa4Fe5Hdna/xygNZ1fnHcIaVHupoouu4dfMb8/2+JdfyiIGw2cgdPbwgBZEKKeZkme+EmE0Q/B/uvZ/sV/z07PTi5Odk8O7dPD8f7xxeS/LtZbaRJFu+jEmORlckTpFt1Rd6QnYO2hKl49eRH1Yh/pQQF5t0opU/OnYXgFyRjLSvLfMhrrT5WyUqK4jAknE35UaPYTR/Dz942runUJPQNTjtl1ltwvZN03fJ4cVYuJH5LzAg0UQSfF1CP1BZ5ftxxVN9sHxE6u+tptvsQn+PCOmq2cEGH2TvfDksKOqCGLqTcWdpi/+/DLvPvLuYtmUF2kQ00dfWlTJWKa5mfY+cDtZszMmoGMRri6KHfpY7FGJVuwm509MAMRCYRXKFdjqai6r4gQCxSAA5M4wgjEjdayza7LlUYnq9lO12wUKau/clcFIaqxcok8IyPlsxL76n8UInsk7z8g9hzHUdWqJodyb16SgQBP4ErIqHBJmcSsOrLCDM77NfQEQvpZOBczlsDmEoZ6bhSMQDW9Spwvd+fJjIctiuCuuWW6Fnz69KnEmg5bcsUuf5BZ1Lval9+GV93OsH3p2T/wR3sInb+2nW7HNad9cwgrk+t8/GVOByZGU1W60+dbc03dBObEXE3NIp3ieKtI38DUlEJI+rxsrbSQqCH3BtZXPEuM0PSKmzhyTYNESG2hX1dr1usGcr4ETQ7CfBkVdggGJ3Svy8uhH+dZNLy6ct3rj4Aj06l55U6nW+61pRMYXKofqVJPkgfIAN5Q8NlQSqPjroNma1VlPUPlyZQ7lMAFdPfS8FAgpQD00ioarMp7DO0b4UX5zSPOkTvfYDZUPVHUijPazSp8sFHbaLRF7dpe9YU+Jikq7OxUSWvZRrmDlvVtSo5uVe+EuLBj/JkgungRR+75M/fEFYNe+apZMt/wNS8I0G8lh1ljw+Aa4WmqLG7aGapuEDc3YVo2hzA0bYTqWhIcr/lJh190uFTRwZi7ko0KpUwoeDUe/Shyhxu8ZSW8Nl5BsKj3l51BNB1o7zhP/V6v8wuJ5uk52f8FhTiuNzO18l2ylMsMkfdTGytbQmmPIqq8o1c8al2btddfEh61VnrX0O73nDWM/g7f2v3eU//94Km/M+hcOgxWrXbIj6t6cUe/7+hP1ywfMfUtuEmOM0l0hyaaJ81jUGA3CHjoiiQ6rpW4SI19ulytQadb1UL8rk1NRc4nNrs9zx9naSk/gDyvp7QS9HsIwkdTnf9yybahZErLdQJeejQ9W/y0PKl1/SL3v42T+5iSUl08oRBargN7ieZHvVCh0RI1zxdY+pV9X8W641pVy6m6+LMecyH1m0ydO7E3cyeNE6NvrX7LxKuo//wB1mrlnPOO9RphmB/RVFe2kFDRQBWmwqd4zhvOFLO7JIL1GnCE8rVdTpfLydMERfLoHOOZSLlsVNdog+lMGBvdU48CfxcF+jXtYmKWxEEXq7rLPpWPHXr3sTRBEkS7/+v7jtUtn45fjywHMIube/MI62OsmRBAVS09pEwLRSiXmJngDRAbUxKuB+xzWW2V1AFyLDoJOUA+rMlDSJps9/AkTMKejSSxTRhTZKJTZlHly4tSfG2TrX5pbUVKCK6YHtq6JFhTJl4+jjX1yLWdHP2k3qNmuxz1n711KnD1/IhAcqO871YDqpapF3RtTBGLtDmQofSRfDWyEMgu2mU1gJHADkJKVPDG5S7djqjJNAz/abOAbfCC2CH4L+XU9QFcptuYvvlEoHFOuQXjRVD4IutUUmqtMGXf+7qLcVQ9QdgtPbVubFee3dECHKj3xIqGZVU61MmSnjF1dcxY2iX4tO12rZWnHwmKWaRI+ankzOnapfQpePH7OOdaknqRtnqv6w+ZEUzdy5M2S3lcwgvgNfRVBqMfULlM/gdgnXyA2yUAAA==
+  content: H4sIAAAAAAACA5VaaVvbyJb+rl9R0XUj24ks252QxonTTYMzzbA+QHoWTPwISQY1sqRoYYnx/PZ5z6kqSYbc7UuwpKpTZ33PUgke0iQrxOH+57PZ4fbp/uR07ASF59y681vXjhM/cOZJtnCLIoyvjXs3ny1u5/ksjIsgy8q0CPx2RyyN6yxIhf0tfxBmq32XROUimOVBFroRXgxM8fQkAu8mEXESBx0T7xoHmmJjQ1zQxsQX9nYs7L8Gw01hHw2EXTwMmAD2jIUl+gNLXBorYx7G/uzqcVaWoTw/Sjwc5Yf5bW7wv+NW+yq6DUHQE44f3DlxGUWgJ7582dsdm63ln8cHXw4nM3q0iauVKexEYGXoBR3i90K0fsWhQ3HJ3D+EhXGBd0xdvBqLbsuaxlZXXNJ3Y+6GEDUP7oJMMyJu3LtAFDdhLq6y5DbIrJxP74ndoHC9G3wKhJekj8KNfZEFV0lSjESrHeXgXNh+nIij7cPJm7PJ6d72gT75STy42XXeMQ1WqClfmw2lxO4ieKYUIwtcPwpjkA2wZbk7+XNvZ+LkvvNw56/YPLAyLxVhrBR2twi68eCD8BMSnN+12lJBfIY62+ywNsyWJGpKhYgGd6bhQ8HgnL2kB1YbVIhTQWeJ0Le9IoORrpTPiIKUCgMO+sO3eLyBEPT485C+ZVCRsKZ9YX0QaxTz58L/I9HEDwT6wMzT1zgwolzugaJ+NVZi+Kl2J2PN0VmQhu2U2ZQoMkASYWHPRd/ecu35ZZc5924C73bGVpyRmdyr6IX5KrKp9Alh74nhu603wz6p4v4mjAKRsXakpNpoa27uOLazIls1Ag2qRJxt6kBj8WvlCquz7t8tqcZclLFmlZ134T6Kq+e+LrXTE6dB6oaZICNIvw+LnnQJeAKRmeXuIo3W7HaFP3B2/mPIB45o/ID2hW1fB0Uefg8230p4IAiplrXVbkcMNn/+5W2Hvhq+L8L5mK1xlY8Hm/sIvTIuxu8GQ5EXblHmY4IBIvRyaX4bpg3Cttgkqs1t8PgsKMosZm/jdeRub/tbm+KXwdYQSs+Db6IvmuzhbJBp0h10Oh023t/hwWzxUlMxP/g7PCjl0tLZglbO0gSQzQpe3Pqwhp0SCB9/OTo3jQthfyf4havb29VrQC4HsrI8v8SxMYIyzsUcLpeLJGYQy4Bc7Hc9cZgw5gULmNi7QdrIxOuwokn0iqwk3gKZeP44PpyMHSawO/l9b/to9vn0+Oh8crRLMnGacb0iBNGDndn2wcF4h12RJZEQU2cqgGfXFJ82hgahtRjglBskrPsk4yQhEBCmaMHPBeGVaA2FSe5NQRjmMz8AgMp0Bkf1IjcLhP1Zxm8j6Gn1AipoOCupGTKUcSNrQqmtCYIOR/WbesQqGSb3YXEj8tJPoCgotHApPfkL8b4PH2G399w8QAQP7BU8yaDs0DHyx7wIFl4RkeGhvsaB2QLRPwe/Z+fb55Mz08BRM6xOc+PDBwMYxZkNFGJPkfFt4sa2cyQhyFoqajDGQuQ3hLSmhJY8CoBem30GzFaf7L2Q8Ijc3dCN2HjJRZG5qbCkQSxxPjk9NOCPUEXFHlOVR/zcV6hLHBdJui5wkjbl9ZJFmkBD9F65whl+poEv5AHkmXHwUKjU2hPnidTaiPXeoCXouykPpXBCaN8k9zP5QPlyaCNJ4nORJFGHOadf9OW30VB+0uw8CQnoEv3wSPzNVNwEGWibrd94R7djhHPxStS+hwICCpmxzZGFIECsJCtz9xr+/YzlJ6L9pNi8sO2/8iS+fFKcPDGLnC16vd5Ta3l2Pjk5cxzhPK0aUbL5FoUDMXIhXX0s+U/KQlxKFpR/J2nxQcilOqrYzCBqyq1cxjGULA+Od/Ynu6Q1TUS+GT8CNYKHwBNzhkj2dGzom6wWPuAHYT0wDaWagVlpnewV5K6HMJfO9jwGHen9GQDQH/freGiELj3DP/IyKrCigkblvYzlvARQLkVlcO6J5zUy/dML4jtp0R/ph8gw/i3Z4ITXqBXD+SOpTb9Ry4AxSmvkN2FcBlrzFxWlpp2aJGqi7fbr1yy7wG/5QycYpi1zhRho2lo/NRcvWVCqGhgNEZfHJ+d7x0fbBzMWlozeEPcKGf5WJiR1YEsSMSTq4gNDbt1BWPTOqiDEgc0JdDV7a9Zzi2BMwIrYQT8Ca1FeGtc7q8ZEjECQPta9CAgiwVwD3NUXUoJyRbjZ8NPGgEqhIFDfe1FyvRaVitF6v64A4MPEDCoGWcFCyU0aBApg2Mqdr00vdxyr8yy6fqjagbaMFB9xGSaxGzVip8VfEDfMhtng8GVsscWRFKUWG3sAENpDqJQI86KOHtH2fB0k5GpSy/kfoqfCpLNWKOu0T2ZkBIbZPRSJDVOmUXmNNDh2yjxz+JUThVeOXOd4UWirFaKCUsoNlBjsb/fibtFbuA+zhUtQy5VR/+0v795vVgVHnUeCmMtWG/LfC0lfRq38LTSQI5ByKFYZvIYGxYdR8QEz663w9YLcZef48OT4bDLbO9z+D3RE3PUaehEFWLV5pES01bFmfYBaj4zaWG+Sd610tpHFCq+bwZ1zsoU++/ft/QliI4IozySz5w0WP+8dTDT4roz7LCyCWbhYlEXVh6gyDrvsUCYvrVTPLdi3Buu13m/NOu9Z+mOKDY4Nbvxr64S5LR9sFZ4oQ9GyEJWUgpVLKSUPVwRo6QfDvuo6as6axYHusWRKZg5S9tiKLd/Ob8IFV2mNyQJzj6STut4t0q/kHa5SPKJcctOCmpC1+kf5ip/eXsO/QH0eXpdURroVY3q7EkH+8cU1MjENVnoP81x2w+t1VZVZ24q4W/rYIrf3wqRTJ1oZtIwGRbgIKEG8W1Ts2t++iTL14aZG/epxLnQJ6pXowIkbYsJG3AlwlGbJdc4iEOsveDUaEvnrjGNP45jqlIrv5tZ/YycxZgQRhy1T8Bbpv6hLZaPHcjGraIbzeYmKMdeM/FB+GXiNfRx8eGb+UEUH8LVivFRKBwK9cRfu9ySOkD0fetS+zcL5rIzdO0AtRde4v6rk0gHIDpcHQJKiWafweELmNu6knF6jFKQZ0ri1bEb0T0535XBBUi5ctOz99+9RvJZovnUmoNKGqXJpM9k5nZzL4kZlTGF+bdH3cc98kTlN+QXpjecEtvgoHOjIcxC6DhQYB5GTubGfLByKIzjnpzoFcSlAXUj1hoxn59UphHbpI5/GWLn2VsekLHNYQ7La5wQlUYA7CqPdhlTHR7tn4G6r3+nUPVhjTEGzjDihFuEa+4MMaZkbMx7NRSW9gvxTA4EnMaSCjApxZPJbBIske6w0tEOLQQUA6YqF+1cCXH0UyZwJfyuTDG5DY5S01zEN2fu8q7r2hiQsIBfyVSz3VRcgV9huGtoqVaF9t6ktyKnnsqnjA3+t34+Pz8/OT7dPnqVkg2oQlCaWY38Sk9PT41PnVe70uqIdogyYtmlKddmddkSv60wHTmpR2UItO/aoIaQqZExnetX6/fR4f3I629udXjmvvg1MTlI0eUDdSVgfpFGIfKHmxe79LZpra1pYwjKcE5QEIVUxKIIQU4iH168/iMi9vibIfz0Wr5yDwAWZkWCuHNJzDoJFOy+vIG67tflGbHbeiNDP3wjzjdmB0eWC1rvm25UxOdqlEnwu2op+R6RZGBfVcSaZyRQclCLVnOWC5gEsi13LYoqVBUER+KEnC6Mf20ou+Cfm0RBAJBqhDxdchKjvxpa1lji5G0D268v6n38PqixQ7bJl16aQjVsvpPGW/q7dWPb7Fn8HbNCak+3zP8Zmi/6Y4j+3/9ye8bDGbFW/Zd1g0Wb6QYPdmkFWR53YgSjI7WqWo7ipInJXPutglJm/1wREnl68QMSC2nsgD8B0kZOC6AVwSad/mYIZnCWBzjru0XIGi2f7ypRxzU4pUhZhnpNj2Pa3MgwK+VJCoOwSGFo0F6/HKOH4gHZrSWT/9jd5U7CqR/b0WgGhSut699rMDfET+awRLprrRRoEpXMt3BjViSymdUyjtdjf/ry/PTvcPkIJejo72T47+6/j010qsFGyuj6sP6KgNl8mFECvwXWAnZ/NFwLVlb0PkGe93yR5Mdrq9/uOgscc6GjbKChcG1uC2KOMZH6//QML87o0Zsda41eGHfna/+7Dm87OzzqEtNC7KbPLzsEX9BKnG7zrTwlx42Fv2OtvIEGWhKgnWVIkXhIh+wHsv5zunf/P7OT0+Px45/jAPjnY3js6n/z3+WojTaJoB0GM8i/Lx1SIkYxqJj8R1i5M8erJjWga/Uh3PeDd0lqmaVfD8UrSMVpYil+djdWjLGaphFzEhJMJ3/c0J6pj8eOrp8t6eCv6BkqO2XWW3M/zenL6vDiqFhM/pGeU5zZAJ0XpkXoBzq+HrnKe7wlgJ3eY7TYL8VH88k5PAwx0CiQf2hc7opE0inI0kaj6PfHTVfenMwduUAnSoSmWEtqUhZii+Uls/cIDd1RmzURGb7iT0bvUseiHyRfs5ihTmH4QBYBXoVejLZXzZyDEHAroiUkcIQPxqFlfNKjWqDG6a14oKDbKlM1fhauEEDkoUmugzCbnHN3Yxq2UUYGNtPOsolMBAZf5Ck/8IPey8CqYsVjrS5ojNzm60+CtdxfJjF9blJYdc8N0LPHx40cNIB12z4pdfiBb17vaF19Hl93OqH3h2t/xoz0SnV/bvW7HMacDcySWJg8K8MucDk2kSNn70+Nbc0XjCObEXE7NMp3ifatM34ipmQdBTo8XraVSEo0V34jVJX8lRujzkqdA+YpeEiG5hX5drthYa3D4Egk5s7IwMpcQtk1IrouLkRcXWTS6vHSc6w8Cb6ZT89KZTjeca0tVJViq7t5SNye3zn3xRl4VNozSuEhQmbC1rEqZkQxPKgg0GgmSXXsTFKIVoJZWEL/Ucozsm8CNiptHfKMYvUGJU9281IYz2s02frjWsCgIhXVtt3qKqCUD1G9tVZWonsPciZb1dUrRa1WXqFjYMf5KABluxOn46lnMYcWwr2+RNfONAHJ9H8GYc+401hyukXOm0uOmnZEcJ/EEVkz1dAn5Zi3/1prgJMw3VXxRxf2HyrA8Mm20HbpK4NU4+jEoejx71o3vyngl/Hm9X48W4TqivdV7GvT7nZ9INU/Pyf4DaOFk3Sy/9HWr1ssMcPqxjXaVoNelNJnf0eXkkibwdpU7V2aNABcXAMnWUlEY2YN+byXG/ye+tgf9p8H74dNga9i56HFuaLVDvj9WizvqCks9Oqa+p1US8dgfX5LoDu5aJM1joLwb1DMIS1IjN0PchcYeCVpbs9etmh2+HqcJJRcM66Oj5/fPtJSvdJ43TMog6oYHUNI07b/dk60ZnOpuVWHr6KaLmB/2H7XdXxT3t3FyH1PVqbojKKHl9MRuoviRd25wYKLmegF6Oz1Elqz3HKuaNlWCPxtYl7m6ZaqLI45sHstx5fO1NWiZEEX+xxthLZe9M96xWgGS+VpQjnjLXFQ0YMI08Chh84ZTyewOqWC1EnhDBdkO18P640kClTz2jnAmKOupd408qFfC2OieuJTZu1Dol7SLyiuJ/S7atosB9YcdusmyFEFSRHvw8/uO1dW346/HVk+gTLtyryI0wGiKAKayWR5RKQUV5guUHpAAOJmScl3B8ZfVXkkjnp5FJ4ED8GFNHkKyZLuPk1BlPXuTxDbhTZkFHV0m6asiafjaJ1sD7W1lSmgumR7ZquZfUamtr/uaduTmLR//oKGjyX0+Hjy7vZVA63oRAeZa/96tXshmpV7QtVEDlmnzRQbtg3z1Zh6AXfhl9QJZwfZDKlogsd6l5g01mYbjP613qA1egB0B/6WiuT6A+3Ab9ZlHBBrn6C3IHX7pBVmn0lJriZp898sOcqq8z7Bb6tOqsV1GdkcpcChvSCsallXZUF+DyS+man8ZS7sEn7bdrq3y9D2BmoMUlJ80Z72urbVPiYz/CwDXXTkNG215wTgYMSOozfVJ6706lvAC8VoMZDWjroS5D/5/7W0HuVcnAAA=
 runcmd:
 - systemctl enable kafka-node
 - systemctl try-restart docker

@@ -1,7 +1,7 @@
 #cloud-config
 # kafka-cloud-init: broker 1 of kraft-dev, kafka-1.example.com, launch 2c772d9a
 # Troubleshooting: sudo kafka-node status
-# In an Auto Scaling group, a replacement starts empty. Set data.claim to prevent that.
+# An Auto Scaling replacement starts empty without data.claim and route53.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
@@ -94,97 +94,6 @@ write_files:
     COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
     DIRECTORY='cp-all-in-one-community'
     NAME='kafka-1.example.com'
-- path: /usr/sbin/kafka-node
-  permissions: '0755'
-  content: |
-    #!/bin/bash
-    # Runs the STEPS of node.env in order, at every boot. Each is safe to repeat.
-    set -euo pipefail
-    . /etc/kafka-node/node.env
-    # Helpers and the other steps. Commented source: support.sh in the output directory.
-    . /etc/kafka-node/support.sh
-
-    # Formats the data volume if it is unused. Later boots find it by UUID.
-    step_disk() {
-      local disk
-      disk=$(find_by_uuid)
-      if [ -z "$disk" ]; then
-        check_disks_readable
-        disk=$(find_by_name) || fail "no volume is attached as $DEVICE."
-        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
-        format_disk "$disk"
-      elif was_mkfs_interrupted "$disk"; then
-        format_disk "$disk"
-      fi
-      rm -f "$MKFS_MARKER"
-      sync
-    }
-
-    # Unwritten EBS sectors read as zeros, or as random bytes if encrypted. A sector is in use if it mixes data with 8 zero bytes, or
-    # has 64 bytes of text.
-    is_unused() {
-      local written
-      written=$(read_samples "$1" | od -An -v -tx8 -w512 |
-        sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$written" ] || fail "$1 is unreadable."
-      [ -z "$written" ]
-    }
-
-    format_disk() {
-      volume_serial "$1" > "$MKFS_MARKER" || true
-      sync
-      # Random bytes can look like a signature.
-      wipefs -a "$1"
-      mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
-      udevadm trigger --settle --name-match="$1"
-    }
-
-    # Adds the volume to fstab and mounts it.
-    step_mount() {
-      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
-      mountpoint -q "$MOUNT" || lock_mount_point
-      if ! grep -qxF "$line" /etc/fstab; then
-        awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > $new
-        echo "$line" >> $new
-        sync
-        [ -e /etc/fstab.orig ] || ln /etc/fstab /etc/fstab.orig
-        mv $new /etc/fstab
-        systemctl daemon-reload
-      fi
-      mountpoint -q "$MOUNT" || mount "$MOUNT"
-      [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
-    }
-
-    # Creates the data directories, owned by the containers' user.
-    step_directories() {
-      local name
-      for name in $DATA_DIRECTORIES; do
-        mkdir -p "$MOUNT/$name"
-        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
-      done
-    }
-
-    # Starts the broker, before any companion service.
-    step_start() {
-      start_docker
-      compose up -d --pull missing --quiet-pull $BROKER_SERVICES
-    }
-
-    # Checks out cp-all-in-one and installs our compose file. Compare: git -C /opt/kafka-node diff
-    step_checkout() {
-      local repo=/opt/kafka-node
-      if [ ! -e $repo ]; then
-        rm -rf $repo.new
-        git init -q $repo.new
-        cd $repo.new
-        timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed. Check outbound access."
-        git checkout -q FETCH_HEAD
-        sync
-        mv $repo.new $repo
-      fi
-      cp /etc/kafka-node/docker-compose.yml "$repo/$DIRECTORY/"
-    }
-
-    main "$@"
 - path: /etc/systemd/system/kafka-node.service
   content: |
     [Unit]
@@ -216,9 +125,99 @@ write_files:
 - path: /etc/docker/daemon.json
   content: |
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /usr/sbin/kafka-node
+  permissions: '0755'
+  content: |
+    #!/bin/bash
+    # Runs the STEPS of node.env in order at each boot.
+    set -euo pipefail
+    . /etc/kafka-node/node.env
+    # Commented source: the rendered support.sh.
+    . /etc/kafka-node/support.sh
+
+    # Formats the data volume if it is unused.
+    step_disk() {
+      local disk
+      disk=$(find_by_uuid)
+      if [ -z "$disk" ]; then
+        check_disks_readable
+        disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
+        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
+        format_disk "$disk"
+      elif was_mkfs_interrupted "$disk"; then
+        format_disk "$disk"
+      fi
+      rm -f "$MKFS_MARKER"
+      sync
+    }
+
+    # Unwritten EBS sectors are zeros, or random if encrypted. Used ones mix data with 8 zero bytes, or have 64 bytes of text.
+    is_unused() {
+      local written
+      written=$(read_samples "$1" | od -An -v -tx8 -w512 |
+        sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$written" ] || fail "$1 is unreadable."
+      [ -z "$written" ]
+    }
+
+    format_disk() {
+      volume_serial "$1" > "$MKFS_MARKER" || true
+      sync
+      wipefs -a "$1"
+      mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
+      udevadm trigger --settle --name-match="$1"
+    }
+
+    # Adds the volume to fstab and mounts it.
+    step_mount() {
+      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
+      mountpoint -q "$MOUNT" || lock_mount_point
+      if ! grep -qxF "$line" /etc/fstab; then
+        awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > $new
+        echo "$line" >> $new
+        sync
+        mv $new /etc/fstab
+        systemctl daemon-reload
+      fi
+      mountpoint -q "$MOUNT" || mount "$MOUNT"
+      [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
+    }
+
+    # Creates the data directories, owned by the containers' user.
+    step_directories() {
+      local name
+      for name in $DATA_DIRECTORIES; do
+        mkdir -p "$MOUNT/$name"
+        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
+      done
+    }
+
+    # Starts the broker.
+    step_start() {
+      start_docker
+      compose up -d --pull missing --quiet-pull $BROKER_SERVICES
+    }
+
+    # Checks out cp-all-in-one and installs our compose file.
+    step_checkout() {
+      local repo=/opt/kafka-node
+      if [ ! -e $repo ]; then
+        rm -rf $repo.new
+        git init -q $repo.new
+        cd $repo.new
+        timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed."
+        git checkout -q FETCH_HEAD
+        sync
+        mv $repo.new $repo
+      fi
+      cd "$repo/$DIRECTORY"
+      write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
+      [ "$COMPOSE_FILE" -ef docker-compose.yml ] || write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+    }
+
+    main "$@"
 - path: /etc/kafka-node/support.sh
   encoding: gz+b64
-  content: H4sIAAAAAAACA5VaW1/bSLJ/16eoaDWR5SDJ9iQkOHF2GfCc4YQEFsi8YOKfkNpGgy0paolLjM9nP1XVrYtNds/Zl2C1uqvr+q+LIh6yNC/g86ffz6ef988+jc9GvihC/zaY3QZukkbCn6X5MiiKOJkb94GcLm9nchonhcjzMitE1HFgZcxzkYH7XT6AaXXu0kW5FFMp8jhY4ELfhKcnEOFNCkmaCMfEtdaFJrx8CZd0MI3A3U/A/as/2AX3Sx/c4qHPBPDMCGzo9W24MtbGLE6i6fXjtCxjdf8iDfGqKJa30uB/R1bnenEbI8EQ/Ejc+Um5WCA9+Pr16HBkWqs/T46/fh5P6dElrtYmuCngzjgUDvF7Cdbf8dIBXDH3D3FhXOIaU4cXI+ha9iSxu3BF741ZEKOoUtyJvGIEboI7AcVNLOE6T29Fbku+3YNDUQThDb4SEKbZIwRJBLm4TtNiCFZnIZFzcKMkhS/7n8c75+Ozo/3j6uYneAjyuXRMgxVqqmWzpZQkWIotpRi5CKJFnCBZgUdWh+M/jw7Gvoz8h7tozeZBK/NWiBOtsLul6Cb99xClJDivWR1ahThywyJHdV7r+5ECFKQB1Ha/N3iNjzd4Iz3+OqB3OcoD9qQHtsO6My3FgqnUBy1ZTCNCc+Ah9ikPBdvwJ5IMWirS2lFeps6gHW08c9lz9wJ3dtW138PaCG9EeDtlZU1JG8H14pmWarKZUj24RzB4s7cz6JEQ9zfxQkDOcildVbrZ8Cbfd/01CdnyZ1QCuvNu5c+1ypRaUCmbbmQpQ0gok4pV9pFl8AjX2y6ltOPBmciCOAcyo3KvuPCULlGFRGYqg2W2ELIl9TX+QZ/iP4Z64MDBH2hucN25KGT8Q+y+VlFIkVpv6+jTPvR3f3332qG3RhRBPBuxNa7lqL/7CT28TIrRm/4AZBEUpRxRtBGh51vlbZy1CLuwS1Tbx9BVclGUeWKQv/I+ctjXvb1deNffG6DSpfgOPWizh3cjmTbdvuM4bLx/wYNp8VZTM9//Fzxo5dLW6ZJ2TrMUkZEVvLyN0BpuRlh38vXLhWlcgvuDUG6BHOzXy4hsHAHa8ryI1yYYTomEGbqchDRhrMgRINjvPPicMrSIJZo4vEF0zuFVXNMkekVeEm9C4fsfJ5/HI58JHI5/O9r/Mv397OTLxfjLIcnEaB6ERYxEjw+m+8fHowN2RZZExWaTEBCjuiZ8fDkwCBShj7fcYF64T3PGYsCAMMFCPwcKdLAGYJJ7UxDGchoJxCmVNdBRw0WQC3B/V/H7sYFq2r1EFTAHGGFjjCyk12srKy8TFQv3cXEDsoxS1AZqrQgI6qMlvO31wMddrWxmhIEUGLB9d42OYxDmOoZ8lIVYhsWC7Izaam3PlxjsM2Tv/GL/YnxuGkhuirszabx/byAkcb5ACkmoyUQu8eW6EqEdRSs1NdT9EuQNQaKpkEQuBILVbo8cEawemXdJvxOBGbGlCnj5nIsiDzKwlf5tuBiffTbQ/VApNXtMVV3xa0+RZY6LNNsUOM3a8obpMktRQ7SuLX+OPzMRgbqAHDERD4VOWB5cpEprQ7ZAixbQe1NdStGDkXyT3k/VA2WhgYupB18XabpwmHP6RW/+MRyoVxU7T6DwW4EdPhJ/Ux0mIkfapvUPPtF1jHgGL6BxNUzLqJAp29x8TwIkWrJSBnN05y2Wn4j2k2bz0nX/kmly9aQ5eWIWOTl4nvdkrc4vxqfnvg/+07oVFLuvMR0TI1VksO1wp6k8nSsehoPV8cnBp/EhqeJKMQdqZfSIkS8eRAgzhrktR8ajPZOlfo8o8bMg7ZuGlrxv1kolcwgZhBi0ypdGW3R95dy1H7WyBT2j2WW5KEa9BuC0UzIi8xYEZCUsQ6wH2wUl/eOJ5E4Z6mcaIjKMYiu2I6EuFlbx7JEUV63obYgUWm/kDnFSClYI0q5kaHY+36bF6RstNlYnpxdHJ1/2j6fMEJmmxdI15tJbBf0qDYCliBgK3/AFg1tTEtu0ZtfR66M9CN4q9jY0HBRiROiGbosFNmqUMsCoOVlX2jBEgvSyKa6RIEL5HGFUvyElaDdBFxh8fNmnokMI/d5bpPONgNCMNuerXIv+RcxgblZVXgL9Ng2KR2TYlv63tgf6vu1sxcBPVduvLKPET7MiTpNg0fJri9+gTzMbZovD537PFsf0o7TYOoOxqQ1GKWsRy6LxcOiEUeXI5GNKy/IP8LQrO6i+FiTrBEtmZPBDs4dYjrVMmS3KOeaikV/K3OclfxFf+2qfHy5iV++AGsUIlgmT3e/3cLf0lsHDdBkQynEN0nv97s3b3Tq1NxAuEi4QXZT/HhR9FVnqN1QYihEkUbHa4E34aj6Mmg80c3UUfb0gdzk4+Xx6cj6eHn3e/y8s2rmNM6pNFGD14aEW0dXXms0Fej8ms9Z+k7xrXQG9Kgt43xTdWZItqrt/2/80xthYoChbkrmzFou/Hx2PK2BcG1t5gg3Uom9w39noMpauenB1MGF5hqU8UckotLj60Ldz6sSOsj/o6Wq8Ns5GFq16D5W7mIOM/atmK3LlTbzkwqbV2BrEPcJ3FoS3mKcU72jY4hHriiArqDjfKBS0ZaPsdo7egNRn8byk8iqoGauOaxHUnwjmmLKor/ceZhK4xdssQOps1dHEgzLCI+q4F6dOk7xUiHHsFvFSpGUBb5Y1u+7371BmETqV0Sw9zqCq2sIS20rihphwMUoAOcrydC6NFt/RJnsoXItYTavmrn30PzhJ1xtiwaHEFMJl9v/UmLbEY7mc1jTj2azEAkpWjPxcSg6G1jkOCHxm/rCoFOhRxWilVYuosBMsgx9pgs19+eBR8zKNZ9MyCe4Q/ggXRr11LVcTFOhWUmB0F+38ToMDnW+4j/C9VrlBg4qRtWpH2S9+d+1zIi+XATasvbdvsZYrsfWs0JlKAqbKJcH44Gx8oYoCncXA/GbR+5FnPstmpnqDKYe7ZBc+gI86Cn0MUB8VmIiFn2NXnC59ihZ0wY9NWuD0TEV5vULGc2V9CyFQ9si3MX5trFaRp2oO1pAqfjlpqFjnAtvodFCqky+H58jdXs9xmuak1aRTJ5+kVDHP8bzIMVVyx8Lzn0VJSyj/xMDwUkhRA0ONKyohLcUyzR9rDR3QZqQSFBDAMvgrzePiEdIZE/5epjm6DQ0RMs8xDdUKvKl71pYkLCDXtXXE9nRRrHa4QRa7On1g8+pSlSypBXGpAUL+rN9OTi7OL872T7fSpEF1AZYLtu9+hPHZ2cmZ/0L6Xhc6MabmSYdmNFfdiQNe15/0/cymUoIaVjyjJ126uDD9ybX129nJp/HZ9Ohwcu2/+N43OXFQ310mESG6yBZxGFRDyeD+FltLe1LYYBv+KabpmCoLLEwwpjAeXr16D4tgPidgfzWCF/6xCJDMEJgrn/QskWDRkeU1ituxdndg19mBOJI7YO6YDhpdbbDetFfXBvbVVLrOoKPpO5Dl2GXX15lkJhM4KCGrOJNA3TDL4jaymLC2UVAM/DhUxcrPbaU2/B/mqSCASLRCH11wGWPNNbLtjfSIIlxSjqO+W2UBzHc11ten3IIBXyMbNy1uDFb1vnJj1f7a/B5hg/ac7l/8MTIt+mPCf+//uT/lUYVp1b9VLrfpMP1ATbQYZHU06RsRBTO4nmRobuqIPFTPVTCq/O61AZGb+WeIWFC3i8iDYLqUpCBaQFyqkrxKtAzOioCziXu0ncFi61yZMa65GUXKMpaSHMN1v5exKNSigkBVuTO0VFy8GmFZxRd0rBWR/dvf1Dh63cyFaVkDoU7e1emNiRPGzyJijXAh22yqQJDGEi2VlBSM2PCQZ1V5Qj+qYopKmGVCEZzyuLs96RrBzyfvV81QDXoGJsPpPE/vZ7KZaG2n7Xoz8UMF6wxVh+GQYVLMQoH3N8MwNWcNAaOa+5FOh4X4AO/e0BiQUzXWlSQfFrvugkaFWBRiy4GVZQi/XHd/OfexyKsFcWjcoIU2VYmgaX6EvXc8CMWaoQ2xtMJ1b3VKX4vd0xx90m3PnMCMxEJg4EO1G5sYNRdE352hAjwYJwvERh4BVgNgXUi3ZiztQa9mo8xGVAfWjqScW7X8l8gzMlJ98GAv+mcp8kfyy0/Enud5qo/S5FDvbSHZRfEGrtGNOmKUS0zrK2tv5opUB0UkZJjH12LKGtjcwiDELewI1DimQqDqdJFOedmm3OKbL03fhg8fPlRR4LAn1+zyA7lFc6pz+W141XWGncvA/YE/OkNw/t7xuo5vTvrmEFYmd6D4y5wMTMR51VTS42tzTX0uc2KuJmaZTXDdKrMdmJhSCEmPl9ZKK4lGRTuwvuK3xAi9XvF4Qa5pkQipI/Tras123Yjp5+HM6YGFUYBISXdMcl1eDsOkyBfDqyvfn78HXJlMzCt/Mnnpz22dWnGr/nySBZIiQEawQ7C4YZTWLFjDubWq8/FQRTJlNevg+Cu2zGdAsleOhwqpFKC31ji1quQYujciWBQ3j/iOwvkG83Q9PG8MZ3Ta/eFgo+rWkI/WdYP6CWNMUj2xt1eXU1WDfweW/W1CgW7XX7Bwo2P8lSK6BAvOKddb4Yk7Br3qe1vFfCvWgijCuJWcAIwNh6uKIel/myiPmzhDNafgsRtMqrEFVkIbSaTRBGcS/tjA3xq4iNZpgudlrdq5SnW8G69+FIXHo8eqR1sbLyCaNeermRW6DnT2vKd+r+f8Qqp52ib7b1CIM067hqi+mFV6mSLyfuhgz0UoHdykspB39H2JhqpmE/WXhEfWSp8auv2et4bR/8C3Tr/31H87eOrvDZxLj8HK6sT82U9vdvSXB/3om9XnNS0Fj2/xTbq4Qxct0vY1qLAbBDwMRVIdV/HcPiUhCddY0OvWVTp/caVxV2Y/m0NsfzakrTya3670tRH0pB7ho23O/7iZ2DAyFYy6NKwimgbqPy2cG1s/q0pvk/Q+oXJJl/WoBMv34DDV/KhvJ+i0RC0IBTYl1URSse75dj0MqQXfmn6WUn8taIZQHM084+GG8JvVt0wURf23BLBXK++cT6zXCMP8eUfNC0sJNQ00YSZCyud84Ewxe0AqWK8BV/5ANzzgQq56eZqiSh69L3gnUq5GqA3aYDkTJ0b3NKDE30WFfs262FOnSdTFfuOyT42NQ18kbE2QFNHp//rWsbvVR81XI9uDU4QQ7NSxc8NqHgFUdXlDqrRQhXKJlQlKgNiYkXID4JjLG6+k2YRn003IAfJhjx9ismSnhzdhEba1kiYuYUyZC6eqoqpvAsrwjU9a/crbyowQXDE9dHWxuqYasfps07Yjdx1y9JNOhMbActTf+gqnwDUIFwSSG41nt15QVXazoetiiVhm7YUctY/k65WZQHbRL+sFzARuFFOhghJXp3Sj3JBpOf7TZmvV4gWxQ/BfBL28uYAbSBfLt5AItO6pjmC+iMpQ5E6tJWt1enZy+PUA86gajruWfrVuHVeR7WgFDtSXrpqGbdc21MWSfmPqvo2xtEvw6bqdxipPP1JUs8iQ8lPFmdd1K+1T8uIvt1xrSZqSuepLUn/IjGDpXt202WTiFt4Ar6CvKhj9aY8buP8FRlup3nUkAAA=
+  content: H4sIAAAAAAACA5VaWVvbSLO+16+o6NNEloMsy5OQgcSZYcBzJicEeIDMDSZ+hNQ2GmRJ0cIS4/PbT1V1tyRDvu0mWL1UV9fy1tIR93lWVPD50x9ns897p58mp2NPVKF3E8xvAjfNIuHNs2IZVFWcLoy7oJwtb+blLE4rURR1Xomo58DKWBQiB/dbeQ+m1bvNknopZqUo4iDBAd+Ex0cQ4XUGaZYKx8SxzoEmvHwJF7Qxi8DdS8H92x9tg3vkg1vd+0wA94zBhqFvw6WxNuZxGs2uHmZ1HcvzkyzEo6K4vCkN/nds9a6SmxgJhuBF4tZL6yRBevDly8eDsWmt/jo+/PJ5MqNPl7ham+BmgCvjUDjE7wVYv+KhI7hk7u/jyrjAMaYOL8bQt+xpavfhkuaNeRDjVUtxKwrNCFwHtwKq67iEqyK7EYVd8ukDOBBVEF7jlIAwyx8gSCMoxFWWVbtg9ZISOQc3SjM42vs82TqbnH7cO9QnP8J9UCxKxzRYoKYcNjtCSYOleCIUoxBBlMQpkhW4ZXUw+evj/sQrI+/+NlqzelDLvBTiVAnsdin6qf8OoowuzmNWTwqIz1Bnmw5Lw7QkUVMKBDrcmUaEAkbO2UoGyGqHCnEKdBbEkRtWBSrpStkMVCRUVKA/HL3Gz2u8BH3+PKK5AkUE9nQI9jvYoFg+vfy/uhr84ELvmHmaTYWRlHIPCupXYw2jD605GRuGzhfp6E6pTV1FOkgGNu65GLo7gTu/7DPn4bUIb2asxRmpKbhKnqmvIZtLmwD3I4ze7GyNhiSKu+s4EVCwdORNtdI2zNzzXG9Nuuo4GooS/WxbOxpfvxUu2M6mfVtSjCXUqWaVjXcZPMDVU1uX0hnAqciDuABSgrT7uBpIk0BLIDKzMljmyYbervAPGjv/MeQHezT+QOmD6y5EVcbfxfZrCQ8EIc2yntrtgb/98y+vHZo1ogji+Zi1cVWO/e1P6Hp1Wo3f+CMoq6CqyzHBABF6vrS8ifMOYRe2iWp3G1p8Iaq6SNnaeB2Z2+vhzjb84u+MUOil+AZD6LKHZyOZLl3fcRxW3j/hwbR4qamY9/8JD0q4tHS2pJWzPEPIZgEvbyLUhpsTCB9/OTo3jQtwvxP8oqm7e80wQi47stI8D+KxKTplWsIcTa6ELGUQKxC52O4G8DljzBNLVHF4jWGjgFdxQ5PoVUVNvAkZeP48/jwZe0zgYPL7x72j2R+nx0fnk6MDuhOHmSCsYiR6uD/bOzwc77Mp8k0kxLSRCsGzb8KHlyOD0Bp8POUaA9ZdVnCQAHQIEyy0cyC8AmsEJpk3OWFcziKBACrDGRpqmASFAPcP6b8dp6fVSxRBx1hJzHiHOu1ETRSqNUGnw6OGXTniKukmd3F1DWUdZSgoFGgVUHiKlvB2iDbCZh8GpUAP9t01WpJB0cExyoeyEsuwSkjxKL7OgcUSvX+O/J6d751PzkwDj5rh6rw03r0zEKM4siGFNFRkIpe4cd0SgxDetVbUUBlLKK8JaU0JLWUiEL22hwyY1pD0vZTwiLG7Ixt4+ZyLqghysKVCbDifnH420B5RFA17TFUe8fNQoS5xXGX55oWzvHvfMFvmGUqIxpUpnOHPXEQgDyDLTMV9pULrAM4zKbVdlnuHFtC8KQ8ld0LXvs7uZvKD4uXIxSCJ01WWJQ5zTr9o5rfdkZzS7DyCBHSJfvhJ/M2U34gCaZvWb7yj7xjxHF5Aa3uYQKBAZqxzjEJ4gVTdrC6DBdr3E5YfifajYvPCdf8us/TyUXHyyCxytBgMBo/W6ux8cnLmeeA9rjtesv0aEwdi5EKa+ljyn9UVXEoWlH1nefUO5FLtVaxmJGrKrZzGMZSsDo/3P00OSGqaiBwZPyBqiHsRwpwhki0dNwxNFgsf8AO39k1DicY3G6mTvkQZhOjm0tie+qAnrb9AAIzGw9YfOq5L32gfZZ1UuKKBRmW9jOW8BKFcXpXBeQBPc2T6ZyDSW6nRH8mHyDD+rVjhhNeYK8bzBxKbHlHLEGOU1Mhu4rQWWvIXDaWunrokWqK93qtXfHfA3/KHDjBMW8YK8DVtLZ+Wi+csKFH5RueKq+OT84/HR3uHM74sKb1z3SuM8DcyIKkDLUnEkKiLEwy5bQVh05jdQIiHOifQ1extaC+oxJiAFX0H6xHUFsWlcbuzKUxgFwnSZFuLIEEMMAsEdzVDQlCmiGY2+vDSp1RICDU/SLLFhlcqRtv9OgNAGyZmMGOQGSwKuUuDQAEZtkvva9fKPc92nnjXD0Xra83I66NfxlkaJB3fsXgG/YbZMDscPvct1jgGRSnFzh4ECG0hlErEZdV6D/TCSDsJmZqUcvknDJSbOBuJsg77pEZGYFR7iEliR5V5Ui8wDI69uiw8HvKS+MqT67wwiV21AhoopdhAgcH9dge3y8EyuJ8tA4JazoyGr39583a7STjaOCJSTltdvP8dSPrSa+Vv0ECOjlSiYJXCW2hQfBgNH6hmvRVtvSJz2T/+fHJ8Npl9/Lz3P1gRcdVr6EXkYM3mXXVFVx1rtgeo9RhRO+tNsq61jjYyWeF1MzTnknShz/5979MEfSPBqzy5mTvvsPjHx8OJBt+1cVfElZjFy2VdNXWISuNwlxvL4KWFGgYV25a/mev91s3znoQ/ptjh2ODCv9VOXLryw1XuiWkolixEJSdn5VRK3YczAizp/dFQVR0tZ93kQNdYMiQzBzlbbMNW5JbX8ZKztE5ngbnHoJMH4Q2GX8k7mkr1gOlSkFdUhGzkP8pWovxmgfaF1OfxoqY0MmgY09vVFeSfCBYYiamxMrifl7Ia3syrmsjaU8SDOsItcvsgzpw20EqnZTSo4qWgAPFm2bDrfvsGdR6hmRrt0MMcdAoa1liBEzfEhIt+B8hRXmSLkq9ArD/j1ejcKNpkHPd0jmlOafjubv0vdhJjhkjYbZlCuMz/Q1kqHT3Uy1lDM57Pa8wYS83ID+8vHa+zj50Pv5k/zKIF2lo1XimhIwJtBcvge5YmGD3vB1S+zeL5rE6DW4Ra8q7xcN3cSzsgG1wpEEmqbp7C7QkZ27iS8gadVJB6SGNr1fXon7z+2uOEpF4GWLIP377F5LXG4ltHAkptmCqnNpP908m5TG5UxATzq0Xz44H5LHKacgbDG/cJXHgPHsoo9NB1PRRgKhKvCNIoW3rkR2icH9oQxKkAVSHNCCnPLZtTCO3yBz6NsXJjVPukTHNYQjLb5wAlUYArCqPXw1sdHx2cIXc7Q8dpa7BOm4J6GWlGJcIC94sCwzIXZtyaS2oawvtPDXQ8iSENZDSII4PfUiyz4qGR0D4tRioIkAEsg78zxNUHyOZM+FudFWg21EbJB45pyNrnTVO1d27CF+REvvHloaoC5Ao3yGNXhSos310qC0qquVyq+JA/6/fj4/Oz89O9kych2aAcBFMT23M/wOT09PjUe1F6gz70YkwDpj3qUl32pw4M+t7U93Kb0hYq2XGPakKqRMb0plfW76fHnyans48H0yvvxTff5CBFnQfMOwnrRZ7EGC9Uvzi4u8Hi2p5WNtiGd4IpQUxZDCZB6FPoD69evYMkWCwI8l+N4YV3KAIkswvMlUdyLpFg1SvrK7xuz9regm1nC+Ko3AJzy3RQ6XKB9aY7ujYmRweUgs+hp+g7kBdxWjXHmaQmE9gpIdeclUD9AL6L297FhLWNF0XHj0OZGP1YV3LBv1GPhgAi0XF9NMFljPnd2LY3AidXAxj9hjL/599+EwWaXa6s2hSycemFYdzS89qMZb1v8zzCBq052Tv/c2xa9MeE/937a2/GzRrTan7LvMGmzfSDGrstgyyONrAjomBsV70cxU3jkQfyWzujjPyDLiBy9+IZIlZU3iPyIJguSxIQDSAu6fAvQzCDsyTgbOIeLWeweLKvzhnX3Jw8ZRmXJRmG636rY1HJQQmBskpgaNFcvBpjCscH9KwVkf3HP+RLwbpt2dOwAkIV1vXujZ4b+k8SsUQ4aW4XaRCkPkxHJDU5IxZXZFk6TqhPmWZRcrNMyYMzfono9vrG8ONHkcu2rQhDA4PhbFFkd/Oy7ek9DdvNYuKHkmNMHF10hxyDYh4KPL9tB8pOcwjo1Vz79Hp8iffwyxtdpxqYw9L9MLF2E2qWYrqI5Q3moyH8dNX/6czD9K+5iEP9FXVpU6YIiuYH2PmFW8GYM3QhlkY4x9a71LFYqS3QJt1ukw3MSCQCHR/0aiyYZGcUbXeOAhjAJE0QG7kJqlvgKmnvNJW6rW7FRp2PKUNsDEkat2xhqDUozC7nbHe4jZN8o3EDqedZQ6cxUU5AlaVHogyL+ErM+FqbS7rNINlU0rCid1fZjIdtChie+dL0bHj//r02bYfNs2GXP0jX7a7exdfdy76z27sI3O/4o7cLzq+9Qd/xzKlv7sLK5BIWf5nTkYngLatS+nxtrqlQZk7M1dSs8ymOW3W+BVOzFKKkzwtrpYREDa8tWF/yLDFC0yvuT5RrGiRCcgv9ulyzsjYc9bmPMubzZSTKUSSd0L0uLnbDtCqS3ctLz1u8AxyZTs1Lbzp96S1sFS9xqXoVyoOSzLqMYEs+YnWU0mlxK4y2Vk2Q3ZXuSaHK2j/8gjX3KdDdtTWhQLQA1NIGfFb6HrvutQiS6voB58hHrzH4Nm8CreKMXrfAHG2k0grHUbtu0HwlVCxgkrCz0+RIukNwC5b9dUreazfPe7jQMf7OEDKChAPF1ROfwxWjoX7f1Mx3HCiIInTGklHd2DA4neGU3teptLipsysbHdwbhKnue2B6sxEZWklweOA3FH5C4cxYYT838zoJsY5fvBqPfhDVgLuiuiRbGy8gmrf7ddMLTQd6O4NHfzh0fiLRPD4l+y+ghcNINzHQD4FaLjOE0/c9LKQIeoPrrKzKW3o2W1Fv2GUZ0uDabBHg4gJB0lopCruuPxysYfx/8LXnDx/9t6NHf2fkXAw4Nli9mF821WJHPa6oT8/UL4jqRtyQxpksuUVzrbLuMSi8a4y06JYkRk7TuT5KQ7poq81Bv0nD+eGWeme5/ayp8fRllJbyY8PTVF4pRL09IJR0VftfVwsbCqeMUOV+2rvpieCHmXGr92dp502a3aWUD6m8HYVgeQM4yBQ/8jUIDZioBaHAqkO3NyXrA89u+iDNxZ+0UutSvX+0HS32bG4YccX31fItE68i/0sI2KvV4Ix3rNcIyfxgJZuPdQkNDVRhLkIK2LzhVDK7TyJYrwFH/kTr2+dMTU+eZCiSh8ERnomUdT+2RR7MV+LU6J8EFNn7KNAveR+L5iyN+lhQXPhUuTj0xmIrgiSInv/zW8fu63fbV2N7ACcIJ1iKY2mG6TqCqSzjdimVQhGWS0w98AaIkzkJNwD2v6K1Smo+DGw6CTlAPuzJfUya7A3xJMyynoxkqUt4UxfC0WmSfsSQim9t0vK1tdU5oblketdV2eiakkD9ENXVI5cV5fgHpQb1lMux/+RdUQJtECYEmBuVZb8ZkGl0u6DvYg5Y592BAqWP5JuRuUB20S6bAYwKbhRT0oI31rtUJdyS6Rj+42bt1OEFsUPwXwTAoj2AK0QX87OQCHTO0VswdkR1KAqnkZK1Ojk9PviyjzFVdtpdS02tO9ulZztKgCP5dtfQsO1Gh/qBRs6YqjBjLO0TfLpur9XK4/cMxSxypPyoORv0XS19CmT8OM15V0ltMFc+ffm7zAjm5vqkzSoSl/ACeAW+zGbUYyVXaP8PtIYmAPElAAA=
 runcmd:
 - systemctl enable kafka-node
 - systemctl try-restart docker

@@ -1,7 +1,7 @@
 #cloud-config
 # kafka-cloud-init: broker 1 of kraft-prod, kafka-1.example.internal, launch 7ce68a32
 # Troubleshooting: sudo kafka-node status
-# In an Auto Scaling group, a replacement starts empty. Set data.claim to prevent that.
+# An Auto Scaling replacement starts empty without data.claim and route53.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
@@ -120,97 +120,6 @@ write_files:
     COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
     DIRECTORY='cp-all-in-one-community'
     NAME='kafka-1.example.internal'
-- path: /usr/sbin/kafka-node
-  permissions: '0755'
-  content: |
-    #!/bin/bash
-    # Runs the STEPS of node.env in order, at every boot. Each is safe to repeat.
-    set -euo pipefail
-    . /etc/kafka-node/node.env
-    # Helpers and the other steps. Commented source: support.sh in the output directory.
-    . /etc/kafka-node/support.sh
-
-    # Formats the data volume if it is unused. Later boots find it by UUID.
-    step_disk() {
-      local disk
-      disk=$(find_by_uuid)
-      if [ -z "$disk" ]; then
-        check_disks_readable
-        disk=$(find_by_name) || fail "no volume is attached as $DEVICE."
-        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
-        format_disk "$disk"
-      elif was_mkfs_interrupted "$disk"; then
-        format_disk "$disk"
-      fi
-      rm -f "$MKFS_MARKER"
-      sync
-    }
-
-    # Unwritten EBS sectors read as zeros, or as random bytes if encrypted. A sector is in use if it mixes data with 8 zero bytes, or
-    # has 64 bytes of text.
-    is_unused() {
-      local written
-      written=$(read_samples "$1" | od -An -v -tx8 -w512 |
-        sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$written" ] || fail "$1 is unreadable."
-      [ -z "$written" ]
-    }
-
-    format_disk() {
-      volume_serial "$1" > "$MKFS_MARKER" || true
-      sync
-      # Random bytes can look like a signature.
-      wipefs -a "$1"
-      mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
-      udevadm trigger --settle --name-match="$1"
-    }
-
-    # Adds the volume to fstab and mounts it.
-    step_mount() {
-      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
-      mountpoint -q "$MOUNT" || lock_mount_point
-      if ! grep -qxF "$line" /etc/fstab; then
-        awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > $new
-        echo "$line" >> $new
-        sync
-        [ -e /etc/fstab.orig ] || ln /etc/fstab /etc/fstab.orig
-        mv $new /etc/fstab
-        systemctl daemon-reload
-      fi
-      mountpoint -q "$MOUNT" || mount "$MOUNT"
-      [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
-    }
-
-    # Creates the data directories, owned by the containers' user.
-    step_directories() {
-      local name
-      for name in $DATA_DIRECTORIES; do
-        mkdir -p "$MOUNT/$name"
-        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
-      done
-    }
-
-    # Starts the broker, before any companion service.
-    step_start() {
-      start_docker
-      compose up -d --pull missing --quiet-pull $BROKER_SERVICES
-    }
-
-    # Checks out cp-all-in-one and installs our compose file. Compare: git -C /opt/kafka-node diff
-    step_checkout() {
-      local repo=/opt/kafka-node
-      if [ ! -e $repo ]; then
-        rm -rf $repo.new
-        git init -q $repo.new
-        cd $repo.new
-        timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed. Check outbound access."
-        git checkout -q FETCH_HEAD
-        sync
-        mv $repo.new $repo
-      fi
-      cp /etc/kafka-node/docker-compose.yml "$repo/$DIRECTORY/"
-    }
-
-    main "$@"
 - path: /etc/systemd/system/kafka-node.service
   content: |
     [Unit]
@@ -242,9 +151,99 @@ write_files:
 - path: /etc/docker/daemon.json
   content: |
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /usr/sbin/kafka-node
+  permissions: '0755'
+  content: |
+    #!/bin/bash
+    # Runs the STEPS of node.env in order at each boot.
+    set -euo pipefail
+    . /etc/kafka-node/node.env
+    # Commented source: the rendered support.sh.
+    . /etc/kafka-node/support.sh
+
+    # Formats the data volume if it is unused.
+    step_disk() {
+      local disk
+      disk=$(find_by_uuid)
+      if [ -z "$disk" ]; then
+        check_disks_readable
+        disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
+        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
+        format_disk "$disk"
+      elif was_mkfs_interrupted "$disk"; then
+        format_disk "$disk"
+      fi
+      rm -f "$MKFS_MARKER"
+      sync
+    }
+
+    # Unwritten EBS sectors are zeros, or random if encrypted. Used ones mix data with 8 zero bytes, or have 64 bytes of text.
+    is_unused() {
+      local written
+      written=$(read_samples "$1" | od -An -v -tx8 -w512 |
+        sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$written" ] || fail "$1 is unreadable."
+      [ -z "$written" ]
+    }
+
+    format_disk() {
+      volume_serial "$1" > "$MKFS_MARKER" || true
+      sync
+      wipefs -a "$1"
+      mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
+      udevadm trigger --settle --name-match="$1"
+    }
+
+    # Adds the volume to fstab and mounts it.
+    step_mount() {
+      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
+      mountpoint -q "$MOUNT" || lock_mount_point
+      if ! grep -qxF "$line" /etc/fstab; then
+        awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > $new
+        echo "$line" >> $new
+        sync
+        mv $new /etc/fstab
+        systemctl daemon-reload
+      fi
+      mountpoint -q "$MOUNT" || mount "$MOUNT"
+      [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
+    }
+
+    # Creates the data directories, owned by the containers' user.
+    step_directories() {
+      local name
+      for name in $DATA_DIRECTORIES; do
+        mkdir -p "$MOUNT/$name"
+        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
+      done
+    }
+
+    # Starts the broker.
+    step_start() {
+      start_docker
+      compose up -d --pull missing --quiet-pull $BROKER_SERVICES
+    }
+
+    # Checks out cp-all-in-one and installs our compose file.
+    step_checkout() {
+      local repo=/opt/kafka-node
+      if [ ! -e $repo ]; then
+        rm -rf $repo.new
+        git init -q $repo.new
+        cd $repo.new
+        timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed."
+        git checkout -q FETCH_HEAD
+        sync
+        mv $repo.new $repo
+      fi
+      cd "$repo/$DIRECTORY"
+      write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
+      [ "$COMPOSE_FILE" -ef docker-compose.yml ] || write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+    }
+
+    main "$@"
 - path: /etc/kafka-node/support.sh
   encoding: gz+b64
-  content: H4sIAAAAAAACA5VaW1/bSpJ/16eoaHQiy0GS7ZOQQOLMcMDZZAOBAXJeMPFPSG3QQZYUtUQgxvvZt6q6dbHJzO68BKvVXV3Xf10UcZ9nRQlHnz+czY72Tj9PTse+KEP/NpjfBm6aRcKfZ8UiKMs4vTZ+BHK2uJ3LWZyWoiiqvBRRz4GlcV2IHNzv8h5Mq3eXJdVCzKQo4iDBhaEJj48gwpsM0iwVjolrnQtNeP4cLuhgFoG7l4L713C0De6XIbjl/ZAJ4Jkx2DAY2nBprIx5nEazq4dZVcXq/iQL8aoolrfS4H/HVu8quY2RYAh+JO78tEoSpAdfv346GJvW8s/jw69Hkxk9usTVygQ3A9wZh8Ihfi/A+jteOoJL5v4+Lo0LXGPq8GwMfcuepnYfLum9MQ9iFFWKO1HUjMBNcCegvIklXBXZrShsybd7cCDKILzBVwLCLH+AII2gEFdZVu6C1Uskcg5ulGbwZe9osnU2Of20d1jf/Aj3QXEtHdNghZpq2ewoJQ0WYkMpRiGCKIlTJCvwyPJg8uen/YkvI//+LlqxedDKvBXiVCvsbiH66fAtRBkJzmtWj1YhjtywLFCdV/p+pAAlaQC1PRyMXuLjDd5Ij7+P6F2B8oA9HYDtsO5MS7FgKvVBRxbTiNAceIh9ykPB1vyJJIOOirR2lJepM2hHG89cDNydwJ1f9u23sDLCGxHezlhZM9JGcJU80VJDNleqB/cTjF7tbI0GJMSPmzgRULBcSle1bta8yfddf0VCdvwZlYDuvF37c6MypRZUyrobWcoQEqq0ZpV9ZBE8wNWmSynteHAq8iAugMyo3CsuPaVLVCGRmclgkSdCdqS+wj/oU/zHUA8cOPgDzQ2uey1KGf8U2y9VFFKkNtt6+rQPw+3f37x06K0RRRDPx2yNKzkebn9GD6/ScvxqOAJZBmUlxxRtROjpVnkb5x3CLmwT1e4xdJVClFWRGuSvvI8c9uVgZxveDHdGqHQpvsMAuuzh3UimS3foOA4b71/wYFq81dTMD/8FD1q5tHW2oJ2zPENkZAUvbiO0hpsT1h1//XJuGhfg/iSUS5CDvWYZkY0jQFueF/HaFMMplTBHl5OQpYwVBQIE+50HRxlDi1igicMbROcCXsQNTaJXFhXxJhS+fzw+mox9JnAw+ePT3pfZh9PjL+eTLwckE6N5EJYxEj3cn+0dHo732RVZEhWbbUJAjOqb8P75yCBQhCHecoN54UdWMBYDBoQJFvo5UKCDNQKT3JuCMJazSCBOqayBjhomQSHA/aDi930L1bR7gSpgDjDCJhhZSG/QVVZRpSoWfsTlDcgqylAbqLUyIKiPFvB6MAAfd3WymREGUmDADt0VOo5BmOsY8kGWYhGWCdkZtdXZXiww2OfI3tn53vnkzDSQ3Ax359J4+9ZASOJ8gRTSUJOJXOLLdSVCO4pWaWqo+wXIG4JEUyGJTASC1faAHBGsAZl3Qb9TgRmxowp4/pSLsghysJX+bTifnB4Z6H6olIY9pqqu+H2gyDLHZZavC5zlXXnDbJFnqCFa15Y/w5+5iEBdQI6YivtSJywPzjOltV22QIcW0HtTXUrRg5F8k/2YqQfKQiMXUw++LrMscZhz+kVv/rE7Uq9qdh5B4bcCO3wk/mY6TESBtE3rH3yi7xjxHJ5B62qYllEhM7a5+ZYESLVklQyu0Z03WH4k2o+azQvX/Utm6eWj5uSRWeTk4Hneo7U8O5+cnPk++I+rTlBsv8R0TIzUkcG2w52m8nSueBgOlofH+58nB6SKS8UcqJXxA0a+uBchzBnmNhwZjw5MlvotosSvgnRoGlryodkolcwhZBBi0CpfGm/Q9ZVzN37UyRb0jGaXVVKOBy3AaadkROYtCMhKWIZYDzYLSvrHE+mdMtSvNERkGMWWbEdCXSys4vkDKa5e0dsQKbTeyB3itBKsEKRdy9DufLpNizM0Omwsj0/OPx1/2TucMUNkmg5LV5hLbxX0qzQAliJiKHzDFwxubUls05rdRK+P9iB4q9lb03BQijGhG7otFtioUcoA4/ZkU2nDLhKkl21xjQQRyq8RRvUbUoJ2E3SB0fvnQyo6hNDvvSS7XgsIzWh7vs616F/EDOZmVeWlMOzSoHhEhm3pf+t6oO/bzkYM/FK1w9oySvwsL+MsDZKOX1v8Bn2a2TA7HD71e7Y4ph+lxc4ZjE1tMEpZSSzL1sOhF0a1I5OPKS3Lj+BpV3ZQfR1I1gmWzMjgh2YPsRzrmDJPqmvMRWO/koXPS34SX/lqnx8msat3QINiBMuEye73H3C38BbB/WwREMpxDTJ4+ebV6+0mtbcQLlIuEF2U/wco+iqy1G+oMRQjSKJitcHb8NV8GA0faOb6KPp6Se6yf3x0cnw2mX062vsvLNq5jTPqTRRgzeFdLaKrrzXbC/R+TGad/SZ516oGelUW8L4ZurMkW9R3/7H3eYKxkaAoG5K58w6LHz4dTmpgXBkbeYIN1KFvcN/Z6jKWrnpwdTBheYalPFHJKbS4+tC3c+rEjnI4GuhqvDHOWhatew+Vu5iDnP2rYSty5U284MKm09gaxD3Cdx6Et5inFO9o2PIB64ogL6k4XysUtGWj/PYavQGpz+PrisqroGGsPq5FUH8iuMaURX29dz+XwC3eegHSZKueJh5UER5Rx704c9rkpUKMY7eMFyKrSni1aNh1v3+HKo/QqYx26WEOddUWVthWEjfEhItRAshRXmTX0ujwHa2zh8J1iDW0Gu66R/+Dk3S9IRIOJaYQLvL/p8a0JR6qxayhGc/nFRZQsmbk11JyMHTOcUDgM/OHRaVAjyrHS61aRIWtYBH8zFJs7qt7j5qXWTyfVWlwh/BHuDAerBq52qBAt5ICo7vs5ncaHOh8w32E73XKDRpUjK1lN8p+8/srnxN5tQiwYR28fo21XIWtZ43OVBIwVS4JJvunk3NVFOgsBuY3i96PPfNJNjPVG0w53CW78A581FHoY4D6qMBUJH6BXXG28Cla0AXft2mB0zMV5c0KGc+VzS2EQPkD38b4tbZaR56qOVhDqvjlpKFinQtso9dDqY6/HJwhdzsDx2mbk06TTp18mlHFfI3nRYGpkjsWnv8kFS2h/FMDw0shRQMMDa6ohLQQi6x4aDS0T5uRSlBCAIvgr6yIywfI5kz4e5UV6DY0RMg9xzRUK/Cq6Vk7krCAXNc2ETvQRbHa4QZ57Or0gc2rS1WypBbEpQYI+bP+OD4+Pzs/3TvZSJMG1QVYLti++x4mp6fHp/4z6Xt96MWYmqc9mtFc9qcOeH1/OvRzm0oJaljxjJ506eLC9KdX1h+nx58np7NPB9Mr/9n3ocmJg/ruKo0I0UWexGFQDyWDH7fYWtrT0gbb8E8wTcdUWWBhgjGF8fDixVtIgutrAvYXY3jmH4oAyewCc+WTniUSLHuyukJxe9b2Fmw7WxBHcgvMLdNBo6sN1qvu6srAvppK1zn0NH0H8gK77OY6k8xkAgcl5DVnEqgbZlncVhYTVjYKioEfh6pY+bWt1Ib/wzw1BBCJTuijCy5irLnGtr2WHlGEC8px1HerLID5rsH65pRbMuBrZOOmxY3Bqt/XbqzaX5vfI2zQnpO9849j06I/Jvz33p97Mx5VmFbzW+Vymw7TD9REh0FWR5u+EVEwg+tJhuamicgD9VwHo8rvHmtD1Tkz1mCneP9wryrnd+/eUe16iwVWSoBUK5qCyFHj02ZNl0yuMscG5GJ4I1LyDd0rERv3P06O9s7wWMcZhk0WR5gQQYqBnGfoFA9jqi9Qyg6W8xziCZiX1KgjaGIeWEiyLS2gBHV9oqm7bk3AWYds2s44t3GuyhmS3ZyCfBFLST7tut+rWJRqUaG3ajoYFWsuXoyxIuQLetaSyP7tb2qSvmpH2rSsMVzXHfXptWEZhn4SsTG5Bm831fhNE5WOSirCEezVKCjqFKcfVR1I1dciJfDJeFLfHdKN4dcfDS7beSAMDMzjs+si+zGX7TBus+JoNhM/VGvPUXUYyTnm8zwUeH87x1Mj4hAQkLiV6vVYiHfw5hVNMLnKwJKY5COnS2jKifUsdktYFIfw21X/tzMf69NGEIcmJVpoU1U3muZ72HnDM1wsd7rZgVa4ZK9P6Wux8bvGcHK74zIwI5EIxCyod2P/pUaaGHZzVIAHkzRBWOfpZT271j1AZzzUnVFrNqp8TCVs40jKudW04gJ5RkbqbzXsRf+sRPFAfvmZ2PM8T7WAmhzqvSskuyjewO2F0USMcolZc2XjzVxM66CIhAyL+ErMWAPrWxg/GUPGoCZJNXjWp8tsxss2pUXffG76tsYbjgKHPblhlx/ILdpTvYtvu5d9Z7d3Ebg/8UdvF5y/97y+45vTobkLS5ObZ/xlTkcmpijVD9PjS3NFLTpzYi6nZpVPcd2q8i2YmlIISY8X1lIriaZcW7C65LfECL1e8mRErmiRCKkj9OtyxXZdi+mn4cyZjYVRWE71woTkurjYDdOySHYvL33/+i3gynRqXvrT6XP/2tZVAW7VX37yQFIEyAi2CBbXjNIZY+tMZC2bUmJXRTIlZGv/8Ct2+6dAsteOhwqpFaC3Nji1rOXYdW9EkJQ3D/iOwvkGS4xm7t8azuh1W9vRWsOgsxVa1w2aJ4wxSaXQzk5TCdaziTuw7G9TCnS7+fiGGx3jrwzRJUg4HV5thCfuGA3qT4U1851YC6II41ZyAjDWHK6u46T/bao8bursqhELTwxhWk9csIhbSyKtJjiT8HcS/kzC9b9OEzzq65T9dZbm3Xj1gyg9nprW7eXKeAbRvD1fj9vQdaC34z0OBwPnN1LN4ybZf4NCnHG65U/9sa/WywyR910P20VC6eAmk6W8o09jNA8226i/IDyylvrUrjsceCsY/w986w0Hj8PXo8fhzsi58BisrF7MXyz1Zkd/NNGPvll/GdRS8OQZ32TJHbpomXWvQYXdIOBhKJLquAHhzi8NSbjWgl6/aTD4YzFN6nL7yQhl84snbeWvCptNijaC/siA8NE153/cB60ZedkWVnVE07eAX9b8ra2fFNRcuVEdpjsSVILle3CQaX7UZx90WqIWhAL7qXqYqlj3fLuZ4zSCbwxuK6k/dLTzM45mHk9xL/vNGlomiqL+RwXYy6V3xidWK4Rh/jKlRp2VhIYGmjAXIeVzPnCqmN0nFaxWgCsf0Q33uZCrX55wleh9wTuRcj39bdEGy5k4NfonASX+Pir0a96XAuWK+tgqXQypJ3PoY4qtCZIiesPfXzt2v/4e+2Jse3CCEBJcJdh0YiOCAKoa1F2qtFCFcoGVCUqA2JiTcgPgmCtar6SximfTTcgB8mFP7mOyZG+AN2ERtrGSpS5hTFUIp66i6s8ZyvCtT1rD2tuqnBBcMb3r6mJ1RTVi/cWpa0dumOT4F00UTbDleLjxAVGBaxAmBJJrPXO/WVBVdruh72KJWOXdhQK1j+SblTk2Byhmu4CZwI1iKlRQ4vqU7vFbMh3Hf1zvCju8IHYI/ougV7QXcO/rYvkWEoHOPfURzBdRFYrCabRkLU9Ojw++7mMeVXN919KvVp3jKrIdrcCR+kjX0LDtxoa6WNJvTN1yMpb2CT5dt9da5fFnhmoWOVJ+rDnz+m6tfUpe/NGZay1JAz5XfQQb7jIjWLrXN633x7iFN8ALGKoKRn+V5N7zfwGQLkjUMCUAAA==
+  content: H4sIAAAAAAACA5VaWXubSLO+51dU+JggFCOEJnHGTpQZj62c5MTbYztzYzl6MCCZMVtYvETW+e2nqrobkJxvu4kFdFfX+tbSCR/yrKjg6MvH89nR3tmXydnYCSvfufXmt56dZkHozLMi8aoqShfavVfOktt5OYvSKiyKOq/CoGfBUlsUYQ729/IBdKN3l8V1Es7KsIi8GF+4Ojw9QejfZJBmaWjp+K5zoA4vX8IlbcwCsPdSsP92R9tgH7tgVw8uE8A9YzBh6Jpwpa20eZQGs+vHWV1H4vw48/GoICpvS43/HRu96/g2QoI+OEF456R1HCM9+Pr188FYN5Z/nRx+PZrM6NEmrlY62BngysgPLeL3Eozf8dARXDH3D1GlXeI7pg4vxtA3zGlq9uGKvmtzL0JRy/AuLBQjcOPdhVDdRCVcF9ltWJglnz6Ag7Dy/Bv8FIKf5Y/gpQEU4XWWVbtg9OISOQc7SDM43juabJ1Pzj7vHaqTn+DBKxalpWusUF281jtKSb0k3FCKVoReEEcpkg1xy/Jg8tfn/YlTBs7DXbBi86CVeSlEqVTYXRL2U/cdBBkJzu+MnlAQnyHP1i3Whm4IorpQCHS407UAFYycs5cMkNUOFeIU6CyIAtuvCjTStfQZqEipaEB3OHqNjzcoBD3+OqJvBaoIzOkQzHewRrHcFP5fiQY/EegdM09f01CLS7EHFfW7toLRh9adtDVHZ0E6tpNmk6KIAMnAxD2XQ3vHs+dXfebcvwn92xlbcUZm8q7jZ+ZryObCJ8D+DKM3O1ujIani/iaKQyhYO0JSZbQ1N3cc21mRrTqBhqrEONtWgcbit8oF01r3b0OosYQ6Vayy8ybeI1xv+rrQzgDOwtyLCiAjCL+PqoFwCfQEIjMrvSSP1+x2jX/Q2fmPJh44ovEHah9sexFWZfQj3H4t4IEgpFnWk7sdcLd//e21RV+1IIBoPmZrXJdjd/sLhl6dVuM37gjKyqvqckwwQISeLy1vo7xD2IZtotrdhh5fhFVdpOxtvI7c7fVwZxt+c3dGqPQy/A5D6LKHZyOZLl3Xsiw23j/hQTd4qS6Zd/8JD1K5tHSW0MpZniFks4KT2wCtYecEwidfjy907RLsHwS/6Or2XvMaIZcDWVqeX+KxKQZlWsIcXa6ELGUQKxC52O8GcJQx5oUJmti/wbRRwKuooUn0qqIm3kKReD6dHE3GDhM4mPz5ee949vHs5PhicnxAMnGa8fwqQqKH+7O9w8PxPrsiSyIgps1UCJ59HT68HGmE1uDiKTeYsO6zgpMEYEDoYKCfA+EVGCPQyb0pCKNyFoQIoCKdoaP6sVeEYH8U8dsJelqdoAo6zkpqRhnqtJM1UanGBIMOjxp29YirRJjcR9UNlHWQoaJQoZVH6SlI4O0QfYTd3vfKECPYtVfoSRplB0srH8sqTPwqJsOj+joHFglG/xz5Pb/Yu5ic6xoeNcPVeam9e6chRnFmQwqpL8kENnFj2yUmIZS1ltTQGAmUN4S0uoCWMg4RvbaHDJjGkOydCHjE3N3RDbx8zkVVeDmYwiAmXEzOjjT0R1RFwx5TFUf8OpSoSxxXWb4ucJZ35fWzJM9QQ/ReusI5/szDAMQB5Jlp+FDJ1DqAi0xobZf13qEF9F0Xh1I4YWjfZPcz8UD5cmRjksTPVZbFFnNOv+jLH7sj8Umx8wQC0AX64SPxN5NxExZIWzf+4B19S4vm8AJa38MCAhUyY5tjFkIBUilZXXoL9O8Nlp+I9pNk89K2/y6z9OpJcvLELHK2GAwGT8by/GJyeu444DytOlGy/RoLB2LkUrj6WPCf1RVcCRakf2d59Q7EUhVVbGYkqoutXMYxlCwPT/a/TA5Ia4qIeDN+RNQIH0If5gyR7Om4YaizWviAn4S1q2tSNa7eaJ3sFZaej2EunG0zBh3h/QUCYDAetvHQCV16Rv8o67jCFQ00Su9lLOclCOVCVAbnAWzWyPTPIEzvhEV/ph8iw/i3ZIMTXmOtGM0fSW3qjVyGGCO1Rn4TpXWoNH/ZUOraqUuiJdrrvXrFsgP+Fj9UgmHaIleAq2gr/bRcPGdBqsrVOiIuT04vPp8c7x3OWFgyekfca8zwtyIhyQMNQUQTqIsfGHLbDsKkd2YDIQ7anEBXsbdmPa8KxwSsGDvYj6C1KC+N251NYwK7SJA+tr0IEsQEs0Bwl19ICdIV0c1GH166VAqFofw+iLPFWlRKRtv9qgJAHyZmsGIQFSwquUuDQAEZNkvnW9fLHce0NqLrp6p1lWWE+BiXUZZ6cSd2DP6CccNs6B0On8cWWxyTotBiZw8ChPIQKiWismqjB3p+oIKEXE1oufwEAxkm1lqhrNI+mZERGM3uY5HYMWUe1wtMg2OnLguHXzlxdO2IdY4fR7ZcAQ2UUm6gxGB/v4e7ZJB4D7PEI6jlymj4+rc3b7ebgqPNI2HKZauN8t+DoC+iVvwGBeQYSCUqVhq8hQbJh9bwgWZWW9HXK3KX/ZOj05Pzyezz0d7/YEfEXa+mFlGANZt3pYi2PFZvD5DrMaN21uvkXSuVbUSxwutm6M4l2UKd/efelwnGRoyibEhmzzssfvx8OFHgu9Lui6gKZ1GS1FXTh8gyDnfZkUheSqm+V7Fvueu13h/dOm8j/THFDscaN/6tdaLSFg+2DE8sQ7FlISo5BSuXUlIergiwpXdHQ9l1tJx1iwPVY4mUzBzk7LENW4Fd3kQJV2mdyQJzj0kn9/xbTL+Cd3SV6hHLJS+vqAlZq3+krwT57QL9C6nPo0VNZaTXMKa2SxHEnwAWmIlpsDJ4mJeiG16vq5rM2pPEvTrALWL7IMqsNtGKoGU0qKIkpATxJmnYtb9/hzoP0E219tXjHFQJ6tfYgRM3xISNcQfIUV5ki5JFINaf8ap1JArWGcc9nWOaUxq+u1v/i53EmBbGHLZMwU/y/1CX0kaPdTJraEbzeY0VY6kY+an8IvA6+zj48Jn5wyo6RF+rxkupdESgLS/xfmRpjNnzYUDt2yyaz+rUu0OopegaD1eNXCoA2eHKEJGk6tYpPJ4QuY07KWfQKQVphjQ2lt2I/sXprxwuSOrEw5Z9+PYtFq81Nt8qE1Bpw1S5tJnsn00uRHEjMybo3wz6Ph7ozzKnLr5geuM5gQ3vwUEd+Q6GroMKTMPYKbw0yBKH4gid80ObgrgUoC6keUPGs8vmFEK7/JFPY6xce6tiUpQ5rCFR7XOCEijAHYXW66FUJ8cH58jdztCy2h6sM6agWUaaUYuwwP1hgWmZGzMezcU1vUL5pxoGnsCQBjIaxBHJLwmTrHhsNLRPi5EKAqQHifd3hrj6CNmcCX+vswLdhsYo+cDSNdH7vGm69o4kLCAX8k0sD2UXIFbYXh7ZMlVh+25TW1BSz2VTx4f8GX+enFycX5ztnW6kZI1qECxNTMf+AJOzs5Mz50XpDPrQi7AMmPZoSnXVn1ow6DtT18lNKluoZcc9cggpCxndmV4bf56dfJmczT4fTK+dF99dnZMUTR6w7iSsD/M4wnwh58Xe/S021+a0MsHUnFMsCSKqYrAIwpjCeHj16h3E3mJBkP9qDC+cw9BDMrvAXDmk5xIJVr2yvkZxe8b2FmxbWxAF5RboW7qFRhcLjDfdtyttcnxAJfgcepK+BXkRpVVznE5m0oGDEnLFWQk0D2BZ7FYWHVYmCoqBH/miMPq5rcSCf2MeBQFEohP66IJJhPXd2DTXEid3A5j9hqL+599ukwWaXbbo2iSyceuFadxQ35Ubi37f5O8IG7TmdO/i01g36I8O/7v3196MhzW60fwWdYNJm+kHDXZbBlkdbWJHRMHcLmc5kpsmIg/EswpGkfkHrA1RU81Yg51G4eODqNLfv39PdfItFnMpAZJSNAWRJSbbzTtZntnCHBuQi+GNSMkndI9EbNz/NDnaO8dtHWdwm/yOMBF6KQZynqFTPI6p8kApO1jOg5dnYF7RZAJBE/NAUpJt6QVKoCoXSd22FQFrHbJpOePcxr46Z0i2cwryJCpL8mnb/l5HYSVeCvQWDQ6jouLi1RirTz6gZyyJ7D/+IS45Vu1tA72WGC4rErV7bVyIoR8HbEyu99tFCr9phNRRSU04gn0hBYVKcfJRVIhUlyUpgU/GlyjdMeUYfn6fc9VORGGoYR6fLYrsfl6248jNiqNZTPxQXY81r42RnGM+z/0Qz28nmWJI7gMCErdtvR4L8R5+e6NabA3Lb5KPnC6mOS9WutiZYSntwy/X/V/OHaxcG0EsGg1JoXVR3UiaH2DnN55iY7nTzQ70htsDtUsei03mAsPJ7s4HQQ/COETMArUaez0x1MWwm6MCBjBJY4R1nt+q6b3sNzrzsO6UXrJR52MqbhtHEs4tpi9yDSqzyzn7HW7j/kRrwkDYedbQaVyUa2fp6UFY+kV0Hc5YrPUl3TmWmIcpRFS7q2zGr03KdY7+UndMCSLs2ha7Z8MuP5Ct2129y2+7V31rt3fp2T/wR28XrN97g77l6FNX34Wlzt03/tKnIx3zjmio6fG1vqIenznRl1O9zqf43qjzLZjqZRiW9HhpLKWSaFa3Basr/kqM0Oclj1bKFb0kQmIL/bpasbHWAvV5jHK6YmEEQFMRMCG5Li93/bQq4t2rK8dZvAN8M53qV850+tJZmDLV41J5oZV7Jbl1GcCWuH/rGKUznZfpxVg29cGuCE/Kssb+4dfzi8kZkOzKm1AhSgFyaQM+SyXHrn0TenF184jfKEZvsG5orjNaw2m9bm88WusCZApC69pe8xRTn4P1zc5OU96p4cYdGOa3KUWv2dxM4kJL+ztDyPBiznHXGzGHK0ZDdTWrmO8EkBcEGIwlo7q25nCqOCudb1PhcVNrV8xoeKwJUzWywcpsLTO0muD0wNc/fPvDRb3Efp5Ddmp5lXp5NR79GFYDHuiqbnKlvYBg3u5X8zp0HejtDJ7c4dD6hVTztEn2X0ALp5FuTaPuMJVeZgin73vYAxL0ejdZWZV3dOO3pLG2zTqklyu9RYDLSwRJYykp7NrucLCC8f/Bt547fHLfjp7cnZF1OeDcYPQivpSViy15LyQfHV1dfkqJeJaOX7L4Dt21yrrHoPJuMNNiWJIaucPg1i71SdDWmoN+00HwnTON/XLz2Txm81KXlvI9yWYXIg0ir00QSrqm/a8bnTWDL9vKSUU33W78tKhv7f6sYubSjAot2XKgEgxnAAeZ5EdcZKEDEzXPD7FhUpNZwfrAMZsRTiP4xhS4LuXVTTuM48jmWRc3q98M19BRFPG/WcBcLgfnvGO1QkjmuzYxN61LaGigCfPQp4TNG84Es/ukgtUK8M0n9L59rtTUx1MuAwfHeCZSVqPkFnmwXolSrX/qUWbvo0K/5n3s97M06GMvdOlS02XR9ZApCZIieu6vby2zr66cX43NAZwinHjXMXaV2GkgmIoOdJdKKVRhmWDpgRIgTuakXA84/orWK2luMjDpJOQA+TAnDxFZsjfEk7DK2niTpTbhTV2EliqT1P2LMHzrk4arvK3OCc0F07u2rEZXVASqO7SuHbkjKsc/6ZJoHF6O3Y0rUQG0nh8TYK41xf3mhSij2wV9G2vAOu++KFD7SL55M8fqH8VsX2BWsIOIihaUWO2STXxLpuP4T+ttX4cXxI6Q/yIAFu0B3NzaWJ/5RKBzjtqCuSOo/bCwGi0Zy9Ozk4Ov+5hTxSWBbchPq852EdmWVOBIXDs2NEyzsaG6WxJfdNlTMpb2CT5tu9da5elHhmoOc6T8pDgb9G2lfUpkfK/OdVdJEzxb3Nq5u8wI1ubqpPUGGJfwAngFrqhm5D0rN5f/D7BO5qCsJgAA
 runcmd:
 - systemctl enable kafka-node
 - systemctl try-restart docker

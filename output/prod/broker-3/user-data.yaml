@@ -1,7 +1,7 @@
 #cloud-config
 # kafka-cloud-init: broker 3 of prod, kafka-3.example.internal, launch dfb71fcc
 # Troubleshooting: sudo kafka-node status
-# In an Auto Scaling group, a replacement starts empty. Set data.claim to prevent that.
+# An Auto Scaling replacement starts empty without data.claim and route53.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
@@ -112,97 +112,6 @@ write_files:
     COMMIT='22c78d174b0974e79910890866965fffd55caa52'
     DIRECTORY='cp-all-in-one'
     NAME='kafka-3.example.internal'
-- path: /usr/sbin/kafka-node
-  permissions: '0755'
-  content: |
-    #!/bin/bash
-    # Runs the STEPS of node.env in order, at every boot. Each is safe to repeat.
-    set -euo pipefail
-    . /etc/kafka-node/node.env
-    # Helpers and the other steps. Commented source: support.sh in the output directory.
-    . /etc/kafka-node/support.sh
-
-    # Formats the data volume if it is unused. Later boots find it by UUID.
-    step_disk() {
-      local disk
-      disk=$(find_by_uuid)
-      if [ -z "$disk" ]; then
-        check_disks_readable
-        disk=$(find_by_name) || fail "no volume is attached as $DEVICE."
-        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
-        format_disk "$disk"
-      elif was_mkfs_interrupted "$disk"; then
-        format_disk "$disk"
-      fi
-      rm -f "$MKFS_MARKER"
-      sync
-    }
-
-    # Unwritten EBS sectors read as zeros, or as random bytes if encrypted. A sector is in use if it mixes data with 8 zero bytes, or
-    # has 64 bytes of text.
-    is_unused() {
-      local written
-      written=$(read_samples "$1" | od -An -v -tx8 -w512 |
-        sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$written" ] || fail "$1 is unreadable."
-      [ -z "$written" ]
-    }
-
-    format_disk() {
-      volume_serial "$1" > "$MKFS_MARKER" || true
-      sync
-      # Random bytes can look like a signature.
-      wipefs -a "$1"
-      mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
-      udevadm trigger --settle --name-match="$1"
-    }
-
-    # Adds the volume to fstab and mounts it.
-    step_mount() {
-      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
-      mountpoint -q "$MOUNT" || lock_mount_point
-      if ! grep -qxF "$line" /etc/fstab; then
-        awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > $new
-        echo "$line" >> $new
-        sync
-        [ -e /etc/fstab.orig ] || ln /etc/fstab /etc/fstab.orig
-        mv $new /etc/fstab
-        systemctl daemon-reload
-      fi
-      mountpoint -q "$MOUNT" || mount "$MOUNT"
-      [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
-    }
-
-    # Creates the data directories, owned by the containers' user.
-    step_directories() {
-      local name
-      for name in $DATA_DIRECTORIES; do
-        mkdir -p "$MOUNT/$name"
-        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
-      done
-    }
-
-    # Starts the broker, before any companion service.
-    step_start() {
-      start_docker
-      compose up -d --pull missing --quiet-pull $BROKER_SERVICES
-    }
-
-    # Checks out cp-all-in-one and installs our compose file. Compare: git -C /opt/kafka-node diff
-    step_checkout() {
-      local repo=/opt/kafka-node
-      if [ ! -e $repo ]; then
-        rm -rf $repo.new
-        git init -q $repo.new
-        cd $repo.new
-        timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed. Check outbound access."
-        git checkout -q FETCH_HEAD
-        sync
-        mv $repo.new $repo
-      fi
-      cp /etc/kafka-node/docker-compose.yml "$repo/$DIRECTORY/"
-    }
-
-    main "$@"
 - path: /etc/systemd/system/kafka-node.service
   content: |
     [Unit]
@@ -234,9 +143,99 @@ write_files:
 - path: /etc/docker/daemon.json
   content: |
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /usr/sbin/kafka-node
+  permissions: '0755'
+  content: |
+    #!/bin/bash
+    # Runs the STEPS of node.env in order at each boot.
+    set -euo pipefail
+    . /etc/kafka-node/node.env
+    # Commented source: the rendered support.sh.
+    . /etc/kafka-node/support.sh
+
+    # Formats the data volume if it is unused.
+    step_disk() {
+      local disk
+      disk=$(find_by_uuid)
+      if [ -z "$disk" ]; then
+        check_disks_readable
+        disk=$(find_by_name) || fail "no volume is attached as $DEVICE. Found: $(device_names | xargs)"
+        is_unused "$disk" || fail "$disk holds other data. Attach this broker's volume as $DEVICE."
+        format_disk "$disk"
+      elif was_mkfs_interrupted "$disk"; then
+        format_disk "$disk"
+      fi
+      rm -f "$MKFS_MARKER"
+      sync
+    }
+
+    # Unwritten EBS sectors are zeros, or random if encrypted. Used ones mix data with 8 zero bytes, or have 64 bytes of text.
+    is_unused() {
+      local written
+      written=$(read_samples "$1" | od -An -v -tx8 -w512 |
+        sed -En '/^[ 0]*$/d; / 0{16}|( ([0-7].){8}){8}/{p;q}') || [ "$written" ] || fail "$1 is unreadable."
+      [ -z "$written" ]
+    }
+
+    format_disk() {
+      volume_serial "$1" > "$MKFS_MARKER" || true
+      sync
+      wipefs -a "$1"
+      mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
+      udevadm trigger --settle --name-match="$1"
+    }
+
+    # Adds the volume to fstab and mounts it.
+    step_mount() {
+      local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
+      mountpoint -q "$MOUNT" || lock_mount_point
+      if ! grep -qxF "$line" /etc/fstab; then
+        awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > $new
+        echo "$line" >> $new
+        sync
+        mv $new /etc/fstab
+        systemctl daemon-reload
+      fi
+      mountpoint -q "$MOUNT" || mount "$MOUNT"
+      [ "$(findmnt -no UUID "$MOUNT")" = "$VOLUME_UUID" ] || fail "another disk is mounted at $MOUNT. Unmount it."
+    }
+
+    # Creates the data directories, owned by the containers' user.
+    step_directories() {
+      local name
+      for name in $DATA_DIRECTORIES; do
+        mkdir -p "$MOUNT/$name"
+        [ "$(stat -c %u:%g "$MOUNT/$name")" = "$OWNER" ] || chown -R "$OWNER" "$MOUNT/$name"
+      done
+    }
+
+    # Starts the broker.
+    step_start() {
+      start_docker
+      compose up -d --pull missing --quiet-pull $BROKER_SERVICES
+    }
+
+    # Checks out cp-all-in-one and installs our compose file.
+    step_checkout() {
+      local repo=/opt/kafka-node
+      if [ ! -e $repo ]; then
+        rm -rf $repo.new
+        git init -q $repo.new
+        cd $repo.new
+        timeout 5m git fetch -q --depth 1 "$REPOSITORY" "$COMMIT" || fail "git fetch failed."
+        git checkout -q FETCH_HEAD
+        sync
+        mv $repo.new $repo
+      fi
+      cd "$repo/$DIRECTORY"
+      write_immutable docker-compose.yml < /etc/kafka-node/docker-compose.yml
+      [ "$COMPOSE_FILE" -ef docker-compose.yml ] || write_immutable .env . <<< "COMPOSE_FILE=$COMPOSE_FILE"
+    }
+
+    main "$@"
 - path: /etc/kafka-node/support.sh
   encoding: gz+b64
-  content: H4sIAAAAAAACA5Vaa1vbSJb+rl9R0biR7SDJdiekceLMuMHZsFwXSO8FEz9CkkGNLCm6EIjx/PZ5z6nSxSazu/MlWFLVqXN9z6XiPyZxmovjw08Xs+Px+eHkfGT7uWvfO/N7x4xiz7fncbpw8jyIbrXvTjZb3M+zWRDlfpoWSe577Y5YarepnwjzW/Yo9Fb7IQ6LhT/L/DRwQrzo6+L5WfjuXSyiOPI7Ot41DtTF1pa4oo2xJ8xxJMw/+4MdYZ70hZk/9pkA9oyEIXp9Q1xrK20eRN7s5mlWFIE8P4xdHOUF2X2m8b+jVvsmvA9A0BW25z/YURGGoCe+fDnYH+mt5R+nR1+OJzN6NImrlS7MWGBl4Pod4vdKtP6KQwfimrl/DHLtCu+Yung1Et2WMY2Mrrim79rcCSBq5j/4acmIuHMefJHfBZm4SeN7PzUyPt0S+37uuHf45As3Tp6EE3ki9W/iOB+KVjvMwLkwvSgWJ+PjyfbF5PxgfFSe/CwenfQ26+gaK1SXr/WGUiJn4W8oRUt9xwuDCGR9bFnuT/442JvYmWc/PngrNg+szEtFECmFPSz8btR/L7yYBOd3rTa9FYFnunkKdd6o80FB5KQBaLvfG7zB4x1OpMdfB/QthTzCmPaE0WHd6S3Jgi7VJxqy6JoHc2AT+5QFwdb8iSQTDRUp7Ugvk3tgRwN7rnrmrmPOr7vGe7HS3DvfvZ+xsmakDecmfKGlimwiVS/MAzF4u7s96JEQ3++C0BcpyyV1VepmzZts27RXJGTDn6EEuPNO6c+VyqRaoJR1N2pJQ2SiiEpW2UcWzpO42XQpqR1LnPuJE6SCzCjdK8gtqUuokMjMMmeRhH7WkPoGf+BT/EeTDxw4+AFzC9O89fMs+OHvvJFRSJFaLWur3bbo7/z625sOfdU8TwTzEVvjJhv1dw7h4UWUj972ByLLnbzIRhRtROjl0uw+SBqETbFDVJvb4CqpnxdppJG/8jpy2De93R3xW393AKVn/jfRE032cDbINOn2O50OG++f8KC3eKmumO//Ex6UcmnpbEErZ0kMZGQFL+49WMNMCOtOv5xc6tqVMH8QyoXgYFy9BrJxBCjL80scGyGcokzM4XKZiCPGihQAwX5nieOYocVfwMTuHdA5Fa+DiibRy9OCePMlvn8+PZ6MbCawP/n9YHwy+3R+enI5OdknmRjNHTcPQPRobzY+OhrtsSuyJDI264QAjOrq4uPWQCNQFH2ccoe88D1OGYsFAkIXLfi5oEAXrYHQyb0pCINs5vnAKZk14Khu6KS+MD/J+P1YQzWtXkAFzAEibILIAr1eU1lpEclY+B7kdyIrvBjagNZyh6DeW4h3vZ6wsaqRzTTXyXwEbN9cwXE0wtyOlj1lub9w85DsDG01lqcLBPsc7F1cji8nF7oGcjOsTjLt/XsNkMT5AhQiV5HxTOLLNDNAO0QrFDXofiGyO4JEXSJJFvoAq50eOaJo9ci8C/od+ciIDVWIrZdc5KmTCEPq3xCXk/NjDe4HpVTsMVV5xK89SZY5zuNkXeA4acrrxoskhobovbL8BX4mvifkAeSIkf+Yq4RlictYam3IFmjQEvRdl4dS9CCS7+LvM/lAWWhgIvXgcx7HYYc5p1/05W/DgfxUsvMsJH5LsMMj8TdTYeKnoK23/sY7uh0tmItXonY1pGUoZMY219+TAJGSrMicW7jzBsvPRPtZsXllmn9mcXT9rDh5ZhY5OViW9dxaXlxOzi5sW9jPq0ZQ7LxBOiZGyshg22GlLj2dKx6Gg+XR6d7hZJ9UcS2ZE/LN6AmR7z/6rpgzzG04Mrb2dJb6PVDiZ0Ha1zUleV+vlErm8DPHRdBKXxpt0LWlc1d+1MgW9AyzZ0WYj3o1wCmnZETmJQBkKSxDrCU2C0r6x/KjB2mon2mIyDCKLdmOhLoorIL5EymufKOWASmU3sgdgqjwWSGgXcpQr3y5TInT1xpsLE/PLg9OT8ZHM2aITNNg6Qa59F5Cv0wDoiWJaBLf8IHBrS6JDXpnVNFrwx4EbyV7axp2cn9E6Aa3RYENjVIGGNU7q0pbDEGQPtbFNQgCym8Bo+oLKUG5CVxg8HGrT0WH76vvVhjfrgWEYrTeX+Za+Bcxg9wsq7xI9Js0KB7BsJHZX5seaNtGZyMGfqrafmkZKX6c5EEcOWHDr1v8BT7NbOgNDl/6PVsc6UdqsbEHsakMRikrDLK89nDRdr3SkcnHpJazz8JSrtyB+hqQrBIsmZHBD2Z3UY41TJmExS1y0cgustTmV3YY3Nhyne2GgalWiArFCJYJk81v38XDwlo4j7OFQyjHNUjvzW9v3+1Uqb2GcD/iAtGE/N+FpC8jS/4WJYYigjIoVhm8Dl/Fh1bxATOXW+HrObnL3unx2enFZHZwPP43FO3cxmnlIgqwavNQiWiqY/X6ALUeyayxXifvWpVAL8sCXjeDO2dki/Ls38eHE8RGCFE2JDPnDRY/HRxNSmBcaRt5gg3UoK9x31nrMshM+WCqYEJ5hlKeqCQUWlx9qNM5daKj7A96qhqvjLOWRcveQ+Yu5iBh/6rY8szsLlhwYdNobDXiHvCdOO498pTkHYbNn1BXOElOxflaoaAs6yX3t/AGUJ8HtwWVV07FWLldiSD/eOIWKYv6eutxnglu8dYLkCpbtRVxp/CwRW63grhTJy8ZYhy7ebDw4yIXbxcVu+a3b6JIPDiVVr96mouyanMLtJXEDTFhIkoEOErS+DbTGnx76+xBuAaxilbFXXPrv7CTjtf8kEOJKbiL5P+pMWWJp2Ixq2gG83mBAiorGfm5lBwMjX0cEHhm/lBU+vCofLRUqgUqbDsL50ccobkvHi1qXmbBfFZEzgPgj3Bh1FtVctVBAbfKfER33szvNDhQ+Yb7CNtqlBs0qBi1ls0o+8XurmxO5MXCQcPae/cOtVyB1rNEZyoJmCqXBJO988mlLApUFhP61xZ9H1n6i2ymyy9IOdwlm+KDsKEj10aA2lBg5Id2iq44XtgULXDBj3Va4PRMRXn1hoxnZtUphEDJE5/G+LX2tow8WXOwhmTxy0lDxjoX2Fq7DalOT/YvwN1ur9Opm5NGk06dfBRTxXyL/X6KVMkdC89/woJeQf6phvCSSFEBQ4UrMiEt/EWcPlUa2qPFoOLkwhEL5884DfInEc+Z8LciTuE2NERIrI6uyVbgbdWzNiRhAbmurSK2p4piucJ0ksBU6QPNq0lVckYtiEkNEPhr/X56enlxeT4+20iTGtUFKBcM2/woJufnp+f2q8y2uqIdIDVP2zSjue5OO8Lq2tO+nRhUSlDDij1q0qWKC92e3rR+Pz89nJzPDvanN/arb32dEwf13UXkEaL7SRi4TjmUdL7fo7U0prkhDM0+Q5oOqLJAYYKYQjy8fv1ehM7tLQH765F4ZR/5DsgMBXNlk54zEMzbWXEDcdutnW2x09kWgZdtC31b78DockHrbfPtSkNfTaXrXLQV/Y5IUnTZ1XE6mUkXHJQiKTnLBHXDLItZy6KLlQFBEfiBK4uVn9tKLvg/zFNCAJFohD5ccBGg5hoZxlp6hAhXlOOo75ZZAPmuwvpql5kz4Ctk46bFDESr/F66sWx/Df4O2KA1Z+PLzyO9RX908e/jP8YzHlXoreq3zOUGbaYf0ESDQVZHnb6BKMjgapKhuKkicl8+l8Eo87vF2pB1zow12CjePz3KyvnDhw9Uu96jwIoIkEpFUxB15Pi0eqdKJlOaYwNyEd5ASj6heSSwce/z5Hh8gW0NZ+hXWRww4TsRAjmJ4RRPI6ovIGUDy3kO8QLMc2rUAZrIA4uMbEsvIEFZnyjqplkS6KxDNi1nnNvYVyQMyWZCQb4Isox82jS/FYGfy5cSvWXTwahYcvF6hIqQD2i3lkT2L3+Rk/RVPdKm1wrDVd1R7l4bliH0Q4+NyTV4vajEbxkXCydC+SRr8xKO0Kkcjj8djmfH4xNUtOezs/HFxX+enu9TvY4K2PHguEPCI/1lLoTBNS5UzOxivhAo/8xD5CfW+12c5cPdXq9nK2TPAOymiYrHMbHFj1zu3X/cf8bCrK60OSbW+JWIQWHyP4cIhIvLiw4lCehdl4lx7+gLWpPzLd71h0Tn0cAaWL0t5PaCksFZGuexG4dI3MhTX84PLv97dnZ+enm6d3pknh2ND04uJ/91udqCW4V7cDnUp2k2okqRZFTD9Ikw9mGKV89OSGPkJ7oLAe9GqWWaWzUcryAdoyMm6CkLCfUoq22qcRcRQXzM9yHNUehI/Pxq5rqeuoqehmppdpvG3+dZPfLcrOuqxcQP6XkOBwVeJqiaEtfH+fW0VA7iXQHY54a13WYhPojf3tKcmGs5NB4kH4V2SLNkdA3oSdF6uOKXm+4vFzbcoBKkQ/MoJbQua0hF86PY/Y0n5SgqmzmY3nBjVO5Sx6K9Jl8wm0NJoXt+6CMziHI1ulw5OAa4zaEAS0yiEMmTZ8TlDYHqtBpDuOZNgGKjSNj8VbhKCJEzoSvwDEbKGzGO1f8o/PSJov+Q2LMsSzbaihz03hSSgQAncBOnVbgkXWJWHVlhBrcsCno8P3PT4MafsQbWl3CWYqQeCTmvK1NUuTuPZ/zaoOLD1rd021CozljTYU+u2OUHcot6V/vq6/C62xm2rxzzB360h6Lz17bV7dj6tK8PxVLnEQV+6dOBjkJATh3o8Y2+okEIc6Ivp3qRTPG+VSTbYqpnvp/R41VrqZREs8Rtsbrmr8QIfV7y/Clb0UsiJLfQr+sV23UNOV+CJtcPLIzMmASDE5Lr6mroRnkaDq+vbfv2vcCb6VS/tqfTLfvWULUXlqr7tcTJKAIyT2xT8lkzSuOyQOX71rIq2IYykqnsKYFLkOyl40EhpQLU0iobLEs5huad74T53RO+UTjfoZCrbldqw2nt5gBhsNaWKbSFdU2nekKMZZQVdnererucAD2IlvF1SoFuVFecWNjR/oyBLk7IRcfNRnhixaBXXsiWzDdizfE8xG3GaVZbc7hGeppKj5t2hnKQxXNZMS3nWkhNa6m61gTna76N4sso7rJUMuaBaqO5KmshXo2jn/zc4tl02cSvtFfCm9f7y6EmXEe0d63nfq/X+YVU87xJ9n9BIc7rzSKzvFIt9TID8n5ooyknlHYoo2YPdAFJU3e9jvorwqPWUu0amv2etRKjv4uv7X7vuf9u8NzfHXSuLAarVjvge2G1uKOuptSjrZf3r0oKnu/jSxw+wEXzuHkMFHYHwEMokuq4zeP+OnJJuNqCVrdq4/hKnuahXE+sD6o275VpKd/dbLaCygjqKgfw0TTnv9xtrhl5WZevZUTTjctPO6va1i/aFq6PqdpVfR+U0LItsR8rfuTlGpyWqDmuj661HFlL1i3bqKZlleAb4/EiU9dJde3E0cxDQC6Mvrb6LR2iyP+3Iozl0rrgHasVYJjv/+RAuchERQMmTHyX8jlvOJfM7pEKViuBN1Sv7XG5XH4841rcOsGZoFzO2Gu0QTkTRFr3zKHE34VCvyRdFGZx5HXRkF71qfPt0JWVoQiSItr9X991jG556/16ZFgCVdyNcxOitUe7BwCVY4AhVVpQYbZAZQIJgI0JKdcRHHNp7ZU0vLIMOgkcgA9j8hiQJds9nIQibONNHJmEMUXqd8oqqrw0koavfbLVL72tSAjBJdNDU7UEK6rEy3u9ph25Lc1GP2lV6Z4gG/U3rmkluDpuSCC5NpnoVi9kL1Mv6JooEYuk+SKF9kG+ejNHCwYx6xfIBKYXUKECictdapJSk2k4/vN6793gBdjh81+qqesDeMJgonxziUDjnHIL8oVXuH7aqbTUWqJk3/+yhzwqb0/Mlvq0amyXkd1RChzIq9CKhmFUNlTFkvqiq8aesbRL8Gma7doqzz9iqNlPQPm55MzqmqX2KXnx1T7XWhmNUU151dgfMiMo3cuT1qcQWMILxGvRlxWMuvvlDv8fuDpWBZYmAAA=
+  content: H4sIAAAAAAACA5VaaXvTyJb+rl9R6LqRbZBluyEQg+l2J2bIkO1JQs8SBz+KJCfqyJLQEhIcz2+f95yqkuSEu30hllR16qzvWYrgLk2yQhx8/ng6P5icfJ6ejJ2g8Jwbd3Hj2nHiB84iyZZuUYTxlfHdzefLm0U+D+MiyLIyLQK/3REr4yoLUmF/y++E2WrfJlG5DOZ5kIVuhBcDUzw8iMC7TkScxEHHxLvGgaZ4/lyc08bEF/YkFvZfg+GWsA8Hwi7uBkwAe8bCEv2BJS6MtbEIY39+eT8vy1CeHyUejvLD/CY3+N9xq30Z3YQg6AnHD26duIwi0BNfvuztjs3W6s+j/S8H0zk92sTV2hR2IrAy9IIO8XsuWr/h0KG4YO7vwsI4xzumLp6NRbdlzWKrKy7ou7FwQ4iaB7dBphkR1+5tIIrrMBeXWXITZFbOp/fEblC43jU+BcJL0nvhxr7IgsskKUai1Y5ycC5sP07E4eRg+vJ0erI32dcnP4g7N7vKO6bBCjXla7OhlNhdBo+UYmSB60dhDLIBtqx2p3/u7Uyd3Hfubv01mwdW5qUijJXCbpdBNx68E35CgvO7VlsqiM9QZ5sd1obZkkRNqRDR4M40fCgYnLOX9MBqgwpxKugsEfq2V2Qw0qXyGVGQUmHAQX/4Co/XEIIefx3StwwqEtasL6x3YoNi/lj4fySa+IlA75h5+hoHRpTLPVDUb8ZaDD/U7mRsODoL0rCdMpsSRQZIIizsOe/b2669uOgy59514N3M2YpzMpN7GT0xX0U2lT4h7D0xfL39ctgnVXy/DqNAZKwdKak22oabO47trMlWjUCDKhFnWzrQWPxaucLqbPp3S6oxF2WsWWXnXbr34vKxr0vt9MRJkLphJsgI0u/DoiddAp5AZOa5u0yjDbtd4g+cnf8Y8oEjGj+gfWHbV0GRhz+CrVcSHghCqmVttdsRg61f377q0FfD90W4GLM1LvPxYOszQq+Mi/HrwVDkhVuU+ZhggAg9XZrfhGmDsC22iGpzGzw+C4oyi9nbeB2526v+9pZ4O9geQul58E30RZM9nA0yTbqDTqfDxvs7PJgtXmoq5gd/hwelXFo6X9LKeZoAslnByxsf1rBTAuGjL4dnpnEu7B8Ev3B1e1K9BuRyICvL80scGyMo41ws4HK5SGIGsQzIxX7XEwcJY16whIm9a6SNTLwIK5pEr8hK4i2QiefT0cF07DCB3ekfe5PD+ceTo8Oz6eEuycRpxvWKEET3d+aT/f3xDrsiSyIhps5UAM+uKT48HxqE1mKAU66RsL4nGScJgYAwRQt+LgivRGsoTHJvCsIwn/sBAFSmMziqF7lZIOyPMn4bQU+rl1BBw1lJzZChjBtZE0ptTRF0OKrf1CNWyTD5HhbXIi/9BIqCQguX0pO/FG/68BF2e8/NA0TwwF7DkwzKDh0jv8+LYOkVERke6mscmC0R/Qvwe3o2OZuemgaOmmN1mhvv3hnAKM5soBB7ioxvEze2nSMJQdZSUYMxliK/JqQ1JbTkUQD02uozYLb6ZO+lhEfk7oZuxPOnXBSZmwpLGsQSZ9OTAwP+CFVU7DFVecSvfYW6xHGRpJsCJ2lTXi9Zpgk0RO+VK5ziZxr4Qh5AnhkHd4VKrT1xlkitjVjvDVqCvpvyUAonhPZ18n0uHyhfDm0kSXwukiTqMOf0i778PhrKT5qdByEBXaIfHom/uYqbIANts/U77+h2jHAhnona91BAQCFztjmyEASIlWRl7l7Bvx+x/EC0HxSb57b9V57EFw+KkwdmkbNFr9d7aK1Oz6bHp44jnId1I0q2XqFwIEbOpauPJf9JWYgLyYLy7yQt3gm5VEcVmxlETbmVyziGktX+0c7n6S5pTRORb8b3QI3gLvDEgiGSPR0b+iarhQ/4SVgPTEOpZmBWWid7BbnrIcylsz2OQUd6fwYA9Mf9Oh4aoUvP8I+8jAqsqKBReS9jOS8BlEtRGZx74nGNTP/0gvhWWvRn+iEyjH8rNjjhNWrFcHFPatNv1DJgjNIa+U0Yl4HW/HlFqWmnJomaaLv94gXLLvBb/tAJhmnLXCEGmrbWT83FUxaUqgZGQ8TV0fHZ3tHhZH/OwpLRG+JeIsPfyISkDmxJIoZEXXxgyK07CIveWRWEOLA5ga5mb8N6bhGMCVgRO+hHYC3KS+N6Z9WYiBEI0se6FwFBJJgrgLv6QkpQrgg3G354PqBSKAjU916UXG1EpWK03q8rAPgwMYOKQVawUHKTBoECGLZy52vTyx3H6jyKrp+qdqAtI8VHXIZJ7EaN2GnxF8QNs2E2OHwaW2xxJEWpxcYeAIT2EColwryoo0e0PV8HCbma1HL+SfRUmHQ2CmWd9smMjMAwu4cisWHKNCqvkAbHTplnDr9yovDSkescLwpttUJUUEq5gRKD/e27uF32lu7dfOkS1HJl1H/19vWbrargqPNIEHPZakP+70LSl1ErfwsN5AikHIpVBq+hQfFhVHzAzHorfL0gd9k5Ojg+Op3O9w4m/4GOiLteQy+iAKs2j5SItjrWrA9Q65FRG+tN8q61zjayWOF1c7hzTrbQZ/8x+TxFbEQQ5ZFk9qLB4se9/akG37XxPQuLYB4ul2VR9SGqjMMuO5TJSyvVcwv2rcFmrfd7s857lP6YYoNjgxv/2jphbssHW4UnylC0LEQlpWDlUkrJwxUBWvrBsK+6jpqzZnGgeyyZkpmDlD22Ysu38+twyVVaY7LA3CPppK53g/QreYerFPcol9y0oCZko/5RvuKnN1fwL1BfhFcllZFuxZjerkSQf3xxhUxMg5Xe3SKX3fBmXVVl1rYi7pY+tsjtvTDp1IlWBi2jQREuA0oQr5cVu/a3b6JMfbipUb+6XwhdgnolOnDihpiwEXcCHKVZcpWzCMT6E16NhkT+JuPY0zimOqXiu7n139hJjBlBxGHLFLxl+i/qUtnovlzOK5rhYlGiYsw1Iz+VXwZeYx8HH56ZP1TRAXytGK+U0oFAL92l+yOJI2TPux61b/NwMS9j9xZQS9E17q8ruXQAssPlAZCkaNYpPJ6QuY07KafXKAVphjRurZoR/YvTXTtckJRLFy17/80bFK8lmm+dCai0Yapc2kx3TqZnsrhRGVOYX1v0fdwzn2ROU35BeuM5gS3eCwc68hyErgMFxkHkZG7sJ0uH4gjO+aFOQVwKUBdSvSHj2Xl1CqFdes+nMVZuvNUxKcsc1pCs9jlBSRTgjsJotyHV0eHuKbjb7nc6dQ/WGFPQLCNOqEW4wv4gQ1rmxoxHc1FJryD/zEDgSQypIKNCHJn8lsEyye4rDe3QYlABQLpi6f6VAFfvRbJgwt/KJIPb0Bgl7XVMQ/Y+r6uuvSEJC8iFfBXLfdUFyBW2m4a2SlVo321qC3LquWzq+MBf64+jo7PTs5PJ8aOUbFANgtLEcuwPYnpycnTiPMudXle0Q5QBszZNqS66s47odZ3ZwEktKluoZcceNYRUhYzpzC5bf5wcfZ6ezPd2Z5fOs28Dk5MUTR5QdxLWB2kUIl+oebH7/QbNtTUrLGEZzjFKgpCqGBRBiCnEw4sX70TkXl0R5L8Yi2fOfuCCzEgwVw7pOQfBop2XlxC33dp6KbY6L0Xo5y+F+dLswOhyQet18+3amB7uUgm+EG1FvyPSLIyL6jiTzGQKDkqRas5yQfMAlsWuZTHF2oKgCPzQk4XRz20lF/wT82gIIBKN0IcLLkPUd2PL2kic3A0g+/Vl/c+/B1UWqHbZsmtTyMatF9J4S3/Xbiz7fYu/AzZozfHk7NPYbNEfU/zn5M/JnIc1Zqv6LesGizbTDxrs1gyyOurEDkRBblezHMVNFZG78lkHo8z8PdaGrKnmrMFGo/DxTlbp79+/pzr5BsVcTICkFU1B1JGT7eqdKs9saY5HkIvwBlLyCc0jgY07n6YHk1NsazjDoMrvgInAjRHIaQKnuB9T5QEpG1jOg5cnYF7QZAKgiTywzMm29AIS6MpFUbdtTaCzCdm0nHHu0b4yZUi2UwryZZjn5NO2/a0Mg0K+lOgtGxxGRc3FizGqTz6g3VoR2b/9TV5yrOvbBnqtMFxVJHr3xrgQoR/5bEyu9+tFGr9lXCzdGIWV7AM0HKEr+jz5+HkyP5gcono+mR9PTk//6+hkl3oDVNuuD8cdER6ZT3MhDG5wCWPnp4ulQGFof0Z+Yr1fJ3kx2u73+45C9hzAbtuohVwbW4LYo2Rq/rj5hIV5XdVzTGzwKxGDwuR/PyMQTs9OO5QkoHdTJsad/S9og06e864/JTqPh71hr/8cub2kZHCcJUXiJRESN/LUl5O9s/+ZH58cnR3tHO3bx/uTvcOz6X+frZ/DraIduBwq1ywfUw1JMqrrhKmwdmGKZw9uRIP0e7qmAu+W1jIN6hqOV5KO0X0T9OhCQj3KOpyq32VMEJ/wVVVzGDwWP781u6jnzqJvoFqaX2XJ90VeD30f13XVYuKH9IzOwgZepqiaUi/A+fW8WF5FeAKwz81xu81CvBdvX+tBhoEmh+Sj0I5omo5+Av0vGhZP/HLZ/eXUgRtUgnRoAKeENmUNqWh+ENtv+a4ARWUzB9MbbsL0LnUsWnnyBbs5hRWmH0QBMoPQq9FRy9E5wG0BBfTENI6QPHlKru9IVFfXmDo270IUG2XK5q/CVUKInHGpNVBmk3OObmzjLtCowEbaeV7RqYCAOxSFJ36Qe1l4GcxZrM0lzWmhnDrqvKN3F8mcX1tUUTjmc9OxFFQzgHTYPSt2+YFsXe9qn38dXXQ7o/a5a//Aj/ZIdH5r97odx5wNzJFYmTzjwC9zNjSR3eXYgh5fmWuapDAn5mpmlukM71tl+lLMzDwIcno8b62Ukmgi+lKsL/grMUKfVzzAytf0kgjJLfTrYs3G2oDDp0jIRQELI9MgYduU5Do/H3lxkUWjiwvHuXon8GY2My+c2ey5c2WpggpL1bVh6ubk1rkvXspbzoZRGncgKom3VlUVNpLhSbWMRiNBsmtvgkK0AtTSCuJXWo6RfR24UXF9j28Uo9eozqpLo9pwRrs5gRhu9FoKQmFd262eIuomAfXb21URrUdIt6JlfZ1R9FrV/S8Wdoy/EkCGG3Elcfko5rBi2NcX4Jr5RgC5vo9gzDl3GhsO18g5M+lxs85ITsJ4eCxmejCGfLORf2tNcBLmSza+Y+PWSWVYnvY2OiZd4PBqHH0fFD0em+uefW08E/6i3q+nonAd0d7uPQz6/c4vpJqHx2T/AbRwsm5WjvqmWOtlDjh930anTdDrUprMb+ledUWXB3aVO9dmjQDn5wDJ1kpRGNmDfm8txv8nvrYH/YfBm+HDYHvYOe9xbmi1Q776Vos76vZNPTqmvmJWEvGNBb4k0S3ctUiax0B516hnEJakRu7juIGOPRK0tmavW/VpfLNPw1UuGDanXo+vzmkp30Y97vWUQdTlFKCkadp/u53cMPiqrk91dNMd0k9bp9ruT/oSLoCpnFWNHZTQcnpiN1H8yOtCODBRc70Abamef0vWe45VDcoqwR/N2stcXZDVxRFHNk8UufL52hq0TIgi/8+QsFar3invWK8ByXyjKafTZS4qGjBhGniUsHnDiWR2h1SwXgu8oYJsh+th/fGYi+3eIc4EZT2wr5EH9UoYG91jlzJ7Fwr9knZReSWx30XHeT6g1rZDl3CWIkiKaA9+fdOxuvpi/8XY6gmUaZfuZYTeHf0cwFT2+SMqpaDCfInSAxIAJ1NSris4/rLaK2k61bPoJHAAPqzpXUiWbPdxEqqsR2+S2Ca8KbOgo8skfcslDV/7ZGugva1MCc0l0yNb1fxrKrX1TWXTjtx35uOf9KJ06ZCPB48uniXQul5EgLkxeuhWL2SzUi/o2qgBy7T5IoP2Qb56s0CPBTHrF8gKth9S0QKJ9S41KqnJNBz/YbO5bvAC7Aj4LxXN9QE8QrBRn3lEoHGO3oLc4ZdekHUqLbVWqMl3v+wgp8qrGLulPq0b22Vkd5QCh/Jyt6JhWZUN9Q2e/GKqzp2xtEvwadvt2ioPPxKoOUhB+UFz1uvaWvuUyPh/L3DdldOc1JZ3o4MRM4LaXJ+0OWbAEl4gXoiBrGbUbTa38P8P8owUaBIoAAA=
 runcmd:
 - systemctl enable kafka-node
 - systemctl try-restart docker

@@ -47,7 +47,7 @@ struct ReleaseRule: ChangeRule {
         .releaseChange,
         "this upgrades \(change.before.directory) from release \(release.version) to \(target.version)",
         at: change.releaseLocation,
-        help: "follow the steps below; docs/change.md explains them",
+        help: "follow the numbered steps; docs/change.md explains them",
         notes: [note]
       )
     }

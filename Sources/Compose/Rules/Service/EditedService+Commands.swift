@@ -7,7 +7,7 @@ import YAML
 
 extension EditedService {
   /// The commands that the user wrote for the service: in its start command, hooks, health check, variables and scripts.
-  var commands: [(command: ShellCommand, location: SourceRange)] {
+  var commands: [(command: ShellCommand, location: SourceRange, isNew: Bool)] {
     let service = result
     let hooks = ["pre_start", "post_start", "pre_stop"].flatMap { service[$0]?.sequence ?? [] }
     let others =
@@ -15,15 +15,16 @@ extension EditedService {
       + (service["environment"]?.mapping?.entries.map(\.value) ?? []).filter {
         $0.location != nil && $0.scalar?.text.bytewise.contains(" ") == true
       }
-    let start = ["entrypoint", "command"].compactMap { service[$0] }.flatMap(\.leaves)
+    let start = ["entrypoint", "command"].compactMap { service[$0] }
     let image = service["image"]?.scalar?.text ?? ""
-    let written = ([start] + others.map(\.leaves)).compactMap { parts -> (text: String, location: SourceRange)? in
+    let written = ([start] + others.map { [$0] }).compactMap { parts in
       // Point to the last part, which is the script in `[sh, -c, SCRIPT]`. Generated parts have no source location.
-      guard let location = parts.last(where: { $0.location != nil })?.location else { return nil }
-      return (parts.compactMap { $0.scalar?.text }.joined(separator: " "), location)
+      parts.flatMap(\.leaves).compactMap(\.location).last.map { (parts, $0) }
     }
-    return (written + scripts).flatMap { text, location in
-      ShellCommand.all(in: ComposeFile.resolvingDefaults(text), image: image).map { ($0, location) }
+    return (written + scripts.map { ([.string($0.text)], $0.location) }).flatMap { parts, location in
+      let script = ComposeFile.resolvingDefaults(YAMLNode.sequence(parts).commandLine)
+      let isNew = !cluster.previousCommands.contains(parts)
+      return ShellCommand.all(in: script, image: image).map { ($0, location, isNew) }
     }
   }
 

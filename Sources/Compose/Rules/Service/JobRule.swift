@@ -13,14 +13,20 @@ struct JobRule: Rule {
   func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {
     if context.result["profiles"]?.sequence?.isEmpty == false { return }
     let commands = context.commands
-    let deletions = commands.lazy.compactMap { command, location in command.deletedData.map { ($0, location) } }
-    if let (data, location) = deletions.first {
-      diagnostics.error(
-        .destructiveJob,
-        "service `\(context.name)` deletes \(data), and would run \(schedule(of: context)). Every roll or replacement would lose data",
-        at: location,
-        help:
-          "remove the command, and declare the topics under `topics` in the profile. To delete once, use `cluster.sh shell`"
+    let deletions = ShellCommand.deletions(
+      in: commands.map(\.command),
+      declaredTopics: context.cluster.topics.lazy.map(\.name.value)
+    )
+    if let (index, data) = deletions.first(where: { commands[$0.index].isNew }) ?? deletions.first {
+      diagnostics.append(
+        Diagnostic(
+          commands[index].isNew ? .error : .warning,
+          .destructiveJob,
+          "service `\(context.name)` deletes \(data), and would run \(schedule(of: context)). Every roll or replacement would lose data",
+          at: commands[index].location,
+          help:
+            "remove the command, and declare the topics under `topics` in the profile. To delete once, use `cluster.sh shell`"
+        )
       )
     } else if let location = commands.first(where: \.command.resetsOffsets)?.location {
       diagnostics.warning(

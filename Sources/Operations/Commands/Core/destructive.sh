@@ -128,7 +128,10 @@ delete_security_group() {
 
 # Also deletes the role's policy, and the instance profile of the same name.
 delete_role() {
+  local attached arn
   require_planned delete "$1"
+  attached=$(or_empty NoSuchEntity aws iam list-attached-role-policies --role-name "$1" --query 'AttachedPolicies[].[PolicyArn]') || exit
+  for arn in $attached; do ignore_error NoSuchEntity aws iam detach-role-policy --role-name "$1" --policy-arn "$arn"; done
   ignore_error NoSuchEntity aws iam remove-role-from-instance-profile --instance-profile-name "$1" --role-name "$1"
   ignore_error NoSuchEntity aws iam delete-instance-profile --instance-profile-name "$1"
   ignore_error NoSuchEntity aws iam delete-role-policy --role-name "$1" --policy-name boot

@@ -6,7 +6,7 @@
 ##   who may run it can read the certificate authority (CA).
 #endif
 run_connect() {
-  local user=${1-} instance servers=$BOOTSTRAP_SERVERS
+  local user=${1-} instance servers=$BOOTSTRAP_SERVERS listed=''
   choose_user
   load_resources
   instance=$(serving_instance)
@@ -14,6 +14,8 @@ run_connect() {
   servers=$(aws ec2 describe-instances --instance-ids $(instances id state=running) --query "Reservations[].Instances[].[$ADVERTISED_FIELD]" |
     awk -v port="$ADVERTISED_PORT" 'NF && $1 != "None" {print $1 ":" port}' | paste -sd , -)
   [ "$servers" ] || fail "no instance has a $ADVERTISED_FIELD, which the listener on port $ADVERTISED_PORT advertises. Use public subnets."
+  # A host name without a domain has no DNS record.
+  if [[ $BOOTSTRAP_SERVERS != *.* ]]; then listed=$servers; fi
 #endif
   time_limit=240 call_node "$instance" try_record > /dev/null || fail "could not write and read a record. Check $self status."
   echo "Wrote a record to the topic \`first\` and read it back."
@@ -26,7 +28,7 @@ run_connect() {
   printf 'To test them, copy that directory to a machine in the VPC and run:\n\n'
   if [ "$topic" = first ]; then echo "    kcat -F kcat.conf -t first -C -e"; else echo "    kcat -F kcat.conf -L"; fi
 #else
-  printf 'Applications in the VPC connect to these bootstrap servers, without TLS or authentication:\n\n    %s\n' "$BOOTSTRAP_SERVERS"
+  printf 'Applications in the VPC connect to these bootstrap servers, without TLS or authentication:\n\n    %s\n' "${listed:-$BOOTSTRAP_SERVERS}"
 #endif
 #if advertises-addresses
   printf '\nThe examples use the addresses that port %s advertises. They can change when an instance is stopped or replaced.\n' "$ADVERTISED_PORT"

@@ -21,18 +21,14 @@ find_private_zone() {
 # Writes the A records to the private hosted zone, or prints them if there is no zone. Does nothing until all brokers have instances, or if
 # the command has not planned it.
 update_dns() {
-  local addresses vpc zone answer='' broker address
+  local addresses vpc zone broker address
   is_planned overwrite "$(nodes host | first)" || return 0
   if [ "$(nodes broker "broker!=$held $(instances broker)")" ]; then return; fi
   addresses=$(instances broker,address "broker=$BROKERS")
   if [ "$addresses" = "$published" ]; then return; fi
   vpc=$(instances vpc | first)
   zone=$(find_private_zone) || exit
-  if [ -z "$zone" ] && [ -t 0 ]; then
-    log "$vpc has no private hosted zone for $DOMAIN. Creating one would hide that domain's other DNS records inside the VPC."
-    read -rp "Create it? [y/N] " answer
-  fi
-  if [[ $answer = [yY]* ]]; then
+  if [ -z "$zone" ] && [ -t 0 ] && wants_private_zone; then
     zone=$(aws route53 create-hosted-zone --name "$DOMAIN" --vpc "VPCRegion=$REGION,VPCId=$vpc" --caller-reference "$(date +%s)" \
       --query HostedZone.Id) || exit
   fi
@@ -41,6 +37,16 @@ update_dns() {
     if [ "$zone" ]; then write_record "$(node "$broker" host)" "$address"; else log "  $(node "$broker" host) A $address"; fi
   done <<< "$addresses"
   published=$addresses
+}
+
+wants_private_zone() {
+  local answer
+  log "$vpc has no private hosted zone for $DOMAIN. Creating one would hide that domain's other DNS records inside the VPC."
+  if [ "$SHARED_DOMAIN" ]; then
+    read -rp "No application in the VPC could resolve them. To create it anyway, type the domain: " answer && [ "$answer" = "$DOMAIN" ]
+  else
+    read -rp "Create it? [y/N] " answer && [[ $answer = [yY]* ]]
+  fi
 }
 
 # write_record HOST ADDRESS

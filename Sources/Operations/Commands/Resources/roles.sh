@@ -11,12 +11,13 @@ plan_roles() {
       unrelated) refuse_unrelated 'IAM role' "$role" ;;
       *) fail "Role $role belongs to another cluster named $CLUSTER, in $region. Rename this cluster." ;;
     esac
+    if [ "$POLICIES" ]; then plan_step "Attach to the IAM role $role: $POLICIES"; fi
   done
 }
 
 # Creates an IAM role and instance profile for each policy file.
 make_roles() {
-  local policy role partition
+  local policy role partition arn
   partition=$(aws sts get-caller-identity --query Arn | cut -d : -f 2)
   [ "$partition" ] || fail "AWS did not report the ARN of your credentials. Run this command again."
   for policy in iam/policy*.json; do
@@ -25,6 +26,7 @@ make_roles() {
       --description "For $CLUSTER in $REGION"
     aws iam put-role-policy --role-name "$role" --policy-name boot \
       --policy-document "$(sed "s/:\*:ACCOUNT:/:$REGION:ACCOUNT:/; s/:ACCOUNT:/:$ACCOUNT:/; s/arn:aws:/arn:$partition:/" "$policy")"
+    for arn in $POLICIES; do aws iam attach-role-policy --role-name "$role" --policy-arn "$arn"; done
     ignore_error EntityAlreadyExists aws iam create-instance-profile --instance-profile-name "$role"
     ignore_error LimitExceeded aws iam add-role-to-instance-profile --instance-profile-name "$role" --role-name "$role"
   done
@@ -55,7 +57,7 @@ plan_role_removal() {
     role=$(role_of "$policy")
     region=$(region_of "$role") || exit
     if [ "$region" = "$REGION" ]; then
-      plan_action delete "$role" "Delete the IAM role and instance profile $role, and the role's policy boot."
+      plan_action delete "$role" "Delete the IAM role and instance profile $role, and the role's policy boot. Detach its managed policies."
       own_roles="$own_roles $role"
     elif [ "$region" ]; then
       refuse_unrelated 'IAM role' "$role"

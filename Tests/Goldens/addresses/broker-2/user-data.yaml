@@ -3,6 +3,7 @@
 # Troubleshooting: sudo kafka-node status
 # Requires an existing data volume with the tags kafka-cluster=addresses kafka-broker-id=2
 # Requires the IAM role of instance profile kafka-addresses-broker-2.
+# Paste the gzip file instead.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
@@ -29,10 +30,6 @@ write_files:
     NAME='k2.example'
     GROUP='addresses-broker-2'
     HOSTS='10.0.1.10 k1.example # kafka-node'
-- path: /usr/sbin/kafka-node
-  permissions: '0755'
-  content: |
-    (the script)
 - path: /etc/systemd/system/kafka-node.service
   content: |
     [Unit]
@@ -64,6 +61,10 @@ write_files:
 - path: /etc/docker/daemon.json
   content: |
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /usr/sbin/kafka-node
+  permissions: '0755'
+  content: |
+    (the script)
 - path: /etc/kafka-node/support.sh
   (support.sh)
 runcmd:

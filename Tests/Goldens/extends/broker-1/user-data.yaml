@@ -1,8 +1,8 @@
 #cloud-config
 # kafka-cloud-init: broker 1 of extends, kafka-1.example, launch b9a4c258
 # Troubleshooting: sudo kafka-node status
-# In an Auto Scaling group, a replacement starts empty. Set data.claim to prevent that.
-# Too large for EC2 as text: paste user-data.gz.base64 instead.
+# An Auto Scaling replacement starts empty without data.claim and route53.
+# Paste the gzip file instead.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
@@ -28,10 +28,6 @@ write_files:
     COMMIT='61c0275eb401df0e1aeadb193411bb24b1a850ff'
     DIRECTORY='cp-all-in-one-community'
     NAME='kafka-1.example'
-- path: /usr/sbin/kafka-node
-  permissions: '0755'
-  content: |
-    (the script)
 - path: /etc/systemd/system/kafka-node.service
   content: |
     [Unit]
@@ -63,6 +59,10 @@ write_files:
 - path: /etc/docker/daemon.json
   content: |
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /usr/sbin/kafka-node
+  permissions: '0755'
+  content: |
+    (the script)
 - path: /etc/kafka-node/support.sh
   (support.sh)
 runcmd:

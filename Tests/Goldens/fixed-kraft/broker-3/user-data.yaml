@@ -3,7 +3,7 @@
 # Troubleshooting: sudo kafka-node status
 # Requires an existing data volume with the tags kafka-cluster=fixed-kraft kafka-broker-id=3
 # Requires the IAM role of instance profile kafka-fixed-kraft-broker-3.
-# Too large for EC2 as text: paste user-data.gz.base64 instead.
+# Paste the gzip file instead.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
@@ -30,10 +30,6 @@ write_files:
     DIRECTORY='cp-all-in-one-community'
     NAME='kafka-3.example'
     GROUP='fixed-kraft-broker-3'
-- path: /usr/sbin/kafka-node
-  permissions: '0755'
-  content: |
-    (the script)
 - path: /etc/systemd/system/kafka-node.service
   content: |
     [Unit]
@@ -65,6 +61,10 @@ write_files:
 - path: /etc/docker/daemon.json
   content: |
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /usr/sbin/kafka-node
+  permissions: '0755'
+  content: |
+    (the script)
 - path: /etc/kafka-node/support.sh
   (support.sh)
 runcmd:

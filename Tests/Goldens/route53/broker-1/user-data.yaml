@@ -4,7 +4,7 @@
 # Requires an existing data volume with the tags kafka-cluster=route53 kafka-broker-id=1
 # Requires the IAM role of instance profile kafka-route53-broker-1.
 # Requires the Route 53 hosted zone Z0123456789ABC.
-# Too large for EC2 as text: paste user-data.gz.base64 instead.
+# Paste the gzip file instead.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
@@ -33,10 +33,6 @@ write_files:
     HOST='kafka-1.example'
     HOSTED_ZONE='Z0123456789ABC'
     GROUP='route53-broker-1'
-- path: /usr/sbin/kafka-node
-  permissions: '0755'
-  content: |
-    (the script)
 - path: /etc/systemd/system/kafka-node.service
   content: |
     [Unit]
@@ -68,6 +64,10 @@ write_files:
 - path: /etc/docker/daemon.json
   content: |
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /usr/sbin/kafka-node
+  permissions: '0755'
+  content: |
+    (the script)
 - path: /etc/kafka-node/support.sh
   (support.sh)
 runcmd:

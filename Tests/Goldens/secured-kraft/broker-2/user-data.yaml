@@ -3,7 +3,7 @@
 # Troubleshooting: sudo kafka-node status
 # Requires an existing data volume with the tags kafka-cluster=secured-kraft kafka-broker-id=2
 # Requires the IAM role of instance profile kafka-secured-kraft-broker-2.
-# Too large for EC2 as text: paste user-data.gz.base64 instead.
+# Paste the gzip file instead.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
@@ -49,10 +49,6 @@ write_files:
     --allow-principal User:client --operation Write --transactional-id *
     --deny-principal User:client --operation AlterConfigs --operation Delete --operation Write --topic _schemas
     --deny-principal User:client --operation Read --group schema-registry
-- path: /usr/sbin/kafka-node
-  permissions: '0755'
-  content: |
-    (the script)
 - path: /etc/systemd/system/kafka-node.service
   content: |
     [Unit]
@@ -97,6 +93,10 @@ write_files:
     RandomizedDelaySec=12h
     [Install]
     WantedBy=timers.target
+- path: /usr/sbin/kafka-node
+  permissions: '0755'
+  content: |
+    (the script)
 - path: /etc/kafka-node/support.sh
   (support.sh)
 runcmd:

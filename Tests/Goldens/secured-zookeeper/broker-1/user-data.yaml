@@ -1,8 +1,8 @@
 #cloud-config
 # kafka-cloud-init: broker 1 of secured-zookeeper, kafka.example.com, launch 492c172c
 # Troubleshooting: sudo kafka-node status
-# In an Auto Scaling group, a replacement starts empty. Set data.claim to prevent that.
-# Too large for EC2 as text: paste user-data.gz.base64 instead.
+# An Auto Scaling replacement starts empty without data.claim and route53.
+# Paste the gzip file instead.
 write_files:
 - path: /etc/kafka-node/docker-compose.yml
   content: |
@@ -61,10 +61,6 @@ write_files:
     --allow-principal User:orders --operation Read --group orders- --resource-pattern-type prefixed
     --allow-principal User:orders --operation IdempotentWrite --cluster
     --allow-principal User:report --operation Read --topic orders
-- path: /usr/sbin/kafka-node
-  permissions: '0755'
-  content: |
-    (the script)
 - path: /etc/systemd/system/kafka-node.service
   content: |
     [Unit]
@@ -109,6 +105,10 @@ write_files:
     RandomizedDelaySec=12h
     [Install]
     WantedBy=timers.target
+- path: /usr/sbin/kafka-node
+  permissions: '0755'
+  content: |
+    (the script)
 - path: /etc/kafka-node/support.sh
   (support.sh)
 runcmd:

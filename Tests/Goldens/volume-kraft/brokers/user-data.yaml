@@ -3,7 +3,7 @@
 # Troubleshooting: sudo kafka-node status
 # Requires an existing data volume with the tags kafka-cluster=volume-kraft kafka-broker-id=ID
 # Requires the IAM role of instance profile kafka-volume-kraft.
-# Too large for EC2 as text: paste user-data.gz.base64 instead.
+# Paste the gzip file instead.
 write_files:
 - path: /etc/kafka-node/node.env
   content: |
@@ -57,10 +57,6 @@ write_files:
 - path: /etc/kafka-node/broker-3.yml
   content: |
     (broker-3/docker-compose.yml)
-- path: /usr/sbin/kafka-node
-  permissions: '0755'
-  content: |
-    (the script)
 - path: /etc/systemd/system/kafka-node.service
   content: |
     [Unit]
@@ -92,6 +88,10 @@ write_files:
 - path: /etc/docker/daemon.json
   content: |
     {"live-restore": true, "log-driver": "local", "bip": "198.18.0.1/26", "default-address-pools": [{"base": "198.18.0.128/25", "size": 27}]}
+- path: /usr/sbin/kafka-node
+  permissions: '0755'
+  content: |
+    (the script)
 - path: /etc/kafka-node/support.sh
   (support.sh)
 runcmd:

@@ -27,8 +27,8 @@ def profile() -> str:
 
 
 def recipe(readme: str) -> str:
-    """The README's steps up to the check, which needs the booted machine."""
-    return commands(re.split(r"\*\*Step \d+: (?:Network|Check)\.", readme)[1])
+    """The README's steps up to the backups, which moto lacks."""
+    return commands(re.split(r"\*\*Step \d+: (?:Network|Backups)\.", readme)[1])
 
 
 class Account:

@@ -26,7 +26,7 @@ class Lab:
         machine = Machine(self, slot, self.image, user_data or node.user_data, **options)
         machine.node = node
         self.machines.append(machine)
-        self.network.resolve({machine.node.host: machine.address for machine in self.machines})
+        self.network.resolve({machine.node.host: machine.address for machine in self.machines if machine.node.host})
         return machine
 
     def volume(self, state=None, name="sdf", id=None):

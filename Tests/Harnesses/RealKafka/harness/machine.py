@@ -27,9 +27,9 @@ class Failed(Exception):
 class Machine:
     """A machine in a slot (0, 1, 2) of the network, with the root disk of an image and the volumes attached to it."""
 
-    def __init__(self, lab, slot, image, user_data, memory=3072, cpus=2, data_first=False):
+    def __init__(self, lab, slot, image, user_data, memory=3072, cpus=2, data_first=False, has_role=True):
         self.lab, self.slot, self.image, self.user_data = lab, slot, image, user_data
-        self.memory, self.cpus, self.data_first = memory, cpus, data_first
+        self.memory, self.cpus, self.data_first, self.has_role = memory, cpus, data_first, has_role
         self.address, self.mac = network.address(slot), network.mac(slot)
         self.folder = lab.folder / f"machine-{slot}-{uuid.uuid4().hex[:6]}"
         self.folder.mkdir()
@@ -43,11 +43,12 @@ class Machine:
         self.instance_id = instance_id or "i-" + uuid.uuid4().hex[:17]
         self.root = self.folder / f"{self.instance_id}.qcow2"
         sh("qemu-img", "create", "-q", "-f", "qcow2", "-F", "qcow2", "-b", self.image / "disk.qcow2", self.root, "12G")
-        self.lab.instances[self.address] = self
 
     # Lifecycle
 
     def power_on(self):
+        self.lab.instances[self.address] = self
+        self.lab.network.assign({machine.mac: machine.address for machine in self.lab.machines})
         self.boots += 1
         self.console_path = self.folder / f"console-{self.boots}.log"
         self.console_path.write_text("")

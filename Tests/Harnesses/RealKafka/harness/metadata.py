@@ -34,7 +34,7 @@ def categories(instance):
                    "LastUpdated": "2026-01-01T00:00:00Z", "Expiration": "2099-01-01T00:00:00Z"}
     return {"ami-id": "ami-0123456789abcdef0", "ami-launch-index": "0", "ami-manifest-path": "(unknown)",
             "block-device-mapping": {"ami": "/dev/xvda", "ebs1": "/dev/sdf", "root": "/dev/xvda"},
-            "hostname": host, "iam": {"security-credentials": {"boot-test": json.dumps(credentials)}},
+            "hostname": host, **({"iam": {"security-credentials": {"boot-test": json.dumps(credentials)}}} if instance.has_role else {}),
             "instance-action": "none", "instance-id": instance.instance_id,
             "instance-life-cycle": "on-demand", "instance-type": "m5.large", "local-hostname": host,
             "local-ipv4": instance.address, "mac": instance.mac,

@@ -24,6 +24,8 @@ class Network:
     def __init__(self, folder, names):
         self.hosts = pathlib.Path(folder, "hosts")
         self.hosts.write_text("")
+        self.leases = pathlib.Path(folder, "dhcp-hosts")
+        self.leases.write_text("")
         sh("ip", "link", "set", "lo", "up")
         sh("ip", "link", "add", "bridge", "type", "bridge")
         sh("ip", "link", "set", "bridge", "up")
@@ -47,12 +49,16 @@ class Network:
                  "dhcp-authoritative", "dhcp-range=10.42.0.100,static,255.255.255.0,1h", f"dhcp-leasefile={folder}/leases",
                  f"dhcp-option=option:router,{GATEWAY}", f"dhcp-option=option:dns-server,{GATEWAY}", "log-queries=extra",
                  "dhcp-option=option:domain-name,eu-west-1.compute.internal", f"log-facility={folder}/dnsmasq.log",
-                 "local=/internal/"]
-        lines += [f"dhcp-host={mac(slot)},{address(slot)}" for slot in range(SLOTS)]
+                 "local=/internal/", f"dhcp-hostsfile={self.leases}"]
         lines += [f"address=/{name}/{INTERNET}" for name in (["#"] if names is None else names)]
         path = pathlib.Path(folder, "dnsmasq.conf")
         path.write_text("\n".join(lines) + "\n")
         return path
+
+    def assign(self, addresses: dict[str, str]) -> None:
+        """Sets the IP address that DHCP gives to each MAC address."""
+        self.leases.write_text("".join(f"{hardware},{own}\n" for hardware, own in addresses.items()))
+        self.dnsmasq.send_signal(signal.SIGHUP)
 
     def resolve(self, hosts):
         """Replaces the nodes' DNS records with `hosts`, a mapping from host name to address."""

@@ -18,6 +18,8 @@ from .places import checkout, has_kafka_runtime, program, released_program, sh
 KAFKA = ("zookeeper", "controller", "broker")
 # The AWS CLI uses its own CA bundle unless it is configured to use the system's.
 TRUST = r'{path: /root/.aws/config, content: "[default]\nca_bundle = /etc/ssl/certs/ca-certificates.crt\n"}'
+# A package, one of its settings files, and a command that needs both.
+ADDITIONS = "{packages: [wget], write_files: [{path: /etc/wgetrc, content: output_document = /root/from-runcmd}], runcmd: [wget -q -t 1 localhost:8081 || true]}"
 
 # Longer timeouts, by metadata service. Three emulated machines on two cores miss Kafka's two-second default, and then hold
 # elections forever or give up.
@@ -50,7 +52,7 @@ class Node:
         self.compose = (folder / "docker-compose.yml").read_text()
         settings = self.file("/etc/kafka-node/node.env") + ("" if launch == folder else self.file(f"/etc/kafka-node/broker-{self.id}.env"))
         self.environment = dict(word.split("=", 1) for word in shlex.split(settings) if "=" in word)
-        self.host = self.NAME
+        self.host = self.environment.get("NAME")
         self.services = re.findall(r"^  ([\w-]+):$", self.compose, re.M)
         self.release = re.search(r"image: \S+/cp-kafka:(\S+)", self.compose)[1]
         self.containers = sorted(re.findall(r"container_name: (\S+)", self.compose))
@@ -100,6 +102,7 @@ class Profile:
     """A profile of the checkout, rendered by the program that was built from it.
 
     `NAME minimal` has no companion services, `NAME secured` also has `security`, and `NAME bundled` is also too large without a bundle.
+    `NAME extended` is only the first node, with ADDITIONS.
     """
 
     def __init__(self, title, folder):
@@ -108,8 +111,11 @@ class Profile:
         secured = variant in ("secured", "bundled")
         self.name, self.folder = name, folder
         self.release = re.search(r"^release: *(\S+)", (checkout / "profiles" / f"{name}.yaml").read_text(), re.M)[1]
-        self.nodes = self.render(folder)
-        options = ["--set", f"security={{users: {security.USERS}}}", "--set", "listeners=[{name: CLIENT, port: 9094}]"] if secured else []
+        options = []
+        if variant == "extended":
+            variant, options = "", ["--set", "nodes.count=1", "--set", f"cloud_config={ADDITIONS}"]
+        self.nodes = self.render(folder, *options)
+        options += ["--set", f"security={{users: {security.USERS}}}", "--set", "listeners=[{name: CLIENT, port: 9094}]"] if secured else []
         if variant:
             padding = base64.b32encode(random.Random(1).randbytes(3000 if variant == "bundled" else 5)).decode()
             options += ["--set", f"cloud_config={{write_files: [{TRUST}, {{path: /etc/padding, content: {padding}}}]}}"]

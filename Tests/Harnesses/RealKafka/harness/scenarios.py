@@ -26,7 +26,7 @@ def need_client():
 
 # The life cycle of a single broker
 
-@scenario("first-boot", "a blank volume is formatted, and the broker starts and accepts records", fast=True)
+@scenario("first-boot", "a blank volume is formatted, and the broker starts and accepts records")
 def first_boot(lab):
     need_client()
     # One CPU leaves a core to the test suites that CI runs meanwhile. It also avoids a kernel crash that occurs under emulation when
@@ -61,7 +61,7 @@ def reboot(lab, machine):
 @scenario("shutdown", "a shutdown during a step stops the broker cleanly, and the next boot completes the steps", after="reboot")
 def shutdown(lab, machine):
     lab.internet.down, seen = {internet.GIT}, len(machine.console())
-    machine.out("rm -r /opt/kafka-node; systemctl restart kafka-node-boot")
+    machine.out("chattr -R -i /opt/kafka-node; rm -r /opt/kafka-node; systemctl restart kafka-node-boot")
     machine.wait_for_console("kafka-node: checkout", 3600, since=seen)
     stops = "docker logs broker 2>&1 | grep -c 'KafkaServer id=1. shut down completed'"
     before = int(machine.out(stops))
@@ -102,7 +102,7 @@ def other_volume(lab):
     before = other.fingerprint()
     machine.attach(other, "spare1")
     machine.power_on()
-    checks.waits(machine, "no volume is attached as /dev/sdf")
+    checks.waits(machine, "no volume is attached as /dev/sdf. Found: .*sdg")
     expect(other.fingerprint(), before, "the other volume's bytes")
     return machine
 

@@ -7,10 +7,15 @@ package struct ShellCommand {
   /// The words in lowercase, without quotes and brackets.
   ///
   /// `--topic=a` is two words.
-  private let words: [String]
+  package let words: [String]
   /// The words without directories and without `.sh`, followed by the name of the image, whose entrypoint may be a tool.
   private let programs: Set<String>
+  /// The first of those names that is not a shell or an option.
+  private let program: String?
+  private let isPipeline: Bool
   private let script: Script
+  /// The file that the command's text is written to, instead of being run.
+  private let file: String?
 
   /// What a script does with several commands, or with a statement that spans several lines.
   private struct Script {
@@ -33,6 +38,16 @@ package struct ShellCommand {
 
   /// Splits a script into commands, leaving out comments and messages.
   package static func all(in script: String, image: String = "") -> [ShellCommand] {
+    let sections = ShellSection.all(in: script).map { (file: $0.file, commands: commands(in: $0.text)) }
+    let name = ImageReference(image).name
+    let whole = Script(words: sections.flatMap(\.commands).flatMap(words(of:)), image: name)
+    return sections.flatMap { file, commands in
+      commands.compactMap { ShellCommand($0, in: whole, image: name, file: file) }
+    }
+  }
+
+  /// Splits even within quotes, which may hold the script of `sh -c`.
+  private static func commands(in script: String) -> [Substring] {
     var lines: [String] = []
     for line in script.bytewise.replacing("\\\n", with: " ").bytewise.split(separator: "\n").map(withoutComment) {
       guard let first = line.utf8.first(where: { !" \t".utf8.contains($0) }) else { continue }
@@ -43,12 +58,9 @@ package struct ShellCommand {
         lines.append(String(line))
       }
     }
-    let commands = lines.flatMap {
+    return lines.flatMap {
       $0.bytewise.replacing("&&", with: ";").bytewise.replacing("||", with: ";").bytewise.split(separator: ";")
     }
-    let name = ImageReference(image).name
-    let whole = Script(words: commands.flatMap(words(of:)), image: name)
-    return commands.compactMap { ShellCommand($0, in: whole, image: name) }
   }
 
   /// Cuts a line at the first `#` that begins a word and is not quoted.
@@ -68,17 +80,20 @@ package struct ShellCommand {
     text.lowercased().utf8.split { " \t\r\"'`\\()[]{},=|&".utf8.contains($0) }.map { String(Substring($0)) }
   }
 
-  private init?(_ text: Substring, in script: Script, image: String) {
+  private init?(_ text: Substring, in script: Script, image: String, file: String?) {
     self.script = script
+    self.file = file?.lowercased()
     let all = Self.words(of: text)
     // Skip the `delete` of `cleanup.policy=compact,delete`.
     words = zip([""] + all, all).filter { $1 != "delete" || !($0.bytewise.hasSuffix("policy") || $0 == "compact") }.map
     { $1 }
-    let names = words.map { String(($0.bytewise.split(separator: "/").last ?? "").prefix(before: ".sh")) }
+    let names = words.map(Self.name)
     programs = Set(names + [image])
-    let first = names.first { !["sh", "bash", "then", "else", "do"].contains($0) && !$0.bytewise.hasPrefix("-") }
+    program = names.first { !["sh", "bash", "then", "else", "do", "sudo"].contains($0) && !$0.bytewise.hasPrefix("-") }
+    isPipeline = ["|", "$(", "`", " & "].contains { text.bytewise.contains($0) }
     let isMessage =
-      ["echo", "printf"].contains(first) && !["|", ">", "$(", "`", "&"].contains { text.bytewise.contains($0) }
+      file == nil && ["echo", "printf"].contains(program)
+      && !["|", ">", "$(", "`", "&"].contains { text.bytewise.contains($0) }
     if isMessage || has("--help", "--dry-run") { return nil }
   }
 
@@ -96,8 +111,58 @@ package struct ShellCommand {
       && !has("acl", "acls", "group", "consumer-group", "consumer-group-offset", "config", "configs")
   }
 
-  /// What the command deletes, as a word for a message; nil if it is not known to delete anything.
-  package var deletedData: String? { deletesRecords ? "records" : deletesTopics ? "topics" : nil }
+  /// The commands that delete the user's data, each with a word for what it deletes.
+  ///
+  /// A smoke test doesn't count, and neither does text in a file that nothing runs.
+  package static func deletions(in commands: [ShellCommand], declaredTopics: some Sequence<String>) -> [(
+    index: Int, data: String
+  )] {
+    let found = commands.indices.compactMap { index in commands[index].deletedData.map { (index: index, data: $0) } }
+    if found.isEmpty { return [] }
+    let run = commands.filter { $0.file == nil && !$0.handlesOnlyFiles }
+    let (programs, listsTopics) = (Set(run.flatMap(\.programs)), run.contains { $0.has("--list", "list") })
+    var lastCreations: [String: Int] = [:]
+    for (index, command) in commands.enumerated() where command.file == nil && command.has("--create", "create") {
+      // A variable may later hold the name of any listed topic.
+      if let topic = command.topic, !(listsTopics && topic.bytewise.hasPrefix("$")) { lastCreations[topic] = index }
+    }
+    for topic in declaredTopics { lastCreations[topic.lowercased()] = nil }
+    return found.filter { index, data in
+      if let file = commands[index].file {
+        return programs.contains(name(of: file))
+          || ["cron", "systemd", "rc.local", "/var/lib/cloud"].contains { file.bytewise.contains($0) }
+      }
+      return data == "records" || commands[index].topic.flatMap { lastCreations[$0] } ?? .max >= index
+    }
+  }
+
+  private static func name(of path: String) -> String {
+    String((path.bytewise.split(separator: "/").last ?? "").prefix(before: ".sh"))
+  }
+
+  /// The words that name the command's topics, up to the next option.
+  private var topic: String? {
+    guard
+      let index = words.firstIndex(where: { $0 == "--topic" })
+        ?? words.lastIndex(where: ["topic", "create", "delete"].contains)
+    else { return nil }
+    return words[(index + 1)...].prefix { !$0.bytewise.hasPrefix("-") && !$0.bytewise.contains(">") }.joined(
+      separator: " "
+    )
+  }
+
+  /// Whether the command runs none of its arguments, so that a tool's name in it is only text or a path.
+  private var handlesOnlyFiles: Bool {
+    !isPipeline
+      && [
+        "alias", "aws", "chmod", "chown", "cp", "grep", "ln", "ls", "man", "mkdir", "mv", "rsync", "touch", "type",
+        "which",
+      ].contains(program)
+  }
+
+  private var deletedData: String? {
+    handlesOnlyFiles ? nil : deletesRecords ? "records" : deletesTopics ? "topics" : nil
+  }
 
   private var deletesTopics: Bool {
     // The tool's name may be in a variable. The tools for groups have `--delete` and `--topic` too.

@@ -1,0 +1,30 @@
+import Catalog
+import Cluster
+import Delivery
+import Diagnostics
+import State
+
+/// Plans a change of `instance.policies` for roles that no stack or module tracks.
+///
+/// `cluster.sh` detaches no policy from a role in use, because somebody else may have attached it.
+struct ManagedPolicyRule: ChangeRule {
+  func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {
+    if change.cluster.launchMethod.tracksResources { return .none }
+    let manifest = change.before.manifest
+    let (old, new) = (manifest.texts("policies") ?? [], AccessPolicy.managedPolicies(of: change.cluster))
+    for policy in old where !new.contains(policy) {
+      diagnostics.warning(
+        .policyRemoved,
+        "`\(policy)` stays attached to the nodes' roles",
+        at: change.cluster.location,
+        help:
+          "for each role, run `aws iam detach-role-policy --role-name \(manifest.texts("roles")?.first ?? "ROLE") --policy-arn \(policy)`"
+      )
+    }
+    var rollout = RolloutSteps()
+    if !new.allSatisfy(old.contains) {
+      rollout.firstPreparations.append("`\(change.before.script) launch` attaches the new policies")
+    }
+    return rollout
+  }
+}

@@ -1,0 +1,25 @@
+# yaml-language-server: $schema=../docs/profile.schema.json
+# One broker with Schema Registry. Its user-data works unedited in any account and region, without DNS or an IAM role.
+cluster: quickstart
+release: 8.3.0
+draft: true # allows any change. If you paste the user-data, delete this line once the brokers run
+nodes:
+  count: 1
+  host: kafka-{id} # only the node's own containers use this name
+listeners:
+  - {name: PLAINTEXT, port: 29092} # for the services on the node
+  - {name: PLAINTEXT_HOST, port: 9092, advertise: local-ipv4} # clients use the instance's private address
+services:
+  broker: {heap: 512m} # fits an instance with 2 GiB of memory
+  schema-registry:
+broker:
+  auto.create.topics.enable: true # create a topic when a client first uses it
+  num.partitions: 3 # default partition count of new topics
+  offsets.retention.minutes: 43200 # keep the offsets of an idle consumer group for 30 days
+instance:
+  type: t3.small
+  root_volume: {size: 16}
+data:
+  device: /dev/sdf
+  volume: {size: 20}
+delivery: [launch-template]
