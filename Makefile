@@ -94,13 +94,11 @@ kafka-runtime: ## download the jars of every Kafka release, for the tests that r
 
 plain: ## build the debug executable
 	Scripts/install-packages build
-	Scripts/write-commit
-	swift build --product kafka-cloud-init
+	Scripts/build-debug --product kafka-cloud-init
 
 test-build: ## build the debug executable and the tests
 	Scripts/install-packages build
-	Scripts/write-commit
-	swift build --build-tests
+	Scripts/build-debug --build-tests
 
 build: ## build the release executable and its manual page
 	Scripts/install-packages build
