@@ -38,6 +38,8 @@ struct EditedService {
   var placed: PlacedService? { edit?.placed }
   /// Whether the service is neither a third-party service nor a custom service of the profile.
   var isBuiltIn: Bool { placed?.facts.service.isCustom == false }
+  /// Whether an earlier node has this service, with the same commands and variables from the user.
+  var isOnEarlierNode: Bool { placed.map { $0.firstIndex < node.index } ?? false }
   /// The variables that referred to an absent service and got a generated value.
   var regeneratedVariables: [Mapping.Entry] { variablesOfAbsentServices.filter { edit?.sets($0) == true } }
   /// The variables that referred to an absent service and are now unset.

@@ -11,7 +11,7 @@ import YAML
 /// (docker/compose, issue 11808).
 struct JobRule: Rule {
   func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {
-    if context.result["profiles"]?.sequence?.isEmpty == false { return }
+    if context.isOnEarlierNode || context.result["profiles"]?.sequence?.isEmpty == false { return }
     let commands = context.commands
     let deletions = ShellCommand.deletions(
       in: commands.map(\.command),

@@ -12,6 +12,7 @@ struct SecretVariableRule: Rule {
   ]
 
   func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {
+    if context.isOnEarlierNode { return }
     // Generated values have no location. `ListenerCredentialRule` covers the broker's properties.
     let names = (context.result["environment"]?.mapping?.entries ?? []).filter { entry in
       entry.value.location != nil && !context.cluster.brokerVariables.contains { $0.name == entry.key }
