@@ -94,7 +94,7 @@ let package = Package(
     .testTarget(
       name: "OperationsTests",
       dependencies: rendering + ["kafka-cloud-init", "TestSupport"],
-      exclude: ["stop.sh", "tunnel.sh"]
+      exclude: ["check_scripts.py", "stop.sh", "tunnel.sh"]
     ),
     .testTarget(
       name: "PagesTests",

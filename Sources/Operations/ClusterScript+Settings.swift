@@ -12,6 +12,8 @@ extension ClusterScript {
 
   static let acceptedHashesName = "ACCEPTED_HASHES"
 
+  static func flag(_ name: String, _ isSet: Bool) -> Setting { (name, isSet ? "yes" : "") }
+
   static func settings(of cluster: Cluster) -> [Setting] {
     let network = cluster.network
     let nodes = cluster.nodeGroups.flatMap { launch in
@@ -25,19 +27,21 @@ extension ClusterScript {
     // Use the private address for SSH if administrators connect only from private CIDR blocks. The security group would
     // block their connections to the public address.
     let usesPublicAddress = network.administrators.isEmpty || network.hasRemoteAdministrators
-    return [
+    let minimums: [String] = TopicSetting.raisedMinimums(in: cluster.release.kafka).map { "\($0.name)=\($0.least)" }
+    let settings: [Setting] = [
       ("NODES", nodes.joined(separator: "\n")),
       ("VOTERS", cluster.quorum.map { String($0.id) }.joined(separator: " ")),
       ("CLUSTER", cluster.name),
+      ("STACK", cluster.stackName),
       ("CLUSTER_ID", cluster.explicitClusterID?.value ?? ""),
       ("PROFILE_ACCOUNT", cluster.account ?? ""),
       ("REGION", cluster.region ?? ""),
       ("VPC", network.vpc?.value ?? ""),
       ("DOMAIN", cluster.hostNamesFollowInstances ? "" : cluster.commonDomain ?? ""),
-      ("SHARED_DOMAIN", cluster.hasSharedDomain ? "yes" : ""),
+      flag("SHARED_DOMAIN", cluster.hasSharedDomain),
       ("POLICIES", AccessPolicy.managedPolicies(of: cluster).joined(separator: " ")),
       ("IDENTITY", cluster.identity.value.rawValue),
-      ("CLAIMS", cluster.claimsVolumes ? "yes" : ""),
+      flag("CLAIMS", cluster.claimsVolumes),
       ("RELEASE", cluster.release.version),
       ("REQUIRES", cluster.dataRequirements),
       ("COST", cluster.monthlyCost.total.map(String.init) ?? ""),
@@ -53,12 +57,22 @@ extension ClusterScript {
       ("SSH_USER", cluster.operatingSystem.user),
       ("SSH_ADDRESS", usesPublicAddress ? "PublicIpAddress" : "PrivateIpAddress"),
       ("PUBLIC_LISTENER", cluster.listeners.first(where: \.isPublic)?.name.value ?? ""),
-    ] + userInterfaces(of: cluster) + settingsOfTunnel(of: cluster)
-      + (cluster.security.map {
-        [("AUTHORITY_PARAMETER", $0.parameter ?? ""), ("CLIENT_MECHANISM", $0.mechanism.rawValue)]
-          + ($0.parameter == nil ? [] : [("AUTHORITY_KEY", cluster.caKMSKey ?? "alias/aws/ssm")])
-      } ?? [])
-      + (cluster.bundlePath.map { [("BUNDLE_PATH", $0), ("UPLOADS_BUNDLE", cluster.usesAWSCLI ? "yes" : "")] } ?? [])
+      flag("SECURED", cluster.isSecured),
+      ("CLIENT_MECHANISM", cluster.security?.mechanism.rawValue ?? ""),
+      ("AUTHORITY_PARAMETER", cluster.security?.parameter ?? ""),
+      ("AUTHORITY_KEY", cluster.security?.parameter == nil ? "" : cluster.caKMSKey ?? "alias/aws/ssm"),
+      ("BUNDLE_PATH", cluster.bundlePath ?? ""),
+      flag("USES_AWS_CLI", cluster.usesAWSCLI),
+      flag("TRACKS_RESOURCES", cluster.launchMethod.tracksResources),
+      flag("NEEDS_OWN_GROUP", cluster.needsUserManagedGroup),
+      flag("WRITES_DNS", cluster.scriptWritesDNSRecords),
+      flag("DYNAMIC_QUORUM", cluster.hasDynamicQuorum),
+      flag("MIGRATING", cluster.migration.map { $0.stage >= .brokers } ?? false),
+      // What the release no longer accepts in a topic that an earlier release created.
+      ("REMOVED_TOPIC_SETTINGS", TopicSetting.removed(by: cluster.release.kafka).joined(separator: " ")),
+      ("TOPIC_MINIMUMS", minimums.joined(separator: " ")),
+    ]
+    return settings + userInterfaces(of: cluster) + settingsOfTunnel(of: cluster)
       + (cluster.launchMethod == .cloudformation ? [("PARAMETERS", parameters(of: cluster))] : [])
       + awsCLISettings(of: cluster) + AccountSettings.all(of: cluster)
   }
@@ -130,7 +144,8 @@ extension ClusterScript {
     }
     // The volume types are listed from slowest to fastest (Amazon EBS user guide, "Amazon EBS volume types").
     let slowerTypes = ["standard", "sc1", "st1", "gp2", "gp3", "io1", "io2"].prefix { $0 != type.rawValue }
-    let groups = cluster.nodeGroups.map { launch in
+    let backup: Backup? = Backup(of: cluster)
+    let groups = (cluster.launchMethod.hasGroups ? cluster.nodeGroups : []).map { launch in
       let subnets = launch.nodes.zones.compactMap(cluster.network.subnet)
       return "\(launch.name) \(launch.nodes.count) \(subnets.joined(separator: ","))"
     }
@@ -144,24 +159,24 @@ extension ClusterScript {
       ("ENCRYPTED", volume.encrypted.value ? "--encrypted\(key)" : "--no-encrypted"),
       ("TAGS", tags.joined(separator: ", ")),
       ("BACKUP_KEY_POLICY", Backup.keyPolicyLine(of: cluster) ?? ""),
+      ("BACKUP_TAG", backup == nil ? "" : Tag.backup(of: cluster).value),
+      ("BACKUP_NAME", backup?.description ?? ""), ("LIFECYCLE", backup?.compactJSON ?? ""),
+      ("ROLE_POLICIES", cluster.createsIAMRoles && !cluster.launchMethod.tracksResources ? "iam/policy*.json" : ""),
     ]
-      + (Backup(of: cluster).map {
-        [("BACKUP_TAG", Tag.backup(of: cluster).value), ("BACKUP_NAME", $0.description), ("LIFECYCLE", $0.compactJSON)]
-      } ?? [])
   }
 
   /// Whether `cluster.sh` must allow SSH from the machine that runs it.
   ///
   /// SSH is needed if the nodes have no IAM role, because Systems Manager then can't reach them.
-  static func needsSSH(_ cluster: Cluster) -> Bool {
+  private static func needsSSH(_ cluster: Cluster) -> Bool {
     !cluster.createsIAMRoles && cluster.network.administrators.isEmpty
   }
 
   /// The security group's rules, one row for each source with its ports.
   ///
-  /// Empty if the profile specifies an existing security group.
+  /// Empty unless `cluster.sh` itself creates the security group.
   private static func rules(of cluster: Cluster) -> [String] {
-    if !cluster.createsSecurityGroup { return [] }
+    if !cluster.createsSecurityGroup || cluster.launchMethod.hasGroups { return [] }
     let rules = Ingress.all(of: cluster).map { rule in
       let source =
         switch rule.source {

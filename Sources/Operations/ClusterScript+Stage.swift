@@ -4,28 +4,20 @@ import Services
 import Text
 
 extension ClusterScript {
-  /// The shell files that carry out the current stage of a multi-stage change, such as an upgrade.
-  static func partsOfStage(_ stage: Stage?) -> (commands: [CommandFile], onNode: [CommandFile]) {
-    switch stage?.change {
-    case nil: ([], [])
-    case .growth: ([.stage, .stageBackups], [.stageGrowth])
-    case .migration: ([.stage, .stageBackups], [.stageSettings, .stageMigration])
-    case .security: ([.stage, .stageBackups], [.stageSettings, .stageSecurity])
-    case .upgrade: ([.stage, .stageBackups], [.stageSettings])
-    }
-  }
-
   static func settings(of stage: Stage?) -> [Setting] {
-    guard let stage else { return [] }
-    let rows = stage.steps.map { step in
+    let rows = (stage?.steps ?? []).map { step in
       let brokers = step.brokers.isEmpty ? "local" : step.brokers.map(String.init).joined(separator: ",")
       return "\(step.phase.rawValue) \(brokers) \(step.command)"
     }
     return [
-      ("STAGE", String(stage.number)), ("STAGE_NAME", stage.name), ("STAGE_PURPOSE", stage.purpose),
+      ("STAGE", stage.map { String($0.number) } ?? ""), ("STAGE_NAME", stage?.name ?? ""),
+      ("STAGE_PURPOSE", stage?.purpose ?? ""),
       ("STAGE_STEPS", rows.joined(separator: "\n")),
-      ("STAGE_QUESTION", stage.question ?? ""), ("STAGE_NEXT", stage.next),
-      ("STAGE_PLAN", plan(of: stage).joined(separator: "\n")),
+      ("STAGE_QUESTION", stage?.question ?? ""), ("STAGE_NEXT", stage?.next ?? ""),
+      ("STAGE_PLAN", stage.map(plan)?.joined(separator: "\n") ?? ""),
+      ("STAGE_REPAIR", stage?.change == .growth ? "repair_voters" : ""),
+      flag("STAGE_GROWS", stage?.change == .growth), flag("STAGE_ALTERS_QUORUM", stage?.change.altersQuorum == true),
+      flag("RESTARTS_ONLY_BROKER", stage?.restartsOnlyBroker == true),
     ]
   }
 

@@ -8,20 +8,18 @@ extension ClusterScript {
   ///
   /// `TUNNEL_BROKERS` has one row for each broker, with its id and its port on the user's machine.
   static func settingsOfTunnel(of cluster: Cluster) -> [Setting] {
-    guard let listener = cluster.forwardedListener else { return [] }
+    guard let listener = cluster.forwardedListener else { return [("TUNNEL_PORT", "")] }
     let brokers = cluster.nodes.map { "\($0.id) \(listener.advertisedPort(on: $0))" }
-    let settings: [Setting] = [
+    let registry = cluster.forwardedRegistry
+    return [
       ("TUNNEL_PORT", String(listener.port.value)),
       ("TUNNEL_BROKERS", brokers.joined(separator: "\n")),
       ("TUNNEL_SERVERS", cluster.bootstrapServers(listener, limit: 3)),
-      ("CREATES_TOPICS", cluster.createsTopicsOnUse ? "yes" : ""),
+      flag("CREATES_TOPICS", cluster.createsTopicsOnUse),
       ("LIBRDKAFKA_NOTE", ClientExamples.librdkafkaNote(for: cluster)),
-    ]
-    guard let registry = cluster.forwardedRegistry else { return settings }
-    return settings + [
-      ("REGISTRY_PORT", String(registry.port)),
-      ("REGISTRY_SCHEME", registry.scheme),
-      ("REGISTRY_BROKERS", registry.nodes.map { String($0.id) }.joined(separator: " ")),
+      ("REGISTRY_PORT", registry.map { String($0.port) } ?? ""),
+      ("REGISTRY_SCHEME", registry?.scheme ?? ""),
+      ("REGISTRY_BROKERS", registry?.nodes.map { String($0.id) }.joined(separator: " ") ?? ""),
     ]
   }
 }

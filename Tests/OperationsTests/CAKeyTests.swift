@@ -99,16 +99,16 @@ import Testing
       cluster launch --no-wait
       encryption
       authority | head -n 1
-      echo key-by-hand | output/key-by-hand/cluster.sh delete --and-data > /dev/null 2>> lab/said || cat lab/said
+      echo key-aws-cli | output/key-aws-cli/cluster.sh delete --and-data > /dev/null 2>> lab/said || cat lab/said
       parameter Name
       cluster --yes delete --and-data --no-snapshot > /dev/null
       parameter Name
-      aws kms list-aliases --query "Aliases[?AliasName=='alias/kafka-key-by-hand']" --output text
+      aws kms list-aliases --query "Aliases[?AliasName=='alias/kafka-key-aws-cli']" --output text
       """,
-      "key-by-hand",
+      "key-aws-cli",
       "launch-template"
     )
-    #expect(outcome.output == "alias/aws/ssm\nalias/kafka-key-by-hand\nold\n/kafka-cloud-init/key-by-hand\n")
+    #expect(outcome.output == "alias/aws/ssm\nalias/kafka-key-aws-cli\nold\n/kafka-cloud-init/key-aws-cli\n")
     #expect(outcome.status == 0, "\(outcome.errors)")
   }
 

@@ -89,7 +89,7 @@ import Testing
   }
 
   private static let forms = [
-    ("cloudformation", "delivery: [cloudformation]"), ("by-hand", ""), ("groups", "delivery: [autoscaling]"),
+    ("cloudformation", "delivery: [cloudformation]"), ("aws-cli", ""), ("groups", "delivery: [autoscaling]"),
     // The local API cannot read back the hosted zone that the module would create.
     ("terraform", "delivery: [terraform]\nroute53: {zone_id: Z0123456789}"),
   ]
@@ -100,10 +100,10 @@ import Testing
     _ more: String
   ) throws {
     // Two in a row where the script launches the instances itself.
-    let replaced = form == "by-hand" ? 2 : 1
+    let replaced = form == "aws-cli" ? 2 : 1
     let outcome = try run(
       """
-      if [ \(form) = by-hand ]; then touch lab/no-claim; fi
+      if [ \(form) = aws-cli ]; then touch lab/no-claim; fi
       cluster launch
       instances > first
       volumes > data

@@ -15,9 +15,9 @@ import Testing
       mkdir -p lab/i-1 tmp; touch lab/i-1/node.env
       {
         echo "NODES=1 VOTERS=1 RELEASE=8.3.0 verbose='' options='' all_online=yes scratch=$PWD"
-        echo "REMOVED_TOPIC_SETTINGS='' TOPIC_MINIMUMS=''"
+        echo "REMOVED_TOPIC_SETTINGS='' TOPIC_MINIMUMS='' DYNAMIC_QUORUM='' MIGRATING='' RESTARTS_ONLY_BROKER=''"
         cd '\#(Scratch.checkout.path)/Sources/Operations/Commands'
-        cat */{head,cli,shell,topics,topic-changes,on-node,node-changes,topic-list,health}.sh
+        cat */{head,cli,shell,topic-changes,on-node,node-changes,daily-tools,node-calls}.sh
         cd "$OLDPWD"
         cat test
       } > functions.sh

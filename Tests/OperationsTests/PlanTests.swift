@@ -1,5 +1,4 @@
 import Foundation
-import Operations
 import TestSupport
 import Testing
 
@@ -52,7 +51,6 @@ import Testing
       """
       mkdir temporary
       CLUSTER=orders TMPDIR=$PWD/temporary
-      discard_change_set() { :; }
       . '\(Self.commands)/Core/lock.sh'
       trap 'clean_up; ls temporary' EXIT
       { (for file in {1..20000}; do : > "$scratch/$file"; done); :; } &> /dev/null &
@@ -79,7 +77,7 @@ import Testing
     (": > listed; review_plan; terminate_instances i-1", "differ from those in the plan"),
     ("review_plan; confirm_exception 'Anyway?'; terminate_instances i-1", "No option answers this question"),
     ("plan_question 'Blank?' --blank-volumes; review_plan; terminate_instances i-1", "pass --blank-volumes"),
-    ("review_plan; never() { reason='i-1 is running'; false; }; verify never", "planned state: i-1 is running"),
+    ("review_plan; never() { unmet 'i-1 is running'; }; verify never", "planned state: i-1 is running"),
   ])
   func `--yes approves the printed plan and nothing else`(script: String, message: String) throws {
     let outcome = try run(Self.planned + script, options: "--yes")
@@ -118,30 +116,5 @@ import Testing
       """#
     )
     #expect(outcome.output == "delete_lock\nsuspend_rebalancing\ndelete_change_set\n", "\(outcome)")
-  }
-
-  @Test func `the flags of the shell files are the cases of ScriptFeature`() throws {
-    let outcome = try Scratch().shell(#"sed -nE 's/^ *#if !?//p' '\#(Self.commands)'/*/*.sh"#)
-    let used = Set(outcome.output.split(separator: "\n").map(String.init))
-    #expect(used.symmetricDifference(ScriptFeature.allCases.map(\.rawValue)) == [])
-  }
-
-  @Test func `every conditional block of the shell files consists of whole statements`() throws {
-    // Each branch is written to a file that is named after its first line, and parsed on its own.
-    let outcome = try Scratch().shell(
-      #"""
-      for file in '\#(Self.commands)'/*/*.sh; do
-        awk -v name="${file##*/}" '
-          /^#(if |else|endif)/ && previous ~ /(\\|\||&&)$/ { print name ":" NR ": continues a statement" }
-          /^#if / { block[++depth] = name "-" NR; next }
-          /^#else/ { close(block[depth]); block[depth] = name "-" NR; next }
-          /^#endif/ { close(block[depth--]); next }
-          { for (level = 1; level <= depth; level++) print > block[level] }
-          !/^ *#/ { previous = $0 }' "$file"
-      done
-      for block in *.sh-*; do bash -n "$block" 2> /dev/null || echo "$block"; done
-      """#
-    )
-    #expect(outcome.output == "" && outcome.errors == "", "\(outcome)")
   }
 }

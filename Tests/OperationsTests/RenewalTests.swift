@@ -72,7 +72,7 @@ struct RenewalTests {
   @Test func `a client certificate's expiry is printed, with a warning in its last 30 days`() throws {
     let output = try run(
       """
-      . \(Scratch.checkout.path)/Sources/Operations/Commands/Lifecycle/renew.sh
+      . \(Scratch.checkout.path)/Sources/Operations/Commands/Security/users.sh
       first() { sed -n 1p; }; self=./cluster.sh
       for user in soon:29 later:31; do
         mkdir -p secrets/${user%:*}

@@ -37,39 +37,29 @@ import Testing
     #expect(help.status == 0 && help.output.contains("\n  status\n    Print one line for each broker"))
   }
 
-  private static let profiles = ["cloudformation", "terraform", "launch-template"].flatMap { form in
-    ["", "security: {}\nbackup: {days: 7}\ncluster_id: KW5G_gHGGG2lmAZFYR_8Ww"].map { "delivery: [\(form)]\n\($0)" }
-  }
-
-  @Test(arguments: profiles)
-  func `a script defines every function that it calls, and calls every one that it defines`(_ more: String) throws {
-    let outcome = try rendered(profile("shop", release: "8.3.0", more)).shell(
+  @Test func `a script is its settings and whole source files, and defines every function and setting that it uses`() throws {
+    let outcome = try Scratch().shell(
       #"""
-      functions() { grep -ohE '^[a-z_]+\(\)' "$@" | tr -d '()' | sort -u; }
-      script=output/shop/cluster.sh
-      bash -n $script
-      grep -E '^#(if|else|endif)' $script
-      grep -v '^ *#' $script | grep -oE '\b[a-z]+_[a-z_]+\b' | sort | uniq -c | awk '$1 > 1 {print $2}' > repeated
-      grep -v '^ *#' $script | grep -oE '\b[a-z]+_[a-z_]+\b' | sort -u > mentioned
-      functions \#(Scratch.checkout.path)/Sources/Operations/Commands/*/*.sh | comm -12 - mentioned | comm -23 - <(functions $script)
-      echo unused:
-      functions $script | grep _ | grep -vE '^(run|make|remove)_' | comm -23 - repeated
+      set -e
+      checkout=\#(Scratch.checkout.path)
+      render() { "$PROGRAM" render "$@" > log 2>&1 || cat log; }
+      for profile in "$checkout"/{profiles,Tests/Goldens}/*.yaml; do render "$profile" -o "$(basename "$profile" .yaml)"; done
+      # stage NAME SETTINGS OPTION...
+      stage() {
+        echo "{cluster: $1, delivery: [cloudformation], $2}" > "$1.yaml"
+        render "$1.yaml"
+        render "$1.yaml" "${@:3}"
+        grep -q "^STAGE='1'" "output/$1/cluster.sh" || echo "$1 has no stage"
+      }
+      nodes="host: 'kafka-{id}.shop.internal', zones: [us-east-1a]"
+      stage growth "release: 8.3.0, security: {}, metrics: {}, topics: {orders: {partitions: 1}}, nodes: {count: 1, $nodes}" --set nodes.count=3
+      stage migration "release: 7.9.8, services: [zookeeper, broker], nodes: {count: 3, $nodes}" --set migration=controllers \
+        --set kafka_cluster_id=KW5G_gHGGG2lmAZFYR_8Ww
+      stage security "release: 8.3.0, nodes: {count: 3, $nodes}" --set security.plaintext=everybody
+      python3 "$checkout/Tests/OperationsTests/check_scripts.py" */*/cluster.sh
       """#
     )
-    #expect(outcome.output == "unused:\n" && outcome.errors.isEmpty, "\(outcome)")
-  }
-
-  @Test func `a script has no code for what its cluster lacks`() throws {
-    let script = try rendered(profile("shop", release: "8.3.0", "")).read("output/shop/cluster.sh")
-    for text in [
-      "create-grant", "describe-dhcp-options", "create-lifecycle-policy", "PrivateIpAddress=", "launch \"old-",
-    ] {
-      #expect(!script.contains(text), "\(text)")
-    }
-    let single = try Scratch()
-    _ = try single.run(["render", "kraft-dev"])
-    #expect(script.contains("kafka-leader-election"))
-    #expect(try !single.read("output/kraft-dev/cluster.sh").contains("kafka-leader-election"))
+    #expect(outcome.status == 0 && outcome.output.isEmpty, "\(outcome.output)\(outcome.errors)")
   }
 
   @Test func `every AWS command in a message has a region`() throws {

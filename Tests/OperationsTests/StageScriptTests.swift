@@ -5,7 +5,7 @@ import Testing
 /// The AWS side of changes in stages, with the stand-ins of `ClusterScriptTests`.
 @Suite(.waiting) struct StageScriptTests {
   private static let forms = [
-    ("stack", "delivery: [cloudformation]"), ("by-hand", ""),
+    ("stack", "delivery: [cloudformation]"), ("aws-cli", ""),
     ("terraform", "delivery: [terraform]\nroute53: {zone_id: Z0123456789}"),
   ]
 
@@ -13,7 +13,7 @@ import Testing
   func `one broker grows to three with two rolls, and keeps its data volume`(_ form: String, _ more: String) throws {
     let outcome = try ClusterScriptTests().run(
       """
-      if [ \(form) = by-hand ]; then touch lab/no-claim; fi
+      if [ \(form) = aws-cli ]; then touch lab/no-claim; fi
       rm -r output
       echo 1 > lab/brokers
       echo BROKER_ID=1 >> lab/node/node.env

@@ -22,7 +22,7 @@ extension Cluster {
 
   /// The IAM role that the README's commands add only so that `cluster.sh` can reach the nodes; nil if they add none.
   ///
-  /// by-hand.sh relies on this name.
+  /// launch-templates.sh relies on this name.
   package var sessionRole: String? {
     usesAWSCLI && nodeGroups[0].instanceProfile == nil && operatingSystem.hasSystemsManagerAgent ? stackName : nil
   }

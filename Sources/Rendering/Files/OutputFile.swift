@@ -117,7 +117,7 @@ extension Rendering {
     return [
       OutputFile(Metrics.File.targets) { metrics.prometheus.yamlBytes },
       OutputFile(Metrics.File.alerts) { metrics.alerts.yamlBytes },
-      OutputFile(Metrics.File.board) { metrics.dashboardBytes },
+      OutputFile(Metrics.File.dashboard) { metrics.dashboardBytes },
     ]
   }
 
@@ -142,7 +142,13 @@ extension Rendering {
     let hashes = rollout.acceptedHashes.sorted { $0.key < $1.key }.flatMap { id, hashes in
       AcceptedHashes.Kind.allCases.flatMap { kind in hashes[kind].map { (id, kind.rawValue, $0) } }
     }
-    return ClusterScript.text(of: cluster, stage: rollout.order.stage, acceptedHashes: hashes, carryover: carryover)
+    return ClusterScript.text(
+      of: cluster,
+      stage: rollout.order.stage,
+      acceptedHashes: hashes,
+      carryover: carryover,
+      program: program
+    )
   }
 
   /// The AWS resources that the cluster needs.

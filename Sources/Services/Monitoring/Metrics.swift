@@ -9,7 +9,7 @@ package struct Metrics: Sendable {
   package enum File {
     package static let targets = "prometheus.yml"
     package static let alerts = "alerts.yml"
-    package static let board = "board.json"
+    package static let dashboard = "board.json"
   }
 
   let cluster: any ClusterContext

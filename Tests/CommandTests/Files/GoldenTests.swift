@@ -48,8 +48,8 @@ import Text
         .mapValues { Self.withoutSupport(hasScript ? $0 : Self.withoutScript($0)) }
         .filter { hasScript || !["support.sh", "bundle.sh"].contains($0.key) }
         .mapValues { $0.replacing(#/(BUNDLE='.*/)[0-9a-f]{64}/#) { "\($0.1)(its hash)" } }
-        // After its settings, the script is the same for every cluster, and `output` has a full copy.
-        .mapValues { $0.hasPrefix("#!") ? $0.replacing(#/\nset -e(.|\n)*/#, with: "\n") : $0 }
+        // Keep the script's settings. Its parts are source files, which ScriptTextTests checks.
+        .mapValues { $0.hasPrefix("#!") ? $0.replacing(#/\n#   \S+\.sh .*|\n(# ==> |set -e)(.|\n)*/#, with: "") : $0 }
     }
 
     /// Replaces duplicated content in a CloudFormation template with placeholders.

@@ -12,9 +12,9 @@ from inventory import Inventory
 from runner import Position, Runner
 from world import CLUSTER, REGION
 
-BY_HAND = ("launch-template", "autoscaling")
-FORMS = (*BY_HAND, "cloudformation", "terraform")
-# Both forms of BY_HAND create the CA and its key with the same calls.
+CLI_FORMS = ("launch-template", "autoscaling")
+FORMS = (*CLI_FORMS, "cloudformation", "terraform")
+# Both forms of CLI_FORMS create the CA and its key with the same calls.
 KEY_FORMS = ("launch-template", "cloudformation", "terraform")
 NEW_TYPE, OTHER_ZONE = "m5.xlarge", f"{REGION}d"
 CA = f"/kafka-cloud-init/{CLUSTER}"
@@ -277,6 +277,6 @@ SCENARIOS = {
     "renew": Scenario("renew", launched, [keeps_volumes, keeps_instances, has_ca], settings=SECURED),
     "rotate": Scenario("renew --authority", launched, [keeps_volumes, keeps_instances, has_second_ca], acts_again=True, settings=SECURED),
     # With a stack or module, the first of these waits for the deployment, and the second does nothing.
-    "authority": Scenario("authority", rendered, [has_ca], settings=SECURED, forms=BY_HAND),
-    "upload-bundle": Scenario("upload-bundle", rendered, [has_bundle], settings=BUNDLED, forms=BY_HAND),
+    "authority": Scenario("authority", rendered, [has_ca], settings=SECURED, forms=CLI_FORMS),
+    "upload-bundle": Scenario("upload-bundle", rendered, [has_bundle], settings=BUNDLED, forms=CLI_FORMS),
 }

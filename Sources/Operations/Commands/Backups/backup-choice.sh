@@ -1,4 +1,4 @@
-#!/bin/bash
+# Chooses the backup that `restore` uses.
 # choose_backup LIMIT: sets `time`, `fits` and `requires` (see list_backups), and `sources` to rows of "BROKER SOURCE SIZE".
 choose_backup() {
   local listed chosen newer

@@ -1,24 +1,32 @@
-#!/bin/bash
+# Tags the data volumes for the backup policy.
 # The backup policy selects volumes by the tag kafka-backup.
 plan_backup_tags() {
   local outdated
-  outdated=$(volumes id "backup!=${BACKUP_TAG-None}" | xargs)
+  outdated=$(volumes id "backup!=${BACKUP_TAG:-None}" | xargs)
   if [ -z "$outdated" ]; then return; fi
-#if has-backup
-  plan_step "Tag $outdated for daily backups."
-#else
-  plan_action untag "$outdated" "Stop the daily backups of $outdated, because the profile no longer has \`backup\`. Existing snapshots are kept."
-#endif
+  if [ "$BACKUP_TAG" ]; then
+    plan_step "Tag $outdated for daily backups."
+  else
+    plan_action untag "$outdated" "Stop the daily backups of $outdated, because the profile no longer has \`backup\`. Existing snapshots are kept."
+  fi
 }
 
 update_backup_tags() {
   local outdated
-  load_volumes
-  outdated=$(volumes id "backup!=${BACKUP_TAG-None}")
+  outdated=$(volumes id "backup!=${BACKUP_TAG:-None}")
   if [ -z "$outdated" ]; then return; fi
-#if has-backup
-  aws ec2 create-tags --resources $outdated --tags "Key=kafka-backup,Value=$BACKUP_TAG"
-#else
-  remove_tags "$outdated" kafka-backup
-#endif
+  if [ "$BACKUP_TAG" ]; then
+    aws ec2 create-tags --resources $outdated --tags "Key=kafka-backup,Value=$BACKUP_TAG"
+  else
+    remove_tags "$outdated" kafka-backup
+  fi
+}
+
+# A launch template creates its volumes after the deployment, so this also tags them.
+are_backed_up() {
+  local untagged
+  untagged=$(volumes id "broker=$BROKERS" "backup!=$BACKUP_TAG" | xargs)
+  if [ -z "$untagged" ]; then return; fi
+  update_backup_tags || exit
+  unmet "these data volumes are not tagged for backup: $untagged"
 }

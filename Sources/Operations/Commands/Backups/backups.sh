@@ -1,4 +1,4 @@
-#!/bin/bash
+# Lists the backups, and decides which fit the rendered files.
 # Sets BACKUPS to one row per snapshot or set-aside volume. Rows with the same time form one backup. `origin` is the volume whose data a
 # row holds, and `requires` is that volume's tag kafka-requires.
 load_backups() {
@@ -37,12 +37,12 @@ print_fit() {
   read -r next_time next_stage next_requires <<< "$later"
   if [[ $next_stage = after/* && $next_time != "$taken" && $requires = "$next_requires" ]]; then
     # The rest of the stage is missing from the data, so only that stage's files can complete it.
-    if [ "${next_stage#*/} $requires" = "${STAGE_NAME-} $REQUIRES" ]; then echo "yes during/$STAGE_NAME"; else echo "no during/${next_stage#*/}"; fi
+    if [ "${next_stage#*/} $requires" = "$STAGE_NAME $REQUIRES" ]; then echo "yes during/$STAGE_NAME"; else echo "no during/${next_stage#*/}"; fi
     return
   fi
   # Earlier versions of this program recorded nothing. Such a backup requires the same as the snapshots before the next stage.
   if [[ -z $requires && $next_stage = before/* && $next_requires != None ]]; then requires=$next_requires; fi
-  stage=$(awk -v files="$REQUIRES" -v current="before/${STAGE_NAME-}" '$3 == files || $2 == current {print $2; exit}' <<< "$later")
+  stage=$(awk -v files="$REQUIRES" -v current="before/$STAGE_NAME" '$3 == files || $2 == current {print $2; exit}' <<< "$later")
   if [ "$requires" = "$REQUIRES" ]; then
     echo "yes $requires"
   elif [ "$requires" ]; then
@@ -86,7 +86,6 @@ print_backups() {
     echo "$line"
   done
 }
-#if has-backup
 
 # Prints the age of the newest backup that `restore` accepts, and any warnings. Succeeds even if the snapshots cannot be listed.
 print_backup_status() {
@@ -108,4 +107,3 @@ print_backup_status() {
     echo "Newest backup: none yet"
   fi
 }
-#endif

@@ -1,11 +1,9 @@
-#!/bin/bash
+# Records which settings the data requires.
 # The tag kafka-requires records on each data volume which settings its data requires. Snapshots copy the tag, and `restore` compares it.
 
 # Prints the volumes whose tag is out of date. Until `roll` starts a stage, the brokers run the previous files, whatever is deployed.
 unrecorded_volumes() {
-#if stage
   if [ "$name" != roll ] && ! is_stage started; then return; fi
-#endif
   volumes id "broker=$BROKERS" "requires!=$REQUIRES" | xargs
 }
 
@@ -23,8 +21,7 @@ record_requirements() {
 
 # A launch template creates its volumes after the deployment, so this also tags them.
 has_recorded_requirements() {
-  reason="these data volumes lack the tag kafka-requires=$REQUIRES: $(unrecorded_volumes)"
   [ "$(unrecorded_volumes)" ] || return 0
   record_requirements || exit
-  return 1
+  unmet "these data volumes lack the tag kafka-requires=$REQUIRES: $(unrecorded_volumes)"
 }

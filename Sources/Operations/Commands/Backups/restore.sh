@@ -1,9 +1,12 @@
-#!/bin/bash
+# The command `restore`.
+# The chosen backup (see choose_backup), its volumes, the volumes and instances that they replace, and those terminated so far.
+time='' fits='' requires='' sources='' restored='' outdated='' stale='' terminated=''
+
 ## restore [TIME] [--dry-run]
 ##   Restore all brokers from the last backup at or before TIME, such as 2026-12-21 or 2026-12-21T03:01 (UTC). Newer records are lost.
 ##   The current volumes are kept. A backup that does not fit the rendered files is refused. Without TIME, list the backups.
 run_restore() {
-  local time fits requires sources restored outdated stale strays terminated=''
+  local strays
   local format='^20[0-9]{2}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])(T([01][0-9]|2[0-3])(:[0-5][0-9]){0,2}[.0-9]*(Z|[+]00:00)?)?$'
   if [ -z "${1-}" ]; then print_backups; return; fi
   [[ $1 =~ $format ]] || usage_error "invalid time $1. Use 2026-12-21 or 2026-12-21T03:01."
@@ -17,32 +20,21 @@ run_restore() {
   review_plan
 
   create_restored_volumes
-#if terraform
-  apply_state_removal "$RETAINED_ADDRESSES"
-#endif
+  release_volumes
   set_aside "$outdated" "$(now)"
   log "Kafka is down until the restore finishes. If this command fails or is interrupted, run: $self restore $time"
   unfinished="Kafka was stopped, and the restore is not finished. To finish it, run: $self restore $time"
   stop_stale_brokers
   tag_restored_volumes
-#if instances
-  # Otherwise the deployment would attach the restored volumes to the old instances.
-  held=$BROKERS
-#endif
   deploy_before_terminating
   strays=$(join_stray_instances)
   terminate_stale_instances "$stale $strays"
-#if instances
-  held=''
-  make_instances
-#endif
+  launch_instances "$BROKERS"
 
   log "Waiting for the brokers"
   wait_healthy
   unfinished=''
-#if secured
-  reconcile_passwords
-#endif
+  if [ "$SECURED" ]; then reconcile_passwords; fi
   verify_restore
   echo "Restored the cluster to $time (UTC). These volumes hold the previous data, and are billed until you delete them:"
   restore_volumes all "id!=$restored" | print_volumes
@@ -63,14 +55,10 @@ list_stale_instances() {
 check_restore() {
   local attached broker
   check_unambiguous
-#if alters-quorum
   # A backup that fits has the data that the stage would have prepared.
   if [ "$fits" != yes ]; then check_stage_prepared; fi
-#endif
-#if !claims
-  [ -z "$(instances id group!=None)" ] ||
+  [ "$CLAIMS" ] || [ -z "$(instances id group!=None)" ] ||
     fail "the Auto Scaling groups would give new instances blank volumes. Set data.claim to true, render, and run $self roll first."
-#endif
   for broker in $BROKERS; do [ "$(restore_zone "$broker")" ] || fail "broker $broker has no zone. Set nodes.zones and render again."; done
   check_zones "$(restore_volumes broker,id,zone "id=$restored")"
   attached=$(restore_volumes id,instance "id=$restored" "instance!=None $(instances id) $TERMINATING" | first)
@@ -80,13 +68,7 @@ check_restore() {
   check_can_launch "$BROKERS"
   check_capacity "$(brokers_of_new_types "$BROKERS")"
   load_deployment
-#if cloudformation
-  wait_for_stack
-  check_stack_updatable
-#endif
-#if shared-authority
   check_ca_exists
-#endif
 }
 
 restore_zone() { { node "$1" zone && volumes zone "broker=$1" && restore_volumes zone "broker=$1"; } | first; }
@@ -115,19 +97,9 @@ plan_restore() {
   done
   plan_action untag "$restored" "Remove the tag kafka-restore from $restored at the end."
   plan_set_aside "$outdated"
-#if terraform
-  # The deployment imports the restored volumes, and the CA's key if the files still use it.
-  plan_state_removal "$RETAINED_ADDRESSES"
-#endif
   plan_step "Deploy the rendered files. That plan depends on the restored volumes, so it is shown once they exist."
-#if by-hand
-  plan_launch_resources
-#else
-  plan_removed_resources
-#endif
-#if dns
+  plan_restore_deploy
   plan_dns
-#endif
   instances broker,id "id=$stale" | while read -r broker instance; do
     plan_action terminate "$instance" "Stop Kafka on $instance of broker $broker, and terminate it."
   done
@@ -136,9 +108,7 @@ plan_restore() {
     while read -r volume instance; do
       plan_action detach "$volume" "Detach $volume by force if $instance is still shutting down after 10 minutes."
     done
-#if secured
-  plan_step "Store the users' current passwords in Kafka."
-#endif
+  if [ "$SECURED" ]; then plan_step "Store the users' current passwords in Kafka."; fi
 }
 
 # Creates volumes from the snapshots, and sets `sources` to "BROKER VOLUME" rows. No node can claim these volumes yet.
@@ -183,9 +153,7 @@ stop_stale_brokers() {
     [ "$(instances id "broker=$broker" "zone=$(restore_zone "$broker")" "id=$stale")" ] || unstopped=$running
   done
   unstopped="$unstopped $(restore_volumes instance "id=$restored" "instance=$stale")"
-#if volume-identity
-  unstopped="$unstopped $(instances id "broker!=$BROKERS None")"
-#endif
+  if [ "$IDENTITY" = volume ]; then unstopped="$unstopped $(instances id "broker!=$BROKERS None")"; fi
   terminate_stale_instances "$unstopped"
 }
 
@@ -199,16 +167,13 @@ tag_restored_volumes() {
   wait_until are_unlisted "$outdated"
   # The history must describe the restored data: a broker that it lists counts as lost if it has no volume.
   forget_lines '^up '
-#if stage
-  if [ "$fits" = yes ]; then remember "stage $STAGE started" && remember "stage $STAGE prepared"; fi
+  if [[ $STAGE && $fits = yes ]]; then remember "stage $STAGE started" && remember "stage $STAGE prepared"; fi
   if [[ $requires = during/* ]]; then forget_lines "^stage $STAGE done"; fi
-#endif
 }
 
 are_unlisted() {
   load_volumes
-  reason="EC2 still lists the broker tags of $(volumes id "id=$1" | xargs)"
-  [ -z "$(volumes id "id=$1")" ]
+  [ -z "$(volumes id "id=$1")" ] || unmet "EC2 still lists the broker tags of $(volumes id "id=$1" | xargs)"
 }
 
 forget_lines() {
@@ -229,7 +194,8 @@ deploy_before_terminating() {
   if [ "$unseen" ]; then plan_question "The first plan did not show that this deletes or replaces $unseen. Continue?" none; fi
   load_resources
   review_plan
-  apply
+  # Launch no instances yet, which would also attach the restored volumes to the old ones.
+  apply ''
   check_templates "$(instances broker "id=$stale" "broker=$BROKERS")"
 }
 
@@ -289,6 +255,6 @@ find_lost_topics() {
 }
 
 are_restored_volumes_in_use() {
-  reason="these restored volumes are not attached to a broker: $(volumes id "id=$restored" "instance!=$(instances id "id!=$stale")" | xargs)"
-  [ "$(volumes id "instance=$(instances id "id!=$stale")" | sort)" = "$(tr ' ' '\n' <<< "$restored" | sort)" ]
+  [ "$(volumes id "instance=$(instances id "id!=$stale")" | sort)" = "$(tr ' ' '\n' <<< "$restored" | sort)" ] ||
+    unmet "these restored volumes are not attached to a broker: $(volumes id "id=$restored" "instance!=$(instances id "id!=$stale")" | xargs)"
 }

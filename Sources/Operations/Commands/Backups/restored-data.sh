@@ -1,4 +1,4 @@
-#!/bin/bash
+# On a node: stops Kafka for a restore, and checks the restored topics.
 # Prints the topics that have partitions on the data volume, but that the cluster does not list. A broker appends -stray to the directory
 # of such a partition when it starts (LogManager in Kafka). Older strays came with the backup; this instance wrote node.env.
 list_lost_topics() {

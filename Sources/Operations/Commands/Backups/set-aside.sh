@@ -1,4 +1,4 @@
-#!/bin/bash
+# Sets data volumes aside, and takes snapshots.
 # The tag kafka-restore=ROLE/BROKER/TIME records the progress of a restore. The role is `new` for a volume that is being
 # restored, and `old` for a volume that was set aside. TIME is the timestamp of the volume's data.
 tag_restore() { aws ec2 create-tags --resources "$1" --tags "Key=kafka-restore,Value=$2"; }

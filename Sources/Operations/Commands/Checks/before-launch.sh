@@ -1,8 +1,8 @@
-#!/bin/bash
+# Checks the account's quotas, network and keys before a launch.
 # check_capacity BROKERS: checks the AWS account before these brokers get new instances. Only problems that are certain to fail the launch
 # are errors.
 check_capacity() {
-  local launched=$1 types
+  local launched=$1 types key
   local -x AWS_MAX_ATTEMPTS=2
   # An instance without a broker id is still booting.
   if [ -z "$launched" ] || [ "$(instances id broker=None)" ]; then return; fi
@@ -12,13 +12,8 @@ check_capacity() {
   run_check 'account plan' check_plan
   run_check 'vCPU quota' check_quota
   run_check 'outbound access' check_outbound_access
-#if dynamic-addresses
-  run_check DNS check_dns
-#endif
-#if EBS_KEYS
-  local key
+  if [ "$(nodes broker address=-)" ]; then run_check DNS check_dns; fi
   for key in $EBS_KEYS; do run_check 'EBS key' check_ebs_key "$key"; done
-#endif
   if grep . "$scratch/checks" >&2; then pause=20; fi
   if grep -q ^error "$scratch/checks"; then fail "Nothing was launched. Fix the errors above and run $self $name again."; fi
   type session-manager-plugin &> /dev/null || log "note: $self tunnel, ui and shell need the Session Manager plugin:" \
@@ -93,10 +88,6 @@ sum_vcpus() { awk '/^[acdhimrtz][0-9]/ {sum += $2 * $3} END {print sum + 0}'; }
 # A missing default route is only a warning: the nodes may use a proxy, VPC endpoints or mirrors.
 check_outbound_access() {
   local default="DestinationCidrBlock == '0.0.0.0/0' && State == 'active'" reason='Nodes must download packages and images.'
-  local attaches_interfaces=''
-#if has-groups
-  attaches_interfaces=yes
-#endif
   vpc=$(find_vpc)
   subnets=$(list_subnets "$vpc" all)
   tables=$(aws ec2 describe-route-tables --filters "Name=vpc-id,Values=$vpc" \
@@ -112,7 +103,7 @@ check_outbound_access() {
     if [ "$routes" = 0 ]; then
       echo "warning: $subnet has no default route. $reason Add one:" \
         "aws ec2 create-route --region $REGION --route-table-id $table --destination-cidr-block 0.0.0.0/0 --nat-gateway-id NAT_GATEWAY"
-    elif [[ ${gateways:-0} != 0 && $attaches_interfaces && $(node "$broker" address) ]]; then
+    elif [[ ${gateways:-0} != 0 && $SCALING_GROUPS && $(node "$broker" address) ]]; then
       echo "warning: $subnet routes to an internet gateway, but a node with a fixed address gets no public IP address. $reason" \
         "Use a subnet with a NAT gateway."
     elif [[ ${gateways:-0} != 0 && $is_public = False ]]; then
@@ -121,23 +112,18 @@ check_outbound_access() {
     fi
   done | sort -u
 }
-#if dynamic-addresses
 
 # See the Route 53 developer guide, "Considerations when working with a private hosted zone".
 check_dns() {
   local level=warning
-#if PRIVATE_ZONE
-#if given-network
-  if [ -z "$INSTANCES" ]; then level=error; fi
-#endif
-#endif
+  if [[ $PRIVATE_ZONE && $VPC$(nodes subnet subnet!=-) && -z $INSTANCES ]]; then level=error; fi
   vpc=$(find_vpc)
   for attribute in Support Hostnames; do
     value=$(aws ec2 describe-vpc-attribute --vpc-id "$vpc" --attribute enableDns$attribute --query EnableDns$attribute.Value)
     [ "$value" != False ] || echo "$level: enableDns$attribute is off in $vpc, so host names in a private hosted zone do not resolve. Turn it on:" \
       "aws ec2 modify-vpc-attribute --region $REGION --vpc-id $vpc --enable-dns-$(tr SH sh <<< $attribute)"
   done
-#if PRIVATE_ZONE
+  if [ -z "$PRIVATE_ZONE" ]; then return; fi
   value=$(aws ec2 describe-vpcs --vpc-ids "$vpc" --query 'Vpcs[].[CidrBlock, DhcpOptionsId]')
   IFS=$'/\t' read -r network _ dhcp_options <<< "$value"
   if [[ $dhcp_options != dopt-* ]]; then return; fi
@@ -147,10 +133,7 @@ check_dns() {
     select_rows server all "server!=AmazonProvidedDNS 169.254.169.253 fd00:ec2::253 $resolver" | xargs)
   [ -z "$servers" ] || echo "warning: $vpc uses custom DNS servers ($servers). The brokers resolve each other only if those servers" \
     "forward $PRIVATE_ZONE to the VPC's resolver, $resolver. Add a forwarding rule, or give each node an address in the profile."
-#endif
 }
-#endif
-#if EBS_KEYS
 
 # EBS cannot create or attach a volume if its KMS key is unusable (KMS developer guide, "How unusable KMS keys affect data keys").
 check_ebs_key() {
@@ -164,11 +147,9 @@ check_ebs_key() {
     Disabled) echo "error: The EBS key $key is disabled. Enable it: aws kms enable-key --region $REGION --key-id $key" ;;
     PendingDeletion | PendingImport) echo "error: The EBS key $key is in state $state. Set data.volume.kms_key to another key." ;;
   esac
-#if claims
-  [[ $1 != default || $DATA_VOLUMES ]] || echo "warning: The account's default EBS key is customer managed, and the nodes' roles may be" \
+  [[ $1 != default || $DATA_VOLUMES || -z $CLAIMS ]] || echo "warning: The account's default EBS key is customer managed, and the nodes' roles may be" \
     "unable to attach volumes with it. Set data.volume.kms_key to $key or to alias/aws/ebs."
-#endif
-#if has-groups
+  if [ -z "$SCALING_GROUPS" ]; then return; fi
   # Only warn: the key policy can allow the role without naming it (Auto Scaling user guide, "Required AWS KMS key policy").
   local role=AWSServiceRoleForAutoScaling
   access=$(aws kms get-key-policy --key-id "$key" --policy-name default --query Policy &&
@@ -179,6 +160,4 @@ check_ebs_key() {
   aws kms create-grant --region $REGION --key-id $key --grantee-principal" \
     "${key%%:kms:*}:iam::$ACCOUNT:role/aws-service-role/autoscaling.amazonaws.com/$role --operations Encrypt Decrypt ReEncryptFrom" \
     "ReEncryptTo GenerateDataKey GenerateDataKeyWithoutPlaintext DescribeKey CreateGrant"
-#endif
 }
-#endif

@@ -1,15 +1,11 @@
-#!/bin/bash
-# Checks that run before anything is changed.
-
+# Checks that instances can be terminated and launched.
 # check_zones ROWS: checks that each volume is in its broker's zone, because EBS cannot attach across zones. A row is "BROKER VOLUME ZONE".
 check_zones() {
   local broker volume zone expected
   while read -r broker volume zone; do
     expected=$(node "$broker" zone)
-#if !claims
-    # Without a subnet in the profile, the instance is launched in the volume's zone.
-    if [ -z "$(node "$broker" subnet)" ]; then continue; fi
-#endif
+    # Without data.claim or a subnet in the profile, the instance is launched in the volume's zone.
+    if [ -z "$CLAIMS$(node "$broker" subnet)" ]; then continue; fi
     [ "${expected:-$zone}" = "$zone" ] ||
       fail "broker $broker is in $expected, but its data volume $volume is in $zone. Restore the previous zone in the profile, or" \
         "see docs/recover.md to move the broker with $self relocate or $self restore."
@@ -21,9 +17,7 @@ check_successors() {
   check_not_suspended "$1"
   check_can_terminate "$(instances id "broker=$1")"
   check_can_launch "$1"
-#if security-group
-  find_security_group > /dev/null
-#endif
+  check_network
 }
 
 check_not_suspended() {
@@ -63,14 +57,10 @@ check_can_terminate() {
 # invalid value: an IAM policy may deny the dry run because it omits other launch settings.
 check_can_launch() {
   local broker image subnet result
-#if PUBLIC_LISTENER
   check_public_addresses "$1"
-#endif
   for broker in $1; do
     image=$(node "$broker" image)
-#if latest-image
     image=$(resolve_image "$image")
-#endif
     subnet=$(node "$broker" subnet)
     subnet=${subnet:-$(instances subnet "broker=$broker" "zone=$(node "$broker" zone)" subnet!=None | first)}
     result=$(aws ec2 run-instances --dry-run --image-id "$image" --instance-type "$(node "$broker" type)" \
@@ -85,7 +75,6 @@ check_can_launch() {
     esac
   done
 }
-#if latest-image
 
 # resolve_image SOURCE: SOURCE is an AMI ID, or resolve:ssm:PARAMETER for the latest AMI of an operating system.
 resolve_image() {
@@ -93,4 +82,3 @@ resolve_image() {
   aws ssm get-parameters --names "${1#resolve:ssm:}" --query 'Parameters[].[Value]' | grep ^ami- ||
     fail "found no AMI for $1 in $REGION. Set instance.image in the profile and render again."
 }
-#endif

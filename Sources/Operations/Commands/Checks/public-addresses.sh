@@ -1,8 +1,9 @@
-#!/bin/bash
+# Checks that a public listener gets its addresses.
 # check_public_addresses BROKERS: a node cannot boot without the public address that its listener advertises. The launch templates leave that
 # address to the subnet's attribute MapPublicIpOnLaunch (Amazon VPC user guide, "Modify the IP addressing attributes of your subnet").
 check_public_addresses() {
   local broker vpc subnets subnet zone instance address
+  if [ -z "$PUBLIC_LISTENER" ]; then return; fi
   vpc=$(instances vpc vpc!=None | first)
   vpc=${vpc:-$(find_vpc)} || exit
   subnets=$(list_subnets "$vpc" all) || exit

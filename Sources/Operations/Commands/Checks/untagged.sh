@@ -1,10 +1,10 @@
-#!/bin/bash
+# Finds a cluster that was launched without its tags.
 # Looks for the cluster's name in the user-data of untagged instances. A cluster launched from pasted user-data may have no tags, and
 # `launch` would then create a second, empty cluster with the same host names.
 check_untagged() {
   local listed candidates zones data instance matches=''
   # The history shows that any earlier cluster was launched with its tags.
-  if grep -qs ^up launched-in; then return; fi
+  if [ -z "$USES_AWS_CLI$PASTED" ] || grep -qs ^up launched-in; then return; fi
   zones=$(nodes zone zone!=- | sort -u | paste -sd , -)
   listed=$(aws ec2 describe-instances --filters Name=instance-state-name,Values=pending,running,stopping,stopped \
     ${zones:+"Name=availability-zone,Values=$zones"} \
@@ -24,13 +24,11 @@ check_untagged() {
     log "These instances run cluster $CLUSTER but lack its tags:$matches"
     print_tagging_advice
     plan_question "Launch a new, empty cluster?" none
-    return
+  elif [ "$PASTED" ]; then
+    log "No cluster $CLUSTER was found. If you launched it without cluster.sh, its instances may lack their tags."
+    print_tagging_advice
+    plan_question "Launch a new, empty cluster?"
   fi
-#if PASTED
-  log "No cluster $CLUSTER was found. If you launched it without cluster.sh, its instances may lack their tags."
-  print_tagging_advice
-  plan_question "Launch a new, empty cluster?"
-#endif
 }
 
 print_tagging_advice() {

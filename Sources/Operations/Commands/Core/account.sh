@@ -1,24 +1,20 @@
-#!/bin/bash
+# Checks the account, the region, and who owns the cluster.
 # Sets ACCOUNT and REGION, and checks them against the profile and the file launched-in. The first launch writes that file.
 check_account() {
-  local account='' region='' fix='Switch credentials'
+  local account='' region='' fix='Switch credentials' region_fix
   if [ -e launched-in ]; then read -r account region _ < launched-in || true; fi
-#if !REGION
-  REGION=${AWS_REGION:-${AWS_DEFAULT_REGION:-${region:-$(env aws configure get region || true)}}}
-  [ "$REGION" ] || fail "no region is set. Set AWS_REGION, or add nodes.zones to the profile."
-#endif
+  region_fix="Set nodes.zones to zones in $region and render again"
+  if [ -z "$REGION" ]; then
+    region_fix="Set AWS_REGION=$region"
+    REGION=${AWS_REGION:-${AWS_DEFAULT_REGION:-${region:-$(env aws configure get region || true)}}}
+    [ "$REGION" ] || fail "no region is set. Set AWS_REGION, or add nodes.zones to the profile."
+  fi
   export AWS_REGION=$REGION AWS_DEFAULT_REGION=$REGION
   ACCOUNT=$(aws sts get-caller-identity --query Account)
-#if PROFILE_ACCOUNT
-  [ "$PROFILE_ACCOUNT" = "$ACCOUNT" ] ||
+  [ "${PROFILE_ACCOUNT:-$ACCOUNT}" = "$ACCOUNT" ] ||
     fail "the profile is for account $PROFILE_ACCOUNT, but your credentials are for account $ACCOUNT. Switch credentials."
-#endif
   if [ "${account:-$ACCOUNT} ${region:-$REGION}" = "$ACCOUNT $REGION" ]; then return; fi
-#if REGION
-  if [ "$account" = "$ACCOUNT" ]; then fix="Set nodes.zones to zones in $region and render again"; fi
-#else
-  if [ "$account" = "$ACCOUNT" ]; then fix="Set AWS_REGION=$region"; fi
-#endif
+  if [ "$account" = "$ACCOUNT" ]; then fix=$region_fix; fi
   fail "$CLUSTER was launched in account $account, $region, not in account $ACCOUNT, $REGION. $fix. For a second cluster," \
     "render into another directory."
 }
@@ -37,17 +33,19 @@ print_history() { cat launched-in "$scratch/plan/history" 2> /dev/null || true; 
 # Loads the AWS resources before a command changes them, and verifies that they belong to this cluster.
 load_cluster() {
   load_resources
-#if cluster-id
   # If cluster_id was added to the profile after the launch, adopt the resources that have no ID tag yet.
   if [[ $name = launch || $name = roll ]] && [ "$WITHOUT_ID" ] && grep -qs ^up launched-in && ! grep -q ^id launched-in; then
     add_cluster_id
   fi
-#endif
   [ -z "$FOREIGN_INSTANCES" ] || fail "another cluster named $CLUSTER is running in this region. Choose a different name."
   if [[ $name != restore && $name != delete ]]; then check_no_pending_restore; fi
   if [[ $name != stop && $name != start && $name != delete ]]; then check_not_stopped; fi
   if [ -z "$DATA_VOLUMES$INSTANCES" ] || [ -e launched-in ]; then return; fi
-#if !cluster-id
+  [ "$CLUSTER_ID" ] || confirm_ownership
+  remember "up $BROKERS"
+}
+
+confirm_ownership() {
   log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
   # Prompt only on a terminal, so that scripts keep working. With --yes, or in an unattended delete or restore, fail instead.
   if ! is_dry_run && { has_option --yes || [[ ! -t 0 && ($name = delete || $name = restore) ]]; }; then
@@ -55,10 +53,7 @@ load_cluster() {
   elif [ -t 0 ]; then
     plan_question "Is it your cluster?" none
   fi
-#endif
-  remember "up $BROKERS"
 }
-#if cluster-id
 
 # Treats resources without a cluster ID as part of this cluster. `apply` tags them once all checks have passed.
 add_cluster_id() {
@@ -70,23 +65,20 @@ add_cluster_id() {
 
 tag_cluster_id() {
   local id
-  if [ "$OWN_IDS" = "$CLUSTER_ID" ] || [ -z "$WITHOUT_ID" ]; then return; fi
-  load_snapshots
-  # Tag the volumes last, in one call. If this loop is interrupted, the next run finds them untagged and repeats it.
-  for id in $(snapshots id) $(instances id) "$WITHOUT_ID"; do
-    aws ec2 create-tags --resources $id --tags "Key=kafka-cluster-id,Value=$CLUSTER_ID"
-  done
+  if [[ $OWN_IDS != "$CLUSTER_ID" && $WITHOUT_ID ]]; then
+    load_snapshots
+    # Tag the volumes last, in one call. If this loop is interrupted, the next run finds them untagged and repeats it.
+    for id in $(snapshots id) $(instances id) "$WITHOUT_ID"; do
+      aws ec2 create-tags --resources $id --tags "Key=kafka-cluster-id,Value=$CLUSTER_ID"
+    done
+  fi
+  if [ "$CLUSTER_ID" ]; then remember "id $CLUSTER_ID"; fi
 }
-#endif
-#if !terraform
 
 # check_owner TAGS NAME: exits if the resource belongs to another cluster. Resources that predate cluster_id have no ID tag.
 check_owner() {
-#if cluster-id
-  if [[ $1 = *"$CLUSTER_ID"* || ($1 != *kafka-cluster-id* && $DATA_VOLUMES$INSTANCES) ]]; then return; fi
-#else
-  if [[ $1 != *kafka-cluster-id* ]]; then return; fi
-#endif
+  if [[ $CLUSTER_ID && $1 = *"$CLUSTER_ID"* ]]; then return; fi
+  if [[ $1 != *kafka-cluster-id* && (-z $CLUSTER_ID || $DATA_VOLUMES$INSTANCES) ]]; then return; fi
   fail "$2 belongs to another cluster named $CLUSTER. Choose a different name, or delete that cluster from its own directory."
 }
 
@@ -95,4 +87,3 @@ refuse_unrelated() {
   [ "$name" = delete ] || fail "an unrelated $1 is named $2. Delete it, or choose a different cluster name."
   plan_step "Keep the $1 $2, which does not belong to this cluster."
 }
-#endif

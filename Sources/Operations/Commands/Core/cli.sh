@@ -1,4 +1,4 @@
-#!/bin/bash
+# Runs the AWS CLI.
 # These variables override the user's AWS CLI settings, which would change the text that this script reads or make it wait for input. The
 # history would keep the CA's private key.
 export AWS_DEFAULT_OUTPUT=text AWS_PAGER='' AWS_CLI_ERROR_FORMAT=legacy AWS_CLI_AUTO_PROMPT=off AWS_CLI_HISTORY_FILE=$scratch/history \

@@ -1,4 +1,4 @@
-#!/bin/bash
+# Every destructive call to AWS.
 # BEGIN destructive calls. Everything that this script can terminate, stop, detach, delete, overwrite or unprotect in AWS is in this section.
 # Each function first checks that the approved plan showed the resource. Elsewhere, the script only creates resources, and updates the
 # cluster's own: its lock, bundle, tags, launch templates, Auto Scaling groups, volume settings, security group rules and policies.
@@ -34,24 +34,19 @@ suspend_health_checks() {
   require_planned suspend "$1"
   aws autoscaling suspend-processes --auto-scaling-group-name "$1" --scaling-processes HealthCheck ReplaceUnhealthy
 }
-#if alarms
 
 disable_alarms() {
   require_planned suspend "$1"
   aws cloudwatch disable-alarm-actions --alarm-names $1
 }
-#endif
 
 # The lock belongs to the running command, and is in no plan.
 delete_lock() { aws ssm delete-parameter --name "$lock"; }
-#if deletes-parameters
 
 delete_parameter() {
   require_planned delete "$1"
   aws ssm delete-parameter --name "$1"
 }
-#endif
-#if shared-authority
 
 # overwrite_secret PARAMETER KMS_KEY: reads the new value from standard input.
 overwrite_secret() {
@@ -70,30 +65,20 @@ schedule_key_deletion() {
   require_planned delete "$1"
   aws kms schedule-key-deletion --key-id "$1" > /dev/null
 }
-#endif
-#if by-hand
 
 delete_backup_policy() {
   require_planned delete "$1"
   aws dlm delete-lifecycle-policy --policy-id "$1"
 }
-#endif
-#if BACKUP_KEY_POLICY
-#if by-hand
 
 # delete_role_policy ROLE POLICY
 delete_role_policy() {
   require_planned delete "$2"
   aws iam delete-role-policy --role-name "$1" --policy-name "$2"
 }
-#endif
-#endif
-#if suspends-rebalancing
 
 # AZRebalance launches an extra instance first, and no volume is free for that instance. Suspending it loses nothing.
 suspend_rebalancing() { aws autoscaling suspend-processes --auto-scaling-group-name "$1" --scaling-processes AZRebalance; }
-#endif
-#if dns
 
 # overwrite_dns_record ZONE HOST ADDRESS
 overwrite_dns_record() {
@@ -101,30 +86,22 @@ overwrite_dns_record() {
   aws route53 change-resource-record-sets --hosted-zone-id "$1" --change-batch "Changes=[{Action=UPSERT,ResourceRecordSet={
     Name=$2,Type=A,TTL=60,ResourceRecords=[{Value=$3}]}}]" > /dev/null
 }
-#endif
-#if by-hand
 
 delete_launch_template() {
   require_planned delete "$1"
   aws ec2 delete-launch-template --launch-template-name "$1"
 }
-#endif
-#if groups
 
 # Also terminates the group's instances.
 delete_group() {
   require_planned delete "$1"
   aws autoscaling delete-auto-scaling-group --auto-scaling-group-name "$1" --force-delete
 }
-#endif
-#if security-group
 
 delete_security_group() {
   require_planned delete "$1"
   aws ec2 delete-security-group --group-id "$1" > /dev/null
 }
-#endif
-#if roles
 
 # Also deletes the role's policy, and the instance profile of the same name.
 delete_role() {
@@ -137,15 +114,13 @@ delete_role() {
   ignore_error NoSuchEntity aws iam delete-role-policy --role-name "$1" --policy-name boot
   ignore_error NoSuchEntity aws iam delete-role --role-name "$1"
 }
-#endif
-#if cloudformation
 
-# `deploy` would update a stack that exists, so look for one again.
+# create_stack OPTION...: `deploy` would update a stack that exists, so look for one again.
 create_stack() {
   require_planned create "$STACK"
   load_deployment
   [ -z "$state" ] || fail "the plan was to create the stack $STACK, but it exists. Run this command again for a new plan."
-  aws cloudformation deploy $(print_deploy_options)
+  aws cloudformation deploy "$@"
 }
 
 # A change set can delete and replace resources of the stack. It joins the plan only after those have.
@@ -171,7 +146,7 @@ delete_stack() {
 # delete_dns_records ZONE: keeps the zone's own NS and SOA records, and the stack's wildcard record, which the stack deletes itself. Route 53
 # lists the * as \052.
 delete_dns_records() {
-  local records own domain=${PRIVATE_ZONE-}
+  local records own domain=$PRIVATE_ZONE
   require_planned delete "$1"
   own="(contains(['$domain', '$domain.'], Name) && contains(['NS', 'SOA'], Type))"
   own+=" || (contains(['*.$domain', '*.$domain.', '\\052.$domain.'], Name) && Type == 'A')"
@@ -179,15 +154,10 @@ delete_dns_records() {
     --query "{Changes: ResourceRecordSets[?!($own)].{Action: 'DELETE', ResourceRecordSet: @}}")
   if [[ $records = *DELETE* ]]; then aws route53 change-resource-record-sets --hosted-zone-id "$1" --change-batch "$records" > /dev/null; fi
 }
-#endif
-#if terraform
 
-# Applies the saved Terraform plan.
+# apply_terraform_plan DESTROYED_ADDRESSES: applies the saved Terraform plan.
 apply_terraform_plan() {
-  local changes destroyed
-  changes=$(terraform_changes) || return
-  destroyed=$(sed -nE 's/^(Delete|Replace) //p' <<< "$changes")
-  if [ "$destroyed" ]; then require_planned delete "$destroyed"; fi
+  if [ "$1" ]; then require_planned delete "$1"; fi
   TF_CLI_ARGS_apply='' terraform -chdir=terraform apply -input=false "$saved_plan"
 }
 
@@ -196,5 +166,4 @@ remove_from_state() {
   require_planned forget "$1"
   terraform -chdir=terraform state rm $1 >&2
 }
-#endif
 # END destructive calls

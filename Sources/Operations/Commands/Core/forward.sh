@@ -1,4 +1,4 @@
-#!/bin/bash
+# Forwards a local port to an instance.
 # forward_port INSTANCE PORT LOCAL_PORT [SSH_OPTION...]: forwards a local port to the instance's loopback address, until the session ends.
 forward_port() {
   if has_agent "$1"; then

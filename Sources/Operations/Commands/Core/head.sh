@@ -1,4 +1,4 @@
-#!/bin/bash
+# Messages, waiting and tables.
 set -euo pipefail
 self=$0
 if [[ $self != */* ]]; then self=./$self; fi
@@ -23,16 +23,27 @@ has_option() { [[ "$options " = *" $1 "* ]]; }
 is_dry_run() { has_option --dry-run; }
 at_most() { echo $((PATIENCE < $1 ? PATIENCE : $1)); }
 
-# wait_until COMMAND...: retries COMMAND, which sets `reason` when it fails. On a timeout, prints `advice` if it is set.
+# unmet REASON: fails, and sets `unmet_reason`. This is how a condition of wait_until or verify reports why it does not hold.
+unmet_reason=''
+unmet() {
+  unmet_reason=$1
+  return 1
+}
+DEFAULT_ADVICE="Check $self status, then run this command again."
+
+# wait_until [--advice TEXT] [--hint TEXT] CONDITION...: prints the hint while it waits, and the advice on a timeout. A condition that fails
+# without a reason never times out.
 wait_until() {
-  local end=$((SECONDS + PATIENCE)) reason='' reported=''
-  until "$@"; do
+  local end=$((SECONDS + PATIENCE)) reported='' advice='' hint=''
+  if [ "$1" = --advice ]; then advice=$2 && shift 2; fi
+  if [ "$1" = --hint ]; then hint=$2 && shift 2; fi
+  until unmet_reason='' && "$@"; do
     exit_if_signed_out
-    if [ "$reason" ]; then
-      ((SECONDS < end)) || fail "timed out: $reason. ${advice:-Check $self status, then run this command again.}"
-      [ "$reason" = "$reported" ] || log "Waiting: $reason${hint:+. $hint}"
+    if [ "$unmet_reason" ]; then
+      ((SECONDS < end)) || fail "timed out: $unmet_reason. ${advice:-$DEFAULT_ADVICE}"
+      [ "$unmet_reason" = "$reported" ] || log "Waiting: $unmet_reason${hint:+. $hint}"
     fi
-    reported=$reason
+    reported=$unmet_reason
     sleep 5
   done
 }

@@ -1,4 +1,4 @@
-#!/bin/bash
+# Locks the cluster, and cleans up on exit.
 # The lock is a Systems Manager parameter that lets only one command change the cluster at a time. Its value names the owner's machine,
 # process and temporary directory.
 lock=/kafka-cloud-init/$CLUSTER/lock
@@ -7,6 +7,8 @@ machine=$(echo "$(hostname) $(readlink /proc/self/ns/pid || true)" | xargs)
 scratch=$(mktemp -d "${TMPDIR:-/tmp}/kafka-cluster.XXXXXX")
 # The script can exit while standard error is redirected, so keep a copy for clean_up.
 exec 8>&2
+# The functions that clean_up calls first.
+exit_hooks=''
 trap clean_up EXIT
 # Exit on Ctrl-C. Otherwise ssh's exit status 255 would look like an unreachable node.
 trap 'exit 130' HUP INT TERM
@@ -33,7 +35,7 @@ try_lock() {
   if [ "$owner" ]; then return; fi
   lock_owner=''
   owner=$(or_empty ParameterNotFound aws ssm get-parameter --name "$lock" --query Parameter.Value) || exit
-  [ "$owner" ] || { reason="another command has just taken or released the lock" && return 1; }
+  [ "$owner" ] || unmet "another command has just taken or released the lock" || return
   [ "$owner" = "$me" ] || is_abandoned "$owner" ||
     fail "the cluster is locked by $owner. If that process is gone, run: aws ssm delete-parameter --region $REGION --name $lock"
   lock_owner=$me
@@ -51,19 +53,14 @@ is_abandoned() {
 }
 
 clean_up() {
-  local status=$? is_locked=''
+  local status=$? is_locked='' hook
   local -x AWS_MAX_ATTEMPTS=3
   # A trap that does nothing, unlike an ignored signal, lets Ctrl-C stop an AWS call that hangs.
   trap : HUP INT TERM
   trap '' USR1
   exec 2>&8
   kill $(jobs -pr) 2> /dev/null || true
-#if tunnel
-  if [ "${name-}" = tunnel ]; then close_sessions; fi
-#endif
-#if cloudformation
-  (discard_change_set) || true
-#endif
+  for hook in $exit_hooks; do ($hook) || true; done
   [ -z "$lock_owner" ] || (release_lock) || is_locked=yes
   if [ "$is_locked" ]; then echo "Could not release the lock. The next command on this machine will take it over." >&2; fi
   if [ -e "$scratch/signed-out" ]; then report_signed_out $status; fi

@@ -1,4 +1,4 @@
-#!/bin/bash
+# Reads the arguments, and runs the command.
 # show_help [COMMAND]: prints the ## comments.
 show_help() {
   echo "usage: $self [--verbose] [--yes] COMMAND"
@@ -13,10 +13,7 @@ usage_error() {
   exit 64
 }
 
-verbose='' name='' usage='' options='' operands='' new_image='' resume=''
-#if backup
-backup_error=''
-#endif
+verbose='' name='' usage='' options='' operands='' new_image='' resume='' backup_error=''
 while (($#)); do
   case $1 in
     --verbose) verbose=yes ;;
@@ -43,6 +40,4 @@ fi
 type openssl &> /dev/null || fail "openssl is required but was not found."
 check_account
 "run_$name" $operands "$@"
-#if backup
 [ -z "$backup_error" ] || fail "the backup policy could not be set up. Fix this error, then run $self launch: $backup_error"
-#endif

@@ -1,4 +1,4 @@
-#!/bin/bash
+# Collects, prints and enforces the plan.
 # Every command that changes AWS has four phases, under the lock:
 #   plan     lists the resources, runs the checks, and calls plan_action, plan_step and plan_question. It changes nothing.
 #   confirm  review_plan prints the plan and asks. --dry-run ends here.
@@ -121,14 +121,16 @@ confirm() {
 # confirm_exception QUESTION: asks about something that the plan did not foresee, so --yes does not answer it.
 confirm_exception() { confirm "$1" none; }
 
-# verify CHECK ARGUMENT...: lists the resources again, and exits unless CHECK succeeds. CHECK sets `reason` when it fails. It gets several
-# tries, because changes appear with a delay (EC2 API reference, "Eventual consistency").
+# verify [--advice TEXT] CONDITION...: lists the resources again, and exits unless the condition holds (see `unmet`). It gets several tries,
+# because changes appear with a delay (EC2 API reference, "Eventual consistency").
 verify() {
-  local try reason=''
+  local try advice=''
+  if [ "$1" = --advice ]; then advice=$2 && shift 2; fi
   for try in 1 2 3 4 5 6; do
     load_resources
+    unmet_reason=''
     if "$@"; then return; fi
     if ((try < 6)); then sleep 5; fi
   done
-  fail "$name did not reach the planned state: $reason. ${advice:-Check $self status, then run this command again.}"
+  fail "$name did not reach the planned state: $unmet_reason. ${advice:-$DEFAULT_ADVICE}"
 }

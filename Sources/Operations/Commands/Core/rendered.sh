@@ -1,32 +1,28 @@
-#!/bin/bash
 # Compares instances and launch templates with the rendered files.
-
-# verify_brokers [BROKERS]: every broker must have a running instance with its data volume. BROKERS must also run the rendered files.
+# verify_brokers [BROKERS [ADVICE]]: every broker must have a running instance with its data volume. BROKERS must also run the rendered files.
 verify_brokers() {
   local broker
-  verify have_volumes_attached
+  verify --advice "${2-}" have_volumes_attached
   check_unambiguous
-  for broker in ${1-}; do verify runs_rendered_files "$broker"; done
+  for broker in ${1-}; do verify --advice "${2-}" runs_rendered_files "$broker"; done
 }
 
 have_volumes_attached() {
   local broker instance
   for broker in $BROKERS; do
     instance=$(instances id "broker=$broker" state=running | xargs)
-    reason="broker $broker should have one running instance, but has ${instance:-none}"
-    [[ $instance && $instance != *' '* ]] || return
-    reason="$instance of broker $broker has no data volume attached"
-    [ "$(volumes id "broker=$broker" "instance=$instance")$(instances id "id=$instance" disk!=None)" ] || return
+    [[ $instance && $instance != *' '* ]] || unmet "broker $broker should have one running instance, but has ${instance:-none}" || return
+    [ "$(volumes id "broker=$broker" "instance=$instance")$(instances id "id=$instance" disk!=None)" ] ||
+      unmet "$instance of broker $broker has no data volume attached" || return
   done
 }
 
 runs_rendered_files() {
   local instance difference
   instance=$(instance "$1") || exit
-  [ "$instance" ] || { reason="broker $1 has no instance" && return 1; }
+  [ "$instance" ] || unmet "broker $1 has no instance" || return
   difference=$(instance_difference "$1" "$instance") || exit
-  reason="the new instance $instance of broker $1 $difference"
-  [ -z "$difference" ]
+  [ -z "$difference" ] || unmet "the new instance $instance of broker $1 $difference"
 }
 
 # is_accepted BROKER PART HASH: whether HASH counts as up to date. PART is `launch` or a file name.
@@ -36,9 +32,7 @@ is_accepted() { [[ " $ACCEPTED_HASHES " = *" $1:$2:$3 "* ]]; }
 instance_difference() {
   local data image
   image=$(node "$1" image)
-#if latest-image
   if [ "$new_image" ]; then image=$(resolve_image "$image") || exit; fi
-#endif
   data=$(user_data "$2") || exit
   launch_difference "$1" "$(instances type "id=$2")" "$(instances image "id=$2")" "$image" <<< "$data"
 }
@@ -59,7 +53,6 @@ is_user_data_current() {
   local data hash
   data=$(cat)
   hash=$(sed -n '2s/.*, launch \([0-9a-f]*\)$/\1/p' <<< "$data")
-#if old-hashes
   if [ -z "$hash" ]; then
     # Older user-data has no hash. Hash the instance type and the user-data, excluding the files that a restart can update.
     hash=old-$({
@@ -68,7 +61,6 @@ is_user_data_current() {
     } | openssl sha256 -r | cut -c -8)
     if is_accepted "$1" launch none; then return; fi
   fi
-#endif
   is_accepted "$1" launch "$hash"
 }
 
@@ -92,10 +84,11 @@ check_templates() {
 
 # has_rendered_template BROKER: no deployment updates an Auto Scaling group of the user's own, so that gets only a warning.
 has_rendered_template() {
-  reason=$(template_difference "$1") || exit
-  if [ -z "$reason" ]; then return; fi
-  [ "$(instances group "broker=$1" "group!=None $CLUSTER-$(node "$1" directory)")" ] || return
-  log "Warning: $reason. Update it: until then, a replacement of broker $1 would not get the rendered files."
+  local difference
+  difference=$(template_difference "$1") || exit
+  if [ -z "$difference" ]; then return; fi
+  [ "$(instances group "broker=$1" "group!=None $CLUSTER-$(node "$1" directory)")" ] || unmet "$difference" || return
+  log "Warning: $difference. Update it: until then, a replacement of broker $1 would not get the rendered files."
 }
 
 # template_difference BROKER: prints how the launch template of the broker's next instance differs from the rendered files, or nothing.
@@ -103,9 +96,7 @@ template_difference() {
   local directory group selector template version row image type data expected difference
   directory=$(node "$1" directory)
   group=$(instances group "broker=$1" group!=None | first)
-#if has-groups
-  group=${group:-$CLUSTER-$directory}
-#endif
+  group=${group:-$(groups_of "$1")}
   selector=--launch-template-name template=$CLUSTER-$directory version='$Latest'
   if [ "$group" ]; then
     row=$(describe_group "$group" \

@@ -1,4 +1,4 @@
-#!/bin/bash
+# Lists the cluster's instances, volumes and snapshots.
 # Loads the cluster's AWS resources into tables, which the commands query by column name (see select_rows). The AWS CLI prints None for a
 # missing value.
 OWN_IDS=${CLUSTER_ID:-None}
@@ -10,6 +10,8 @@ restore_volumes() { select_rows "$VOLUME_COLUMNS" "$@" <<< "$RESTORE_VOLUMES"; }
 instances() { select_rows "$INSTANCE_COLUMNS" "$@" <<< "$INSTANCES"; }
 snapshots() { select_rows "$SNAPSHOT_COLUMNS" "$@" <<< "$SNAPSHOTS"; }
 missing_brokers() { nodes broker "broker!=$(instances broker)" | xargs; }
+# groups_of BROKERS: prints the Auto Scaling groups that the deployment gives these brokers, if any.
+groups_of() { if [ "$SCALING_GROUPS" ]; then nodes directory "broker=$1" | uniq | sed "s/^/$CLUSTER-/"; fi; }
 tag_query() { echo "Tags[?Key=='$1']|[0].Value"; }
 
 listed_instances='' listed_volumes=''
@@ -48,12 +50,8 @@ load_resources() {
   INSTANCES=$(select_rows "$INSTANCE_COLUMNS" all "cluster_id=$OWN_IDS" state!=shutting-down <<< "$listed" |
     while read -r broker id rest; do
       if [ "$broker" = None ]; then broker=$(volumes broker "instance=$id" | first); fi
-#if volume-identity
-      # Keep an instance that has no broker tag and no volume: it may be booting.
-      echo "${broker:-None} $id $rest"
-#else
-      if [ "$broker" ]; then echo "$broker $id $rest"; fi
-#endif
+      # With `identity: volume`, keep an instance that has no broker tag and no volume: it may be booting.
+      if [[ $broker || $IDENTITY = volume ]]; then echo "${broker:-None} $id $rest"; fi
     done | sort -n)
 }
 
@@ -69,10 +67,8 @@ load_volumes() {
   DATA_VOLUMES=$(select_rows "$VOLUME_COLUMNS" all broker!=None state!=error <<< "$own" | sort -n)
   # The last column is the tag kafka-restore, ROLE/BROKER/TIME (see set_aside).
   RESTORE_VOLUMES=$(awk 'split($NF, tag, "/") == 3 {$1 = tag[2]; $NF = tag[1] " " tag[3]; print}' <<< "$own" | sort -n)
-#if cluster-id
   WITHOUT_ID=$(select_rows "$VOLUME_COLUMNS" id cluster_id=None <<< "$listed")
-  if [ "$(select_rows "$VOLUME_COLUMNS" id "cluster_id=$CLUSTER_ID" <<< "$listed")" ]; then WITHOUT_ID=''; fi
-#endif
+  if [ "$(select_rows "$VOLUME_COLUMNS" id "cluster_id=${CLUSTER_ID:-None}" <<< "$listed")" ]; then WITHOUT_ID=''; fi
 }
 
 load_snapshots() {
@@ -80,9 +76,7 @@ load_snapshots() {
     --query "Snapshots[].[$(tag_query kafka-broker-id), SnapshotId, StartTime, VolumeSize, VolumeId, State,
       $(tag_query kafka-backup), $(tag_query kafka-cluster-id), $(tag_query kafka-final), $(tag_query kafka-requires),
       $(tag_query kafka-stage)]") || exit
-#if shared-authority
   FOREIGN_SNAPSHOTS=$(snapshots id "cluster_id!=$OWN_IDS None" broker!=None)
-#endif
   SNAPSHOTS=$(snapshots all "cluster_id=$OWN_IDS" broker!=None)
 }
 
@@ -113,14 +107,14 @@ require_instance() {
 # "Eventual consistency").
 are_listed() {
   load_volumes
-  reason="EC2 does not list these volumes as ready yet: $(xargs <<< "$2")"
-  (($("$1" id "id=$2" "${@:3}" | wc -l) == $(wc -w <<< "$2")))
+  (($("$1" id "id=$2" "${@:3}" | wc -l) == $(wc -w <<< "$2"))) || unmet "EC2 does not list these volumes as ready yet: $(xargs <<< "$2")"
 }
 
 have_instances() {
   load_resources
-  reason="no instance yet for broker $(missing_brokers)"
-  [ -z "$(missing_brokers)" ] || { report_boot_errors && return 1; }
+  if [ -z "$(missing_brokers)" ]; then return; fi
+  report_boot_errors
+  unmet "no instance yet for broker $(missing_brokers)"
 }
 
 # shellcheck disable=SC2059  # The argument is the format of each row.
@@ -147,4 +141,11 @@ check_unlisted_volumes() {
       plan_step "No data volume was found for broker $broker. Its data may be deleted with the instance."
     fi
   done 3<<< "$(instances broker,id,disk "id=$1")"
+}
+
+# running_instance [CONDITION]
+running_instance() {
+  instances id state=running "$@" | first | grep . && return
+  check_not_stopped
+  fail "no instance is running${1:+ for ${1/=/ }}. Check $self status."
 }

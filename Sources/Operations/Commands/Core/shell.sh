@@ -1,4 +1,4 @@
-#!/bin/bash
+# The command `shell`, and running commands on an instance.
 ## shell BROKER [COMMAND]
 ##   Open a shell on the broker's instance, or run a command there.
 run_shell() {

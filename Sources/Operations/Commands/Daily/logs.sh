@@ -1,4 +1,4 @@
-#!/bin/bash
+# The commands `lag` and `logs`.
 ## lag [GROUP]
 ##   Print the lag of a consumer, share or streams group, or of all groups, for each partition.
 run_lag() {
@@ -15,23 +15,4 @@ run_logs() {
   load_resources
   instance=$(running_instance "broker=$1")
   call_node "$instance" print_log "${2:-broker}"
-}
-
-# Prints the instance of the first broker that is up. Falls back to any running instance, so that the caller gets an error to report.
-serving_instance() {
-#if several-brokers
-  local broker instance
-  for broker in $BROKERS; do
-    instance=$(instances id state=running "broker=$broker" | first)
-    if [ "$instance" ] && call_node "$instance" is_registered "$broker" &> /dev/null; then echo "$instance" && return; fi
-  done
-#endif
-  running_instance
-}
-
-# running_instance [CONDITION]
-running_instance() {
-  instances id state=running "$@" | first | grep . && return
-  check_not_stopped
-  fail "no instance is running${1:+ for ${1/=/ }}. Check $self status."
 }

@@ -1,4 +1,4 @@
-#!/bin/bash
+# The command `tunnel`, for a cluster without its listener.
 ## tunnel [USER]
 ##   Forward Kafka to localhost. This needs `tunnel: {}` in the profile.
 run_tunnel() {

@@ -1,4 +1,4 @@
-#!/bin/bash
+# The command `status`.
 ## status
 ##   Print one line for each broker, any problems and what to do about them, and the age of the newest backup.
 run_status() {
@@ -15,27 +15,17 @@ run_status() {
   done
   wait
   for broker in $BROKERS; do print_broker "$broker" || problems=yes; done
-#if volume-identity
   print_unclaimed_instances
-#endif
-#if has-groups
   report_launch_errors
-#endif
   suspended=$(suspended_groups)
   for group in $suspended; do
     echo "The Auto Scaling group $group is suspended, so it would not replace a failed instance. To resume it, run $self start"
     problems=yes
   done
   check_no_pending_restore
-#if client-users
-  print_expiry $(cut -d ' ' -f 1 <<< "$CLIENT_USERS")
-#endif
-#if has-backup
-  print_backup_status
-#endif
-#if IMAGE_NAMES
-  print_image_age
-#endif
+  print_expiry $(client_users user)
+  if [ "$BACKUP_TAG" ]; then print_backup_status; fi
+  if [ "$IMAGE_NAMES" ]; then print_image_age; fi
   if [ "$problems" ]; then return 1; fi
   problems=$(sed -n 's/^cluster: //p' "$scratch/$(first <<< "$running").status")
   [ -z "$problems" ] || fail "$problems"
@@ -47,9 +37,7 @@ print_broker() {
   local instance state report advice line
   read -r instance state <<< "$(instances id,state "broker=$1" | first)"
   report=${state:-no instance}
-#if volume-identity
   if [ -z "$state" ] && [ "$(instances id broker=None "zone=$(data_zone "$1")")" ]; then report=booting; fi
-#endif
   if [ "$state" = running ]; then report=$(grep -v '^cluster: ' "$scratch/$instance.status"); fi
   echo "$1 $(node "$1" host) $instance $(first <<< "$report")"
   advice=$(stuck_volume_advice "$1")
@@ -112,17 +100,13 @@ advise_on_disks() {
 }
 
 advise_on_missing_instance() {
-#if volume-identity
   if [ "$(stray_instances)" ]; then
     echo "It needs an instance in $(data_zone "$1"). Terminate the instance that is in the wrong zone, as shown below"
-    return
+  elif [ "$NEEDS_OWN_GROUP" ]; then
+    echo "Check the activity history of your Auto Scaling group. To create the group, see ${self%/*}/README.md"
+  else
+    echo "Run $self launch"
   fi
-#endif
-#if own-group
-  echo "Check the activity history of your Auto Scaling group. To create the group, see ${self%/*}/README.md"
-#else
-  echo "Run $self launch"
-#endif
 }
 
 # advise_on_unreachable_instance BROKER INSTANCE: Kafka does not depend on Systems Manager or SSH, so the broker may be healthy.
@@ -162,7 +146,6 @@ advise_on_access() {
     echo "Check that its IAM role allows Systems Manager and that it has outbound internet access. Then run $self status again"
   fi
 }
-#if volume-identity
 
 # Prints the instances that have no data volume, and are in a zone where no broker lacks an instance.
 stray_instances() {
@@ -183,8 +166,6 @@ print_unclaimed_instances() {
     fi
   done
 }
-#endif
-#if IMAGE_NAMES
 
 # Reports if a newer AMI has been available for at least 30 days. AMIs published on the same day count as one version.
 print_image_age() {
@@ -197,4 +178,3 @@ print_image_age() {
     echo "A newer AMI than $image has been available since ${newer%T*}. To move to the latest one, run $self roll --new-image."
   fi
 }
-#endif

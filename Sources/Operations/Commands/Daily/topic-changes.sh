@@ -1,4 +1,14 @@
-#!/bin/bash
+# The command `topics`, and the topic changes of `roll`.
+## topics [--apply] [--dry-run]
+##   List the topics, and how they differ from the profile. --apply changes them without a restart, as roll does.
+run_topics() {
+  if has_option --apply; then change_topics_now; return; fi
+  load_cluster
+  call_topics list_topics < /dev/null
+  echo
+  show_topic_changes
+}
+
 # The changes that the plan showed.
 planned_topic_changes=''
 
@@ -72,12 +82,10 @@ apply_topics() {
   if [[ $added = *';'* ]]; then confirm_exception "These changes can delete data or send record keys to different partitions. Apply them?"; fi
   declared_topics | call_topics record_topics
   send_topic_changes "$(sed '/: replicas /,$d' <<< "$changes")"
-#if replicas
   if [[ $changes = *': replicas '* ]]; then
     set_replicas $(awk '$2 == "replicas" {print $1 $3}' <<< "$changes")
     send_topic_changes "$(sed -n '/: replicas /,$p' <<< "$changes")"
   fi
-#endif
   [[ $changes != *': cannot '* ]] || fail "Kafka cannot remove partitions. Set the current partition count in the profile, and render."
   if [ "$changes" ]; then verify topics_match; fi
   echo "The topics match the profile."
@@ -86,8 +94,7 @@ apply_topics() {
 topics_match() {
   local changes
   changes=$(list_topic_changes) || exit
-  reason="these topic changes have not taken effect: ${changes//$'\n'/, }"
-  [ -z "$changes" ]
+  [ -z "$changes" ] || unmet "these topic changes have not taken effect: ${changes//$'\n'/, }"
 }
 
 # send_topic_changes LINES: each change starts a JVM or two, so send as many at a time as finish well within the time limit.

@@ -1,7 +1,8 @@
-#!/bin/bash
+# Keeps the tunnel's sessions open.
 # The tunnel has one session for each local port, which is the index of these arrays. A session's state is `closed`, `starting` or `open`.
 # At its time, in SECONDS, a closed session starts again.
 session_names=() session_targets=() session_brokers=() session_states=() session_times=() session_processes=() session_was_lost=()
+exit_hooks+=' close_sessions'
 
 # add_session LOCAL_PORT PORT BROKERS NAME ADVICE: the session goes to PORT on the first of BROKERS that has a running instance.
 add_session() {

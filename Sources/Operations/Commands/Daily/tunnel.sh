@@ -1,34 +1,31 @@
-#!/bin/bash
+# The command `tunnel`.
 ## tunnel [USER]
 ##   Forward Kafka to localhost until you press Ctrl-C, and print client settings. The tunnel carries less than 1 MB/s per broker.
-#if REGISTRY_PORT
-##   Schema Registry is forwarded too. To give it another port: LOCAL_PORT=18081 ./cluster.sh tunnel
-#endif
+##   If the cluster has Schema Registry, it is forwarded too. To give it another port: LOCAL_PORT=18081 ./cluster.sh tunnel
 run_tunnel() {
-  local user=${1-} broker port instance
-  choose_user
+  local user broker port instance directory registry_port=${LOCAL_PORT:-$REGISTRY_PORT}
+  user=$(choose_user "$@")
+  directory=secrets/$user/tunnel
   while read -r broker port; do
     add_session "$port" "$TUNNEL_PORT" "$broker" "broker $broker" "set tunnel.base_port in the profile, render, and run $self roll"
   done <<< "$TUNNEL_BROKERS"
-#if REGISTRY_PORT
-  local registry_port=${LOCAL_PORT:-$REGISTRY_PORT}
-  add_session "$registry_port" "$REGISTRY_PORT" "$REGISTRY_BROKERS" 'Schema Registry' "choose another: LOCAL_PORT=18081 $self tunnel"
-#endif
+  if [ "$REGISTRY_PORT" ]; then
+    add_session "$registry_port" "$REGISTRY_PORT" "$REGISTRY_BROKERS" 'Schema Registry' "choose another: LOCAL_PORT=18081 $self tunnel"
+  fi
   load_resources
   instance=$(running_instance)
   if has_agent "$instance"; then check_plugin; fi
-#if client-users
-  local directory=secrets/$user/tunnel
-  instance=$(serving_instance)
-  save_client_files "$instance" "$user" "$directory" "$TUNNEL_SERVERS"
-  echo "$JAVA_SETTING" >> "$directory/client.properties"
-  echo "$LIBRDKAFKA_SETTING" >> "$directory/kcat.conf"
-#endif
+  if [ "$CLIENT_USERS" ]; then
+    instance=$(serving_instance)
+    save_client_files "$instance" "$user" "$directory" "$TUNNEL_SERVERS"
+    echo "$JAVA_SETTING" >> "$directory/client.properties"
+    echo "$LIBRDKAFKA_SETTING" >> "$directory/kcat.conf"
+  fi
   log "Opening the tunnel to $CLUSTER."
   open_sessions
   for port in $(select_rows 'broker port' port <<< "$TUNNEL_BROKERS"); do
     if is_open "$port"; then
-      print_tunnel_settings
+      print_tunnel_settings "$user" "$directory" "$registry_port"
       keep_sessions_open
     fi
   done
@@ -48,26 +45,25 @@ check_plugin() {
     fail "the tunnel needs version 1.2.536 or later of the Session Manager plugin, but you have $version. Upgrade it: $page"
 }
 
+# print_tunnel_settings USER DIRECTORY REGISTRY_PORT
 print_tunnel_settings() {
-  local kcat topic=first
+  local user=$1 directory=$2 registry_port=$3 kcat topic=first
   printf '\nThe tunnel is open until you press Ctrl-C. It carries less than 1 MB/s per broker.\n'
-#if client-users
-  kcat='kcat -F kcat.conf'
-  topic=$(select_rows 'user topic' topic "user=$user" <<< "$CLIENT_USERS")
-  printf '\nThe settings of user %s are in client.properties for Java, and in kcat.conf for librdkafka clients. Run clients in their directory:\n' "$user"
-  printf '\n    cd %q\n%s' "$PWD/$directory" "$LIBRDKAFKA_NOTE"
-#else
-  kcat="kcat -b $TUNNEL_SERVERS -X $LIBRDKAFKA_SETTING"
-  print_block 'Java clients:' "bootstrap.servers=$TUNNEL_SERVERS" "$JAVA_SETTING"
-  print_block 'librdkafka clients (Python, Node.js, Go and .NET):' "bootstrap.servers=$TUNNEL_SERVERS" "$LIBRDKAFKA_SETTING"
-#endif
-#if REGISTRY_PORT
+  if [ "$CLIENT_USERS" ]; then
+    kcat='kcat -F kcat.conf'
+    topic=$(client_users topic "user=$user")
+    printf '\nThe settings of user %s are in client.properties for Java, and in kcat.conf for librdkafka clients. Run clients in their directory:\n' "$user"
+    printf '\n    cd %q\n%s' "$PWD/$directory" "$LIBRDKAFKA_NOTE"
+  else
+    kcat="kcat -b $TUNNEL_SERVERS -X $LIBRDKAFKA_SETTING"
+    print_block 'Java clients:' "bootstrap.servers=$TUNNEL_SERVERS" "$JAVA_SETTING"
+    print_block 'librdkafka clients (Python, Node.js, Go and .NET):' "bootstrap.servers=$TUNNEL_SERVERS" "$LIBRDKAFKA_SETTING"
+  fi
   if [ "$REGISTRY_SCHEME" = https ]; then
     print_block 'Schema Registry:' "curl --cacert ca.pem --cert $user.pem https://localhost:$registry_port/subjects"
-  else
+  elif [ "$REGISTRY_SCHEME" ]; then
     print_block 'Schema Registry:' "schema.registry.url=http://localhost:$registry_port"
   fi
-#endif
   if [ "$topic" != first ]; then
     print_block 'To test the tunnel, run this in another terminal:' "$kcat -L"
     return

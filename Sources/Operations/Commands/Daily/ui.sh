@@ -1,4 +1,4 @@
-#!/bin/bash
+# The command `ui`.
 ## ui [SERVICE]
 ##   Forward a web UI to localhost until you press Ctrl-C, and print its login. To use another port: LOCAL_PORT=8081 ./cluster.sh ui
 run_ui() {

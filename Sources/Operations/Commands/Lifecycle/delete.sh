@@ -1,30 +1,26 @@
-#!/bin/bash
+# The command `delete`.
+# What the plan has found (see plan_termination, plan_destroy and plan_data_deletion).
+terminated='' own_groups='' in_use='' volumes_to_delete='' deletion_time=''
+
 ## delete [--dry-run] [--and-data] [--no-snapshot]
 ##   Delete the cluster, after you type its name. Keeps the data volumes, and any DNS records in a hosted zone that you manage.
 ##   --and-data also deletes the volumes, after a final snapshot of each. --no-snapshot skips the snapshots.
 run_delete() {
-  local terminated own_groups='' in_use volumes_to_delete time kept
+  local kept
   if has_option --no-snapshot && ! has_option --and-data; then usage_error "--no-snapshot requires --and-data."; fi
   take_lock
   [ "$(print_history)" ] || fail "no cluster $CLUSTER was found in this account and region."
   load_deployment
   plan_destroy
   plan_termination
-#if bundle
   plan_bundle_removal
-#endif
   if has_option --and-data; then plan_data_deletion; else plan_kept_volumes; fi
   review_plan confirm_name
   terminate_ungrouped_instances
   destroy "$terminated"
-#if bundle
   remove_bundles
-#endif
-  advice="Check them in the AWS console, then run this command again." verify is_destroyed
-#if by-hand
-  # Plan again. This exits if it finds a resource that the first listing omitted, because an approved plan accepts no more.
-  plan_destroy
-#endif
+  verify --advice "Check them in the AWS console, then run this command again." is_destroyed
+  verify_destroy
   if has_option --and-data; then
     delete_data
     echo "Deleted $CLUSTER and its volumes. Before you reuse the name, remove the directory $PWD."
@@ -86,9 +82,9 @@ plan_data_deletion() {
   # Another instance could write to a volume after its final snapshot.
   attached=$(all_volumes id,instance | select_rows 'id instance' all "instance!=None $(instances id) $TERMINATING" | first)
   [ -z "$attached" ] || fail "${attached% *} is attached to ${attached#* }, which is not part of this cluster. Detach it first."
-  time=$(now)
+  deletion_time=$(now)
   in_use=$(volumes id | xargs)
-  volumes_to_delete=$(volumes broker,id,state | awk -v time="$time" '{print $1, $2, time, $3}' &&
+  volumes_to_delete=$(volumes broker,id,state | awk -v time="$deletion_time" '{print $1, $2, time, $3}' &&
     restore_volumes broker,id,time,state "id!=$in_use")
   plan_action untag "$in_use" "Remove the broker and backup tags from $in_use."
   all_volumes broker,id,size,created,state | while read -r broker volume size created state; do
@@ -101,9 +97,7 @@ plan_data_deletion() {
     # Amazon EBS pricing, standard snapshots in us-east-1.
     plan_step "At about 0.05 USD per GB of written data, the snapshots cost up to $(((size + 19) / 20)) USD a month."
   fi
-#if shared-authority
   if has_option --no-snapshot; then plan_ca_deletion; fi
-#endif
 }
 
 confirm_name() {
@@ -115,23 +109,20 @@ confirm_name() {
 }
 
 is_destroyed() {
-  reason="these instances were not terminated: $(instances id | xargs)"
-  [ -z "$INSTANCES" ] || return
+  [ -z "$INSTANCES" ] || unmet "these instances were not terminated: $(instances id | xargs)" || return
   load_deployment
-  reason="AWS still lists resources of the deployment"
-  ! is_deployed
+  ! is_deployed || unmet "AWS still lists resources of the deployment"
 }
 
 have_no_volumes() {
-  reason="these volumes of $CLUSTER still exist: $(all_volumes id | xargs)"
-  [ -z "$DATA_VOLUMES$RESTORE_VOLUMES" ]
+  [ -z "$DATA_VOLUMES$RESTORE_VOLUMES" ] || unmet "these volumes of $CLUSTER still exist: $(all_volumes id | xargs)"
 }
 
 # Deletes the planned volumes. Hide them from the nodes first: their data then cannot change, so a rerun can reuse the snapshots.
 delete_data() {
   local volume failed=''
   wait_until are_listed volumes "$in_use"
-  set_aside "$in_use" "$time"
+  set_aside "$in_use" "$deletion_time"
   wait_until are_listed restore_volumes "$in_use" role=old
   has_option --no-snapshot || take_final_snapshots
   for volume in $(cut -d ' ' -f 2 <<< "$volumes_to_delete"); do
@@ -139,16 +130,14 @@ delete_data() {
     delete_volume "$volume" || failed="$failed $volume"
   done
   [ -z "$failed" ] || fail "could not delete$failed. Fix the error shown above, then run this command again."
-  advice="Run this command again for a new plan." verify have_no_volumes
-#if shared-authority
-  if ! has_option --no-snapshot; then
+  verify --advice "Run this command again for a new plan." have_no_volumes
+  if [ "$AUTHORITY_PARAMETER" ] && ! has_option --no-snapshot; then
     log "The CA and its KMS key are kept, because a restore needs them. To delete them, run: $self delete --and-data --no-snapshot"
     grep -E '^(stage|clients) ' launched-in > "$scratch/kept-history" || true
     echo "$ACCOUNT $REGION" | cat - "$scratch/kept-history" > launched-in
     return
   fi
   delete_ca
-#endif
   rm -f launched-in
 }
 

@@ -1,4 +1,4 @@
-#!/bin/bash
+# The command `move`.
 ## move BROKER,BROKER... [--dry-run]
 ##   Reassign all partitions to these brokers, throttled to 50 MB/s. If interrupted, run it again to resume.
 run_move() {
@@ -29,7 +29,7 @@ run_move() {
     reported=$report
     sleep 10
   done
-  advice="They may have been created during the reassignment. Run this command again." verify are_moved "$instance" "$1"
+  verify --advice "They may have been created during the reassignment. Run this command again." are_moved "$instance" "$1"
   echo "All partitions are on brokers $1, and the throttle is removed."
 }
 
@@ -37,6 +37,5 @@ run_move() {
 are_moved() {
   local names
   names=$(call_node "$1" print_topics_elsewhere "$2") || fail "could not list the partitions. Check $self status, then run this command again."
-  reason="these topics still have replicas on other brokers: ${names//$'\n'/, }"
-  [ -z "$names" ]
+  [ -z "$names" ] || unmet "these topics still have replicas on other brokers: ${names//$'\n'/, }"
 }

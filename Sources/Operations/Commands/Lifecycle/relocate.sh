@@ -1,13 +1,11 @@
-#!/bin/bash
+# The command `relocate`.
 ## relocate BROKER,BROKER... [--dry-run] [--blank-volumes]
 ##   Move these brokers to their new zones in the profile. Each gets a blank volume and replicates from the other brokers, and its old
 ##   volume is kept. The old zone may be down. --blank-volumes confirms the blank volumes. If interrupted, run it again to resume.
 run_relocate() {
   local moved=${1//,/ } broker old_volumes old_instances blank
   take_lock
-#if alters-quorum
   check_stage_prepared
-#endif
   check_unambiguous
   for broker in $moved; do [ "$(node "$broker" zone)" ] || fail "broker $broker has no zone. Set nodes.zones and render again."; done
   [ "$(instances id "broker!=$moved None")" ] || fail "no other broker has an instance to replicate from. Run $self restore instead."
@@ -22,10 +20,8 @@ run_relocate() {
   fi
   plan_set_aside "$old_volumes"
   for broker in $blank; do plan_step "Give broker $broker a blank volume in $(node "$broker" zone), and fill it from the other brokers."; done
-#if terraform
   load_deployment
-  for broker in $blank; do plan_state_removal "aws_ebs_volume\.broker_$broker\$"; done
-#endif
+  plan_volume_release "$blank"
   # Neither CloudFormation nor Terraform can plan to change the zone of the old volumes.
   plan_step "Deploy the rendered files. That plan depends on the new volumes, so it is shown once the old ones are set aside."
   plan_action terminate "$old_instances" "Stop Kafka, and terminate $old_instances. The new instances start in the new zones."
@@ -34,27 +30,21 @@ run_relocate() {
 
   set_aside "$old_volumes" "$(now)"
   wait_until are_unlisted "$old_volumes"
-#if terraform
-  for broker in $blank; do apply_state_removal "aws_ebs_volume\.broker_$broker\$"; done
-#endif
-#if creates-volumes
+  release_volumes
   create_volumes "$blank"
-#endif
   # Deploy first, so that an Auto Scaling group launches the successor in the new zone.
   load_resources
   reopen_plan
   plan_deployment
   load_resources
   review_plan
-  apply
+  apply "$BROKERS"
   check_templates "$moved"
   check_group_zones "$moved"
   terminate_relocated_instances "$moved" "$old_instances"
-#if instances
-  if [ -z "$(instances id group!=None)" ]; then make_instances; fi
-#endif
+  if [ -z "$(instances id group!=None)" ]; then launch_instances "$BROKERS"; fi
   log "Waiting for broker ${moved// /, } to start and replicate. This can take hours for large volumes."
-  advice="If the broker is still replicating, run this command again to keep waiting; otherwise check $self status." wait_healthy
+  wait_healthy "If the broker is still replicating, run this command again to keep waiting; otherwise check $self status."
   verify_deployment
   verify_brokers "$moved"
   verify are_relocated "$moved"
@@ -80,8 +70,7 @@ instances_to_relocate() {
 are_relocated() {
   local ids
   ids=$({ in_old_zones volumes "$1" && instances_to_relocate "$1"; } | xargs)
-  reason="these resources are still in the old zone: $ids"
-  [ -z "$ids" ]
+  [ -z "$ids" ] || unmet "these resources are still in the old zone: $ids"
 }
 
 # check_relocation BROKERS: exits unless the other brokers have all records and a majority of the quorum.
@@ -104,9 +93,7 @@ check_relocation() {
 # user's own groups, which no deployment updates.
 check_group_zones() {
   local broker group zones
-#if has-groups
-  if [ "${2-}" ]; then return; fi
-#endif
+  if [[ ${2-} && $SCALING_GROUPS ]]; then return; fi
   for broker in $1; do
     for group in $(instances group "broker=$broker" group!=None); do
       zones=$(describe_group "$group" 'AvailabilityZones[]') || exit

@@ -1,9 +1,9 @@
-#!/bin/bash
+# The command `replace`.
 ## replace BROKER [--dry-run] [--blank-volumes]
 ##   Replace the broker's instance and keep its data volume. Nothing is terminated unless all other brokers are in sync.
 ##   --blank-volumes allows a blank volume if the broker's data volume is lost.
 run_replace() {
-  local volume instance advice=''
+  local volume instance advice="Check $self status. Running replace again would terminate the new instance."
   take_lock
   check_replaceable "$1"
   check_successors "$1"
@@ -11,47 +11,34 @@ run_replace() {
   instance=$(instance "$1")
   if [ "$volume" ]; then
     check_templates "$1"
-#if !terraform
     plan_requirements
-#if has-backup
-    plan_backup_tags
-#endif
-#endif
+    if [ "$BACKUP_TAG" ]; then plan_backup_tags; fi
   else
-#if alters-quorum
     check_stage_prepared
-#endif
     plan_blank_volumes "$1"
     plan_deployment
   fi
   plan_replacement "$1"
   plan_outage "$1"
-#if dns
   plan_dns
-#endif
   review_plan
   if [ -z "$volume" ]; then create_blank_volume "$1"; fi
   # For a broker that had neither, the deployment of the blank volume has launched the new instance.
-  if [ "$volume$instance" ]; then replace "$1"; else wait_healthy; fi
-  advice="Check $self status. Running replace again would terminate the new instance."
-  verify_brokers "$1"
-#if !terraform
+  if [ "$volume$instance" ]; then replace "$1" '' "$advice"; else wait_healthy; fi
+  verify_brokers "$1" "$advice"
   # The volume may be a blank one from this run, or from an interrupted one.
-  verify_volume_tags
-#endif
+  verify_volume_tags "$advice"
 }
 
 check_replaceable() {
+  local instance
   volume "$1" > /dev/null
   check_zones "$(volumes broker,id,zone "broker=$1")"
-#if !claims
-  local instance
   instance=$(instance "$1")
-  [ -z "$(instances id "broker=$1" group!=None)" ] ||
+  [ "$CLAIMS" ] || [ -z "$(instances id "broker=$1" group!=None)" ] ||
     fail "the Auto Scaling group would give the new instance a blank volume, because data.claim is false. If every partition has" \
       "another replica, run: aws autoscaling terminate-instance-in-auto-scaling-group --region $REGION" \
       "--no-should-decrement-desired-capacity --instance-id $instance"
-#endif
 }
 
 # plan_replacement BROKER [REASON]
@@ -94,28 +81,23 @@ load_single_replicas() {
 }
 
 create_blank_volume() {
-#if several-brokers
-  wait_healthy "$1" elect_leaders
-#endif
-#if creates-volumes
+  wait_for_others "$1" '' '' elect_leaders
   create_volumes "$1"
-#endif
-  apply
+  apply "$BROKERS"
   check_templates "$1"
 }
 
+# replace BROKER ADVICE_BEFORE ADVICE_AFTER: the advice is for a timeout before and after the termination.
 replace() {
   local old group status=0
   old=$(instance "$1")
   group=$(instances group "broker=$1" group!=None)
-#if instances
   # Pasted user-data may run in a subnet that the profile does not list.
   local replaced_broker=$1 previous_subnet
   previous_subnet=$(instances subnet "broker=$1" "zone=$(volumes zone "broker=$1")" subnet!=None)
-#endif
   if [ "$old" ]; then
     require_planned terminate "$old"
-    hint="If broker $1 is also down, terminate $old in the EC2 console and run $self launch. Its data volume is kept." wait_healthy "$1"
+    wait_for_others "$1" "$2" "If broker $1 is also down, terminate $old in the EC2 console and run $self launch. Its data volume is kept."
     check_not_suspended "$1"
     log "Broker $1: stopping Kafka and terminating $old"
     time_limit=$(at_most 600) run_on_instance "$old" 'sudo systemctl stop kafka-node' || status=$?
@@ -126,12 +108,10 @@ replace() {
   # From here on, running `replace` again would terminate the new instance.
   if [ "$name" = replace ]; then resume="run $self launch"; fi
   if [ "$old" ]; then wait_terminated "$old"; fi
-#if instances
   # If the old instance was in an Auto Scaling group, even one that the user created, that group launches the replacement.
-  [ "$group" ] || make_instances
-#endif
+  [ "$group" ] || launch_instances "$BROKERS"
   log "Broker $1: waiting for the new instance. This takes several minutes."
-  advice=${advice:-"Check $self status. Running replace again would terminate the new instance."} wait_healthy
+  wait_healthy "$3"
   log "Broker $1 is up"
 }
 

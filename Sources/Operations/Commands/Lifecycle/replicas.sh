@@ -1,4 +1,4 @@
-#!/bin/bash
+# Changes replication factors.
 # set_replicas TOPIC:FACTOR...: changes replication factors, and waits until the new replicas are in sync. An empty TOPIC sets the minimum
 # factor for all other topics.
 set_replicas() {
@@ -24,7 +24,5 @@ wait_for_brokers() {
     return
   fi
   log_once "Resuming the reassignment that an earlier run started"
-#if dns
   update_dns
-#endif
 }

@@ -1,15 +1,14 @@
-#!/bin/bash
+# The command `roll`.
 ## roll [--dry-run] [--new-image]
 ##   Apply the rendered changes by restarting or replacing one broker at a time. Brokers that are down go first, and the
 ##   quorum leader last. The roll stops at the first unhealthy broker; run it again to resume.
 ##   --new-image also moves the brokers to the latest AMI.
 run_roll() {
   local steps missing replaced broker action
-#if latest-image
-  if has_option --new-image; then new_image=yes; fi
-#else
-  if has_option --new-image; then usage_error "--new-image has no effect, because the profile sets instance.image."; fi
-#endif
+  if has_option --new-image; then
+    [ "$IMAGES" ] || usage_error "--new-image has no effect, because the profile sets instance.image."
+    new_image=yes
+  fi
   take_lock
   check_can_roll
   missing=$(missing_brokers)
@@ -21,48 +20,31 @@ run_roll() {
   done
   check_successors "$missing $replaced"
   check_capacity "$(brokers_of_new_types "$missing $replaced")"
-#if stage
   plan_stage
-#endif
   plan_deployment
   plan_brokers "$steps"
   [ "$steps$missing" ] || plan_step "All brokers are up to date."
-#if topic-changes
   plan_topic_changes
-#endif
   review_plan
-#if topic-changes
   prepare_topics
-#endif
-#if stage
   begin_stage
-#endif
-  apply
-#if stage
+  apply "$BROKERS"
   run_phase deployed
-#endif
   check_templates "$replaced"
-  if [ "$missing" ]; then add_new_instances; fi
+  if [ "$missing" ]; then
+    wait_until have_instances
+    steps=$(order_new_instances "$missing" && echo "$steps")
+  fi
   while read -r -u 3 broker action _; do
-    if [ "$broker" ]; then advice=$(rollback_advice "$broker") roll_broker "$broker" "$action"; fi
+    if [ "$broker" ]; then roll_broker "$broker" "$action" "$(rollback_advice "$broker")"; fi
   done 3<<< "$steps"
-#if replicas
   CALM=0 wait_for_brokers
-#else
-  CALM=0 wait_healthy
-#endif
-#if stage
   finish_stage
-#endif
   verify_deployment
   verify_brokers "$BROKERS"
   echo "All brokers are up to date."
-#if topic-changes
   apply_topics
-#endif
-#if STAGE_NEXT
-  log "The stage is complete. Next: $STAGE_NEXT"
-#endif
+  if [ "$STAGE_NEXT" ]; then log "The stage is complete. Next: $STAGE_NEXT"; fi
 }
 
 # A roll changes a cluster that exists. Without instances, it only resumes the replacement of the last one.
@@ -98,67 +80,59 @@ plan_brokers() {
       grant) plan_step "Update the users and ACLs on broker $broker, without a restart." ;;
     esac
     if [[ $action != replace && $action != restart ]]; then continue; fi
-#if stage-growth
     if [[ $STAGE_NAME = add-nodes ]] && ! is_stage 'done'; then
       plan_step "Broker $broker goes down only after the copy. Topics with \`replicas: 1\` in the profile can be offline meanwhile."
       continue
     fi
-#endif
     plan_outage "$broker"
   done 3<<< "$1"
 }
 
-# An Auto Scaling group can launch an instance from the previous template just before the deployment. Put those instances first in `steps`.
-add_new_instances() {
+# order_new_instances BROKERS: like order_brokers. An Auto Scaling group can launch an instance from the previous template just before the
+# deployment.
+order_new_instances() {
   local added broker instance
-  wait_until have_instances
-  added=$(order_brokers "$missing")
+  added=$(order_brokers "$1") || exit
   for broker in $(select_rows 'broker action' broker action=replace <<< "$added"); do
     check_templates "$broker"
-    instance=$(instance "$broker")
+    instance=$(instance "$broker") || exit
     join_plan terminate "$instance" "Replace broker $broker: terminate its new instance $instance, which lacks the rendered files."
   done
-  steps=$(printf '%s\n' "$added" "$steps" | grep . || true)
+  echo "$added"
 }
 
-# roll_broker BROKER ACTION
+# roll_broker BROKER ACTION ADVICE
 roll_broker() {
   load_resources
   case $2 in
     replace)
       check_has_volume "$1"
-      replace "$1"
-      verify runs_rendered_files "$1" ;;
+      replace "$1" "$3" "$3"
+      verify --advice "$3" runs_rendered_files "$1" ;;
     restart)
-      wait_healthy "$1"
+      wait_for_others "$1" "$3"
       log "Broker $1: restarting Kafka with the new compose file"
       update_files "$1" restart_kafka "$1" "$(at_most 900)"
-      wait_healthy
-      verify has_rendered_compose_file "$1" ;;
+      wait_healthy "$3"
+      verify --advice "$3" has_rendered_compose_file "$1" ;;
     grant)
       log "Broker $1: updating users and ACLs"
-#if secured
-      update_files "$1" update_users
-#endif
-      ;;
+      update_files "$1" update_users ;;
   esac
 }
 
 has_rendered_compose_file() {
   local instance files
   instance=$(require_instance "$1") || exit
-  reason="broker $1 does not have the rendered compose file"
-  files=$(call_node "$instance" describe_files) || { reason="cannot read the configuration of broker $1" && return 1; }
-  is_accepted "$1" docker-compose.yml "$(first <<< "$files")"
+  files=$(call_node "$instance" describe_files) || unmet "cannot read the configuration of broker $1" || return
+  is_accepted "$1" docker-compose.yml "$(first <<< "$files")" || unmet "broker $1 does not have the rendered compose file"
 }
 
 rollback_advice() {
-#if alters-quorum
-  if ! is_stage 'done'; then
+  if is_changing_quorum; then
     echo "The stage stopped at broker $1. Check $self status, fix that broker, and run $self roll again."
     return
   fi
-#endif
   local undo='revert the profile'
   if [ "$new_image" ]; then undo="set instance.image to $(instances image "broker=$1" | first) in the profile"; fi
   echo "The roll stopped at broker $1; check $self status. To go back, $undo, render, and run $self roll." \
@@ -173,45 +147,40 @@ order_brokers() {
 
 # Prints "RANK BROKER ACTION DIFFERENCE". The action is replace, restart or grant.
 rank_broker() {
-  local instance difference action='' files rank
+  local instance difference action='' files rank advice="If the instance is broken, run $self replace $1."
   instance=$(require_instance "$1") || exit
   difference=$(instance_difference "$1" "$instance") || exit
   if [ "$difference" ]; then action=replace; fi
-  wait_until read_node_files "$1" "$instance" "$action"
+  files=$(wait_until --advice "$advice" print_node_files "$1" "$instance" "$action" "$advice") || exit
   # Put an unreachable instance first in the roll: after a failed roll, it may never respond.
   if [ -z "$files" ]; then echo "0 $1 replace $difference" && return; fi
   check_same_quorum "$1" "$files"
   is_accepted "$1" docker-compose.yml "$(first <<< "$files")" || action=${action:-restart}
-#if secured
-  if [ -z "$action" ] && ! is_accepted "$1" acls "$(sed -n 2p <<< "$files")"; then
+  if [[ $SECURED && -z $action ]] && ! is_accepted "$1" acls "$(sed -n 2p <<< "$files")"; then
     # Restart for SASL/PLAIN, because brokers read PLAIN users only at startup.
     action=grant
     if [[ $CLIENT_MECHANISM = PLAIN && $(grep '^user ' <<< "$files") != "$(grep '^user ' acls)" ]]; then action=restart; fi
   fi
-#endif
   if [ -z "$action" ]; then return; fi
   rank=$(call_node "$instance" roll_rank "$1") || fail "could not check whether broker $1 is up. Check $self status."
   echo "$rank $1 $action $difference"
 }
 
-# read_node_files BROKER INSTANCE ACTION: sets `files` to the output of describe_files. Waits for an unreachable node, unless it will be
-# replaced anyway.
-read_node_files() {
-  local status=0
+# print_node_files BROKER INSTANCE ACTION ADVICE: prints the output of describe_files. For an unreachable node, it prints nothing if the node
+# will be replaced anyway, and is otherwise unmet.
+print_node_files() {
+  local status=0 files problem
   files=$(call_node "$2" describe_files 2> "$scratch/error") || status=$?
-  if [ $status = 0 ] && [ "$files" ]; then return; fi
-  if [ "$3" ] && [ $status != 254 ]; then files='' && return; fi
-  reason="cannot read the configuration of broker $1: $(tail -n 1 "$scratch/error")"
-  advice="If the instance is broken, run $self replace $1."
-  if [ $status != 255 ] || is_dry_run; then fail "$reason. $advice"; fi
-  return 1
+  if [ $status = 0 ] && [ "$files" ]; then echo "$files" && return; fi
+  if [ "$3" ] && [ $status != 254 ]; then return; fi
+  problem="cannot read the configuration of broker $1: $(tail -n 1 "$scratch/error")"
+  if [ $status != 255 ] || is_dry_run; then fail "$problem. $4"; fi
+  unmet "$problem"
 }
 
 # check_same_quorum BROKER FILES: only a stage may change the quorum.
 check_same_quorum() {
-#if alters-quorum
-  is_stage 'done' || return 0
-#endif
+  if is_changing_quorum; then return; fi
   [ "$(sed 1,2d <<< "$2" | quorum)" = "$(quorum < "broker-$1/docker-compose.yml")" ] ||
     fail "roll cannot change the ZooKeeper servers or KRaft voters that broker $1 uses. Follow the steps that render printed" \
       "(docs/change.md)."

@@ -1,4 +1,4 @@
-#!/bin/bash
+# The commands `stop` and `start`.
 ## stop [--dry-run]
 ##   Stop Kafka and the instances, to save money. Data volumes, private addresses and host names are kept.
 run_stop() {
@@ -9,11 +9,9 @@ run_stop() {
   unsafe=$(instances id disk=None "id!=$(volumes instance)" | xargs)
   [ -z "$unsafe" ] || fail "no EBS data volume is attached to $unsafe, so a stop could erase data. Check $self status."
   ignore_error DryRunOperation aws ec2 stop-instances --dry-run --instance-ids $ids
-  load_groups
+  groups=$(list_groups)
   plan_action suspend "$groups" "Suspend the health checks of these Auto Scaling groups, which would replace stopped instances: $groups."
-#if alarms
   plan_action suspend "$ALARMS" "Disable the actions of these alarms: $ALARMS."
-#endif
   plan_action stop "$ids" "Stop Kafka, then these instances: $ids."
   plan_step "Records and backups keep expiring while the cluster is stopped. Kafka deletes expired records when it starts again."
   plan_question "Kafka will be unavailable until you run $self start. Stop $CLUSTER?"
@@ -21,9 +19,7 @@ run_stop() {
   # Tag the instances first: if this command is interrupted, the other commands then ask for `start`.
   aws ec2 create-tags --resources $ids --tags Key=kafka-stopped,Value=yes
   for group in $groups; do suspend_health_checks "$group"; done
-#if alarms
   alarm_batches | while read -r names; do disable_alarms "$names"; done
-#endif
   # A controlled shutdown needs the quorum, so controllers and ZooKeeper stop last, with their instances.
   log "Stopping the brokers. This can take six minutes."
   stop_brokers "broker!=$VOTERS"
@@ -36,10 +32,8 @@ run_stop() {
 }
 
 are_stopped() {
-  reason="these instances are not stopped: $(instances id state!=stopped | xargs)"
-  [ -z "$(instances id state!=stopped)" ] || return
-  reason="EC2 no longer lists all of $1"
-  (($(instances id "id=$1" | wc -l) == $(wc -w <<< "$1")))
+  [ -z "$(instances id state!=stopped)" ] || unmet "these instances are not stopped: $(instances id state!=stopped | xargs)" || return
+  (($(instances id "id=$1" | wc -l) == $(wc -w <<< "$1"))) || unmet "EC2 no longer lists all of $1"
 }
 
 # stop_brokers CONDITION: stops the brokers in parallel. In combined mode, a controlled shutdown needs the other controllers.
@@ -60,18 +54,14 @@ stop_brokers() {
 run_start() {
   local ids tagged instance group groups missing failed=''
   take_lock
-  load_groups
+  groups=$(list_groups)
   ids=$(instances id 'state=stopping stopped' | xargs)
   tagged=$(instances id stopped=yes | xargs)
   if [ "$ids" ]; then plan_step "Start these instances: $ids."; fi
   if [ "$groups" ]; then plan_step "Resume the health checks of these Auto Scaling groups: $groups."; fi
-#if alarms
-  plan_step "Enable the actions of these alarms: $ALARMS."
-#endif
+  if [ "$ALARMS" ]; then plan_step "Enable the actions of these alarms: $ALARMS."; fi
   plan_action untag "$tagged" "Remove the tag kafka-stopped from $tagged."
-#if dns
   plan_dns
-#endif
   review_plan
   # After an interrupted `stop`, an instance can be running without its broker.
   for instance in $(instances id state=running stopped=yes); do call_node "$instance" start_broker > /dev/null || true; done
@@ -84,9 +74,7 @@ run_start() {
   for group in $groups; do
     aws autoscaling resume-processes --auto-scaling-group-name "$group" --scaling-processes Launch Terminate HealthCheck ReplaceUnhealthy
   done
-#if alarms
   alarm_batches | while read -r names; do aws cloudwatch enable-alarm-actions --alarm-names $names; done
-#endif
   if [ "$tagged" ]; then remove_tags "$tagged" kafka-stopped; fi
   missing=$(missing_brokers)
   [ -z "$missing" ] || fail "broker ${missing// /, } has no instance. Run $self launch."
@@ -98,28 +86,23 @@ run_start() {
 
 is_supervised() {
   local suspended
-  reason="these instances still have the tag kafka-stopped: $(instances id stopped=yes | xargs)"
-  [ -z "$(instances id stopped=yes)" ] || return
+  [ -z "$(instances id stopped=yes)" ] ||
+    unmet "these instances still have the tag kafka-stopped: $(instances id stopped=yes | xargs)" || return
   suspended=$(suspended_groups) || exit
-  reason="these Auto Scaling groups are still suspended: $(xargs <<< "$suspended")"
-  [ -z "$suspended" ]
+  [ -z "$suspended" ] || unmet "these Auto Scaling groups are still suspended: $(xargs <<< "$suspended")"
 }
 
-# Sets `groups` to the Auto Scaling groups of the instances, and the cluster's own groups that have no instance.
-load_groups() {
+# Prints the Auto Scaling groups of the instances, and the cluster's own groups that have no instance.
+list_groups() {
+  local group groups
   groups=$(instances group group!=None)
-#if has-groups
-  local group
-  for group in $(nodes directory "broker=$(missing_brokers)" | uniq); do
-    groups="$groups $(describe_group "$CLUSTER-$group" "[Tags[?Key=='kafka-cluster' && Value=='$CLUSTER'].ResourceId][]")" || exit
+  for group in $(groups_of "$(missing_brokers)"); do
+    groups="$groups $(describe_group "$group" "[Tags[?Key=='kafka-cluster' && Value=='$CLUSTER'].ResourceId][]")" || exit
   done
-#endif
-  groups=$(printf '%s\n' $groups | sort -u | xargs)
+  printf '%s\n' $groups | sort -u | xargs
 }
-#if alarms
 
 # Each call accepts up to 100 alarm names (CloudWatch API reference, DisableAlarmActions).
-alarm_batches() { xargs -n 100 <<< "$ALARMS"; }
-#endif
+alarm_batches() { xargs -n 100 <<< "$ALARMS" | sed /^$/d; }
 
 check_not_stopped() { [ -z "$(instances id stopped=yes)" ] || fail "$CLUSTER is stopped, or its stop or start was interrupted. Run $self start."; }

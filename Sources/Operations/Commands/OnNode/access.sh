@@ -1,4 +1,4 @@
-#!/bin/bash
+# On a node: client settings, passwords and certificates.
 # pack_client_files USER PROTOCOL MECHANISM SERVERS [PORT]: prints a tar archive of the user's client settings. With PORT, it fails unless
 # the broker accepts them on that port.
 pack_client_files() (
@@ -85,3 +85,9 @@ store_passwords() (
     has_word "$excluded" "$user" || create_user "$user" > /dev/null || fail "could not store the password of $user."
   done
 )
+
+# Succeeds unless renewal is overdue. A node renews its one-year certificates every month.
+are_certificates_fresh() {
+  local expiry=/etc/kafka-node/keys/ends
+  [ ! -e $expiry ] || (($(awk 'END {print $2}' $expiry) > $(date +%s) + 300 * 86400))
+}

@@ -1,21 +1,13 @@
-#!/bin/bash
-# Succeeds unless renewal is overdue. A node renews its one-year certificates every month.
-are_certificates_fresh() {
-  local expiry=/etc/kafka-node/keys/ends
-  [ ! -e $expiry ] || (($(awk 'END {print $2}' $expiry) > $(date +%s) + 300 * 86400))
-}
-
+# Creates and rotates a CA, here or on a node.
 has_ca() { if [ -e /etc/kafka-node/keys/ca.pem ]; then echo yes; fi; }
 
-#if !shared-authority
-# edit_ca_file FUNCTION ARGUMENT...: like edit_ca, but for a single-node cluster, whose CA is in a file.
+# edit_ca_file FUNCTION ARGUMENT...: pipes the CA file through a function. If the output is a CA, it is stored; otherwise it is printed.
 edit_ca_file() {
   local file=${AUTHORITY_FILE:-$MOUNT/.authority}
   umask 077
   "$@" < "$file" > "$file.new" || return
   if grep -q 'PRIVATE KEY' "$file.new"; then mv "$file.new" "$file"; else cat "$file.new" && rm "$file.new"; fi
 }
-#endif
 
 read_rotation_step() { sed -n 's/^RENEWAL=//p' | grep . || echo '1 next'; }
 
@@ -84,3 +76,8 @@ restart_with_ca() {
   systemctl restart kafka-node || return
   echo restarted
 }
+
+print_own_ca() { if [ -z "${AUTHORITY_PARAMETER-}" ]; then cat "${AUTHORITY_FILE:-$MOUNT/.authority}"; fi; }
+
+# Keeps the CA's key out of later snapshots.
+remove_own_ca() { if [ "${AUTHORITY_PARAMETER-}" ]; then rm -f "$MOUNT/.authority"; fi; }

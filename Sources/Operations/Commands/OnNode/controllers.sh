@@ -1,4 +1,4 @@
-#!/bin/bash
+# On a node: checks the KRaft quorum.
 # A controller's node.id is its broker's ID, or that ID + 10,000.
 
 # check_quorum EXCLUDED_BROKER: reports voters that are dead or lagging.
@@ -15,18 +15,17 @@ check_quorum() {
       }
     }' || echo "the controller quorum is unavailable"
 }
-#if dynamic-quorum
 
 # check_voters BROKER...: reports the brokers whose controller is not a voter. An unavailable quorum is left to check_quorum.
 check_voters() {
   local voters broker
+  if [ -z "$DYNAMIC_QUORUM" ]; then return; fi
   voters=$(list_quorum | awk '$2 == "voter" {print $1}') || return 0
   for broker in "$@"; do
     grep -qxE "$broker|$((broker + 10000))" <<< "$voters" ||
       echo "the controller of broker $broker is not a voter, so the quorum tolerates fewer failures. Render, and run roll."
   done
 }
-#endif
 
 is_quorum_leader() { describe_quorum | grep -E "^($1|$(($1 + 10000)))[^0-9].*Leader" > /dev/null; }
 

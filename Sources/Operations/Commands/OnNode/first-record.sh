@@ -1,4 +1,4 @@
-#!/bin/bash
+# On a node: writes and reads a test record.
 # Creates the topic `first` if needed, produces a test record, then consumes and prints one record.
 try_record() {
   local count topics error servers=--bootstrap-server
@@ -8,10 +8,8 @@ try_record() {
     error=$(topics --create --topic first --partitions 3 \
       --replication-factor $((count < 3 ? count : 3))) || { echo "$error" >&2 && return 1; }
   fi
-#if zookeeper
   # The producer accepts --bootstrap-server since Kafka 2.5 (KIP-499).
   if [[ $RELEASE = 5.[34].* ]]; then servers=--broker-list; fi
-#endif
   # Capture the producer's errors, because it exits with status 0 even if it cannot write.
   error=$(echo hello | tool timeout 60 kafka-console-producer $servers ${BOOTSTRAP/--command-config/--producer.config} --topic first 2>&1 > /dev/null) ||
     error="ERROR $error"

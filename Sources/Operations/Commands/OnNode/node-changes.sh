@@ -1,4 +1,4 @@
-#!/bin/bash
+# On a node: installs files, restarts Kafka and reassigns partitions.
 # Prints the hashes of the compose file and the ACL file, then the lines that define the quorum and the users.
 describe_files() {
   local file
@@ -45,17 +45,11 @@ install_files() {
 
 # restart_kafka BROKER SECONDS: systemctl can return before Kafka has started, so this waits for the broker to register.
 restart_kafka() {
-  local end
-#if secured
+  local end restart='systemctl restart kafka-node'
   # Nodes launched by kafka-cloud-init 0.2 have no https.p12 for Schema Registry, so link it to node.p12.
   (cd "$MOUNT/.certificates/schema-registry" && [ ! -e https.p12 ] && ln -s node.p12 https.p12) 2> /dev/null
-#endif
-#if restarts-only-broker
   # Leave the controllers stopped: a broker in migration mode exits if it connects to a new, empty controller quorum.
-  local restart='kafka-node compose up -d --no-deps broker'
-#else
-  local restart='systemctl restart kafka-node'
-#endif
+  if [ "$RESTARTS_ONLY_BROKER" ]; then restart='kafka-node compose up -d --no-deps broker'; fi
   if timeout 900 $restart; then
     end=$((SECONDS + $2))
     until is_registered "$1" || ((SECONDS >= end)); do sleep 5; done
@@ -67,14 +61,12 @@ restart_kafka() {
   find_causes
   return 1
 }
-#if secured
 
 # Prints the name of the boot step that creates users and ACLs, if this node has it. The step is idempotent.
 # shellcheck disable=SC2153  # node.env sets STEPS.
 users_step() { grep -oE '[a-z-]*users\b' <<< "$STEPS" | tail -n 1; }
 create_users() { if [ "$(users_step)" ]; then [ -e /etc/kafka-node/acls ] && kafka-node "$(users_step)"; fi; }
 update_users() { if [ "$(users_step)" ]; then kafka-node users | sed -n '/no longer in the profile/Ip'; fi; }
-#endif
 
 # continue_reassignment BROKERS: starts a reassignment, or prints the progress of the current one. The plan is kept on the data volume.
 # Prints nothing once the reassignment is complete and --verify has removed the throttle.
@@ -101,8 +93,6 @@ continue_reassignment() {
 # reassign OPTION...: passes standard input as the file for the last option. Up to Kafka 2.5, the tool needs ZooKeeper.
 reassign() {
   local run=tool servers="--bootstrap-server $BOOTSTRAP"
-#if zookeeper
   if ((${RELEASE%%.*} < 6)); then run=zookeeper_tool servers="--zookeeper $(zookeeper_servers)"; fi
-#endif
   $run timeout 60 sh -c 'cat > /var/tmp/move && exec kafka-reassign-partitions "$@" /var/tmp/move' sh $servers "$@"
 }

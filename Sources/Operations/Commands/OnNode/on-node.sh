@@ -1,4 +1,4 @@
-#!/bin/bash
+# On a node: checks the cluster's health, and elects leaders.
 # BEGIN node functions. call_node runs them as root on a node, which an earlier version of this program may have launched.
 
 # check_cluster [BROKER HOST [elect_leaders]]: prints problems with brokers, partitions and the quorum, ignoring BROKER.
@@ -21,36 +21,33 @@ check_registered() {
     if [[ $known != *" $broker "* ]]; then echo "broker $broker is not registered" && return 1; fi
   done
 }
-#if several-brokers
 
 # elect_leaders LOST_BROKERS: runs an unclean election for partitions whose last in-sync replica was on a lost volume. Otherwise that broker
 # would return as the leader with an empty log, and the other replicas would truncate their logs.
 elect_leaders() {
   check_registered "$1" || return
-#if kafka-2.3
-  # Kafka 2.3 has no kafka-leader-election (KIP-460). Instead, briefly enable unclean.leader.election.enable, which triggers an election
-  # (DynamicLogConfig in DynamicBrokerConfig.scala). An interrupted attempt can have left it enabled.
-  local setting=unclean.leader.election.enable defaults
-  defaults=$(broker_defaults --describe) || { echo "the brokers are not responding" && return 1; }
-  if [[ $defaults != *"$setting=true"* ]]; then
+  if [[ $RELEASE = 5.3.* ]]; then
+    # Kafka 2.3 has no kafka-leader-election (KIP-460). Instead, briefly enable unclean.leader.election.enable, which triggers an election
+    # (DynamicLogConfig in DynamicBrokerConfig.scala). An interrupted attempt can have left it enabled.
+    local setting=unclean.leader.election.enable defaults
+    defaults=$(broker_defaults --describe) || { echo "the brokers are not responding" && return 1; }
+    if [[ $defaults != *"$setting=true"* ]]; then
+      if have_leaders "$1"; then return; fi
+      broker_defaults --alter --add-config $setting=true > /dev/null
+      sleep 5
+    fi
+    broker_defaults --alter --delete-config $setting > /dev/null || { echo "$setting may still be enabled" && return 1; }
+  else
     if have_leaders "$1"; then return; fi
-    broker_defaults --alter --add-config $setting=true > /dev/null
-    sleep 5
+    # Ignore errors: the tool fails if any partition has no surviving replica.
+    tool timeout 100 kafka-leader-election --bootstrap-server ${BOOTSTRAP/--command-config/--admin.config} --election-type unclean \
+      --all-topic-partitions &> /dev/null || true
   fi
-  broker_defaults --alter --delete-config $setting > /dev/null || { echo "$setting may still be enabled" && return 1; }
-#else
-  if have_leaders "$1"; then return; fi
-  # Ignore errors: the tool fails if any partition has no surviving replica.
-  tool timeout 100 kafka-leader-election --bootstrap-server ${BOOTSTRAP/--command-config/--admin.config} --election-type unclean \
-    --all-topic-partitions &> /dev/null || true
-#endif
   sleep 5
   have_leaders "$1" || { echo "some partitions have no leader" && return 1; }
 }
-#if kafka-2.3
 
 broker_defaults() { tool timeout 50 kafka-configs --bootstrap-server $BOOTSTRAP --entity-type brokers --entity-default "$@"; }
-#endif
 
 # have_leaders LOST_BROKERS: whether every partition with a surviving replica has a leader.
 have_leaders() {
@@ -60,7 +57,6 @@ have_leaders() {
     }
     END { exit offline }'
 }
-#endif
 
 is_registered() { [[ " $(list_brokers) " = *" $1 "* ]]; }
 volume_usage() { if mountpoint -q "$MOUNT"; then df --output=pcent "$MOUNT" | tail -n 1 | xargs; else echo missing; fi; }
@@ -75,9 +71,7 @@ report_status() {
     problems=$(sed 1d <<< "$problems")
   fi
   registered=${registered:-$(list_brokers)}
-#if secured
   are_certificates_fresh || certificates='certificates not renewed, '
-#endif
   if [[ " $registered " = *" $1 "* ]]; then
     echo "up, sees $registered, ${certificates}volume $(volume_usage)"
   else
@@ -88,9 +82,7 @@ report_status() {
     find_causes
   elif [ -z "${2-}" ]; then
     check_cluster '' | sed 's/^/cluster: /'
-#if dynamic-quorum
     check_voters $VOTERS | sed 's/^/cluster: /'
-#endif
   fi
 }
 

@@ -1,4 +1,4 @@
-#!/bin/bash
+# On a node: assigns new replicas.
 # continue_replication TOPIC:FACTOR...: resumes a pending reassignment, or starts a new one. Prints nothing when all are done.
 continue_replication() {
   local plan=$MOUNT/.move-replicas

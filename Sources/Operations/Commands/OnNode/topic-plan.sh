@@ -1,4 +1,4 @@
-#!/bin/bash
+# On a node: compares the topics with the profile, and changes them.
 # .topics-made lists every topic definition that was ever applied. A topic setting is unset only if it appears there.
 record_topics() { touch "$MOUNT/.topics-made" && sort -uo "$MOUNT/.topics-made" "$MOUNT/.topics-made" -; }
 
@@ -68,7 +68,6 @@ change_topics() {
 }
 
 topic_configs() {
-#if zookeeper
   # Before Kafka 2.5, kafka-configs needs ZooKeeper for topic settings (KIP-543). During an upgrade, the node still runs an older release
   # than RELEASE.
   local image
@@ -77,6 +76,5 @@ topic_configs() {
     zookeeper_tool timeout 100 kafka-configs --zookeeper "$(zookeeper_servers)" --entity-type topics "$@"
     return
   fi
-#endif
   tool timeout 100 kafka-configs --bootstrap-server $BOOTSTRAP --entity-type topics "$@"
 }

@@ -1,4 +1,4 @@
-#!/bin/bash
+# On a node: checks the ZooKeeper ensemble.
 # check_quorum EXCLUDED_BROKER EXCLUDED_HOST: checks that every other ZooKeeper server is a leader or follower. With TLS, checks only that
 # each accepts connections.
 check_quorum() {
@@ -8,20 +8,20 @@ check_quorum() {
     [ "${server%:*}" = "$2" ] || docker exec broker timeout 20 bash -c "exec 3<> /dev/tcp/${server/://}; $probe" 2> /dev/null ||
       echo "ZooKeeper at $server is not responding"
   done
-#if migrating
+  if [ -z "$MIGRATING" ]; then return; fi
   # A broker in ZooKeeper mode cannot describe the controller quorum, so only check that the controllers accept connections.
   for server in $(print_variable KAFKA_CONTROLLER_QUORUM_VOTERS | sed 's/[0-9]*@//g; s/,/ /g'); do
     [ "${server%:*}" = "$2" ] || docker exec broker timeout 20 bash -c "exec 3<> /dev/tcp/${server/://}" 2> /dev/null ||
       echo "the controller at $server is not responding"
   done
-#endif
 }
 
+# The servers of an ensemble are fixed.
+check_voters() { :; }
+
 print_variable() {
-#if migrating
   # Ask the controller container first: during a migration, only it always has both the ZooKeeper and the KRaft settings.
-  if docker exec controller printenv "$1" 2> /dev/null; then return; fi
-#endif
+  if [ "$MIGRATING" ] && docker exec controller printenv "$1" 2> /dev/null; then return; fi
   docker exec broker printenv "$1"
 }
 

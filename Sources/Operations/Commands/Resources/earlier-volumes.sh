@@ -1,9 +1,11 @@
-#!/bin/bash
+# Gives brokers their earlier volumes back.
+blank_volumes=''
+
 # A recreated stack or Terraform module gives each broker a blank volume, even if its earlier volume still exists. Detach and untag the
-# blank volume, so that the node attaches the earlier one.
+# blank volume, so that the node attaches the earlier one. Sets `blank_volumes`.
 plan_earlier_volumes() {
   local broker blank instance earlier output
-  blank_volumes=''
+  [[ $CLAIMS && $TRACKS_RESOURCES ]] || return 0
   for broker in $(volumes broker | uniq -d); do
     read -r blank instance <<< "$(volumes id,instance "broker=$broker" state=in-use | first)"
     earlier=$(volumes id "broker=$broker" "id!=$blank")

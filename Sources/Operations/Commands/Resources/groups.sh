@@ -1,4 +1,4 @@
-#!/bin/bash
+# Creates and deletes the Auto Scaling groups.
 # own_group_size GROUP: prints the desired capacity, or nothing if the cluster has no such Auto Scaling group. A group that was created from
 # pasted commands may lack the cluster's tag, but then has its instances or launch template.
 own_group_size() {
@@ -27,7 +27,7 @@ plan_groups() {
       "instance to terminate. Terminate the extra instance yourself (docs/change.md), then run this command again."
     plan_step "Update the Auto Scaling group $group, with a capacity of $size."
     own_groups="$own_groups $group"
-  done <<< "$SCALING_GROUPS"
+  done < <(grep . <<< "$SCALING_GROUPS")
 }
 
 make_groups() {
@@ -40,7 +40,7 @@ make_groups() {
       aws autoscaling create-auto-scaling-group --cli-input-json "file://autoscaling/$group.json"
     fi
     suspend_rebalancing "$group"
-  done <<< "$SCALING_GROUPS"
+  done < <(grep . <<< "$SCALING_GROUPS")
 }
 
 plan_group_removal() {
@@ -51,7 +51,7 @@ plan_group_removal() {
     if [ -z "$size" ]; then continue; fi
     plan_action delete "$group" "Delete the Auto Scaling group $group."
     own_groups="$own_groups $group"
-  done <<< "$SCALING_GROUPS"
+  done < <(grep . <<< "$SCALING_GROUPS")
 }
 
 remove_groups() {

@@ -1,4 +1,4 @@
-#!/bin/bash
+# Decides when a broker may get a blank volume.
 # Brokers whose start is delayed because their volume is blank. If one started before the others, Kafka could elect it leader, and the other
 # replicas would truncate their logs.
 held=''
@@ -7,35 +7,26 @@ remaining_volumes=''
 
 # Prints the previously launched brokers whose data volume is missing. Omits brokers that are new in the profile.
 lost_brokers() {
-#if claims
-  nodes broker "broker=$(print_history | grep ^up)" "broker!=$(volumes broker) $(instances broker disk!=None)" | xargs
-#else
-  nodes broker "broker=$(print_history | grep ^up)" "broker!=$(volumes broker) $(instances broker)" | xargs
-#endif
+  nodes broker "broker=$(print_history | grep ^up)" "broker!=$(volumes broker) $(instances broker ${CLAIMS:+disk!=None})" | xargs
 }
 
 plan_lost_volumes() {
   local lost
   lost=$(lost_brokers)
   if [ -z "$lost" ]; then return; fi
-#if several-brokers
   if (($(nodes broker "broker=$lost" "broker=$VOTERS" | wc -l) * 2 < $(wc -w <<< "$VOTERS"))); then
     plan_blank_volumes "$lost"
     held=$lost
     return
   fi
-#endif
-#if dynamic-quorum
-  fail "no data volume found for broker ${lost// /, }, so the controller quorum is lost and cannot be re-created. Restore a backup" \
-    "(docs/recover.md). To start over, delete the cluster, remove this directory, and render again."
-#else
+  [ -z "$DYNAMIC_QUORUM" ] || fail "no data volume found for broker ${lost// /, }, so the controller quorum is lost and cannot be" \
+    "re-created. Restore a backup (docs/recover.md). To start over, delete the cluster, remove this directory, and render again."
   log "No data volume found for broker ${lost// /, }, so the quorum is lost. With blank volumes the cluster starts without its" \
     "topics and records. If the volumes exist but are untagged, or you have a backup, see docs/recover.md."
   remaining_volumes=$(volumes broker,id)
   if [ "$remaining_volumes" ]; then plan_step "Take a snapshot of each remaining data volume: $(volumes id | xargs)."; fi
   plan_step "Give broker ${lost// /, } a blank volume, and start an empty cluster."
   plan_question "Start an empty cluster?" --blank-volumes
-#endif
 }
 
 save_remaining_volumes() {
@@ -54,36 +45,21 @@ plan_blank_volumes() {
   plan_step "Give broker ${1// /, } a blank volume. Partitions whose last in-sync replica was on the lost volume get an unclean election."
   plan_question "Give broker ${1// /, } a blank volume?" --blank-volumes
 }
-#if several-brokers
 
 start_held_brokers() {
   log "Broker ${held// /, } will not start until the other brokers have taken over its partitions."
   wait_until elect_without_held
-#if creates-volumes
   create_volumes "$held"
-#endif
   held=''
-  apply
+  apply "$BROKERS"
 }
 
 elect_without_held() {
-  local instance
+  local instance problem
   load_resources
   if [ -z "$(nodes broker "broker=$held" "broker!=$(volumes broker)")" ]; then return; fi
-#if dns
   update_dns
-#endif
   instance=$(instances id state=running "broker!=$held None" | first)
-  [ "$instance" ] || { reason="no other broker is running" && return 1; }
-  reason=$(time_limit=$(at_most 300) call_node "$instance" elect_leaders "$held" 2>&1)
+  [ "$instance" ] || unmet "no other broker is running" || return
+  problem=$(time_limit=$(at_most 300) call_node "$instance" elect_leaders "$held" 2>&1) || unmet "$problem"
 }
-#endif
-#if cannot-hold
-
-# Asks whether to start all brokers at once. No option, not even --yes, skips this question.
-plan_unordered_start() {
-  plan_step "Broker ${held// /, } gets a blank volume and should start last, but this deployment starts all brokers at once." \
-    "If the empty broker becomes a partition's leader, the other replicas may lose their records."
-  plan_question "Start all brokers at once?" none
-}
-#endif

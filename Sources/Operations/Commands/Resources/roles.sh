@@ -1,8 +1,8 @@
-#!/bin/bash
+# Creates and deletes the nodes' IAM roles.
 # IAM is global, so a cluster in another region may use the same role names.
 plan_roles() {
   local policy role region
-  for policy in iam/policy*.json; do
+  for policy in $ROLE_POLICIES; do
     role=$(role_of "$policy")
     region=$(region_of "$role") || exit
     case $region in
@@ -18,9 +18,10 @@ plan_roles() {
 # Creates an IAM role and instance profile for each policy file.
 make_roles() {
   local policy role partition arn
+  if [ -z "$ROLE_POLICIES" ]; then return; fi
   partition=$(aws sts get-caller-identity --query Arn | cut -d : -f 2)
   [ "$partition" ] || fail "AWS did not report the ARN of your credentials. Run this command again."
-  for policy in iam/policy*.json; do
+  for policy in $ROLE_POLICIES; do
     role=$(role_of "$policy")
     ignore_error EntityAlreadyExists aws iam create-role --role-name "$role" --assume-role-policy-document file://iam/trust.json \
       --description "For $CLUSTER in $REGION"
@@ -53,7 +54,7 @@ region_of() {
 plan_role_removal() {
   local policy role region
   own_roles=''
-  for policy in iam/policy*.json; do
+  for policy in $ROLE_POLICIES; do
     role=$(role_of "$policy")
     region=$(region_of "$role") || exit
     if [ "$region" = "$REGION" ]; then

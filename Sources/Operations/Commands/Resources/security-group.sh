@@ -1,22 +1,24 @@
-#!/bin/bash
+# Creates and deletes the security group.
 plan_security_group() {
   local security_group
+  if [ -z "$RULES" ]; then return; fi
   security_group=$(find_security_group)
   if [ "$security_group" ]; then
     plan_step "Add any missing rules to the security group $security_group."
   else
     plan_step "Create the security group kafka-$CLUSTER."
   fi
-#if ssh-from-here
-  own_address=${own_address:-$(curl -fsS --max-time 20 https://checkip.amazonaws.com)} ||
-    fail "Cannot find this machine's public IP address for SSH. Set network.administrators in the profile, and render again."
-  plan_step "Allow SSH from this machine's public IP address, which checkip.amazonaws.com reports as $own_address."
-#endif
+  if [[ $RULES = *'here '* ]]; then
+    own_address=${own_address:-$(curl -fsS --max-time 20 https://checkip.amazonaws.com)} ||
+      fail "Cannot find this machine's public IP address for SSH. Set network.administrators in the profile, and render again."
+    plan_step "Allow SSH from this machine's public IP address, which checkip.amazonaws.com reports as $own_address."
+  fi
 }
 
 # Each line of RULES has a source and its ports. A source is `nodes`, `vpc`, `here` (this machine's public IP address) or a CIDR block.
 make_security_group() {
   local vpc source option ports port address security_group
+  if [ -z "$RULES" ]; then return; fi
   vpc=$(find_vpc)
   security_group=$(find_security_group)
   [ "$security_group" ] || security_group=$(aws ec2 create-security-group --group-name "kafka-$CLUSTER" --vpc-id "$vpc" \
@@ -24,15 +26,11 @@ make_security_group() {
   while read -r source ports; do
     option=--cidr
     if [ "$source" = nodes ]; then option=--source-group source=$security_group; fi
-#if finds-clients
     if [ "$source" = vpc ]; then
       source=$(admitted_blocks "$security_group" "$ports")
       source=$(client_blocks "$vpc" "$source")
     fi
-#endif
-#if ssh-from-here
     if [ "$source" = here ]; then source=$own_address/32; fi
-#endif
     for port in $ports; do
       for address in $source; do
         ignore_error InvalidPermission.Duplicate aws ec2 authorize-security-group-ingress --group-id "$security_group" --protocol tcp \
@@ -41,7 +39,6 @@ make_security_group() {
     done
   done <<< "$RULES"
 }
-#if finds-clients
 
 # admitted_blocks SECURITY_GROUP PORTS: prints the CIDR blocks that may reach all of those PORTS that are open.
 admitted_blocks() {
@@ -49,12 +46,12 @@ admitted_blocks() {
     --query "SecurityGroups[].IpPermissions[?contains(\`[${2// /, }]\`, FromPort)][].IpRanges[].[CidrIp]" |
     awk '++ports[$1] > most { most++ } END { for (block in ports) if (ports[block] == most) printf "%s ", block }'
 }
-#endif
 
 # Prints the ID of the cluster's security group, if it exists. It is the cluster's if it has its tag, or the description that this script
 # and the README's commands give it.
 find_security_group() {
   local vpc row id tag description
+  if [ -z "$RULES" ]; then return; fi
   vpc=$(find_vpc) || exit
   row=$(aws ec2 describe-security-groups --filters "Name=group-name,Values=kafka-$CLUSTER" "Name=vpc-id,Values=$vpc" \
     --query "SecurityGroups[].[GroupId, $(tag_query kafka-cluster), Description]") || exit

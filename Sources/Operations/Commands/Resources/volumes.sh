@@ -1,4 +1,4 @@
-#!/bin/bash
+# Creates and enlarges the data volumes.
 plan_volumes() {
   local broker volume changes
   for broker in $(nodes broker "broker=$(volumes broker)"); do
@@ -6,18 +6,16 @@ plan_volumes() {
     changes=$(volume_changes "$broker" "$volume")
     if [ "$changes" ]; then plan_step "Modify the data volume $volume of broker $broker:${changes//--/}."; fi
   done
-#if creates-volumes
+  if [ -z "$CLAIMS" ]; then return; fi
   for broker in $(nodes broker "broker!=$held $(instances broker) $(volumes broker)"); do
     plan_step "Create a data volume of ${VOLUME##* } GiB for broker $broker."
   done
-#endif
 }
 
 have_rendered_size() {
   local small
   small=$(volumes id,size "broker=$BROKERS" | awk -v least="${VOLUME##* }" '$2 < least + 0 {print $1}' | xargs)
-  reason="these data volumes are smaller than ${VOLUME##* } GiB: $small"
-  [ -z "$small" ]
+  [ -z "$small" ] || unmet "these data volumes are smaller than ${VOLUME##* } GiB: $small"
 }
 
 # Applies the profile's type, IOPS, throughput and size to the data volumes, and creates the volumes of new brokers.
@@ -25,23 +23,24 @@ make_volumes() {
   local broker
   load_volumes
   for broker in $(nodes broker "broker=$(volumes broker)"); do modify_volume "$broker" "$(volumes id "broker=$broker" | first)"; done
-#if creates-volumes
   # Skip brokers whose start is delayed or that have an instance: they are not new, so a missing volume means lost data.
   create_volumes "$(nodes broker "broker!=$held $(instances broker)")"
-#endif
 }
-#if creates-volumes
 
 # create_volumes BROKERS: creates a blank volume for each listed broker that has no volume.
 create_volumes() {
   local broker created=''
+  if [ -z "$CLAIMS" ]; then return; fi
   for broker in $(nodes broker "broker=$1" "broker!=$(volumes broker)"); do
     created="$created $(create_volume "$broker" "kafka-broker-id $broker ${BACKUP_TAG:+kafka-backup $BACKUP_TAG}" \
       --availability-zone "$(node "$broker" zone)" $VOLUME $ENCRYPTED)" || exit
   done
   if [ "$created" ]; then wait_until are_listed volumes "$created"; fi
 }
-#endif
+
+# The volumes are found by their tags, and a stack is given their IDs.
+plan_volume_release() { :; }
+release_volumes() { :; }
 
 # volume_changes BROKER VOLUME: prints the options for modify-volume. They never make a volume smaller or slower than it is.
 volume_changes() {

@@ -1,4 +1,4 @@
-#!/bin/bash
+# Takes snapshots before and after a stage.
 # A stage changes what the data requires, so earlier backups no longer fit the files. The snapshots before it are the way back, and the
 # snapshots after it are the first backup that fits. Their tag kafka-stage is before/NAME or after/NAME.
 plan_stage_backups() {
@@ -26,7 +26,7 @@ take_stage_backup() {
     done
     time=$(now)
     while read -r -u 3 broker volume; do
-      wait_until start_stage_snapshot "$broker" "$volume" "$time" "$label"
+      pending+=" $(wait_until start_stage_snapshot "$broker" "$volume" "$time" "$label")"
     done 3<<< "$(volumes broker,id "broker=$BROKERS")"
   fi
   wait_for_snapshots "$pending" "the roll stopped"
@@ -42,11 +42,10 @@ find_stage_backup() {
   if (($(wc -w <<< "$ids") == $(wc -w <<< "$current"))); then echo "$ids"; fi
 }
 
-# Adds the new snapshot to `pending`. EBS limits how often a volume gets a snapshot (EC2 API reference, "Error codes").
+# Prints the new snapshot's ID. EBS limits how often a volume gets a snapshot (EC2 API reference, "Error codes").
 start_stage_snapshot() {
   local snapshot
   snapshot=$(or_empty SnapshotCreationPerVolumeRateExceeded snapshot_volume "$@") || exit
-  reason="EBS accepts no further snapshot of $2 yet"
-  [ "$snapshot" ] || return
-  pending="$pending $snapshot"
+  [ "$snapshot" ] || unmet "EBS accepts no further snapshot of $2 yet" || return
+  echo "$snapshot"
 }

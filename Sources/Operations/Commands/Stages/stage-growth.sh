@@ -1,4 +1,4 @@
-#!/bin/bash
+# On a node: the steps that add controllers.
 # quietly COMMAND...: prints the command's last lines only if it fails.
 quietly() {
   local output
@@ -103,10 +103,3 @@ set_internal_min_isr() {
 }
 
 set_min_isr() { quietly tool timeout 60 kafka-configs --bootstrap-server $BOOTSTRAP --alter --add-config "min.insync.replicas=$1" "${@:2}"; }
-#if shared-authority
-
-print_own_ca() { if [ -z "${AUTHORITY_PARAMETER-}" ]; then cat "${AUTHORITY_FILE:-$MOUNT/.authority}"; fi; }
-
-# Keeps the CA's key out of later snapshots.
-remove_own_ca() { if [ "${AUTHORITY_PARAMETER-}" ]; then rm -f "$MOUNT/.authority"; fi; }
-#endif

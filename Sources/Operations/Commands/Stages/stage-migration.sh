@@ -1,4 +1,4 @@
-#!/bin/bash
+# On a node: the steps between ZooKeeper and KRaft.
 check_cluster_id() {
   local id
   id=$(grep '^cluster\.id=' "$MOUNT/kafka-data/meta.properties") || { echo "meta.properties has no cluster.id" && return; }
@@ -13,7 +13,6 @@ check_controller() {
   grep -qs '"leaderId":[0-9]' "$MOUNT/controller-data/__cluster_metadata-0/quorum-state" || echo "the controller has no leader"
 }
 
-#if zookeeper-tools
 # ask_zookeeper SERVER COMMAND...
 ask_zookeeper() { printf '%s\n' "${@:2}" quit | zookeeper_tool timeout 60 zookeeper-shell "$1" 2>&1; }
 
@@ -85,7 +84,6 @@ release_zookeeper() {
 
 start_controller() { kafka-node start > /dev/null; }
 
-#endif
 stop_controller() { if is_controller_running; then docker stop controller > /dev/null; fi; }
 
 # Sets the controller's data aside, because a later migration must start with empty controllers.

@@ -1,4 +1,4 @@
-#!/bin/bash
+# Deploys with Terraform.
 # Terraform must never destroy these. Before a delete they are removed from its state.
 RETAINED_ADDRESSES='aws_ebs_volume|aws_kms_key'
 
@@ -28,28 +28,25 @@ plan_deploy() {
   local repairs arguments='' apply_arguments=" ${TF_CLI_ARGS_apply-} " status=0
   saved_plan=''
   plan_removed_brokers
-#if shared-authority
   # Terraform treats a key that is pending deletion as missing, so this needs an approval of its own before Terraform can plan.
   if [ "$(planned_ids enable '')" ] && ! is_dry_run; then
     is_approved || confirm_exception "The CA's KMS key $(planned_ids enable '') is disabled or pending deletion. Enable it, so that Terraform can plan?"
     enable_retained_key
   fi
-#endif
   load_tracked
   repairs=$(list_state_repairs)
   if [ "$repairs" ]; then
     repair_state "$repairs"
     if is_dry_run; then plan_step "Apply a Terraform plan, which can be computed only after that." && return; fi
   fi
-#if volume-identity
-  # -target cannot delay a single broker, because the shared Auto Scaling group depends on every volume.
-  if [ "$held" ] && [ "$INSTANCES" ]; then return; elif [ "$held" ]; then plan_unordered_start; fi
-#else
-  if [ "$held" ]; then arguments=$(nodes broker "broker!=$held" | sed 's/^/-target=module.kafka.aws_autoscaling_group.broker_/'); fi
-#endif
-#if latest-image
+  if [[ $held && $IDENTITY = volume ]]; then
+    # -target cannot delay a single broker, because the shared Auto Scaling group depends on every volume.
+    if [ "$INSTANCES" ]; then return; fi
+    plan_unordered_start
+  elif [ "$held" ]; then
+    arguments=$(nodes broker "broker!=$held" | sed 's/^/-target=module.kafka.aws_autoscaling_group.broker_/')
+  fi
   if [ "$new_image" ]; then arguments=$(select_rows 'name path address' address <<< "$IMAGES" | sed 's/^/-replace=/'); fi
-#endif
   saved_plan=$scratch/terraform.plan
   # Pass TF_CLI_ARGS_apply to `terraform plan`, because `terraform apply` rejects planning options with a saved plan.
   TF_CLI_ARGS_plan="${TF_CLI_ARGS_plan-}${apply_arguments// -auto-approve / }" \
@@ -61,24 +58,19 @@ plan_deploy() {
 
 # Prints the Terraform commands that bring the state up to date with AWS.
 list_state_repairs() {
-#if claims
-  local broker volume
+  local broker volume key address=module.kafka.aws_kms_key.authority
   # Import data volumes that are missing from the state, as after a delete or restore. In kafka-cloud-init 0.1 their addresses had no module
   # prefix.
-  for broker in $BROKERS; do
+  for broker in ${CLAIMS:+$BROKERS}; do
     volume=$(volumes id "broker=$broker" | first)
     if [ "$volume" ] && ! grep -qxE "(module\.kafka\.)?aws_ebs_volume\.broker_$broker" <<< "$state"; then
       echo "import -input=false module.kafka.aws_ebs_volume.broker_$broker $volume"
     fi
   done
-#endif
-#if shared-authority
-  local key address=module.kafka.aws_kms_key.authority
   if [ "$AUTHORITY_KEY" = "alias/kafka-$CLUSTER" ] && ! grep -qxF "$address" <<< "$state"; then
     key=$(find_retained_key) || exit
     if [ "$key" ]; then echo "import -input=false $address $key"; fi
   fi
-#endif
   # Untaint the Auto Scaling groups: after a timeout, Terraform would otherwise replace all of them at once.
   awk -F '\t' '$1 ~ /aws_autoscaling_group/ && $3 {print "untaint", $1}' <<< "$tracked"
 }
@@ -117,9 +109,11 @@ plan_terraform_changes() {
   done <<< "$changes"
 }
 
-# Plans to delete the module's resources that the rendered files lack, for a command that cannot run `terraform plan` yet.
-plan_removed_resources() {
+# Plans to delete the module's resources that the rendered files lack.
+plan_restore_deploy() {
   local rendered address
+  # The deployment imports the restored volumes, and the CA's key if the files still use it.
+  plan_state_removal "$RETAINED_ADDRESSES"
   load_tracked
   rendered=$(awk -F '"' '/^    "/ {type = $2} /^      "/ {print "module.kafka." type "." $2}' terraform/kafka/main.tf.json)
   while read -r address; do
@@ -130,8 +124,18 @@ plan_removed_resources() {
 
 deploy() {
   if [ -z "$saved_plan" ]; then return; fi
-  while_watching apply_terraform_plan || fail "terraform apply failed. Fix the error shown above, then run this command again."
+  while_watching apply_saved_plan || fail "terraform apply failed. Fix the error shown above, then run this command again."
 }
+
+apply_saved_plan() {
+  local changes
+  changes=$(terraform_changes) || return
+  apply_terraform_plan "$(sed -nE 's/^(Delete|Replace) //p' <<< "$changes")"
+}
+
+# The module creates and enlarges the volumes.
+create_volumes() { :; }
+have_rendered_size() { :; }
 
 # plan_state_removal PATTERN: plans to remove matching resources from the Terraform state, without deleting them in AWS.
 plan_state_removal() {
@@ -140,11 +144,8 @@ plan_state_removal() {
   plan_action forget "$addresses" "Remove these resources from the Terraform state, and keep them in AWS: $addresses."
 }
 
-apply_state_removal() {
-  local addresses
-  addresses=$(grep -E "$1" <<< "$state") || return 0
-  remove_from_state "$addresses"
-}
+plan_volume_release() { if [ "$1" ]; then plan_state_removal "aws_ebs_volume\.broker_(${1// /|})\$"; fi; }
+release_volumes() { if [ "$(planned_ids forget '')" ]; then remove_from_state "$(planned_ids forget '')"; fi; }
 
 # Terraform cannot plan a destroy while the state has protected volumes, so the plan is made from the state.
 plan_destroy() {
@@ -155,18 +156,16 @@ plan_destroy() {
   while read -r address; do
     plan_action delete "$address" "Delete $address$(tracked_id "$address")."
   done <<< "$(grep -vE "$RETAINED_ADDRESSES|(^|\.)data\." <<< "$state")"
-#if PRIVATE_ZONE
-  plan_step "Delete all DNS records in the hosted zone $PRIVATE_ZONE, including any that you added."
-#endif
+  if [ "$PRIVATE_ZONE" ]; then plan_step "Delete all DNS records in the hosted zone $PRIVATE_ZONE, including any that you added."; fi
 }
 
 destroy() {
   local arguments=${TF_CLI_ARGS_destroy-}
-  apply_state_removal "$RETAINED_ADDRESSES"
+  release_volumes
   saved_plan=$scratch/terraform.plan
   # Pass TF_CLI_ARGS_destroy, which may hold the user's variables.
   if ! TF_CLI_ARGS_plan=${arguments//-auto-approve/} \
-    terraform -chdir=terraform plan -destroy -input=false -out="$saved_plan" >&2 || ! apply_terraform_plan >&2; then
+    terraform -chdir=terraform plan -destroy -input=false -out="$saved_plan" >&2 || ! apply_saved_plan >&2; then
     fail "terraform destroy failed. Fix the error shown above, then run this command again."
   fi
 }

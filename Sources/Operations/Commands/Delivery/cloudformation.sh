@@ -1,7 +1,7 @@
-#!/bin/bash
-STACK=kafka-$CLUSTER
+# Deploys with CloudFormation.
 # The ARN of the change set that has been shown but not yet executed.
 change_set=''
+exit_hooks+=' discard_change_set'
 # A stack must keep resources of these types when it removes or replaces them.
 RETAINED_TYPES=' AWS::EC2::Volume AWS::KMS::Key '
 
@@ -79,21 +79,16 @@ plan_deploy() {
   if [ "$stack_change" ] && is_template_large; then plan_step "Upload the template to the S3 bucket $(template_bucket), creating it if needed."; fi
   if [ "$stack_change" = update ]; then plan_stack_update; fi
   plan_volumes
-  plan_backup_tags
 }
 
 # A new stack has no change set to show, because creating one would also create an empty stack.
 plan_new_stack() {
-#if claims
   local broker
   # For each broker whose start is delayed, pass a dummy volume ID, so that the stack creates no blank volume for it.
-  for broker in $held; do
-#if cannot-hold
+  for broker in ${CLAIMS:+$held}; do
     [[ $PARAMETERS = *Broker${broker}VolumeId* ]] || { plan_unordered_start && break; }
-#endif
     parameters="$parameters Broker${broker}VolumeId=vol-00000000000000000"
   done
-#endif
   plan_action create "$STACK" "Create the stack $STACK from cloudformation.yaml, with termination protection. Parameters:" ${parameters:-none}
 }
 
@@ -152,9 +147,11 @@ plan_stack_changes() {
   done <<< "$changes"
 }
 
-# Plans to delete the stack's resources that the rendered template lacks, for a command that cannot create its change set yet.
-plan_removed_resources() {
+# Plans to delete the stack's resources that the rendered template lacks.
+plan_restore_deploy() {
   local resources resource id type
+  wait_for_stack
+  check_stack_updatable
   if ! is_deployed; then return; fi
   resources=$(stack_resources name,id,type status!=DELETE_COMPLETE)
   while read -r resource id type; do
@@ -185,9 +182,7 @@ discard_change_set() {
 
 deploy() {
   local earlier='' created
-#if shared-authority
   enable_retained_key
-#endif
   if [ "$empty_stack" ]; then
     if [[ $empty_stack = ROLLBACK* ]]; then unprotect_stack; fi
     delete_stack || fail_with_event '' "could not be deleted"
@@ -197,7 +192,7 @@ deploy() {
     ignore_error BucketAlreadyOwnedByYou aws s3 mb "s3://$(template_bucket)"
   fi
   if [ "$stack_change" = create ]; then
-    while_watching create_stack || fail_with_event '' failed
+    while_watching create_stack $(print_deploy_options) || fail_with_event '' failed
   elif [ "$stack_change" = update ]; then
     earlier=$(stack_resources id type=AWS::EC2::Volume)
     update_stack
@@ -210,10 +205,7 @@ deploy() {
   aws cloudformation update-termination-protection --stack-name "$STACK" --enable-termination-protection > /dev/null
   # Update the data volumes directly, because the stack manages only the volumes that it created.
   make_volumes
-  update_backup_tags
-#if volume-identity
-  suspend_rebalancing "$CLUSTER-brokers"
-#endif
+  if [ "$IDENTITY" = volume ]; then suspend_rebalancing "$CLUSTER-brokers"; fi
 }
 
 update_stack() {

@@ -1,4 +1,4 @@
-#!/bin/bash
+# The command `authority`, and the CA in Parameter Store.
 ## authority [--dry-run]
 ##   Create the certificate authority (CA) if it does not exist. launch does this too. If you deploy with CloudFormation or
 ##   Terraform yourself, run this during the deployment: the nodes wait for the CA.
@@ -8,13 +8,9 @@ run_authority() {
   (check_ca_exists) || is_replacement=yes
   if [ "$is_replacement" ]; then plan_question "Create a new CA? All nodes and clients must then switch to it."; fi
   plan_ca_creation
-#if bundle
   plan_bundle
-#endif
   review_plan
-#if bundle
   upload_bundle
-#endif
   create_ca
   verify has_ca_parameter
   if [ -z "$is_replacement" ]; then return; fi
@@ -28,10 +24,7 @@ run_authority() {
   log "Then give the clients their new settings ($self connect USER)."
 }
 
-has_ca_parameter() {
-  reason="Parameter Store does not list $AUTHORITY_PARAMETER"
-  [ "$(current_ca_key)" ]
-}
+has_ca_parameter() { [ "$(current_ca_key)" ] || unmet "Parameter Store does not list $AUTHORITY_PARAMETER"; }
 
 # Exits if brokers are running but their CA was deleted. Nodes with a new CA would not trust them.
 check_ca_exists() {
@@ -40,10 +33,8 @@ check_ca_exists() {
   if is_approved; then return; fi
   key=$(current_ca_key) || exit
   if [ "$key" ] || [ -z "$INSTANCES" ]; then return; fi
-#if stage-growth
   key=$(read_first_ca) || exit
   if [ "$key" ]; then return; fi
-#endif
   if grep -qsx authority launched-in; then had_ca=yes; fi
   for instance in $(instances id state=running); do
     if [ "$had_ca" ]; then break; fi
@@ -56,11 +47,9 @@ check_ca_exists() {
 
 # Plans what a deployment does to the CA.
 plan_ca() {
-#if !by-hand
   local key
   key=$(find_retained_key) || exit
   if [ "$key" ]; then return; fi
-#endif
   plan_ca_creation
 }
 
@@ -90,12 +79,8 @@ create_ca() {
     remember authority
     return
   fi
-#if stage-growth
   text=$(read_first_ca) || exit
   if [ -z "$text" ]; then text=$(generate_ca) || exit; fi
-#else
-  text=$(generate_ca) || exit
-#endif
   while key=$(intended_ca_key) || exit; [ -z "$key" ]; do
     sleep 5
     kill -0 $$ 2> /dev/null || exit
@@ -119,9 +104,7 @@ plan_ca_key() {
   local key current
   current=$(current_ca_key) || exit
   key=$(find_ca_key) || exit
-#if !by-hand
   if [ -z "$key" ]; then key=$(find_retained_key) || exit; fi
-#endif
   if [ -z "$current" ] || [ "$key" = alias/aws/ssm ] || [ "$current" = "$key" ]; then return; fi
   plan_action overwrite "$AUTHORITY_PARAMETER" "Re-encrypt the CA in $AUTHORITY_PARAMETER with the KMS key $AUTHORITY_KEY instead of $current."
 }
@@ -158,20 +141,18 @@ find_ca_key() {
 intended_ca_key() {
   local key
   key=$(find_ca_key) || exit
-#if roles
-  if [ -z "$key" ]; then
+  if [[ -z $key && $ROLE_POLICIES ]]; then
     key=$(aws kms create-key --description "$KEY_DESCRIPTION" --query KeyMetadata.KeyId) || exit
     aws kms create-alias --alias-name "$AUTHORITY_KEY" --target-key-id "$key" || exit
     aws kms enable-key-rotation --key-id "$key" || exit
   fi
-#endif
   echo "$key"
 }
 
-#if !by-hand
 # Prints the CA's KMS key if an earlier stack or module left it behind, and plans to enable it if necessary.
 find_retained_key() {
   local key details
+  if [ -z "$TRACKS_RESOURCES" ]; then return; fi
   key=$(current_ca_key) || exit
   if [ -z "$key" ] || [[ $key = alias/* ]]; then return; fi
   details=$(or_empty NotFound aws kms describe-key --key-id "$key" --query 'KeyMetadata.[KeyState, Description]') || exit
@@ -193,7 +174,6 @@ enable_retained_key() {
   done
 }
 
-#endif
 # Whether the KMS key is deleted or pending deletion. Any other error counts as "not deleted", so the CA is kept.
 is_key_deleted() {
   grep -qE 'PendingDeletion|NotFound' <<< "$(AWS_MAX_ATTEMPTS=1 aws kms describe-key --key-id "$1" --query KeyMetadata.KeyState 2>&1)"
@@ -231,6 +211,36 @@ delete_ca() {
 
 is_ca_deleted() {
   local key
-  reason="Parameter Store still lists $AUTHORITY_PARAMETER"
-  key=$(current_ca_key) && [ -z "$key" ]
+  { key=$(current_ca_key) && [ -z "$key" ]; } || unmet "Parameter Store still lists $AUTHORITY_PARAMETER"
+}
+
+plan_ca_edit() { plan_action overwrite "$AUTHORITY_PARAMETER" "Overwrite the CA in the parameter $AUTHORITY_PARAMETER."; }
+
+# edit_ca FUNCTION ARGUMENT...: pipes the CA through a function. If the output is a CA, it is stored; otherwise it is printed.
+edit_ca() {
+  local text key
+  text=$(read_ca) || exit
+  text=$(printf '%s\n' "$text" | "$@") || fail "$AUTHORITY_PARAMETER has an unexpected format and was not changed."
+  if [[ $text != *'PRIVATE KEY'* ]]; then echo "$text" && return; fi
+  # Pass the current KMS key: without --key-id, Parameter Store would switch to the account's default key.
+  key=$(current_ca_key) || exit
+  echo "$text" | overwrite_secret "$AUTHORITY_PARAMETER" "$key"
+}
+
+# Prints the CA that a single node keeps on its data volume, or nothing once it is in Parameter Store.
+read_first_ca() {
+  local instance
+  if [ -z "$STAGE_GROWS" ] || grep -qsx authority launched-in; then return; fi
+  instance=$(instances launched,id state=running | sort | first)
+  [ "$instance" ] || fail "no broker is running, so its CA cannot be copied."
+  call_node "${instance#* }" print_own_ca || fail "could not read the CA from ${instance#* }."
+}
+
+check_ca_parameter() {
+  local own key stored
+  own=$(read_first_ca) || exit
+  key=$(current_ca_key) || exit
+  if [ -z "$own" ] || [ -z "$key" ]; then return; fi
+  stored=$(read_ca) || exit
+  [ "$stored" = "$own" ] || fail "$AUTHORITY_PARAMETER holds a different CA than the running broker. If no cluster uses that parameter, delete it."
 }

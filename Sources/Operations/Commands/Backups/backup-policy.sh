@@ -1,28 +1,25 @@
-#!/bin/bash
+# Creates and deletes the backup policy.
 # All clusters of the account share this role.
 BACKUP_ROLE=AWSDataLifecycleManagerDefaultRole
 
 plan_backup() {
-#if has-backup
-  plan_step "Create or update the policy for daily snapshots in Data Lifecycle Manager, which uses the account's role $BACKUP_ROLE."
-#else
-  plan_backup_removal
-#endif
-  plan_backup_tags
+  if [ "$BACKUP_TAG" ]; then
+    plan_step "Create or update the policy for daily snapshots in Data Lifecycle Manager, which uses the account's role $BACKUP_ROLE."
+  else
+    plan_backup_removal
+  fi
 }
 
 # Makes the Data Lifecycle Manager policy match the profile. A failure sets `backup_error`, which fails the command only at its
 # end, so that the brokers still come up.
 make_backup() {
-#if has-backup
-  AWS_MAX_ATTEMPTS=2 update_backup_policy 2> "$scratch/backup" ||
-    backup_error=$(grep -m 1 . "$scratch/backup" || echo 'the AWS CLI failed')
-#else
-  remove_backup || log "Warning: could not delete the backup policy. The error is shown above."
-#endif
-  update_backup_tags
+  if [ "$BACKUP_TAG" ]; then
+    AWS_MAX_ATTEMPTS=2 update_backup_policy 2> "$scratch/backup" ||
+      backup_error=$(grep -m 1 . "$scratch/backup" || echo 'the AWS CLI failed')
+  else
+    remove_backup || log "Warning: could not delete the backup policy. The error is shown above."
+  fi
 }
-#if has-backup
 
 update_backup_policy() {
   local policy role
@@ -33,9 +30,9 @@ update_backup_policy() {
     # Wait for the new IAM role to propagate.
     if [ "$role" ]; then sleep 15; fi
   fi
-#if BACKUP_KEY_POLICY
-  aws iam put-role-policy --role-name $BACKUP_ROLE --policy-name "kafka-$CLUSTER-$REGION" --policy-document "$BACKUP_KEY_POLICY" || return
-#endif
+  if [ "$BACKUP_KEY_POLICY" ]; then
+    aws iam put-role-policy --role-name $BACKUP_ROLE --policy-name "kafka-$CLUSTER-$REGION" --policy-document "$BACKUP_KEY_POLICY" || return
+  fi
   if [ "$policy" ]; then
     aws dlm update-lifecycle-policy --policy-id "$policy" --state ENABLED --policy-details "$LIFECYCLE"
     return
@@ -44,25 +41,22 @@ update_backup_policy() {
   aws dlm create-lifecycle-policy --description "$BACKUP_NAME" --state ENABLED \
     --execution-role-arn "$role" --policy-details "$LIFECYCLE" > /dev/null
 }
-#endif
 
 find_backup_policy() { aws dlm get-lifecycle-policies --target-tags "kafka-backup=${CLUSTER_ID:-$CLUSTER}" --query 'Policies[].[PolicyId]'; }
 
 # Skips the dlm calls if no volume is tagged for backup, so that no dlm permissions are needed.
 plan_backup_removal() {
   local policy
-  if [ -z "${BACKUP_TAG-}$(volumes id backup!=None)" ]; then return; fi
+  if [ -z "$BACKUP_TAG$(volumes id backup!=None)" ]; then return; fi
   policy=$(AWS_MAX_ATTEMPTS=2 find_backup_policy) || plan_step "A backup policy may remain, because the policies could not be listed."
   plan_action delete "$policy" "Delete the backup policy $policy. Existing snapshots are kept, and no longer expire."
-#if BACKUP_KEY_POLICY
-  plan_action delete "kafka-$CLUSTER-$REGION" "Delete the policy kafka-$CLUSTER-$REGION of the role $BACKUP_ROLE."
-#endif
+  if [ "$BACKUP_KEY_POLICY" ]; then
+    plan_action delete "kafka-$CLUSTER-$REGION" "Delete the policy kafka-$CLUSTER-$REGION of the role $BACKUP_ROLE."
+  fi
 }
 
 remove_backup() {
   local policy
-#if BACKUP_KEY_POLICY
   if is_planned delete "kafka-$CLUSTER-$REGION"; then ignore_error NoSuchEntity delete_role_policy $BACKUP_ROLE "kafka-$CLUSTER-$REGION"; fi
-#endif
   for policy in $(planned_ids delete policy-); do delete_backup_policy "$policy" || return; done
 }

@@ -1,5 +1,4 @@
-#!/bin/bash
-#if relocate
+# On a node: checks where the replicas are.
 # check_without_brokers BROKERS VOTER VOTER_HOST: prints why the cluster cannot lose these brokers' data. VOTER is the one among them that
 # is in the quorum, if any.
 check_without_brokers() {
@@ -20,7 +19,6 @@ check_without_brokers() {
   check_quorum "$2" "$3"
 }
 
-#endif
 # print_topics_elsewhere BROKER,BROKER...: prints the topics that have a replica on any other broker.
 print_topics_elsewhere() {
   topics --describe | awk -F'\t' -v wanted=",$1," '

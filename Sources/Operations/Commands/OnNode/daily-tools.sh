@@ -1,4 +1,4 @@
-#!/bin/bash
+# On a node: stops and starts the broker, and prints lag, logs and topics.
 # Stop kafka-node-boot first, or its retries would restart the broker. Nodes from earlier versions of this program lack it.
 stop_broker() { systemctl stop kafka-node-boot 2> /dev/null; docker stop -t 360 broker; }
 start_broker() { systemctl start kafka-node-boot 2> /dev/null || docker start broker; }
@@ -59,4 +59,13 @@ print_log() {
   text=$(timeout 60 docker logs --tail 200 -- "$1" 2>&1) ||
     fail "$text"$'\n'"The services are: boot" $(timeout 20 docker ps -a --format '{{.Names}}')
   echo "$text"
+}
+
+with_input() { base64 -d <<< "$1" | gzip -d | "${@:2}"; }
+
+list_topics() {
+  topics --describe | awk '
+    BEGIN { printf "%-40s PARTITIONS REPLICAS\n", "TOPIC" }
+    /Partition: / { count[$2]++; replicas[$2] = split($8, ids, ",") }
+    END { fflush(); for (t in count) printf "%-40s %10d %8d\n", t, count[t], replicas[t] | "sort" }'
 }

@@ -1,4 +1,4 @@
-#!/bin/bash
+# Chooses the stack's parameters.
 # Prints NAME=VALUE for each stack parameter to set. Other parameters keep their values.
 choose_parameters() {
   local vpc='' resources='' name place value
@@ -7,15 +7,12 @@ choose_parameters() {
     place=${name#*:}
     name=${name%:*}
     value=$(stack_parameter "$name")
-#if finds-clients
     if [ "$name" = Clients ]; then
       vpc=${vpc:-$(stack_parameter Vpc)}
       vpc=${vpc:-$(find_vpc)} || exit
       choose_clients "$vpc"
       continue
     fi
-#endif
-#if shared-authority
     if [ "$name" = AuthorityKeyId ]; then
       # If this stack has no KMS key for the CA, reuse the one that an earlier stack left behind.
       if [ "$value" ] || grep -q '^AuthorityKey[[:space:]]' <<< "$resources"; then continue; fi
@@ -23,7 +20,6 @@ choose_parameters() {
       if [ "$value" ]; then echo "$name=$value"; fi
       continue
     fi
-#endif
     if [[ $name = Broker* ]]; then
       # Use the data volume that this stack created, or else a volume that an earlier stack left behind.
       value=${value:-$(select_rows 'name id' id "name=${name%Id}" <<< "$resources")}
@@ -37,13 +33,10 @@ choose_parameters() {
     fi
     if [ "$value" ]; then echo "$name=$value"; fi
   done
-#if latest-image
-  choose_images
-#endif
+  if [ "$IMAGES" ]; then choose_images; fi
 }
 
 stack_parameter() { tr ' ' '\n' <<< "$state" | sed -n "s/^$1=//p"; }
-#if finds-clients
 
 # choose_clients VPC: sets the parameters for the clients' CIDR blocks, unless the operator has set Clients to something else.
 choose_clients() {
@@ -68,8 +61,6 @@ choose_clients() {
     fi
   done
 }
-#endif
-#if latest-image
 
 # Pins the AMI, so that replacement instances match the other brokers. It changes only with --new-image or a new operating system.
 choose_images() {
@@ -79,7 +70,7 @@ choose_images() {
     # Keep a custom Systems Manager parameter path that the operator has set.
     if [[ $current && $current != /aws/service/* ]]; then path=$current; fi
     image=None
-    if [ "$current" = "$path" ] && [ -z "${new_image-}" ]; then
+    if [ "$current" = "$path" ] && [ -z "$new_image" ]; then
       if [ "$(stack_parameter "${name}Id")" ]; then continue; fi
       image=$(aws cloudformation describe-stacks --stack-name "$STACK" \
         --query "Stacks[].Parameters[?ParameterKey == '$name'][].[ResolvedValue]") || exit
@@ -87,9 +78,8 @@ choose_images() {
     if [[ $image != ami-* ]]; then image=$(aws ssm get-parameters --names "$path" --query 'Parameters[].[Value]') || exit; fi
     [[ $image = ami-* ]] || fail "Parameter $path has no AMI in $REGION. Set instance.image in the profile, and render again."
     printf '%s\n' "$name=$path" "${name}Id=$image"
-  done <<< "${IMAGES-}"
+  done <<< "$IMAGES"
 }
-#endif
 
 # find_subnet VPC ZONE: prints the zone's default subnet, or its only subnet.
 find_subnet() {

@@ -1,0 +1,80 @@
+# Waits for a healthy cluster, and reports boot errors.
+# In SECONDS: since when is_healthy has seen no problem, and when it next reads the consoles.
+healthy_since='' next_report=0
+
+# wait_healthy [ADVICE]: waits until the cluster has been healthy for CALM seconds.
+wait_healthy() {
+  wait_until --advice "${1-}" is_healthy '' ''
+  remember "up $BROKERS"
+}
+
+# wait_for_others BROKER ADVICE [HINT [elect_leaders]]: like wait_healthy, but ignores BROKER.
+wait_for_others() {
+  if [ "$1" = "$BROKERS" ]; then return; fi
+  log "Broker $1: checking that all other brokers are in sync"
+  wait_until --advice "$2" --hint "${3-}" is_healthy "$1" "${4-}"
+}
+
+is_healthy() {
+  local instance problems="no instance is running"
+  load_resources
+  if [ -z "$1" ]; then update_dns; fi
+  for instance in $(instances id state=running "broker!=$1"); do
+    if problems=$(call_node "$instance" check_cluster "$1" "$(node "$1" host)" "$2" 2> "$scratch/error"); then break; fi
+    problems="$instance is unreachable: $(tail -n 1 "$scratch/error")"
+    [[ $problems != *AccessDenied* ]] || fail "$problems"
+  done
+  if [ -z "$problems" ]; then
+    healthy_since=${healthy_since:-$SECONDS}
+    ((SECONDS >= healthy_since + CALM)) || return
+    healthy_since='' next_report=0
+    return
+  fi
+  healthy_since=''
+  if [ "$STAGE_REPAIR" ]; then $STAGE_REPAIR "$problems"; fi
+  if ((SECONDS >= next_report)); then report_boot_errors && next_report=$((SECONDS + 30)); fi
+  unmet "$problems"
+}
+
+# Prints the boot errors of new instances, once each.
+report_boot_errors() {
+  local broker instance text
+  instances broker,id state=running | while read -r broker instance; do
+    is_new "$instance" || continue
+    text=$(print_boot_error "$instance")
+    if [ "$text" ]; then log_once "Broker ${broker/None/without an ID} ($instance) is retrying: $text"; fi
+  done
+  report_launch_errors
+  stuck_volume_advice "$BROKERS" | while read -r text; do log_once "$text"; done
+}
+
+# Whether the instance was launched or started less than two hours ago.
+is_new() { (($(hours_since "$(instances launched "id=$1")") < 2)); }
+
+# Prints the last error of a boot step from the instance's serial console, which needs no SSM agent or network.
+print_boot_error() {
+  local text
+  # Try --latest first. It returns live output, but only on Nitro instances (EC2 user guide, "Instance console output").
+  text=$(aws ec2 get-console-output --instance-id "$1" --latest --query Output 2> /dev/null ||
+    aws ec2 get-console-output --instance-id "$1" --query Output 2>&1) ||
+    log_once "Note: cannot read boot errors from the console $(grep -o '([A-Za-z.]*)' <<< "$text" | first)"
+  tr -d '\r' <<< "$text" | LC_ALL=C sed -n 's/.*kafka-node: \(step [^ ]* failed: \)/\1/p' | tail -n 1
+}
+
+# Prints why the Auto Scaling groups of the brokers that have no instance could not launch one.
+report_launch_errors() {
+  local group text
+  for group in $(groups_of "$(missing_brokers)"); do
+    text=$(aws autoscaling describe-scaling-activities --auto-scaling-group-name "$group" --no-paginate \
+      --query "Activities[:1] | [?StatusCode=='Failed' || StatusCode=='Cancelled'].[StatusMessage]" 2> /dev/null) || continue
+    if [ "$text" ]; then log_once "Auto Scaling group $group cannot launch an instance: $text"; fi
+  done
+}
+
+# Prints how to detach a stuck volume. On a failed host it can stay attached for hours (EC2 user guide, "Delayed instance termination").
+stuck_volume_advice() {
+  volumes id,instance "broker=$1" "instance=$TERMINATING" | while read -r volume instance; do
+    echo "$volume is still attached to $instance, which is shutting down. If that lasts more than 10 minutes, run:" \
+      "aws ec2 detach-volume --region $REGION --force --volume-id $volume"
+  done
+}

@@ -1,0 +1,80 @@
+# Deploys by creating and deleting each resource with the AWS CLI.
+# Sets `templates` to the names of the cluster's launch templates that exist.
+load_deployment() {
+  local directory tags data
+  templates=''
+  for directory in $(nodes directory | uniq); do
+    tags=$(latest_template "$directory" '[VersionNumber, LaunchTemplateData.TagSpecifications[].Tags[].[Key, Value]]') || exit
+    if [ -z "$tags" ]; then continue; fi
+    if grep -qx "kafka-cluster[[:space:]]$CLUSTER" <<< "$tags"; then
+      check_owner "$tags" "the launch template $CLUSTER-$directory"
+    else
+      # A launch template for pasted user-data may leave the tags to its Auto Scaling group.
+      data=$(latest_template "$directory" '[LaunchTemplateData.UserData]') || exit
+      if [ -z "$INSTANCES" ] || ! decode_user_data <<< "$data" | is_own_user_data; then
+        refuse_unrelated 'launch template' "$CLUSTER-$directory"
+        continue
+      fi
+    fi
+    templates="$templates $CLUSTER-$directory"
+  done
+}
+
+is_deployed() { [ "$templates" ]; }
+
+plan_deploy() {
+  local broker
+  for broker in $(instances broker "broker!=$BROKERS None"); do
+    plan_step "Broker $broker is no longer in the profile. Its instance $(instances id "broker=$broker" | xargs) keeps running until you" \
+      "terminate it (docs/change.md)."
+  done
+  plan_launch_resources
+  plan_volumes
+  plan_groups
+  plan_instances
+  plan_backup
+}
+
+plan_restore_deploy() { plan_launch_resources; }
+check_network() { find_security_group > /dev/null; }
+
+# Plans what a new instance needs, apart from its volume.
+plan_launch_resources() {
+  plan_roles
+  plan_bundle
+  plan_templates
+  plan_security_group
+}
+
+deploy() {
+  make_roles
+  upload_bundle
+  make_templates
+  make_security_group
+  make_volumes
+  make_groups
+  make_backup
+}
+
+plan_destroy() {
+  local template
+  plan_group_removal
+  plan_security_group_removal
+  for template in $templates; do plan_action delete "$template" "Delete the launch template $template."; done
+  plan_role_removal
+  plan_backup_removal
+}
+
+# destroy INSTANCES
+destroy() {
+  local template
+  remove_groups
+  if [ "$1$TERMINATING" ]; then aws ec2 wait instance-terminated --instance-ids $1 $TERMINATING; fi
+  remove_security_group
+  for template in $templates; do ignore_error NotFound delete_launch_template "$template"; done
+  remove_roles
+  remove_backup
+}
+
+# Plans again. This exits if it finds a resource that the first listing omitted, because an approved plan accepts no more.
+verify_destroy() { plan_destroy; }

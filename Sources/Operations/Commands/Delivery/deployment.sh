@@ -1,0 +1,72 @@
+# Plans, applies and verifies a deployment, with any delivery method.
+# Each delivery method (cloudformation.sh, terraform.sh or aws-cli.sh, with the parts that follow it) defines these functions:
+#   load_deployment              looks up what is deployed, and exits if it belongs to another cluster
+#   is_deployed                  whether load_deployment has found anything
+#   plan_deploy                  plans to create or update the resources of the rendered files
+#   deploy                       applies that plan, and replaces no instance
+#   plan_restore_deploy          plans as much of a deployment as is known before the restored volumes exist
+#   check_network                exits unless a new instance can get its security groups
+#   launch_instances BROKERS     gives each a running instance, unless an Auto Scaling group does
+#   create_volumes BROKERS       gives each a blank volume if it has none, unless `deploy` or the launch template does
+#   have_rendered_size           whether the data volumes that this script enlarges have the profile's size
+#   plan_volume_release BROKERS  plans to stop tracking their data volumes, which are about to be set aside
+#   release_volumes              applies that plan
+#   plan_destroy                 plans to delete everything but the data, and sets `own_groups` to the Auto Scaling groups among it
+#   destroy INSTANCES            applies that plan
+#   verify_destroy               exits if a resource is left
+
+# What the saved change set or Terraform plan depends on, at the time of planning.
+planned_inputs=''
+deployment_inputs() { echo "held: $held, volumes: $(volumes broker,id)"; }
+
+# Plans the deployment of the rendered files.
+plan_deployment() {
+  local broker
+  load_deployment
+  check_unambiguous "$blank_volumes"
+  check_zones "$(volumes broker,id,zone)"
+  check_ca_exists
+  plan_ca
+  plan_deploy
+  plan_backup_tags
+  plan_requirements
+  plan_restore_tag_removal
+  for broker in $(missing_brokers); do plan_step "Launch an instance of type $(node "$broker" type) for broker $broker."; done
+  plan_dns
+  planned_inputs=$(deployment_inputs)
+}
+
+# apply BROKERS: deploys the rendered files, and gives these brokers an instance. It replaces none. If the command has changed the data
+# volumes, or deploys a second time, the deployment is planned again, and may then destroy only what the approved plan showed.
+apply() {
+  [ "$planned_inputs" = "$(deployment_inputs)" ] || plan_deployment
+  planned_inputs=''
+  remember "$ACCOUNT $REGION"
+  tag_cluster_id
+  deploy
+  launch_instances "$1"
+  remember "up $BROKERS"
+  load_resources
+  update_backup_tags
+  record_requirements
+  remove_restore_tags
+}
+
+verify_deployment() {
+  local directory
+  verify has_deployment
+  for directory in $(nodes directory | uniq); do verify has_rendered_template "$(nodes broker "directory=$directory" | first)"; done
+  verify have_rendered_size
+  verify_volume_tags ''
+}
+
+# verify_volume_tags ADVICE
+verify_volume_tags() {
+  verify --advice "$1" has_recorded_requirements
+  if [ "$BACKUP_TAG" ]; then verify --advice "$1" are_backed_up; fi
+}
+
+has_deployment() {
+  load_deployment
+  is_deployed || unmet "AWS does not list the deployed resources"
+}

@@ -1,0 +1,10 @@
+# Stands in for ca-parameter.sh, for a cluster without a CA in Parameter Store.
+check_ca_exists() { :; }
+plan_ca() { :; }
+create_ca() { :; }
+plan_ca_key() { :; }
+ensure_ca_key() { :; }
+find_retained_key() { :; }
+enable_retained_key() { :; }
+plan_ca_deletion() { :; }
+delete_ca() { :; }
