@@ -67,53 +67,7 @@ extension Cluster {
 
 extension Diagnostic {
   /// Whether the diagnostic is still reliable when some profile keys have invalid values.
-  ///
-  /// `invalidKeys` contains the invalid profile keys. If a diagnostic is not listed in `prerequisiteKeys`, assume that it depends on
-  /// the whole profile.
   func isReliable(despite invalidKeys: Set<String>) -> Bool {
-    guard location != nil, let sources = Self.prerequisiteKeys[id] else { return false }
-    return sources.isDisjoint(with: invalidKeys)
+    location != nil && id.neededKeys.map(invalidKeys.isDisjoint) == true
   }
-
-  /// For each diagnostic, the other profile keys that must be valid for the diagnostic to be reliable.
-  private static let prerequisiteKeys: [ID: Set<String>] = [
-    .operatingSystemSupport: [], .endOfSupport: ["release"],
-    // Diagnostics about nodes. An empty list means that the diagnostic depends on no other profile key.
-    .oneHost: [], .duplicateID: [], .duplicateHost: [], .duplicateAddress: [],
-    .missingAddress: ["nodes"],
-    .idTooLarge: ["services"], .badHostName: [], .serviceName: [], .unknownInstanceType: ["instance"],
-    .noImageForArchitecture: ["release", "services"],
-    // Services.
-    .unknownService: ["release"], .noZooKeeper: ["release"], .licensedService: ["release"],
-    .duplicateService: [],
-    .missingService: ["release", "services"], .twoModes: ["release", "migration"],
-    .needsZooKeeper: ["release", "services"],
-    .unknownNode: ["nodes"], .noNode: [], .brokerPlacement: ["nodes"], .oneUserInterface: [],
-    .ownedVariable: ["release", "services"], .licensedImage: ["release"], .otherRelease: ["release"],
-    .movingImage: [],
-    // Listeners.
-    .controllerListener: ["release", "services"], .duplicateListener: [], .duplicatePort: [],
-    .noReachableListener: ["listeners"], .sharedAdvertisedName: ["nodes"], .unknownAdvertise: ["nodes"],
-    .publicPlaintext: [], .portInUse: ["release", "services"],
-    // Security.
-    .noScram: ["release", "services", "security"], .unsecuredListener: ["security"], .userNameTaken: [],
-    .twoAuthorities: [], .noZooKeeperTLS: ["release", "services"],
-    // Broker properties.
-    .ownedProperty: ["release", "services", "listeners"], .unsettableProperty: ["release", "listeners"],
-    .propertyType: ["release"], .propertyValue: ["release"], .unknownProperty: ["release"],
-    .unknownListener: ["listeners", "release", "services"], .unknownMechanism: ["release", "listeners", "broker"],
-    .replicationFactor: ["nodes", "broker", "release"], .minInsyncReplicas: ["nodes", "broker", "release"],
-    // Topics.
-    .topicCollision: [], .internalTopic: ["services"], .topicWithoutUser: ["security"],
-    // Instances and delivery.
-    .volumeSize: [], .volumeIOPS: [], .volumeThroughput: [], .rootVolume: [], .noNofail: [],
-    .containerRange: ["nodes"], .noGroup: ["delivery"], .missingZone: ["nodes", "delivery"],
-    .severalRegions: ["nodes"], .identityNeedsClaim: ["data", "delivery"],
-    .identityAndAddress: ["nodes", "delivery"], .identityAndTypes: ["nodes", "instance", "delivery"],
-    .unevenZones: ["nodes", "delivery"], .missingSubnet: ["nodes", "delivery"],
-    .missingSecurityGroup: ["instance", "delivery"], .addressInAGroup: ["nodes", "delivery"],
-    .dynamicReference: [],
-    // Heaps.
-    .heapsTooLarge: ["nodes", "release", "services", "instance"],
-  ]
 }

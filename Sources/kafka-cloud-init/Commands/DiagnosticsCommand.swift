@@ -1,4 +1,5 @@
 import Arguments
+import Cluster
 import Diagnostics
 import Text
 import YAML
@@ -9,7 +10,7 @@ enum DiagnosticsCommand {
     "findings",
     operand: Operand(
       "ID",
-      .choice(Kind.Words { Diagnostic.ID.allCases.map(\.rawValue) + formerIDs.keys }),
+      .choice(Kind.Words { Explanation.all.map(\.id) + formerIDs.keys }),
       count: .optional,
       "The diagnostic id; omit it to list all"
     ),

@@ -1,4 +1,3 @@
-import Diagnostics
 import Foundation
 import TestSupport
 import Testing
@@ -10,16 +9,25 @@ import Testing
     var meaning, remedy: String
   }
 
+  /// The matches of a Perl regular expression in the Swift sources, sorted.
+  private static func matches(of expression: String) throws -> [String] {
+    let sources = Scratch.checkout.appending(path: "Sources").path
+    return try Scratch().execute(["/usr/bin/env", "grep", "-rhoP", "--include=*.swift", expression, sources])
+      .output.split(separator: "\n").map(String.init).sorted()
+  }
+
+  private static func declaredIDs() throws -> [String] { try matches(of: #"static let \w+: Self = \.init\("\K[^"]+"#) }
+
   /// The expected rows of the page.
   ///
   /// A cell is either an actual message of the program, or a hand-written sentence, which ends with a period and is
   /// kept. If a message was reworded, the row gets the new message with the longest common prefix.
-  private static func renewed(_ rows: [Row]) -> [Row] {
+  private static func renewed(_ rows: [Row]) throws -> [Row] {
     let said = DiagnosticRecorder.all
-    return Diagnostic.ID.allCases.compactMap { id in
-      let row = rows.first { $0.id == id.rawValue }
+    return try declaredIDs().compactMap { id in
+      let row = rows.first { $0.id == id }
       func fits(_ cell: String?, _ text: String?) -> Bool { cell.map { $0.hasSuffix(".") || $0 == text } ?? false }
-      let texts = (said[id.rawValue] ?? []).map { Row(id: id.rawValue, meaning: $0.message, remedy: $0.help ?? "") }
+      let texts = (said[id] ?? []).map { Row(id: id, meaning: $0.message, remedy: $0.help ?? "") }
       if let row,
         texts.isEmpty || texts.contains(where: { fits(row.meaning, $0.meaning) && fits(row.remedy, $0.remedy) })
       {
@@ -43,7 +51,7 @@ import Testing
     let rows = text.matches(of: #/\| `(.+?)` \| (.*) \| (.*) \|\n/#).map {
       Row(id: String($0.1), meaning: String($0.2), remedy: String($0.3))
     }
-    let renewed = Self.renewed(rows)
+    let renewed = try Self.renewed(rows)
     if ProcessInfo.processInfo.environment["RENEW_GOLDENS"] != nil {
       let head = text.prefix(upTo: text.firstRange(of: "| `")?.lowerBound ?? text.endIndex)
       let table = renewed.map { "| `\($0.id)` | \($0.meaning) | \($0.remedy) |\n" }.joined()
@@ -52,16 +60,17 @@ import Testing
       #expect(renewed.filter { !rows.contains($0) } == [], "`make goldens` renews them")
     }
     #expect(
-      renewed.map(\.id) == Diagnostic.ID.allCases.map(\.rawValue),
+      renewed.map(\.id) == (try Self.declaredIDs()),
       "add a row by hand for an id that no test triggers"
     )
-    #expect(renewed.map(\.id) == renewed.map(\.id).sorted())
+    #expect(renewed.map(\.id) == Set(renewed.map(\.id)).sorted(), "an id is declared twice")
+    #expect(Set(DiagnosticRecorder.all.keys).subtracting(renewed.map(\.id)) == [], "declare an id like the others")
     #expect(renewed.filter(\.remedy.isEmpty) == [], "add a remedy by hand for a diagnostic without help")
   }
 
   @Test func `the program prints the page`() throws {
     let rows = try JSONDecoder().decode([Row].self, from: Scratch().run(["findings", "--json"]).bytes)
-    #expect(rows.map(\.id) == Diagnostic.ID.allCases.map(\.rawValue))
+    #expect(rows.map(\.id) == (try Self.declaredIDs()))
     #expect(rows.allSatisfy { !$0.meaning.isEmpty && !$0.remedy.isEmpty })
   }
 
@@ -79,13 +88,7 @@ import Testing
   }
 
   @Test func `every id is used in the sources`() throws {
-    let sources = Scratch.checkout.appending(path: "Sources")
-    var text = ""
-    for path in try FileManager.default.subpathsOfDirectory(atPath: sources.path)
-    where path.hasSuffix(".swift") && !path.hasSuffix("Diagnostic+ID.swift") {
-      text += try String(contentsOf: sources.appending(path: path), encoding: .utf8)
-    }
-    let used = Set(text.matches(of: /\.([a-z][A-Za-z]+)\b/).map { String($0.1) })
-    #expect(Diagnostic.ID.allCases.filter { !used.contains("\($0)") } == [])
+    let declared = Set(try Self.matches(of: #"static let \K\w+(?=: Self = \.init\(")"#))
+    #expect(declared.subtracting(try Self.matches(of: #"\.\K[a-z]\w+"#)) == [])
   }
 }

@@ -2,6 +2,8 @@ import Cluster
 import Diagnostics
 import State
 
+extension Diagnostic.ID { static let claimChanged: Self = .init("claim-changed") }
+
 /// Checks a change of `data.claim`.
 struct ClaimRule: ChangeRule, Rule {
   func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {

@@ -3,6 +3,8 @@ import Cluster
 import Diagnostics
 import State
 
+extension Diagnostic.ID { static let deliveryChanged: Self = .init("delivery-changed") }
+
 /// Checks a change of `delivery`, such as from Terraform to CloudFormation.
 ///
 /// Such a change is dangerous. Terraform would destroy every resource that is no longer in its configuration, and the

@@ -4,6 +4,8 @@ import Services
 import State
 import Text
 
+extension Diagnostic.ID { static let groupShrinks: Self = .init("group-shrinks") }
+
 /// Warns if the Auto Scaling group shrinks.
 ///
 /// Auto Scaling chooses which instances to terminate, and may pick a broker that should stay (Amazon EC2 Auto Scaling

@@ -2,6 +2,8 @@ import Cluster
 import Diagnostics
 import State
 
+extension Diagnostic.ID { static let hostedZoneChanged: Self = .init("hosted-zone-changed") }
+
 /// Checks a change of Route 53 hosted zone.
 ///
 /// During the change, old instances write their DNS records to the old zone, and new instances write to the new zone.

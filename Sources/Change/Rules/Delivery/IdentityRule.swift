@@ -2,6 +2,8 @@ import Cluster
 import Diagnostics
 import State
 
+extension Diagnostic.ID { static let identityChanged: Self = .init("identity-changed") }
+
 /// Rejects a change of `identity`.
 struct IdentityRule: ChangeRule, Rule {
   func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {

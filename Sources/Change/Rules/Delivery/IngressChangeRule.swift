@@ -5,6 +5,11 @@ import Services
 import State
 import Text
 
+extension Diagnostic.ID {
+  static let closedPort: Self = .init("closed-port")
+  static let rangesChanged: Self = .init("ranges-changed")
+}
+
 /// Lists the commands that update a security group that neither Terraform nor CloudFormation manages.
 struct IngressChangeRule: ChangeRule {
   func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {

@@ -3,6 +3,8 @@ import Diagnostics
 import Services
 import State
 
+extension Diagnostic.ID { static let instanceProfileChanged: Self = .init("instance-profile-changed") }
+
 /// Checks a change of instance profile.
 ///
 /// A launch template's instance profile applies only to new instances (EC2 API,

@@ -4,6 +4,8 @@ import Delivery
 import Diagnostics
 import State
 
+extension Diagnostic.ID { static let policyRemoved: Self = .init("policy-removed") }
+
 /// Plans a change of `instance.policies` for roles that no stack or module tracks.
 ///
 /// `cluster.sh` detaches no policy from a role in use, because somebody else may have attached it.

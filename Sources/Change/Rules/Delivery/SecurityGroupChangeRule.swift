@@ -2,6 +2,8 @@ import Cluster
 import Diagnostics
 import State
 
+extension Diagnostic.ID { static let securityGroupChanged: Self = .init("security-group-changed") }
+
 /// Rejects a switch between the generated security group and the user's own security groups.
 ///
 /// Depending on the direction, Terraform or CloudFormation would remove rules that running nodes need, or put new

@@ -2,6 +2,8 @@ import Cluster
 import Diagnostics
 import State
 
+extension Diagnostic.ID { static let vpcChanged: Self = .init("vpc-changed") }
+
 /// Rejects a change of VPC.
 ///
 /// A security group can't move to another VPC, so Terraform or CloudFormation would create a new one. The old

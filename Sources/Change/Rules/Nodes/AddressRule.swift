@@ -5,6 +5,8 @@ import Services
 import State
 import Text
 
+extension Diagnostic.ID { static let addressChanged: Self = .init("address-changed") }
+
 /// Checks changes to the nodes' fixed IP addresses.
 ///
 /// The addresses are written into each node's compose file, where they take precedence over DNS.

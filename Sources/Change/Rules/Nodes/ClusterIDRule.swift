@@ -4,6 +4,11 @@ import Diagnostics
 import State
 import Text
 
+extension Diagnostic.ID {
+  static let clusterIDChanged: Self = .init("cluster-id-changed")
+  static let clusterIDTag: Self = .init("cluster-id-tag")
+}
+
 /// Checks a change of cluster id.
 ///
 /// Kafka stores the id in meta.properties on each data volume. If the profile sets `cluster_id`, each volume's file

@@ -3,6 +3,8 @@ import Diagnostics
 import Services
 import State
 
+extension Diagnostic.ID { static let dataMoved: Self = .init("data-moved") }
+
 /// Reports a data directory whose host path changes, because the container would start with no data.
 struct DataDirectoryRule: ChangeRule, Rule {
   func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {

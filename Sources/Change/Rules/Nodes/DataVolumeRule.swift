@@ -4,6 +4,12 @@ import Diagnostics
 import Services
 import State
 
+extension Diagnostic.ID {
+  static let encryptionChanged: Self = .init("encryption-changed")
+  static let volumeKept: Self = .init("volume-kept")
+  static let volumeShrunk: Self = .init("volume-shrunk")
+}
+
 /// Checks changes to existing data volumes.
 ///
 /// EBS can't modify some properties in place. If one of those changed, Terraform or CloudFormation would replace the

@@ -4,6 +4,8 @@ import Services
 import State
 import Text
 
+extension Diagnostic.ID { static let missingEarlierOutput: Self = .init("missing-earlier-output") }
+
 /// Rejects a previous render that lacks the files of a quorum member.
 struct MissingNodeRule: Rule {
   func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {

@@ -1,6 +1,11 @@
-import Diagnostics
+package import Diagnostics
 import State
 import Text
+
+extension Diagnostic.ID {
+  package static let addedNode: Self = .init("added-node")
+  static let removedNode: Self = .init("removed-node")
+}
 
 /// Rejects removed brokers, and warns that new ones get no partitions.
 struct NodeListRule: ChangeRule, Rule {

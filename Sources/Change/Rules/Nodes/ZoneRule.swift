@@ -6,6 +6,8 @@ import Services
 import State
 import Text
 
+extension Diagnostic.ID { static let zoneChanged: Self = .init("zone-changed") }
+
 /// Checks brokers that move to another Availability Zone, which their data volumes cannot do.
 struct ZoneRule: ChangeRule {
   func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {

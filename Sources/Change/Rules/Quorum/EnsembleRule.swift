@@ -1,8 +1,14 @@
 import Cluster
-import Diagnostics
+package import Diagnostics
 import Services
 import State
 import Text
+
+extension Diagnostic.ID {
+  package static let ensembleChanged: Self = .init("ensemble-changed")
+  static let serverIDChanged: Self = .init("server-id-changed")
+  package static let unsafeEnsembleChange: Self = .init("unsafe-ensemble-change")
+}
 
 /// Checks a change to the list of ZooKeeper servers.
 ///

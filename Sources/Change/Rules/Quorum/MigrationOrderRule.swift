@@ -4,6 +4,8 @@ import Diagnostics
 import Services
 import State
 
+extension Diagnostic.ID { static let stageOrder: Self = .init("stage-order") }
+
 /// Rejects a value of `migration` that no stage leads to.
 struct MigrationOrderRule: Rule {
   func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {

@@ -3,6 +3,8 @@ import Cluster
 import Diagnostics
 import State
 
+extension Diagnostic.ID { static let modeChanged: Self = .init("mode-changed") }
+
 /// Rejects a switch between ZooKeeper and KRaft.
 ///
 /// The brokers would start with empty metadata, which orphans the partitions on their disks.

@@ -1,8 +1,10 @@
 import Cluster
-import Diagnostics
+package import Diagnostics
 import Services
 import State
 import Text
+
+extension Diagnostic.ID { package static let quorumChanged: Self = .init("quorum-changed") }
 
 /// Rejects changes to KRaft node ids, roles and voters, which are fixed when the storage is formatted.
 ///

@@ -4,6 +4,11 @@ import Diagnostics
 import Services
 import State
 
+extension Diagnostic.ID {
+  static let keyChanged: Self = .init("key-changed")
+  static let splitBrokers: Self = .init("split-brokers")
+}
+
 /// Warns if the CA's storage location changes.
 ///
 /// If the new location holds a different CA, existing nodes and clients will reject the certificates that it issues.

@@ -5,6 +5,11 @@ import Services
 import State
 import Text
 
+extension Diagnostic.ID {
+  static let clientPortGone: Self = .init("client-port-gone")
+  static let clientsNeedPasswords: Self = .init("clients-need-passwords")
+}
+
 /// Checks that brokers with the old and the new configuration can connect to each other during a rollout.
 ///
 /// Each broker uses the inter-broker listener from its own compose file, so changing that listener could split the

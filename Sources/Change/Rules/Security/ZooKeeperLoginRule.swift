@@ -3,6 +3,8 @@ import Diagnostics
 import Services
 import State
 
+extension Diagnostic.ID { static let zooKeeperLogin: Self = .init("zookeeper-login") }
+
 /// Checks whether brokers can still use ZooKeeper after they stop authenticating to it.
 ///
 /// Only authenticated brokers can change znodes that are protected by ACLs. Unauthenticated brokers exit with

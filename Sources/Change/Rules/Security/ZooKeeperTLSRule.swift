@@ -3,6 +3,8 @@ import Cluster
 import Diagnostics
 import State
 
+extension Diagnostic.ID { static let splitEnsemble: Self = .init("split-ensemble") }
+
 /// Rejects turning ZooKeeper TLS on or off in a rolling change, because TLS and plaintext nodes can't connect to each other.
 ///
 /// ZooKeeper's `portUnification` setting would allow both at once, but Confluent's images have no variable for it.

@@ -2,6 +2,8 @@ import Cluster
 import Diagnostics
 import State
 
+extension Diagnostic.ID { static let renamedHost: Self = .init("renamed-host") }
+
 /// Checks a change of host names.
 ///
 /// Until all nodes are replaced, old nodes know only the old names and new nodes know only the new names. The two

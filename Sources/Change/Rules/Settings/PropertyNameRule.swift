@@ -4,6 +4,8 @@ import Diagnostics
 import State
 import Text
 
+extension Diagnostic.ID { static let propertyTakesEffect: Self = .init("property-takes-effect") }
+
 /// Warns that a broker property with `_` in its name will take effect for the first time.
 ///
 /// Earlier versions of this program turned the `_` into a dot, so Kafka received the property under the wrong name.

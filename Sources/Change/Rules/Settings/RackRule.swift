@@ -2,6 +2,8 @@ import Catalog
 import Diagnostics
 import State
 
+extension Diagnostic.ID { static let racksChanged: Self = .init("racks-changed") }
+
 /// Warns when rack awareness is turned on or off.
 ///
 /// In ZooKeeper mode, topics can only be created if all brokers have a rack or none does

@@ -5,6 +5,8 @@ import Services
 import State
 import Text
 
+extension Diagnostic.ID { static let serviceGone: Self = .init("service-gone") }
+
 /// Warns about services that the nodes would no longer run.
 ///
 /// This happens if the user leaves out `--upstream` this time, or if `services` in the profile now omits a default service.

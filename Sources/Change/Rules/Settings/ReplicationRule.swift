@@ -3,6 +3,12 @@ import Cluster
 import Diagnostics
 import State
 
+extension Diagnostic.ID {
+  static let minimumKept: Self = .init("minimum-kept")
+  static let minimumRaised: Self = .init("minimum-raised")
+  static let replicationLowered: Self = .init("replication-lowered")
+}
+
 /// Checks how changed replication settings affect topics and writes.
 struct ReplicationRule: ChangeRule {
   func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {

@@ -2,6 +2,8 @@ import Cluster
 import Diagnostics
 import Text
 
+extension Diagnostic.ID { static let retentionLowered: Self = .init("retention-lowered") }
+
 /// Warns about retention changes that delete existing records, which Kafka does within minutes of a broker's restart.
 ///
 /// Compares the old and new retention limits.

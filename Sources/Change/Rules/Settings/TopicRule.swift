@@ -4,6 +4,11 @@ import Diagnostics
 import State
 import Text
 
+extension Diagnostic.ID {
+  static let fewerPartitions: Self = .init("fewer-partitions")
+  static let removedTopic: Self = .init("removed-topic")
+}
+
 /// Compares the topics in the profile with the topics of the previous render.
 ///
 /// This check doesn't contact the cluster. `cluster.sh` checks the live topics later, before it changes one.

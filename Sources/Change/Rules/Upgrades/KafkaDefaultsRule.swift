@@ -4,6 +4,8 @@ import Diagnostics
 import State
 import Text
 
+extension Diagnostic.ID { static let defaultChanged: Self = .init("default-changed") }
+
 /// Warns if an upgrade makes one of Kafka's defaults stricter.
 ///
 /// Sources: "Upgrading" in the Kafka documentation, and the KIP cited for each default.

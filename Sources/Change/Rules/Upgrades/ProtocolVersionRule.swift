@@ -2,6 +2,12 @@ import Catalog
 import Cluster
 import Diagnostics
 
+extension Diagnostic.ID {
+  static let protocolLowered: Self = .init("protocol-lowered")
+  static let protocolRaised: Self = .init("protocol-raised")
+  static let protocolVersion: Self = .init("protocol-version")
+}
+
 /// Enforces the rule in Kafka's upgrade notes on `inter.broker.protocol.version`.
 ///
 /// Brokers keep the old protocol until all of them run the new release, and the protocol is never lowered.

@@ -4,6 +4,13 @@ import Diagnostics
 import Services
 import State
 
+extension Diagnostic.ID {
+  static let downgrade: Self = .init("downgrade")
+  static let releaseChange: Self = .init("release-change")
+  static let releaseJump: Self = .init("release-jump")
+  static let unknownEarlierRelease: Self = .init("unknown-earlier-release")
+}
+
 /// Rejects an unsafe downgrade or a skipped release, and warns about an upgrade.
 struct ReleaseRule: ChangeRule {
   func plan(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) -> RolloutSteps {

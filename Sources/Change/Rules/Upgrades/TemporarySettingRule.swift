@@ -4,6 +4,8 @@ import Diagnostics
 import Services
 import State
 
+extension Diagnostic.ID { static let temporarySetting: Self = .init("temporary-setting") }
+
 /// Warns about settings that one step of an upgrade needed, once that step is rolled out.
 struct TemporarySettingRule: ChangeRule, Rule {
   func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {

@@ -4,6 +4,8 @@ import Diagnostics
 import Services
 import State
 
+extension Diagnostic.ID { static let upgradeVariable: Self = .init("upgrade-variable") }
+
 /// Requires the variables with which a service reads the data of an earlier release.
 struct UpgradeVariableRule: ChangeRule, Rule {
   func check(_ change: ClusterChange, into diagnostics: inout DiagnosticCollector) {

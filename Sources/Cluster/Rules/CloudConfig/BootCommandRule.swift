@@ -1,6 +1,8 @@
 import Catalog
-import Diagnostics
+package import Diagnostics
 import YAML
+
+extension Diagnostic.ID { package static let destructiveJob: Self = .init("destructive-job") }
 
 /// Rejects a command in `cloud_config` that deletes topics or records.
 struct BootCommandRule: Rule {

@@ -3,6 +3,8 @@ import Diagnostics
 import Text
 import YAML
 
+extension Diagnostic.ID { static let brokerCutOff: Self = .init("broker-cut-off") }
+
 /// Warns about settings in `cloud_config` that keep the broker from starting, or clients from reaching it.
 ///
 /// Docker forwards a published port to its container with its own firewall rules (Docker manual, "Packet filtering and firewalls").

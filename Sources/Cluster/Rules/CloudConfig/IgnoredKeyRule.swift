@@ -4,6 +4,12 @@ import Profile
 import Text
 import YAML
 
+extension Diagnostic.ID {
+  static let ignoredKey: Self = .init("ignored-key")
+  static let jinjaTemplate: Self = .init("jinja-template")
+  static let lateCommands: Self = .init("late-commands")
+}
+
 /// Reports the parts of `cloud_config` that don't have the effect or the order that cloud-init documents.
 ///
 /// Sources: `distros` in each module, config/cloud.cfg.tmpl and each release's schema in github.com/canonical/cloud-init.

@@ -4,6 +4,11 @@ import Profile
 import Text
 import YAML
 
+extension Diagnostic.ID {
+  static let closedSSHPort: Self = .init("closed-ssh-port")
+  static let invalidSSHKey: Self = .init("invalid-ssh-key")
+}
+
 /// Warns about an SSH key that nobody can log in with.
 struct SSHKeyRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

@@ -4,6 +4,12 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID {
+  static let duplicateSubnet: Self = .init("duplicate-subnet")
+  static let hostWithoutDomain: Self = .init("host-without-domain")
+  static let manyRules: Self = .init("many-rules")
+}
+
 /// Checks for limits that AWS or Terraform would not enforce until deployment.
 struct AWSLimitRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

@@ -2,6 +2,11 @@ import Diagnostics
 import Profile
 import Services
 
+extension Diagnostic.ID {
+  static let openToTheWorld: Self = .init("open-to-the-world")
+  static let vpcShutOut: Self = .init("vpc-shut-out")
+}
+
 /// Checks the CIDR blocks of clients and administrators.
 struct AddressRangeRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

@@ -5,6 +5,11 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID {
+  static let alarmReceiver: Self = .init("alarm-receiver")
+  static let noAlarms: Self = .init("no-alarms")
+}
+
 /// Checks that alarms can be created and have one recipient.
 struct AlarmRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

@@ -5,6 +5,11 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID {
+  static let addressInAGroup: Self = .init("address-in-a-group", needs: ["nodes", "delivery"])
+  static let missingSecurityGroup: Self = .init("missing-security-group", needs: ["instance", "delivery"])
+}
+
 /// Checks the requirements of `delivery: [autoscaling]`.
 struct AutoScalingGroupRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let blankReplacement: Self = .init("blank-replacement") }
+
 /// Warns that with `claim: false` a replacement instance starts with an empty data volume.
 ///
 /// Auto Scaling replaces an unhealthy instance on its own (Amazon EC2 Auto Scaling user guide, "Health checks for

@@ -1,6 +1,11 @@
-import Diagnostics
+package import Diagnostics
 import Profile
 import Text
+
+extension Diagnostic.ID {
+  package static let containerRange: Self = .init("container-range", needs: ["nodes"])
+  static let noContainerRange: Self = .init("no-container-range")
+}
 
 /// Checks the address range of Docker's networks.
 struct ContainerRangeRule: Rule {

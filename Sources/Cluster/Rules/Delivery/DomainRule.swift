@@ -1,6 +1,11 @@
 import Diagnostics
 import Profile
 
+extension Diagnostic.ID {
+  static let exampleValue: Self = .init("example-value")
+  static let hiddenDomain: Self = .init("hidden-domain")
+}
+
 /// Warns if the host names have no hosted zone that can safely hold them.
 struct DomainRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

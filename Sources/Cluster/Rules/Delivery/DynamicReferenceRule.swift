@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let dynamicReference: Self = .init("dynamic-reference", needs: []) }
+
 /// Rejects `{{resolve` in tags and in the EC2 key pair name, because CloudFormation would treat it as a dynamic reference.
 ///
 /// `{{resolve` is safe in the user-data, which is encoded.

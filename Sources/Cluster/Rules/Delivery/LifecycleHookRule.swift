@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let noGroup: Self = .init("no-group", needs: ["delivery"]) }
+
 /// Checks that a lifecycle hook has an Auto Scaling group.
 struct LifecycleHookRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

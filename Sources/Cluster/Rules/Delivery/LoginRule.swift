@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let noWayIn: Self = .init("no-way-in") }
+
 /// Warns if there would be no way to log in to the instances.
 struct LoginRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let severalRegions: Self = .init("several-regions", needs: ["nodes"]) }
+
 /// Checks that all nodes are in one region, because volumes, AMIs and launch templates are regional.
 struct RegionRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

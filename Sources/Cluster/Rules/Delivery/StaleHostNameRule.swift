@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let staleName: Self = .init("stale-name") }
+
 /// Warns if nothing updates the DNS record of a replaced instance.
 struct StaleHostNameRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

@@ -5,6 +5,11 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID {
+  static let foreignAddress: Self = .init("foreign-address")
+  static let missingSubnet: Self = .init("missing-subnet", needs: ["nodes", "delivery"])
+}
+
 /// Checks the profile's subnets; a node without a subnet is launched into the default VPC.
 struct SubnetRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

@@ -5,6 +5,13 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID {
+  static let identityAndAddress: Self = .init("identity-and-address", needs: ["nodes", "delivery"])
+  static let identityAndTypes: Self = .init("identity-and-types", needs: ["nodes", "instance", "delivery"])
+  static let identityNeedsClaim: Self = .init("identity-needs-claim", needs: ["data", "delivery"])
+  static let unevenZones: Self = .init("uneven-zones", needs: ["nodes", "delivery"])
+}
+
 /// Checks the requirements of `identity: volume`, where all nodes share one launch template.
 struct VolumeIdentityRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

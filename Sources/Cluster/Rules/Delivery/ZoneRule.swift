@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let missingZone: Self = .init("missing-zone", needs: ["nodes", "delivery"]) }
+
 /// Requires an Availability Zone for a data volume that outlives its instance.
 struct ZoneRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

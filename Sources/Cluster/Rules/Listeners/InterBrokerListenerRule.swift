@@ -4,6 +4,8 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID { static let publicBetweenBrokers: Self = .init("public-between-brokers") }
+
 /// Reports an inter-broker listener that advertises public addresses.
 ///
 /// The security group would block traffic between the brokers. Its rule for that traffic references the security

@@ -1,8 +1,10 @@
 import Catalog
-import Diagnostics
+package import Diagnostics
 import Profile
 import Services
 import Text
+
+extension Diagnostic.ID { package static let portInUse: Self = .init("port-in-use", needs: ["release", "services"]) }
 
 /// Checks that no port on an instance is published twice.
 struct ListenerPortRule: Rule {

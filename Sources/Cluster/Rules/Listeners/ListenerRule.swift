@@ -4,6 +4,16 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID {
+  static let controllerListener: Self = .init("controller-listener", needs: ["release", "services"])
+  static let duplicateListener: Self = .init("duplicate-listener", needs: [])
+  static let duplicatePort: Self = .init("duplicate-port", needs: [])
+  static let noReachableListener: Self = .init("no-reachable-listener", needs: ["listeners"])
+  static let publicPlaintext: Self = .init("public-plaintext", needs: [])
+  static let sharedAdvertisedName: Self = .init("shared-advertised-name", needs: ["nodes"])
+  static let unknownAdvertise: Self = .init("unknown-advertise", needs: ["nodes"])
+}
+
 /// Checks the listeners' names, ports and advertised host names.
 struct ListenerRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

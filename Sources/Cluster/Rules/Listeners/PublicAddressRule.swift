@@ -4,6 +4,8 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID { static let noPublicAddress: Self = .init("no-public-address") }
+
 /// Checks that the instances get the public address that a listener advertises.
 struct PublicAddressRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

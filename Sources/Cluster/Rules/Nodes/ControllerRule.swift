@@ -4,6 +4,11 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID {
+  static let controllerHostName: Self = .init("controller-host-name")
+  static let controllerID: Self = .init("controller-id")
+}
+
 /// Checks the controllers' node ids and host names.
 struct ControllerRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

@@ -4,6 +4,10 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID {
+  static let heapsTooLarge: Self = .init("heaps-too-large", needs: ["nodes", "release", "services", "instance"])
+}
+
 /// Checks that the JVM heaps fit in each node's memory.
 struct HeapRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

@@ -4,6 +4,8 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID { static let serviceName: Self = .init("service-name", needs: []) }
+
 /// Checks a host name after `{id}` has been substituted.
 struct HostNameRule: Rule {
   func check(_ name: Located<String>, into diagnostics: inout DiagnosticCollector) {

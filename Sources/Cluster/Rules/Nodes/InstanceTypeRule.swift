@@ -1,8 +1,13 @@
 import Catalog
-import Diagnostics
+package import Diagnostics
 import Profile
 import Services
 import Text
+
+extension Diagnostic.ID {
+  package static let noImageForArchitecture: Self = .init("no-image-for-architecture", needs: ["release", "services"])
+  static let unknownInstanceType: Self = .init("unknown-instance-type", needs: ["instance"])
+}
 
 /// Checks each instance type's architecture and memory.
 struct InstanceTypeRule: Rule {

@@ -1,8 +1,17 @@
 import Catalog
-import Diagnostics
+package import Diagnostics
 import Profile
 import Services
 import Text
+
+extension Diagnostic.ID {
+  static let duplicateAddress: Self = .init("duplicate-address", needs: [])
+  static let duplicateHost: Self = .init("duplicate-host", needs: [])
+  package static let duplicateID: Self = .init("duplicate-id", needs: [])
+  static let idTooLarge: Self = .init("id-too-large", needs: ["services"])
+  static let missingAddress: Self = .init("missing-address", needs: ["nodes"])
+  static let oneHost: Self = .init("one-host", needs: [])
+}
 
 /// Checks that the nodes have valid and distinct ids, host names and addresses.
 struct NodeRule: Rule {

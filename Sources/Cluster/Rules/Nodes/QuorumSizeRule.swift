@@ -4,6 +4,12 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID {
+  static let evenQuorum: Self = .init("even-quorum")
+  static let oneServer: Self = .init("one-server")
+  static let tooManyZooKeepers: Self = .init("too-many-zookeepers")
+}
+
 /// Checks the number of controllers or ZooKeeper servers.
 struct QuorumSizeRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

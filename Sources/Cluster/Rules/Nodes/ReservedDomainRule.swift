@@ -4,6 +4,8 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID { static let unresolvedHost: Self = .init("unresolved-host") }
+
 /// Warns about host names in reserved domains such as `.local`, which may never be looked up in DNS.
 ///
 /// Sources: systemd-resolved.service(8), "Synthetic Records" and "Protocols and Routing"; RFC 6761, 6762 and 7686.

@@ -2,6 +2,8 @@ import Catalog
 import Diagnostics
 import Services
 
+extension Diagnostic.ID { static let zoneQuorum: Self = .init("zone-quorum") }
+
 /// Warns if losing one Availability Zone leaves the quorum without a majority.
 ///
 /// `QuorumSizeRule` covers a quorum that can't even lose one node.

@@ -1,8 +1,10 @@
 import Catalog
-import Diagnostics
+package import Diagnostics
 import Profile
 import Services
 import Text
+
+extension Diagnostic.ID { package static let brokersShutOut: Self = .init("brokers-shut-out") }
 
 /// Checks `authorizer.class.name` in a cluster whose profile has no `security` section.
 ///

@@ -1,8 +1,14 @@
 import Catalog
-import Diagnostics
+package import Diagnostics
 import Profile
 import Services
 import Text
+
+extension Diagnostic.ID {
+  package static let unknownListener: Self = .init("unknown-listener", needs: ["listeners", "release", "services"])
+  static let unknownMechanism: Self = .init("unknown-mechanism", needs: ["release", "listeners", "broker"])
+  static let unreadProperty: Self = .init("unread-property")
+}
 
 extension BrokerPropertyRule {
   /// Checks the listener name, optional mechanism, property name and value of a per-listener property.

@@ -1,8 +1,17 @@
 import Catalog
-import Diagnostics
+package import Diagnostics
 import Profile
 import Services
 import Text
+
+extension Diagnostic.ID {
+  package static let listenerProtocol: Self = .init("listener-protocol")
+  static let ownedProperty: Self = .init("owned-property", needs: ["release", "services", "listeners"])
+  static let propertyType: Self = .init("property-type", needs: ["release"])
+  package static let propertyValue: Self = .init("property-value", needs: ["release"])
+  static let unknownProperty: Self = .init("unknown-property", needs: ["release"])
+  static let unsettableProperty: Self = .init("unsettable-property", needs: ["release", "listeners"])
+}
 
 /// Checks that each broker property is valid for the Kafka version and is not managed by kafka-cloud-init.
 struct BrokerPropertyRule: Rule {

@@ -4,6 +4,8 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID { static let idleTimeout: Self = .init("idle-timeout") }
+
 /// Warns if EC2 would drop idle connections before the broker closes them.
 ///
 /// Kafka closes an idle connection after 10 minutes by default. Nitro v6 instances drop it sooner, without notifying either side.

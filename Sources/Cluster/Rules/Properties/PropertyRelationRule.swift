@@ -3,6 +3,8 @@ import Diagnostics
 import Profile
 import Text
 
+extension Diagnostic.ID { static let hiddenProperty: Self = .init("hidden-property") }
+
 /// Checks for broker properties that override or contradict each other.
 ///
 /// Source: `validateValues` of kafka.server.KafkaConfig in github.com/apache/kafka.

@@ -1,6 +1,11 @@
 import Catalog
-import Diagnostics
+package import Diagnostics
 import Text
+
+extension Diagnostic.ID {
+  static let allInSync: Self = .init("all-in-sync")
+  package static let singleCopies: Self = .init("single-copies")
+}
 
 /// Warns about settings that Kafka accepts but that can lose records or block writes later.
 struct ReplicationRiskRule: Rule {

@@ -1,6 +1,12 @@
 import Catalog
-import Diagnostics
+package import Diagnostics
 import Text
+
+extension Diagnostic.ID {
+  static let minInsyncReplicas: Self = .init("min-insync-replicas", needs: ["nodes", "broker", "release"])
+  static let oneCopy: Self = .init("one-copy")
+  package static let replicationFactor: Self = .init("replication-factor", needs: ["nodes", "broker", "release"])
+}
 
 /// Checks that the replication factor doesn't exceed the broker count, and that min ISR doesn't exceed the replication factor.
 struct ReplicationRule: Rule {

@@ -3,6 +3,8 @@ import Diagnostics
 import Profile
 import Services
 
+extension Diagnostic.ID { static let unknownRelease: Self = .init("unknown-release") }
+
 /// Warns about a Confluent Platform patch release that is too new for kafka-cloud-init to know.
 struct LaterPatchRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

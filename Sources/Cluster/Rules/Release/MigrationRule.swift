@@ -1,8 +1,10 @@
 import Catalog
-import Diagnostics
+package import Diagnostics
 import Profile
 import Services
 import Text
+
+extension Diagnostic.ID { package static let migrationSetting: Self = .init("migration-setting") }
 
 /// Checks that the cluster can migrate from ZooKeeper to KRaft.
 struct MigrationRule: Rule {

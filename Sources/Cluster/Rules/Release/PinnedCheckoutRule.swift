@@ -4,6 +4,8 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID { static let movingCheckout: Self = .init("moving-checkout") }
+
 /// Warns if the checkout is not pinned, because a branch or tag in another repository can move.
 struct PinnedCheckoutRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

@@ -3,6 +3,11 @@ import Diagnostics
 import Profile
 import Services
 
+extension Diagnostic.ID {
+  static let endOfSupport: Self = .init("end-of-support", needs: ["release"])
+  static let operatingSystemSupport: Self = .init("operating-system-support", needs: [])
+}
+
 /// Warns about a release or an operating system that is out of support or has a known bug.
 struct SupportRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

@@ -4,6 +4,12 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID {
+  static let authorityInReach: Self = .init("authority-in-reach")
+  static let twoAuthorities: Self = .init("two-authorities", needs: [])
+  static let unusedKMSKey: Self = .init("unused-kms-key")
+}
+
 /// Checks where the CA is stored, and who can read it.
 struct CertificateAuthorityRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

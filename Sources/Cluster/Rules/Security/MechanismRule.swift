@@ -4,6 +4,8 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID { static let noScram: Self = .init("no-scram", needs: ["release", "services", "security"]) }
+
 /// Checks that the release supports the SASL mechanism.
 struct MechanismRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

@@ -1,8 +1,10 @@
 import Catalog
-import Diagnostics
+package import Diagnostics
 import Profile
 import Services
 import Text
+
+extension Diagnostic.ID { package static let plaintextOpen: Self = .init("plaintext-open") }
 
 /// Warns on every render that plaintext is still enabled, and shows the next step of the migration to TLS.
 struct PlaintextRule: Rule {

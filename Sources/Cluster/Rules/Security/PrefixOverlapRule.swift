@@ -4,6 +4,8 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID { static let aclOverlap: Self = .init("acl-overlap") }
+
 /// Warns if one user's prefix ACL also matches names that the profile sets apart for another user.
 ///
 /// Two users with the same prefix share it on purpose. So does a user with a prefix that matches another user's single

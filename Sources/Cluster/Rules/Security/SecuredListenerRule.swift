@@ -4,6 +4,8 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID { static let unsecuredListener: Self = .init("unsecured-listener", needs: ["security"]) }
+
 /// Checks that every listener uses TLS.
 ///
 /// Without TLS, clients are anonymous or their passwords can be intercepted.

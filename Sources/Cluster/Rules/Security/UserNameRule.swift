@@ -4,6 +4,8 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID { static let userNameTaken: Self = .init("user-name-taken", needs: []) }
+
 /// Rejects user names that belong to a service or node.
 ///
 /// A user with a service's name would get that service's ACLs. A user with a node's name could impersonate the node, if clients check

@@ -4,6 +4,8 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID { static let noZooKeeperTLS: Self = .init("no-zookeeper-tls", needs: ["release", "services"]) }
+
 /// Checks that the release and the services support TLS for ZooKeeper.
 struct ZooKeeperTLSRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

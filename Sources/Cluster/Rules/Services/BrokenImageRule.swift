@@ -4,6 +4,8 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID { static let brokenImage: Self = .init("broken-image") }
+
 /// Rejects a service whose default image is known not to start.
 struct BrokenImageRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

@@ -5,6 +5,12 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID {
+  static let circleOfDependencies: Self = .init("circle-of-dependencies")
+  static let noTarget: Self = .init("no-target")
+  static let unknownDependency: Self = .init("unknown-dependency")
+}
+
 /// Checks the custom services against the other services and the nodes.
 struct CustomServiceConflictRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

@@ -1,9 +1,15 @@
 import Catalog
-import Diagnostics
+package import Diagnostics
 import Profile
 import Services
 import Text
 import YAML
+
+extension Diagnostic.ID {
+  package static let dataMountedForWriting: Self = .init("data-mounted-for-writing")
+  static let duplicatePath: Self = .init("duplicate-path")
+  static let folderInUse: Self = .init("folder-in-use")
+}
 
 /// Checks a custom service's name, volumes and files.
 struct CustomServiceRule: Rule {

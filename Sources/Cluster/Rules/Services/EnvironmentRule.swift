@@ -1,8 +1,15 @@
 import Catalog
-import Diagnostics
+package import Diagnostics
 import Profile
 import Services
 import Text
+
+extension Diagnostic.ID {
+  static let ownedVariable: Self = .init("owned-variable", needs: ["release", "services"])
+  static let serviceOpened: Self = .init("service-opened")
+  static let servicePortMoved: Self = .init("service-port-moved")
+  package static let unreadVariable: Self = .init("unread-variable")
+}
 
 /// Checks the `environment` of each service in the profile.
 struct EnvironmentRule: Rule {

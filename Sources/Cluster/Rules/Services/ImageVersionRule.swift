@@ -1,8 +1,14 @@
 import Catalog
-import Diagnostics
+package import Diagnostics
 import Profile
 import Services
 import Text
+
+extension Diagnostic.ID {
+  package static let licensedImage: Self = .init("licensed-image", needs: ["release"])
+  package static let movingImage: Self = .init("moving-image", needs: [])
+  package static let otherRelease: Self = .init("other-release", needs: ["release"])
+}
 
 /// Checks the version and the architectures of each service's image.
 struct ImageVersionRule: Rule {

@@ -1,8 +1,15 @@
 import Catalog
-import Diagnostics
+package import Diagnostics
 import Profile
 import Services
 import Text
+
+extension Diagnostic.ID {
+  static let brokerPlacement: Self = .init("broker-placement", needs: ["nodes"])
+  static let noNode: Self = .init("no-node", needs: [])
+  static let oneUserInterface: Self = .init("one-user-interface", needs: [])
+  package static let unknownNode: Self = .init("unknown-node", needs: ["nodes"])
+}
 
 /// Checks the nodes that a service lists under `on`.
 struct PlacementRule: Rule {

@@ -1,8 +1,20 @@
 import Catalog
-import Diagnostics
+package import Diagnostics
 import Profile
 import Services
 import Text
+
+extension Diagnostic.ID {
+  static let doubtfulLicence: Self = .init("doubtful-licence")
+  static let duplicateService: Self = .init("duplicate-service", needs: [])
+  package static let licensedService: Self = .init("licensed-service", needs: ["release"])
+  static let missingService: Self = .init("missing-service", needs: ["release", "services"])
+  static let needsZooKeeper: Self = .init("needs-zookeeper", needs: ["release", "services"])
+  static let noZooKeeper: Self = .init("no-zookeeper", needs: ["release"])
+  static let ownServiceKey: Self = .init("own-service-key")
+  static let twoModes: Self = .init("two-modes", needs: ["release", "migration"])
+  static let unknownService: Self = .init("unknown-service", needs: ["release"])
+}
 
 /// Checks that the listed services exist in the release, and that the required ones are listed.
 struct ServiceListRule: Rule {

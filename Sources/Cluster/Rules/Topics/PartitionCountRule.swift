@@ -3,6 +3,8 @@ import Diagnostics
 import Services
 import Text
 
+extension Diagnostic.ID { static let tooManyPartitions: Self = .init("too-many-partitions") }
+
 /// Finds topics that a KRaft controller refuses to create because of their number of partitions.
 ///
 /// The controller writes one metadata record for the topic, one for each partition and one for each setting.

@@ -3,6 +3,8 @@ import Diagnostics
 import Services
 import Text
 
+extension Diagnostic.ID { static let topicWithoutUser: Self = .init("topic-without-user", needs: ["security"]) }
+
 /// Warns about a topic that no user of a secured cluster may use.
 struct TopicAccessRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

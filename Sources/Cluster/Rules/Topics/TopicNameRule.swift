@@ -3,6 +3,11 @@ import Diagnostics
 import Services
 import Text
 
+extension Diagnostic.ID {
+  static let internalTopic: Self = .init("internal-topic", needs: ["services"])
+  static let topicCollision: Self = .init("topic-collision", needs: [])
+}
+
 /// Rejects topic names that collide or that belong to an internal topic.
 struct TopicNameRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

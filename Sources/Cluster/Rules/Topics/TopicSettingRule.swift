@@ -1,7 +1,9 @@
 import Catalog
-import Diagnostics
+package import Diagnostics
 import Services
 import Text
+
+extension Diagnostic.ID { package static let uncleanElection: Self = .init("unclean-election") }
 
 /// Checks the topics' settings against the release's Kafka version.
 struct TopicSettingRule: Rule {

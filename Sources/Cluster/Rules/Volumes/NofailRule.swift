@@ -4,6 +4,8 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID { static let noNofail: Self = .init("no-nofail", needs: []) }
+
 /// Requires the mount option `nofail`.
 struct NofailRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

@@ -4,6 +4,8 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID { static let rootVolume: Self = .init("root-volume", needs: []) }
+
 /// Checks that an instance can boot from the root volume.
 struct RootVolumeRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

@@ -4,6 +4,8 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID { static let smallVolume: Self = .init("small-volume") }
+
 /// Warns about a data volume smaller than 10 GiB.
 ///
 /// Such a volume fills up quickly, because Kafka never deletes a partition's active segment. A segment grows to 1 GiB

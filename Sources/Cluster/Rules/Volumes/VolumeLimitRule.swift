@@ -4,6 +4,12 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID {
+  static let volumeIOPS: Self = .init("volume-iops", needs: [])
+  static let volumeSize: Self = .init("volume-size", needs: [])
+  static let volumeThroughput: Self = .init("volume-throughput", needs: [])
+}
+
 /// Checks a volume against the limits of its type.
 struct VolumeLimitRule: Rule {
   enum Kind {

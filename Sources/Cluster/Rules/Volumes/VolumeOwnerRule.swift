@@ -4,6 +4,8 @@ import Profile
 import Services
 import Text
 
+extension Diagnostic.ID { static let ownerOfImage: Self = .init("owner-of-image") }
+
 /// Warns that `data.owner` is ignored.
 struct VolumeOwnerRule: Rule {
   func check(_ context: Resolution, into diagnostics: inout DiagnosticCollector) {

@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let containerNameTaken: Self = .init("container-name-taken") }
+
 /// Reports duplicate container names.
 ///
 /// Container names must be unique on a host. The built-in services can't be renamed, because the boot steps and the

@@ -1,5 +1,7 @@
 import Diagnostics
 
+extension Diagnostic.ID { static let refusedByCompose: Self = .init("refused-by-compose") }
+
 extension DiagnosticCollector {
   /// Reports an error that makes Compose reject the whole file, in which case no broker would start.
   ///

@@ -3,6 +3,8 @@ import Diagnostics
 import Text
 import YAML
 
+extension Diagnostic.ID { static let externalResource: Self = .init("external-resource") }
+
 /// Rejects `external` networks and volumes.
 ///
 /// Compose doesn't create them, and they don't exist on a new node.

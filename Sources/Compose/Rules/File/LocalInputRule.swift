@@ -5,6 +5,12 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID {
+  static let nodesSecrets: Self = .init("nodes-secrets")
+  static let relativePath: Self = .init("relative-path")
+  static let unsetVariable: Self = .init("unset-variable")
+}
+
 /// Finds files and variables that a compose file takes from the machine it was written on.
 struct LocalInputRule: Rule {
   func check(_ context: EditedFile, into diagnostics: inout DiagnosticCollector) {

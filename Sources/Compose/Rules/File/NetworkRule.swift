@@ -3,6 +3,8 @@ import Diagnostics
 import Text
 import YAML
 
+extension Diagnostic.ID { static let tooManyNetworks: Self = .init("too-many-networks") }
+
 /// Rejects a Docker subnet that overlaps the address of a real host, because containers could not reach that host.
 struct NetworkRule: Rule {
   func check(_ context: EditedFile, into diagnostics: inout DiagnosticCollector) {

@@ -4,6 +4,8 @@ import Diagnostics
 import Text
 import YAML
 
+extension Diagnostic.ID { static let openPort: Self = .init("open-port") }
+
 /// Reports host ports that are published twice.
 ///
 /// Also reports a port that is bound to a non-local address, because the generated security groups block that port.

@@ -5,6 +5,11 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID {
+  static let listenerName: Self = .init("listener-name")
+  static let listenerNeedsKeys: Self = .init("listener-needs-keys")
+}
+
 /// Checks that the broker's container has the files and settings that its TLS and SASL listeners need.
 ///
 /// If the profile has no `security` section, the user must supply the key stores, SASL users and mounts.

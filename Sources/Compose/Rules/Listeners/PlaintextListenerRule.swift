@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let noPlainListener: Self = .init("no-plain-listener") }
+
 /// Requires a plaintext listener for the companion services and the boot-time checks.
 struct PlaintextListenerRule: Rule {
   func check(_ context: BrokerContainer, into diagnostics: inout DiagnosticCollector) {

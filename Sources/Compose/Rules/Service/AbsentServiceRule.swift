@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let goneHost: Self = .init("gone-host") }
+
 /// Reports commands and multi-line variables that refer to a removed service.
 ///
 /// The commands and variables are left unchanged.

@@ -5,6 +5,11 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID {
+  static let dataOnRootVolume: Self = .init("data-on-root-volume")
+  static let notOnNode: Self = .init("not-on-node")
+}
+
 /// Finds files, directories and devices that a compose file expects but the nodes don't have, or don't keep.
 struct HostPathRule: Rule {
   func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {

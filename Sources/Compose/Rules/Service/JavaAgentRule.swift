@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let notInImage: Self = .init("not-in-image") }
+
 /// Reports Java agents that the image doesn't contain.
 ///
 /// The JVM exits at startup if an agent's file is missing.

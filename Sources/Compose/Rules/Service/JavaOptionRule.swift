@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let javaOption: Self = .init("java-option") }
+
 /// Reports JVM options that would stop Java from starting, given the Java version in this Confluent Platform release.
 struct JavaOptionRule: Rule {
   func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {

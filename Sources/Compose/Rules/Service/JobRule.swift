@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let repeatedJob: Self = .init("repeated-job") }
+
 /// Rejects a service that deletes topics or records, and reports when and where other one-time jobs run.
 ///
 /// The boot step `services` runs `compose up` at every boot and restart, which starts finished containers again

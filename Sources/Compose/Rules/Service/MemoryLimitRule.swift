@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let memoryLimit: Self = .init("memory-limit") }
+
 /// Warns if the heap exceeds the container's memory limit, because the kernel would kill the process.
 struct MemoryLimitRule: Rule {
   func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {

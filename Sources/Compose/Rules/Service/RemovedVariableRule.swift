@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let droppedVariable: Self = .init("dropped-variable") }
+
 /// Reports each variable that was removed because it refers to a service that doesn't run on this node.
 struct RemovedVariableRule: Rule {
   func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {

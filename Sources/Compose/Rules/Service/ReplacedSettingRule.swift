@@ -5,6 +5,12 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID {
+  static let licensedFeature: Self = .init("licensed-feature")
+  static let nodesOwnSetting: Self = .init("nodes-own-setting")
+  static let replacedSetting: Self = .init("replaced-setting")
+}
+
 /// Reports the settings that this program overrides or removes in a service from the user's compose file.
 ///
 /// Editing preserves the source location of every value that it keeps or rewrites. If a location is missing from the

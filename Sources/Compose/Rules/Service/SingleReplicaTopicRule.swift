@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let topicOfOneCopy: Self = .init("topic-of-one-copy") }
+
 /// Warns about commands that create a topic with one replica.
 ///
 /// An explicit replication factor of 1 overrides the broker default, so losing one broker would lose the topic.

@@ -1,6 +1,8 @@
 import Diagnostics
 import YAML
 
+extension Diagnostic.ID { static let otherCommand: Self = .init("other-command") }
+
 /// Reports a start command that was removed because it was written for another image.
 struct StartCommandRule: Rule {
   func check(_ context: EditedService, into diagnostics: inout DiagnosticCollector) {

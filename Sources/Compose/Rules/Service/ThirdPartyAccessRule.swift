@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let strangerAsks: Self = .init("stranger-asks") }
+
 /// Checks the third-party services of a secured cluster.
 ///
 /// Warns if a service can use the instance role, or connects to Kafka without credentials.

@@ -5,6 +5,11 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID {
+  static let onEveryNode: Self = .init("on-every-node")
+  static let serviceLeftOut: Self = .init("service-left-out")
+}
+
 /// Reports that a third-party service will run on every node.
 ///
 /// If the service sets Compose's `profiles` key, warns instead that the service will not run at all.

@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let otherDefault: Self = .init("other-default") }
+
 /// Warns that topic auto-creation is off on the nodes, if the compose file leaves it on by default.
 ///
 /// Source: `auto.create.topics.enable` in the Kafka documentation, "Broker Configs".

@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let heapTooSmall: Self = .init("heap-too-small") }
+
 /// Checks that the log cleaner's buffers fit in the broker's heap.
 ///
 /// The log cleaner allocates them at startup (LogCleaner in github.com/apache/kafka).

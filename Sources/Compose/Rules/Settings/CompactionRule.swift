@@ -3,6 +3,8 @@ import Cluster
 import Diagnostics
 import Text
 
+extension Diagnostic.ID { static let compactionOff: Self = .init("compaction-off") }
+
 /// Warns about settings that keep the log cleaner from compacting topics.
 struct CompactionRule: Rule {
   func check(_ context: ContainerSettings, into diagnostics: inout DiagnosticCollector) {

@@ -4,6 +4,8 @@ import Diagnostics
 import Services
 import Text
 
+extension Diagnostic.ID { static let ineffectiveSetting: Self = .init("ineffective-setting") }
+
 /// Finds topic settings and broker properties that Kafka accepts, but ignores because of another setting.
 ///
 /// Source: Kafka documentation, "Topic Configs" and "Broker Configs".

@@ -2,6 +2,8 @@ import Cluster
 import Diagnostics
 import YAML
 
+extension Diagnostic.ID { static let openFileLimit: Self = .init("open-file-limit") }
+
 /// Compares the number of log segments on a broker with its container's limit on open files.
 ///
 /// A broker keeps the log file of every segment open, and shuts down when it cannot open the next one (Kafka

@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let misreadValue: Self = .init("misread-value") }
+
 /// Warns about values that Java would misread in a `.properties` file, such as a value with a backslash.
 ///
 /// Confluent's images copy values into that file without escaping them. The warning omits the value, which may

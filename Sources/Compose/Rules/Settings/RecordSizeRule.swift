@@ -5,6 +5,8 @@ import Services
 import Text
 import YAML
 
+extension Diagnostic.ID { static let recordSize: Self = .init("record-size") }
+
 /// Checks the size limits that must be at least as large as `message.max.bytes`.
 ///
 /// Fetch sizes are not checked, because a fetch always returns the first record batch, whatever its size (KIP-74).

@@ -3,6 +3,11 @@ import Cluster
 import Diagnostics
 import Text
 
+extension Diagnostic.ID {
+  static let keptForEver: Self = .init("kept-for-ever")
+  static let limitAboveVolume: Self = .init("limit-above-volume")
+}
+
 /// Finds broker settings that will eventually fill the data volume.
 struct RetentionRule: Rule {
   func check(_ context: ContainerSettings, into diagnostics: inout DiagnosticCollector) {

@@ -3,6 +3,8 @@ import Cluster
 import Diagnostics
 import Text
 
+extension Diagnostic.ID { static let wrongUnit: Self = .init("wrong-unit") }
+
 /// Finds valid times and sizes that were probably written in another unit, such as `retention.ms: 604800`.
 struct WrongUnitRule: Rule {
   private typealias Doubt = (problem: String, help: String)
