@@ -44,7 +44,7 @@ let package = Package(
     .target(name: "YAML", dependencies: text + ["CLibYAML"]),
     .target(name: "Catalog", dependencies: text, exclude: ["Tables"], plugins: ["EmbedFiles"]),
     .target(name: "Services", dependencies: facts),
-    .target(name: "Profile", dependencies: facts, plugins: ["EmbedFiles"]),
+    .target(name: "Profile", dependencies: facts),
     .target(name: "Cluster", dependencies: facts + ["Profile", "Services"]),
     .target(name: "Compose", dependencies: cluster),
     .target(name: "Bootstrap", dependencies: compose + ["CZlib"], exclude: ["Steps"], plugins: ["EmbedFiles"]),

@@ -9,7 +9,6 @@ import PackagePlugin
   /// For each target, the name of the type, and the file or directory to embed, relative to the package.
   private static let embeddings = [
     "Catalog": (type: "TableFile", path: "Sources/Catalog/Tables"),
-    "Profile": (type: "ProfileReference", path: "docs/profile.md"),
     "Bootstrap": (type: "StepFile", path: "Sources/Bootstrap/Steps"),
     "Operations": (type: "CommandFile", path: "Sources/Operations/Commands"),
     "kafka-cloud-init": (type: "DiagnosticReference", path: "docs/findings.md"),

@@ -48,19 +48,8 @@ import YAML
     #expect(try Self.diagnostics(path, example) == [])
   }
 
-  /// The columns are key, description and default.
-  @Test func `docs/profile.md has a row with the correct default for each key`() {
-    let rows = Schema.reference.split(separator: "\n").dropFirst(2).map { $0.split(separator: " | ") }
-    #expect(rows.map { "\($0[0])" } == Schema.paths.map { "| `\($0)`" })
-    for (row, entry) in zip(rows, Schema.entries) {
-      let key = entry.key
-      let text = key.defaultValue?.scalar.map { Int($0.text) == nil ? "`\($0.text)` |" : "\($0.text) |" }
-      let said = String(row[2])
-      #expect(
-        said == (key.missingKeyHelp == nil ? text ?? said : "required |")
-          && (key.missingKeyHelp == nil) == (said != "required |")
-      )
-    }
+  @Test func `docs/profile.md has a row for each key`() throws {
+    try expectTable(Schema.reference, inPage: "docs/profile.md")
   }
 
   /// `expect` and `profile` also validate every other test profile in this target against the JSON Schema.

@@ -2,8 +2,6 @@ import Text
 import YAML
 
 /// A profile key, with its allowed values and its default.
-///
-/// docs/profile.md describes each key.
 struct Key: Sendable {
   /// The key's name, or `*` for any user-defined name.
   let name: String
@@ -16,6 +14,10 @@ struct Key: Sendable {
   let example: String?
   /// The unit of a numeric value.
   let unit: String?
+  /// Markdown for docs/profile.md and the JSON Schema.
+  let description: StaticString
+  /// Markdown that describes the default of a key without `defaultValue`.
+  let defaultDescription: StaticString?
 
   init(
     _ name: String,
@@ -23,7 +25,9 @@ struct Key: Sendable {
     default standard: YAMLNode? = nil,
     needed need: String? = nil,
     example: String? = nil,
-    unit: String? = nil
+    unit: String? = nil,
+    description: StaticString,
+    ifOmitted defaultDescription: StaticString? = nil
   ) {
     self.name = name
     self.shape = shape
@@ -31,6 +35,8 @@ struct Key: Sendable {
     self.missingKeyHelp = need
     self.example = example
     self.unit = unit
+    self.description = description
+    self.defaultDescription = defaultDescription
   }
 }
 

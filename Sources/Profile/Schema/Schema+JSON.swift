@@ -99,7 +99,7 @@ private struct SchemaWriter {
       schema = ["anyOf": [["$ref": "#/$defs/instanceType"], YAMLNode(.mapping(schema))]]
     default: break
     }
-    schema["description"] = Schema.descriptions[path].map(YAMLNode.string)
+    schema["description"] = .string(key.plainDescription)
     schema["default"] = key.defaultValue
     if let example = key.example.flatMap(Self.value) { schema["examples"] = [example] }
     return YAMLNode(.mapping(schema))

@@ -1,26 +1,27 @@
 import Text
+import YAML
 
-/// The descriptions of the profile keys, taken from docs/profile.md.
 extension Schema {
-  /// The Markdown table of keys in docs/profile.md.
+  /// The Markdown table of keys, which `make goldens` writes to docs/profile.md.
   package static var reference: String {
-    let heading = "| key | description | default |\n"
-    let parts = ProfileReference.profile.text.bytewise.split(separator: heading, maxSplits: 1)
-    return heading + parts[parts.count - 1].prefix(before: "\n\n") + "\n"
+    "| key | description | default |\n| --- | --- | --- |\n"
+      + entries.map { "| `\($0.path)` | \($0.key.description) |\($0.key.defaultCell.map { " \($0)" } ?? "") |\n" }
+      .joined()
+  }
+}
+
+extension Key {
+  fileprivate var defaultCell: String? {
+    if missingKeyHelp != nil { return "required" }
+    guard let text: String = defaultValue?.scalar?.text else { return defaultDescription?.description }
+    return Int(text) == nil ? "`\(text)`" : text
   }
 
-  /// The description of each key, by key path.
-  ///
-  /// Markdown links are removed, because they work only in docs/profile.md.
-  static let descriptions: [String: String] = {
-    let rows = reference.bytewise.split(separator: "\n").compactMap {
-      $0.removingPrefix("| `")?.bytewise.split(separator: " | ")
-    }
-    return Dictionary(uniqueKeysWithValues: rows.map { (String($0[0].prefix(before: "`")), plain($0[1])) })
-  }()
-
-  private static func plain(_ words: Substring) -> String {
-    let parts = words.bytewise.split(separator: "](#", omittingEmptySubsequences: false).map(String.init)
+  /// The description without links to sections, which work only in docs/profile.md.
+  var plainDescription: String {
+    let parts: [String] = "\(description)".bytewise.split(separator: "](#", omittingEmptySubsequences: false).map(
+      String.init
+    )
     var text = parts[0]
     for part in parts.dropFirst() {
       let pieces = part.bytewise.split(separator: ")", maxSplits: 1, omittingEmptySubsequences: false)

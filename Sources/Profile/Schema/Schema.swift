@@ -4,7 +4,7 @@ import YAML
 
 /// The table of profile keys, shared by the reader, its suggestions, shell completion and the JSON Schema.
 ///
-/// Keys are in the order of a typical profile. Their descriptions are in docs/profile.md.
+/// Keys are in the order of a typical profile.
 package enum Schema {
   /// The maximum number of items in a list, or in a mapping with user-defined keys.
   ///
@@ -19,14 +19,74 @@ package enum Schema {
   static let ports = Shape.integer(1...65_535)
 
   static let profile = Section([
-    Key("extends", .text(nil)),
-    Key("cluster", .text(.cluster), needed: "add a name, such as `cluster: prod`", example: "prod"),
-    Key("release", .text(nil), needed: "add a Confluent Platform version, such as `release: 8.3.0`", example: "8.3.0"),
-    Key("draft", .boolean, default: "false", example: "true"),
-    Key("cluster_id", .text(.clusterID), example: "q1Sh-9_ISia_zwGINzRvyQ"),
-    Key("kafka_cluster_id", .text(.kafkaClusterID), example: "3krrlqdPQh65fYAN99UInQ"),
-    Key("migration", .choice(of: MigrationStage.self), example: "controllers"),
-    Key("account", .text(.account), example: "'123456789012'"),
+    Key(
+      "extends",
+      .text(nil),
+      description:
+        "path of a base profile, relative to this file; mappings are merged key by key, and other values are replaced"
+    ),
+    Key(
+      "cluster",
+      .text(.cluster),
+      needed: "add a name, such as `cluster: prod`",
+      example: "prod",
+      description: "name of the cluster and of its output directory"
+    ),
+    Key(
+      "release",
+      .text(nil),
+      needed: "add a Confluent Platform version, such as `release: 8.3.0`",
+      example: "8.3.0",
+      description: "Confluent Platform version; `kafka-cloud-init catalog` lists the known releases"
+    ),
+    Key(
+      "draft",
+      .boolean,
+      default: "false",
+      example: "true",
+      description: """
+        `true` says that the cluster is not launched yet, so that any change is allowed; see \
+        [drafts](change.md#drafts). It is not inherited through `extends`
+        """
+    ),
+    Key(
+      "cluster_id",
+      .text(.clusterID),
+      example: "q1Sh-9_ISia_zwGINzRvyQ",
+      description: """
+        id that distinguishes the cluster from others with the same name. In KRaft mode it is also the Kafka cluster \
+        id. It has 22 characters, like the output of `kafka-storage random-uuid`, and must never change
+        """,
+      ifOmitted: "none. KRaft mode then derives the Kafka cluster id from the cluster name"
+    ),
+    Key(
+      "kafka_cluster_id",
+      .text(.kafkaClusterID),
+      example: "3krrlqdPQh65fYAN99UInQ",
+      description: """
+        Kafka's own cluster id, for a cluster that [migrates or has \
+        migrated](change.md#migrate-from-zookeeper-to-kraft) from ZooKeeper. It does not affect the data volumes' \
+        tags or UUIDs
+        """,
+      ifOmitted: "`cluster_id`"
+    ),
+    Key(
+      "migration",
+      .choice(of: MigrationStage.self),
+      example: "controllers",
+      description: """
+        stage of the [migration from ZooKeeper to KRaft](change.md#migrate-from-zookeeper-to-kraft): `controllers`, \
+        `brokers`, `kraft` or `finalized`
+        """,
+      ifOmitted: "none"
+    ),
+    Key(
+      "account",
+      .text(.account),
+      example: "'123456789012'",
+      description: "id of the AWS account, in quotes; `cluster.sh` refuses to run in any other account",
+      ifOmitted: "the account of the first launch"
+    ),
     Key(
       "nodes",
       .either(
@@ -35,12 +95,44 @@ package enum Schema {
         wanted: "a mapping or a list of nodes"
       ),
       needed: "add a count and host names, such as `nodes: {count: 1, host: kafka.example.com}`",
-      example: "{count: 3, host: 'kafka-{id}.example.internal'}"
+      example: "{count: 3, host: 'kafka-{id}.example.internal'}",
+      description: "a pattern for all nodes (`count`, `host` …), or a list of nodes (`id`, `host` …)"
     ),
-    Key("listeners", .list(.mapping(listener), least: 1), example: "[{name: PLAINTEXT, port: 29092}]"),
-    Key("tunnel", .mapping(tunnel), example: "{}"),
-    Key("security", .mapping(security), example: "{}"),
-    Key("metrics", .mapping(metrics), example: "{}"),
+    Key(
+      "listeners",
+      .list(.mapping(listener), least: 1),
+      example: "[{name: PLAINTEXT, port: 29092}]",
+      description: "broker listeners; the first that doesn't advertise `localhost` is the inter-broker listener",
+      ifOmitted: """
+        `PLAINTEXT` on port 29092 and `PLAINTEXT_HOST` on port 9092. Both advertise the node's host name, except \
+        that `PLAINTEXT_HOST` advertises `localhost` in a single-node cluster. A secured cluster has `INTERNAL` on \
+        port 29094 and `CLIENT` on port 9094 instead
+        """
+    ),
+    Key(
+      "tunnel",
+      .mapping(tunnel),
+      example: "{}",
+      description: """
+        adds the listener that `cluster.sh tunnel` forwards to your machine; `{}` is enough. It is published only on \
+        each instance's loopback address
+        """,
+      ifOmitted: "none; `tunnel` then works only with a single broker's `localhost` listener"
+    ),
+    Key(
+      "security",
+      .mapping(security),
+      example: "{}",
+      description: "enables TLS, client authentication and ACLs; `{}` is enough, see docs/secure.md",
+      ifOmitted: "anyone who can reach the ports can read and write"
+    ),
+    Key(
+      "metrics",
+      .mapping(metrics),
+      example: "{}",
+      description: "enables monitoring with Prometheus and Grafana; `{}` is enough, see docs/monitor.md",
+      ifOmitted: "no monitoring"
+    ),
     Key(
       "services",
       .either(
@@ -48,24 +140,86 @@ package enum Schema {
         .mapping(services),
         wanted: "a list of names or a mapping of names to settings"
       ),
-      example: "[broker, schema-registry]"
+      example: "[broker, schema-registry]",
+      description: """
+        a list of names, or a mapping of names to settings. Kafka itself is `broker`, plus `zookeeper` or \
+        `controller`. The companion services are `schema-registry`, `connect`, `rest-proxy` and `ksqldb-server` \
+        (`ksql-server` up to release 5.4). The web UI is `kafka-ui` or, in ZooKeeper mode only, `kafka-manager`
+        """,
+      ifOmitted: "[depends on the release](launch.md#zookeeper-or-kraft)"
     ),
     Key(
       "broker",
-      .mapping(Section([], others: Key("*", .setting(nil), example: "72"), names: .property)),
-      example: "{log.retention.hours: 72}"
+      .mapping(
+        Section(
+          [],
+          others: Key("*", .setting(nil), example: "72", description: "value of the property, as Kafka documents it"),
+          names: .property
+        )
+      ),
+      example: "{log.retention.hours: 72}",
+      description: """
+        broker properties by their Kafka names, such as `log.retention.hours: 72`, or \
+        `listener.name.client_tls.ssl.client.auth: required` for one listener
+        """
     ),
-    Key("topics", .mapping(topics), example: "{orders: {partitions: 6}}"),
-    Key("data", .mapping(data)),
-    Key("checkout", .mapping(checkout)),
-    Key("instance", .mapping(instance)),
-    Key("network", .mapping(network)),
-    Key("delivery", .list(.choice(of: DeliveryMethod.self)), example: "[terraform]"),
-    Key("identity", .choice(of: BrokerIdentity.self), default: "fixed", example: "volume"),
-    Key("route53", .mapping(route53)),
-    Key("lifecycle_hook", .boolean, example: "true"),
-    Key("alarms", .mapping(alarms)),
-    Key("backup", .mapping(backup), example: "{days: 7}"),
-    Key("cloud_config", .mapping(cloudConfig)),
+    Key(
+      "topics",
+      .mapping(topics),
+      example: "{orders: {partitions: 6}}",
+      description: "[topics](use.md#topics) to create, by name"
+    ),
+    Key("data", .mapping(data), description: "the data volume"),
+    Key("checkout", .mapping(checkout), description: "the cp-all-in-one repository that the nodes clone"),
+    Key("instance", .mapping(instance), description: "the EC2 instances"),
+    Key("network", .mapping(network), description: "the network that the instances are launched into"),
+    Key(
+      "delivery",
+      .list(.choice(of: DeliveryMethod.self)),
+      example: "[terraform]",
+      description: "which files to generate: `launch-template`, `autoscaling`, `terraform`, `cloudformation`",
+      ifOmitted: """
+        the previous render's value. The first render uses `[cloudformation]`. If no stack can be generated for the \
+        profile, for example because it has no zones, the first render uses `[launch-template]`
+        """
+    ),
+    Key(
+      "identity",
+      .choice(of: BrokerIdentity.self),
+      default: "fixed",
+      example: "volume",
+      description: """
+        how an instance gets its broker id. With `fixed`, each broker has its own launch template. With `volume`, \
+        all brokers share one launch template, and the id comes from a tag on the data volume
+        """
+    ),
+    Key(
+      "route53",
+      .mapping(route53),
+      description: "makes each node write its DNS record to a Route 53 hosted zone at boot"
+    ),
+    Key(
+      "lifecycle_hook",
+      .boolean,
+      example: "true",
+      description:
+        "whether an Auto Scaling group keeps a new instance in `Pending:Wait` until no partition is under-replicated",
+      ifOmitted: "`true` if `delivery` includes `terraform`, so that an apply waits for the brokers. Otherwise `false`"
+    ),
+    Key(
+      "alarms",
+      .mapping(alarms),
+      description: """
+        creates CloudWatch alarms for a broker that is down, a full disk and under-replicated partitions; `plan` \
+        shows the cost, see docs/monitor.md
+        """
+    ),
+    Key(
+      "backup",
+      .mapping(backup),
+      example: "{days: 7}",
+      description: "enables daily EBS snapshots of the data volumes; see docs/recover.md"
+    ),
+    Key("cloud_config", .mapping(cloudConfig), description: "additional cloud-init keys; see docs/cloud-config.md"),
   ])
 }

@@ -4,14 +4,26 @@ package import Diagnostics
 extension Schema {
   /// Where alarm notifications go: an email address or an SNS topic.
   static let alarms = Section([
-    Key("email", .text(.email), example: "ops@example.com"),
-    Key("sns", .text(.snsTopic), example: "arn:aws:sns:eu-west-1:123456789012:ops"),
+    Key(
+      "email",
+      .text(.email),
+      example: "ops@example.com",
+      description: "email address to notify; SNS first sends it a confirmation request"
+    ),
+    Key(
+      "sns",
+      .text(.snsTopic),
+      example: "arn:aws:sns:eu-west-1:123456789012:ops",
+      description: "ARN of an existing SNS topic to notify, instead of `email`"
+    ),
   ])
 
   /// The settings for daily snapshots of the data volumes.
   ///
   /// AWS keeps a snapshot for at most 100 years (Data Lifecycle Manager API reference, "RetainRule").
-  static let backup = Section([Key("days", .integer(1...36_500), default: 7, example: "30")])
+  static let backup = Section([
+    Key("days", .integer(1...36_500), default: 7, example: "30", description: "days to keep each snapshot")
+  ])
 }
 
 extension Profile {

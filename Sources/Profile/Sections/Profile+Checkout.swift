@@ -3,10 +3,29 @@ package import Diagnostics
 extension Schema {
   /// The profile keys that say where nodes download Confluent's cp-all-in-one repository from.
   static let checkout = Section([
-    Key("repository", .text(.repository), example: "https://git.example.com/cp-all-in-one.git"),
-    Key("ref", .text(.ref), example: "8.3.0-post"),
-    Key("directory", .text(.directory), example: "cp-all-in-one-community"),
-    Key("commit", .text(.commit), example: "0123456789abcdef0123456789abcdef01234567"),
+    Key(
+      "repository",
+      .text(.repository),
+      example: "https://git.example.com/cp-all-in-one.git",
+      description: "URL of the git repository",
+      ifOmitted: "depends on `release`"
+    ),
+    Key("ref", .text(.ref), example: "8.3.0-post", description: "branch or tag", ifOmitted: "depends on `release`"),
+    Key(
+      "directory",
+      .text(.directory),
+      example: "cp-all-in-one-community",
+      description: "directory that holds docker-compose.yml",
+      ifOmitted: "depends on `release`"
+    ),
+    Key(
+      "commit",
+      .text(.commit),
+      example: "0123456789abcdef0123456789abcdef01234567",
+      description: "full commit id to check out",
+      ifOmitted:
+        "depends on `release`. If you set another repository or branch, no commit is pinned and you get a warning"
+    ),
   ])
 }
 

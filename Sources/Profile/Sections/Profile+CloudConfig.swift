@@ -7,11 +7,27 @@ extension Schema {
   /// Additional cloud-init configuration.
   static let cloudConfig = Section(
     [
-      Key("packages", .list(.anything), example: "[jq]"),
-      Key("write_files", .list(.anything), example: "[{path: /etc/motd, content: hello}]"),
-      Key("runcmd", .list(.anything), example: "[echo done]"),
+      Key(
+        "packages",
+        .list(.anything),
+        example: "[jq]",
+        description:
+          "packages to install before `runcmd`, each a name or `[name, version]`; the broker starts even if one is unavailable"
+      ),
+      Key(
+        "write_files",
+        .list(.anything),
+        example: "[{path: /etc/motd, content: hello}]",
+        description: "files to write, as cloud-init documents them"
+      ),
+      Key(
+        "runcmd",
+        .list(.anything),
+        example: "[echo done]",
+        description: "commands to run once, after the first boot has started the broker"
+      ),
     ],
-    others: Key("*", .anything)
+    others: Key("*", .anything, description: "any other cloud-init key; some are rejected")
   )
 }
 

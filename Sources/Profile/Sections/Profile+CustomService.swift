@@ -86,29 +86,73 @@ extension Schema {
           wanted: "a port, or a mapping such as `{port: 9100, open_to: [administrators]}`"
         )
       ),
-      example: "[9100]"
+      example: "[9100]",
+      description: "custom services only: ports to publish, by default on 127.0.0.1; see docs/services.md"
     ),
-    Key("volumes", .list(.text(.serviceVolume)), example: "['/:/host:ro,rslave']"),
+    Key(
+      "volumes",
+      .list(.text(.serviceVolume)),
+      example: "['/:/host:ro,rslave']",
+      description: """
+        custom services only: mounts, as `SOURCE:TARGET` or `SOURCE:TARGET:ro`; the source is a path on the instance \
+        or the name of a directory on the data volume
+        """
+    ),
     Key(
       "files",
-      .mapping(Section([], others: Key("*", .content), names: .containerPath)),
-      example: "{/etc/proxy.conf: 'listen 80'}"
+      .mapping(Section([], others: Key("*", .content, description: "content of the file"), names: .containerPath)),
+      example: "{/etc/proxy.conf: 'listen 80'}",
+      description:
+        "custom services only: files to mount read-only, by path in the container; their content is stored in the user-data"
     ),
     Key(
       "command",
       .either(.text(nil), .list(.text(nil)), wanted: "a string or a list of strings"),
-      example: "['--path.rootfs=/host']"
+      example: "['--path.rootfs=/host']",
+      description: "custom services only: command to run",
+      ifOmitted: "the image's default command"
     ),
-    Key("depends_on", .list(.text(nil)), example: "[broker]"),
-    Key("user", .text(.serviceUser), example: "'1000:1000'"),
-    Key("network_mode", .choice(of: Host.self), example: "host"),
-    Key("pid", .choice(of: Host.self), example: "host"),
+    Key(
+      "depends_on",
+      .list(.text(nil)),
+      example: "[broker]",
+      description: "custom services only: services to start first"
+    ),
+    Key(
+      "user",
+      .text(.serviceUser),
+      example: "'1000:1000'",
+      description:
+        "custom services only: user to run as, uid or uid:gid; directories on the data volume belong to `data.owner`",
+      ifOmitted: "the image's default user"
+    ),
+    Key(
+      "network_mode",
+      .choice(of: Host.self),
+      example: "host",
+      description: "custom services only: `host` to use the instance's network, so that no port needs to be published",
+      ifOmitted: "the node's Compose network"
+    ),
+    Key(
+      "pid",
+      .choice(of: Host.self),
+      example: "host",
+      description: "custom services only: `host` to share the instance's PID namespace",
+      ifOmitted: "a private PID namespace"
+    ),
   ]
 
   private static let customPort = Section([
-    Key("port", ports, needed: "add a port, such as 9100", example: "9100"),
-    Key("target", ports, example: "80"),
-    Key("open_to", .list(.choice(of: Profile.CustomService.Audience.self)), example: "[administrators]"),
+    Key("port", ports, needed: "add a port, such as 9100", example: "9100", description: "port on the instance"),
+    Key("target", ports, example: "80", description: "port in the container", ifOmitted: "`port`"),
+    Key(
+      "open_to",
+      .list(.choice(of: Profile.CustomService.Audience.self)),
+      example: "[administrators]",
+      description:
+        "who may connect from other machines: `clients`, `nodes`, `administrators`; the generated security group allows them",
+      ifOmitted: "nobody"
+    ),
   ])
 }
 

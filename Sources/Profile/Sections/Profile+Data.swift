@@ -5,24 +5,95 @@ import YAML
 
 extension Schema {
   static let data = Section([
-    Key("device", .text(.device), default: "/dev/sdf", example: "/dev/sdg"),
-    Key("mount", .text(.mount), default: "/data", example: "/kafka"),
-    Key("owner", .text(.owner), example: "1000:1000"),
-    Key("options", .text(.mountOptions), default: "defaults,noatime,nofail", example: "defaults,nofail"),
-    Key("claim", .boolean, example: "true"),
-    Key("format", .choice(of: FormatPolicy.self), default: "if-unused", example: "never"),
-    Key("volume", .mapping(volume(size: 100))),
+    Key(
+      "device",
+      .text(.device),
+      default: "/dev/sdf",
+      example: "/dev/sdg",
+      description: "device name in the EC2 block device mapping"
+    ),
+    Key("mount", .text(.mount), default: "/data", example: "/kafka", description: "mount point"),
+    Key(
+      "owner",
+      .text(.owner),
+      example: "1000:1000",
+      description:
+        "user that owns the data and runs the broker and ZooKeeper, as uid or uid:gid; only for releases up to 5.5, whose images run as root",
+      ifOmitted: "depends on `release`"
+    ),
+    Key(
+      "options",
+      .text(.mountOptions),
+      default: "defaults,noatime,nofail",
+      example: "defaults,nofail",
+      description: "mount options; `nofail` is required, and [some are rejected](#mount-options)"
+    ),
+    Key(
+      "claim",
+      .boolean,
+      example: "true",
+      description: """
+        whether a new instance finds the previous instance's data volume by its tags and attaches it; `false` gives \
+        each new instance an empty volume
+        """,
+      ifOmitted: "`true` if the cluster uses Auto Scaling groups (any `delivery` except `launch-template`)"
+    ),
+    Key(
+      "format",
+      .choice(of: FormatPolicy.self),
+      default: "if-unused",
+      example: "never",
+      description: """
+        `if-unused`: a node formats its data volume if nothing has been written to it. `never`: the node waits until \
+        you run `sudo kafka-node format`
+        """
+    ),
+    Key("volume", .mapping(volume(size: 100, isRoot: false)), description: "the EBS volume"),
   ])
 
   /// The profile keys that configure an EBS volume; `size` is the default size in GiB.
-  static func volume(size: Int) -> Section {
+  static func volume(size: Int, isRoot: Bool) -> Section {
     Section([
-      Key("type", .choice(of: VolumeType.self), default: "gp3", example: "gp3"),
-      Key("size", .integer(1...65_536), default: .integer(size), example: "100", unit: "GiB"),
-      Key("iops", .integer(100...256_000), example: "4000"),
-      Key("throughput", .integer(125...2_000), example: "250", unit: "MiB a second"),
-      Key("encrypted", .boolean, default: true, example: "true"),
-      Key("kms_key", .text(.volumeKey), example: "alias/aws/ebs"),
+      Key(
+        "type",
+        .choice(of: VolumeType.self),
+        default: "gp3",
+        example: "gp3",
+        description: isRoot ? "EBS volume type of the root volume" : "EBS volume type"
+      ),
+      Key(
+        "size",
+        .integer(1...65_536),
+        default: .integer(size),
+        example: "100",
+        unit: "GiB",
+        description: "size in GiB"
+      ),
+      Key(
+        "iops",
+        .integer(100...256_000),
+        example: "4000",
+        description: "provisioned IOPS",
+        ifOmitted: "the EBS default"
+      ),
+      Key(
+        "throughput",
+        .integer(125...2_000),
+        example: "250",
+        unit: "MiB a second",
+        description: "provisioned throughput in MiB/s, gp3 only",
+        ifOmitted: "the EBS default"
+      ),
+      Key("encrypted", .boolean, default: true, example: "true", description: "whether EBS encrypts the volume"),
+      Key(
+        "kms_key",
+        .text(.volumeKey),
+        example: "alias/aws/ebs",
+        description: isRoot
+          ? "KMS key of the root volume: a key ARN, or `alias/aws/ebs`"
+          : "KMS key of the volume: a key ARN, or `alias/aws/ebs`; it can't change after the first launch",
+        ifOmitted: isRoot ? "`data.volume.kms_key`" : "the account's default EBS key"
+      ),
     ])
   }
 }

@@ -4,15 +4,52 @@ import YAML
 
 extension Schema {
   static let network = Section([
-    Key("vpc", .text(.vpc), example: "vpc-0123456789abcdef0"),
+    Key(
+      "vpc",
+      .text(.vpc),
+      example: "vpc-0123456789abcdef0",
+      description: "id of the VPC",
+      ifOmitted: "the VPC of the subnets, or else the default VPC"
+    ),
     Key(
       "subnets",
-      .mapping(Section([], others: Key("*", .text(.subnet), example: "subnet-0123456789abcdef0"), names: .zone)),
-      example: "{ap-northeast-2a: subnet-0123456789abcdef0}"
+      .mapping(
+        Section(
+          [],
+          others: Key(
+            "*",
+            .text(.subnet),
+            example: "subnet-0123456789abcdef0",
+            description: "id of the subnet in this zone"
+          ),
+          names: .zone
+        )
+      ),
+      example: "{ap-northeast-2a: subnet-0123456789abcdef0}",
+      description: "subnet for each Availability Zone, such as `{ap-northeast-2a: subnet-0123456789abcdef0}`",
+      ifOmitted: "the default subnets"
     ),
-    Key("clients", .list(.text(.addressRange)), example: "[10.0.0.0/16]"),
-    Key("administrators", .list(.text(.addressRange)), example: "[10.0.9.0/24]"),
-    Key("containers", .text(.addressRange), example: "172.30.0.0/24"),
+    Key(
+      "clients",
+      .list(.text(.addressRange)),
+      example: "[10.0.0.0/16]",
+      description: "CIDR blocks that clients connect from; include the VPC's CIDR block if clients run in the VPC",
+      ifOmitted: "every CIDR block of the VPC"
+    ),
+    Key(
+      "administrators",
+      .list(.text(.addressRange)),
+      example: "[10.0.9.0/24]",
+      description: "CIDR blocks that may reach the web UI and SSH"
+    ),
+    Key(
+      "containers",
+      .text(.addressRange),
+      example: "172.30.0.0/24",
+      description:
+        "private CIDR block for Docker's networks on each node, /12 to /24; it must not contain any host that containers connect to",
+      ifOmitted: "an unused /24 in 198.18.0.0/16"
+    ),
   ])
 
   static let route53 = Section([
@@ -20,7 +57,8 @@ extension Schema {
       "zone_id",
       .text(.hostedZone),
       needed: "add the ID of the Route 53 hosted zone that contains the nodes' host names",
-      example: "Z0123456789ABCDEFGHIJ"
+      example: "Z0123456789ABCDEFGHIJ",
+      description: "id of the hosted zone for the host names"
     )
   ])
 }

@@ -4,32 +4,81 @@ import YAML
 
 extension Schema {
   static let instance = Section([
-    Key("type", .text(.instanceType), default: "m5.large", example: "m5.xlarge"),
-    Key("memory", .memory, example: "8g"),
+    Key("type", .text(.instanceType), default: "m5.large", example: "m5.xlarge", description: "EC2 instance type"),
+    Key(
+      "memory",
+      .memory,
+      example: "8g",
+      description: "memory of the instance type, such as `8g`; required only for a type that the program doesn't know"
+    ),
     Key(
       "operating_system",
       .choice(of: OperatingSystem.self),
       default: "amazon-linux-2023",
-      example: "debian-13"
+      example: "debian-13",
+      description: "`amazon-linux-2023`, `amazon-linux-2`, `ubuntu-24.04`, `ubuntu-22.04`, `debian-13` or `debian-12`"
     ),
-    Key("image", .text(.machineImage), example: "ami-0123456789abcdef0"),
-    Key("profile", .text(.instanceProfile), example: "kafka-broker"),
-    Key("policies", .list(.text(.policy)), example: "[CloudWatchAgentServerPolicy]"),
+    Key(
+      "image",
+      .text(.machineImage),
+      example: "ami-0123456789abcdef0",
+      description: "id of an AMI with that operating system",
+      ifOmitted:
+        "the newest AMI at the first `cluster.sh launch`, which is [then pinned](change.md#update-the-operating-system)"
+    ),
+    Key(
+      "profile",
+      .text(.instanceProfile),
+      example: "kafka-broker",
+      description: "name of an existing instance profile for the nodes",
+      ifOmitted: "a generated instance profile, if the nodes need any IAM permissions"
+    ),
+    Key(
+      "policies",
+      .list(.text(.policy)),
+      example: "[CloudWatchAgentServerPolicy]",
+      description:
+        "managed policies to attach to the nodes' role: ARNs, or names of AWS managed policies. Not with `instance.profile`"
+    ),
     Key(
       "compose_image",
       .text(.image),
-      example: "123456789012.dkr.ecr.eu-west-1.amazonaws.com/docker/compose-bin:v2.40.3"
+      example: "123456789012.dkr.ecr.eu-west-1.amazonaws.com/docker/compose-bin:v2.40.3",
+      description:
+        "image to copy Docker Compose from if the operating system has no package, such as a copy of `docker/compose-bin` in your registry",
+      ifOmitted: "`docker/compose-bin` on Docker Hub"
     ),
     // EC2 accepts a hop limit from 1 to 64 (EC2 API, LaunchTemplateInstanceMetadataOptionsRequest).
-    Key("metadata_hop_limit", .integer(1...64), example: "2"),
-    Key("security_groups", .list(.text(.securityGroup)), example: "[sg-0123456789abcdef0]"),
-    Key("key_name", .text(.keyName), example: "operations"),
+    Key(
+      "metadata_hop_limit",
+      .integer(1...64),
+      example: "2",
+      description:
+        "hop limit of the instance metadata service, 1 to 64; with 2 or more, every container can use the instance's IAM role",
+      ifOmitted:
+        "1. In a cluster without `security`, nodes that run `connect` use 2, because connectors may need the role"
+    ),
+    Key(
+      "security_groups",
+      .list(.text(.securityGroup)),
+      example: "[sg-0123456789abcdef0]",
+      description: "ids of existing security groups",
+      ifOmitted: "a generated security group"
+    ),
+    Key("key_name", .text(.keyName), example: "operations", description: "name of the EC2 key pair for SSH"),
     // The default of 30 GiB is enough for the Git checkout and the Docker images of all services.
-    Key("root_volume", .mapping(volume(size: 30))),
+    Key("root_volume", .mapping(volume(size: 30, isRoot: true)), description: "the root volume"),
     Key(
       "tags",
-      .mapping(Section([], others: Key("*", .setting(.tagValue), example: "data"), names: .tagKey)),
-      example: "{team: data}"
+      .mapping(
+        Section(
+          [],
+          others: Key("*", .setting(.tagValue), example: "data", description: "value of the tag"),
+          names: .tagKey
+        )
+      ),
+      example: "{team: data}",
+      description: "tags for the instances and their volumes, such as `{team: data}`"
     ),
   ])
 }

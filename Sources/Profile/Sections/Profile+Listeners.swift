@@ -5,10 +5,37 @@ import YAML
 
 extension Schema {
   static let listener = Section([
-    Key("name", .text(.listener), needed: "add a listener name, such as PLAINTEXT", example: "CLIENTS"),
-    Key("port", ports, needed: "add a port, such as 29092", example: "9094"),
-    Key("protocol", .choice(of: SecurityProtocol.self), example: "PLAINTEXT"),
-    Key("advertise", .text(.advertised), default: "host", example: "local-ipv4"),
+    Key(
+      "name",
+      .text(.listener),
+      needed: "add a listener name, such as PLAINTEXT",
+      example: "CLIENTS",
+      description: "listener name, in upper case"
+    ),
+    Key(
+      "port",
+      ports,
+      needed: "add a port, such as 29092",
+      example: "9094",
+      description: "port, both in the container and on the instance"
+    ),
+    Key(
+      "protocol",
+      .choice(of: SecurityProtocol.self),
+      example: "PLAINTEXT",
+      description: "`PLAINTEXT`, `SSL`, `SASL_PLAINTEXT` or `SASL_SSL`; [see below](#tls-and-sasl)",
+      ifOmitted: "`SASL_SSL` in a secured cluster, otherwise `PLAINTEXT`"
+    ),
+    Key(
+      "advertise",
+      .text(.advertised),
+      default: "host",
+      example: "local-ipv4",
+      description: """
+        address to advertise: `host`, `localhost`, an instance metadata category (`local-ipv4`, `local-hostname`, \
+        `public-ipv4`, `public-hostname`), or a host name that contains `{id}` or a dot
+        """
+    ),
   ])
 }
 

@@ -2,7 +2,14 @@ import Diagnostics
 
 extension Schema {
   static let metrics = Section([
-    Key("services", .list(.choice(of: Profile.Metrics.Service.self)), example: "[node-exporter, kminion]")
+    Key(
+      "services",
+      .list(.choice(of: Profile.Metrics.Service.self)),
+      example: "[node-exporter, kminion]",
+      description:
+        "which of `prometheus`, `grafana`, `node-exporter` and `kminion` to run; with your own Prometheus, use `[node-exporter, kminion]`",
+      ifOmitted: "all four"
+    )
   ])
 }
 

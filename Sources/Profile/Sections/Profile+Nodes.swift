@@ -5,29 +5,59 @@ import YAML
 extension Schema {
   /// The short form of `nodes`, for nodes that differ only in ID and zone.
   static let nodePattern = Section([
-    Key("count", .integer(brokerCounts), needed: "add the number of nodes, or write `nodes` as a list", example: "3"),
-    Key("first_id", brokerIDs, default: 1, example: "101"),
+    Key(
+      "count",
+      .integer(brokerCounts),
+      needed: "add the number of nodes, or write `nodes` as a list",
+      example: "3",
+      description: "number of nodes, each with one broker; up to 1,000"
+    ),
+    Key(
+      "first_id",
+      brokerIDs,
+      default: 1,
+      example: "101",
+      description: "broker id of the first node; the others are numbered consecutively"
+    ),
     Key(
       "host",
       .text(.hostPattern),
       needed: "add the host name that clients connect to; {id} is replaced by the broker ID",
-      example: "'kafka-{id}.example.internal'"
+      example: "'kafka-{id}.example.internal'",
+      description: "host name that clients and other nodes resolve; `{id}` stands for the broker id"
     ),
-    Key("zones", .list(.text(.zone)), example: "[ap-northeast-2a, ap-northeast-2b]"),
+    Key(
+      "zones",
+      .list(.text(.zone)),
+      example: "[ap-northeast-2a, ap-northeast-2b]",
+      description: "Availability Zones, assigned to the nodes in turn; each becomes the broker's rack"
+    ),
   ])
 
   /// One entry in the list form of `nodes`.
   static let node = Section([
-    Key("id", brokerIDs, needed: "give each node in the list a broker ID", example: "1"),
+    Key("id", brokerIDs, needed: "give each node in the list a broker ID", example: "1", description: "broker id"),
     Key(
       "host",
       .text(.hostPattern),
       needed: "add the host name that clients connect to",
-      example: "kafka-1.example.internal"
+      example: "kafka-1.example.internal",
+      description: "host name"
     ),
-    Key("zone", .text(.zone), example: "ap-northeast-2a"),
-    Key("address", .text(.address), example: "10.0.1.11"),
-    Key("instance_type", .text(.instanceType), example: "m5.xlarge"),
+    Key("zone", .text(.zone), example: "ap-northeast-2a", description: "Availability Zone"),
+    Key(
+      "address",
+      .text(.address),
+      example: "10.0.1.11",
+      description: "fixed private IPv4 address; if every node has a fixed address, the cluster needs no DNS"
+    ),
+    Key(
+      "instance_type",
+      .text(.instanceType),
+      example: "m5.xlarge",
+      description: "EC2 instance type of this node",
+      ifOmitted: "`instance.type`"
+    ),
   ])
 }
 

@@ -6,33 +6,93 @@ import YAML
 extension Schema {
   /// Authentication and authorization settings.
   static let security = Section([
-    Key("authority_parameter", .text(.parameter), example: "/kafka/prod/authority"),
-    Key("kms_key", .text(.kmsKey), example: "1234abcd-12ab-34cd-56ef-1234567890ab"),
-    Key("authority_file", .text(.instanceFile), example: "/etc/kafka-authority.pem"),
-    Key("mechanism", .choice(of: ClientMechanism.self), default: "SCRAM-SHA-512", example: "PLAIN"),
-    Key("plaintext", .choice(of: PlaintextUse.self), example: "everybody"),
-    Key("zookeeper", .choice(of: ZooKeeperProtection.self), example: "tls"),
+    Key(
+      "authority_parameter",
+      .text(.parameter),
+      example: "/kafka/prod/authority",
+      description:
+        "Systems Manager parameter that holds the certificate authority (CA); `cluster.sh launch` creates it",
+      ifOmitted: "`/kafka-cloud-init/CLUSTER`. A single-node cluster keeps its CA on the data volume instead"
+    ),
+    Key(
+      "kms_key",
+      .text(.kmsKey),
+      example: "1234abcd-12ab-34cd-56ef-1234567890ab",
+      description: "id of your own KMS key for encrypting the CA parameter",
+      ifOmitted: "`alias/kafka-CLUSTER`, which `launch` creates"
+    ),
+    Key(
+      "authority_file",
+      .text(.instanceFile),
+      example: "/etc/kafka-authority.pem",
+      description:
+        "path of a CA file that you put on every instance, instead of using the CA parameter. The file can't be on the data volume"
+    ),
+    Key(
+      "mechanism",
+      .choice(of: ClientMechanism.self),
+      default: "SCRAM-SHA-512",
+      example: "PLAIN",
+      description: """
+        how clients authenticate: `SCRAM-SHA-512`, `PLAIN`, or `certificates` signed by the cluster's CA. With \
+        `PLAIN`, adding a user restarts every broker
+        """
+    ),
+    Key(
+      "plaintext",
+      .choice(of: PlaintextUse.self),
+      example: "everybody",
+      description:
+        "who may still connect without TLS while you secure a running cluster: first `everybody`, then `clients`",
+      ifOmitted: "nobody"
+    ),
+    Key(
+      "zookeeper",
+      .choice(of: ZooKeeperProtection.self),
+      example: "tls",
+      description: "`tls` makes ZooKeeper require TLS and client certificates; needs release 5.5.0 or later",
+      ifOmitted: "no TLS; writes need authentication"
+    ),
     Key(
       "users",
       .mapping(
         Section(
           [],
-          others: Key("*", .list(.mapping(acl)), example: "[{topic: orders}, {group: orders}]"),
+          others: Key(
+            "*",
+            .list(.mapping(acl)),
+            example: "[{topic: orders}, {group: orders}]",
+            description: "ACLs of this user, one item per resource"
+          ),
           names: .user
         )
       ),
-      example: "{orders: [{topic: orders}, {group: orders}]}"
+      example: "{orders: [{topic: orders}, {group: orders}]}",
+      description: "client users and their ACLs; the nodes generate the passwords or certificates",
+      ifOmitted: "one user, `client`, that can create, read and write every topic"
     ),
   ])
 
   /// One ACL entry: a resource and the operations allowed on it.
   private static let acl = Section([
-    Key("topic", .text(.topic), example: "orders"),
-    Key("group", .text(.group), example: "orders"),
-    Key("transactional_id", .text(.group), example: "orders-1"),
-    Key("cluster", .boolean, example: "true"),
-    Key("prefix", .boolean, default: false, example: "true"),
-    Key("operations", .list(.choice(of: ACL.Operation.self), least: 1), example: "[Read]"),
+    Key("topic", .text(.topic), example: "orders", description: "topic name; `*` matches every topic"),
+    Key("group", .text(.group), example: "orders", description: "consumer group name; `*` matches every group"),
+    Key("transactional_id", .text(.group), example: "orders-1", description: "transactional id; `*` matches every id"),
+    Key("cluster", .boolean, example: "true", description: "whether the ACL applies to the cluster resource"),
+    Key(
+      "prefix",
+      .boolean,
+      default: false,
+      example: "true",
+      description: "whether the ACL applies to every name that starts with the given name"
+    ),
+    Key(
+      "operations",
+      .list(.choice(of: ACL.Operation.self), least: 1),
+      example: "[Read]",
+      description: "Kafka operations to allow: `Read`, `Write`, `Create`, `Describe`, `All` …",
+      ifOmitted: "`[Read, Write]` for a topic, `[Read]` for a group, `[Write]` for a transactional id"
+    ),
   ])
 }
 

@@ -6,19 +6,57 @@ import YAML
 extension Schema {
   static let services = Section(
     [],
-    others: Key("*", .optional(.mapping(service)), example: "{heap: 1g}"),
+    others: Key(
+      "*",
+      .optional(.mapping(service)),
+      example: "{heap: 1g}",
+      description: """
+        settings of a service. If every listed service has settings, the unlisted default services run too. If any \
+        service is listed without settings, only the listed services run
+        """
+    ),
     isEmptyAllowed: false
   )
 
   private static let service = Section(
     [
-      Key("on", .list(brokerIDs), example: "[1]"),
-      Key("image", .text(.image), example: "registry.example.com/cp-kafka:8.3.0"),
-      Key("heap", .memory, example: "2g"),
+      Key(
+        "on",
+        .list(brokerIDs),
+        example: "[1]",
+        description: "ids of the nodes that run the service",
+        ifOmitted:
+          "every node. ZooKeeper and controllers run on the first 1, 3 or 5 nodes. The web UI runs on the first node"
+      ),
+      Key(
+        "image",
+        .text(.image),
+        example: "registry.example.com/cp-kafka:8.3.0",
+        description:
+          "image to run, as `[registry/]name:tag`, `name@digest` or both; it must match the release, see docs/services.md",
+        ifOmitted: "depends on `release`"
+      ),
+      Key(
+        "heap",
+        .memory,
+        example: "2g",
+        description: "Java heap size, such as `512m` or `2g`",
+        ifOmitted: "a share of the instance's memory"
+      ),
       Key(
         "environment",
-        .mapping(Section([], others: Key("*", .setting(nil), example: "'10000'"), names: .variable)),
-        example: "{KAFKA_JMX_PORT: '9101'}"
+        .mapping(
+          Section(
+            [],
+            others: Key("*", .setting(nil), example: "'10000'", description: "value of the variable"),
+            names: .variable
+          )
+        ),
+        example: "{KAFKA_JMX_PORT: '9101'}",
+        description: """
+          environment variables of the container. You can't set variables that the program sets, such as `CLUSTER_ID`. \
+          A port in a variable such as `KAFKA_JMX_PORT` is published on 127.0.0.1 only
+          """
       ),
     ] + customService
   )

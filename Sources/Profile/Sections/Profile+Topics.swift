@@ -5,18 +5,48 @@ import YAML
 extension Schema {
   static let topics = Section(
     [],
-    others: Key("*", .optional(.mapping(topic)), example: "{partitions: 6}"),
+    others: Key(
+      "*",
+      .optional(.mapping(topic)),
+      example: "{partitions: 6}",
+      description: "a topic; leave the value empty for the defaults"
+    ),
     names: .declaredTopic
   )
 
   private static let topic = Section([
     // `PartitionCountRule` applies the exact limit of a KRaft controller.
-    Key("partitions", .integer(1...10_000), example: "6"),
-    Key("replicas", .integer(brokerCounts), example: "3"),
+    Key(
+      "partitions",
+      .integer(1...10_000),
+      example: "6",
+      description: "number of partitions; it can grow but never shrink",
+      ifOmitted: "`broker.num.partitions`, or else 1"
+    ),
+    Key(
+      "replicas",
+      .integer(brokerCounts),
+      example: "3",
+      description: "replication factor",
+      ifOmitted: "`broker.default.replication.factor`, or else the number of brokers, up to 3"
+    ),
     Key(
       "config",
-      .mapping(Section([], others: Key("*", .setting(nil), example: "86400000"), names: .property)),
-      example: "{retention.ms: 86400000}"
+      .mapping(
+        Section(
+          [],
+          others: Key(
+            "*",
+            .setting(nil),
+            example: "86400000",
+            description: "value of the setting, as Kafka documents it",
+            ifOmitted: "the brokers' setting"
+          ),
+          names: .property
+        )
+      ),
+      example: "{retention.ms: 86400000}",
+      description: "topic settings by their Kafka names, such as `retention.ms: 86400000`"
     ),
   ])
 }

@@ -3,7 +3,15 @@ import YAML
 
 extension Schema {
   // Opening a port below 1024 on the user's machine would need root.
-  static let tunnel = Section([Key("base_port", .integer(1024...65_535), example: "19000")])
+  static let tunnel = Section([
+    Key(
+      "base_port",
+      .integer(1024...65_535),
+      example: "19000",
+      description: "the listener's port on the instances. Each broker advertises `localhost` and this port plus its id",
+      ifOmitted: "a multiple of 100 from 20000 to 28900, derived from the cluster's name"
+    )
+  ])
 }
 
 extension Profile {
