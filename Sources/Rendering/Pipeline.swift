@@ -1,4 +1,5 @@
 package import Bootstrap
+import Catalog
 import Change
 package import Cluster
 package import Diagnostics
@@ -51,10 +52,32 @@ package struct Pipeline {
   }
 
   private func resolve(into diagnostics: inout DiagnosticCollector) -> [ResolvedProfile] {
-    let resolved = profiles.compactMap { ResolvedProfile($0, for: purpose, loadState: loadState, into: &diagnostics) }
+    let resolved = profiles.compactMap { resolve($0, into: &diagnostics) }
     if let upstream { diagnostics.append(contentsOf: upstream.diagnostics) }
     Self.checkConflicts(among: resolved.map(\.cluster), into: &diagnostics)
     return resolved
+  }
+
+  private func resolve(_ profile: Document, into diagnostics: inout DiagnosticCollector) -> ResolvedProfile? {
+    // Keep each profile's errors separate, so that one run reports the errors of all profiles.
+    var found: DiagnosticCollector = profile.diagnostics
+    defer { diagnostics.append(contentsOf: found.sortedByLocation) }
+    guard let tree: YAMLNode = profile.tree, let request: ClusterRequest = ClusterRequest(tree, into: &found) else {
+      return nil
+    }
+    let state: PreviousState? = request.name.flatMap(loadState).map { request.isDraft ? $0.forDraft : $0 }
+    let carryover: Carryover =
+      purpose == .paste && state?.deployment == nil ? .forPasting : state?.carryover ?? .forPasting
+    if let cluster: Cluster = request.resolved(with: carryover, into: &found) {
+      return ResolvedProfile(cluster: cluster, state: state, carryover: carryover)
+    }
+    // A distant release often rejects settings that the running one needs. The route says when to change them.
+    if let deployment: Deployment = state?.deployment ?? state?.replacedDraft,
+      let release: Release = tree.mapping?["release"]?.scalar.flatMap({ Release.named($0.text) })
+    {
+      UpgradeRoute(from: deployment, toNewer: release)?.report(isDraft: state?.replacedDraft != nil, into: &diagnostics)
+    }
+    return nil
   }
 
   private func render(_ profile: ResolvedProfile, by program: String, into diagnostics: inout DiagnosticCollector)

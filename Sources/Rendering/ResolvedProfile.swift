@@ -1,5 +1,3 @@
-import Catalog
-import Change
 import Cluster
 import Diagnostics
 import State
@@ -11,43 +9,6 @@ struct ResolvedProfile {
   /// The previous render; nil if it is not compared.
   let state: PreviousState?
   let carryover: Carryover
-
-  /// Resolves a profile, or returns nil if it has errors.
-  ///
-  /// The state is loaded as soon as the cluster's name is known.
-  init?(
-    _ profile: Pipeline.Document,
-    for purpose: Pipeline.Purpose,
-    loadState: (String) -> PreviousState?,
-    into diagnostics: inout DiagnosticCollector
-  ) {
-    // Keep each profile's errors separate, so that one run reports the errors of all profiles.
-    var found = profile.diagnostics
-    var route: UpgradeRoute?
-    var state: PreviousState?
-    defer {
-      route?.report(isDraft: state?.replacedDraft != nil, into: &diagnostics)
-      diagnostics.append(contentsOf: found.sortedByLocation)
-    }
-    var carryover = Carryover.forPasting
-    let load = { (name: String, isDraft: Bool) in
-      state = loadState(name).map { isDraft ? $0.forDraft : $0 }
-      if let state, purpose != .paste || state.deployment != nil { carryover = state.carryover }
-      return carryover
-    }
-    guard let tree = profile.tree, let cluster = Cluster.resolve(tree, carryover: load, into: &found) else {
-      // A distant release often rejects settings that the running one needs. The route says when to change them.
-      if let deployment = state?.deployment ?? state?.replacedDraft,
-        let release = profile.tree?.mapping?["release"]?.scalar.flatMap({ Release.named($0.text) })
-      {
-        route = UpgradeRoute(from: deployment, toNewer: release)
-      }
-      return nil
-    }
-    self.cluster = cluster
-    self.state = state
-    self.carryover = carryover
-  }
 
   /// Warns if the cluster uses the name of a built-in profile.
   ///

@@ -19,7 +19,9 @@ package func read(_ source: Source) -> (document: YAMLNode?, profile: Profile?, 
 /// Resolves a profile to a cluster.
 package func decide(_ source: Source) -> (cluster: Cluster?, diagnostics: DiagnosticCollector) {
   var diagnostics = DiagnosticCollector()
-  let cluster = YAMLNode.parse(source, into: &diagnostics).flatMap { Cluster.resolve($0, into: &diagnostics) }
+  let cluster = YAMLNode.parse(source, into: &diagnostics).flatMap { ClusterRequest($0, into: &diagnostics) }?.resolved(
+    into: &diagnostics
+  )
   return (cluster, diagnostics)
 }
 

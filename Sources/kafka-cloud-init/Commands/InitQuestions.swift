@@ -253,7 +253,7 @@ struct InitQuestions {
     if let overlap = Self.overlap(in: profile.users) { return "\(overlap.message); \(overlap.help)" }
     var found = DiagnosticCollector()
     let document = YAMLNode.parse(Source(name: "", bytes: profile.yamlBytes), into: &found)
-    _ = document.flatMap { Cluster.resolve($0, into: &found) }
+    _ = document.flatMap { ClusterRequest($0, into: &found) }?.resolved(into: &found)
     return found.all.first { $0.severity == .error }.map { $0.help ?? $0.message }
   }
 
