@@ -8,12 +8,12 @@ import YAML
 enum SystemFiles {
   private static let units = "/etc/systemd/system"
 
-  static func all(of cluster: Cluster) -> [NodeFile] {
+  static func all(of cluster: Cluster, networkCount: Int) -> [NodeFile] {
     var files = [
       NodeFile(path: "\(units)/kafka-node.service", content: service(deletesRecord: cluster.managedZone != nil)),
       NodeFile(path: "\(units)/kafka-node-boot.service", content: bootService),
       NodeFile(path: "\(units)/docker.service.d/kafka-node.conf", content: dockerDropIn(of: cluster)),
-      NodeFile(path: "/etc/docker/daemon.json", content: dockerSettings(of: cluster)),
+      NodeFile(path: "/etc/docker/daemon.json", content: dockerSettings(of: cluster, networkCount: networkCount)),
     ]
     if cluster.alarmReceiver != nil { files += alarms }
     if cluster.isSecured { files += renewal }
@@ -111,9 +111,9 @@ enum SystemFiles {
   /// The contents of Docker's daemon.json.
   ///
   /// `live-restore` keeps the broker running during a Docker update, and the `local` driver rotates logs.
-  private static func dockerSettings(of cluster: Cluster) -> String {
+  private static func dockerSettings(of cluster: Cluster, networkCount: Int) -> String {
     let networks = cluster.network.containers
-    let pool = #"{"base": "\#(networks.composePool)", "size": \#(networks.length(of: cluster.networkCount))}"#
+    let pool = #"{"base": "\#(networks.composePool)", "size": \#(networks.length(of: networkCount))}"#
     let daemon = #"{"live-restore": true, "log-driver": "local", "bip": "\#(networks.bridge)""#
     return #"\#(daemon), "default-address-pools": [\#(pool)]}"# + "\n"
   }

@@ -83,8 +83,10 @@ package struct UserDataBuilder: Sendable {
       isCompressed
       ? file.item
       : ["path": .string(file.path), "encoding": "gz+b64", "content": .string(base64(script.packedSupport))]
+    let networkCount: Int = launches.joined().map(\.networkCount).max() ?? 1
     commonFiles =
-      acls.filter { !$0.isBundled }.map(\.item) + SystemFiles.all(of: cluster).map(\.item) + [main, support]
+      acls.filter { !$0.isBundled }.map(\.item) + SystemFiles.all(of: cluster, networkCount: networkCount).map(\.item)
+      + [main, support]
   }
 
   private static func supportFile(of script: BootScript) -> NodeFile {

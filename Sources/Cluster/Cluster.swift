@@ -80,10 +80,8 @@ package struct Cluster: Sendable {
   package let composeImage: String
   /// Images in Amazon ECR, including those of an `--upstream` compose file.
   package internal(set) var privateImages: [PrivateImage] = []
-  /// The number of Docker networks on each node, besides the default bridge.
-  package var networkCount = 1
   /// The content that nodes download because it does not fit into the user-data; nil if everything fits.
-  package var bundle: BundleContent?
+  package internal(set) var bundle: BundleContent?
   package let rootVolume: Volume
   package let keyName: String?
   /// The ids of existing security groups; empty if the program creates a security group.

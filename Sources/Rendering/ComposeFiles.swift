@@ -53,12 +53,4 @@ struct ComposeFiles {
         : "shorten or remove long values in the profile"
     )
   }
-
-  /// Adds what only the compose files can tell about a cluster: its private images and its number of networks.
-  func completing(_ cluster: Cluster) -> Cluster {
-    var cluster = cluster
-    cluster.registerPrivateImages(nodes.joined().flatMap(\.images))
-    cluster.networkCount = nodes.joined().map(\.networkCount).max() ?? 1
-    return cluster
-  }
 }

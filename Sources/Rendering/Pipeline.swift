@@ -86,12 +86,7 @@ package struct Pipeline {
     let (cluster, state, upstream) = (profile.cluster, profile.state, upstream?.tree)
     guard let compose = ComposeFiles(of: cluster, upstream: upstream, carryover: profile.carryover, into: &diagnostics)
     else { return nil }
-    let userData = UserDataPacker.smallestForm(
-      of: compose.completing(cluster),
-      nodes: compose.nodes,
-      composeFiles: compose.trees,
-      encoding: encoding
-    )
+    let userData = UserDataPacker.smallestForm(of: cluster, compose: compose, encoding: encoding)
 
     if purpose == .write { profile.checkName(into: &diagnostics) }
     var ofChange = DiagnosticCollector()

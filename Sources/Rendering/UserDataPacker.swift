@@ -19,9 +19,7 @@ struct UserDataPacker {
   /// For comparison, a secured cluster of 1,000 nodes needs 43 MiB.
   private static let maxDocumentBytes = 64 << 20
 
-  /// The cluster.
-  ///
-  /// If the user-data is too large for EC2, the cluster gains a bundle to download at boot, and an IAM role to read it.
+  /// The cluster with the images and the bundle that this form of user-data downloads.
   let cluster: Cluster
   let builder: UserDataBuilder
   /// Each node's entry in the render manifest, by broker id.
@@ -38,30 +36,19 @@ struct UserDataPacker {
   ///
   /// Takes the first form that fits for every node: plain, gzip, then gzip with more and more files in a bundle. If none
   /// fits, the result contains the error from the last attempt.
-  static func smallestForm(
-    of cluster: Cluster,
-    nodes: [[RenderedNode]],
-    composeFiles: [Int: YAMLNode],
-    encoding: Encoding
-  ) -> UserDataPacker {
-    func attempt(_ cluster: Cluster, isCompressed: Bool) -> UserDataPacker {
+  static func smallestForm(of cluster: Cluster, compose: ComposeFiles, encoding: Encoding) -> UserDataPacker {
+    let images: [String] = compose.nodes.joined().flatMap(\.images)
+    func attempt(bundle: BundleContent?, isCompressed: Bool) -> UserDataPacker {
       UserDataPacker(
-        of: cluster,
-        nodes: nodes,
-        composeFiles: composeFiles,
+        of: cluster.downloading(images: images, bundle: bundle),
+        compose: compose,
         encoding: encoding,
         isCompressed: isCompressed
       )
     }
-    var fitted = attempt(cluster, isCompressed: encoding.isCompressed)
+    var fitted: UserDataPacker = attempt(bundle: nil, isCompressed: encoding.isCompressed)
     let bundles: [BundleContent?] = [nil] + BundleContent.allCases.filter { $0 != .monitoring || cluster.hasMetrics }
-    for content in bundles where fitted.needsSmallerForm {
-      var cluster = cluster
-      cluster.bundle = content
-      // Update the instance profiles, because nodes need an IAM role to download the bundle.
-      cluster.registerPrivateImages(nodes.joined().flatMap(\.images))
-      fitted = attempt(cluster, isCompressed: true)
-    }
+    for bundle in bundles where fitted.needsSmallerForm { fitted = attempt(bundle: bundle, isCompressed: true) }
     return fitted
   }
 
@@ -72,21 +59,15 @@ struct UserDataPacker {
       && launches.first?.userData.gzip != nil && !CloudFormation.canShareText(of: launches.map(\.document))
   }
 
-  private init(
-    of cluster: Cluster,
-    nodes: [[RenderedNode]],
-    composeFiles: [Int: YAMLNode],
-    encoding: Encoding,
-    isCompressed: Bool
-  ) {
+  private init(of cluster: Cluster, compose: ComposeFiles, encoding: Encoding, isCompressed: Bool) {
     self.cluster = cluster
-    builder = UserDataBuilder(for: nodes, in: cluster, isCompressed: isCompressed)
+    builder = UserDataBuilder(for: compose.nodes, in: cluster, isCompressed: isCompressed)
     var total = 0
-    for (launch, nodes) in zip(cluster.nodeGroups, nodes) {
+    for (launch, nodes) in zip(cluster.nodeGroups, compose.nodes) {
       let template = LaunchTemplate(of: launch, in: cluster)
       let facts = nodes.map { Rendering.manifestEntry(for: $0, of: nodes, by: template, in: cluster) }
       for (node, facts) in zip(nodes, facts) { manifestEntries[node.node.id] = facts }
-      let launchHash = AcceptedHashes.launchHash(of: zip(nodes, facts).map { ($1, composeFiles[$0.node.id]) })
+      let launchHash = AcceptedHashes.launchHash(of: zip(nodes, facts).map { ($1, compose.trees[$0.node.id]) })
       launchHashes.append(launchHash)
       let userData = builder.userData(of: launch, nodes, launchHash: launchHash)
       total += userData.document.count

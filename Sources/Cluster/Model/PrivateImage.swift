@@ -15,6 +15,7 @@ package struct PrivateImage: Sendable, Hashable {
   /// Example: `123456789012.dkr.ecr.eu-west-1.amazonaws.com/kafka:8.3.0` (Amazon ECR user guide, "Private registry
   /// authentication").
   init?(_ reference: String) {
+    guard reference.bytewise.contains(".dkr.") else { return nil }
     let path = ImageReference(reference).repository
     registry = String(path.prefix(before: "/"))
     name = path.removingPrefix("\(registry)/").map(String.init) ?? ""

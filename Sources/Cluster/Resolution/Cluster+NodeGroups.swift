@@ -31,14 +31,17 @@ extension Cluster {
     instanceProfile?.value ?? (needsPermissions ? hasVolumeIdentity ? stackName : "\(stackName)-\(directory)" : nil)
   }
 
-  /// Records which of the nodes' images are in Amazon ECR.
+  /// A copy of the cluster whose nodes have the IAM roles to download these images and this bundle.
   ///
-  /// Pulling from ECR needs IAM permissions, so the launch templates' instance profiles are updated too.
-  package mutating func registerPrivateImages(_ images: [String]) {
-    privateImages = PrivateImage.all(of: images + [composeImage])
+  /// The profile alone determines neither: an upstream compose file can add images, and the size of the user-data selects the bundle.
+  package func downloading(images: [String], bundle: BundleContent?) -> Cluster {
+    var copy: Cluster = self
+    copy.privateImages = PrivateImage.all(of: images + [composeImage])
+    copy.bundle = bundle
     for index in nodeGroups.indices {
-      nodeGroups[index].instanceProfile = roleName(of: nodeGroups[index].directoryName)
+      copy.nodeGroups[index].instanceProfile = copy.roleName(of: nodeGroups[index].directoryName)
     }
+    return copy
   }
 
   /// The default hop limit of the instance metadata service.
