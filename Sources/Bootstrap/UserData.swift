@@ -28,7 +28,7 @@ package struct UserData: Sendable {
 
   /// The name and description of each boot step that the given nodes run.
   package static func steps(of nodes: [RenderedNode], in cluster: Cluster) -> [(step: String, text: String)] {
-    BootScript.descriptions(of: nodes, in: cluster)
+    BootPart.needed(by: nodes, in: cluster).filter(\.isStep).map { ($0.name, $0.summary) }
   }
 
   /// Writes the document as YAML.

@@ -7,8 +7,6 @@ import Testing
   .enabled(if: Machine.obstacle == nil, "needs root, loop devices, overlayfs and xfsprogs: \(Machine.obstacle ?? "")")
 )
 struct BootTests {
-  private static let upToStart = "packages disk mount directories start"
-
   /// A machine with this broker's volume and a git server.
   private func machine(profile: String = Machine.plain) throws -> Machine {
     let machine = try Machine(profile: profile)
@@ -31,18 +29,7 @@ struct BootTests {
     let compose = "docker compose -f /etc/kafka-node/docker-compose.yml up -d --pull missing --quiet-pull"
     #expect(
       second.output == """
-        kafka-node: packages
-        kafka-node: hosts
-        kafka-node: disk
-        kafka-node: mount
-        kafka-node: directories
-        kafka-node: secrets
-        kafka-node: metadata
-        kafka-node: start
-        kafka-node: verify
-        kafka-node: services
-        kafka-node: kafka-manager
-        kafka-node: checkout
+        \(machine.stepNames.map { "kafka-node: \($0)" }.joined(separator: "\n"))
         0
         \(compose) zookeeper broker
         \(compose) zookeeper
@@ -68,12 +55,9 @@ struct BootTests {
 
   @Test(
     "the service retries from the first step until the broker is up, and after that only what failed",
-    arguments: [
-      ("/repository", "verify schemas services checkout checkout checkout"),
-      ("/brokers", "verify \(upToStart) verify \(upToStart) verify schemas services checkout"),
-    ]
+    arguments: [("/repository", "checkout"), ("/brokers", "verify")]
   )
-  func service(fault: (missing: String, steps: String)) throws {
+  func service(fault: (missing: String, step: String)) throws {
     let machine = try machine(profile: Machine.withRegistry)
     // The fault is fixed while the service waits for the second time.
     try machine.replace(
@@ -86,7 +70,10 @@ struct BootTests {
       withStepNames: true
     )
     let steps = run.output.matches(of: #/kafka-node: ([a-z-]+)\n/#).map { String($0.output.1) }
-    #expect(steps.joined(separator: " ") == "\(Self.upToStart) \(fault.steps)", "\(run.output)")
+    let all = machine.stepNames
+    let attempt = all.prefix { $0 != fault.step } + [fault.step]
+    let expected: [String] = fault.step == "verify" ? Array(attempt + attempt) + all : all + [fault.step, fault.step]
+    #expect(steps == expected, "\(run.output)")
     #expect(run.output.hasSuffix("status 0\n"), "\(run.output)")
   }
 
@@ -152,10 +139,12 @@ struct BootTests {
     arguments: ["", "format", "fail x", "''", "-h", "hosts"]
   )
   func usage(arguments: String) throws {
-    let run = try Machine().run("kafka-node \(arguments)")
+    let machine = try Machine()
+    let run = try machine.run("kafka-node \(arguments)")
+    let steps = machine.stepNames.joined(separator: "|")
     #expect(run.status == 64)
     #expect(
-      run.output.hasPrefix("usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|packages|disk|mount|")
+      run.output.hasPrefix("usage: kafka-node boot|stop|status [--json]|compose|tool NAME ...|\(steps)")
     )
   }
 

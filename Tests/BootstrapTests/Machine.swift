@@ -123,6 +123,11 @@ final class Machine {
   /// The UUID of the data volume of the node, broker 1.
   var uuid: String { NodeEnvironment.volumeUUID([cluster, "1"]) }
 
+  /// The boot steps in the node's user-data.
+  var stepNames: [String] {
+    (environment.firstMatch(of: #/\nSTEPS='(.*)'/#)?.1 ?? "").split(separator: " ").map(String.init)
+  }
+
   init(_ settings: [String: String] = [:], profile: String = Machine.plain) throws {
     let name = "c-\(UUID().uuidString.prefix(8).lowercased())"
     cluster = name

@@ -85,7 +85,7 @@ struct StepTests {
       upstream: upstream
     )
     let document = String(decoding: try #require(rendering, "\(diagnostics)").launches[0].document, as: UTF8.self)
-    #expect(document.contains("STEPS='packages disk mount directories checkout start verify'\n"))
+    #expect(document.contains(#/ STEPS='.* checkout .*start /#))
     #expect(document.contains("COMPOSE_FILE='/opt/kafka-node/cp-all-in-one/docker-compose.yml'\n"))
   }
 

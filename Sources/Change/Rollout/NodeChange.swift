@@ -1,3 +1,4 @@
+import Bootstrap
 import Catalog
 import Cluster
 import Services
@@ -103,7 +104,8 @@ package struct NodeChange: Hashable, Sendable {
       if let name = key.removingPrefix("node.env.").map(String.init) {
         // Ignore a removed setting: it does no harm on a running node.
         guard let value = new[key] else { continue }
-        if !NodeEntry.lists.contains(name) || !Self.words(value, of: name).isSubset(of: Self.words(old[key], of: name))
+        if NodeVariable.replacements[name] != .ifItemAdded
+          || !Self.words(value, of: name).isSubset(of: Self.words(old[key], of: name))
         {
           variables.append(name)
         }

@@ -1,3 +1,4 @@
+import Bootstrap
 import Cluster
 import Services
 import Text
@@ -14,27 +15,11 @@ package enum NodeEntry {
   /// The JSON key under which the render manifest stores a node's boot steps version.
   package static let stepsKey = "boot_steps"
 
-  /// The variables in node.env that the user controls through the profile; all others are internal.
-  package static let settings: Set = [
-    "CLUSTER", "CLUSTER_ID", "DEVICE", "FORMAT", "MOUNT", "FSTAB_OPTIONS", "OWNER", "REPOSITORY", "DIRECTORY",
-    "INSTANCE_METADATA",
-    "HOST", "HOSTED_ZONE", "NAMESPACE", "HOSTS", "AUTHORITY_PARAMETER", "AUTHORITY_FILE", "CLIENT_MECHANISM",
-    "SECURITY_PROTOCOL",
-    "ZOOKEEPER_ACL",
-  ]
-
   /// The JSON key under which the render manifest stores a hash of the profile's users and ACLs.
   package static let aclDigestKey = "rights"
 
   /// The JSON key of a hash of the deny ACLs, which this program adds.
   package static let denialsKey = "denials"
-
-  /// The variables in node.env whose values are lists.
-  ///
-  /// Removing an item needs no action, because a leftover item on a running node does no harm.
-  package static let lists: Set = [
-    "DATA_DIRECTORIES", "PACKAGES", "SECRETS", "CERTIFICATES", "CERTIFICATE_NAMES", "JAAS", "TLS_LISTENERS", "STEPS",
-  ]
 }
 
 /// Helpers that build a node's entry in the render manifest.
@@ -64,13 +49,12 @@ extension Mapping {
     }
   }
 
-  /// Adds the boot step settings that come from the profile.
+  /// Adds the boot step settings whose change requires a new instance.
   package mutating func add(settings: [(name: String, value: String)], createsUsers: Bool) {
     // Record `HOST` only if the node writes its own DNS record. Otherwise no boot step reads it.
-    let unread = settings.contains { $0.name == "HOSTED_ZONE" && !$0.value.isEmpty } ? ["STEPS"] : ["STEPS", "HOST"]
+    let readsHost: Bool = settings.contains { $0.name == "HOSTED_ZONE" && !$0.value.isEmpty }
     for (name, value) in settings
-    where !unread.contains(name) && !value.isEmpty
-      && (NodeEntry.settings.contains(name) || NodeEntry.lists.contains(name))
+    where !value.isEmpty && NodeVariable.replacements[name, default: .never] != .never && (readsHost || name != "HOST")
     {
       // Strip the `# kafka-node` comment, so that it doesn't count as a change. kafka-cloud-init has added that comment
       // to its /etc/hosts lines since version 0.3.

@@ -106,7 +106,9 @@ import Testing
     #expect(names.count > 6)
     let use = "(Service|[^\\w)\\]])\\.(\(names.joined(separator: "|")))\\b"
     // These two files list shell files, such as connect.sh as `.connect`.
-    let exempt = ["Sources/Services/", "Sources/Operations/ClusterScript+Parts.swift", "Sources/Bootstrap/BootScript.swift"]
+    let exempt = [
+      "Sources/Services/", "Sources/Operations/ClusterScript+Parts.swift", "Sources/Bootstrap/BootPart+All.swift",
+    ]
     #expect(try Self.lines(with: use).filter { line in !exempt.contains(where: line.hasPrefix) } == [])
   }
 

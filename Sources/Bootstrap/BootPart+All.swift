@@ -1,0 +1,225 @@
+import Catalog
+import Cluster
+import Compose
+import Diagnostics
+import Services
+
+extension BootPart {
+  /// All shell files in the `Steps` directory, with their variables.
+  ///
+  /// The steps are in boot order. A failing step blocks all later steps, so important steps come first. If a step is
+  /// listed twice, its two conditions exclude each other.
+  static let all: [BootPart] = [
+    .functions(.head, .main).reading([
+      NodeVariable("CLUSTER", needsNewInstance: .ifChanged) { $0.cluster.name },
+      NodeVariable("CLUSTER_ID", needsNewInstance: .ifChanged) { $0.cluster.explicitClusterID?.value },
+      NodeVariable("BROKER_ID", needsNewInstance: .never) { String($0.node.id) },
+    ]),
+    .functions(.devices),
+    .functions(.common),
+    .functions(.main),
+    .functions(.runner).reading([
+      NodeVariable("STEPS", needsNewInstance: .never) { words($0.steps.map(\.name)) },
+      NodeVariable("OPTIONAL_STEPS", needsNewInstance: .never) { words($0.steps.filter(\.isOptional).map(\.name)) },
+    ]),
+    .functions(.docker).reading([
+      NodeVariable("COMPOSE_FILE", needsNewInstance: .never) {
+        ($0.rendered.needsCheckout ? "/opt/kafka-node/\($0.cluster.checkout.directory)" : "/etc/kafka-node")
+          + "/docker-compose.yml"
+      },
+      NodeVariable("COMPOSE_IMAGE", needsNewInstance: .never) { $0.cluster.composeImage },
+    ]),
+    .functions(.imds) { $1.callsAWS || !$1.instanceMetadataPaths.isEmpty },
+    .functions(.aws) { $1.callsAWS },
+    .functions(.guard) { $1.isSecured },
+    .step(.packages),
+    .functions(.beforeBundle) { $1.waitsForBundle },
+    .step(.bundle, with: "[a bundle](#the-bundle) with steps") { $1.waitsForBundle },
+    .step(.registries, with: "images in Amazon ECR") { !$1.privateImages.isEmpty }.reading([
+      NodeVariable("REGISTRIES", needsNewInstance: .never) {
+        words(Set($0.cluster.privateImages.map(\.registry)).sorted())
+      }
+    ]),
+    .step(.hosts, with: "`nodes` with `address`") { !$1.namedPeers(of: $0.node).isEmpty }.reading([
+      // The `# kafka-node` suffix identifies the lines that this program adds to /etc/hosts.
+      NodeVariable("HOSTS", needsNewInstance: .ifChanged) {
+        $0.cluster.namedPeers(of: $0.node).map { "\($0.address) \($0.host) # kafka-node" }.joined(separator: "\n")
+      }
+    ]),
+    .step(.claim, with: "Auto Scaling groups, `data: {claim: true}`") { $1.claimsVolumes },
+    .functions(.volumeIdentity) { $1.hasVolumeIdentity },
+    .step(.earlierVolume, with: "`cluster_id`") { $1.explicitClusterID != nil }.reading([
+      NodeVariable("EARLIER_UUID", needsNewInstance: .never) {
+        NodeEnvironment.volumeUUID([$0.cluster.name, String($0.node.id)])
+      }
+    ]),
+    .step(.disk, .main).reading([
+      NodeVariable("DEVICE", needsNewInstance: .ifChanged) { $0.cluster.data.device },
+      NodeVariable("VOLUME_UUID", needsNewInstance: .never) {
+        NodeEnvironment.volumeUUID(
+          [$0.cluster.name, String($0.node.id), $0.cluster.explicitClusterID?.value].compactMap(\.self)
+        )
+      },
+    ]),
+    .functions(.format) { $1.data.format == .never }.reading([
+      NodeVariable("FORMAT", needsNewInstance: .ifChanged) { $0.cluster.data.format.rawValue }
+    ]),
+    .step(.mount, .main).reading([
+      NodeVariable("MOUNT", needsNewInstance: .ifChanged) { $0.cluster.data.mount.value },
+      NodeVariable("FSTAB_OPTIONS", needsNewInstance: .ifChanged) { $0.cluster.data.options },
+    ]),
+    .step(.directories, .main).reading([
+      NodeVariable("OWNER", needsNewInstance: .ifChanged) {
+        "\($0.cluster.data.owner.uid):\($0.cluster.data.owner.gid)"
+      },
+      NodeVariable("DATA_DIRECTORIES", needsNewInstance: .ifItemAdded) {
+        $0.cluster.dataDirectories(of: $0.node).joined(separator: " ")
+      },
+    ]),
+    .step(.checkout, .main, with: "a compose file that refers to its repository") { node, _ in node.needsCheckout }
+      .reading(checkoutVariables),
+    .step(.secrets, with: "generated passwords, or the step `metadata`") {
+      !$1.instanceMetadataPaths.isEmpty || !secrets(of: $0.node, in: $1).isEmpty
+    }.reading([
+      NodeVariable("SECRETS", needsNewInstance: .ifItemAdded) {
+        secrets(of: $0.node, in: $0.cluster).joined(separator: " ")
+      }
+    ]),
+    .step(.metadata, with: "`advertise: public-ipv4` and similar") { !$1.instanceMetadataPaths.isEmpty }.reading([
+      NodeVariable("INSTANCE_METADATA", needsNewInstance: .ifChanged) {
+        words($0.cluster.instanceMetadataPaths.map { "\(AdvertisedHost.variable(ofInstanceMetadata: $0))=\($0)" })
+      }
+    ]),
+    .step(.keys, with: "`security`") { $1.isSecured }.reading([
+      NodeVariable("CERTIFICATES", needsNewInstance: .ifItemAdded) { words($0.cluster.certificates(on: $0.node)) },
+      NodeVariable("CERTIFICATE_NAMES", needsNewInstance: .ifItemAdded) {
+        words($0.cluster.certificateNames(of: $0.node))
+      },
+      NodeVariable("JAAS", needsNewInstance: .ifItemAdded) { words($0.cluster.jaasServices(on: $0.node).map(\.name)) },
+      // Each name selects a shell function that prints JAAS configuration. For example, `scram` selects `print_scram_logins`.
+      NodeVariable("LOGINS", needsNewInstance: .never) {
+        ($0.cluster.security?.mechanism == .plain ? "plain" : "scram") + ($0.cluster.hasZooKeeper ? " zookeeper" : "")
+      },
+      NodeVariable("CLIENT_MECHANISM", needsNewInstance: .ifChanged) { $0.cluster.security?.mechanism.rawValue },
+      // Kafka Manager finds the brokers in ZooKeeper, and needs to know which listener to use.
+      NodeVariable("SECURITY_PROTOCOL", needsNewInstance: .ifChanged) {
+        $0.cluster.mode == .zookeeper ? $0.cluster.interBrokerListener.securityProtocol.value.rawValue : nil
+      },
+      NodeVariable("ZOOKEEPER", needsNewInstance: .never) { $0.cluster.plainZooKeeper(on: $0.node) },
+      NodeVariable("ZOOKEEPER_ACL", needsNewInstance: .ifChanged) {
+        $0.cluster.mode == .zookeeper ? $0.cluster.zooKeeperACL : nil
+      },
+    ]),
+    .functions(.stores) { $1.isSecured }.reading([
+      NodeVariable("KEY_STORE_OPTIONS", needsNewInstance: .never) {
+        $0.cluster.release.readsAES && $0.cluster.servicesWithCertificates(on: $0.node).allSatisfy(\.readsAES)
+          ? "-keypbe AES-256-CBC -certpbe AES-256-CBC -macalg sha256"
+          : "-keypbe PBE-SHA1-3DES -certpbe PBE-SHA1-3DES -macalg sha1"
+      }
+    ]),
+    .functions(.renewal) { $1.isSecured },
+    .functions(.caParameter) { $1.security?.parameter != nil }.reading([
+      NodeVariable("AUTHORITY_PARAMETER", needsNewInstance: .ifChanged) { $0.cluster.security?.parameter }
+    ]),
+    .functions(.caFile) { $1.security?.file != nil }.reading([
+      NodeVariable("AUTHORITY_FILE", needsNewInstance: .ifChanged) { $0.cluster.security?.file }
+    ]),
+    .functions(.caOwn) { $1.isSecured && !$1.sharesCA },
+    .functions(.scramLogins) { $1.isSecured && $1.security?.mechanism != .plain },
+    .functions(.plainLogins) { $1.security?.mechanism == .plain },
+    .functions(.zookeeperLogins) { $1.isSecured && $1.hasZooKeeper },
+    .step(.metricsAgent, with: "`metrics`, up to release 6.1") { $1.hasMetrics && !$1.release.hasMetricsAgent },
+    // Register the DNS record before the broker starts, because other nodes look up the broker's host name as soon as it joins.
+    .step(.route53, with: "`route53`") { $1.hostedZone != nil }.reading([
+      NodeVariable("HOST", needsNewInstance: .ifChanged) { $0.node.host },
+      NodeVariable("HOSTED_ZONE", needsNewInstance: .ifChanged) { $0.cluster.hostedZone },
+    ]),
+    .functions(.leave) { $1.managedZone != nil },
+    .step(.start, .main).reading([
+      NodeVariable("BROKER_SERVICES", needsNewInstance: .never) { $0.rendered.brokerServices.joined(separator: " ") }
+    ]),
+    .step(.verify),
+    .functions(.kafka).reading([
+      NodeVariable("BOOTSTRAP", needsNewInstance: .never) { $0.cluster.clientSettings.bootstrap }
+    ]),
+    .step(.alarms, with: "`alarms`") { $1.alarmReceiver != nil }.reading([
+      NodeVariable("NAMESPACE", needsNewInstance: .ifChanged) { $0.cluster.stackName }
+    ]),
+    .step(.signal, isOptional: true, with: "`delivery: [cloudformation]`, without `security`") {
+      $1.signalsStack && !$1.isSecured
+    },
+    .functions(.createTopic) { $0.firstTopic != nil || $1.createsTopics(on: $0.node) },
+    .step(.schemas, with: "`schema-registry`") { node, _ in node.firstTopic != nil }.reading([
+      NodeVariable("SCHEMAS", needsNewInstance: .never) {
+        $0.rendered.firstTopic.map { "\($0.name) --replication-factor \($0.copies)" }
+      }
+    ]),
+    .step(.passwords, with: "`security`: [users](secure.md) with passwords") {
+      $1.isSecured && $1.security?.mechanism != .certificates
+    },
+    .step(.userCertificates, with: "`security`: users with certificates") { $1.hasUserCertificates },
+    .step(.zookeeper, with: "`security`, on one node") { $1.createsUsers(on: $0.node) && $1.mode == .zookeeper },
+    .step(.newUsers, with: "`security`, on one node") { $1.createsUsers(on: $0.node) },
+    // In a secured cluster, signal CloudFormation only after the users and ACLs exist, because clients need them.
+    .step(.signal, isOptional: true, with: "`delivery: [cloudformation]` and `security`") {
+      $1.signalsStack && $1.isSecured
+    },
+    .functions(.acls) { $1.canCreateUsers(on: $0.node) },
+    .functions(.scramUsers) {
+      $1.canCreateUsers(on: $0.node) && $1.security?.mechanism == .scramSHA512 && !$1.keepsUsersInZooKeeper
+    },
+    .functions(.zookeeperUsers) { $1.canCreateUsers(on: $0.node) && $1.keepsUsersInZooKeeper },
+    .step(.pem, with: "`security` and `metrics`") { $1.isSecured && $1.hasMetrics },
+    .step(.services, with: "companion services") { node, _ in node.hasOtherServices },
+    .step(.lifecycleHook, with: "`lifecycle_hook`") { $1.hasLifecycleHook }.reading([
+      NodeVariable("GROUP", needsNewInstance: .never) { context in
+        context.cluster.nodeGroups.first { $0.nodes.contains { $0.id == context.node.id } }?.name
+      }
+    ]),
+    .step(.topics, isOptional: true, with: "[`topics`](use.md#topics), on the first node") {
+      $1.createsTopics(on: $0.node)
+    }.reading([
+      NodeVariable("BROKER_COUNT", needsNewInstance: .never) { String($0.cluster.nodes.count) }
+    ]),
+    .step(.bundle, isOptional: true, with: "a bundle with only the monitoring files") {
+      $1.bundle == .monitoring && $1.files(on: [$0.node]).contains(where: $1.isBundled)
+    },
+    .step(.kafkaManager, with: "`kafka-manager`") { node, cluster in
+      cluster.services(on: node.node).contains { $0.facts.service.bootStep == "kafka-manager" }
+    },
+    .step(.extraPackages, isOptional: true, with: "`cloud_config: {packages: […]}`") { !$1.packages.isEmpty }.reading([
+      NodeVariable("PACKAGES", needsNewInstance: .ifItemAdded) { context in
+        words(context.cluster.packages.map { $0.argument(on: context.cluster.operatingSystem) })
+      }
+    ]),
+    .step(.checkout, .main, isOptional: true, with: "any other compose file") { node, _ in !node.needsCheckout }
+      .reading(checkoutVariables),
+    .functions(.room),
+    .functions(.status).reading([
+      NodeVariable("NAME", needsNewInstance: .never) { $0.cluster.needsHostNames ? $0.node.host : nil }
+    ]),
+    .functions(.tool).reading([
+      // Before Kafka 2.5, kafka-console-producer needs `--broker-list` instead of `--bootstrap-server` (KIP-499).
+      NodeVariable("PRODUCER_OPTION", needsNewInstance: .never) {
+        $0.cluster.release.number < Version(5, 5, 0) ? "--broker-list" : nil
+      }
+    ]),
+    .functions(.toolSettings) { $1.isSecured },
+  ]
+
+  private static let checkoutVariables: [NodeVariable] = [
+    NodeVariable("REPOSITORY", needsNewInstance: .ifChanged) { $0.cluster.checkout.repository },
+    NodeVariable("COMMIT", needsNewInstance: .never) { $0.cluster.commit ?? $0.cluster.checkout.ref },
+    NodeVariable("DIRECTORY", needsNewInstance: .ifChanged) { $0.cluster.checkout.directory },
+  ]
+
+  /// Joins words with spaces.
+  ///
+  /// Returns nil for an empty list, so that the variable is omitted.
+  private static func words(_ items: [String]) -> String? { items.isEmpty ? nil : items.joined(separator: " ") }
+
+  /// The secrets that a node's compose file reads from its `.env`.
+  private static func secrets(of node: ClusterNode, in cluster: Cluster) -> [String] {
+    (cluster.isSecured ? [Certificate.password] : []) + cluster.services(on: node).flatMap(\.facts.service.secrets)
+  }
+}

@@ -1,0 +1,19 @@
+import TestSupport
+import Testing
+
+@testable import Bootstrap
+
+@Suite struct StepTableTests {
+  @Test func `the boot page describes each step with the first sentence of its comment`() throws {
+    let rows = BootPart.all.filter(\.isStep).map {
+      "| `\($0.name)` | \($0.summary.replacing(/\. [A-Z].*/, with: ".")) | \($0.conditionDescription) |\n"
+    }
+    try expectTable("| step | what it does | with |\n| --- | --- | --- |\n" + rows.joined(), inPage: "docs/node.md")
+  }
+
+  @Test func `each variable is declared for only one file`() {
+    for (name, declarations) in Dictionary(grouping: NodeVariable.all, by: \.variable.name) {
+      #expect(Set(declarations.map { BootPart.all[$0.part].name }).count == 1, "\(name)")
+    }
+  }
+}
