@@ -8,19 +8,23 @@ extension BootPart {
   /// All shell files in the `Steps` directory, with their variables.
   ///
   /// The steps are in boot order. A failing step blocks all later steps, so important steps come first. If a step is
-  /// listed twice, its two conditions exclude each other.
+  /// listed twice, its two conditions exclude each other. Files with similar text are adjacent, which helps gzip.
   static let all: [BootPart] = [
     .functions(.head, .main).reading([
       NodeVariable("CLUSTER", needsNewInstance: .ifChanged) { $0.cluster.name },
       NodeVariable("CLUSTER_ID", needsNewInstance: .ifChanged) { $0.cluster.explicitClusterID?.value },
       NodeVariable("BROKER_ID", needsNewInstance: .never) { String($0.node.id) },
     ]),
+    .functions(.formatIfUnused) { $1.data.format != .never },
     .functions(.devices),
-    .functions(.common),
-    .functions(.main),
     .functions(.runner).reading([
       NodeVariable("STEPS", needsNewInstance: .never) { words($0.steps.map(\.name)) },
       NodeVariable("OPTIONAL_STEPS", needsNewInstance: .never) { words($0.steps.filter(\.isOptional).map(\.name)) },
+    ]),
+    .functions(.common),
+    .functions(.main),
+    .functions(.kafka).reading([
+      NodeVariable("BOOTSTRAP", needsNewInstance: .never) { $0.cluster.clientSettings.bootstrap }
     ]),
     .functions(.docker).reading([
       NodeVariable("COMPOSE_FILE", needsNewInstance: .never) {
@@ -29,6 +33,7 @@ extension BootPart {
       },
       NodeVariable("COMPOSE_IMAGE", needsNewInstance: .never) { $0.cluster.composeImage },
     ]),
+    .functions(.volumeCheck) { !$1.claimsVolumes },
     .functions(.imds) { $1.callsAWS || !$1.instanceMetadataPaths.isEmpty },
     .functions(.aws) { $1.callsAWS },
     .functions(.guard) { $1.isSecured },
@@ -139,9 +144,6 @@ extension BootPart {
       NodeVariable("BROKER_SERVICES", needsNewInstance: .never) { $0.rendered.brokerServices.joined(separator: " ") }
     ]),
     .step(.verify),
-    .functions(.kafka).reading([
-      NodeVariable("BOOTSTRAP", needsNewInstance: .never) { $0.cluster.clientSettings.bootstrap }
-    ]),
     .step(.alarms, with: "`alarms`") { $1.alarmReceiver != nil }.reading([
       NodeVariable("NAMESPACE", needsNewInstance: .ifChanged) { $0.cluster.stackName }
     ]),

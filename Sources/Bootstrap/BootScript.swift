@@ -35,7 +35,7 @@ struct BootScript {
         ? cluster.bundle == .fullWithMainSteps : cluster.waitsForBundle
     }
     func text(where isIncluded: (BootPart) -> Bool) -> String {
-      Self.withoutUnusedCalls(parts.filter(isIncluded).map(\.text).joined(separator: "\n"), among: parts)
+      parts.filter(isIncluded).map(\.text).joined(separator: "\n")
     }
     main = "\(Self.shebang)\(text { $0.destination == .main && !isBundled($0) })\nmain \"$@\"\n"
     let kept = text { $0.destination == .support && !isBundled($0) }
@@ -49,23 +49,24 @@ struct BootScript {
   ///
   /// Only secured clusters have code whose indentation matters (Python), and their user-data is too large for that form.
   var packedSupport: [UInt8] {
-    let lines = support.bytewise.split(separator: "\n").map { $0.utf8.drop { $0 == UInt8(ascii: " ") } }
-    return gzip(lines.flatMap { Array($0) + [UInt8(ascii: "\n")] }, isOneLanguage: true)
-  }
-
-  /// Removes each line `if is_defined NAME; then …; fi` whose function NAME none of `parts` defines.
-  private static func withoutUnusedCalls(_ source: String, among parts: [BootPart]) -> String {
-    source.bytewise.split(separator: "\n", omittingEmptySubsequences: false).filter { line in
-      guard let call = line.removingPrefix("  if is_defined "), call.bytewise.hasSuffix("; fi") else { return true }
-      return parts.contains { $0.text.bytewise.contains("\(call.prefix(before: ";"))() {") }
-    }.joined(separator: "\n")
+    var bytes: [UInt8] = []
+    for line in Array(support.utf8).lines where !line.isEmpty {
+      bytes += line.drop { $0 == UInt8(ascii: " ") }
+      bytes.append(UInt8(ascii: "\n"))
+    }
+    return gzip(bytes, isOneLanguage: true)
   }
 
   /// Removes comments and blank lines, as `grep -Ev '^ *(#|$)'` does.
   private static func stripped(_ source: String) -> String {
-    let lines = Array(source.utf8).lines.filter { line in
-      line.first { $0 != UInt8(ascii: " ") }.map { $0 != UInt8(ascii: "#") } ?? false
+    var bytes: [UInt8] = []
+    for line in Array(source.utf8).lines {
+      guard let first: UInt8 = line.first(where: { $0 != UInt8(ascii: " ") }), first != UInt8(ascii: "#") else {
+        continue
+      }
+      bytes += line
+      bytes.append(UInt8(ascii: "\n"))
     }
-    return String(decoding: lines.flatMap { $0 + [UInt8(ascii: "\n")] }, as: UTF8.self)
+    return String(decoding: bytes, as: UTF8.self)
   }
 }

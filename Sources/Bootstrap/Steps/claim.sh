@@ -47,6 +47,12 @@ is_copy() { [ -s $CLAIMED_BY ] && instance_metadata instance-id | grep -qvxFf $C
 # Keeps a copy from reporting metrics and from starting Docker, which restarts the containers before any boot step has run.
 check_claim() { ! is_copy || fail_as_copy; }
 
+# Runs before Docker starts. Unless containers are running, it also fails if a copy of the data volume is attached.
+check_volume() {
+  check_claim
+  pgrep containerd-shim || find_by_uuid
+}
+
 fail_as_copy() { fail "this instance is a copy of $(< $CLAIMED_BY), so its data may be stale. Terminate it."; }
 
 # Reports why no volume can be claimed.

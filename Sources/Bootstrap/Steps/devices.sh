@@ -1,6 +1,8 @@
 #!/bin/bash
 # This file holds the volume's serial number while mkfs runs.
-export MKFS_MARKER=/etc/kafka-node/formatting
+MKFS_MARKER=/etc/kafka-node/formatting
+
+# Variables that are set only in a pipeline or a command substitution need no `local`.
 
 # format_disk runs wipefs first, because the random bytes of a new volume can look like a signature.
 
@@ -24,7 +26,6 @@ find_by_uuid() {
 # the name, with or without /dev/, at the start of the last 1,024 bytes of the NVMe controller data. Source: EC2 user guide, "Amazon
 # EBS and NVMe".
 find_by_name() {
-  local disk
   readlink -e "${DEVICE/sd/xvd}" || for disk in /dev/nvme*n1; do
     [[ /dev/$(device_name "$disk") != *"$DEVICE" ]] || echo "$disk"
   done | grep .
@@ -34,7 +35,6 @@ device_name() { nvme id-ctrl -b "$1" | tail -c 1024 | head -c 32 | tr -d '\0 '; 
 
 # Prints the device names of all attached volumes.
 device_names() {
-  local disk
   for disk in /dev/nvme*n1; do device_name "$disk"; echo; done
   ls /dev/xvd?
 } 2> /dev/null
@@ -46,7 +46,6 @@ volume_serial() { lsblk -dno SERIAL "$1" | grep -o 'vol[0-9a-f]*'; }
 # Fails if an unreadable disk may be this broker's volume. blkid ignores disks with read errors, so the function reads the UUID from
 # each superblock directly. Only NVMe and Xen disks (major numbers 259 and 202) can be EBS volumes.
 check_disks_readable() {
-  local disk
   lsblk -dnpo NAME -I 259,202 | while read -r disk; do
     # If the read fails, the pattern is only `*`, which matches any UUID.
     [[ ${VOLUME_UUID//-/} != $(od -An -j32 -N16 -tx1 "$disk" | tr -d ' ')* ]] ||
@@ -57,7 +56,6 @@ check_disks_readable() {
 # Prints samples of a disk: the first 8 MiB, the last MiB, and 512 evenly spaced blocks of 16 KiB. Also prints the blocks at 64 and
 # 128 MiB, where Btrfs and ext4 keep backup superblocks. Fails if any read fails.
 read_samples() {
-  local blocks block
   blocks=$(blockdev --getsize64 "$1") && blocks=$((blocks / 16384)) &&
     dd if="$1" bs=16K count=512 status=none && dd if="$1" bs=16K skip=$((blocks - 64)) status=none || return
   for block in 4096 8192 $(seq 0 $((blocks / 512)) $((blocks - 1))); do

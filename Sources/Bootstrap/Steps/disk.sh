@@ -24,9 +24,7 @@ is_unused() {
 }
 
 format_disk() {
-  if is_defined check_format_policy; then check_format_policy "$1"; fi
-  volume_serial "$1" > "$MKFS_MARKER" || true
-  sync
+  start_mkfs "$1"
   wipefs -a "$1"
   mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
   udevadm trigger --settle --name-match="$1"

@@ -33,10 +33,3 @@ stop_containers() {
   [ "$(systemctl is-system-running)" != stopping ] || docker stop -t 120 broker || true
   compose stop
 }
-
-# Runs before Docker starts. Fails if both the data volume and a copy of it are attached, because the wrong one may be mounted.
-# Skips the check while containers are running (each has a containerd-shim process).
-check_volume() {
-  if is_defined check_claim; then check_claim; fi
-  pgrep containerd-shim || find_by_uuid
-}

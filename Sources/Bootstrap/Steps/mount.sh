@@ -4,8 +4,7 @@ step_mount() {
   local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
   mountpoint -q "$MOUNT" || lock_mount_point
   if ! grep -qxF "$line" /etc/fstab; then
-    awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > $new
-    echo "$line" >> $new
+    { awk -v mount="$MOUNT" '$2 != mount' /etc/fstab; echo "$line"; } > $new
     sync
     mv $new /etc/fstab
     systemctl daemon-reload

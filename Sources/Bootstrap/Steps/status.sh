@@ -27,8 +27,8 @@ describe_node() {
   journalctl -b -t kafka-node -n 20
 }
 
+# Runs in a subshell, so its variables need no `local`.
 find_problems() {
-  local address name
   list_steps | sed -n 's/^\([^:]*\):failed/step \1 failed/p'
   for name in / "$MOUNT"; do
     # Docker waits for the data volume, and with `identity: volume` the node has no host name until then.

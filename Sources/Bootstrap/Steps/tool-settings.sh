@@ -1,12 +1,9 @@
 #!/bin/bash
-# name_settings_option TOOL: renames the option for the client settings in BOOTSTRAP, if the tool has its own name for it.
-name_settings_option() {
-  local option=--command-config
-  case $1 in
-    kafka-cluster) option=--config ;;
-    kafka-console-consumer) option=--consumer.config ;;
-    kafka-console-producer) option=--producer.config ;;
-    kafka-leader-election) option=--admin.config ;;
-  esac
-  BOOTSTRAP=${BOOTSTRAP/--command-config/$option}
-}
+# For `kafka-node tool NAME`, renames the option for the client settings in BOOTSTRAP if the tool has its own name for it. A sourced
+# file sees the arguments of kafka-node.
+case ${1-}:${2-} in
+  tool:kafka-cluster) BOOTSTRAP=${BOOTSTRAP/--command-/--} ;;
+  tool:kafka-console-consumer) BOOTSTRAP=${BOOTSTRAP/--command-/--consumer.} ;;
+  tool:kafka-console-producer) BOOTSTRAP=${BOOTSTRAP/--command-/--producer.} ;;
+  tool:kafka-leader-election) BOOTSTRAP=${BOOTSTRAP/--command-/--admin.} ;;
+esac

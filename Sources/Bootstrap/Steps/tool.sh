@@ -11,7 +11,6 @@ run_tool() {
     kafka-cluster) words=2 ;;
     *) servers='' ;;
   esac
-  if is_defined name_settings_option; then name_settings_option "${1-}"; fi
   if [ "$servers" ] && [[ ! $* =~ --(bootstrap-|zookeeper)|producer.*--broker-list ]]; then
     set -- "${@:1:words}" $servers $BOOTSTRAP "${@:words + 1}"
   fi

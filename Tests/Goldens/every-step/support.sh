@@ -1,6 +1,15 @@
 #!/bin/bash
+# Records the volume that is about to be formatted, for was_mkfs_interrupted. With `data: {format: never}`, format.sh replaces this
+# file.
+start_mkfs() {
+  volume_serial "$1" > "$MKFS_MARKER" || true
+  sync
+}
+
 # This file holds the volume's serial number while mkfs runs.
-export MKFS_MARKER=/etc/kafka-node/formatting
+MKFS_MARKER=/etc/kafka-node/formatting
+
+# Variables that are set only in a pipeline or a command substitution need no `local`.
 
 # format_disk runs wipefs first, because the random bytes of a new volume can look like a signature.
 
@@ -24,7 +33,6 @@ find_by_uuid() {
 # the name, with or without /dev/, at the start of the last 1,024 bytes of the NVMe controller data. Source: EC2 user guide, "Amazon
 # EBS and NVMe".
 find_by_name() {
-  local disk
   readlink -e "${DEVICE/sd/xvd}" || for disk in /dev/nvme*n1; do
     [[ /dev/$(device_name "$disk") != *"$DEVICE" ]] || echo "$disk"
   done | grep .
@@ -34,7 +42,6 @@ device_name() { nvme id-ctrl -b "$1" | tail -c 1024 | head -c 32 | tr -d '\0 '; 
 
 # Prints the device names of all attached volumes.
 device_names() {
-  local disk
   for disk in /dev/nvme*n1; do device_name "$disk"; echo; done
   ls /dev/xvd?
 } 2> /dev/null
@@ -46,7 +53,6 @@ volume_serial() { lsblk -dno SERIAL "$1" | grep -o 'vol[0-9a-f]*'; }
 # Fails if an unreadable disk may be this broker's volume. blkid ignores disks with read errors, so the function reads the UUID from
 # each superblock directly. Only NVMe and Xen disks (major numbers 259 and 202) can be EBS volumes.
 check_disks_readable() {
-  local disk
   lsblk -dnpo NAME -I 259,202 | while read -r disk; do
     # If the read fails, the pattern is only `*`, which matches any UUID.
     [[ ${VOLUME_UUID//-/} != $(od -An -j32 -N16 -tx1 "$disk" | tr -d ' ')* ]] ||
@@ -57,7 +63,6 @@ check_disks_readable() {
 # Prints samples of a disk: the first 8 MiB, the last MiB, and 512 evenly spaced blocks of 16 KiB. Also prints the blocks at 64 and
 # 128 MiB, where Btrfs and ext4 keep backup superblocks. Fails if any read fails.
 read_samples() {
-  local blocks block
   blocks=$(blockdev --getsize64 "$1") && blocks=$((blocks / 16384)) &&
     dd if="$1" bs=16K count=512 status=none && dd if="$1" bs=16K skip=$((blocks - 64)) status=none || return
   for block in 4096 8192 $(seq 0 $((blocks / 512)) $((blocks - 1))); do
@@ -72,6 +77,51 @@ lock_mount_point() {
   [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them."
   chattr +i "$MOUNT" || true
 }
+
+# This directory has a file for each step that has started. The file holds the step's state: `running`, `done`, `failed: ERROR` or
+# `optional: ERROR`. The last state means that one of the OPTIONAL_STEPS failed, which does not affect Kafka.
+STATES=/run/kafka-node/steps
+round=0
+
+# Runs the steps in order, and stops if a required step fails. Until the broker is up, each retry starts from the first step,
+# because a volume may have been attached or detached in the meantime.
+run_steps() {
+  local step result=0
+  mkdir -p $STATES
+  for step in $STEPS; do
+    # Reload the settings, because the step `claim` can change them, including the list of steps.
+    . /etc/kafka-node/node.env
+    if ! has_word "$STEPS" "$step" || { is_done verify && is_done "$step"; }; then continue; fi
+    # The git server may be blocked for good, so try the last step only in rounds 1, 2, 4, 8 and so on.
+    if [ "$step" = checkout ] && is_done verify && ((++round & (round - 1))); then return 1; fi
+    if run_step "$step"; then continue; fi
+    result=1
+    has_word "${OPTIONAL_STEPS-}" "$step" || break
+  done
+  return $result
+}
+
+is_done() { grep -qsx 'done' "$STATES/$1"; }
+
+# Runs a step in its own process, so that `set -e` applies. If the step fails, its last line of output is saved as the error
+# message.
+run_step() {
+  local state=failed error file=$STATES/$1
+  # While a failed step is retried, keep its previous error in the state file instead of writing `running`.
+  grep -qs : "$file" || echo running > "$file"
+  if "$0" "$1" 2>&1 | tee "$file.log"; then
+    echo 'done' > "$file"
+    return
+  fi
+  error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
+  if has_word "${OPTIONAL_STEPS-}" "$1"; then state=optional; fi
+  echo "$state: $error" > "$file"
+  echo "kafka-node: step $1 failed: $error" >&2
+  return 1
+}
+
+# Prints STEP:STATE for each step that has started.
+list_steps() { (cd $STATES && grep -sH . $STEPS) 2> /dev/null || true; }
 
 export HOME=/root DEBIAN_FRONTEND=noninteractive LC_ALL=C
 
@@ -130,50 +180,32 @@ main() {
   esac
 }
 
-# This directory has a file for each step that has started. The file holds the step's state: `running`, `done`, `failed: ERROR` or
-# `optional: ERROR`. The last state means that one of the OPTIONAL_STEPS failed, which does not affect Kafka.
-STATES=/run/kafka-node/steps
-round=0
-
-# Runs the steps in order, and stops if a required step fails. Until the broker is up, each retry starts from the first step,
-# because a volume may have been attached or detached in the meantime.
-run_steps() {
-  local step result=0
-  mkdir -p $STATES
-  for step in $STEPS; do
-    # Reload the settings, because the step `claim` can change them, including the list of steps.
-    . /etc/kafka-node/node.env
-    if ! has_word "$STEPS" "$step" || { is_done verify && is_done "$step"; }; then continue; fi
-    # The git server may be blocked for good, so try the last step only in rounds 1, 2, 4, 8 and so on.
-    if [ "$step" = checkout ] && is_done verify && ((++round & (round - 1))); then return 1; fi
-    if run_step "$step"; then continue; fi
-    result=1
-    has_word "${OPTIONAL_STEPS-}" "$step" || break
-  done
-  return $result
+# Prints the ids of the brokers in the cluster. Succeeds if the local broker is among them.
+list_brokers() {
+  tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
+    sed -n '/-> ERROR/!s/.* (id: \([0-9]*\) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
 }
 
-is_done() { grep -qsx 'done' "$STATES/$1"; }
-
-# Runs a step in its own process, so that `set -e` applies. If the step fails, its last line of output is saved as the error
-# message.
-run_step() {
-  local state=failed error file=$STATES/$1
-  # While a failed step is retried, keep its previous error in the state file instead of writing `running`.
-  grep -qs : "$file" || echo running > "$file"
-  if "$0" "$1" 2>&1 | tee "$file.log"; then
-    echo 'done' > "$file"
-    return
-  fi
-  error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
-  if has_word "${OPTIONAL_STEPS-}" "$1"; then state=optional; fi
-  echo "$state: $error" > "$file"
-  echo "kafka-node: step $1 failed: $error" >&2
-  return 1
+# Reads `kafka-topics --describe`, and reports how many partitions have no leader or a replica that is not in sync.
+count_under_replicated() {
+  awk -F'\t' '
+    /Partition: / { all++; lagging += !/Leader: [0-9]/ || split(substr($6, 6), ids, ",") < split($5, ids, ",") }
+    END { if (lagging) print lagging " of " all " partitions are under-replicated" }'
 }
 
-# Prints STEP:STATE for each step that has started.
-list_steps() { (cd $STATES && grep -sH . $STEPS) 2> /dev/null || true; }
+topics() { tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"; }
+
+# Runs a command in the broker's container, without the broker's Java options.
+tool() {
+  local options=-i
+  docker_runs
+  # Allocate a terminal for interactive use, so that Ctrl-C reaches the command.
+  if [ -t 0 ] && [ -t 1 ]; then options=-it; fi
+  docker exec $options broker sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
+}
+
+# Fails if Docker is not running. Without this check, Docker commands would hang while the data volume is missing.
+docker_runs() { systemctl -q is-active docker || fail "Docker is not running."; }
 
 start_docker() {
   local plugins=/usr/local/lib/docker/cli-plugins container
@@ -208,13 +240,6 @@ stop_containers() {
   docker_runs
   [ "$(systemctl is-system-running)" != stopping ] || docker stop -t 120 broker || true
   compose stop
-}
-
-# Runs before Docker starts. Fails if both the data volume and a copy of it are attached, because the wrong one may be mounted.
-# Skips the check while containers are running (each has a containerd-shim process).
-check_volume() {
-  if is_defined check_claim; then check_claim; fi
-  pgrep containerd-shim || find_by_uuid
 }
 
 # Prints a value from the instance metadata service. IMDSv2 requires a token.
@@ -309,6 +334,12 @@ is_copy() { [ -s $CLAIMED_BY ] && instance_metadata instance-id | grep -qvxFf $C
 
 # Keeps a copy from reporting metrics and from starting Docker, which restarts the containers before any boot step has run.
 check_claim() { ! is_copy || fail_as_copy; }
+
+# Runs before Docker starts. Unless containers are running, it also fails if a copy of the data volume is attached.
+check_volume() {
+  check_claim
+  pgrep containerd-shim || find_by_uuid
+}
 
 fail_as_copy() { fail "this instance is a copy of $(< $CLAIMED_BY), so its data may be stale. Terminate it."; }
 
@@ -463,33 +494,6 @@ step_verify() {
   done
 }
 
-# Prints the ids of the brokers in the cluster. Succeeds if the local broker is among them.
-list_brokers() {
-  tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
-    sed -n '/-> ERROR/!s/.* (id: \([0-9]*\) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
-}
-
-# Reads `kafka-topics --describe`, and reports how many partitions have no leader or a replica that is not in sync.
-count_under_replicated() {
-  awk -F'\t' '
-    /Partition: / { all++; lagging += !/Leader: [0-9]/ || split(substr($6, 6), ids, ",") < split($5, ids, ",") }
-    END { if (lagging) print lagging " of " all " partitions are under-replicated" }'
-}
-
-topics() { tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"; }
-
-# Runs a command in the broker's container, without the broker's Java options.
-tool() {
-  local terminal=''
-  docker_runs
-  # Allocate a terminal for interactive use, so that Ctrl-C reaches the command.
-  if [ -t 0 ] && [ -t 1 ]; then terminal=-t; fi
-  docker exec -i $terminal broker sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
-}
-
-# Fails if Docker is not running. Without this check, Docker commands would hang while the data volume is missing.
-docker_runs() { systemctl -q is-active docker || fail "Docker is not running."; }
-
 # Signals CloudFormation that this broker is up. When the stack creates an Auto Scaling group, it waits for this signal.
 step_signal() {
   local stack response marker=/etc/kafka-node/signal
@@ -608,14 +612,15 @@ to_json() { sed -E 's/[[:cntrl:]]//g; s/[\\"]/\\&/g' | sed -E "$1" | paste -sd ,
 describe_node() {
   echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${brokers:-none}"
   echo "${problems:-healthy}"
+  if is_defined describe_certificates; then describe_certificates; fi
   df -h / "$MOUNT"
   list_steps
   (docker_runs 2> /dev/null; docker ps -a; docker logs -n 99 broker |& grep -v $'^\tat ' | tail -n 9)
   journalctl -b -t kafka-node -n 20
 }
 
+# Runs in a subshell, so its variables need no `local`.
 find_problems() {
-  local address name
   list_steps | sed -n 's/^\([^:]*\):failed/step \1 failed/p'
   for name in / "$MOUNT"; do
     # Docker waits for the data volume, and with `identity: volume` the node has no host name until then.

@@ -375,8 +375,7 @@ write_files:
     }
 
     format_disk() {
-      volume_serial "$1" > "$MKFS_MARKER" || true
-      sync
+      start_mkfs "$1"
       wipefs -a "$1"
       mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
       udevadm trigger --settle --name-match="$1"
@@ -387,8 +386,7 @@ write_files:
       local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
       mountpoint -q "$MOUNT" || lock_mount_point
       if ! grep -qxF "$line" /etc/fstab; then
-        awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > $new
-        echo "$line" >> $new
+        { awk -v mount="$MOUNT" '$2 != mount' /etc/fstab; echo "$line"; } > $new
         sync
         mv $new /etc/fstab
         systemctl daemon-reload
@@ -432,7 +430,11 @@ write_files:
     main "$@"
 - path: /etc/kafka-node/support.sh
   content: |
-    export MKFS_MARKER=/etc/kafka-node/formatting
+    start_mkfs() {
+      volume_serial "$1" > "$MKFS_MARKER" || true
+      sync
+    }
+    MKFS_MARKER=/etc/kafka-node/formatting
     was_mkfs_interrupted() {
       grep -qsx "$(volume_serial "$1" || echo none)" "$MKFS_MARKER" && [ "$(od -An -j126 -N1 -tx1 "$1")" = ' 01' ]
     }
@@ -444,27 +446,23 @@ write_files:
       echo "$disks"
     }
     find_by_name() {
-      local disk
       readlink -e "${DEVICE/sd/xvd}" || for disk in /dev/nvme*n1; do
         [[ /dev/$(device_name "$disk") != *"$DEVICE" ]] || echo "$disk"
       done | grep .
     }
     device_name() { nvme id-ctrl -b "$1" | tail -c 1024 | head -c 32 | tr -d '\0 '; }
     device_names() {
-      local disk
       for disk in /dev/nvme*n1; do device_name "$disk"; echo; done
       ls /dev/xvd?
     } 2> /dev/null
     volume_serial() { lsblk -dno SERIAL "$1" | grep -o 'vol[0-9a-f]*'; }
     check_disks_readable() {
-      local disk
       lsblk -dnpo NAME -I 259,202 | while read -r disk; do
         [[ ${VOLUME_UUID//-/} != $(od -An -j32 -N16 -tx1 "$disk" | tr -d ' ')* ]] ||
           fail "$disk is unreadable and may be this broker's volume. Repair or detach it."
       done
     }
     read_samples() {
-      local blocks block
       blocks=$(blockdev --getsize64 "$1") && blocks=$((blocks / 16384)) &&
         dd if="$1" bs=16K count=512 status=none && dd if="$1" bs=16K skip=$((blocks - 64)) status=none || return
       for block in 4096 8192 $(seq 0 $((blocks / 512)) $((blocks - 1))); do
@@ -476,6 +474,36 @@ write_files:
       [ -z "$(ls -A "$MOUNT")" ] || fail "$MOUNT contains files on the root disk. Move them."
       chattr +i "$MOUNT" || true
     }
+    STATES=/run/kafka-node/steps
+    round=0
+    run_steps() {
+      local step result=0
+      mkdir -p $STATES
+      for step in $STEPS; do
+        . /etc/kafka-node/node.env
+        if ! has_word "$STEPS" "$step" || { is_done verify && is_done "$step"; }; then continue; fi
+        if [ "$step" = checkout ] && is_done verify && ((++round & (round - 1))); then return 1; fi
+        if run_step "$step"; then continue; fi
+        result=1
+        has_word "${OPTIONAL_STEPS-}" "$step" || break
+      done
+      return $result
+    }
+    is_done() { grep -qsx 'done' "$STATES/$1"; }
+    run_step() {
+      local state=failed error file=$STATES/$1
+      grep -qs : "$file" || echo running > "$file"
+      if "$0" "$1" 2>&1 | tee "$file.log"; then
+        echo 'done' > "$file"
+        return
+      fi
+      error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
+      if has_word "${OPTIONAL_STEPS-}" "$1"; then state=optional; fi
+      echo "$state: $error" > "$file"
+      echo "kafka-node: step $1 failed: $error" >&2
+      return 1
+    }
+    list_steps() { (cd $STATES && grep -sH . $STEPS) 2> /dev/null || true; }
     export HOME=/root DEBIAN_FRONTEND=noninteractive LC_ALL=C
     fail() {
       echo "kafka-node: $*" >&2
@@ -520,36 +548,23 @@ write_files:
           ;;
       esac
     }
-    STATES=/run/kafka-node/steps
-    round=0
-    run_steps() {
-      local step result=0
-      mkdir -p $STATES
-      for step in $STEPS; do
-        . /etc/kafka-node/node.env
-        if ! has_word "$STEPS" "$step" || { is_done verify && is_done "$step"; }; then continue; fi
-        if [ "$step" = checkout ] && is_done verify && ((++round & (round - 1))); then return 1; fi
-        if run_step "$step"; then continue; fi
-        result=1
-        has_word "${OPTIONAL_STEPS-}" "$step" || break
-      done
-      return $result
+    list_brokers() {
+      tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
+        sed -n '/-> ERROR/!s/.* (id: \([0-9]*\) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
     }
-    is_done() { grep -qsx 'done' "$STATES/$1"; }
-    run_step() {
-      local state=failed error file=$STATES/$1
-      grep -qs : "$file" || echo running > "$file"
-      if "$0" "$1" 2>&1 | tee "$file.log"; then
-        echo 'done' > "$file"
-        return
-      fi
-      error=$(tail -n 1 "$file.log" | sed 's/^kafka-node: //')
-      if has_word "${OPTIONAL_STEPS-}" "$1"; then state=optional; fi
-      echo "$state: $error" > "$file"
-      echo "kafka-node: step $1 failed: $error" >&2
-      return 1
+    count_under_replicated() {
+      awk -F'\t' '
+        /Partition: / { all++; lagging += !/Leader: [0-9]/ || split(substr($6, 6), ids, ",") < split($5, ids, ",") }
+        END { if (lagging) print lagging " of " all " partitions are under-replicated" }'
     }
-    list_steps() { (cd $STATES && grep -sH . $STEPS) 2> /dev/null || true; }
+    topics() { tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"; }
+    tool() {
+      local options=-i
+      docker_runs
+      if [ -t 0 ] && [ -t 1 ]; then options=-it; fi
+      docker exec $options broker sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
+    }
+    docker_runs() { systemctl -q is-active docker || fail "Docker is not running."; }
     start_docker() {
       local plugins=/usr/local/lib/docker/cli-plugins container
       sysctl -qw vm.max_map_count=1048576 || true
@@ -571,10 +586,6 @@ write_files:
       docker_runs
       [ "$(systemctl is-system-running)" != stopping ] || docker stop -t 120 broker || true
       compose stop
-    }
-    check_volume() {
-      if is_defined check_claim; then check_claim; fi
-      pgrep containerd-shim || find_by_uuid
     }
     instance_metadata() {
       local url=http://169.254.169.254/latest token
@@ -637,6 +648,10 @@ write_files:
     CLAIMED_BY=/etc/kafka-node/claimed-by
     is_copy() { [ -s $CLAIMED_BY ] && instance_metadata instance-id | grep -qvxFf $CLAIMED_BY; }
     check_claim() { ! is_copy || fail_as_copy; }
+    check_volume() {
+      check_claim
+      pgrep containerd-shim || find_by_uuid
+    }
     fail_as_copy() { fail "this instance is a copy of $(< $CLAIMED_BY), so its data may be stale. Terminate it."; }
     fail_without_volume() {
       local found
@@ -727,23 +742,6 @@ write_files:
         sleep 5
       done
     }
-    list_brokers() {
-      tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
-        sed -n '/-> ERROR/!s/.* (id: \([0-9]*\) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
-    }
-    count_under_replicated() {
-      awk -F'\t' '
-        /Partition: / { all++; lagging += !/Leader: [0-9]/ || split(substr($6, 6), ids, ",") < split($5, ids, ",") }
-        END { if (lagging) print lagging " of " all " partitions are under-replicated" }'
-    }
-    topics() { tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"; }
-    tool() {
-      local terminal=''
-      docker_runs
-      if [ -t 0 ] && [ -t 1 ]; then terminal=-t; fi
-      docker exec -i $terminal broker sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
-    }
-    docker_runs() { systemctl -q is-active docker || fail "Docker is not running."; }
     create_topic() { grep -Fx "$1" <<< "${known=$(topics --list)}" || topics --create --topic "$@"; }
     step_schemas() { create_topic $SCHEMAS --partitions 1 --config cleanup.policy=compact; }
     step_services() {
@@ -783,13 +781,13 @@ write_files:
     describe_node() {
       echo "broker ${BROKER_ID:-none} of $CLUSTER sees brokers: ${brokers:-none}"
       echo "${problems:-healthy}"
+      if is_defined describe_certificates; then describe_certificates; fi
       df -h / "$MOUNT"
       list_steps
       (docker_runs 2> /dev/null; docker ps -a; docker logs -n 99 broker |& grep -v $'^\tat ' | tail -n 9)
       journalctl -b -t kafka-node -n 20
     }
     find_problems() {
-      local address name
       list_steps | sed -n 's/^\([^:]*\):failed/step \1 failed/p'
       for name in / "$MOUNT"; do
         mountpoint -q "$name" || { echo "$name is not mounted yet." && return; }

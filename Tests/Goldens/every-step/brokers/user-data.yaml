@@ -138,8 +138,7 @@ write_files:
     }
 
     format_disk() {
-      volume_serial "$1" > "$MKFS_MARKER" || true
-      sync
+      start_mkfs "$1"
       wipefs -a "$1"
       mkfs.xfs -f -L kafka-data -m uuid="$VOLUME_UUID" "$1"
       udevadm trigger --settle --name-match="$1"
@@ -150,8 +149,7 @@ write_files:
       local line="UUID=$VOLUME_UUID $MOUNT xfs $FSTAB_OPTIONS 0 2" new=/etc/fstab.new
       mountpoint -q "$MOUNT" || lock_mount_point
       if ! grep -qxF "$line" /etc/fstab; then
-        awk -v mount="$MOUNT" '$2 != mount' /etc/fstab > $new
-        echo "$line" >> $new
+        { awk -v mount="$MOUNT" '$2 != mount' /etc/fstab; echo "$line"; } > $new
         sync
         mv $new /etc/fstab
         systemctl daemon-reload
