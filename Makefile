@@ -134,7 +134,7 @@ goldens: test-build ## regenerate Tests/Goldens and the tables in docs/findings.
 	rm -f Tests/Goldens/findings.txt
 	RENEW_GOLDENS=1 Scripts/run-tests --skip-build --skip 'DockerComposeTests|ReleaseParserTests' \
 	  --filter 'GoldenTests|StepTableTests|^(Profile|Cluster|Compose|Change)Tests\.'
-	RENEW_GOLDENS=1 Scripts/run-tests --skip-build --filter DiagnosticTableTests
+	RENEW_GOLDENS=1 Scripts/run-tests --skip-build --filter 'DiagnosticTableTests/.*up-to-date'
 
 tables: test-build kafka-runtime ## regenerate the tables of broker properties, topic settings and instance types from Kafka's jars and moto's data
 	Scripts/install-python-tools aws
