@@ -226,6 +226,17 @@ struct StatusTests {
     #expect(run.output.contains("kafka-configs \(settings) --describe\n"), "\(run.output)")
   }
 
+  @Test(arguments: [
+    ("kafka-cluster", "--config"), ("kafka-console-consumer", "--consumer.config"),
+    ("kafka-console-producer", "--producer.config"), ("kafka-leader-election", "--admin.config"),
+  ])
+  func `a tool gets the client settings under its own option`(tool: String, option: String) throws {
+    let machine = try Machine(profile: Machine.secured)
+    try machine.replace(tool, by: "echo \"$*\"")
+    let run = try machine.run("kafka-node tool \(tool) word")
+    #expect(run.output.contains(":29094 \(option) /etc/kafka/secrets/client.properties"), "\(run.output)")
+  }
+
   @Test(
     "no command hangs while Docker waits for the volume",
     arguments: ["status", "compose stop", "services"]

@@ -559,10 +559,10 @@ write_files:
     }
     topics() { tool timeout 50 kafka-topics --bootstrap-server $BOOTSTRAP "$@"; }
     tool() {
-      local options=-i
+      local terminal=''
       docker_runs
-      if [ -t 0 ] && [ -t 1 ]; then options=-it; fi
-      docker exec $options broker sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
+      if [ -t 0 ] && [ -t 1 ]; then terminal=-t; fi
+      docker exec -i $terminal broker sh -c 'exec env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"' sh "$@"
     }
     docker_runs() { systemctl -q is-active docker || fail "Docker is not running."; }
     start_docker() {
