@@ -40,32 +40,31 @@ package struct ClusterRequest {
       diagnostics.append(contentsOf: found.filter { invalidKeys.isEmpty || $0.isReliable(despite: invalidKeys) })
       return nil
     }
-    if profile.delivery.isUnspecified {
-      if let previous: [DeliveryMethod] = carryover.deliveryMethods {
-        resolver.profile.delivery.methods = previous.map { Located($0) }
-      } else if let cluster: Cluster = Self.defaultStack(from: resolver, into: &diagnostics) {
-        return cluster
-      }
+    if profile.delivery.isUnspecified, let previous: [DeliveryMethod] = carryover.deliveryMethods {
+      resolver.profile.delivery.methods = previous.map { Located($0) }
     }
-    return Self.checkedCluster(from: resolver, into: &diagnostics)
+    let stack: Resolution? =
+      profile.delivery.isUnspecified && carryover.deliveryMethods == nil ? Self.defaultStack(from: resolver) : nil
+    var resolution: Resolution = stack ?? Resolution(resolver)
+    diagnostics.check(resolution, with: ClusterRules.general)
+    var found: DiagnosticCollector = diagnostics
+    found.check(resolution, with: ClusterRules.delivery)
+    // A profile that is not valid with CloudFormation gets launch templates.
+    if stack != nil && found.hasErrors {
+      (resolution, found) = (Resolution(resolver), diagnostics)
+      found.check(resolution, with: ClusterRules.delivery)
+    }
+    diagnostics = found
+    return diagnostics.hasErrors ? nil : resolution.resolver.clusterBeforeGrowth() ?? resolution.cluster
   }
 
-  /// A new cluster with CloudFormation; nil, and no diagnostics, if the profile is not valid with that method.
-  private static func defaultStack(from resolver: Resolver, into diagnostics: inout DiagnosticCollector) -> Cluster? {
+  /// A new cluster with CloudFormation; nil if a stack can't hold it.
+  private static func defaultStack(from resolver: Resolver) -> Resolution? {
     guard resolver.patterns.count <= largestDefaultStack, resolver.patterns.allSatisfy({ $0.zone != nil }) else {
       return nil
     }
     var resolver: Resolver = resolver
     resolver.profile.delivery.methods = [Located(.cloudformation)]
-    var found: DiagnosticCollector = diagnostics
-    guard let cluster: Cluster = checkedCluster(from: resolver, into: &found) else { return nil }
-    diagnostics = found
-    return cluster
-  }
-
-  private static func checkedCluster(from resolver: Resolver, into diagnostics: inout DiagnosticCollector) -> Cluster? {
-    let resolution: Resolution = Resolution(resolver)
-    diagnostics.check(resolution, with: ClusterRules.all)
-    return diagnostics.hasErrors ? nil : resolution.resolver.clusterBeforeGrowth() ?? resolution.cluster
+    return Resolution(resolver)
   }
 }

@@ -5,7 +5,10 @@ enum ClusterRules {
   /// Diagnostics at the same position in the profile are printed in this order.
   ///
   /// `HeapRule` is skipped if a rule above it reports an error.
-  static let all: [any Rule<Resolution>] = [
+  static let all: [any Rule<Resolution>] = general + delivery
+
+  /// The rules whose result is the same for every delivery method.
+  static let general: [any Rule<Resolution>] = [
     SupportRule(),
     LaterPatchRule(),
     NodeRule(),
@@ -57,6 +60,10 @@ enum ClusterRules {
     BootCommandRule(),
     IgnoredKeyRule(),
     CutOffRule(),
+  ]
+
+  /// The rules that may depend on the delivery method.
+  static let delivery: [any Rule<Resolution>] = [
     SSHKeyRule(),
     CloudConfigSecretRule(),
     ImageVersionRule(),
