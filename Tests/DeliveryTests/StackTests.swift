@@ -152,13 +152,13 @@ import YAML
     )
     let (tree, size) = try template(scratch)
     // Leave space for what a profile may add.
-    #expect(size < 49_700)
+    #expect(size < 50_500)
     let steps = try #require(value(tree, "Metadata", "Nodes", "Steps")?.mapping)
     #expect(steps["claim"]?.scalar?.text.hasPrefix("Attaches the data volume that is tagged") == true)
     let composeFile = value(tree, "Metadata", "Nodes", "ComposeFileOfBroker1")?.scalar?.text
     #expect(composeFile == (try scratch.read("output/orders/broker-1/docker-compose.yml")))
     // The common part appears once, and each launch template still gets the complete user-data.
-    let common = try #require(value(tree, "Mappings", "UserData", "OfAllNodes", "Gzip")?.scalar?.text)
+    let common = try sharedText(in: tree)
     for id in 1...3 {
       let join = value(
         tree,
@@ -186,7 +186,7 @@ import YAML
     )
     let (tree, size) = try template(scratch)
     #expect(size < 51_200)
-    let shared = try #require(value(tree, "Mappings", "UserData", "OfAllNodes", "Text")?.scalar?.text)
+    let shared = try sharedText(in: tree)
     for id in 1...3 {
       let data = value(tree, "Resources", "Broker\(id)Template", "Properties", "LaunchTemplateData", "UserData")
       let join = data?.mapping?["Fn::Base64"]?.mapping?["Fn::Join"]?.sequence?.last?.sequence
@@ -290,5 +290,13 @@ import YAML
     let source = Scratch.checkout.appending(path: "Tests/Released/a0ca915/profiles/\(profile).yaml").path
     #expect(try scratch.run(["render", source]).status == 0)
     #expect(try descriptions("output/\(profile)/\(file)", of: scratch) == before)
+  }
+
+  private func sharedText(in tree: Mapping) throws -> String {
+    let pieces = try #require(value(tree, "Mappings", "UserData", "OfAllNodes")?.mapping).entries.compactMap(
+      \.value.scalar?.text
+    )
+    #expect(pieces.allSatisfy { $0.utf8.count <= 4_096 })
+    return pieces.joined()
   }
 }

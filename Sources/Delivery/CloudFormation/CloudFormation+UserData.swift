@@ -7,18 +7,38 @@ import YAML
 ///
 /// Text that all nodes share is stored only once.
 extension CloudFormation {
-  /// A reference to the shared suffix of the nodes' user-data.
+  /// The limit of a parameter's value (CloudFormation user guide, "Quotas"), in bytes.
   ///
-  /// The suffix is stored once, in the CloudFormation template's `Mappings` section.
-  private static func common(asGzip: Bool) -> YAMLNode {
-    ["Fn::FindInMap": ["UserData", "OfAllNodes", .string(key(asGzip: asGzip))]]
-  }
+  /// None is documented for a mapping's value.
+  private static let maxValueLength: Int = 4_096
 
-  private static func mapping(_ value: YAMLNode, asGzip: Bool) -> YAMLNode {
-    ["UserData": ["OfAllNodes": .mapping([(key(asGzip: asGzip), value)])]]
+  /// Stores the shared suffix of the nodes' user-data once, as a `Mappings` section and the references to its pieces.
+  private static func share(_ text: [UInt8], asGzip: Bool) -> (mapping: YAMLNode, references: [YAMLNode]) {
+    var pieces: [(key: String, value: YAMLNode)] = []
+    var rest: ArraySlice<UInt8> = text[...]
+    while !rest.isEmpty {
+      var end: Int = min(rest.startIndex + maxValueLength, rest.endIndex)
+      // Cut at a character boundary, and not beside white space, which a block scalar could lose.
+      if end < rest.endIndex {
+        let boundaries = (rest.startIndex + 1...end).reversed().lazy.filter { !UTF8.isContinuation(text[$0]) }
+        end =
+          boundaries.first { text[$0] > UInt8(ascii: " ") && text[$0 - 1] > UInt8(ascii: " ") } ?? boundaries.first
+          ?? end
+      }
+      let piece: String = String(decoding: rest[..<end], as: UTF8.self)
+      pieces.append(
+        (
+          (asGzip ? "Gzip" : "Text") + (pieces.isEmpty ? "" : "\(pieces.count + 1)"),
+          asGzip ? .string(piece) : .literal(piece)
+        )
+      )
+      rest = rest[end...]
+    }
+    return (
+      ["UserData": ["OfAllNodes": .mapping(pieces)]],
+      pieces.map { ["Fn::FindInMap": ["UserData", "OfAllNodes", .string($0.key)]] }
+    )
   }
-
-  private static func key(asGzip: Bool) -> String { asGzip ? "Gzip" : "Text" }
 
   /// The user-data of all launch templates, split into a prefix for each launch template and one shared suffix.
   struct Documents {
@@ -36,12 +56,12 @@ extension CloudFormation {
       return packed(documents, asGzip: asGzip)
     }
     let shared = commonSuffix(of: documents)
-    let text = String(decoding: shared, as: UTF8.self)
+    let (mapping, references) = share(shared, asGzip: false)
     let nodes = documents.map { document -> YAMLNode in
       let own = YAMLNode.literal(String(decoding: document.dropLast(shared.count), as: UTF8.self))
-      return ["Fn::Base64": shared.isEmpty ? own : ["Fn::Join": ["", [own, common(asGzip: false)]]]]
+      return ["Fn::Base64": shared.isEmpty ? own : ["Fn::Join": ["", YAMLNode(.sequence([own] + references))]]]
     }
-    return Documents(ofLaunches: nodes, mapping: shared.isEmpty ? nil : mapping(.literal(text), asGzip: false))
+    return Documents(ofLaunches: nodes, mapping: shared.isEmpty ? nil : mapping)
   }
 
   /// Embeds the user-data as base64, so that CloudFormation doesn't resolve dynamic references in it.
@@ -55,9 +75,10 @@ extension CloudFormation {
     if shared.isEmpty || beginnings.contains(where: { $0.count + end.count > UserData.limit }) {
       return Documents(ofLaunches: documents.map { .string(base64(asGzip ? gzip($0) : $0)) }, mapping: nil)
     }
+    let (mapping, references) = share(Array(base64(end).utf8), asGzip: true)
     return Documents(
-      ofLaunches: beginnings.map { ["Fn::Join": ["", [.string(base64($0)), common(asGzip: true)]]] },
-      mapping: mapping(.string(base64(end)), asGzip: true)
+      ofLaunches: beginnings.map { ["Fn::Join": ["", YAMLNode(.sequence([.string(base64($0))] + references))]] },
+      mapping: mapping
     )
   }
 

@@ -182,12 +182,13 @@ extension YAMLNode {
   private func decodedText(in template: YAMLNode) -> [UInt8]? {
     if let scalar { return unpacked(Array(scalar.text.utf8)) }
     if let argument = mapping?["Fn::Base64"] { return argument.decodedText(in: template) }
-    if let pieces = mapping?["Fn::Join"]?.sequence?.last?.sequence {
-      let texts = pieces.compactMap { $0.decodedText(in: template) }
-      return texts.count == pieces.count ? texts.flatMap(\.self) : nil
+    guard let pieces = mapping?["Fn::Join"]?.sequence?.last?.sequence, let own = pieces.first?.decodedText(in: template)
+    else { return nil }
+    let shared: [String] = pieces.dropFirst().compactMap { piece in
+      piece.mapping?["Fn::FindInMap"]?.sequence?.reduce(template.mapping?["Mappings"]) {
+        $0?.mapping?[$1.scalar?.text ?? ""]
+      }?.scalar?.text
     }
-    guard let keys = mapping?["Fn::FindInMap"]?.sequence else { return nil }
-    let value = keys.reduce(template.mapping?["Mappings"]) { $0?.mapping?[$1.scalar?.text ?? ""] }
-    return value?.scalar.map { unpacked(Array($0.text.utf8)) }
+    return shared.count == pieces.count - 1 ? own + unpacked(Array(shared.joined().utf8)) : nil
   }
 }

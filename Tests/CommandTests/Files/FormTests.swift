@@ -119,7 +119,7 @@ import Testing
     let found = try scratch.shell(
       """
       {
-        sed -n 's/^ *Gzip: //p' output/orders/cloudformation.yaml | base64 --decode
+        sed -n 's/^ *Gzip[0-9]*: //p' output/orders/cloudformation.yaml | base64 --decode
         "$PROGRAM" render dev --stdout --encoding gzip
       } | gunzip | grep -oE 'gz.b64|run_steps..'
       """

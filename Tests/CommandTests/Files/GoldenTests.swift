@@ -56,6 +56,7 @@ import Text
     ///
     /// That content is the boot step comments and the two gzip members of the user-data, of which the second is shared.
     private static func withoutCopies(_ template: String, _ files: [String: Data], _ scratch: Scratch) throws -> Data {
+      var template = template.replacing(#/\n {6}Gzip\d: /#, with: "")
       let words = Set(template.matches(of: #/H4sI[A-Za-z0-9+\/]{200,}=*/#).map { String($0.0) })
       let documents = files.filter { $0.key.hasSuffix("/user-data.yaml") }
         .mapValues { String(decoding: $0, as: UTF8.self) }
@@ -63,7 +64,6 @@ import Text
         (word, try scratch.shell("base64 --decode <<< \"$WORD\" | gunzip", environment: ["WORD": word]).output)
       }.filter { !documents.values.contains($0.1) }
       let ends = texts.filter { _, text in documents.values.allSatisfy { $0.hasSuffix(text) } }
-      var template = template
       for (word, text) in texts {
         for (path, document) in documents where ends.contains(where: { document == text + $0.1 }) {
           template = template.bytewise.replacing(word, with: "(\(path) up to the common end, as gzip)")
