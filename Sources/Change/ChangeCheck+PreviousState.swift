@@ -54,8 +54,10 @@ extension ChangeCheck {
           help: "the profile is compared with the files in \(state.directory), which are taken to be running"
         )
       }
+      let upgradeIDs: [Diagnostic.ID] = [.releaseChange, .releaseJump, .modeChanged]
+      found.addNotes(order.route?.remainingSteps ?? [], to: upgradeIDs)
       diagnostics.append(contentsOf: found)
-      if found.all.contains(where: { [.releaseChange, .releaseJump, .modeChanged].contains($0.id) }) {
+      if found.all.contains(where: { upgradeIDs.contains($0.id) }) {
         order.route?.report(into: &diagnostics)
       }
       if !found.hasErrors { reportStage(of: order, cluster, state, into: &diagnostics) }

@@ -13,8 +13,11 @@ package struct Diagnostic: Error, Sendable {
   package struct Note: Sendable {
     package let message: String
     package let location: SourceRange?
+    /// Whether another diagnostic says the same, so that only JSON output has the note.
+    let isRepeated: Bool
 
-    package init(_ message: String, at location: SourceRange?) {
+    package init(_ message: String, at location: SourceRange?, isRepeated: Bool = false) {
+      self.isRepeated = isRepeated
       self.message = message
       self.location = location
     }
@@ -129,6 +132,11 @@ package struct DiagnosticCollector: Sendable {
     var ordered = self
     ordered.kept = ranks.sorted(by: <).map { kept[$0.3] }
     return ordered
+  }
+
+  /// Adds notes to the diagnostics with these ids.
+  package mutating func addNotes(_ notes: [Diagnostic.Note], to ids: [Diagnostic.ID]) {
+    for index in kept.indices where ids.contains(kept[index].id) { kept[index].notes += notes }
   }
 
   /// Removes the notes that satisfy a predicate from every diagnostic.

@@ -19,7 +19,7 @@ extension Diagnostic {
       text += "  \(styled("help:", color ? .note : nil)) \(printable(help))\n"
     }
     for line in example { text += "    \(printable(line))\n" }
-    for note in notes {
+    for note in notes where !note.isRepeated {
       text += paragraph("note", note.message, at: note.location, program, style: color ? .note : nil)
     }
     return text

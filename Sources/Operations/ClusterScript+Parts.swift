@@ -11,13 +11,15 @@ extension ClusterScript {
   static func parts(of cluster: Cluster, stage: Stage?) -> [CommandFile] {
     let hasUI: Bool = cluster.services.contains { $0.facts.service.isUserInterface }
     let changesTopics: Bool = !cluster.topics.isEmpty || stage?.change == .upgrade
-    var parts: [CommandFile] = [.head, .lock, .cli, .plan, .destructive, .account, .resources, .checks, .setAside]
+    var parts: [CommandFile] = [
+      .head, .lock, .cli, .plan, .differences, .destructive, .account, .resources, .checks, .setAside,
+    ]
     parts += [.requirements, .rendered, .launch, .lostVolumes, .earlierVolumes, .beforeLaunch, .publicAddresses, .vpc]
     parts += [.untagged, .deployment] + self.parts(of: cluster.launchMethod) + [.backupTags, .bundle, .dns, .health]
     parts += [.connect, .users, .status, .logs, .stop, .shell] + (hasUI ? [.ui] : [])
     parts += cluster.forwardedListener == nil ? [.noTunnel] : [.tunnel, .tunnelSessions]
     if hasUI || cluster.forwardedListener != nil { parts.append(.forward) }
-    parts += [.replace, .backups, .backupChoice, .restore, .roll, .move, .delete]
+    parts += [.replace, .successor, .backups, .backupChoice, .restore, .roll, .move, .delete]
     if cluster.isSecured { parts.append(.renew) }
     parts +=
       cluster.security?.parameter != nil ? [.caParameter] : [.noCaParameter] + (cluster.isSecured ? [.caFile] : [])

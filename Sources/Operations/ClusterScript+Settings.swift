@@ -10,8 +10,6 @@ import YAML
 extension ClusterScript {
   typealias Setting = (name: String, value: String)
 
-  static let acceptedHashesName = "ACCEPTED_HASHES"
-
   static func flag(_ name: String, _ isSet: Bool) -> Setting { (name, isSet ? "yes" : "") }
 
   static func settings(of cluster: Cluster) -> [Setting] {
@@ -66,6 +64,7 @@ extension ClusterScript {
       flag("TRACKS_RESOURCES", cluster.launchMethod.tracksResources),
       flag("NEEDS_OWN_GROUP", cluster.needsUserManagedGroup),
       flag("WRITES_DNS", cluster.scriptWritesDNSRecords),
+      flag("NEEDS_DATA", cluster.hasDynamicQuorum || cluster.migration != nil),
       flag("DYNAMIC_QUORUM", cluster.hasDynamicQuorum),
       flag("MIGRATING", cluster.migration.map { $0.stage >= .brokers } ?? false),
       // What the release no longer accepts in a topic that an earlier release created.
@@ -160,6 +159,7 @@ extension ClusterScript {
       ("TAGS", tags.joined(separator: ", ")),
       ("BACKUP_KEY_POLICY", Backup.keyPolicyLine(of: cluster) ?? ""),
       ("BACKUP_TAG", backup == nil ? "" : Tag.backup(of: cluster).value),
+      ("BACKUP_DAYS", cluster.backupDays.map { String($0) } ?? ""),
       ("BACKUP_NAME", backup?.description ?? ""), ("LIFECYCLE", backup?.compactJSON ?? ""),
       ("ROLE_POLICIES", cluster.createsIAMRoles && !cluster.launchMethod.tracksResources ? "iam/policy*.json" : ""),
     ]

@@ -12,21 +12,20 @@ package enum ClusterScript {
   /// A hash that `cluster.sh roll` accepts as up to date for one part of a node.
   package typealias AcceptedHash = (broker: Int, part: String, hash: String)
 
-  /// The text of `cluster.sh`, as version `program` of this program writes it.
-  package static func text(
-    of cluster: Cluster,
-    stage: Stage?,
-    acceptedHashes: [AcceptedHash],
-    carryover: Carryover,
-    program: String
+  /// What the script must know about earlier renders.
+  package typealias History = (
+    acceptedHashes: [AcceptedHash], predecessors: [String], earlierUserData: [String], mayBePasted: Bool
   )
-    -> String
-  {
+
+  /// The text of `cluster.sh`, as version `program` of this program writes it.
+  package static func text(of cluster: Cluster, stage: Stage?, history: History, program: String) -> String {
     let parts: [CommandFile] = parts(of: cluster, stage: stage)
-    let hashes: String = acceptedHashes.map { "\($0.broker):\($0.part):\($0.hash)" }.joined(separator: " ")
+    let hashes: String = history.acceptedHashes.map { "\($0.broker):\($0.part):\($0.hash)" }.joined(separator: " ")
     let all: [Setting] =
       settings(of: cluster) + settings(of: stage) + [
-        flag("PASTED", carryover.mayBeLaunchedManually), (acceptedHashesName, hashes),
+        flag("PASTED", history.mayBePasted), ("ACCEPTED_HASHES", hashes),
+        ("DEPLOYS_OVER", history.predecessors.joined(separator: "\n")),
+        ("EARLIER_USER_DATA", history.earlierUserData.joined(separator: " ")),
       ]
     var text: String = """
       #!/bin/bash
@@ -46,7 +45,7 @@ package enum ClusterScript {
 
   /// Extracts the settings from `cluster.sh`, leaving out empty ones and those that are derived from other output files.
   package static func settings(in script: [UInt8]) -> [UInt8] {
-    let skipped: [String] = ["#", "PARAMETERS=", "\(acceptedHashesName)="]
+    let skipped: [String] = ["#", "PARAMETERS=", "ACCEPTED_HASHES=", "EARLIER_USER_DATA="]
     return script.lines.prefix { !$0.starts(with: "set -e".utf8) }
       .filter { line in !line.suffix(3).elementsEqual("=''".utf8) && !skipped.contains { line.starts(with: $0.utf8) } }
       .flatMap { $0 + [UInt8(ascii: "\n")] }

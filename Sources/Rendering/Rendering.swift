@@ -24,6 +24,7 @@ package struct Rendering: Sendable {
   /// Builds the user-data, support.sh, and the bundle that nodes download at boot.
   let builder: UserDataBuilder
   let carryover: Carryover
+  let lineage: Lineage
   /// The version of kafka-cloud-init.
   let program: String
   /// The compose file passed with `--upstream`, if any.
@@ -38,6 +39,12 @@ package struct Rendering: Sendable {
     self.rollout = rollout
     previousFiles = resolved.state?.generatedFiles
     carryover = resolved.carryover
+    lineage = Lineage(
+      of: cluster,
+      documents: launches.map(\.document),
+      stage: rollout.order.stage,
+      after: resolved.state?.deployment
+    )
     self.program = program
     self.upstream = upstream
     directory = resolved.state?.directory ?? "output/\(cluster.name)"

@@ -28,6 +28,9 @@ package struct PreviousState: Sendable {
     if isLaunched { return self }
     var state = self
     state.carryover = .none
+    // The user's own configuration may have applied the module, which leaves no trace in the directory.
+    state.carryover.terraform = carryover.terraform
+    state.carryover.terraform?.isDraft = true
     if case .absent = content { return state }
     state.content = .draft(deployment)
     return state

@@ -71,6 +71,7 @@ package struct StateLoader {
       deployment.acls = acls
       deployment.topics = topics.bytewise.split(separator: "\n").compactMap(Topic.init)
       deployment.stage = StageRecord(manifest: manifest, history: history)
+      deployment.lineage = Lineage(manifest) { [read] in try? read($0)?.get() }
       content = .present(deployment)
       carryover.add(deployment)
       carryover.commands = PreviousCommands(in: nodes.map(\.composeFile) + userDataWithScripts(of: manifest))

@@ -38,7 +38,7 @@ struct BundleStepTests {
     // Each machine has its own cluster name, which changes the bundle's hash.
     let run = try machine.run(
       """
-      mkdir -p /ec2/parameters /broker-1; cd /; BUNDLE_PATH=/path UPLOADS_BUNDLE=yes; . /upload.sh
+      mkdir -p /ec2/parameters /broker-1; cd /; BUNDLE_PATH=/path USES_AWS_CLI=yes; . /upload.sh
       echo "BUNDLE='/path/$(sha256sum < bundle.sh | cut -c -64)'" | tee -a /etc/kafka-node/node.env > broker-1/user-data.yaml
       aws() { printf %s "$9" > "/ec2/parameters/${5##*/}"; }
       upload_bundle

@@ -20,7 +20,7 @@ extension ClusterScriptTests {
       # The group is pinned to a version, as a group of the user's own may be.
       aws autoscaling update-auto-scaling-group "${group[@]}" --launch-template LaunchTemplateName=$CLUSTER-broker-2,Version=1
       draw --set instance.type=m5.xlarge
-      failed cluster roll | grep -o 'has the instance type.*replaced'
+      failed cluster roll | grep -o 'instance type.*changed'
       fault 'ssm describe-instance-information*' 'An error occurred (AccessDeniedException): explicit deny'
       failed cluster shell 1 true
       grep -c send-ssh-public-key lab/all || true
@@ -36,11 +36,10 @@ extension ClusterScriptTests {
         Plan:
           Replace broker 2: stop Kafka, terminate INSTANCE, and wait for a new instance with the data volume VOLUME.
           These partitions are offline while broker 2 is down, because it has their only replica: failed-orders-0.
-          Overwrite the DNS record kafka-1.shop.internal if its broker has another address.
-          Overwrite the DNS record kafka-2.shop.internal if its broker has another address.
-          Overwrite the DNS record kafka-3.shop.internal if its broker has another address.
+          Print the DNS records for kafka-1.shop.internal kafka-2.shop.internal kafka-3.shop.internal, or ask to create a private hosted \
+        zone for them.
         does not have the rendered compose file or ACLs, so broker 2 was not replaced
-        has the instance type m5.large, not m5.xlarge, so broker 2 was not replaced
+        instance type m5.large → m5.xlarge, user-data), so nothing was changed
         An error occurred (AccessDeniedException): explicit deny (To use SSH instead of Systems Manager, set USE_SSH=yes.)
         0
         reached

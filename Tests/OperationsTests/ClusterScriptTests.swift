@@ -74,10 +74,7 @@ import Testing
       masked() { sed -E 's/\\bi-[0-9a-f]+/INSTANCE/g; s/vol-[0-9a-f]+/VOLUME/g; s:output/\(name)/cluster.sh:SELF:g'"; s/$AWS_ACCESS_KEY_ID/ACCOUNT/g"; }
       failed() { if "$@"; then echo "succeeded: $*"; else tail -n 1 lab/said | masked; fi; }
       trap '[ $? = 0 ] || tail -n 12 lab/said >&2' EXIT
-      roll_plan() {
-        cluster roll --dry-run | sed -nE 's/^  (Replace|Restart) broker ([0-9]+).*/\\2 \\L\\1/p
-          s/^  Update the users and ACLs on broker ([0-9]+).*/\\1 grant/p; s/^  (All brokers are up to date.)/\\1/p'
-      }
+      roll_plan() { cluster roll --dry-run; }
       fault() { printf '%s\\t%s\\n' "$@" > lab/fail; }
       volumes() { tagged describe-volumes Name=tag-key,Values=kafka-broker-id --query 'Volumes[].[VolumeId]' | sort; }
       \(preparation)

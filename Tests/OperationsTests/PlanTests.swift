@@ -117,4 +117,35 @@ import Testing
     )
     #expect(outcome.output == "delete_lock\nsuspend_rebalancing\ndelete_change_set\n", "\(outcome)")
   }
+
+  @Test func `a difference shows old and new values, unless they could be secret`() throws {
+    let outcome = try run(
+      #"""
+      . '\#(Self.commands)/Core/differences.sh'
+      compose() {
+        printf '%s\n' services: '  broker:' "    image: kafka:$1" '    environment:' "      KAFKA_SSL_KEY_PASSWORD: p$1" '      KAFKA_SAME: 1' \
+          "      DATABASE: d$1" '    command: |' "      login: l$1"
+      }
+      list_changes "$(compose 1)" "$(compose 2)"; echo
+      list_changes "$(jq <<< '{"Groups": ["a", "b"], "Key": "k"}')" "$(jq --indent 4 <<< '[{"Groups": ["c", "a"], "Key": null}]')"
+      """#
+    )
+    #expect(
+      outcome.output == """
+        broker.image kafka:1 → kafka:2; broker.KAFKA_SSL_KEY_PASSWORD changes; broker.DATABASE changes; broker.command changes
+        Groups b → c; Key k → none
+        """
+    )
+  }
+
+  @Test func `a plan that terminates without asking pauses only on a terminal`() throws {
+    let outcome = try run(
+      """
+      if [ "${1-}" ]; then plan_action terminate i-1 'Terminate i-1.' && review_plan; exit; fi
+      rm -r plan; bash cluster.sh inner 2>&1 | grep -c Ctrl-C || true
+      rm -r plan; script -qec 'bash cluster.sh inner' /dev/null | grep -c Ctrl-C
+      """
+    )
+    #expect(outcome.output == "0\n1\n", "\(outcome)")
+  }
 }

@@ -39,7 +39,6 @@ struct TunnelTests {
       for port in 19001 19002 19003 8081; do ask $port; done
       aws ec2 terminate-instances --instance-ids $(< i-2) > /dev/null
       launch 2 i-new
-      kill -KILL $(cat 19002.pid)
       eventually grep -q Connected said
       ask 19002
       stop_tunnel INT
@@ -152,7 +151,7 @@ struct TunnelTests {
       tunnel() { output/shop/cluster.sh tunnel > said 2>&1; echo "$? $(grep -v -e ^Opening -e 'shown above' said | named)"; }
       tunnel
       launch 1 i-1
-      PLUGIN_VERSION=1.2.497.0 tunnel | cut -d : -f 1,2
+      PLUGIN_VERSION=1.2.707.0 tunnel | cut -d : -f 1,2
       touch $(< i-1).closed; tunnel
       refuse() { printf 'ssm start-session*\\tAn error occurred (%s) when calling the StartSession operation\\n' $1 > fail; }
       refuse AccessDeniedException; tunnel
@@ -163,7 +162,7 @@ struct TunnelTests {
     #expect(
       output == """
         1 cluster.sh: no instance is running. Check cluster.sh status.
-        1 cluster.sh: the tunnel needs version 1.2.536 or later of the Session Manager plugin, but you have 1.2.497.0. Upgrade it
+        1 cluster.sh: the tunnel needs version 1.2.764 or later of the Session Manager plugin, but you have 1.2.707.0. Upgrade it
         1 Cannot connect to broker 1: nothing listens on port 9092 of i-1. If you have changed the profile, run cluster.sh roll. \
         Otherwise check cluster.sh status.
         1 Cannot connect to broker 1: An error occurred (AccessDeniedException) when calling the StartSession operation

@@ -104,6 +104,13 @@ package struct UpgradeRoute: Sendable {
     )
   }
 
+  /// The steps that are left, for scripts that read them from the diagnostic about the change.
+  var remainingSteps: [Diagnostic.Note] {
+    steps.dropFirst(currentIndex ?? steps.count).flatMap { $0.preparations + [$0.instruction] }.enumerated().map {
+      Diagnostic.Note("\(ChangePlan.stepLabel)\($0 + 1): \($1)", at: nil, isRepeated: true)
+    }
+  }
+
   // MARK: The cluster's position
 
   private var runningProtocol: KafkaVersion { node.protocolVersion(at: running) ?? running.kafka }

@@ -142,13 +142,10 @@ extension Rendering {
     let hashes = rollout.acceptedHashes.sorted { $0.key < $1.key }.flatMap { id, hashes in
       AcceptedHashes.Kind.allCases.flatMap { kind in hashes[kind].map { (id, kind.rawValue, $0) } }
     }
-    return ClusterScript.text(
-      of: cluster,
-      stage: rollout.order.stage,
-      acceptedHashes: hashes,
-      carryover: carryover,
-      program: program
+    let history: ClusterScript.History = (
+      hashes, lineage.predecessors, lineage.earlierUserData, carryover.mayBeLaunchedManually
     )
+    return ClusterScript.text(of: cluster, stage: rollout.order.stage, history: history, program: program)
   }
 
   /// The AWS resources that the cluster needs.

@@ -31,6 +31,7 @@ extension Rendering {
     facts[StageRecord.key] = rollout.order.stage.map { ["name": .string($0.name), "number": .integer($0.number)] }
     facts[RenderManifest.upgradeOriginKey] = rollout.order.route?.originToRecord.map(YAMLNode.string)
     if carryover.mayBeLaunchedManually { facts[RenderManifest.launchedManuallyKey] = true }
+    for (key, value) in lineage.entries { facts[key] = value }
     facts["region"] = cluster.region.map(YAMLNode.string)
     if cluster.hasGroups { facts["groups"] = list(names) }
     if cluster.createsIAMRoles { facts["roles"] = list(launches.compactMap(\.launch.instanceProfile)) }

@@ -18,21 +18,26 @@ extension AcceptedHashes {
       guard let type = facts["launch_template.InstanceType"]?.scalar?.text,
         let userData = read("broker-\(id)/user-data.yaml") ?? read("brokers/user-data.yaml")
       else { continue }
-      var text = "\(type)\n"
-      var isSkipped = false
-      let document = String(decoding: userData, as: UTF8.self).bytewise.replacing("\r\n", with: "\n")
-      for line in document.bytewise.split(separator: "\n", omittingEmptySubsequences: false).dropLast() {
-        if let path = line.removingPrefix("- path: ") {
-          isSkipped =
-            path.bytewise.hasSuffix("docker-compose.yml") || path.bytewise.hasSuffix("acls")
-            || path.bytewise.hasSuffix(".yml") && path.bytewise.hasPrefix("/etc/kafka-node/broker-")
-        } else if let first = line.utf8.first, first.isASCIILetter, !first.isASCIIUppercase {
-          isSkipped = false
-        }
-        if !isSkipped { text += "\(line)\n" }
-      }
+      let text: String =
+        "\(type)\n" + lines(ofUserData: userData).filter { !$0.isUpdatable }.map { "\($0.text)\n" }.joined()
       manifest.nodes[id]?[key] = .string("old-\(text.sha256.prefix(8))")
     }
     return manifest
+  }
+
+  /// Splits user-data into lines, and marks those of the files that a restart can update.
+  static func lines(ofUserData userData: [UInt8]) -> [(text: Substring, isUpdatable: Bool)] {
+    var isUpdatable: Bool = false
+    let document: String = String(decoding: userData, as: UTF8.self).bytewise.replacing("\r\n", with: "\n")
+    return document.bytewise.split(separator: "\n", omittingEmptySubsequences: false).dropLast().map { line in
+      if let path = line.removingPrefix("- path: ") {
+        isUpdatable =
+          path.bytewise.hasSuffix("docker-compose.yml") || path.bytewise.hasSuffix("acls")
+          || path.bytewise.hasSuffix(".yml") && path.bytewise.hasPrefix("/etc/kafka-node/broker-")
+      } else if let first = line.utf8.first, first.isASCIILetter, !first.isASCIIUppercase {
+        isUpdatable = false
+      }
+      return (line, isUpdatable)
+    }
   }
 }

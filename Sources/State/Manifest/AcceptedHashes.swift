@@ -21,8 +21,9 @@ package struct AcceptedHashes: Sendable {
   /// Removes the lines that list accepted hashes from the text of a render manifest or `cluster.sh`.
   package static func removed(from record: [UInt8]) -> [UInt8] {
     let others = record.lines.filter { line in
-      !line.starts(with: "ACCEPTED_HASHES=".utf8)
-        && !String(decoding: line, as: UTF8.self).bytewise.contains("\"\(prefix)")
+      let text: String = String(decoding: line, as: UTF8.self)
+      return !text.bytewise.hasPrefix("ACCEPTED_HASHES=") && !text.bytewise.hasPrefix("EARLIER_USER_DATA=")
+        && !text.bytewise.contains("\"\(prefix)") && !text.bytewise.hasPrefix("  \"\(Lineage.userDataKey)")
     }
     return Array(others.joined(separator: [UInt8(ascii: "\n")]))
   }

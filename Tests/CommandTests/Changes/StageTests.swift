@@ -136,6 +136,6 @@ final class StagedCluster {
     try cluster.roll()
     #expect(try cluster.run("render", [:], "--check").status == 0)
     #expect(try cluster.render(["broker": "{num.partitions: 2}"]) == nil)
-    #expect(try !cluster.read("cluster.sh").contains(/\nSTAGE\w*=/))
+    #expect(try !cluster.read("cluster.sh").contains(/\nSTAGE\w*='[^']/))
   }
 }

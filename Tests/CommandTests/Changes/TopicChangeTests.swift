@@ -25,7 +25,7 @@ import Testing
     #expect(try scratch.read("output/shop/broker-1/user-data.yaml").contains(line))
     #expect(try !scratch.read("output/shop/broker-2/user-data.yaml").contains(line))
     #expect(try scratch.read("output/shop/cluster.sh").contains("\napply_topics()"))
-    #expect(try !rendered("").read("output/shop/cluster.sh").contains("apply_topics"))
+    #expect(try !rendered("").read("output/shop/cluster.sh").contains("plan_topics"))
   }
 
   @Test func `topics that do not fit into the user-data go into the bundle`() throws {

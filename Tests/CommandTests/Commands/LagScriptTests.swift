@@ -9,7 +9,7 @@ import Testing
     return try Scratch().shell(
       #"""
       RELEASE=\#(release) BOOTSTRAP=broker
-      . "$(find '\#(sources)' -name daily-on-node.sh -o -name node-operations.sh)"
+      . "$(find '\#(sources)' -name daily-tools.sh)"
       tool() {
         case "$3 ${*:8}" in
           'kafka-share-groups --list') echo mailers ;;

@@ -150,7 +150,7 @@ import Testing
     let scratch = try Scratch()
     #expect(try scratch.run(["render", "quickstart", "--set", edit]).status == 0)
     for (file, text) in [
-      ("README.md", "aws route53"), ("cluster.sh", "update_dns"), ("broker-1/user-data.yaml", " NAME="),
+      ("README.md", "aws route53"), ("cluster.sh", "WRITES_DNS='yes'"), ("broker-1/user-data.yaml", " NAME="),
     ] {
       #expect(try scratch.read("output/quickstart/\(file)").contains(text) == isNeeded, "\(file)")
     }

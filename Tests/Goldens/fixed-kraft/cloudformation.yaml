@@ -217,6 +217,8 @@ Resources:
           - ''
           - - (broker-1/user-data.yaml up to the common end, as gzip)
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
   Broker1Group:
     Type: AWS::AutoScaling::AutoScalingGroup
     DependsOn:
@@ -277,6 +279,8 @@ Resources:
           - ''
           - - (broker-2/user-data.yaml up to the common end, as gzip)
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
   Broker2Group:
     Type: AWS::AutoScaling::AutoScalingGroup
     DependsOn:
@@ -337,6 +341,8 @@ Resources:
           - ''
           - - (broker-3/user-data.yaml up to the common end, as gzip)
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
   Broker3Group:
     Type: AWS::AutoScaling::AutoScalingGroup
     DependsOn:

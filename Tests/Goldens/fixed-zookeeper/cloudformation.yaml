@@ -218,6 +218,8 @@ Resources:
           - ''
           - - (broker-1/user-data.yaml up to the common end, as gzip)
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
   Broker1Group:
     Type: AWS::AutoScaling::AutoScalingGroup
     DependsOn:
@@ -278,6 +280,8 @@ Resources:
           - ''
           - - (broker-2/user-data.yaml up to the common end, as gzip)
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
   Broker2Group:
     Type: AWS::AutoScaling::AutoScalingGroup
     DependsOn:
@@ -338,6 +342,8 @@ Resources:
           - ''
           - - (broker-3/user-data.yaml up to the common end, as gzip)
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
   Broker3Group:
     Type: AWS::AutoScaling::AutoScalingGroup
     DependsOn:

@@ -287,6 +287,10 @@ Resources:
           - ''
           - - (broker-1/user-data.yaml up to the common end, as gzip)
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip4]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip5]}
         SecurityGroupIds: [{'Fn::GetAtt': [Nodes, GroupId]}]
   Broker1Group:
     Type: AWS::AutoScaling::AutoScalingGroup
@@ -346,6 +350,10 @@ Resources:
           - ''
           - - (broker-2/user-data.yaml up to the common end, as gzip)
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip4]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip5]}
         SecurityGroupIds: [{'Fn::GetAtt': [Nodes, GroupId]}]
   Broker2Group:
     Type: AWS::AutoScaling::AutoScalingGroup
@@ -405,6 +413,10 @@ Resources:
           - ''
           - - (broker-3/user-data.yaml up to the common end, as gzip)
             - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip2]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip3]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip4]}
+            - {'Fn::FindInMap': [UserData, OfAllNodes, Gzip5]}
         SecurityGroupIds: [{'Fn::GetAtt': [Nodes, GroupId]}]
   Broker3Group:
     Type: AWS::AutoScaling::AutoScalingGroup

@@ -43,6 +43,7 @@ def take(account: Account, lab: Files) -> Inventory:
             return {"value": digest(value)}
         return {"certificates": value.count("BEGIN CERTIFICATE"), "rotation": re.findall("RENEWAL=(.*)", value), "_version": len(versions)}
 
+    brokers = {one.private_ip: tags(one).get("kafka-broker-id") for one in ec2.all_instances() if one.state != "terminated"}
     volumes = {
         volume.id: {
             "tags": tags(volume), "instance": volume.attachment and volume.attachment.instance.id, "snapshot": volume.snapshot_id or None,
@@ -55,7 +56,8 @@ def take(account: Account, lab: Files) -> Inventory:
         "instance": {
             instance.id: {
                 "tags": tags(instance), "state": instance.state, "type": instance.instance_type, "image": instance.image_id,
-                "user-data": digest(instance.user_data), "files": node_files(instance),
+                "user-data": digest(instance.user_data), "files": node_files(instance), "subnet": instance.subnet_id,
+                "groups": sorted({group.id for group in instance.dynamic_group_list}),
             }
             for instance in ec2.all_instances() if instance.state != "terminated"
         },
@@ -64,7 +66,8 @@ def take(account: Account, lab: Files) -> Inventory:
             one.id: {"name": one.name, "data": launch_data(one.latest_version()), "_versions": len(one.versions)} for one in ec2.launch_templates.values()
         },
         "security group": {
-            one.id: {"name": one.name, "ports": sorted(str(rule.from_port) for rule in one.ingress_rules)} for one in ec2.describe_security_groups()
+            one.id: {"name": one.name, "rules": sorted(f"{rule.from_port} {rule.ip_range.get('CidrIp', 'nodes')}" for rule in one.ingress_rules)}
+            for one in ec2.describe_security_groups()
         },
         "Auto Scaling group": {
             name: {"size": group.desired_capacity, "suspended": sorted(one["ProcessName"] for one in group.suspended_processes)}
@@ -78,9 +81,13 @@ def take(account: Account, lab: Files) -> Inventory:
             }
             for stack in stacks.stacks.values()
         },
-        "role": {role.name: {"policies": sorted(role.policies)} for role in iam.roles.values()},
+        "role": {role.name: {"policies": sorted(role.policies), "_documents": digest(role.policies)} for role in iam.roles.values()},
         "instance profile": {one.name: {"roles": [role.name for role in one.roles]} for one in iam.instance_profiles.values()},
-        # Only stacks create hosted zones here, and moto leaves them behind.
+        "DNS record": {
+            one.name.rstrip("."): {"brokers": [brokers.get(address) for address in one.records], "_addresses": list(one.records)}
+            for zone in account.backend("route53").zones.values() if zone.caller_reference == "own" for one in zone.rrsets if one.type == "A"
+        },
+        # moto leaves a stack's hosted zone behind.
         "hosted zone": {
             zone.id: {"name": zone.name, "records": sorted(f"{one.type} {one.name}" for one in zone.rrsets)}
             for zone in account.backend("route53").zones.values()

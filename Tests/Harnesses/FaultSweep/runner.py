@@ -1,4 +1,4 @@
-"""Runs cluster.sh, answers its calls, injects a fault, and watches what each call destroys."""
+"""Runs cluster.sh, answers its calls, injects a fault, and watches what each call changes."""
 import collections
 import contextlib
 import copy
@@ -19,6 +19,7 @@ import faults
 import files
 import inventory
 import server
+from plans import plan_in, unnamed_changes
 from world import CLUSTER, SCRATCH, Answer, Call, State, World
 
 HERE = pathlib.Path(__file__).parent
@@ -233,16 +234,14 @@ class Runner:
         if answer.state is run.end.state:
             return
         before, after = run.end.state.inventory, answer.state.inventory
-        shown = set(re.findall(r"[\w/.-]*\w", plan_in(self.log.read_text(errors="replace"))))
+        plan = plan_in(self.log.read_text(errors="replace"))
+        shown = set(re.findall(r"[\w/.-]*\w", plan))
         for event, names in inventory.destructions(before, after):
             if shown.isdisjoint(names):
                 run.violations.append(f"{event}, which the plan did not show")
+        run.violations += unnamed_changes(run.start.state.inventory, after, plan)
         run.violations += [f"deleted {volume} without a completed snapshot" for volume in inventory.lost_volumes(before, after, run.data)]
         run.end = dataclasses.replace(run.end, state=answer.state)
-
-
-def plan_in(log: str) -> str:
-    return "\n".join(re.findall(r"^Plan:\n(?:  .*\n)*|^Added to the plan: .*", log, re.MULTILINE))
 
 
 def receive(connection: socket.socket, program: str, cleanup: contextlib.ExitStack) -> tuple[Call | None, list[int]]:

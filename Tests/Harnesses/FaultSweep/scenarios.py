@@ -93,6 +93,35 @@ instance: {{image: ami-0123456789abcdef0{groups}}}
         return self.shell(f"aws ec2 detach-volume --volume-id {name} --instance-id {volume['instance']} --device /dev/sdf\n"
                           f"aws ec2 delete-volume --volume-id {name}", self.launched)
 
+    def with_other_network(self) -> Position:
+        """Broker 1 has a second security group, and the brokers' names are in a private hosted zone."""
+        ((name, instance),) = of_broker(self.launched.state.inventory["instance"], "1").items()
+        return self.shell(f"""
+            vpc=$(aws ec2 describe-vpcs --query 'Vpcs[0].VpcId' --output text)
+            aws route53 create-hosted-zone --name {CLUSTER}.internal. --vpc VPCRegion={REGION},VPCId=$vpc --caller-reference own \\
+              --hosted-zone-config PrivateZone=true
+            group=$(aws ec2 create-security-group --group-name clients --description clients --vpc-id $vpc --query GroupId --output text)
+            aws ec2 modify-instance-attribute --instance-id {name} --groups {" ".join(instance["groups"])} $group""", self.launched)
+
+    def with_other_resources(self) -> Position:
+        """A firewall rule and a launch template are missing, or a group has other settings. A volume has only the cluster's tag."""
+        groups = {one["name"]: name for name, one in self.launched.state.inventory["security group"].items()}
+        edit = f"""
+            aws ec2 revoke-security-group-ingress --group-id {groups.get(f"kafka-{CLUSTER}")} --protocol tcp --port 22 --cidr 10.9.0.0/24
+            aws ec2 delete-launch-template --launch-template-name {CLUSTER}-broker-2"""
+        if self.form != "launch-template":
+            edit = f"aws autoscaling resume-processes --auto-scaling-group-name {CLUSTER}-broker-2; rm -f $LAB/protection"
+        return self.shell(f"""{edit}
+            aws ec2 create-volume --size 1 --availability-zone {REGION}a \\
+              --tag-specifications 'ResourceType=volume,Tags=[{{Key=kafka-cluster,Value={CLUSTER}}}]'""", self.launched)
+
+    def of_namesake(self) -> Position:
+        return self.render(self.shell("rm -r output", self.launched), "--set=broker.log.retention.hours=1")
+
+    def with_older_files(self) -> Position:
+        script = f"{shlex.quote(self.program)} render cluster.yaml --set=release=8.1.0 -o older &> ../rendered; cp -r older/. output"
+        return self.shell(script, self.launched)
+
     def before_first_stage(self) -> Position:
         """One broker runs, and the files of three are rendered."""
         single = self.render(self.shell("rm -r output; echo 1 > $LAB/brokers", self.rendered), "--set=nodes.count=1")
@@ -150,6 +179,12 @@ def keeps_instances(result: Result) -> Iterator[str]:
 def replaces_only_broker_1(result: Result) -> Iterator[str]:
     if result.start["instance"].keys() - result.end["instance"].keys() != of_broker(result.start["instance"], "1").keys():
         yield "the terminated instances are not those of broker 1"
+
+
+def has_dns_records(result: Result) -> Iterator[str]:
+    for broker in result.cluster.brokers:
+        if result.end["DNS record"].get(f"kafka-{broker}.{CLUSTER}.internal", {}).get("brokers") != [broker]:
+            yield f"the DNS record of broker {broker} does not have its address"
 
 
 def has_new_type(result: Result) -> Iterator[str]:
@@ -230,6 +265,8 @@ class Scenario:
     needs_replicas: bool = False
     settings: str = ""
     forms: Sequence[str] = FORMS
+    # Words of the message with which the command must refuse to act.
+    refusal: str = ""
 
 
 def rendered(cluster: Cluster) -> Position:
@@ -267,6 +304,12 @@ SCENARIOS = {
                             needs_replicas=True),
     "relocate": Scenario("relocate 2 --blank-volumes", edited("--allow-zone-change=2", f"--set=nodes.zones=[{REGION}a, {OTHER_ZONE}, {REGION}c]"),
                          [serves, is_relocated], needs_replicas=True),
+    # Somebody else has changed the account, or the files are not those of the cluster.
+    "other-network": Scenario("replace 1", Cluster.with_other_network, [serves, keeps_volumes, has_dns_records], acts_again=True,
+                              forms=["launch-template"]),
+    "other-resources": Scenario("launch", Cluster.with_other_resources, [serves, keeps_volumes, keeps_instances], forms=FORMS[:3]),
+    "namesake": Scenario("roll", Cluster.of_namesake, [], refusal="cannot verify that the cluster is yours"),
+    "older-files": Scenario("launch", Cluster.with_older_files, [], refusal="render has not checked that change"),
     # A stage adds the same calls to `roll` in each form.
     "first-stage": Scenario("roll", Cluster.before_first_stage, [serves, keeps_volumes, has_stage_backups], forms=["cloudformation"]),
     "second-stage": Scenario("roll", Cluster.before_second_stage, [serves, keeps_volumes, has_stage_backups], forms=["cloudformation"]),

@@ -26,7 +26,7 @@ class Verdict:
 class Sweep:
     def __init__(self, cluster: Cluster, scenario: Scenario) -> None:
         self.cluster, self.scenario, self.runner = cluster, scenario, cluster.runner
-        self.words = [*scenario.command.format(brokers=",".join(cluster.brokers)).split(), "--yes"]
+        self.words = [*scenario.command.format(brokers=",".join(cluster.brokers)).split(), *([] if scenario.refusal else ["--yes"])]
         self.start = scenario.start(cluster)
         self.data = set() if scenario.discards_data else set(self.start.state.inventory["volume"])
         self.checkpoints: list[Checkpoint] = []
@@ -48,7 +48,14 @@ class Sweep:
                 if fault != "unlisted" or faults.unlisted(step.call, step.state, self.start.state, self.cluster.world):
                     yield Schedule(number, step, fault)
 
+    def check_refusal(self, run: Run) -> Verdict:
+        is_adopted = any(path.endswith("launched-in") for path in run.end.home.keys() - self.start.home.keys())
+        is_refused = run.status and not is_adopted and (run.has_met_fault or self.scenario.refusal in last_line(run))
+        return Verdict(run.violations + self.changes(run) + ([] if is_refused else [f"was not refused: {last_line(run)}"]), [run])
+
     def check_undisturbed(self) -> Verdict:
+        if self.scenario.refusal:
+            return self.check_refusal(self.undisturbed)
         dry = self.runner.run([*self.words, "--dry-run"], self.start, self.data, 1)
         violations = [f"the dry run: {text}" for text in dry.violations + self.changes(dry)]
         violations += [f"{name} exited with status {run.status}" for name, run in (("the dry run", dry), ("the command", self.undisturbed)) if run.status]
@@ -58,6 +65,8 @@ class Sweep:
     def check(self, schedule: Schedule) -> Verdict:
         checkpoint = [one for one in self.checkpoints if len(one.run.steps) < schedule.number][-1]
         run = self.runner.resume(checkpoint, schedule.step, schedule.fault)
+        if self.scenario.refusal:
+            return self.check_refusal(run)
         violations = self.judge(run) + ([] if run.has_met_fault else ["the sweep could not reach this call again"])
         if run.status == 0 and not violations:
             violations += [f"exited with status 0, but {text}" for text in self.differences(run.end)]

@@ -44,23 +44,20 @@ choose_sources() {
 
 # refuse_backup NEWEST_THAT_FITS
 refuse_backup() {
-  local commit
   log "The backup of $time $(describe_mismatch "$requires")."
   log "To restore it, return the profile and the output directory to their state of that time, but keep the current launched-in and any" \
     "Terraform state. Then run $self restore $time (docs/recover.md)."
-  commit=$(find_fitting_commit 2> /dev/null) || true
-  if [ "$commit" ]; then log "Commit $commit has such files: git -C $(printf %q "$PWD") restore --source $commit -- . ':!launched-in' ':!*.tfstate*'"; fi
+  print_fitting_commit "$requires"
   fail "the backup of $time does not fit the rendered files, so nothing was changed.${1:+ The newest backup that fits is $1.}"
 }
 
-# Prints the newest commit whose cluster.sh accepts the backup, if the directory is in a git repository.
-find_fitting_commit() {
-  local setting=REQUIRES=$requires commit
-  if [[ $requires = during/* ]]; then setting=STAGE_NAME=${requires#*/}; fi
-  for commit in $(git log --format=%h -- cluster.sh); do
-    if git show "$commit:./cluster.sh" | tr -d "'" | grep -xF "$setting" > /dev/null; then
-      echo "$commit"
-      return
-    fi
+# print_fitting_commit REQUIREMENTS: names the newest commit whose cluster.sh has them, if the directory is in a git repository.
+print_fitting_commit() {
+  local setting=REQUIRES=$1 commit
+  if [[ $1 = during/* ]]; then setting=STAGE_NAME=${1#*/}; fi
+  for commit in $(git log --all --format=%h -- cluster.sh 2> /dev/null); do
+    git show "$commit:./cluster.sh" 2> /dev/null | tr -d "'" | grep -xF "$setting" > /dev/null || continue
+    log "Commit $commit has files that fit: git -C $(printf %q "$PWD") restore --source $commit -- . ':!launched-in' ':!*.tfstate*'"
+    return
   done
 }

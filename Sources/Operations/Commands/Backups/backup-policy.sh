@@ -3,11 +3,16 @@
 BACKUP_ROLE=AWSDataLifecycleManagerDefaultRole
 
 plan_backup() {
-  if [ "$BACKUP_TAG" ]; then
-    plan_step "Create or update the policy for daily snapshots in Data Lifecycle Manager, which uses the account's role $BACKUP_ROLE."
+  local policy deployed
+  local -x AWS_MAX_ATTEMPTS=2
+  if [ -z "$BACKUP_TAG" ]; then plan_backup_removal; return; fi
+  if policy=$(find_backup_policy 2> /dev/null | grep .) && deployed=$(aws dlm get-lifecycle-policy --policy-id "$policy" --output json \
+    --query 'Policy.{State: State, Days: PolicyDetails.Schedules[0].RetainRule.Interval}' 2> /dev/null); then
+    plan_change "Set the backup policy $policy to the profile's schedule" "$deployed" $'State: ENABLED\nDays: '"$BACKUP_DAYS"
   else
-    plan_backup_removal
+    plan_step "Create or update the backup policy in Data Lifecycle Manager, and the account's role $BACKUP_ROLE if it is missing."
   fi
+  if [ "$BACKUP_KEY_POLICY" ]; then plan_step "Set the policy kafka-$CLUSTER-$REGION of the role $BACKUP_ROLE, for the volumes' KMS key."; fi
 }
 
 # Makes the Data Lifecycle Manager policy match the profile. A failure sets `backup_error`, which fails the command only at its

@@ -6,7 +6,7 @@ time='' fits='' requires='' sources='' restored='' outdated='' stale='' terminat
 ##   Restore all brokers from the last backup at or before TIME, such as 2026-12-21 or 2026-12-21T03:01 (UTC). Newer records are lost.
 ##   The current volumes are kept. A backup that does not fit the rendered files is refused. Without TIME, list the backups.
 run_restore() {
-  local strays
+  local strays saved
   local format='^20[0-9]{2}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])(T([01][0-9]|2[0-3])(:[0-5][0-9]){0,2}[.0-9]*(Z|[+]00:00)?)?$'
   if [ -z "${1-}" ]; then print_backups; return; fi
   [[ $1 =~ $format ]] || usage_error "invalid time $1. Use 2026-12-21 or 2026-12-21T03:01."
@@ -20,10 +20,14 @@ run_restore() {
   review_plan
 
   create_restored_volumes
+  prepare_restore
+  prepare_successors "$(instances broker "id=$stale" "broker=$BROKERS")"
   release_volumes
-  set_aside "$outdated" "$(now)"
-  log "Kafka is down until the restore finishes. If this command fails or is interrupted, run: $self restore $time"
+  saved=$(now)
+  set_aside "$outdated" "$saved"
+  log "Stopping Kafka. It is down until the restore finishes. If this command fails or is interrupted, run: $self restore $time"
   unfinished="Kafka was stopped, and the restore is not finished. To finish it, run: $self restore $time"
+  if [ "$outdated" ]; then unfinished+=$'\n'"To return to the previous data, run this with the previous files: $self restore $saved"; fi
   stop_stale_brokers
   tag_restored_volumes
   deploy_before_terminating
@@ -63,10 +67,9 @@ check_restore() {
   check_zones "$(restore_volumes broker,id,zone "id=$restored")"
   attached=$(restore_volumes id,instance "id=$restored" "instance!=None $(instances id) $TERMINATING" | first)
   [ -z "$attached" ] || fail "${attached% *} is attached to ${attached#* }, which is not part of this cluster. Detach it first."
-  check_not_suspended "$BROKERS None"
-  check_can_terminate "$stale"
-  check_can_launch "$BROKERS"
-  check_capacity "$(brokers_of_new_types "$BROKERS")"
+  check_successors "$BROKERS"
+  check_not_suspended None
+  check_can_terminate "$(instances id "id=$stale" "broker!=$BROKERS")"
   load_deployment
   check_ca_exists
 }
@@ -74,7 +77,7 @@ check_restore() {
 restore_zone() { { node "$1" zone && volumes zone "broker=$1" && restore_volumes zone "broker=$1"; } | first; }
 
 plan_restore() {
-  local broker source origin taken instance volume
+  local broker source origin taken instance volume difference
   if [ -z "$outdated$stale" ] && [ "$(volumes id "id=$restored" instance!=None)" ]; then
     plan_step "Resume the restore to $time (UTC). Records written since it started are kept; to discard them, restore again afterwards."
   else
@@ -98,11 +101,18 @@ plan_restore() {
   plan_action untag "$restored" "Remove the tag kafka-restore from $restored at the end."
   plan_set_aside "$outdated"
   plan_step "Deploy the rendered files. That plan depends on the restored volumes, so it is shown once they exist."
-  plan_restore_deploy
-  plan_dns
+  plan_restore_deploy "$sources"
+  plan_dns "$(instances broker "id=$stale")"
   instances broker,id "id=$stale" | while read -r broker instance; do
     plan_action terminate "$instance" "Stop Kafka on $instance of broker $broker, and terminate it."
   done
+  for broker in $(instances broker "id=$stale" "broker=$BROKERS"); do
+    instance=$(instance "$broker")
+    difference=$(instance_difference "$broker" "$instance")
+    plan_step "Launch an instance for broker $broker.${difference:+ The old one $difference.}"
+    plan_successor "$broker"
+  done
+  for broker in $(missing_brokers); do plan_step "Launch an instance of type $(node "$broker" type) for broker $broker."; done
   plan_step "The new instances get the rendered files, including changes that roll has not applied."
   { volumes id,instance && restore_volumes id,instance; } | select_rows 'id instance' all "instance=$stale $TERMINATING" |
     while read -r volume instance; do
@@ -176,24 +186,19 @@ are_unlisted() {
   [ -z "$(volumes id "id=$1")" ] || unmet "EC2 still lists the broker tags of $(volumes id "id=$1" | xargs)"
 }
 
-forget_lines() {
-  if [ ! -e launched-in ]; then return; fi
-  sed "/$1/d" launched-in > launched-in.new
-  mv launched-in.new launched-in
-}
-
 # The deployment has a plan of its own, which asks again only if it deletes something that the first plan did not show.
 deploy_before_terminating() {
   local shown unseen
   shown=$(planned_ids delete '')
   load_resources
   reopen_plan
-  plan_deployment
+  plan_deployment ''
   needs_approval=''
   unseen=$(planned_ids delete '' | select_rows id all "id!=$shown" | paste -sd ' ' -)
   if [ "$unseen" ]; then plan_question "The first plan did not show that this deletes or replaces $unseen. Continue?" none; fi
   load_resources
-  review_plan
+  # Kafka is down, so do not pause.
+  review_plan true
   # Launch no instances yet, which would also attach the restored volumes to the old ones.
   apply ''
   check_templates "$(instances broker "id=$stale" "broker=$BROKERS")"

@@ -5,12 +5,15 @@ check_capacity() {
   local launched=$1 types key
   local -x AWS_MAX_ATTEMPTS=2
   # An instance without a broker id is still booting.
-  if [ -z "$launched" ] || [ "$(instances id broker=None)" ]; then return; fi
+  if [[ $launched != *[0-9]* ]] || [ "$(instances id broker=None)" ]; then return; fi
   types=$(nodes type "broker=$launched" | sort -u)
-  pause=5
-  run_check 'instance type' check_offerings
-  run_check 'account plan' check_plan
-  run_check 'vCPU quota' check_quota
+  if [ "$(nodes broker,type "broker=$launched" | sort)" != "$(instances broker,type "broker=$launched" | sort)" ]; then
+    pause=5
+    run_check 'instance type' check_offerings
+    run_check 'account plan' check_plan
+    run_check 'vCPU quota' check_quota
+    plan_cost
+  fi
   run_check 'outbound access' check_outbound_access
   if [ "$(nodes broker address=-)" ]; then run_check DNS check_dns; fi
   for key in $EBS_KEYS; do run_check 'EBS key' check_ebs_key "$key"; done
@@ -18,18 +21,13 @@ check_capacity() {
   if grep -q ^error "$scratch/checks"; then fail "Nothing was launched. Fix the errors above and run $self $name again."; fi
   type session-manager-plugin &> /dev/null || log "note: $self tunnel, ui and shell need the Session Manager plugin:" \
     https://docs.aws.amazon.com/systems-manager/latest/userguide/session-manager-working-with-install-plugin.html
+}
+
+plan_cost() {
   if [ "$COST" ]; then
     plan_step "The cluster costs about $COST USD a month$PRICE_CAVEAT."
   else
     plan_step "The monthly cost is unknown; run kafka-cloud-init plan to see which prices are missing."
-  fi
-}
-
-# Gives the user time to read the plan of a launch, which asks no question.
-pause_before_launch() {
-  if [ "${pause-}" ] && [ -t 0 ] && [ ! -s "$scratch/plan/questions" ]; then
-    log "Press Ctrl-C within $pause seconds to cancel."
-    sleep "$pause"
   fi
 }
 

@@ -14,10 +14,15 @@ check_zones() {
 
 # check_successors BROKERS: exits unless their instances can be terminated, and new ones can be launched.
 check_successors() {
+  local outdated
   check_not_suspended "$1"
   check_can_terminate "$(instances id "broker=$1")"
   check_can_launch "$1"
+  check_capacity "$1"
   check_network
+  outdated=$(outdated_own_templates "$1" | first)
+  [ -z "$outdated" ] || fail "$outdated, so nothing was changed. If the Auto Scaling group or its launch template is your own, update it" \
+    "yourself. $self launch --no-wait deploys the rendered launch templates."
 }
 
 check_not_suspended() {
@@ -35,6 +40,13 @@ suspended_groups() {
     processes=$(describe_group "$group" 'SuspendedProcesses[].[ProcessName]') || exit
     if grep -qxE 'Launch|Terminate|HealthCheck|ReplaceUnhealthy' <<< "$processes"; then echo "$group"; fi
   done
+}
+
+# plan_rebalancing GROUP: see suspend_rebalancing.
+plan_rebalancing() {
+  local processes
+  processes=$(describe_group "$1" 'SuspendedProcesses[].[ProcessName]')
+  [[ $processes = *AZRebalance* ]] || plan_step "Suspend the process AZRebalance of the Auto Scaling group $1."
 }
 
 # describe_group GROUP QUERY: prints nothing if the Auto Scaling group does not exist.

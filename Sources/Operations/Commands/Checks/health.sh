@@ -18,7 +18,7 @@ wait_for_others() {
 is_healthy() {
   local instance problems="no instance is running"
   load_resources
-  if [ -z "$1" ]; then update_dns; fi
+  update_dns
   for instance in $(instances id state=running "broker!=$1"); do
     if problems=$(call_node "$instance" check_cluster "$1" "$(node "$1" host)" "$2" 2> "$scratch/error"); then break; fi
     problems="$instance is unreachable: $(tail -n 1 "$scratch/error")"
@@ -67,7 +67,9 @@ report_launch_errors() {
   for group in $(groups_of "$(missing_brokers)"); do
     text=$(aws autoscaling describe-scaling-activities --auto-scaling-group-name "$group" --no-paginate \
       --query "Activities[:1] | [?StatusCode=='Failed' || StatusCode=='Cancelled'].[StatusMessage]" 2> /dev/null) || continue
-    if [ "$text" ]; then log_once "Auto Scaling group $group cannot launch an instance: $text"; fi
+    if [ "$text" ]; then log_once "Auto Scaling group $group could not launch an instance, and retries: $text"; fi
+    # Its service-linked role takes a minute to propagate (github.com/RaJiska/terraform-aws-fck-nat/issues/85).
+    if [[ $text = 'Authentication Failure'* ]]; then log_once "That is normal for about a minute in an account's first group."; fi
   done
 }
 

@@ -1,7 +1,7 @@
 # Looks up the VPC, its subnets and its CIDR blocks.
 find_vpc() {
   local vpc=$VPC subnet
-  subnet=$(nodes subnet subnet!=- | first)
+  subnet=$({ nodes subnet subnet!=- && recorded_networks subnet subnet!=None; } | first)
   if [[ -z $vpc && $subnet ]]; then
     aws ec2 describe-subnets --subnet-ids "$subnet" --query 'Subnets[].[VpcId]'
     return
@@ -9,6 +9,9 @@ find_vpc() {
   vpc=${vpc:-$(aws ec2 describe-vpcs --filters Name=is-default,Values=true --query 'Vpcs[].[VpcId]')} || exit
   grep . <<< "$vpc" || fail "$REGION has no default VPC. Set network.vpc and network.subnets in the profile, and render again."
 }
+
+# The networks of the instances that were terminated, and have no successor yet.
+recorded_networks() { print_history | select_rows 'kind broker zone subnet security_groups' "$@" kind=network; }
 
 SUBNET_COLUMNS='id public zone default'
 # list_subnets VPC OUTPUT [CONDITION...]

@@ -40,19 +40,40 @@ load_cluster() {
   [ -z "$FOREIGN_INSTANCES" ] || fail "another cluster named $CLUSTER is running in this region. Choose a different name."
   if [[ $name != restore && $name != delete ]]; then check_no_pending_restore; fi
   if [[ $name != stop && $name != start && $name != delete ]]; then check_not_stopped; fi
-  if [ -z "$DATA_VOLUMES$INSTANCES" ] || [ -e launched-in ]; then return; fi
-  [ "$CLUSTER_ID" ] || confirm_ownership
-  remember "up $BROKERS"
+  if [ "$DATA_VOLUMES$INSTANCES" ] && [ ! -e launched-in ]; then
+    [ "$CLUSTER_ID" ] || confirm_ownership
+    remember "up $BROKERS"
+  elif [ "$(volumes id requires!=None)" ] && ! grep -qs ^up launched-in; then
+    # Only a complete launch sets that tag. Without this line, a broker whose volume is lost would count as new.
+    remember "up $BROKERS"
+  fi
+  # The other commands deploy nothing, or replace all data.
+  if [[ ! $name =~ ^(stop|start|delete|restore)$ ]]; then check_running_state; fi
+  # Pasted user-data may run in a VPC that the profile does not name.
+  if [ -z "$VPC$(nodes subnet subnet!=-)" ]; then VPC=$(instances vpc vpc!=None | first); fi
 }
 
+# Without a terminal, the user-data must show that the cluster is ours. That is not enough for --yes, or to delete or restore it.
 confirm_ownership() {
   log "A cluster named $CLUSTER exists, but it was not launched from this directory. If it is not yours, choose a different name."
-  # Prompt only on a terminal, so that scripts keep working. With --yes, or in an unattended delete or restore, fail instead.
-  if ! is_dry_run && { has_option --yes || [[ ! -t 0 && ($name = delete || $name = restore) ]]; }; then
-    fail "cannot verify that the cluster is yours. If it is, run: echo $ACCOUNT $REGION > ${self%/*}/launched-in"
-  elif [ -t 0 ]; then
+  if is_dry_run; then return; fi
+  if [ -t 0 ] && ! has_option --yes; then
     plan_question "Is it your cluster?" none
+  elif has_option --yes || [[ $name = delete || $name = restore ]] || ! runs_own_user_data; then
+    fail "cannot verify that the cluster is yours. If it is, run: printf '$ACCOUNT $REGION\\nup $BROKERS\\n' > ${self%/*}/launched-in"
   fi
+}
+
+# Whether an instance has user-data that was rendered into this directory. A first deployment needs its CA before it has instances.
+runs_own_user_data() {
+  local instance file hash known=$EARLIER_USER_DATA
+  if [[ $name = authority && -z $INSTANCES$(volumes id requires!=None) ]]; then return; fi
+  for file in broker*/user-data.yaml; do known+=" $(hash_user_data < "$file")"; done
+  for instance in $(instances id); do
+    hash=$(user_data "$instance" | hash_user_data) || exit
+    if [[ $known = *"$hash"* ]]; then return; fi
+  done
+  return 1
 }
 
 # Treats resources without a cluster ID as part of this cluster. `apply` tags them once all checks have passed.
@@ -86,4 +107,10 @@ check_owner() {
 refuse_unrelated() {
   [ "$name" = delete ] || fail "an unrelated $1 is named $2. Delete it, or choose a different cluster name."
   plan_step "Keep the $1 $2, which does not belong to this cluster."
+}
+
+forget_lines() {
+  if [ ! -e launched-in ]; then return; fi
+  sed "/$1/d" launched-in > launched-in.new
+  mv launched-in.new launched-in
 }

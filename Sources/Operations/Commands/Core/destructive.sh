@@ -98,6 +98,12 @@ delete_group() {
   aws autoscaling delete-auto-scaling-group --auto-scaling-group-name "$1" --force-delete
 }
 
+# revoke_ssh SECURITY_GROUP CIDR_BLOCK
+revoke_ssh() {
+  require_planned revoke "$2"
+  aws ec2 revoke-security-group-ingress --group-id "$1" --protocol tcp --port 22 --cidr "$2"
+}
+
 delete_security_group() {
   require_planned delete "$1"
   aws ec2 delete-security-group --group-id "$1" > /dev/null
@@ -126,11 +132,11 @@ create_stack() {
 # A change set can delete and replace resources of the stack. It joins the plan only after those have.
 execute_change_set() {
   require_planned execute "$1"
-  aws cloudformation execute-change-set --change-set-name "$1"
+  aws cloudformation execute-change-set --change-set-name "$1" --stack-name "$STACK"
 }
 
 # Deletes the change set that this command has created.
-delete_change_set() { aws cloudformation delete-change-set --change-set-name "$change_set"; }
+delete_change_set() { aws cloudformation delete-change-set --change-set-name "$change_set" --stack-name "$STACK"; }
 
 unprotect_stack() {
   require_planned unprotect "$STACK"

@@ -3,6 +3,8 @@
 show_help() {
   echo "usage: $self [--verbose] [--yes] COMMAND"
   echo "  Commands that change the cluster print a plan first. --dry-run stops there, and --yes approves the plan."
+  echo "  delete, restore and stop then ask. The others ask only if the plan risks data or uses Terraform; otherwise they continue,"
+  echo "  after a pause on a terminal if they will terminate or delete anything."
   echo "  --verbose prints each AWS call. With USE_SSH=yes in the environment, nodes are reached over SSH if Systems Manager is denied."
   sed -n 's/^## /  /p' "${0##*/}" | awk -v name="${1-}" '/^  [a-z]/ {shown = name == "" || $1 == name} shown'
 }

@@ -12,6 +12,8 @@ mkdir "$scratch/plan"
 : > "$scratch/plan/history"
 # Set by a plan that needs approval, unless the command asks a question of its own.
 needs_approval=''
+# How many seconds pause_on_terminal waits for a plan that destroys nothing.
+pause=''
 # What it means for the cluster if review_plan refuses the plan.
 refusal_outcome='nothing was changed'
 
@@ -73,20 +75,27 @@ review_plan() {
   listed=$(resource_ids)
   if [ "${USE_SSH-}" ]; then plan_step "Reach the nodes over SSH if Systems Manager is denied, because USE_SSH is set."; fi
   if [ "$needs_approval" ] && ! grep -q '^--yes ' "$scratch/plan/questions"; then plan_question "Apply this plan?"; fi
-  if is_dry_run; then
-    print_plan
-    exit 0
-  fi
-  print_plan >&2
+  # Scripts read the brokers' actions from the standard output of `roll --dry-run`.
+  if is_dry_run && [ "$name" != roll ]; then print_plan; else print_plan >&2; fi
+  if is_dry_run; then exit 0; fi
   while read -r -u 3 option question; do
     confirm "$question" "$option"
   done 3< "$scratch/plan/questions"
-  "$@"
+  "${@:-pause_on_terminal}"
   load_resources
   [ "$(resource_ids)" = "$listed" ] || fail "the cluster's resources differ from those in the plan, so $refusal_outcome." \
     "Check $(echo "$listed"$'\n'"$(resource_ids)" | sort | uniq -u | cut -d ' ' -f 1 | uniq | xargs), then run this command again."
   : > "$scratch/plan/approved"
   while read -r line; do remember "$line"; done < "$scratch/plan/history"
+}
+
+# Gives the user time to read a plan that launches, terminates or deletes, if nothing was asked.
+pause_on_terminal() {
+  if [ ! -t 0 ] || [ -s "$scratch/plan/questions" ]; then return; fi
+  if grep -qE '^(terminate|delete|revoke) ' "$scratch/plan/actions" && ! has_option --yes; then pause=20; fi
+  if [ -z "$pause" ]; then return; fi
+  log "Press Ctrl-C within $pause seconds to cancel."
+  sleep "$pause"
 }
 
 # Starts a second plan, for changes that can be computed only after the first has been applied. The approved actions stay allowed.

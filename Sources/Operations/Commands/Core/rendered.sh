@@ -39,13 +39,11 @@ instance_difference() {
 
 # launch_difference BROKER TYPE IMAGE RENDERED_IMAGE: reads the user-data from standard input. Any AMI matches a parameter's latest one.
 launch_difference() {
-  if [ "$2" != "$(node "$1" type)" ]; then
-    echo "has the instance type $2, not $(node "$1" type)"
-  elif [[ $4 = ami-* && $3 != "$4" ]]; then
-    echo "has the AMI $3, not $4"
-  elif ! is_user_data_current "$1" "$2"; then
-    echo "does not have the rendered user-data"
-  fi
+  local changes=''
+  [ "$2" = "$(node "$1" type)" ] || changes+=", instance type $2 → $(node "$1" type)"
+  [[ $4 != ami-* || $3 = "$4" ]] || changes+=", AMI $3 → $4"
+  is_user_data_current "$1" "$2" || changes+=", user-data"
+  if [ "$changes" ]; then echo "differs from the rendered files (${changes:2})"; fi
 }
 
 # is_user_data_current BROKER TYPE: reads the user-data from standard input.
@@ -91,23 +89,43 @@ has_rendered_template() {
   log "Warning: $difference. Update it: until then, a replacement of broker $1 would not get the rendered files."
 }
 
-# template_difference BROKER: prints how the launch template of the broker's next instance differs from the rendered files, or nothing.
-template_difference() {
-  local directory group selector template version row image type data expected difference
-  directory=$(node "$1" directory)
+# outdated_own_templates BROKERS: like template_difference, but only for the launch templates that a deployment would not update.
+outdated_own_templates() {
+  local broker group template
+  for broker in $(instances broker "broker=$1" "group!=None ${TRACKS_RESOURCES:+$(groups_of "$1")}"); do
+    group=$(instances group "broker=$broker" | first)
+    template=$(describe_group "$group" "$GROUP_TEMPLATE.[LaunchTemplateName, Version]" | xargs) || exit
+    [ "$template" = "$CLUSTER-$(node "$broker" directory) \$Latest" ] || template_difference "$broker"
+  done
+}
+
+GROUP_TEMPLATE='[LaunchTemplate || MixedInstancesPolicy.LaunchTemplate.LaunchTemplateSpecification][]'
+
+# next_template BROKER: prints the ID or name, and the version, of the launch template of the broker's next instance.
+next_template() {
+  local group
   group=$(instances group "broker=$1" group!=None | first)
   group=${group:-$(groups_of "$1")}
-  selector=--launch-template-name template=$CLUSTER-$directory version='$Latest'
-  if [ "$group" ]; then
-    row=$(describe_group "$group" \
-      '[LaunchTemplate || MixedInstancesPolicy.LaunchTemplate.LaunchTemplateSpecification][].[LaunchTemplateId, Version]') || exit
-    read -r template version <<< "$row"
-    [[ $template = lt-* ]] || { echo "found no launch template for the Auto Scaling group $group" && return; }
-    selector=--launch-template-id
-    if [ "$version" = None ]; then version='$Default'; fi
-  fi
-  row=$(or_empty 'NotFound|does not exist' aws ec2 describe-launch-template-versions $selector "$template" --versions "$version" \
-    --query 'LaunchTemplateVersions[].LaunchTemplateData.[ImageId, InstanceType, UserData]') || exit
+  if [ -z "$group" ]; then echo "$CLUSTER-$(node "$1" directory) \$Latest" && return; fi
+  describe_group "$group" "$GROUP_TEMPLATE.[LaunchTemplateId, Version]" | sed -n 's/None$/$Default/; /^lt-/p'
+}
+
+# describe_template TEMPLATE VERSION QUERY [OPTION...]: prints nothing if the launch template does not exist.
+describe_template() {
+  local selector=name
+  if [[ $1 =~ ^lt-[0-9a-f]+$ ]]; then selector=id; fi
+  or_empty 'NotFound|does not exist' aws ec2 describe-launch-template-versions --launch-template-$selector "$1" --versions "$2" \
+    --query "LaunchTemplateVersions[].$3" "${@:4}"
+}
+
+# template_difference BROKER: prints how the launch template of the broker's next instance differs from the rendered files, or nothing.
+template_difference() {
+  local directory template version row image type data expected difference
+  directory=$(node "$1" directory)
+  row=$(next_template "$1") || exit
+  [ "$row" ] || { echo "found no launch template for the Auto Scaling group of broker $1" && return; }
+  read -r template version <<< "$row"
+  row=$(describe_template "$template" "$version" 'LaunchTemplateData.[ImageId, InstanceType, UserData]') || exit
   [ "$row" ] || { echo "found no launch template $template" && return; }
   read -r image type data <<< "$row"
   data=$(decode_user_data <<< "$data")
@@ -122,10 +140,14 @@ template_difference() {
   if [ "$difference" ]; then echo "version $version of the launch template $template $difference"; fi
 }
 
-# Prints the files in the user-data that the launch hash leaves out, because a restart can update them. They may be in the bundle.
+# kafka_files [LINE]: prints that line of the user-data, and the files that the launch hash leaves out because a restart can update them.
+# They may be in the bundle.
 kafka_files() {
-  tr -d '\r' | awk '
+  tr -d '\r' | awk -v header="${1-0}" '
     /^- path: / { is_shown = $3 ~ /(docker-compose.yml|broker-[0-9]+.yml|acls)$/ }
     /^[a-z]/ { is_shown = 0 }
-    is_shown || /^ *BUNDLE=/'
+    is_shown || NR == header || /^ *BUNDLE=/'
 }
+
+# Hashes what all forms of one user-data have in common. Lineage.swift computes the same.
+hash_user_data() { kafka_files 2 | openssl sha256 -r | cut -c -8; }

@@ -3,7 +3,7 @@
 # missing value.
 OWN_IDS=${CLUSTER_ID:-None}
 VOLUME_COLUMNS='broker id instance state zone size created volume-type iops throughput cluster_id backup requires role time'
-INSTANCE_COLUMNS='broker id state address type group zone cluster_id launched image subnet vpc disk stopped'
+INSTANCE_COLUMNS='broker id state address type group zone cluster_id launched image subnet vpc disk stopped security_groups'
 SNAPSHOT_COLUMNS='broker id started size volume state backup cluster_id final requires stage'
 volumes() { select_rows "$VOLUME_COLUMNS" "$@" <<< "$DATA_VOLUMES"; }
 restore_volumes() { select_rows "$VOLUME_COLUMNS" "$@" <<< "$RESTORE_VOLUMES"; }
@@ -42,7 +42,8 @@ load_resources() {
     Name=instance-state-name,Values=pending,running,stopping,stopped,shutting-down \
     --query "Reservations[].Instances[].[$(tag_query kafka-broker-id), InstanceId, State.Name, PrivateIpAddress, InstanceType,
       $(tag_query aws:autoscaling:groupName), Placement.AvailabilityZone, $(tag_query kafka-cluster-id), LaunchTime, ImageId,
-      SubnetId, VpcId, BlockDeviceMappings[?DeviceName=='$DEVICE']|[0].Ebs.VolumeId, $(tag_query kafka-stopped)]") || exit
+      SubnetId, VpcId, BlockDeviceMappings[?DeviceName=='$DEVICE']|[0].Ebs.VolumeId, $(tag_query kafka-stopped),
+      join(',', SecurityGroups[].GroupId || ['None'])]") || exit
   listed_instances=$listed
   FOREIGN_INSTANCES=$(select_rows "$INSTANCE_COLUMNS" id "cluster_id!=$OWN_IDS" state!=shutting-down <<< "$listed")
   TERMINATING=$(select_rows "$INSTANCE_COLUMNS" id "cluster_id=$OWN_IDS" state=shutting-down <<< "$listed")

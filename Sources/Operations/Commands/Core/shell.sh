@@ -130,6 +130,7 @@ run_ssh() {
   fi
   # The caller may have redirected standard error, so use the copy.
   log_once "Note: $1 is not reachable through Systems Manager. Trying SSH, with a temporary key from EC2 Instance Connect." 2>&8
+  if [[ $RULES = *'here '* ]]; then log_once "If SSH times out because this machine's address has changed, run $self launch --no-wait." 2>&8; fi
   address=$(aws ec2 describe-instances --instance-ids "$1" \
     --query "Reservations[].Instances[].[$SSH_ADDRESS || PrivateIpAddress]") || return
   if [ ! -e "$key" ]; then ssh-keygen -q -t ed25519 -N '' -f "$key"; fi

@@ -2,7 +2,7 @@
 ## topics
 ##   List the topics. To create a topic, add it to `topics` in the profile (docs/use.md).
 run_topics() {
-  load_cluster
+  load_resources
   call_topics list_topics < /dev/null
 }
 

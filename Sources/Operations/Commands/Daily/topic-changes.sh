@@ -3,7 +3,7 @@
 ##   List the topics, and how they differ from the profile. --apply changes them without a restart, as roll does.
 run_topics() {
   if has_option --apply; then change_topics_now; return; fi
-  load_cluster
+  load_resources
   call_topics list_topics < /dev/null
   echo
   show_topic_changes
@@ -55,6 +55,7 @@ plan_topic_changes() {
     plan_question "Continue without changing the topics first?"
     return
   fi
+  if is_dry_run; then echo "${differences:-The topics match the profile.}"; fi
   rejected=$(sed -n 's/^\([^ ]*\): cannot start with /  topic \1: /p' <<< "$differences")
   [ -z "$rejected" ] || fail "brokers of release $RELEASE do not start with these settings, so nothing was changed:"$'\n'"$rejected"$'\n'"Raise" \
     "each under \`topics\` in the profile and render, or with: $self shell ${BROKERS%% *} sudo kafka-node tool kafka-configs --alter" \

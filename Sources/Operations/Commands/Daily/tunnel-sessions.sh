@@ -23,8 +23,7 @@ open_sessions() {
   done
 }
 
-# Never returns. Sessions end when they are idle for 20 minutes, and when an instance is replaced (Systems Manager user guide, "Specify an
-# idle session timeout value").
+# Never returns. Sessions end when they are idle for 20 minutes (Systems Manager user guide, "Specify an idle session timeout value").
 keep_sessions_open() {
   local port
   while true; do
@@ -70,7 +69,13 @@ run_session() {
   stays_connected "$1" || fail "nothing listens on port ${session_targets[$1]} of $instance. If you have changed the profile, run" \
     "$self roll. Otherwise check $self status."
   touch "$scratch/session-$1.open"
+  end=$((SECONDS + 30))
   while kill -0 $forwarder 2> /dev/null; do
+    # The session outlives a terminated instance by minutes (github.com/aws/amazon-ssm-agent/issues/173). A failed lookup keeps it open.
+    if ((SECONDS >= end)); then
+      if (load_resources && [ -z "$(instances id "id=$instance" state=running)" ]) 2> /dev/null; then return; fi
+      end=$((SECONDS + 30))
+    fi
     # Free the port if cluster.sh was killed before it could close the session.
     kill -0 $$ 2> /dev/null || kill -TERM 0
     sleep 1
@@ -94,7 +99,9 @@ watch_session() {
     session_states[$1]=open session_was_lost[$1]=''
     return
   fi
-  error=$(sed -n 's/^cluster.sh: //; /./p' "$scratch/session-$1" | tail -n 1)
+  # The plugin's reason can be followed by a warning of the AWS CLI, so show everything but progress.
+  error=$(sed -E 's/^cluster.sh: //; /^($|Starting session|Port .* opened|Waiting for conn|Connection accepted)/d' "$scratch/session-$1" |
+    tail -n 9 | paste -sd ' ' -)
   close_session "$1"
   if is_open "$1"; then
     log "The session to $name ended. Reconnecting."

@@ -37,12 +37,12 @@ JAVA_SETTING=fetch.max.bytes=4000000
 # librdkafka would also try ::1, but the Session Manager plugin listens only on 127.0.0.1.
 LIBRDKAFKA_SETTING=broker.address.family=v4
 
-# Older plugins get the session's token as an argument, which other users of this machine can read (sessionmanager.py in the AWS CLI).
+# AWS supports no older plugin (Systems Manager user guide, "Session Manager plugin latest version and release history").
 check_plugin() {
   local version page=https://docs.aws.amazon.com/systems-manager/latest/userguide/session-manager-working-with-install-plugin.html
   version=$(session-manager-plugin --version 2> /dev/null) || fail "the tunnel needs the Session Manager plugin. Install it: $page"
-  awk -F . '{exit $1 * 1e8 + $2 * 1e4 + $3 < 100020536}' <<< "$version" ||
-    fail "the tunnel needs version 1.2.536 or later of the Session Manager plugin, but you have $version. Upgrade it: $page"
+  awk -F . '{exit $1 * 1e8 + $2 * 1e4 + $3 < 100020764}' <<< "$version" ||
+    fail "the tunnel needs version 1.2.764 or later of the Session Manager plugin, but you have $version. Upgrade it: $page"
 }
 
 # print_tunnel_settings USER DIRECTORY REGISTRY_PORT

@@ -31,12 +31,11 @@ plan_deploy() {
   plan_launch_resources
   plan_volumes
   plan_groups
-  plan_instances
   plan_backup
 }
 
 plan_restore_deploy() { plan_launch_resources; }
-check_network() { find_security_group > /dev/null; }
+prepare_restore() { make_launch_resources; }
 
 # Plans what a new instance needs, apart from its volume.
 plan_launch_resources() {
@@ -46,11 +45,15 @@ plan_launch_resources() {
   plan_security_group
 }
 
-deploy() {
+make_launch_resources() {
   make_roles
   upload_bundle
   make_templates
   make_security_group
+}
+
+deploy() {
+  make_launch_resources
   make_volumes
   make_groups
   make_backup

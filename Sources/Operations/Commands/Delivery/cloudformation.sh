@@ -4,6 +4,7 @@ change_set=''
 exit_hooks+=' discard_change_set'
 # A stack must keep resources of these types when it removes or replaces them.
 RETAINED_TYPES=' AWS::EC2::Volume AWS::KMS::Key '
+DUMMY_VOLUME=vol-00000000000000000
 
 # Sets `state` to the stack's status and parameters, or to nothing if there is no stack.
 load_deployment() {
@@ -55,7 +56,7 @@ check_stack_updatable() {
 
 # Sets `parameters`, and `stack_change` to create, update or nothing.
 plan_deploy() {
-  local parameter
+  local parameter protection
   discard_change_set
   wait_for_stack
   check_stack_updatable
@@ -73,12 +74,17 @@ plan_deploy() {
   else
     if [ "$deployed_template" != "$(cat cloudformation.yaml)" ]; then stack_change=update; fi
     for parameter in $parameters; do
-      if [[ "$state " != *" $parameter "* ]]; then stack_change=update; fi
+      if [[ "$state " = *" $parameter "* ]]; then continue; fi
+      stack_change=update
+      plan_change "Set a parameter of the stack" "${parameter%%=*}: $(stack_parameter "${parameter%%=*}")" "${parameter/=/: }"
     done
+    protection=$(aws cloudformation describe-stacks --stack-name "$STACK" --query 'Stacks[].[EnableTerminationProtection]')
+    [ "$protection" = True ] || plan_step "Turn on the termination protection of the stack $STACK."
   fi
   if [ "$stack_change" ] && is_template_large; then plan_step "Upload the template to the S3 bucket $(template_bucket), creating it if needed."; fi
   if [ "$stack_change" = update ]; then plan_stack_update; fi
   plan_volumes
+  if [ "$IDENTITY" = volume ]; then plan_rebalancing "$CLUSTER-brokers"; fi
 }
 
 # A new stack has no change set to show, because creating one would also create an empty stack.
@@ -87,22 +93,23 @@ plan_new_stack() {
   # For each broker whose start is delayed, pass a dummy volume ID, so that the stack creates no blank volume for it.
   for broker in ${CLAIMS:+$held}; do
     [[ $PARAMETERS = *Broker${broker}VolumeId* ]] || { plan_unordered_start && break; }
-    parameters="$parameters Broker${broker}VolumeId=vol-00000000000000000"
+    parameters="$parameters Broker${broker}VolumeId=$DUMMY_VOLUME"
   done
   plan_action create "$STACK" "Create the stack $STACK from cloudformation.yaml, with termination protection. Parameters:" ${parameters:-none}
 }
 
 plan_stack_update() {
-  if is_template_large && { is_dry_run || ! has_template_bucket; }; then
+  if ! can_create_change_set; then
     plan_step "Update the stack $STACK. Its change set is shown once the template is uploaded."
     return
   fi
-  create_change_set
+  plan_change_set
   if [ -z "$change_set" ]; then stack_change=''; fi
 }
 
 # CloudFormation reads a template of more than 51,200 bytes only from S3.
 is_template_large() { (($(wc -c < cloudformation.yaml) > 51200)); }
+can_create_change_set() { ! is_template_large || { ! is_dry_run && has_template_bucket; }; }
 template_bucket() { echo "kafka-templates-$REGION-$ACCOUNT"; }
 has_template_bucket() { aws s3api head-bucket --bucket "$(template_bucket)" --expected-bucket-owner "$ACCOUNT" &> /dev/null; }
 
@@ -112,7 +119,7 @@ print_deploy_options() {
   if [ "$parameters" ]; then echo "--parameter-overrides $parameters"; fi
 }
 
-# Sets `change_set` and adds its changes to the plan. Leaves it empty if the stack is up to date.
+# Sets `change_set`, or leaves it empty if the stack is up to date.
 create_change_set() {
   local output
   output=$(aws cloudformation deploy --no-execute-changeset --no-fail-on-empty-changeset $(print_deploy_options)) ||
@@ -121,13 +128,18 @@ create_change_set() {
   if [[ $output = *'No changes to deploy'* ]]; then return; fi
   change_set=$(grep -o 'arn:[^ ]*:changeSet/[^ ]*' <<< "$output") ||
     fail "CloudFormation returned no change set for the stack $STACK. Run this command again."
+}
+
+plan_change_set() {
+  create_change_set
+  if [ -z "$change_set" ]; then return; fi
   plan_stack_changes
   join_plan execute "$change_set" "Execute the change set $change_set on the stack $STACK."
 }
 
 plan_stack_changes() {
   local changes resources action resource type replacement id
-  changes=$(aws cloudformation describe-change-set --change-set-name "$change_set" \
+  changes=$(aws cloudformation describe-change-set --change-set-name "$change_set" --stack-name "$STACK" \
     --query 'Changes[].ResourceChange.[Action, LogicalResourceId, ResourceType, Replacement]')
   resources=$(stack_resources name,id)
   while read -r action resource type replacement; do
@@ -139,10 +151,11 @@ plan_stack_changes() {
       plan_resource_deletion "$resource" "$type" "$id" Delete
     elif [ "$replacement" = True ]; then
       plan_resource_deletion "$resource" "$type" "$id" Replace
-    elif [ "$replacement" = Conditional ]; then
-      plan_step "Update $resource ($type $id). CloudFormation decides during the update whether to replace it."
     else
-      plan_step "Update $resource ($type $id)."
+      # A new launch template version makes a group's replacement Conditional, but without an UpdatePolicy the group stays.
+      [[ $replacement = Conditional && $type != *::AutoScalingGroup ]] || replacement=''
+      plan_change "Update${replacement:+ or replace} $resource ($type $id)" "$(definition "$resource" <<< "$deployed_template")" \
+        "$(definition "$resource" < cloudformation.yaml)"
     fi
   done <<< "$changes"
 }
@@ -153,6 +166,7 @@ plan_restore_deploy() {
   wait_for_stack
   check_stack_updatable
   if ! is_deployed; then return; fi
+  try_change_set "$1"
   resources=$(stack_resources name,id,type status!=DELETE_COMPLETE)
   while read -r resource id type; do
     if [ -z "$resource" ] || grep -q "^  $resource:" cloudformation.yaml; then continue; fi
@@ -160,11 +174,28 @@ plan_restore_deploy() {
   done <<< "$resources"
 }
 
+# try_change_set SOURCES: plans the changes of a change set like the one for the restored volumes, or exits if CloudFormation rejects it.
+try_change_set() {
+  local broker dummies=''
+  parameters=$(choose_parameters)
+  # Without new volumes, the stack may need no update, and the way back to the previous volumes must stay open.
+  for broker in $(awk '/ snap-/ {print $1}' <<< "$1"); do
+    [[ $PARAMETERS != *Broker${broker}VolumeId* ]] || dummies+=" Broker${broker}VolumeId=$DUMMY_VOLUME"
+  done
+  if [[ -z $dummies && $deployed_template = "$(< cloudformation.yaml)" ]] || ! can_create_change_set; then return; fi
+  parameters+=$dummies
+  create_change_set
+  if [ "$change_set" ]; then plan_stack_changes; fi
+  discard_change_set
+}
+
 # plan_resource_deletion RESOURCE TYPE ID VERB
 plan_resource_deletion() {
   if [[ $RETAINED_TYPES != *" $2 "* ]]; then
     plan_action delete "$1" "$4 $1 ($2 $3)."
-  elif [[ $(deployed_resource "$1") = *'DeletionPolicy: Retain'* ]]; then
+  elif [[ $(definition "$1" <<< "$deployed_template") = *'DeletionPolicy: Retain'* ]]; then
+    # `delete` says itself what happens to the data volumes and to the CA's key.
+    if [[ $name = delete && $DATA_VOLUMES$RESTORE_VOLUMES = *"$3"* ]] || is_planned delete "$3"; then return; fi
     plan_step "Remove $1 ($2) from the stack, and keep ${3:-it}."
   else
     fail "the stack $STACK would delete $3, because its deployed template does not retain $1. Give $1 the DeletionPolicy Retain in the" \
@@ -172,8 +203,8 @@ plan_resource_deletion() {
   fi
 }
 
-# deployed_resource RESOURCE: prints its definition in the deployed template.
-deployed_resource() { awk -v key="$1:" '/^  [^ ]/ {is_shown = $1 == key} is_shown' <<< "$deployed_template"; }
+# definition RESOURCE: prints its definition in the template on standard input.
+definition() { awk -v key="  $1:" '/^(  )?[^ ]/ {is_shown = $0 == key; next} is_shown'; }
 
 discard_change_set() {
   if [ "$change_set" ]; then ignore_error NotFound delete_change_set; fi
@@ -210,7 +241,7 @@ deploy() {
 
 update_stack() {
   local last_event
-  if [ -z "$change_set" ]; then create_change_set; fi
+  if [ -z "$change_set" ]; then plan_change_set; fi
   if [ -z "$change_set" ]; then return; fi
   last_event=$(stack_events | first)
   execute_change_set "$change_set"
@@ -239,7 +270,7 @@ fail_with_event() {
 }
 
 plan_stack_deletion() {
-  plan_action unprotect "$STACK" "Turn off the termination protection of the stack $STACK."
+  plan_action unprotect "$STACK" "$1"
   plan_action delete "$STACK" "$1"
 }
 
@@ -247,15 +278,16 @@ plan_destroy() {
   local resources resource id type
   wait_for_stack
   if [ -z "$state" ]; then return; fi
-  plan_stack_deletion "Delete the stack $STACK."
+  plan_stack_deletion "Turn off the termination protection of the stack $STACK, and delete it."
   if is_stack_empty; then return; fi
   resources=$(stack_resources name,id,type status!=DELETE_COMPLETE)
   while read -r resource id type; do
     if [ -z "$resource" ]; then continue; fi
-    plan_resource_deletion "$resource" "$type" "$id" Delete
     if [ "$type" = AWS::AutoScaling::AutoScalingGroup ]; then own_groups="$own_groups $id"; fi
     if [ "$type" = AWS::Route53::HostedZone ]; then
-      plan_action delete "$id" "Delete all DNS records in the hosted zone $id, including any that you added."
+      plan_action delete "$id" "Delete $resource ($type $id) and all its DNS records, including any that you added."
+    else
+      plan_resource_deletion "$resource" "$type" "$id" Delete
     fi
   done <<< "$resources"
 }

@@ -4,8 +4,12 @@
 #   is_deployed                  whether load_deployment has found anything
 #   plan_deploy                  plans to create or update the resources of the rendered files
 #   deploy                       applies that plan, and replaces no instance
-#   plan_restore_deploy          plans as much of a deployment as is known before the restored volumes exist
+#   plan_restore_deploy SOURCES  plans and checks as much of a deployment as is possible before the restored volumes exist
+#   prepare_restore              applies the part of that plan that needs no stopped Kafka
 #   check_network                exits unless a new instance can get its security groups
+#   successor_groups BROKER      prints the security groups of its next instance, unless the launch template alone decides
+#   prepare_successors BROKERS   exits if EC2 would reject their next instances, and records what those must keep
+#   plan_instances BROKERS       plans launch_instances
 #   launch_instances BROKERS     gives each a running instance, unless an Auto Scaling group does
 #   create_volumes BROKERS       gives each a blank volume if it has none, unless `deploy` or the launch template does
 #   have_rendered_size           whether the data volumes that this script enlarges have the profile's size
@@ -19,9 +23,9 @@
 planned_inputs=''
 deployment_inputs() { echo "held: $held, volumes: $(volumes broker,id)"; }
 
-# Plans the deployment of the rendered files.
+# plan_deployment BROKERS: plans `apply`.
 plan_deployment() {
-  local broker
+  local outdated
   load_deployment
   check_unambiguous "$blank_volumes"
   check_zones "$(volumes broker,id,zone)"
@@ -31,15 +35,24 @@ plan_deployment() {
   plan_backup_tags
   plan_requirements
   plan_restore_tag_removal
-  for broker in $(missing_brokers); do plan_step "Launch an instance of type $(node "$broker" type) for broker $broker."; done
-  plan_dns
+  plan_new_instances "$1"
+  outdated=$(outdated_own_templates "$BROKERS" | sort -u | paste -sd ';' -)
+  if [ "$outdated" ]; then plan_step "Warning: $outdated. Update it yourself, or a replacement would not get the rendered files."; fi
   planned_inputs=$(deployment_inputs)
+}
+
+plan_new_instances() {
+  local broker
+  for broker in $(nodes broker "broker=$1" "broker=$(missing_brokers)"); do
+    plan_step "Launch an instance of type $(node "$broker" type) for broker $broker."
+  done
+  plan_instances "$1"
 }
 
 # apply BROKERS: deploys the rendered files, and gives these brokers an instance. It replaces none. If the command has changed the data
 # volumes, or deploys a second time, the deployment is planned again, and may then destroy only what the approved plan showed.
 apply() {
-  [ "$planned_inputs" = "$(deployment_inputs)" ] || plan_deployment
+  [ "$planned_inputs" = "$(deployment_inputs)" ] || plan_deployment "$1"
   planned_inputs=''
   remember "$ACCOUNT $REGION"
   tag_cluster_id

@@ -48,12 +48,16 @@ plan_deploy() {
   fi
   if [ "$new_image" ]; then arguments=$(select_rows 'name path address' address <<< "$IMAGES" | sed 's/^/-replace=/'); fi
   saved_plan=$scratch/terraform.plan
-  # Pass TF_CLI_ARGS_apply to `terraform plan`, because `terraform apply` rejects planning options with a saved plan.
-  TF_CLI_ARGS_plan="${TF_CLI_ARGS_plan-}${apply_arguments// -auto-approve / }" \
-    terraform -chdir=terraform plan -input=false -detailed-exitcode -out="$saved_plan" $arguments >&2 || status=$?
+  terraform_plan -detailed-exitcode -out="$saved_plan" $arguments >&2 || status=$?
   [ $status = 0 ] || [ $status = 2 ] || fail "terraform plan failed. Fix the error shown above, then run this command again."
   plan_terraform_changes
   if [[ $apply_arguments = *" -auto-approve "* ]]; then needs_approval=''; elif [ $status = 2 ]; then needs_approval=yes; fi
+}
+
+# Passes TF_CLI_ARGS_apply, because `terraform apply` rejects planning options with a saved plan.
+terraform_plan() {
+  local arguments=" ${TF_CLI_ARGS_apply-} "
+  TF_CLI_ARGS_plan="${TF_CLI_ARGS_plan-}${arguments// -auto-approve / }" terraform -chdir=terraform plan -input=false "$@"
 }
 
 # Prints the Terraform commands that bring the state up to date with AWS.
@@ -112,6 +116,8 @@ plan_terraform_changes() {
 # Plans to delete the module's resources that the rendered files lack.
 plan_restore_deploy() {
   local rendered address
+  # A full plan would refuse to replace a volume whose zone has changed.
+  terraform_plan -refresh-only > /dev/null || fail "terraform plan failed. Fix the error shown above, then run this command again."
   # The deployment imports the restored volumes, and the CA's key if the files still use it.
   plan_state_removal "$RETAINED_ADDRESSES"
   load_tracked
@@ -141,7 +147,7 @@ have_rendered_size() { :; }
 plan_state_removal() {
   local addresses
   addresses=$(grep -E "$1" <<< "$state" | paste -sd ' ' -) || return 0
-  plan_action forget "$addresses" "Remove these resources from the Terraform state, and keep them in AWS: $addresses."
+  plan_action forget "$addresses" "Remove these resources from the Terraform state, so that Terraform leaves them alone: $addresses."
 }
 
 plan_volume_release() { if [ "$1" ]; then plan_state_removal "aws_ebs_volume\.broker_(${1// /|})\$"; fi; }

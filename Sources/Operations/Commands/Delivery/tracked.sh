@@ -1,6 +1,10 @@
 # What CloudFormation and Terraform have in common.
 # Auto Scaling groups launch the instances, and the stack or module accounts for everything that it has created.
+plan_instances() { :; }
 launch_instances() { :; }
+successor_groups() { :; }
+prepare_successors() { :; }
+prepare_restore() { :; }
 check_network() { :; }
 verify_destroy() { :; }
 

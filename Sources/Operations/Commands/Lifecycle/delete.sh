@@ -11,6 +11,7 @@ run_delete() {
   take_lock
   [ "$(print_history)" ] || fail "no cluster $CLUSTER was found in this account and region."
   load_deployment
+  if has_option --no-snapshot; then plan_ca_deletion; fi
   plan_destroy
   plan_termination
   plan_bundle_removal
@@ -43,12 +44,14 @@ plan_termination() {
   terminated=$(instances id | xargs)
   for group in $(instances group "group!=None $own_groups" | sort -u); do
     # The status is "Delete in progress" or None (Auto Scaling API reference, AutoScalingGroup).
-    [ "$(describe_group "$group" '[Status]')" != None ] || fail "the Auto Scaling group $group is your own, and would replace the" \
+    [ "$(describe_group "$group" '[Status]')" != None ] || fail "the Auto Scaling group $group was not created by this script, and would replace the" \
       "terminated instances. Delete it first: aws autoscaling delete-auto-scaling-group --region $REGION --force-delete" \
       "--auto-scaling-group-name $group"
   done
   check_can_terminate "$terminated"
   instances broker,id,type | while read -r broker instance type; do
+    # A second run, or the next launch, must find the VPC without the instances.
+    if [ "$RULES" ]; then remember "network $(instances broker,zone,subnet "id=$instance")"; fi
     plan_action terminate "$instance" "Terminate $instance ($type) of broker $broker."
   done
 }
@@ -77,7 +80,7 @@ plan_kept_volumes() {
 # Sets `in_use` to the brokers' volumes, and `volumes_to_delete` to the rows "BROKER VOLUME TIME STATE" of all volumes. TIME identifies the
 # snapshot.
 plan_data_deletion() {
-  local broker volume size created state manner attached
+  local broker volume size created state manner action attached
   check_unambiguous
   # Another instance could write to a volume after its final snapshot.
   attached=$(all_volumes id,instance | select_rows 'id instance' all "instance!=None $(instances id) $TERMINATING" | first)
@@ -86,18 +89,18 @@ plan_data_deletion() {
   in_use=$(volumes id | xargs)
   volumes_to_delete=$(volumes broker,id,state | awk -v time="$deletion_time" '{print $1, $2, time, $3}' &&
     restore_volumes broker,id,time,state "id!=$in_use")
-  plan_action untag "$in_use" "Remove the broker and backup tags from $in_use."
   all_volumes broker,id,size,created,state | while read -r broker volume size created state; do
     manner='after a final snapshot'
     if has_option --no-snapshot || [ "$state" = error ]; then manner='WITHOUT A SNAPSHOT'; fi
-    plan_action delete "$volume" "DELETE the data volume $volume of broker $broker ($size GiB, created ${created:0:10}) $manner."
+    for action in untag delete; do
+      plan_action $action "$volume" "DELETE the data volume $volume of broker $broker ($size GiB, created ${created:0:10}) $manner."
+    done
   done
   size=$(all_volumes size | awk '{sum += $1} END {print sum + 0}')
   if ((size > 0)) && ! has_option --no-snapshot; then
     # Amazon EBS pricing, standard snapshots in us-east-1.
     plan_step "At about 0.05 USD per GB of written data, the snapshots cost up to $(((size + 19) / 20)) USD a month."
   fi
-  if has_option --no-snapshot; then plan_ca_deletion; fi
 }
 
 confirm_name() {

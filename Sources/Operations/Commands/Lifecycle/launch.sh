@@ -13,9 +13,10 @@ run_launch() {
   check_public_addresses "$BROKERS"
   check_capacity "$missing"
   plan_earlier_volumes
-  plan_deployment
+  plan_deployment "$BROKERS"
+  plan_dns "$missing"
   plan_ca_key
-  review_plan pause_before_launch
+  review_plan
   save_remaining_volumes
   reattach_earlier_volumes
   apply "$BROKERS"

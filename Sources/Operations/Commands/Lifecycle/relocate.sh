@@ -25,6 +25,8 @@ run_relocate() {
   # Neither CloudFormation nor Terraform can plan to change the zone of the old volumes.
   plan_step "Deploy the rendered files. That plan depends on the new volumes, so it is shown once the old ones are set aside."
   plan_action terminate "$old_instances" "Stop Kafka, and terminate $old_instances. The new instances start in the new zones."
+  for broker in $(instances broker "id=$old_instances" broker!=None); do plan_successor "$broker"; done
+  plan_dns "$(instances broker "id=$old_instances")"
   if [ "$blank" ]; then plan_question "Move broker ${blank// /, } without its data volume?" --blank-volumes; fi
   review_plan
 
@@ -35,14 +37,15 @@ run_relocate() {
   # Deploy first, so that an Auto Scaling group launches the successor in the new zone.
   load_resources
   reopen_plan
-  plan_deployment
+  plan_deployment "$moved"
   load_resources
   review_plan
-  apply "$BROKERS"
+  apply "$moved"
   check_templates "$moved"
   check_group_zones "$moved"
+  prepare_successors "$(instances broker "id=$old_instances")"
   terminate_relocated_instances "$moved" "$old_instances"
-  if [ -z "$(instances id group!=None)" ]; then launch_instances "$BROKERS"; fi
+  if [ -z "$(instances id group!=None)" ]; then launch_instances "$moved"; fi
   log "Waiting for broker ${moved// /, } to start and replicate. This can take hours for large volumes."
   wait_healthy "If the broker is still replicating, run this command again to keep waiting; otherwise check $self status."
   verify_deployment

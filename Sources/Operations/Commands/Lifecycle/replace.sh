@@ -3,12 +3,13 @@
 ##   Replace the broker's instance and keep its data volume. Nothing is terminated unless all other brokers are in sync.
 ##   --blank-volumes allows a blank volume if the broker's data volume is lost.
 run_replace() {
-  local volume instance advice="Check $self status. Running replace again would terminate the new instance."
+  local volume instance difference advice="Check $self status. Running replace again would terminate the new instance."
   take_lock
   check_replaceable "$1"
   check_successors "$1"
   volume=$(volume "$1")
   instance=$(instance "$1")
+  difference=${instance:+$(instance_difference "$1" "$instance")}
   if [ "$volume" ]; then
     check_templates "$1"
     plan_requirements
@@ -16,11 +17,12 @@ run_replace() {
   else
     check_stage_prepared
     plan_blank_volumes "$1"
-    plan_deployment
+    plan_deployment "$1"
   fi
-  plan_replacement "$1"
+  plan_replacement "$1" "${difference:+The instance $difference.}"
+  plan_compose_changes "$1"
   plan_outage "$1"
-  plan_dns
+  plan_dns "$1"
   review_plan
   if [ -z "$volume" ]; then create_blank_volume "$1"; fi
   # For a broker that had neither, the deployment of the blank volume has launched the new instance.
@@ -49,9 +51,20 @@ plan_replacement() {
   if [ "$instance" ]; then
     plan_action terminate "$instance" \
       "Replace broker $1: stop Kafka, terminate $instance, and wait for a new instance${volume:+ with the data volume $volume}.${2:+ $2}"
+    plan_successor "$1"
   else
-    plan_step "Launch an instance of type $(node "$1" type) for broker $1."
+    plan_new_instances "$1"
   fi
+}
+
+# A node that is down cannot show its file, and must still be replaceable.
+plan_compose_changes() {
+  local instance changes='' current
+  instance=$(instances id "broker=$1" state=running)
+  if [ "$instance" ] && current=$(time_limit=$(at_most 30) call_node "$instance" cat /etc/kafka-node/docker-compose.yml 2> /dev/null); then
+    changes=$(list_changes "$current" "$(< "broker-$1/docker-compose.yml")")
+  fi
+  if [ "$changes" ]; then plan_step "The compose file of broker $1 changes: $changes."; fi
 }
 
 # plan_outage BROKER: shows the partitions that are offline while the broker is down.
@@ -83,7 +96,7 @@ load_single_replicas() {
 create_blank_volume() {
   wait_for_others "$1" '' '' elect_leaders
   create_volumes "$1"
-  apply "$BROKERS"
+  apply "$1"
   check_templates "$1"
 }
 
@@ -92,13 +105,11 @@ replace() {
   local old group status=0
   old=$(instance "$1")
   group=$(instances group "broker=$1" group!=None)
-  # Pasted user-data may run in a subnet that the profile does not list.
-  local replaced_broker=$1 previous_subnet
-  previous_subnet=$(instances subnet "broker=$1" "zone=$(volumes zone "broker=$1")" subnet!=None)
   if [ "$old" ]; then
     require_planned terminate "$old"
-    wait_for_others "$1" "$2" "If broker $1 is also down, terminate $old in the EC2 console and run $self launch. Its data volume is kept."
+    wait_for_others "$1" "$2" "Only if status shows that broker $1 is down too, terminate $old in the EC2 console and run $self launch. Its data volume is kept."
     check_not_suspended "$1"
+    prepare_successors "$1"
     log "Broker $1: stopping Kafka and terminating $old"
     time_limit=$(at_most 600) run_on_instance "$old" 'sudo systemctl stop kafka-node' || status=$?
     if [ "$status" = 254 ]; then confirm_exception "AWS refused the request to stop Kafka. Terminate the instance anyway?"; fi
@@ -106,10 +117,10 @@ replace() {
     terminate_instances "$old"
   fi
   # From here on, running `replace` again would terminate the new instance.
-  if [ "$name" = replace ]; then resume="run $self launch"; fi
+  if [ "$name" = replace ]; then resume="run $self launch" unfinished="To resume, run $self launch, and not replace again."; fi
   if [ "$old" ]; then wait_terminated "$old"; fi
   # If the old instance was in an Auto Scaling group, even one that the user created, that group launches the replacement.
-  [ "$group" ] || launch_instances "$BROKERS"
+  [ "$group" ] || launch_instances "$1"
   log "Broker $1: waiting for the new instance. This takes several minutes."
   wait_healthy "$3"
   log "Broker $1 is up"

@@ -2,6 +2,7 @@
 ## roll [--dry-run] [--new-image]
 ##   Apply the rendered changes by restarting or replacing one broker at a time. Brokers that are down go first, and the
 ##   quorum leader last. The roll stops at the first unhealthy broker; run it again to resume.
+##   --dry-run prints one line "BROKER ACTION" for each outdated broker, and the plan on standard error.
 ##   --new-image also moves the brokers to the latest AMI.
 run_roll() {
   local steps missing replaced broker action
@@ -10,18 +11,19 @@ run_roll() {
     new_image=yes
   fi
   take_lock
-  check_can_roll
+  is_dry_run || check_can_roll
   missing=$(missing_brokers)
   steps=$(order_brokers "$(nodes broker "broker!=$missing")")
+  if is_dry_run; then print_actions "$missing" "$steps"; fi
   replaced=$(select_rows 'broker action' broker action=replace <<< "$steps")
   for broker in $replaced; do
     check_has_volume "$broker"
     check_replaceable "$broker"
   done
   check_successors "$missing $replaced"
-  check_capacity "$(brokers_of_new_types "$missing $replaced")"
   plan_stage
-  plan_deployment
+  plan_deployment "$BROKERS"
+  plan_dns "$missing $replaced"
   plan_brokers "$steps"
   [ "$steps$missing" ] || plan_step "All brokers are up to date."
   plan_topic_changes
@@ -47,6 +49,16 @@ run_roll() {
   if [ "$STAGE_NEXT" ]; then log "The stage is complete. Next: $STAGE_NEXT"; fi
 }
 
+# print_actions MISSING_BROKERS STEPS: scripts read these lines, and the exit status of a dry run says only whether they could be computed.
+print_actions() {
+  local broker
+  for broker in $1; do echo "$broker replace"; done
+  select_rows 'broker action' all <<< "$2"
+  [ "$1$2" ] || echo "All brokers are up to date."
+  has_answered=yes
+  check_can_roll
+}
+
 # A roll changes a cluster that exists. Without instances, it only resumes the replacement of the last one.
 check_can_roll() {
   local lost
@@ -62,14 +74,6 @@ check_can_roll() {
 
 check_has_volume() { [ "$(volumes id "broker=$1")" ] || fail "no data volume found for broker $1. Run $self replace $1 first."; }
 
-# brokers_of_new_types BROKERS: prints those that have no instance of their rendered type.
-brokers_of_new_types() {
-  local broker
-  for broker in $1; do
-    [ "$(instances id "broker=$broker" "type=$(node "$broker" type)")" ] || echo "$broker"
-  done | xargs
-}
-
 # plan_brokers STEPS
 plan_brokers() {
   local broker action difference
@@ -80,6 +84,7 @@ plan_brokers() {
       grant) plan_step "Update the users and ACLs on broker $broker, without a restart." ;;
     esac
     if [[ $action != replace && $action != restart ]]; then continue; fi
+    plan_compose_changes "$broker"
     if [[ $STAGE_NAME = add-nodes ]] && ! is_stage 'done'; then
       plan_step "Broker $broker goes down only after the copy. Topics with \`replicas: 1\` in the profile can be offline meanwhile."
       continue

@@ -12,7 +12,7 @@ run_stop() {
   groups=$(list_groups)
   plan_action suspend "$groups" "Suspend the health checks of these Auto Scaling groups, which would replace stopped instances: $groups."
   plan_action suspend "$ALARMS" "Disable the actions of these alarms: $ALARMS."
-  plan_action stop "$ids" "Stop Kafka, then these instances: $ids."
+  plan_action stop "$ids" "Stop Kafka, then these instances, and tag them kafka-stopped: $ids."
   plan_step "Records and backups keep expiring while the cluster is stopped. Kafka deletes expired records when it starts again."
   plan_question "Kafka will be unavailable until you run $self start. Stop $CLUSTER?"
   review_plan
@@ -58,10 +58,10 @@ run_start() {
   ids=$(instances id 'state=stopping stopped' | xargs)
   tagged=$(instances id stopped=yes | xargs)
   if [ "$ids" ]; then plan_step "Start these instances: $ids."; fi
-  if [ "$groups" ]; then plan_step "Resume the health checks of these Auto Scaling groups: $groups."; fi
+  if [ "$groups" ]; then plan_step "Resume the health checks, launches and terminations of these Auto Scaling groups: $groups."; fi
   if [ "$ALARMS" ]; then plan_step "Enable the actions of these alarms: $ALARMS."; fi
   plan_action untag "$tagged" "Remove the tag kafka-stopped from $tagged."
-  plan_dns
+  plan_dns ''
   review_plan
   # After an interrupted `stop`, an instance can be running without its broker.
   for instance in $(instances id state=running stopped=yes); do call_node "$instance" start_broker > /dev/null || true; done

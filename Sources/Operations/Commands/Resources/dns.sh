@@ -2,14 +2,20 @@
 # The addresses that update_dns has last written.
 published=''
 
+# plan_dns BROKERS: plans the DNS records of these brokers, which get new instances, and every record that is missing or outdated.
 plan_dns() {
-  local host old
+  local broker host old='' new
   if [ -z "$WRITES_DNS" ]; then return; fi
   load_private_zone
-  for host in $(nodes host); do
-    old=''
-    if [ "$dns_zone" ]; then old=$(dns_record "$host") || exit; fi
-    plan_action overwrite "$host" "Overwrite the DNS record $host${old:+ (now $old)} if its broker has another address."
+  if [ -z "$dns_zone" ]; then
+    plan_action overwrite "$(nodes host)" "Print the DNS records for $(nodes host), or ask to create a private hosted zone for them."
+    return
+  fi
+  for broker in $BROKERS; do
+    host=$(node "$broker" host)
+    old=$(dns_record "$host")
+    new=$(instances address "broker=$broker" "broker!=$1" | first)
+    [[ $new && $new = "$old" ]] || plan_action overwrite "$host" "Set the DNS record $host: ${old:-none} → ${new:-the address of the new instance}."
   done
 }
 
@@ -21,15 +27,13 @@ load_private_zone() {
     --query "HostedZoneSummaries[?Name=='$DOMAIN.'].[HostedZoneId]") || exit
 }
 
-# Writes the A records to the private hosted zone, or prints them if there is no zone. Does nothing until all brokers have instances, or if
-# the command has not planned it.
+# Writes the planned A records to the private hosted zone, or prints them if there is no zone.
 update_dns() {
   local addresses broker address
-  is_planned overwrite "$(nodes host | first)" || return 0
-  if [ "$(nodes broker "broker!=$held $(instances broker)")" ]; then return; fi
-  addresses=$(instances broker,address "broker=$BROKERS")
-  if [ "$addresses" = "$published" ]; then return; fi
-  load_private_zone
+  if [ -z "$WRITES_DNS" ]; then return; fi
+  addresses=$(instances broker,address address!=None "broker=$(nodes broker "host=$(planned_ids overwrite '')")")
+  if [[ -z $addresses || $addresses = "$published" ]]; then return; fi
+  [ "$dns_zone" ] || load_private_zone
   if [ -z "$dns_zone" ] && [ -t 0 ] && wants_private_zone; then
     dns_zone=$(aws route53 create-hosted-zone --name "$DOMAIN" --vpc "VPCRegion=$REGION,VPCId=$dns_vpc" --caller-reference "$(date +%s)" \
       --query HostedZone.Id) || exit

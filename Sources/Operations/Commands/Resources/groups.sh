@@ -15,20 +15,25 @@ own_group_size() {
 
 # Sets `own_groups`.
 plan_groups() {
-  local group size current
+  local group size subnets current
   own_groups=''
-  while read -r group size _; do
+  while read -r group size subnets; do
     current=$(own_group_size "$group")
     if [ -z "$current" ]; then
-      plan_step "Create the Auto Scaling group $group with a capacity of $size."
+      plan_step "Create the Auto Scaling group $group with a capacity of $size, and suspend its process AZRebalance."
       continue
     fi
     ((current <= size)) || fail "the Auto Scaling group $group has a capacity of $current, not $size, and Auto Scaling would choose which" \
       "instance to terminate. Terminate the extra instance yourself (docs/change.md), then run this command again."
-    plan_step "Update the Auto Scaling group $group, with a capacity of $size."
+    current=$(describe_group "$group" '[MinSize, MaxSize, DesiredCapacity, VPCZoneIdentifier]')
+    current=$(list_changes "$(group_settings $current)" "$(group_settings "$size" "$size" "$size" "$subnets")")
+    if [ "$current" ]; then plan_step "Update the Auto Scaling group $group: $current."; fi
+    plan_rebalancing "$group"
     own_groups="$own_groups $group"
   done < <(grep . <<< "$SCALING_GROUPS")
 }
+
+group_settings() { printf 'MinSize: %s\nMaxSize: %s\nDesiredCapacity: %s\nSubnets: %s\n' "$@" | sed $'s/,/\\\nSubnets: /g'; }
 
 make_groups() {
   local group size subnets

@@ -1,8 +1,15 @@
 # Launches the instances that no Auto Scaling group launches.
 plan_instances() {
-  local instance
+  local broker instance state volume
   if [ "$SCALING_GROUPS" ]; then return; fi
-  for instance in $(instances id state=stopped "broker=$BROKERS"); do plan_step "Start the stopped instance $instance."; done
+  for broker in $1; do
+    read -r instance state <<< "$(instances id,state "broker=$broker")"
+    if [ "$state" = stopped ]; then plan_step "Start the stopped instance $instance."; fi
+    if [ "$CLAIMS" ]; then continue; fi
+    volume=$(volumes id "broker=$broker" "instance!=$instance")
+    if [ "$volume" ]; then plan_step "Attach the data volume $volume to ${instance:-the new instance} of broker $broker."; fi
+    [ "$instance$volume" ] || plan_step "Create a data volume of ${VOLUME##* } GiB for broker $broker."
+  done
 }
 
 launch_instances() {
@@ -34,23 +41,60 @@ launch_instances() {
   [ -z "$failed" ] || fail "a data volume could not be attached. Check $self status, then run this command again."
 }
 
-# Launches an instance in the zone of the broker's volume, and prints its ID. If there is no volume, the launch template creates one.
+# Launches an instance, and prints its ID.
 launch_instance() {
-  local zone disk='' subnet address network instance
-  SECURITY_GROUPS=${SECURITY_GROUPS:-$(find_security_group)} || exit
-  zone=$(volumes zone "broker=$1" | first)
-  if [[ $zone && -z $CLAIMS ]]; then disk="--block-device-mappings DeviceName=$DEVICE,NoDevice="; fi
-  zone=${zone:-$(node "$1" zone)}
-  subnet=$(node "$1" subnet)
-  if [[ -z $subnet && $1 = "${replaced_broker-}" ]]; then subnet=$previous_subnet; fi
-  network="--security-group-ids ${SECURITY_GROUPS//,/ } ${subnet:+--subnet-id $subnet}"
-  address=$(node "$1" address)
-  [ -z "$address" ] || network="--network-interfaces DeviceIndex=0,PrivateIpAddress=$address${subnet:+,SubnetId=$subnet},Groups=[$SECURITY_GROUPS]"
-  instance=$(aws ec2 run-instances --launch-template "LaunchTemplateName=$CLUSTER-$(node "$1" directory),Version=\$Latest" $disk $network \
-    ${zone:+--placement "AvailabilityZone=$zone"} --query 'Instances[].[InstanceId]') || exit
+  local request instance
+  request=$(launch_options "$1") || exit
+  instance=$(aws ec2 run-instances $request --query 'Instances[].[InstanceId]') || exit
   # Wait until EC2 lists the instance; otherwise another run would launch a second instance.
   aws ec2 wait instance-exists --instance-ids "$instance" || exit
+  forget_lines "^network $1 "
   echo "$instance"
+}
+
+# launch_options BROKER: places the instance in the zone of the broker's volume. If there is no volume, the launch template creates one.
+launch_options() {
+  local zone subnet address groups
+  echo "--launch-template LaunchTemplateName=$CLUSTER-$(node "$1" directory),Version=\$Latest"
+  zone=$(volumes zone "broker=$1" | first)
+  if [[ $zone && -z $CLAIMS ]]; then echo "--block-device-mappings DeviceName=$DEVICE,NoDevice="; fi
+  zone=${zone:-$(node "$1" zone)}
+  subnet=$(node "$1" subnet)
+  subnet=${subnet:-$(recorded_networks subnet "broker=$1" "zone=$zone" subnet!=None | tail -n 1)}
+  address=$(node "$1" address)
+  groups=$(successor_groups "$1") || exit
+  if [ "$address" ]; then
+    echo "--network-interfaces DeviceIndex=0,PrivateIpAddress=$address${subnet:+,SubnetId=$subnet},Groups=[${groups// /,}]"
+  elif [ "$groups" ]; then
+    echo "--security-group-ids $groups ${subnet:+--subnet-id $subnet}"
+  fi
+  echo "${zone:+--placement AvailabilityZone=$zone}"
+}
+
+# The request's groups replace the launch template's, so repeat those. Unless the profile lists the groups, also keep the predecessor's.
+successor_groups() {
+  local listed kept=''
+  if [ "$SCALING_GROUPS$(instances id "broker=$1" group!=None)" ]; then return; fi
+  listed=$(latest_template "$(node "$1" directory)" 'LaunchTemplateData.[to_string([SecurityGroupIds, NetworkInterfaces])]') || exit
+  [ "$listed" ] || fail "EC2 does not list the launch template of broker $1. Run $self launch."
+  # EC2 rejects a subnet or groups beside a network interface (EC2 API reference, RunInstances).
+  if [[ $listed = *DeviceIndex* && -z $(node "$1" address) ]]; then return; fi
+  if [ "$RULES" ]; then kept=$(instances security_groups "broker=$1" | grep . || recorded_networks security_groups "broker=$1"); fi
+  { grep -oE 'sg-[0-9a-f]+' <<< "$SECURITY_GROUPS $security_group $listed $kept" || true; } | sort -u | xargs
+}
+
+# Pasted user-data may run in a network that the profile does not name. Record it, in case the command is interrupted after the termination.
+prepare_successors() {
+  local broker request result
+  if [ "$SCALING_GROUPS" ]; then return; fi
+  for broker in $(instances broker "broker=$1" group=None); do
+    forget_lines "^network $broker "
+    remember "network $(instances broker,zone,subnet,security_groups "broker=$broker")"
+    request=$(launch_options "$broker")
+    result=$(aws ec2 run-instances --dry-run $request 2>&1 | grep .) || true
+    [[ ! $result =~ \((UnauthorizedOperation|Invalid(AMIID|Group|KeyPair|ParameterCombination|Subnet)) ]] ||
+      fail "EC2 would reject the new instance of broker $broker, so the old one keeps running. $result"
+  done
 }
 
 # attach_volume VOLUME INSTANCE

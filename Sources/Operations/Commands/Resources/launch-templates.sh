@@ -1,14 +1,11 @@
 # Creates and updates the launch templates.
-# latest_template DIRECTORY QUERY: prints nothing if the launch template does not exist.
-latest_template() {
-  or_empty 'NotFound|does not exist' aws ec2 describe-launch-template-versions --launch-template-name "$CLUSTER-$1" \
-    --versions '$Latest' --query "LaunchTemplateVersions[].$2"
-}
+# latest_template DIRECTORY QUERY [OPTION...]
+latest_template() { describe_template "$CLUSTER-$1" '$Latest' "${@:2}"; }
 
 # Sets `template_changes` to one row for each launch template to create or update: directory, AWS CLI command and version description. The
 # description holds the JSON file's checksum and the AMI's source.
 plan_templates() {
-  local directory file source image deployed_image description expected added pinned=''
+  local directory file source image deployed_image description expected added deployed pinned=''
   template_changes=''
   for directory in $(nodes directory | uniq); do
     file=$directory/launch-template.json
@@ -24,9 +21,10 @@ plan_templates() {
     expected="$(cksum < "$file") $source"
     if [ "$deployed_image $description" = "$image $expected" ]; then continue; fi
     added=$(added_settings "$directory")
-    sed "1s|{|{$added|; s|\"$source\"|\"$image\"|" "$file" > "$scratch/$directory.json"
+    { echo "{$added" && sed "1d; s|\"$source\"|\"$image\"|" "$file"; } > "$scratch/$directory.json"
     if [ "$deployed_image" ]; then
-      plan_step "Add a version to the launch template $CLUSTER-$directory, with the AMI $image."
+      deployed=$(latest_template "$directory" LaunchTemplateData --output json)
+      plan_change "Add a version to the launch template $CLUSTER-$directory" "$deployed" "$(< "$scratch/$directory.json")"
       template_changes+="$directory create-launch-template-version $expected"$'\n'
     else
       plan_step "Create the launch template $CLUSTER-$directory, with the AMI $image."
@@ -51,9 +49,9 @@ added_settings() {
   row=$(latest_template "$1" 'LaunchTemplateData.[IamInstanceProfile.Name, to_string(SecurityGroupIds)]') || exit
   read -r profile groups <<< "$row"
   if [ "$profile" = "kafka-$CLUSTER" ] && ! grep -q '"IamInstanceProfile"' "$1/launch-template.json"; then
-    printf '"IamInstanceProfile": {"Name": "%s"},' "$profile"
+    printf '\n  "IamInstanceProfile": {\n    "Name": "%s"\n  },' "$profile"
   fi
   if [[ $groups = *sg-* ]] && ! grep -qE '"(SecurityGroupIds|NetworkInterfaces)"' "$1/launch-template.json"; then
-    printf '"SecurityGroupIds": %s,' "$groups"
+    printf '\n  "SecurityGroupIds": [\n%s\n  ],' "$(grep -oE '"[^"]+",?' <<< "$groups" | sed 's/^/    /')"
   fi
 }

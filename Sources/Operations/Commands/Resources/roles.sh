@@ -1,13 +1,18 @@
 # Creates and deletes the nodes' IAM roles.
-# IAM is global, so a cluster in another region may use the same role names.
+# Sets `partition`. IAM is global, so a cluster in another region may use the same role names.
 plan_roles() {
-  local policy role region
+  local policy role region deployed
+  if [ -z "$ROLE_POLICIES" ]; then return; fi
+  partition=$(aws sts get-caller-identity --query Arn | cut -d : -f 2)
+  [ "$partition" ] || fail "AWS did not report the ARN of your credentials. Run this command again."
   for policy in $ROLE_POLICIES; do
     role=$(role_of "$policy")
     region=$(region_of "$role") || exit
     case $region in
       '') plan_step "Create the IAM role and instance profile $role, with the policy $policy." ;;
-      "$REGION") plan_step "Set the policy of the IAM role $role to $policy." ;;
+      "$REGION")
+        deployed=$(boot_policy "$role")
+        plan_change "Set the policy of the IAM role and instance profile $role to $policy" "$deployed" "$(print_policy "$policy")" ;;
       unrelated) refuse_unrelated 'IAM role' "$role" ;;
       *) fail "Role $role belongs to another cluster named $CLUSTER, in $region. Rename this cluster." ;;
     esac
@@ -17,16 +22,13 @@ plan_roles() {
 
 # Creates an IAM role and instance profile for each policy file.
 make_roles() {
-  local policy role partition arn
+  local policy role arn
   if [ -z "$ROLE_POLICIES" ]; then return; fi
-  partition=$(aws sts get-caller-identity --query Arn | cut -d : -f 2)
-  [ "$partition" ] || fail "AWS did not report the ARN of your credentials. Run this command again."
   for policy in $ROLE_POLICIES; do
     role=$(role_of "$policy")
     ignore_error EntityAlreadyExists aws iam create-role --role-name "$role" --assume-role-policy-document file://iam/trust.json \
       --description "For $CLUSTER in $REGION"
-    aws iam put-role-policy --role-name "$role" --policy-name boot \
-      --policy-document "$(sed "s/:\*:ACCOUNT:/:$REGION:ACCOUNT:/; s/:ACCOUNT:/:$ACCOUNT:/; s/arn:aws:/arn:$partition:/" "$policy")"
+    aws iam put-role-policy --role-name "$role" --policy-name boot --policy-document "$(print_policy "$policy")"
     for arn in $POLICIES; do aws iam attach-role-policy --role-name "$role" --policy-arn "$arn"; done
     ignore_error EntityAlreadyExists aws iam create-instance-profile --instance-profile-name "$role"
     ignore_error LimitExceeded aws iam add-role-to-instance-profile --instance-profile-name "$role" --role-name "$role"
@@ -35,6 +37,8 @@ make_roles() {
   if [ -z "$INSTANCES" ]; then sleep 15; fi
 }
 
+print_policy() { sed "s/:\*:ACCOUNT:/:$REGION:ACCOUNT:/; s/:ACCOUNT:/:$ACCOUNT:/; s/arn:aws:/arn:$partition:/" "$1"; }
+boot_policy() { or_empty NoSuchEntity aws iam get-role-policy --role-name "$1" --policy-name boot --query PolicyDocument --output json; }
 role_of() { basename "kafka-$CLUSTER${1#iam/policy}" .json; }
 
 # region_of ROLE: prints the region of the cluster that owns the role, `unrelated`, or nothing if there is no such role. Older roles have
@@ -44,7 +48,7 @@ region_of() {
   text=$(or_empty NoSuchEntity aws iam get-role --role-name "$1" --query 'Role.[RoleName, Description]') || exit
   if [ -z "$text" ]; then return; fi
   if [[ $text = *"For $CLUSTER in "* ]]; then echo "${text##* }" && return; fi
-  text=$(or_empty NoSuchEntity aws iam get-role-policy --role-name "$1" --policy-name boot --query PolicyDocument --output json) || exit
+  text=$(boot_policy "$1") || exit
   if [ -z "$text" ]; then echo unrelated && return; fi
   region=$(sed -nE 's/.*"arn:[^:]*:[^:]*:([a-z0-9-]+):.*/\1/p' <<< "$text" | first)
   echo "${region:-$REGION}"

@@ -1,50 +1,81 @@
-# Creates and deletes the security group.
-plan_security_group() {
-  local security_group
-  if [ -z "$RULES" ]; then return; fi
+# Creates, updates and deletes the security group.
+# The group's ID, and the rows "PORT SOURCE [DESCRIPTION]" of the rules that the plan adds.
+security_group='' missing_rules=''
+
+check_network() {
   security_group=$(find_security_group)
-  if [ "$security_group" ]; then
-    plan_step "Add any missing rules to the security group $security_group."
-  else
-    plan_step "Create the security group kafka-$CLUSTER."
-  fi
-  if [[ $RULES = *'here '* ]]; then
-    own_address=${own_address:-$(curl -fsS --max-time 20 https://checkip.amazonaws.com)} ||
-      fail "Cannot find this machine's public IP address for SSH. Set network.administrators in the profile, and render again."
-    plan_step "Allow SSH from this machine's public IP address, which checkip.amazonaws.com reports as $own_address."
-  fi
+  [[ $security_group || -z $RULES || $name != replace ]] || fail "found no security group kafka-$CLUSTER. Run $self launch --no-wait first."
 }
 
 # Each line of RULES has a source and its ports. A source is `nodes`, `vpc`, `here` (this machine's public IP address) or a CIDR block.
-make_security_group() {
-  local vpc source option ports port address security_group
+plan_security_group() {
+  local rules='' kind ports sources source port missing own_address=''
   if [ -z "$RULES" ]; then return; fi
-  vpc=$(find_vpc)
-  security_group=$(find_security_group)
-  [ "$security_group" ] || security_group=$(aws ec2 create-security-group --group-name "kafka-$CLUSTER" --vpc-id "$vpc" \
-    --description "Kafka cluster $CLUSTER" --query GroupId)
-  while read -r source ports; do
-    option=--cidr
-    if [ "$source" = nodes ]; then option=--source-group source=$security_group; fi
-    if [ "$source" = vpc ]; then
-      source=$(admitted_blocks "$security_group" "$ports")
-      source=$(client_blocks "$vpc" "$source")
-    fi
-    if [ "$source" = here ]; then source=$own_address/32; fi
-    for port in $ports; do
-      for address in $source; do
-        ignore_error InvalidPermission.Duplicate aws ec2 authorize-security-group-ingress --group-id "$security_group" --protocol tcp \
-          --port "$port" $option "$address"
-      done
+  security_group=${security_group:-$(find_security_group)} missing_rules=''
+  if [ "$security_group" ]; then rules=$(list_rules); else plan_step "Create the security group kafka-$CLUSTER."; fi
+  while read -r kind ports; do
+    sources=$(rule_sources "$kind" "$(select_rows 'port source' source "port=$ports" source!=nodes <<< "$rules")")
+    if [ "$kind" = here ]; then own_address=$sources; fi
+    for source in $sources; do
+      missing=$(printf '%s\n' $ports | select_rows port all "port!=$(select_rows 'port source' port "source=$source" <<< "$rules")" | xargs)
+      if [ -z "$missing" ]; then continue; fi
+      plan_step "OPEN port ${missing// /, } of the security group ${security_group:-kafka-$CLUSTER} to ${source/nodes/the nodes}${own_address:+, which \
+checkip.amazonaws.com reports as the address of this machine}."
+      for port in $missing; do missing_rules+="$port $source ${own_address:+cluster.sh}"$'\n'; done
+      if [ "$security_group" ]; then pause=20; fi
     done
   done <<< "$RULES"
+  plan_ssh_removal "$rules" "$own_address"
 }
 
-# admitted_blocks SECURITY_GROUP PORTS: prints the CIDR blocks that may reach all of those PORTS that are open.
-admitted_blocks() {
-  aws ec2 describe-security-groups --group-ids "$1" \
-    --query "SecurityGroups[].IpPermissions[?contains(\`[${2// /, }]\`, FromPort)][].IpRanges[].[CidrIp]" |
-    awk '++ports[$1] > most { most++ } END { for (block in ports) if (ports[block] == most) printf "%s ", block }'
+# Prints "PORT SOURCE DESCRIPTION" for each rule of one TCP port.
+list_rules() {
+  aws ec2 describe-security-groups --group-ids "$security_group" --query "SecurityGroups[].IpPermissions[?IpProtocol == 'tcp' &&
+    FromPort == ToPort][].[FromPort, join('|', [UserIdGroupPairs[].GroupId, IpRanges[].join(' ', [CidrIp, Description || 'None'])][])]" |
+    awk -F '[\t|]' -v own="$security_group" '{for (i = 2; i <= NF; i++) if ($i != "") print $1, ($i == own ? "nodes" : $i)}'
+}
+
+# rule_sources KIND CURRENT_SOURCES: a block of the VPC counts as admitted if it may reach all the ports that are open.
+rule_sources() {
+  local vpc address
+  case $1 in
+    vpc)
+      vpc=$(find_vpc) || exit
+      client_blocks "$vpc" "$(awk 'NF && ++ports[$1] > most {most++} END {for (one in ports) if (ports[one] == most) print one}' <<< "$2" | xargs)" ;;
+    here)
+      address=$(curl -fsS --max-time 20 https://checkip.amazonaws.com) ||
+        fail "Cannot find this machine's public IP address for SSH. Set network.administrators in the profile, and render again."
+      echo "$address/32" ;;
+    *) echo "$1" ;;
+  esac
+}
+
+# plan_ssh_removal RULES OWN_ADDRESS: this script's rules have the description cluster.sh. Earlier versions of it gave them none.
+plan_ssh_removal() {
+  local source description=cluster.sh
+  if [[ $2 && $1 != *' cluster.sh'* ]]; then description=None; fi
+  for source in $(select_rows 'port source description' source port=22 "description=$description" "source!=$2 $RULES" <<< "$1"); do
+    [[ $source != */32 ]] || plan_action revoke "$source" "Close port 22 of the security group $security_group to the earlier address $source."
+  done
+}
+
+make_security_group() {
+  local vpc port source description
+  if [[ $RULES && -z $security_group ]]; then
+    vpc=$(find_vpc)
+    security_group=$(aws ec2 create-security-group --group-name "kafka-$CLUSTER" --vpc-id "$vpc" --description "Kafka cluster $CLUSTER" \
+      --query GroupId)
+  fi
+  for source in $(planned_ids revoke ''); do ignore_error InvalidPermission.NotFound revoke_ssh "$security_group" "$source"; done
+  while read -r port source description; do
+    case $source in
+      '') continue ;;
+      nodes) source="UserIdGroupPairs=[{GroupId=$security_group}]" ;;
+      *) source="IpRanges=[{CidrIp=$source${description:+,Description=$description}}]" ;;
+    esac
+    ignore_error InvalidPermission.Duplicate aws ec2 authorize-security-group-ingress --group-id "$security_group" \
+      --ip-permissions "IpProtocol=tcp,FromPort=$port,ToPort=$port,$source"
+  done <<< "$missing_rules"
 }
 
 # Prints the ID of the cluster's security group, if it exists. It is the cluster's if it has its tag, or the description that this script
@@ -62,14 +93,20 @@ find_security_group() {
   refuse_unrelated 'security group' "kafka-$CLUSTER"
 }
 
-# Sets `own_security_group`.
 plan_security_group_removal() {
-  own_security_group=$(find_security_group)
-  plan_action delete "$own_security_group" "Delete the security group $own_security_group."
+  security_group=$(find_security_group)
+  plan_action delete "$security_group" "Delete the security group $security_group."
 }
 
 remove_security_group() {
-  if [ -z "$own_security_group" ]; then return; fi
-  delete_security_group "$own_security_group" ||
-    fail "Security group $own_security_group was not deleted. Detach it from all resources, and run this command again."
+  if [ -z "$security_group" ]; then return; fi
+  PATIENCE=$(at_most 300) wait_until --advice "Detach it from all resources, and run this command again." try_security_group_deletion
+}
+
+# The network interfaces of terminated instances can hold the group for a while (github.com/hashicorp/terraform/issues/11047).
+try_security_group_deletion() {
+  local error
+  if error=$(delete_security_group "$security_group" 2>&1); then return; fi
+  [[ $error = *DependencyViolation* ]] || fail "$(grep . <<< "$error")"
+  unmet "the security group $security_group is still in use"
 }

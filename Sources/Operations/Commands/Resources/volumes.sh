@@ -1,10 +1,12 @@
 # Creates and enlarges the data volumes.
 plan_volumes() {
-  local broker volume changes
+  local broker volume changes option value
   for broker in $(nodes broker "broker=$(volumes broker)"); do
     volume=$(volumes id "broker=$broker" | first)
-    changes=$(volume_changes "$broker" "$volume")
-    if [ "$changes" ]; then plan_step "Modify the data volume $volume of broker $broker:${changes//--/}."; fi
+    changes=$(volume_changes "$broker" "$volume" | xargs -n 2 | while read -r option value; do
+      if [ "$option" ]; then printf '; %s %s → %s' "${option#--}" "$(volumes "${option#--}" "id=$volume")" "$value"; fi
+    done)
+    if [ "$changes" ]; then plan_step "Modify the data volume $volume of broker $broker:${changes#;}."; fi
   done
   if [ -z "$CLAIMS" ]; then return; fi
   for broker in $(nodes broker "broker!=$held $(instances broker) $(volumes broker)"); do

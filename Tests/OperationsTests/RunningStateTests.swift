@@ -1,0 +1,123 @@
+import TestSupport
+import Testing
+
+/// `cluster.sh` with a cluster that its files don't describe, or that somebody else has changed.
+extension ClusterScriptTests {
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `files are deployed only over the states that render has checked, and a cluster is adopted only by its user-data`() throws {
+    let outcome = try runLaunched(
+      """
+      mv output/shop deployed
+      draw --set release=8.1.0
+      failed cluster launch | cut -d . -f 2
+      cp deployed/launched-in output/shop
+      failed cluster roll | grep -o 'requires.*checked'
+      # The volumes of an earlier version have no tag.
+      aws ec2 delete-tags --resources $(volumes) --tags Key=kafka-requires
+      failed cluster launch | grep -o 'was launched.*checked'
+      grep -cvE 'lock|delete-tags' lab/calls || true
+      rm -r output/shop deployed/launched-in
+      mv deployed output/shop
+      draw --set broker.log.retention.hours=72
+      draw --set instance.type=m5.xlarge
+      cluster launch --no-wait
+      grep -c 'InstanceType m5.large → m5.xlarge' lab/said
+      """
+    )
+    #expect(
+      outcome.output == """
+        sh: cannot verify that the cluster is yours
+        requires release:8.3, but the rendered files have release:8.1, and render has not checked
+        was launched with release 8.3, but the rendered files have release 8.1.0, and render has not checked
+        0
+        3
+
+        """,
+      "\(outcome.errors)"
+    )
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `the files of a grown cluster start no new one, and a dry run of roll still lists the brokers`() throws {
+    let outcome = try run(
+      """
+      roll_plan
+      rm -r output
+      draw --set nodes.count=1
+      draw
+      printf '%s\\n' '123456789012 ap-northeast-2' 'stage 1 prepared' 'stage 1 done' > output/grown/launched-in
+      failed cluster launch | grep -o 'cannot start a new one'
+      """,
+      "grown"
+    )
+    #expect(outcome.output == "1 replace\n2 replace\n3 replace\ncannot start a new one\n", "\(outcome.errors)")
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `the plan names each firewall rule, and SSH follows the operator's address`() throws {
+    let outcome = try runLaunched(
+      """
+      group=$(aws ec2 describe-security-groups --group-names kafka-shop --query 'SecurityGroups[].GroupId' --output text)
+      rule() { aws ec2 $1-security-group-ingress --group-id $group --protocol tcp --port $2 --cidr $3 > /dev/null; }
+      curl() { echo $ADDRESS; }
+      export -f curl
+      render
+      ADDRESS=198.51.100.1 cluster launch --no-wait
+      rule revoke 9092 172.31.0.0/16
+      rule authorize 22 203.0.113.9/32
+      : > lab/said
+      ADDRESS=198.51.100.2 cluster launch --no-wait
+      sed -n "s/ of the security group $group//p" lab/said | cut -d , -f 1
+      aws ec2 describe-security-groups --group-ids $group --output text | grep -oE '[0-9.]+/32' | sort
+      """
+    )
+    #expect(
+      outcome.output == """
+          OPEN port 9092 to 172.31.0.0/16.
+          OPEN port 22 to 198.51.100.2/32
+          Close port 22 to the earlier address 198.51.100.1/32.
+        198.51.100.2/32
+        203.0.113.9/32
+
+        """,
+      "\(outcome.errors)"
+    )
+  }
+
+  @Test(.enabled(if: hasAWS, missingAWS))
+  func `a stack's plans show old and new values and each volume once, and restore tries a change set first`() throws {
+    let outcome = try runLaunched(
+      """
+      draw --set broker.log.retention.hours=72 --set instance.type=m5.xlarge
+      roll_plan > /dev/null
+      grep -oE '(InstanceType|instance type|KAFKA_LOG_RETENTION_HOURS) [^ ]+ → (m5.xlarge|72)|or replace' lab/said | LC_ALL=C sort -u
+      cluster delete --and-data --dry-run | grep -c $(volumes | sed -n 1p)
+      volumes > data
+      for broker in 1 2 3; do
+        aws ec2 create-snapshot --volume-id $(sed -n ${broker}p data) > /dev/null --tag-specifications \\
+          "ResourceType=snapshot,Tags=[{Key=kafka-cluster,Value=shop},{Key=kafka-backup,Value=shop},{Key=kafka-broker-id,Value=$broker}]"
+      done
+      fault 'cloudformation deploy*' 'An error occurred (AccessDenied)'
+      failed cluster restore 2099-12-31 --yes | grep -o 'could not create a change set'
+      volumes | cmp - data
+      aws autoscaling update-auto-scaling-group --auto-scaling-group-name shop-broker-1 --min-size 0 --desired-capacity 0
+      touch lab/new-account
+      ! cluster status > /dev/null
+      grep -o 'and retries: Authentication Failure' lab/said
+      """,
+      "cloudformation"
+    )
+    #expect(
+      outcome.output == """
+        InstanceType m5.large → m5.xlarge
+        KAFKA_LOG_RETENTION_HOURS none → 72
+        instance type m5.large → m5.xlarge
+        1
+        could not create a change set
+        and retries: Authentication Failure
+
+        """,
+      "\(outcome.errors)"
+    )
+  }
+}
