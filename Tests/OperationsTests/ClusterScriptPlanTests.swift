@@ -13,7 +13,8 @@ extension ClusterScriptTests {
       failed cluster --yes replace 2
       aws autoscaling resume-processes "${group[@]}" --scaling-processes Launch
       echo 2 > lab/brokers
-      cluster replace 2 --dry-run | masked
+      # The local API does not give a group's instances their instance profile.
+      cluster replace 2 --dry-run | masked | sed '/changes: InstanceProfile none → [^ ]*$/d'
       seq 3 > lab/brokers
       draw --set broker.log.retention.hours=72
       failed cluster replace 2 | grep -o 'does not have.*replaced'
@@ -95,7 +96,7 @@ extension ClusterScriptTests {
     #expect(
       outcome.output == """
         cluster.sh: the stack kafka-shop would delete VOLUME
-        cluster.sh: the Auto Scaling group mine is your own
+        cluster.sh: the Auto Scaling group mine was not created by this script
         cluster.sh: terminating INSTANCE would delete VOLUME
         0
 

@@ -159,7 +159,7 @@ extension ClusterScriptTests {
     )
     #expect(
       outcome.output
-        == "cluster.sh: version $Latest of the launch template shop-broker-1 has the instance type m5.large, not m5.xlarge, so broker 1 was not replaced.\n3\n",
+        == "cluster.sh: version $Latest of the launch template shop-broker-1 differs from the rendered files (instance type m5.large → m5.xlarge, user-data), so broker 1 was not replaced.\n3\n",
       "\(outcome.errors)"
     )
   }

@@ -168,8 +168,9 @@ extension ClusterScriptTests {
       rm output/shop/launched-in
       aws ec2 terminate-instances --instance-ids $(instances) > /dev/null
       aws ec2 delete-tags --resources $(head -n 2 data) --tags Key=kafka-broker-id
+      ! cluster launch
+      eval "$(sed -n 's/.*If it is, run: //p' lab/said)"
       failed cluster launch
-      printf '%s\\n' "$AWS_ACCESS_KEY_ID ap-northeast-2" 'up 1 2 3' > output/shop/launched-in
       failed cluster --yes launch
       volumes | wc -l
       cluster launch --no-wait --blank-volumes

@@ -148,4 +148,16 @@ import Testing
     )
     #expect(outcome.output == "0\n1\n", "\(outcome)")
   }
+
+  @Test func `a resource of a compact template is compared value by value`() throws {
+    let outcome = try run(
+      #"""
+      . '\#(Self.commands)/Core/differences.sh'
+      . '\#(Self.commands)/Delivery/cloudformation.sh'
+      old=$(printf '%s\n' '  A:' '    Properties:' '      Size: 1' '      Tags:' "      - {Key: 'a, b'}" '      UserData: x' '  B: {}' | definition A)
+      list_changes "$old" "$(definition A <<< "  A: {Properties: {Size: 2, Tags: [{Key: 'a, b'}], UserData: {'Fn::Join': [y]}}}")"
+      """#
+    )
+    #expect(outcome.output == "Size 1 → 2; UserData changes", "\(outcome)")
+  }
 }

@@ -80,7 +80,7 @@ import Testing
       failed cluster --yes restore 2020-12-20 | cut -d . -f 2
       grep -o 'requires quorum.*' lab/said
       grep -v /lock lab/calls || true
-      eval "$(sed -n 's/.* has such files: //p' lab/said)"
+      eval "$(sed -n 's/.* has files that fit: //p' lab/said)"
       echo 1 > lab/brokers
       cluster --yes restore 2020-12-20 > /dev/null
       has 2020-12-20T03:00

@@ -1273,14 +1273,17 @@ is_deployable_over() {
 
 # Volumes have no tag until this script deploys. An instance's user-data then shows a release that has written to the data.
 check_launched_release() {
-  local instance release newest
+  local instance release rendered
   instance=$(instances launched,id | sort | tail -n 1)
   if [ -z "$instance" ]; then return; fi
-  release=$(user_data "${instance#* }" | sed -nE 's,^ *image: .*/cp-(kafka|server|enterprise-kafka):([0-9]+\.[0-9]+)\..*,\2,p' | first)
-  newest=$(printf '%s\n' "${RELEASE%.*}" "$release" | sort -t . -k 1,1n -k 2,2n | tail -n 1)
-  [[ "$REQUIRES $DEPLOYS_OVER" = *"release:$newest/"* ]] ||
+  release=$(user_data "${instance#* }" | image_releases | newest_release)
+  rendered=$({ echo "${RELEASE%.*}" && cat broker-*/docker-compose.yml | image_releases; } | newest_release)
+  [[ $(newest_release <<< "$release"$'\n'"$rendered") = "$rendered" || $DEPLOYS_OVER = *"release:$release/"* ]] ||
     refuse_files none "${instance#* } was launched with release $release, but the rendered files have release $RELEASE"
 }
+
+image_releases() { sed -nE 's,^ *image: .*/cp-(kafka|server|enterprise-kafka):([0-9]+\.[0-9]+)\..*,\2,p'; }
+newest_release() { sort -t . -k 1,1n -k 2,2n | tail -n 1; }
 
 # refuse_files STATE DIFFERENCE
 refuse_files() {
@@ -1904,7 +1907,7 @@ is_own_user_data() { grep -E "^# kafka-cloud-init: broker .* of (cluster )?$CLUS
 #   deploy                       applies that plan, and replaces no instance
 #   plan_restore_deploy SOURCES  plans and checks as much of a deployment as is possible before the restored volumes exist
 #   prepare_restore              applies the part of that plan that needs no stopped Kafka
-#   check_network                exits unless a new instance can get its security groups
+#   check_network                looks up the cluster's security group, and exits if another one has its name
 #   successor_groups BROKER      prints the security groups of its next instance, unless the launch template alone decides
 #   prepare_successors BROKERS   exits if EC2 would reject their next instances, and records what those must keep
 #   plan_instances BROKERS       plans launch_instances
@@ -2131,10 +2134,7 @@ added_settings() {
 # The group's ID, and the rows "PORT SOURCE [DESCRIPTION]" of the rules that the plan adds.
 security_group='' missing_rules=''
 
-check_network() {
-  security_group=$(find_security_group)
-  [[ $security_group || -z $RULES || $name != replace ]] || fail "found no security group kafka-$CLUSTER. Run $self launch --no-wait first."
-}
+check_network() { security_group=$(find_security_group); }
 
 # Each line of RULES has a source and its ports. A source is `nodes`, `vpc`, `here` (this machine's public IP address) or a CIDR block.
 plan_security_group() {
@@ -2547,7 +2547,8 @@ successor_groups() {
   # EC2 rejects a subnet or groups beside a network interface (EC2 API reference, RunInstances).
   if [[ $listed = *DeviceIndex* && -z $(node "$1" address) ]]; then return; fi
   if [ "$RULES" ]; then kept=$(instances security_groups "broker=$1" | grep . || recorded_networks security_groups "broker=$1"); fi
-  { grep -oE 'sg-[0-9a-f]+' <<< "$SECURITY_GROUPS $security_group $listed $kept" || true; } | sort -u | xargs
+  grep -oE 'sg-[0-9a-f]+' <<< "$SECURITY_GROUPS $security_group $listed $kept" | sort -u | xargs ||
+    fail "found no security group for broker $1. Run $self launch."
 }
 
 # Pasted user-data may run in a network that the profile does not name. Record it, in case the command is interrupted after the termination.

@@ -31,12 +31,13 @@ import Testing
     return (scratch, try tree("old", of: scratch), try tree("new", of: scratch))
   }
 
-  /// The files in a directory, without the accepted hashes, which depend on earlier renders.
+  /// The files in a directory, without the hashes that depend on earlier renders.
   private func tree(_ directory: String, of scratch: Scratch) throws -> [String: Data] {
     var files = try scratch.tree(directory)
     for (path, data) in files where path.hasSuffix("cluster.json") || path.hasSuffix("cluster.sh") {
       let lines = String(decoding: data, as: UTF8.self).split(separator: "\n").filter {
-        !$0.hasPrefix("ACCEPTED_HASHES=") && !$0.contains("\"fits.")
+        !$0.hasPrefix("ACCEPTED_HASHES=") && !$0.hasPrefix("EARLIER_USER_DATA=") && !$0.contains("\"fits.")
+          && !$0.contains("\"earlier_user_data")
       }
       files[path] = Data(lines.joined(separator: "\n").utf8)
     }

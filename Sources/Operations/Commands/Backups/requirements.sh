@@ -25,14 +25,17 @@ is_deployable_over() {
 
 # Volumes have no tag until this script deploys. An instance's user-data then shows a release that has written to the data.
 check_launched_release() {
-  local instance release newest
+  local instance release rendered
   instance=$(instances launched,id | sort | tail -n 1)
   if [ -z "$instance" ]; then return; fi
-  release=$(user_data "${instance#* }" | sed -nE 's,^ *image: .*/cp-(kafka|server|enterprise-kafka):([0-9]+\.[0-9]+)\..*,\2,p' | first)
-  newest=$(printf '%s\n' "${RELEASE%.*}" "$release" | sort -t . -k 1,1n -k 2,2n | tail -n 1)
-  [[ "$REQUIRES $DEPLOYS_OVER" = *"release:$newest/"* ]] ||
+  release=$(user_data "${instance#* }" | image_releases | newest_release)
+  rendered=$({ echo "${RELEASE%.*}" && cat broker-*/docker-compose.yml | image_releases; } | newest_release)
+  [[ $(newest_release <<< "$release"$'\n'"$rendered") = "$rendered" || $DEPLOYS_OVER = *"release:$release/"* ]] ||
     refuse_files none "${instance#* } was launched with release $release, but the rendered files have release $RELEASE"
 }
+
+image_releases() { sed -nE 's,^ *image: .*/cp-(kafka|server|enterprise-kafka):([0-9]+\.[0-9]+)\..*,\2,p'; }
+newest_release() { sort -t . -k 1,1n -k 2,2n | tail -n 1; }
 
 # refuse_files STATE DIFFERENCE
 refuse_files() {

@@ -203,8 +203,21 @@ plan_resource_deletion() {
   fi
 }
 
-# definition RESOURCE: prints its definition in the template on standard input.
-definition() { awk -v key="  $1:" '/^(  )?[^ ]/ {is_shown = $0 == key; next} is_shown'; }
+# definition RESOURCE: prints its definition in the template on standard input, with one value on each line. A large template is in flow style.
+definition() {
+  awk -v key="$1:" '/^(  )?[^ ]/ { is_shown = $1 == key && /^  / }
+    is_shown {
+      match($0, /^[ -]*/); indent = RLENGTH; is_quoted = 0
+      while (match($0, /[][{}\047]|, /)) {
+        mark = substr($0, RSTART, RLENGTH); printf "%s", substr($0, 1, RSTART - 1); $0 = substr($0, RSTART + RLENGTH)
+        if (mark == "\047") is_quoted = !is_quoted
+        if (is_quoted || mark == "\047") { printf "%s", mark; continue }
+        indent += mark ~ /[[{]/ ? 2 : mark == ", " ? 0 : -2
+        printf "\n%" (indent > 4 ? indent : 4) "s", ""
+      }
+      print
+    }' | sed 1d
+}
 
 discard_change_set() {
   if [ "$change_set" ]; then ignore_error NotFound delete_change_set; fi

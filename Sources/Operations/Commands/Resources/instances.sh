@@ -80,7 +80,8 @@ successor_groups() {
   # EC2 rejects a subnet or groups beside a network interface (EC2 API reference, RunInstances).
   if [[ $listed = *DeviceIndex* && -z $(node "$1" address) ]]; then return; fi
   if [ "$RULES" ]; then kept=$(instances security_groups "broker=$1" | grep . || recorded_networks security_groups "broker=$1"); fi
-  { grep -oE 'sg-[0-9a-f]+' <<< "$SECURITY_GROUPS $security_group $listed $kept" || true; } | sort -u | xargs
+  grep -oE 'sg-[0-9a-f]+' <<< "$SECURITY_GROUPS $security_group $listed $kept" | sort -u | xargs ||
+    fail "found no security group for broker $1. Run $self launch."
 }
 
 # Pasted user-data may run in a network that the profile does not name. Record it, in case the command is interrupted after the termination.

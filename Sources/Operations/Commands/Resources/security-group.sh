@@ -2,10 +2,7 @@
 # The group's ID, and the rows "PORT SOURCE [DESCRIPTION]" of the rules that the plan adds.
 security_group='' missing_rules=''
 
-check_network() {
-  security_group=$(find_security_group)
-  [[ $security_group || -z $RULES || $name != replace ]] || fail "found no security group kafka-$CLUSTER. Run $self launch --no-wait first."
-}
+check_network() { security_group=$(find_security_group); }
 
 # Each line of RULES has a source and its ports. A source is `nodes`, `vpc`, `here` (this machine's public IP address) or a CIDR block.
 plan_security_group() {
