@@ -4,7 +4,7 @@ import Testing
 /// `cluster.sh` with a cluster that its files don't describe, or that somebody else has changed.
 extension ClusterScriptTests {
   @Test(.enabled(if: hasAWS, missingAWS))
-  func `files are deployed only over the states that render has checked, and a cluster is adopted only by its user-data`() throws {
+  func `files deploy only over checked states, and a cluster is adopted only by its user-data`() throws {
     let outcome = try runLaunched(
       """
       mv output/shop deployed

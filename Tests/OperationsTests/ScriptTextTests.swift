@@ -37,7 +37,7 @@ import Testing
     #expect(help.status == 0 && help.output.contains("\n  status\n    Print one line for each broker"))
   }
 
-  @Test func `a script is its settings and whole source files, and defines every function and setting that it uses`() throws {
+  @Test func `a script is settings and whole source files, and defines all that it uses`() throws {
     let outcome = try Scratch().shell(
       #"""
       set -e
