@@ -32,7 +32,7 @@ struct BootTests {
         \(machine.stepNames.map { "kafka-node: \($0)" }.joined(separator: "\n"))
         0
         \(compose) zookeeper broker
-        \(compose) --no-start kafka-manager
+        \(compose) --no-start --no-recreate kafka-manager
         \(compose) kafka-manager
 
         """

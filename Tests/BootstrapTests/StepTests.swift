@@ -89,12 +89,24 @@ struct StepTests {
     #expect(document.contains("COMPOSE_FILE='/opt/kafka-node/cp-all-in-one/docker-compose.yml'\n"))
   }
 
-  @Test func `retrying the companions starts nothing while the broker is stopped`() throws {
-    let machine = try Machine(profile: Machine.plain.replacing("broker]", with: "broker, schema-registry]"))
-    let run = try machine.run(
-      "touch /stopped; kafka-node services &> /dev/null; echo $?; sed -n 's/.* --quiet-pull //p' /calls"
+  @Test(arguments: ["broker", "zookeeper"])
+  func `retrying the companions starts nothing while a part of Kafka is stopped`(container: String) throws {
+    let run = try Machine(profile: Machine.withRegistry).run(
+      "echo \(container) > /stopped; kafka-node services &> /dev/null; echo $?; sed -n 's/.* --quiet-pull //p' /calls"
     )
-    #expect(run.output == "1\n--no-start schema-registry\n")
+    #expect(run.output == "1\n--no-start --no-recreate schema-registry\n")
+  }
+
+  @Test func `a volume that fills up from empty is checked within three seconds`() throws {
+    let machine = try Machine()
+    try machine.replace("systemd-run", by: #"shift 3; "$@""#)
+    try machine.replace("df", by: "if [ -e /full ]; then echo 100%; else touch /full; echo 1%; fi")
+    try machine.replace("sleep", by: "[ ! -e /done ] && if [ -e /full ]; then echo $1 >> /waited; fi")
+    try machine.replace("findmnt", by: "touch /done")
+    let run = try machine.run(
+      "echo STEPS= >> /etc/kafka-node/node.env; kafka-node service; until [ -e /done ]; do /usr/bin/sleep 0.1; done; cat /waited"
+    )
+    #expect(run.output == "3\n")
   }
 
   @Test(arguments: ["kafka-node start", "touch /no-compose; kafka-node start", "kafka-node services"])

@@ -63,7 +63,8 @@ check_disks_readable() {
 # Prints samples of a disk: the first 8 MiB, the last MiB, and 512 evenly spaced blocks of 16 KiB. Also prints the blocks at 64 and
 # 128 MiB, where Btrfs and ext4 keep backup superblocks. Fails if any read fails.
 read_samples() {
-  blocks=$(blockdev --getsize64 "$1") && blocks=$((blocks / 16384)) &&
+  # --getsz counts 512-byte sectors, whatever the disk's own sector size (blockdev(8)).
+  blocks=$(blockdev --getsz "$1") && blocks=$((blocks / 32)) &&
     dd if="$1" bs=16K count=512 status=none && dd if="$1" bs=16K skip=$((blocks - 64)) status=none || return
   for block in 4096 8192 $(seq 0 $((blocks / 512)) $((blocks - 1))); do
     dd if="$1" bs=16K skip="$block" count=1 status=none || return
@@ -121,7 +122,7 @@ run_step() {
 }
 
 # Prints STEP:STATE for each step that has started.
-list_steps() { (cd $STATES && grep -sH . $STEPS) 2> /dev/null || true; }
+list_steps() { (cd $STATES && grep -H . $STEPS) 2> /dev/null || true; }
 
 export HOME=/root DEBIAN_FRONTEND=noninteractive LC_ALL=C
 
@@ -143,17 +144,17 @@ main() {
   case ${1-} in
     boot)
       systemctl start kafka-node
-      rm -rf "$STATES"
+      rm -rf $STATES
       run_steps
       ;;
     service)
       # Flush the files that cloud-init wrote, so that they survive a power loss.
       sync
-      # Check the disk space; above 50%, more often than Kafka can restart. The loop runs in its own systemd scope, so it continues
-      # after this unit stops. The fixed name prevents a second loop. On Amazon Linux 2, systemd 219 has no `-u` (its run.c).
+      # Run `room` twice a minute, and sooner than Kafka can restart if the volume is full. The loop has its own systemd scope, so it
+      # continues after this unit stops. The fixed name prevents a second loop. On Amazon Linux 2, systemd 219 has no `-u` (its run.c).
       systemd-run --scope --unit kafka-room \
-        sh -c "while sleep 3; do df $MOUNT | grep -qE '([5-9].|100)%' || sleep 30; $0 room; done" &> /dev/null &
-      rm -rf "$STATES"
+        bash -c "while sleep 3; do for _ in {1..9}; do df $MOUNT | grep -q 100% || sleep 3; done; $0 room; done" &> /dev/null &
+      rm -rf $STATES
       # systemd counts SIGTERM as a successful exit, and would not restart the loop (systemd.service(5), Restart=).
       trap 'exit 1' TERM
       until run_steps; do sleep 30; done
@@ -184,7 +185,7 @@ main() {
 # Prints the ids of the brokers in the cluster. Succeeds if the local broker is among them.
 list_brokers() {
   tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
-    sed -n '/-> ERROR/!s/.* (id: \([0-9]*\) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
+    sed -En '/-> ERROR/!s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
 }
 
 # Reads `kafka-topics --describe`, and reports how many partitions have no leader or a replica that is not in sync.
@@ -322,8 +323,10 @@ step_services() {
   # Start the services one at a time, so that an image that can't be pulled does not block the other services.
   for name in $text; do
     ! has_word "$BROKER_SERVICES" "$name" || continue
-    # Compose also starts what a service depends on. So pull first, and then check that no operator has stopped the broker.
-    text=$({ compose_up --no-start "$name" && tool true && compose_up "$name"; } 2>&1) || problems+=" $name (${text##*$'\n'})"
+    # Compose also starts what a service depends on. So pull first, and continue only if nobody has stopped Kafka: `docker top`
+    # fails for a stopped container. Without --no-recreate, the pull would leave an edited broker stopped.
+    text=$({ compose_up --no-start --no-recreate "$name" && xargs -n 1 docker top <<< $BROKER_SERVICES > /dev/null &&
+      compose_up "$name"; } 2>&1) || problems+=" $name (${text##*$'\n'})"
     echo "$text"
   done
   [ -z "$problems" ] || fail "could not start$problems"
@@ -377,7 +380,7 @@ describe_node() {
 
 # Runs in a subshell, so its variables need no `local`.
 find_problems() {
-  list_steps | sed -n 's/^\([^:]*\):failed/step \1 failed/p'
+  list_steps | sed -En 's/^([^:]*):failed/step \1 failed/p'
   for name in / "$MOUNT"; do
     # Docker waits for the data volume, and with `identity: volume` the node has no host name until then.
     mountpoint -q "$name" || { echo "$name is not mounted yet." && return; }

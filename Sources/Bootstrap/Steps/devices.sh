@@ -56,7 +56,8 @@ check_disks_readable() {
 # Prints samples of a disk: the first 8 MiB, the last MiB, and 512 evenly spaced blocks of 16 KiB. Also prints the blocks at 64 and
 # 128 MiB, where Btrfs and ext4 keep backup superblocks. Fails if any read fails.
 read_samples() {
-  blocks=$(blockdev --getsize64 "$1") && blocks=$((blocks / 16384)) &&
+  # --getsz counts 512-byte sectors, whatever the disk's own sector size (blockdev(8)).
+  blocks=$(blockdev --getsz "$1") && blocks=$((blocks / 32)) &&
     dd if="$1" bs=16K count=512 status=none && dd if="$1" bs=16K skip=$((blocks - 64)) status=none || return
   for block in 4096 8192 $(seq 0 $((blocks / 512)) $((blocks - 1))); do
     dd if="$1" bs=16K skip="$block" count=1 status=none || return

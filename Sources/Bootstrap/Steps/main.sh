@@ -6,17 +6,17 @@ main() {
   case ${1-} in
     boot)
       systemctl start kafka-node
-      rm -rf "$STATES"
+      rm -rf $STATES
       run_steps
       ;;
     service)
       # Flush the files that cloud-init wrote, so that they survive a power loss.
       sync
-      # Check the disk space; above 50%, more often than Kafka can restart. The loop runs in its own systemd scope, so it continues
-      # after this unit stops. The fixed name prevents a second loop. On Amazon Linux 2, systemd 219 has no `-u` (its run.c).
+      # Run `room` twice a minute, and sooner than Kafka can restart if the volume is full. The loop has its own systemd scope, so it
+      # continues after this unit stops. The fixed name prevents a second loop. On Amazon Linux 2, systemd 219 has no `-u` (its run.c).
       systemd-run --scope --unit kafka-room \
-        sh -c "while sleep 3; do df $MOUNT | grep -qE '([5-9].|100)%' || sleep 30; $0 room; done" &> /dev/null &
-      rm -rf "$STATES"
+        bash -c "while sleep 3; do for _ in {1..9}; do df $MOUNT | grep -q 100% || sleep 3; done; $0 room; done" &> /dev/null &
+      rm -rf $STATES
       # systemd counts SIGTERM as a successful exit, and would not restart the loop (systemd.service(5), Restart=).
       trap 'exit 1' TERM
       until run_steps; do sleep 30; done

@@ -42,4 +42,4 @@ run_step() {
 }
 
 # Prints STEP:STATE for each step that has started.
-list_steps() { (cd $STATES && grep -sH . $STEPS) 2> /dev/null || true; }
+list_steps() { (cd $STATES && grep -H . $STEPS) 2> /dev/null || true; }

@@ -29,7 +29,7 @@ describe_node() {
 
 # Runs in a subshell, so its variables need no `local`.
 find_problems() {
-  list_steps | sed -n 's/^\([^:]*\):failed/step \1 failed/p'
+  list_steps | sed -En 's/^([^:]*):failed/step \1 failed/p'
   for name in / "$MOUNT"; do
     # Docker waits for the data volume, and with `identity: volume` the node has no host name until then.
     mountpoint -q "$name" || { echo "$name is not mounted yet." && return; }

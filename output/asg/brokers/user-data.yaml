@@ -462,7 +462,7 @@ write_files:
       done
     }
     read_samples() {
-      blocks=$(blockdev --getsize64 "$1") && blocks=$((blocks / 16384)) &&
+      blocks=$(blockdev --getsz "$1") && blocks=$((blocks / 32)) &&
         dd if="$1" bs=16K count=512 status=none && dd if="$1" bs=16K skip=$((blocks - 64)) status=none || return
       for block in 4096 8192 $(seq 0 $((blocks / 512)) $((blocks - 1))); do
         dd if="$1" bs=16K skip="$block" count=1 status=none || return
@@ -502,7 +502,7 @@ write_files:
       echo "kafka-node: step $1 failed: $error" >&2
       return 1
     }
-    list_steps() { (cd $STATES && grep -sH . $STEPS) 2> /dev/null || true; }
+    list_steps() { (cd $STATES && grep -H . $STEPS) 2> /dev/null || true; }
     export HOME=/root DEBIAN_FRONTEND=noninteractive LC_ALL=C
     fail() {
       echo "kafka-node: $*" >&2
@@ -517,14 +517,14 @@ write_files:
       case ${1-} in
         boot)
           systemctl start kafka-node
-          rm -rf "$STATES"
+          rm -rf $STATES
           run_steps
           ;;
         service)
           sync
           systemd-run --scope --unit kafka-room \
-            sh -c "while sleep 3; do df $MOUNT | grep -qE '([5-9].|100)%' || sleep 30; $0 room; done" &> /dev/null &
-          rm -rf "$STATES"
+            bash -c "while sleep 3; do for _ in {1..9}; do df $MOUNT | grep -q 100% || sleep 3; done; $0 room; done" &> /dev/null &
+          rm -rf $STATES
           trap 'exit 1' TERM
           until run_steps; do sleep 30; done
           ;;
@@ -550,7 +550,7 @@ write_files:
     }
     list_brokers() {
       tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
-        sed -n '/-> ERROR/!s/.* (id: \([0-9]*\) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
+        sed -En '/-> ERROR/!s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
     }
     count_under_replicated() {
       awk -F'\t' '
@@ -751,7 +751,8 @@ write_files:
       text=$(compose config --services)
       for name in $text; do
         ! has_word "$BROKER_SERVICES" "$name" || continue
-        text=$({ compose_up --no-start "$name" && tool true && compose_up "$name"; } 2>&1) || problems+=" $name (${text##*$'\n'})"
+        text=$({ compose_up --no-start --no-recreate "$name" && xargs -n 1 docker top <<< $BROKER_SERVICES > /dev/null &&
+          compose_up "$name"; } 2>&1) || problems+=" $name (${text##*$'\n'})"
         echo "$text"
       done
       [ -z "$problems" ] || fail "could not start$problems"
@@ -791,7 +792,7 @@ write_files:
       journalctl -b -t kafka-node -n 20
     }
     find_problems() {
-      list_steps | sed -n 's/^\([^:]*\):failed/step \1 failed/p'
+      list_steps | sed -En 's/^([^:]*):failed/step \1 failed/p'
       for name in / "$MOUNT"; do
         mountpoint -q "$name" || { echo "$name is not mounted yet." && return; }
         ! df "$name" | grep -qE '(9.|100)%' || echo "$name is full. Enlarge the volume."

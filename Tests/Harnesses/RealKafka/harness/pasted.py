@@ -60,7 +60,7 @@ def extended(lab: Lab) -> Machine:
 
 
 @scenario("full-volume", "Kafka stays down on a full volume, and starts once the reserve is released; no companion starts it", after="extended")
-def full_volume(lab: Lab, machine: Machine) -> None:
+def full_volume(lab: Lab, machine: Machine) -> Machine:
     seen, running = len(machine.console()), "docker inspect -f '{{.State.Running}}' broker"
     machine.out("fallocate -l $(($(stat -fc %a*%S /data) - 1000000)) /data/filler")
     machine.wait_for_console("step start failed: /data is full", since=seen)
@@ -70,3 +70,13 @@ def full_volume(lab: Lab, machine: Machine) -> None:
     checks.status_when_up(machine)
     checks.sees_brokers(lab, machine.node, [1])
     checks.records_are_there(lab, machine, machine.records)
+    return machine
+
+
+@scenario("edited-broker", "`services` restarts an edited broker, but not a ZooKeeper that the operator has stopped", after="full-volume")
+def edited_broker(_: Lab, machine: Machine) -> None:
+    machine.wait_for_boot()
+    machine.out("sed -i 's/^\\( *\\)KAFKA_BROKER_ID: 1/&\\n\\1EDITED: by-hand/' /etc/kafka-node/docker-compose.yml; kafka-node services", 1800)
+    expect(machine.out("docker exec broker printenv EDITED"), "by-hand", "the running broker's variable")
+    expect_match(machine.out("docker stop zookeeper; kafka-node services"), "is not running", "starting the companions")
+    expect(machine.out("docker inspect -f '{{.State.Running}}' zookeeper"), "false", "ZooKeeper's state")
