@@ -3022,8 +3022,7 @@ save_client_files() {
   for instance in "$1" $(instances id state=running "id!=$1"); do
     if call_node "$instance" pack_client_files "$2" "$CLIENT_PROTOCOL" "$CLIENT_MECHANISM" "$4" "${BOOTSTRAP_SERVERS##*:}" \
       > "$scratch/client.tar" 2> "$scratch/error"; then
-      (umask 077 && mkdir -p "$3" && echo '*' > secrets/.gitignore && tar -x -f "$scratch/client.tar" -C "$3") ||
-        fail "could not save the client settings of $2 in ${self%/*}/$3."
+      unpack_client_files "$2" "$3" || fail "could not save the client settings of $2 in ${self%/*}/$3."
       return
     fi
     echo "Broker $(instances broker "id=$instance"): $(tail -n 1 "$scratch/error")" >> "$errors"
@@ -3035,6 +3034,14 @@ save_client_files() {
   fi
   fail "no node has working client settings for $2, so nothing was saved. Fix the error shown above, then run this command again."
 }
+
+# unpack_client_files USER DIRECTORY: writes only the expected names, and only as regular files, because a node created the archive.
+unpack_client_files() (
+  umask 077
+  files=$(tar -t -f "$scratch/client.tar" | grep -Fx -e ca.pem -e ca.jks -e client.properties -e kcat.conf -e "$1.pem") || exit
+  mkdir -p "$2" && echo '*' > secrets/.gitignore || exit
+  for file in $files; do tar -x -O -f "$scratch/client.tar" -- "$file" > "$2/$file" || exit; done
+)
 
 # ==> status.sh <==
 # The command `status`.
@@ -3449,10 +3456,11 @@ if ((${#reply} <= $3)); then echo "$reply"; else file=$(mktemp) && echo "$reply"
 
 # run_by_agent INSTANCE COMMAND
 run_by_agent() {
-  local reply output status errors
+  # A compromised node controls its reply, and bash would run a command that it finds in place of a number.
+  local reply output status errors saved='^saved ([^ ]+) ([1-9][0-9]*)'
   create_reply_key
   reply=$(send_command "$1" "bash -c $(quote "$AGENT_SCRIPT") cluster.sh $(quote "$2") '$(cat "$scratch/reply.pem")' $PIECE_LENGTH") || return
-  if [[ $reply = 'saved '* ]]; then reply=$(fetch_reply "$1" ${reply#saved }) || return; fi
+  if [[ $reply =~ $saved ]]; then reply=$(fetch_reply "$1" "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}") || return; fi
   IFS=: read -r output status errors <<< "$reply"
   [ "$status" ] || { log "the node's reply is incomplete" && return 255; }
   if [ "$errors" ]; then log "$(base64 --decode <<< "$errors")"; fi
@@ -4366,7 +4374,7 @@ rank_broker() {
     if [[ $CLIENT_MECHANISM = PLAIN && $(grep '^user ' <<< "$files") != "$(grep '^user ' acls)" ]]; then action=restart; fi
   fi
   if [ -z "$action" ]; then return; fi
-  rank=$(call_node "$instance" roll_rank "$1") || fail "could not check whether broker $1 is up. Check $self status."
+  { rank=$(call_node "$instance" roll_rank "$1") && [[ $rank = [012] ]]; } || fail "could not check whether broker $1 is up. Check $self status."
   echo "$rank $1 $action $difference"
 }
 
@@ -5200,7 +5208,7 @@ print_saved_move() { if [ -s "$MOUNT/.move-$1" ]; then echo "$MOUNT/.move-$1"; f
 # Prints the ids of the brokers in the cluster. Succeeds if the local broker is among them.
 list_brokers() {
   tool timeout 50 kafka-broker-api-versions --bootstrap-server $BOOTSTRAP 2> /dev/null |
-    sed -n '/-> ERROR/!s/.* (id: \([0-9]*\) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
+    sed -En '/-> ERROR/!s/.*\(id: ([0-9]*) .*/\1/p' | sort -n | xargs | sed "/\b$BROKER_ID\b/!q1"
 }
 
 # Reads `kafka-topics --describe`, and reports how many partitions have no leader or a replica that is not in sync.

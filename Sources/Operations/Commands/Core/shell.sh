@@ -50,10 +50,11 @@ if ((${#reply} <= $3)); then echo "$reply"; else file=$(mktemp) && echo "$reply"
 
 # run_by_agent INSTANCE COMMAND
 run_by_agent() {
-  local reply output status errors
+  # A compromised node controls its reply, and bash would run a command that it finds in place of a number.
+  local reply output status errors saved='^saved ([^ ]+) ([1-9][0-9]*)'
   create_reply_key
   reply=$(send_command "$1" "bash -c $(quote "$AGENT_SCRIPT") cluster.sh $(quote "$2") '$(cat "$scratch/reply.pem")' $PIECE_LENGTH") || return
-  if [[ $reply = 'saved '* ]]; then reply=$(fetch_reply "$1" ${reply#saved }) || return; fi
+  if [[ $reply =~ $saved ]]; then reply=$(fetch_reply "$1" "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}") || return; fi
   IFS=: read -r output status errors <<< "$reply"
   [ "$status" ] || { log "the node's reply is incomplete" && return 255; }
   if [ "$errors" ]; then log "$(base64 --decode <<< "$errors")"; fi

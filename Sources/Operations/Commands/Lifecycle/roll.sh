@@ -167,7 +167,7 @@ rank_broker() {
     if [[ $CLIENT_MECHANISM = PLAIN && $(grep '^user ' <<< "$files") != "$(grep '^user ' acls)" ]]; then action=restart; fi
   fi
   if [ -z "$action" ]; then return; fi
-  rank=$(call_node "$instance" roll_rank "$1") || fail "could not check whether broker $1 is up. Check $self status."
+  { rank=$(call_node "$instance" roll_rank "$1") && [[ $rank = [012] ]]; } || fail "could not check whether broker $1 is up. Check $self status."
   echo "$rank $1 $action $difference"
 }
 

@@ -40,6 +40,8 @@ rotate_ca() {
   local goals=('' 'the nodes trust a second CA' "the new CA signs the nodes' certificates" 'the old CA is removed, and each user gets a new password')
   progress=$(edit_ca read_rotation_step)
   step=${progress% next}
+  # The value can come from a node, and is used in arithmetic.
+  [[ $step = [123] ]] || fail "invalid value for RENEWAL in the stored CA. To start a new rotation, delete that line."
   plan_step "Step $step of 3: ${goals[step]}."
   plan_ca_edit
   for broker in $BROKERS; do

@@ -57,8 +57,7 @@ save_client_files() {
   for instance in "$1" $(instances id state=running "id!=$1"); do
     if call_node "$instance" pack_client_files "$2" "$CLIENT_PROTOCOL" "$CLIENT_MECHANISM" "$4" "${BOOTSTRAP_SERVERS##*:}" \
       > "$scratch/client.tar" 2> "$scratch/error"; then
-      (umask 077 && mkdir -p "$3" && echo '*' > secrets/.gitignore && tar -x -f "$scratch/client.tar" -C "$3") ||
-        fail "could not save the client settings of $2 in ${self%/*}/$3."
+      unpack_client_files "$2" "$3" || fail "could not save the client settings of $2 in ${self%/*}/$3."
       return
     fi
     echo "Broker $(instances broker "id=$instance"): $(tail -n 1 "$scratch/error")" >> "$errors"
@@ -70,3 +69,11 @@ save_client_files() {
   fi
   fail "no node has working client settings for $2, so nothing was saved. Fix the error shown above, then run this command again."
 }
+
+# unpack_client_files USER DIRECTORY: writes only the expected names, and only as regular files, because a node created the archive.
+unpack_client_files() (
+  umask 077
+  files=$(tar -t -f "$scratch/client.tar" | grep -Fx -e ca.pem -e ca.jks -e client.properties -e kcat.conf -e "$1.pem") || exit
+  mkdir -p "$2" && echo '*' > secrets/.gitignore || exit
+  for file in $files; do tar -x -O -f "$scratch/client.tar" -- "$file" > "$2/$file" || exit; done
+)
