@@ -94,6 +94,8 @@ import Testing
       denied ec2:CreateSnapshot arn:aws:ec2:\(region):volume/vol-1
       denied ec2:CreateLaunchTemplateVersion arn:aws:ec2:\(region):launch-template/lt-1
       denied ec2:DescribeInstanceAttribute arn:aws:ec2:\(region):instance/i-1
+      denied ec2:DescribeVpnConnections *
+      denied ec2:DescribeSpotFleetRequests *
       denied route53:DeleteHostedZone arn:aws:route53:::hostedzone/Z1
       denied dlm:DeleteLifecyclePolicy arn:aws:dlm:\(region):policy/policy-1
       denied kms:Decrypt \(Self.key)

@@ -31,6 +31,22 @@ extension ClusterScriptTests {
     )
   }
 
+  /// Step 3 of "If a node is compromised" in SECURITY.md.
+  @Test(.enabled(if: hasAWS, missingAWS), arguments: ["cloudformation", "launch-template"])
+  func `a broker whose volume was untagged gets a blank one, and the old one is kept`(form: String) throws {
+    let outcome = try runLaunched(
+      """
+      own() { tagged describe-volumes Name=tag:kafka-broker-id,Values=2 --query 'Volumes[].VolumeId'; }
+      old=$(own)
+      aws ec2 delete-tags --resources $old --tags Key=kafka-broker-id
+      cluster replace 2 --blank-volumes > /dev/null
+      aws ec2 describe-volumes --volume-ids $old $(own) --query 'Volumes[].[State]' --output text | sort | xargs
+      """,
+      form
+    )
+    #expect(outcome.output == "available in-use\n", "\(outcome)")
+  }
+
   @Test(.enabled(if: hasAWS, missingAWS))
   func `the untagged resources of an earlier version stay operable`() throws {
     let outcome = try runLaunched(

@@ -95,7 +95,7 @@ extension OperatorPolicy {
       + only(.interfaces, "ec2:*NetworkInterfaceAttribute")
       + only(.backup, "dlm:*")
       + only(.authorityKey, "kms:*Alias", "kms:*Rotation*", "kms:*Tag*", "kms:CreateKey", "kms:PutKeyPolicy")
-      + (features.contains(.dns) ? Self.zoneActions : [])
+      + (has(.dns) ? Self.zoneActions : [])
     return [
       allow(
         name,
@@ -115,7 +115,7 @@ extension OperatorPolicy {
 
   /// The groups that the AWS CLI creates follow the latest version of their launch template.
   package var groupsCanUseAnyRole: Bool {
-    features.contains(.groups) && (cluster.usesAWSCLI || cluster.permissionsBoundary == nil)
+    has(.groups) && (cluster.usesAWSCLI || cluster.permissionsBoundary == nil)
   }
 
   private func groups(_ name: String) -> YAMLNode {
@@ -180,7 +180,7 @@ extension OperatorPolicy {
   }
 
   private func alarms(_ name: String) -> YAMLNode {
-    let topics = (features.contains(.stack) ? ["AlarmTopic-*"] : []) + (hasFixedNames ? ["alarms"] : [])
+    let topics = (has(.stack) ? ["AlarmTopic-*"] : []) + (hasFixedNames ? ["alarms"] : [])
     return allow(
       name,
       ["cloudwatch:*", "sns:*"],
@@ -225,7 +225,7 @@ extension OperatorPolicy {
     if hasFixedNames { actions += ["ec2:*LaunchTemplate", "ec2:*LaunchTemplateVersion"] }
     if cluster.usesAWSCLI { actions += only(.securityGroup, "ec2:*SecurityGroup*") + only(.backup, "dlm:*") }
     var condition: Mapping = hasNoTag.mapping ?? Mapping()
-    if features.contains(.authorityKey) {
+    if has(.authorityKey) {
       condition["ForAllValues:StringEquals"] = ["kms:ResourceAliases": .string("alias/\(cluster.stackName)")]
     }
     return actions.isEmpty ? [] : [allow(name, actions, on: taggedARNs, if: YAMLNode(.mapping(condition)))]

@@ -9,7 +9,7 @@ extension OperatorPolicy {
 
   private var createdRoles: [YAMLNode] {
     guard createsRoles else { return [] }
-    let name: String = features.contains(.roles) ? Feature.roles.rawValue : "BackupRole"
+    let name: String = has(.roles) ? Feature.roles.rawValue : "BackupRole"
     // The patterns are longer than `kafka-orders*`, which would also match the cluster `orders-eu`. Cluster names are lowercase,
     // so a capital starts a logical id, such as Broker1Role, BackupRole, Role or Profile.
     let generated: [String] = only(.stack, "\(generatedPrefix)-B*", "\(generatedPrefix)-R*")
@@ -50,7 +50,7 @@ extension OperatorPolicy {
   }
 
   private var backupRoles: [String] {
-    guard features.contains(.backup) else { return [] }
+    guard has(.backup) else { return [] }
     let sharesRole: Bool = cluster.usesAWSCLI && cluster.permissionsBoundary == nil
     var names: [String] = []
     if cluster.delivers(.terraform) || cluster.usesAWSCLI && !sharesRole {

@@ -27,9 +27,11 @@ package struct OperatorPolicy: CallerPolicy {
   /// A policy without roles is far smaller, and is not measured.
   package var fitsManagedPolicy: Bool { !createsRoles || document.jsonBytes.count { $0 > UInt8(ascii: " ") } <= 6_144 }
 
-  package var createsRoles: Bool { features.contains(.roles) || features.contains(.backup) }
+  package func has(_ feature: Feature) -> Bool { features.contains(feature) }
 
-  package var allowsUntagged: Bool { features.contains(.untagged) && !statements(of: .untagged).isEmpty }
+  package var createsRoles: Bool { has(.roles) || has(.backup) }
+
+  package var allowsUntagged: Bool { has(.untagged) && !statements(of: .untagged).isEmpty }
 
   /// The statements that every cluster needs.
   private var core: [YAMLNode] {
@@ -92,18 +94,23 @@ package struct OperatorPolicy: CallerPolicy {
 
   var taggedARNs: [String] { (["ec2"] + only(.backup, "dlm") + only(.authorityKey, "kms")).map { arn($0, "*") } }
 
-  func only(_ feature: Feature, _ texts: String...) -> [String] { features.contains(feature) ? texts : [] }
+  func only(_ feature: Feature, _ texts: String...) -> [String] { has(feature) ? texts : [] }
 
   /// The actions that read, or that continue a session; most accept no resource.
   ///
-  /// The patterns leave out `ec2:DescribeInstanceAttribute`, which returns user-data.
+  /// The patterns leave out `ec2:DescribeInstanceAttribute` and Spot requests, which return user-data, and
+  /// `ec2:DescribeVpnConnections`, which returns pre-shared keys (EC2 API reference, VpnConnection).
   private var reads: [String] {
-    [
-      "autoscaling:Describe*", "ec2:Describe*s", "ec2:DescribeV*Attribute", "ec2:GetEbs*",
-      "freetier:Get*", "kms:DescribeKey", "kms:GetKeyPolicy", "kms:ListGrants",
-      "servicequotas:Get*", "ssm:DescribeInstanceInfo*", "ssm:DescribeParameters", "ssm:GetCommandInvocation",
-      "ssmmessages:OpenDataChannel",
-    ] + only(.alarms, "cloudwatch:DescribeAlarms") + only(.dns, "route53:Get*", "route53:List*")
+    let described: [String] = [
+      "A*", "Dhcp*", "I*s", "Key*", "Launch*", "Network*", "R*", "Security*", "Snapshots", "Subnets", "Tags", "Volume*",
+      "Vpc*",
+    ]
+    let others: [String] = [
+      "ec2:GetEbs*", "freetier:Get*", "kms:DescribeKey", "kms:GetKeyPolicy", "kms:ListGrants", "servicequotas:Get*",
+      "ssm:DescribeInstanceInfo*", "ssm:DescribeParameters", "ssm:GetCommandInvocation", "ssmmessages:OpenDataChannel",
+    ]
+    return ["autoscaling:Describe*"] + described.map { "ec2:Describe\($0)" } + others
+      + only(.alarms, "cloudwatch:DescribeAlarms") + only(.dns, "route53:Get*", "route53:List*")
   }
 
   /// Allows using the documents of Systems Manager, and looking up the latest AMI.

@@ -37,7 +37,7 @@ extension ClusterReadme {
     ].compactMap(\.self)
     let volumes =
       cluster.claimsVolumes
-      ? " The role can list all volumes in the region, because IAM can't restrict `ec2:DescribeVolumes` to particular volumes. If your account encrypts EBS volumes with a customer managed KMS key, "
+      ? " The role can list other teams' resources, because IAM can't restrict actions such as `ec2:DescribeVolumes`. If your account encrypts EBS volumes with a customer managed KMS key, "
         + "the role also needs `kms:CreateGrant` on that key\(cluster.hasGroups ? ", and the key policy must allow `AWSServiceRoleForAutoScaling`" : "")."
       : ""
     let shared =

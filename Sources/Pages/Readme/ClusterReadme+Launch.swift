@@ -113,7 +113,7 @@ extension ClusterReadme {
       } else if cluster.permissionsBoundary != nil && policy.groupsCanUseAnyRole {
         "Despite the permissions boundary, its holder can use **any instance profile** through Auto Scaling. CloudFormation or Terraform prevents that."
       } else if let boundary = cluster.permissionsBoundary {
-        "Through the roles that it creates, its holder can gain all that \(boundary.markdownCode) allows. That boundary must allow what the roles' own policies do."
+        "Through the roles that it creates, its holder can gain all that \(boundary.markdownCode) allows. Before the launch, that policy must exist, and allow what the roles need (see IAM permissions)."
       } else if policy.createsRoles {
         "**It amounts to administrator access** unless you set `instance.permissions_boundary`."
       } else {
@@ -125,6 +125,28 @@ extension ClusterReadme {
       " Because an earlier version rendered this cluster, the statement `Untagged` reaches other teams' resources."
     return
       "\(roles)\(policy.allowsUntagged ? untagged : "")\(size)"
+  }
+
+  /// What the policies reach beyond the cluster, for a reviewer who lacks docs/iam.md.
+  static func exceptions(of policy: OperatorPolicy) -> String {
+    let reach: [String?] = [
+      "read the settings of EC2 and Auto Scaling, including the user-data of all launch templates",
+      "launch instances in any VPC, with any security group or AMI",
+      policy.has(.groups) ? "register them with any load balancer" : nil,
+      policy.has(.dns)
+        ? "create a private hosted zone that hides any domain, in any VPC unless `network.vpc` is set" : nil,
+      policy.has(.backup)
+        ? "copy or delete other teams' data through the backup role, which can snapshot any volume and delete any snapshot unless a "
+          + "permissions boundary limits it" : nil,
+    ]
+    return """
+      `iam/operator.json` runs commands as root on the nodes. It is safest in an account of its own, because its holder can also:
+
+      \(reach.compactMap(\.self).map { "- \($0)" }.joined(separator: "\n"))
+
+      The program's docs/iam.md lists each such action. `iam/developer.json` is for `tunnel`. It reaches every TCP port of the nodes, \
+      including those without a login.
+      """
   }
 
   private static func deletion(_ cluster: Cluster) -> String {

@@ -40,7 +40,7 @@ extension ClusterReadme {
     return """
       the certificate authority (CA) that signs all nodes' certificates, in the Systems Manager parameter \
       `\(cluster.security?.parameter ?? "")`\(key). Anyone who can read that parameter can impersonate any user or node. That includes the \
-      nodes, and every principal in your account that has both `ssm:GetParameter` and `kms:Decrypt`.
+      nodes, and every principal in your account that has both `ssm:GetParameter*` and `kms:Decrypt`.
       """
   }
 
@@ -63,8 +63,8 @@ extension ClusterReadme {
 
           ./cluster.sh renew --authority
 
-      **If a node is compromised, a rotation alone achieves nothing**, because the attacker can read the new CA too. First replace the \
-      instances and revoke their sessions, as [SECURITY.md](SECURITY.md#if-a-node-is-compromised) describes.
+      **If a node is compromised, a rotation alone achieves nothing**, because the attacker can read the new CA too. First revoke the \
+      node's sessions and replace the instances, as [SECURITY.md](SECURITY.md#if-a-node-is-compromised) describes.
 
       """
   }
@@ -74,7 +74,7 @@ extension ClusterReadme {
     let hasRegistry: Bool = cluster.services.contains { $0.facts.service.certificatePort(in: cluster) != nil }
     return
       "The client settings hold the user's certificate and private key, which **stay valid for up to 90 days**, even if you change the "
-      + "password or remove the user. Only a rotation of the CA ends that sooner."
+      + "password or remove the user. To invalidate them earlier, rotate the CA."
       + (hasRegistry
         ? " Schema Registry has no ACLs: **every user's certificate can change and delete all schemas**." : "")
   }

@@ -37,7 +37,7 @@ package enum ClusterReadme {
       details("HTTP APIs", cluster.isSecured ? "" : examples(cluster)),
       details("Data volumes", disks(of: cluster)),
       details("Review the user-data", review(of: cluster, encodings)),
-      details("IAM permissions", "\(permissions(cluster))\n\n\(operatorExceptions)"),
+      details("IAM permissions", "\(permissions(cluster))\n\n\(exceptions(of: policy))"),
       details("Terraform", cluster.delivers(.terraform) ? terraform(cluster) : ""),
     ]
     let title = """
@@ -64,11 +64,6 @@ package enum ClusterReadme {
       """
     return tidied("\(title)\n\n\(launch(recipe, encodings))\n\n\(withPaths(rest, in: directory))")
   }
-
-  private static let operatorExceptions: String =
-    "`iam/operator.json` runs commands as root on the nodes. Beyond this cluster, it can read most settings, including all launch templates, "
-    + "and create resources in any VPC, with any security group or AMI. Only a separate account prevents that. The program's docs/iam.md lists all such exceptions. "
-    + "`iam/developer.json` is for `tunnel`. It reaches every TCP port of the nodes, including those without a login."
 
   static let diagram = "![Diagram of the nodes, their services and their ports](topology.svg)"
 
