@@ -33,14 +33,19 @@ struct ACLTests {
     )
     try node.machine.replace(
       "kafka-acls",
-      by: #"[ ! -e /no-kafka ] || exit 1; [[ $* = *--list ]] && cat /acls || echo "${*:5}" >> /told"#
+      by: """
+        [ ! -e /no-kafka ] || exit 1
+        [[ $* = *--list ]] && cat /acls || echo "${*:5}" >> /told
+        # AclCommand trims the principal.
+        if [ "$5" = --remove ]; then sed -i "/principal=${8% },/d" /acls; fi
+        """
     )
     try node.machine.replace(
       "kafka-configs",
       by: """
         case "$*" in
           *--describe*) cat /known ;;
-          *--delete-config*) echo "${*:5}" >> /told; sed -i "/'late'/d" /known ;;
+          *--delete-config*) echo "${*:5}" >> /told; sed -i "/'$9'/d" /known ;;
           *) echo "${*:5}" >> /told; cat >> /given ;;
         esac
         """
@@ -78,10 +83,20 @@ struct ACLTests {
     let run = try node.run(
       """
       kafka-node keys &> /dev/null; kafka-node passwords; sed -i 's/name=t,/name=my a--b,/; s/CN=late/CN=Old App/' /acls
-      kafka-node users --remove > /dev/null; grep ' ' /words
+      kafka-node users --remove &> /dev/null; grep ' ' /words
       """
     )
     #expect(run.output == "User:CN=Old App\nmy a--b\n")
+  }
+
+  @Test func `a name that ends with a space is removed, or reported as left over`() throws {
+    let run = try node().run(
+      """
+      kafka-node keys &> /dev/null; kafka-node passwords; sed -i "s/'late'/'late '/" /known; sed -i 's/CN=late/CN=late /' /acls
+      kafka-node users --remove &> /log; echo status $?; sed -n 's/^no longer .*": //p' /log; grep -c late /known
+      """
+    )
+    #expect(run.output == "status 1\n--allow-principal User:CN=late  --operation All --cluster\n0\n")
   }
 
   @Test func `a user who is removed and added again gets a new password`() throws {

@@ -332,7 +332,7 @@ step_room() {
   if df "$MOUNT" | grep -q 100%; then
     # Docker must not restart Kafka on a full volume. Kafka 4 empties a segment, even of its metadata log, if a write fails during
     # recovery (LogLoader.recoverLog). The step `start` then waits for free space. df rounds up, so 100% means more than 99%.
-    # This fails if a container is already stopped, so the next line does not undo an operator's `stop`.
+    # If a container is already stopped, this kills the others and fails, so the next line does not undo an operator's `stop`.
     docker kill $BROKER_SERVICES
     systemctl restart kafka-node-boot
   elif ! df "$MOUNT" | grep -qE '(9.|8[5-9])%'; then

@@ -18,18 +18,17 @@ step_users() {
 
 # Removes the users and ACLs that are not in the profile.
 step_remove-users() {
-  local line kept='' made=$MOUNT/.users-made
+  local line made=$MOUNT/.users-made
   read_acls
-  while read -r line; do
-    if remove_acl "$line" < /dev/null; then
-      grep -vxF -e "$line" "$made" > "$made.new" || true
-      mv "$made.new" "$made"
-      echo "removed: $line"
-    else
-      kept+="; $line"
-    fi
+  while IFS= read -r line; do
+    remove_acl "$line" < /dev/null || continue
+    grep -vxF -e "$line" "$made" > "$made.new" || true
+    mv "$made.new" "$made"
+    echo "removed: $line"
   done < <(list_stale_acls)
-  [ -z "$kept" ] || fail "could not remove:${kept#;}"
+  # Ask Kafka again. kafka-acls trims a name that ends with a space, and then succeeds without removing anything (AclCommand).
+  read_acls
+  ! describe_stale_acls | grep . || fail "could not remove these."
 }
 
 remove_acl() {
