@@ -79,6 +79,9 @@ import Testing
       allowed iam:PutRolePolicy arn:aws:iam::\(account):role/kafka-shop-Broker1Role-A
       denied iam:PutRolePolicy arn:aws:iam::\(account):role/kafka-shop-eu-Broker1Role-A
       denied cloudwatch:DeleteAlarms arn:aws:cloudwatch:\(region):alarm:kafka-shop-eu-broker-1-down
+      allowed cloudwatch:PutMetricAlarm arn:aws:cloudwatch:\(region):alarm:kafka-shop-renewal cloudwatch:AlarmActions=arn:aws:sns:\(region):a
+      denied cloudwatch:PutMetricAlarm arn:aws:cloudwatch:\(region):alarm:kafka-shop-renewal \
+      cloudwatch:AlarmActions=arn:aws:automate:ap-southeast-2:ec2:terminate
       denied sns:DeleteTopic arn:aws:sns:\(region):kafka-shop-eu-AlarmTopic-A
       denied ssm:GetParameter arn:aws:ssm:\(region):parameter/kafka-cloud-init/shop-eu
       allowed s3:PutObject arn:aws:s3:::kafka-templates-ap-southeast-2-\(account)/shop/a

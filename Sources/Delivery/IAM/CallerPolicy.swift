@@ -40,6 +40,9 @@ extension CallerPolicy {
   /// A shorter ARN, for a resource that is public, or that a call names only beside one in the cluster's region.
   func arnInAnyRegion(_ service: String, _ resource: String) -> String { "arn:\(partition):\(service):*:*:\(resource)" }
 
+  /// A condition for calls whose resource can't name the region; nil if the profile has no zones.
+  var inRegion: YAMLNode? { cluster.region.map { ["StringEquals": ["aws:RequestedRegion": .string($0)]] } }
+
   var clusterTagKey: String { "aws:ResourceTag/\(Tag.clusterKey)" }
 
   var ownTag: YAMLNode { [clusterTagKey: .string(cluster.name)] }

@@ -20,7 +20,7 @@ package struct DeveloperPolicy: CallerPolicy {
       "ec2:DescribeInstances", "ec2:DescribeVolumes", "ssm:DescribeInstanceInformation", "ssmmessages:OpenDataChannel",
     ]
     return [
-      allow("Read", reads, on: ["*"]),
+      allow("Read", reads, on: ["*"], if: inRegion),
       allow(
         "Nodes",
         ["ssm:StartSession"],

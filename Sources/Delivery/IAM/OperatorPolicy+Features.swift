@@ -179,13 +179,15 @@ extension OperatorPolicy {
     return [domain, "*.\(domain)"]
   }
 
+  /// An alarm with an EC2 action could terminate any instance (CloudWatch user guide, "Using condition keys to limit alarm actions").
   private func alarms(_ name: String) -> YAMLNode {
     let topics = (has(.stack) ? ["AlarmTopic-*"] : []) + (hasFixedNames ? ["alarms"] : [])
     return allow(
       name,
       ["cloudwatch:*", "sns:*"],
       on: Alarm.namePatterns.map { arn("cloudwatch", "alarm:\(cluster.stackName)-\($0)") }
-        + topics.map { arn("sns", "\(cluster.stackName)-\($0)") }
+        + topics.map { arn("sns", "\(cluster.stackName)-\($0)") },
+      if: ["ForAllValues:StringLike": ["cloudwatch:AlarmActions": .string("arn:\(partition):sns:*")]]
     )
   }
 

@@ -75,7 +75,6 @@ package struct OperatorPolicy: CallerPolicy {
       ["ec2:CreateLaunchTemplate", "ec2:CreateVolume", "ec2:RunInstances"]
       + only(.securityGroup, "ec2:CreateSecurityGroup")
       + only(.interfaces, "ec2:CreateNetworkInterface")
-    let inRegion: YAMLNode? = cluster.region.map { ["StringEquals": ["aws:RequestedRegion": .string($0)]] }
     return allow("Create", actions, except: arnInAnyRegion("ec2", "snapshot/*"), if: inRegion)
   }
 

@@ -130,7 +130,8 @@ extension ClusterReadme {
   /// What the policies reach beyond the cluster, for a reviewer who lacks docs/iam.md.
   static func exceptions(of policy: OperatorPolicy) -> String {
     let reach: [String?] = [
-      "read the settings of EC2 and Auto Scaling, including the user-data of all launch templates",
+      "read the settings of EC2, Auto Scaling\(policy.has(.dns) ? ", Route 53" : "") and KMS, including the user-data of all launch templates",
+      "list the names of all parameters, and read the output of any Run Command whose ID they know",
       "launch instances in any VPC, with any security group or AMI",
       policy.has(.groups) ? "register them with any load balancer" : nil,
       policy.has(.dns)
@@ -138,14 +139,17 @@ extension ClusterReadme {
       policy.has(.backup)
         ? "copy or delete other teams' data through the backup role, which can snapshot any volume and delete any snapshot unless a "
           + "permissions boundary limits it" : nil,
+      policy.has(.stack) && policy.has(.authorityKey) ? "add an alias to any KMS key, through the stack" : nil,
+      policy.createsRoles
+        ? "let another account assume the cluster's roles, so check their trust policies when an operator leaves" : nil,
     ]
     return """
       `iam/operator.json` runs commands as root on the nodes. It is safest in an account of its own, because its holder can also:
 
       \(reach.compactMap(\.self).map { "- \($0)" }.joined(separator: "\n"))
 
-      The program's docs/iam.md lists each such action. `iam/developer.json` is for `tunnel`. It reaches every TCP port of the nodes, \
-      including those without a login.
+      The program's docs/iam.md lists each such action. `iam/developer.json` is for `tunnel`. It lists the region's instances and volumes, \
+      and reaches every TCP port of the nodes, including those without a login.
       """
   }
 

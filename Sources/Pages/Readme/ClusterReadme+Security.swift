@@ -59,7 +59,7 @@ extension ClusterReadme {
       `./cluster.sh status` and `alarms` report a failed renewal. \
       \(cluster.hasUserCertificates ? "User certificates are valid for 90 days and are reissued monthly, so schedule `./cluster.sh connect USER`. That job runs commands as root on a node and could read the CA, so protect it like an administrator's login. " : "")\
       The CA is valid for ten years, and `status` warns during the final year. This command rotates it in three stages, and prints what clients \
-      need after each\(security.mechanism == .scramSHA512 || security.mechanism == .plain ? ". The last one changes all passwords, so clients fail until they have the new ones" : ""):
+      need after each\(security.mechanism == .scramSHA512 || security.mechanism == .plain ? ". The last one changes all Kafka users' passwords, so clients fail until they have the new ones" : ""):
 
           ./cluster.sh renew --authority
 
