@@ -210,9 +210,10 @@ class Machine:
         smbios = ["type=0,vendor=Amazon EC2,version=1.0", f"type=1,manufacturer=Amazon EC2,product=m5.large,serial={identity},uuid={identity}",
                   f"type=2,manufacturer=Amazon EC2,asset={self.instance_id}", "type=3,manufacturer=Amazon EC2,asset=Amazon EC2"]
         # no_timer_check: an emulated timer can tick too late for the kernel's check, which causes a panic.
+        # norandmaps: with fixed addresses QEMU reuses the code that it has translated, and starts a program five times as fast.
         # oops=panic: a kernel that continues after an oops can hang, whereas a panic ends QEMU and the scenario at once.
         kernel = (f"root=PARTUUID={self.partition} rootwait ro console=tty0 console=ttyS0,115200 consoleblank=0 "
-                  f"nvme_core.io_timeout=4294967295 mitigations=off tsc=reliable no_timer_check oops=panic panic=10 {LEFT_OUT}")
+                  f"nvme_core.io_timeout=4294967295 mitigations=off tsc=reliable no_timer_check norandmaps oops=panic panic=10 {LEFT_OUT}")
         words = ["-nodefaults", "-no-user-config", "-display", "none", "-no-reboot", "-machine", "q35", "-m", str(self.memory), "-smp", str(self.cpus),
                  *accelerator(self.lab.kvm), "-kernel", self.image / "vmlinuz", "-append", kernel]
         for entry in smbios:
