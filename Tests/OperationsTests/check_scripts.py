@@ -7,7 +7,7 @@ import sys
 SOURCES = pathlib.Path(__file__).parents[2] / "Sources"
 paths = [*SOURCES.glob("Operations/Commands/*/*.sh"), SOURCES / "Bootstrap/Steps/kafka.sh", SOURCES / "Bootstrap/Steps/create-topic.sh"]
 sources = {path.name: path.read_text() for path in paths}
-SHELL_VARIABLES = {"HOME", "NF", "OSTYPE", "PWD", "RANDOM", "SECONDS"}
+SHELL_VARIABLES = {"BASH_REMATCH", "HOME", "NF", "OSTYPE", "PWD", "RANDOM", "SECONDS"}
 
 
 def functions(text):
