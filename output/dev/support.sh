@@ -150,8 +150,9 @@ main() {
     service)
       # Flush the files that cloud-init wrote, so that they survive a power loss.
       sync
-      # Run `room` twice a minute, and sooner than Kafka can restart if the volume is full. The loop has its own systemd scope, so it
-      # continues after this unit stops. The fixed name prevents a second loop. On Amazon Linux 2, systemd 219 has no `-u` (its run.c).
+      # Run `room` every 30 seconds, or within 3 if the volume is full: a crashed broker needs longer to start again.
+      # The loop has its own systemd scope, so it continues after this unit stops. The fixed name prevents a second loop.
+      # On Amazon Linux 2, systemd 219 has no `-u` (its run.c).
       systemd-run --scope --unit kafka-room \
         bash -c "while sleep 3; do for _ in {1..9}; do df $MOUNT | grep -q 100% || sleep 3; done; $0 room; done" &> /dev/null &
       rm -rf $STATES

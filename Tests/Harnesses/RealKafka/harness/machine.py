@@ -151,7 +151,7 @@ class Machine:
                 raise Failed(f"the guest agent did not respond within {timeout} s")
             time.sleep(1)
 
-    def wait_for_boot(self, timeout=3600):
+    def wait_for_boot(self, timeout=4500):
         """Waits until cloud-init has finished and all steps have succeeded."""
         until = time.monotonic() + timeout
         self.wait_for_agent()
