@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../docs/profile.schema.json
-# One broker with Schema Registry. Its user-data works unedited in any account and region, without DNS or an IAM role.
+# One broker with Schema Registry. Its user-data needs 2 GiB of memory, an EBS volume as /dev/sdf, and outbound access to package
+# mirrors, Docker Hub and github.com. It needs no edit, no DNS record and no IAM role.
 cluster: quickstart
 release: 8.3.0
 draft: true # allows any change. If you paste the user-data, delete this line once the brokers run

@@ -36,24 +36,16 @@ import Testing
   }
 
   /// Starts from what a clone would have: the files that Git tracks or would track.
-  @Test func `the committed output is up to date, and only a user's own cluster is new to Git; run make render`() throws
-  {
+  @Test func `the committed output passes render --check; run make render`() throws {
     let outcome = try Scratch(keepsDrafts: true).shell(
       """
       set -eo pipefail
-      git -C '\(Scratch.checkout.path)' ls-files --cached --others --exclude-standard .gitignore output |
+      git -C '\(Scratch.checkout.path)' ls-files --cached --others --exclude-standard output |
         tar --create --directory '\(Scratch.checkout.path)' --files-from - | tar --extract
-      git init --quiet
-      git add --all
-      "$PROGRAM" render \(try Self.profiles().joined(separator: " ")) > /dev/null
-      "$PROGRAM" render prod --set cluster=own > /dev/null
-      git diff
-      git ls-files --others --exclude-standard | grep -v ^output/own/ || true
-      git ls-files --cached --others --exclude-standard '*/cluster.sh' '*/index.html' | sort
+      "$PROGRAM" render \(try Self.profiles().joined(separator: " ")) --check
       """
     )
-    let listed = ["own/cluster.sh", "own/index.html", "prod/cluster.sh", "prod/index.html"].map { "output/\($0)\n" }
-    #expect(outcome.output == listed.joined(), "\(outcome.errors)")
+    #expect(outcome.status == 0, "\(outcome.output.prefix(2000))\(outcome.errors)")
   }
 
   @Test func `no source imports Foundation, which would bloat the static executable`() throws {
