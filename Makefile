@@ -21,21 +21,20 @@ cached-runtime := $(if $(KAFKA_RUNTIME_CACHE),kafka-runtime)
 PREFIX ?= /usr/local
 share = $(DESTDIR)$(PREFIX)/share
 
-.PHONY: render test slow-test test-all dist-test boot-test release-test metrics-test fault-test aws-test plain test-build build install dist lint \
-  format schema goldens tables kafka-runtime bench clean
+.PHONY: render test slow-test test-all dist-test boot-test boot-tools release-test metrics-test fault-test aws-test plain test-tools test-build \
+  build install dist lint format schema goldens tables kafka-runtime bench clean
 
 render: plain ## render the shipped profiles into output/
 	$(plain) render $(profiles)
 
 # The linters use the core that the build leaves idle while it links or compiles a single module.
-# PROGRAM: the executable that the tests run. The default is the debug build.
+# PROGRAM: the executable that the tests run. The default is the debug build. AS_ROOT=1: run the tests under sudo.
 test: ## run the linters and all tests except those in Tests/slow-suites.txt
 	Scripts/install-packages test
-	Scripts/install-prometheus
-	$(MAKE) --no-print-directory --jobs=2 lint test-build
+	$(MAKE) --no-print-directory --jobs=2 test-tools lint test-build
 	Scripts/run-tests --skip-build --fast
 
-slow-test: test-build $(cached-runtime) ## run the tests in Tests/slow-suites.txt
+slow-test: test-build test-tools $(cached-runtime) ## run the tests in Tests/slow-suites.txt
 	Scripts/install-packages slow-test
 	Scripts/install-python-tools aws
 	Scripts/run-tests --skip-build --slow
@@ -50,18 +49,19 @@ dist-test: dist plain ## unpack the executable that `make dist` packs, compare i
 	Tests/Harnesses/Distribution/compare $(plain) $(unpacked)
 	Benchmarks/instructions.py $(unpacked)
 
-# SCENARIOS: scenario names, or `fast` for those that CI runs. The default is all of them.
-boot-test: plain $(cached-runtime) ## boot the profiles in virtual machines (needs root; SCENARIOS="reboot power-cut" or fast)
-	Scripts/install-packages boot-test
-	$(if $(filter fast,$(SCENARIOS)),,Scripts/install-python-tools aws)
-	Tests/Harnesses/RealKafka/virtual-machines $(SCENARIOS) | tee .build/boot-test.log
+# SCENARIOS: scenario names, or `fast` for those that CI runs. The default is all of them. QEMU=1: boot virtual machines, not containers.
+boot-test: plain boot-tools ## boot the user-data under systemd-nspawn (uses sudo; SCENARIOS="reboot power-cut" or fast)
+	Tests/Harnesses/RealKafka/boot $(if $(QEMU),--qemu) $(SCENARIOS) | tee .build/boot-test.log
 
-# RELEASES: versions. The default is the newest of every release line, followed by whole clusters and the distribution tests.
-release-test: plain $(cached-runtime) ## start Kafka of every release line under Docker, and test the packages (needs root)
-	Scripts/install-packages release-test
+boot-tools: $(cached-runtime) ## install what the boot tests need
+	Scripts/install-packages boot-test
+	Scripts/unpack-tools busybox compose e2fsprogs xfsprogs
 	Scripts/install-python-tools aws
+
+# RELEASES: versions. The default is the newest of every release line, followed by the other tests with real Kafka and the distribution tests.
+release-test: plain boot-tools ## boot Kafka of every release line, and test the packages (uses sudo)
+	Scripts/install-packages release-test
 	Tests/Harnesses/RealKafka/releases $(RELEASES)
-	$(if $(RELEASES),,Tests/Harnesses/RealKafka/clusters)
 	$(if $(RELEASES),,/usr/bin/python3 Tests/Harnesses/RealKafka/clients)
 	$(if $(RELEASES),,Tests/Harnesses/RealKafka/topics)
 	$(if $(RELEASES),,Tests/Harnesses/RealKafka/stages)
@@ -72,7 +72,7 @@ release-test: plain $(cached-runtime) ## start Kafka of every release line under
 # CASES: releases with their metadata mode, such as 8.3.0=kraft. The default is the four that differ most.
 metrics-test: plain kafka-runtime ## monitor real Kafka with Prometheus, and check that each alert fires and resolves (needs root; 30 minutes)
 	Scripts/install-packages metrics-test
-	Scripts/install-prometheus
+	Scripts/unpack-tools prometheus
 	Tests/Harnesses/RealKafka/metrics $(CASES)
 
 # SCHEDULES: forms of delivery, or single schedules (Tests/Harnesses/FaultSweep/run --help). Two run at a time. The journal lets an interrupted sweep
@@ -91,11 +91,15 @@ aws-test: plain ## test on real AWS in your account (costs money and asks first;
 # KAFKA_RUNTIME_CACHE, KAFKA_RUNTIME_DIR and MAVEN_REPOSITORY: see Tests/Harnesses/KafkaRuntime/install.
 kafka-runtime: ## download the jars of every Kafka release, for the tests that run real Kafka (1.1 GB on disk)
 	Scripts/install-packages kafka-runtime
+	Scripts/unpack-tools busybox
 	Tests/Harnesses/KafkaRuntime/install
 
 plain: ## build the debug executable
 	Scripts/install-packages build
 	Scripts/build-debug --product kafka-cloud-init
+
+test-tools: ## unpack the programs that the tests need, and that should not be installed, into .build/tools
+	Scripts/unpack-tools cloud-init compose e2fsprogs fish prometheus xfsprogs
 
 test-build: ## build the debug executable and the tests
 	Scripts/install-packages build

@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 /// How a node finds and removes users and ACLs that are not in the profile.
-@Suite(.waiting, .enabled(if: Machine.obstacle == nil, "needs root and overlayfs: \(Machine.obstacle ?? "")"))
+@Suite(.waiting, .needsMachine)
 struct ACLTests {
   /// A node whose Kafka has users and ACLs of an earlier profile, listed as Kafka 2.3 to 4.3 do.
   private func node() throws -> SecuredNode {

@@ -3,10 +3,7 @@ import TestSupport
 import Testing
 
 /// What a node sends to CloudWatch, with a stand-in for it (Commands/aws).
-@Suite(
-  .waiting,
-  .enabled(if: Machine.obstacle == nil, "needs root, loop devices, overlayfs and xfsprogs: \(Machine.obstacle ?? "")")
-)
+@Suite(.waiting, .needsMachine)
 struct AlarmTests {
   private func machine() throws -> Machine {
     let machine = try Machine(profile: Machine.delivered + "\nalarms: {email: ops@example.com}\n")

@@ -2,10 +2,7 @@ import TestSupport
 import Testing
 
 /// Whole boots: what they need, and what they continue without.
-@Suite(
-  .waiting,
-  .enabled(if: Machine.obstacle == nil, "needs root, loop devices, overlayfs and xfsprogs: \(Machine.obstacle ?? "")")
-)
+@Suite(.waiting, .needsMachine)
 struct BootTests {
   /// A machine with this broker's volume and a git server.
   private func machine(profile: String = Machine.plain) throws -> Machine {

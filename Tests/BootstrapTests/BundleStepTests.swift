@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// How a node downloads what does not fit into its user-data.
-@Suite(.waiting, .enabled(if: Machine.obstacle == nil, "needs root and overlayfs: \(Machine.obstacle ?? "")"))
+@Suite(.waiting, .needsMachine)
 struct BundleStepTests {
   /// Fits without its dashboard and alerts.
   static let monitoring = """

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// The CA that signs the certificates of a secured cluster.
-@Suite(.waiting, .enabled(if: Machine.obstacle == nil, "needs root and overlayfs: \(Machine.obstacle ?? "")"))
+@Suite(.waiting, .needsMachine)
 struct CATests {
   /// A node whose CA is in Parameter Store; `refusal` is an error that AWS returns instead.
   private func node(refusal: String = "") throws -> SecuredNode {
@@ -22,11 +22,11 @@ struct CATests {
       secrets .authority > /before; openssl x509 -in .certificates/ca.pem > /old.pem
       { cat /before; openssl req -x509 -new -days 300 -key /before -subj /CN=x; } > .authority
       kafka-node certificates 2> /dev/null; echo status $?
-      secrets .authority | cmp - /before; openssl x509 -noout -checkend 300000000 -in .certificates/ca.pem
+      secrets .authority | cmp - /before; openssl x509 -noout -checkend 300000000 -in .certificates/ca.pem > /dev/null && echo renewed
       stat -c %a .authority
       """
     )
-    #expect(run.output == "status 0\nCertificate will not expire\n600\n")
+    #expect(run.output == "status 0\nrenewed\n600\n")
   }
 
   @Test(

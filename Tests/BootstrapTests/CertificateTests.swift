@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 /// The keys and certificates of a secured node.
-@Suite(.waiting, .enabled(if: Machine.obstacle == nil, "needs root and overlayfs: \(Machine.obstacle ?? "")"))
+@Suite(.waiting, .needsMachine)
 struct CertificateTests {
   @Test(.enabled(if: isInstalled("keytool"), "keytool is missing"))
   func `Java reads the stores: brokers share one user, each service has its own, and all host names are included`()
@@ -19,8 +19,9 @@ struct CertificateTests {
       list broker/node.p12 -v | sed -nE 's/^ *(Owner|Issuer|DNSName|Certificate chain length|Entry type): /\\1 /p'
       list broker/ca.jks | grep -E 'Keystore type|trusted'
       for store in node https; do
-        openssl pkcs12 -in schema-registry/$store.p12 -passin env:password -nokeys -clcerts |
-          openssl x509 -noout -subject -checkend 31449600 -ext keyUsage,extendedKeyUsage,subjectAltName | sed 's/^ *//'
+        openssl pkcs12 -in schema-registry/$store.p12 -passin env:password -nokeys -clcerts > /certificate
+        openssl x509 -in /certificate -noout -subject -nameopt RFC2253 -ext keyUsage,extendedKeyUsage,subjectAltName | sed 's/^ *//'
+        openssl x509 -in /certificate -noout -checkend 31449600 > /dev/null && echo valid for a year
       done
       """
     )
@@ -38,22 +39,22 @@ struct CertificateTests {
         Keystore type: JKS
         000, Jan 1, 1970, trustedCertEntry,\(" ")
         001, Jan 1, 1970, trustedCertEntry,\(" ")
-        subject=CN = schema-registry
+        subject=CN=schema-registry
         X509v3 Key Usage: critical
         Digital Signature
         X509v3 Extended Key Usage:\(" ")
         TLS Web Client Authentication
         X509v3 Subject Alternative Name:\(" ")
         DNS:schema-registry
-        Certificate will not expire
-        subject=CN = localhost
+        valid for a year
+        subject=CN=localhost
         X509v3 Key Usage: critical
         Digital Signature
         X509v3 Extended Key Usage:\(" ")
         TLS Web Server Authentication, TLS Web Client Authentication
         X509v3 Subject Alternative Name:\(" ")
         DNS:schema-registry, DNS:localhost, DNS:kafka.example.internal
-        Certificate will not expire
+        valid for a year
 
         """
     )
@@ -149,12 +150,13 @@ struct CertificateTests {
       kafka-node certificates &> /dev/null; echo status $?; kafka-node keys &> /dev/null
       export password=$(sed -n 's/^KEY_STORE_PASSWORD=//p' /data/.kafka-node); cd /data/.certificates
       for service in broker schema-registry; do
-        openssl pkcs12 -in $service/node.p12 -passin env:password -nokeys -clcerts | openssl verify -CAfile /data/.authority
+        openssl pkcs12 -in $service/node.p12 -passin env:password -nokeys -clcerts |
+          openssl verify -CAfile /data/.authority > /dev/null && echo signed
         cmp ca.pem $service/ca.pem
       done
       """
     )
-    #expect(run.output == "status 137\nstdin: OK\nstdin: OK\n")
+    #expect(run.output == "status 137\nsigned\nsigned\n")
   }
 
   @Test func `with PLAIN, the JAAS file lists the profile's users, including new ones`() throws {

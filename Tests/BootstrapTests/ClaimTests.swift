@@ -3,10 +3,7 @@ import TestSupport
 import Testing
 
 /// The steps that call AWS, with a stand-in for it (Commands/aws).
-@Suite(
-  .waiting,
-  .enabled(if: Machine.obstacle == nil, "needs root, loop devices, overlayfs and xfsprogs: \(Machine.obstacle ?? "")")
-)
+@Suite(.waiting, .needsMachine)
 struct ClaimTests {
   /// A machine i-1 in zone eu-west-1a, and volumes, one a line: id, zone, state, holder, device, broker, and the cluster id.
   private func machine(_ volumes: String..., identity: String = "fixed", more: String = "") throws -> Machine {

@@ -3,10 +3,7 @@ import TestSupport
 import Testing
 
 /// Which disk becomes the data volume, and which is never written to.
-@Suite(
-  .waiting,
-  .enabled(if: Machine.obstacle == nil, "needs root, loop devices, overlayfs and xfsprogs: \(Machine.obstacle ?? "")")
-)
+@Suite(.waiting, .needsMachine)
 struct DiskTests {
   /// Runs the step `disk`, and expects it to stop with these words and without a write to the disk.
   private func expectRefusal(_ machine: Machine, _ words: String, of disk: Machine.Disk?) throws {
@@ -70,7 +67,7 @@ struct DiskTests {
   private func interrupted() throws -> (Machine, Machine.Disk) {
     let machine = try Machine()
     let disk = try machine.attach()
-    try machine.replace("mkfs.xfs", by: "/sbin/mkfs.xfs \"$@\"; disk=${!#}; \(Self.markUnfinished); exit 1")
+    try machine.replace("mkfs.xfs", by: "PATH=${PATH#*:} mkfs.xfs \"$@\"; disk=${!#}; \(Self.markUnfinished); exit 1")
     #expect(try machine.run("kafka-node disk; status=$?; rm /commands/mkfs.xfs; exit $status").status == 1)
     return (machine, disk)
   }

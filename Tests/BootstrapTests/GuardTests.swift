@@ -4,7 +4,7 @@ import Testing
 /// Which users can reach the instance metadata service, and so the instance role.
 @Suite(
   .waiting,
-  .enabled(if: Machine.obstacle == nil, "needs root and overlayfs: \(Machine.obstacle ?? "")"),
+  .needsMachine,
   .enabled(if: isInstalled("iptables"), "iptables is missing")
 )
 struct GuardTests {

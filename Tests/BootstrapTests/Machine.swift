@@ -15,15 +15,15 @@ import YAML
 ///
 /// A run begins as after a boot: nothing mounted, `/run` empty, the files of the earlier runs there.
 final class Machine {
-  /// Why machines cannot be made here, or nil.
+  /// What this host lacks to create machines, or nil.
   static let obstacle: String? = {
-    guard geteuid() == 0 else { return "not root" }
+    guard geteuid() == 0 else { return "root" }
     let commands = [
       "losetup", "mkfs.xfs", "mkfs.ext4", "mkswap", "sfdisk", "chattr", "git", "unshare", "ip", "curl",
       "/usr/bin/python3", "openssl",
     ]
     for command in commands {
-      guard shell("type \(command)").status == 0 else { return "\(command) is missing" }
+      guard shell("type \(command)").status == 0 else { return command }
     }
     // The probe does not use our script: a bug in that must fail tests, not skip them.
     let probe = shell(
@@ -37,7 +37,7 @@ final class Machine {
       exit $status
       """
     )
-    return probe.status == 0 ? nil : "no loop devices, overlayfs, name spaces or xfs: \(probe.output)"
+    return probe.status == 0 ? nil : "loop devices, overlayfs, namespaces and XFS: \(probe.output)"
   }()
 
   struct Run {
@@ -190,22 +190,30 @@ final class Machine {
     try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: "\(directory)/upper\(path)")
   }
 
+  /// Decrypted zeros, for the 320 MiB of the smallest disk that holds XFS.
+  private static let noise: Data = {
+    let key = String(repeating: "1", count: 32)
+    let command = "head -c 320M /dev/zero | openssl enc -aes-128-ctr -K \(key) -iv 0 2> /dev/null"
+    return (try? Scratch().shell(command))?.bytes ?? Data()
+  }()
+
   /// Creates a disk, lets `content` write to it (`$disk`; `$uuid` is that of our volume), and attaches it under an EC2
   /// device name.
   ///
   /// The n-th disk is the volume vol-n.
   ///
-  /// Like an encrypted EBS volume, it reads as decrypted zeros where nothing was written (kubernetes/kubernetes#86064).
+  /// Like an encrypted EBS volume, its first 320 MiB read as decrypted zeros where nothing was written (kubernetes/kubernetes#86064).
   @discardableResult
   func attach(_ content: String = "", as name: String = "sdf", mebibytes: Int = 320) throws -> Disk {
     let image = "\(directory)/disk-\(disks.count)"
+    try #require(!Self.noise.isEmpty)
+    try Self.noise.write(to: URL(filePath: image))
     let made = shell(
       """
       set -e
       uuid=\(uuid)
       image=\(image)
-      head -c \(mebibytes)M /dev/zero | openssl enc -aes-128-ctr -K \(String(repeating: "1", count: 32)) \
-        -iv \(String(repeating: "0", count: 32)) -bufsize 1048576 -out $image
+      truncate -s \(mebibytes)M $image
       disk=$(losetup -fP --show $image)
       echo $disk
       \(content.isEmpty ? "" : "{ \(content); partx -u $disk; } > /dev/null 2>&1 || :")
@@ -264,6 +272,10 @@ final class Machine {
     if withStepNames { return run }
     return Run(status: run.status, output: run.output.replacing(#/(?m)^kafka-node: [a-z0-9-]+\n/#, with: ""))
   }
+}
+
+extension Trait where Self == ConditionTrait {
+  static var needsMachine: Self { .enabled(if: Machine.obstacle == nil, "needs \(Machine.obstacle ?? "")") }
 }
 
 /// Tests/BootstrapTests.

@@ -2,10 +2,7 @@ import TestSupport
 import Testing
 
 /// What nodes need for their metrics.
-@Suite(
-  .waiting,
-  .enabled(if: Machine.obstacle == nil, "needs root, loop devices, overlayfs and xfsprogs: \(Machine.obstacle ?? "")")
-)
+@Suite(.waiting, .needsMachine)
 struct MetricsAgentTests {
   private func machine() throws -> Machine { try Machine(profile: "\(Machine.plain)\nmetrics: {}") }
 
@@ -46,15 +43,15 @@ struct MetricsAgentTests {
       """
       umask 077; kafka-node keys 2> /dev/null; kafka-node pem; cd /data/.certificates
       for name in grafana kminion node-exporter prometheus; do
-        openssl verify -CAfile $name/ca.pem $name/node.pem; openssl pkey -noout -in $name/node.pem
-        openssl x509 -noout -subject -in $name/node.pem
+        openssl verify -CAfile $name/ca.pem $name/node.pem > /dev/null && openssl pkey -noout -in $name/node.pem &&
+          openssl x509 -noout -subject -nameopt RFC2253 -in $name/node.pem
       done
       stat -c '%a' kminion/node.pem; ls broker
       """
     )
     let names = ["grafana", "kminion", "node-exporter", "prometheus"]
     #expect(
-      run.output == names.map { "\($0)/node.pem: OK\nsubject=CN = \($0)\n" }.joined()
+      run.output == names.map { "subject=CN=\($0)\n" }.joined()
         + "644\nca.jks\nca.pem\nclient.properties\njaas.conf\nnode.p12\n"
     )
   }

@@ -3,10 +3,7 @@ import TestSupport
 import Testing
 
 /// Which packages a node installs.
-@Suite(
-  .waiting,
-  .enabled(if: Machine.obstacle == nil, "needs root, loop devices, overlayfs and xfsprogs: \(Machine.obstacle ?? "")")
-)
+@Suite(.waiting, .needsMachine)
 struct PackageTests {
   /// Hides Docker, including the host's, until a package is installed.
   private static let noDocker = "mkdir /hidden; mv /commands/dockerd /hidden; rm -f /usr/sbin/dockerd /usr/bin/dockerd"

@@ -3,10 +3,7 @@ import TestSupport
 import Testing
 
 /// The output of `kafka-node status` and `kafka-node tool`.
-@Suite(
-  .waiting,
-  .enabled(if: Machine.obstacle == nil, "needs root, loop devices, overlayfs and xfsprogs: \(Machine.obstacle ?? "")")
-)
+@Suite(.waiting, .needsMachine)
 struct StatusTests {
   /// Runs `kafka-node status` with a volume and containers, after a script.
   private func status(_ options: String = "", after script: String = ":") throws -> Machine.Run {

@@ -4,10 +4,7 @@ import TestSupport
 import Testing
 
 /// The smaller steps, one at a time.
-@Suite(
-  .waiting,
-  .enabled(if: Machine.obstacle == nil, "needs root, loop devices, overlayfs and xfsprogs: \(Machine.obstacle ?? "")")
-)
+@Suite(.waiting, .needsMachine)
 struct StepTests {
   @Test func `data directories are chowned recursively, also after an interruption`() throws {
     let run = try Machine().run(

@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 /// The users of a secured cluster, and what they may do.
-@Suite(.waiting, .enabled(if: Machine.obstacle == nil, "needs root and overlayfs: \(Machine.obstacle ?? "")"))
+@Suite(.waiting, .needsMachine)
 struct UserTests {
   /// Prints the user or ACL that each tool call created.
   private static let tools =
@@ -140,8 +140,8 @@ struct UserTests {
     let run = try node.run(
       """
       kafka-node keys &> /dev/null; kafka-node users &> /dev/null; \(Self.tools); cd /data/.user-certificates
-      openssl x509 -noout -subject -ext extendedKeyUsage -in orders.pem | xargs
-      openssl verify -CAfile /data/.certificates/ca.pem *; openssl pkey -noout -in shop.app.pem
+      openssl x509 -noout -subject -nameopt RFC2253 -ext extendedKeyUsage -in orders.pem | xargs
+      openssl verify -CAfile /data/.certificates/ca.pem * > /dev/null && echo signed *; openssl pkey -noout -in shop.app.pem
       sha256sum * > /before; kafka-node user-certificates; sha256sum -c --quiet /before && echo kept
       openssl req -new -subj /CN=orders -key orders.pem |
         openssl x509 -req -days 59 -CA /data/.authority -CAkey /data/.authority -set_serial 1 -out short 2> /dev/null
@@ -152,9 +152,8 @@ struct UserTests {
     let new = "kafka-node: a new certificate for"
     #expect(
       run.output == """
-        subject=CN = orders X509v3 Extended Key Usage: TLS Web Client Authentication
-        orders.pem: OK
-        shop.app.pem: OK
+        subject=CN=orders X509v3 Extended Key Usage: TLS Web Client Authentication
+        signed orders.pem shop.app.pem
         kept
         \(new) orders is in /etc/kafka-node/keys/users/orders.pem
         \(new) orders is in /etc/kafka-node/keys/users/orders.pem

@@ -41,7 +41,7 @@ import Testing
       cfn-lint --regions ap-northeast-2 -- output/key-stack/cloudformation.yaml
       cluster launch --no-wait
       encryption
-      authority | openssl x509 -noout -subject
+      authority | openssl x509 -noout -subject -nameopt RFC2253
       aws kms get-key-policy --policy-name default --key-id "$(parameter KeyId)" --query Policy --output text |
         grep -oE 'kms:[A-Za-z*]+|:root|Broker[1-3]Role|parameter/[a-z/-]+'
       """,
@@ -51,7 +51,7 @@ import Testing
     #expect(
       outcome.output == """
         alias/kafka-key-stack
-        subject=CN = key-stack
+        subject=CN=key-stack
         :root
         kms:*
         Broker1Role

@@ -25,7 +25,7 @@ struct RenewalTests {
       echo ZOOKEEPER_PASSWORD=kept >> 0
       for step in 1 2 3; do
         change_authority $step < $((step - 1)) > $step
-        openssl x509 -noout -subject -in $step; read_rotation_step < $step
+        openssl x509 -noout -subject -nameopt RFC2253 -in $step; read_rotation_step < $step
         grep -c 'BEGIN CERT' $step; openssl pkey -in $step | cmp -s - key && echo 'by the old key'
         grep ZOO $step; sed -n 's/^PASSWORD_SECRET=//p' $step | base64 -d | cmp -s - key && echo 'passwords stay'
       done
@@ -34,18 +34,18 @@ struct RenewalTests {
     )
     #expect(
       output == """
-        subject=CN = old
+        subject=CN=old
         1
         2
         by the old key
         ZOOKEEPER_PASSWORD=kept
         passwords stay
-        subject=CN = test
+        subject=CN=test
         2
         2
         ZOOKEEPER_PASSWORD=kept
         passwords stay
-        subject=CN = test
+        subject=CN=test
         3
         1
         ZOOKEEPER_PASSWORD=kept
@@ -62,11 +62,11 @@ struct RenewalTests {
         change_authority $step < $((step - 1)) > $step
         sed -n 's/^SIGNATURE=//p' $step | base64 -d > signature
         if [ $step = 1 ]; then select_pem c2 < 1; else select_pem c1 < $step; fi | tr -d '\\n' |
-          openssl dgst -sha256 -verify <(openssl pkey -pubout -in key) -signature signature
+          openssl dgst -sha256 -verify <(openssl pkey -pubout -in key) -signature signature > /dev/null && echo valid
       done
       """
     )
-    #expect(output == "Verified OK\nVerified OK\nVerified OK\n")
+    #expect(output == "valid\nvalid\nvalid\n")
   }
 
   @Test func `a client certificate's expiry is printed, with a warning in its last 30 days`() throws {

@@ -86,6 +86,8 @@ package final class Scratch {
       "LC_ALL": "C.UTF-8",
       "TERM": "dumb",
       "PROGRAM": Self.program,
+      // Under sudo, git reads the checkout only if this names its owner (git-config(1), safe.directory).
+      "SUDO_UID": ProcessInfo.processInfo.environment["SUDO_UID"] ?? "0",
     ]
     return try Outcome(
       of: command,
@@ -129,8 +131,8 @@ package func works(_ command: String) -> Bool {
   (try? Scratch().shell(command))?.status == 0
 }
 
-/// cloud-init is a Debian package, so only the system's Python has its modules.
-package let hasCloudInit = works("type cloud-init && /usr/bin/python3 -c 'import cloudinit.user_data, yaml'")
+/// Whether `docker-compose` works, and is version 2 or later as on the nodes.
+package let hasCompose = works("[[ $(docker-compose version --short) =~ ^v?[2-9] ]]")
 
 /// Whether strace can inject errors and signals, which needs permission to use ptrace.
 package let canInject = works("strace -f --seccomp-bpf -o /dev/null -e inject=getcwd:error=EIO true")

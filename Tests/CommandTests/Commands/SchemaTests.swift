@@ -32,17 +32,6 @@ import Testing
       final_message: up after $UPTIME
     """
 
-  /// Runs cloud-init's command on each file in one process, because starting it takes longer than checking a file.
-  private static let check = """
-    import sys
-    from cloudinit.cmd.main import main
-    for file in sys.argv[1:]: main(["cloud-init", "schema", "--config-file", file])
-    """
-
-  private func check(_ files: [String], in scratch: Scratch) throws -> Outcome {
-    try scratch.execute(["/usr/bin/python3", "-c", Self.check] + files)
-  }
-
   @Test(.enabled(if: hasCloudInit, "needs cloud-init"))
   func `cloud-init reports no errors or deprecations in any form of user-data`() throws {
     let scratch = try Scratch()
@@ -60,8 +49,7 @@ import Testing
         _ = try scratch.shell("\(decode) < \(form)/\(file) > \(documents[documents.count - 1])")
       }
     }
-    let valid = documents.map { "Valid cloud-config: \($0)\n" }.joined()
-    #expect(try check(documents, in: scratch) == Outcome(status: 0, bytes: Data(valid.utf8), errors: ""))
+    #expect(try scratch.cloudConfigProblems(in: documents) == [])
   }
 
   @Test(.enabled(if: hasCloudInit, "needs cloud-init"))
@@ -69,8 +57,10 @@ import Testing
     let scratch = try Scratch()
     try scratch.write("#cloud-config\nwrite_files: {path: a}\n", to: "a.yaml")
     try scratch.write("#cloud-config\napt_update: true\n", to: "b.yaml")
-    let outcome = try check(["b.yaml", "a.yaml"], in: scratch)
-    #expect(outcome.status != 0)
-    #expect((outcome.output + outcome.errors).contains("DEPRECATED"))
+    #expect(
+      try scratch.cloudConfigProblems(in: ["a.yaml", "b.yaml"]) == [
+        "a.yaml: invalid write_files", "b.yaml: deprecated apt_update",
+      ]
+    )
   }
 }

@@ -34,9 +34,10 @@ import Testing
     """
 
   @Test(
+    .enabled(if: canMount, "needs root, to mount a file system"),
     .enabled(
-      if: canMount && ReleaseParser.runtime != nil && ["kcat", "curl", "ip"].allSatisfy(isInstalled),
-      "needs root, kcat, curl, ip and Kafka's jars: make kafka-runtime"
+      if: ReleaseParser.runtime != nil && ["kcat", "curl", "ip"].allSatisfy(isInstalled),
+      "needs kcat, curl, ip and Kafka's jars: make kafka-runtime"
     )
   )
   func `a real broker matches its own profile and no other`() throws {

@@ -16,7 +16,7 @@ import Testing
         #/\n- kafka-node extra-packages\n- /opt/aws.*\npackages: \[amazon-cloudwatch-agent]\n/#
       )
     )
-    #expect(try scratch.shell("cloud-init schema --config-file \(path)").status == 0)
+    #expect(try scratch.cloudConfigProblems(in: [path]) == [])
   }
 
   @Test(arguments: [

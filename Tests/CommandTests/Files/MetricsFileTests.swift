@@ -4,8 +4,6 @@ import Testing
 
 /// Validates the Prometheus files with promtool, and the dashboard against Grafana's fields.
 @Suite(.waiting) struct MetricsFileTests {
-  private static let promtool = Scratch.checkout.appending(path: ".build/prometheus/usr/bin/promtool").path
-  private static let hasPromtool = FileManager.default.isExecutableFile(atPath: promtool)
   private static let checkDashboard = Scratch.checkout.appending(path: "Tests/Harnesses/Grafana/check-dashboard").path
 
   private func rendered(_ more: String = "services: [zookeeper, broker]") throws -> Scratch {
@@ -61,7 +59,7 @@ import Testing
     (#"kminion_kafka_consumer_group_topic_offset_sum{group_id="g",topic_name="t""#, "0+99x29 2900+0x59 2900+99x59", ""),
   ]
 
-  @Test(.enabled(if: hasPromtool, "promtool is missing: Scripts/install-prometheus"))
+  @Test(.enabled(if: isInstalled("promtool"), "needs promtool: Scripts/unpack-tools prometheus"))
   func `Prometheus accepts the files, and each alert fires and resolves`() throws {
     let scratch = try rendered()
     let inputs = Self.series.map { "  - {series: '\($0.0),cluster=\"watched\",broker=\"1\"}', values: '\($0.1)'}\n" }
@@ -83,8 +81,7 @@ import Testing
       to: "output/watched/test.yml"
     )
     let outcome = try scratch.shell(
-      "cd output/watched && \"$PROMTOOL\" check config prometheus.yml && \"$PROMTOOL\" test rules test.yml",
-      environment: ["PROMTOOL": Self.promtool]
+      "cd output/watched && promtool check config prometheus.yml && promtool test rules test.yml"
     )
     #expect(outcome.status == 0, "\(outcome.output)\(outcome.errors)")
     // Every alert must be covered.

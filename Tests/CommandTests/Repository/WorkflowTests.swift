@@ -37,6 +37,24 @@ import Testing
     #expect(try scratch.execute([script, "--allow", list, "test.log"]).status == (passesOnGitHub ? 0 : 1))
   }
 
+  @Test func `the tests that need root are summed up in one line`() throws {
+    let log = """
+      ➜ Suite DiskTests skipped: "needs root"
+      ➜ Test "a disk is formatted" skipped: "needs root"
+      ➜ Test "the module is valid" skipped: "needs Terraform"
+      ➜ Test "a disk is full" skipped: "needs root, to mount a file system"
+
+      """
+    let script = Scratch.checkout.appending(path: "Scripts/summarize-tests").path
+    #expect(
+      try Scratch().execute([script, "test"], input: Data(log.utf8)).output == """
+        ➜ Test "the module is valid" skipped: "needs Terraform"
+        Skipped 2 tests that need root. To run them with sudo: make test AS_ROOT=1
+
+        """
+    )
+  }
+
   @Test func `a missing log fails CI`() throws {
     let script = Scratch.checkout.appending(path: "Scripts/check-skips").path
     #expect(try Scratch().execute([script, "test.log"]).status != 0)
@@ -48,7 +66,8 @@ import Testing
       """
       cd "$CHECKOUT/Tests"
       sed 's/ *#.*//; /^$/d' slow-suites.txt | while IFS=./ read -r target suite test; do
-        grep -rlw "struct $suite" "$target" | xargs -r cat | grep -qF "func $test" || echo "$target.$suite/$test"
+        grep -rl "struct $suite\\b" "$target" | xargs -r cat | grep -F "func $test" > /dev/null ||
+          echo "$target.$suite/$test"
       done
       """,
       environment: ["CHECKOUT": Scratch.checkout.path]

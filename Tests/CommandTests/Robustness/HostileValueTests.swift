@@ -102,7 +102,7 @@ import Testing
     if path.hasSuffix("base64") { _ = try scratch.shell("base64 --decode \(path) | gunzip > user-data") }
     try scratch.write(Self.reader, to: "reader.py")
     let file = path.hasSuffix("base64") ? "user-data" : path
-    let result = try scratch.execute(["/usr/bin/python3", "reader.py", file])
+    let result = try scratch.execute(cloudInitPython + ["reader.py", file])
     #expect(result.status == 0, "\(result.errors)")
     return try JSONDecoder().decode(Document.self, from: try scratch.data("read.json"))
   }
@@ -151,9 +151,7 @@ import Testing
     try expectNoSideEffect(scratch)
   }
 
-  @Test(
-    .enabled(if: hasCloudInit && isInstalled("docker-compose"), "needs cloud-init and docker-compose")
-  )
+  @Test(.enabled(if: hasCloudInit && hasCompose, "needs cloud-init and Compose 2"))
   func `docker-compose passes hostile values to the containers unchanged`() throws {
     let scratch = try Scratch()
     let values = Self.words.enumerated()
@@ -168,13 +166,11 @@ import Testing
     try scratch.write(profile, to: "profiles/dev.yaml")
     _ = try read("", scratch)
     let config = try scratch.shell(
-      "docker-compose --file root/etc/kafka-node/docker-compose.yml config > config.yaml",
+      "docker-compose --file root/etc/kafka-node/docker-compose.yml config --format json",
       environment: ["HOME": "/root/of/another"]
     )
     #expect(config.status == 0, "\(config.errors)")
-    let print = "import json, yaml; print(json.dumps(yaml.safe_load(open('config.yaml'))))"
-    let json = try scratch.execute(["/usr/bin/python3", "-c", print])
-    let compose = try JSONDecoder().decode(Document.Compose.self, from: json.bytes)
+    let compose = try JSONDecoder().decode(Document.Compose.self, from: config.bytes)
     for (index, word) in values {
       // `config` prints a compose file, so every `$` is still doubled.
       let value = compose.services["broker"]?.environment["HOSTILE_\(index)"]?.text?

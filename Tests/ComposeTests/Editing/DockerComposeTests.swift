@@ -6,59 +6,28 @@ import Testing
 import YAML
 
 /// Checks that the real docker-compose accepts every generated file and reads it as intended.
-@Suite(.waiting, .enabled(if: isInstalled("docker-compose"), "docker-compose is not installed"))
+@Suite(.waiting, .enabled(if: hasCompose, "needs Compose 2: Scripts/unpack-tools compose"))
 struct DockerComposeTests {
-  /// Runs `docker-compose config` in several directories from one process, because the Python version starts slowly.
-  private static let program = """
-    import gc, os, subprocess, sys
-    gc.disable()
-    try:
-        from compose.cli.main import main
-    except ImportError:
-        def main(): sys.exit(subprocess.call(sys.argv, stdout=sys.stdout))
-    for folder in sys.argv[1:]:
-        os.chdir(folder)
-        sys.argv = ["docker-compose", "config"]
-        with open("config.yaml", "w") as sys.stdout:
-            try: status = main()
-            except SystemExit as exit: status = exit.code
-        if status: sys.exit(f"{folder} was rejected")
-    # Skip interpreter shutdown, which takes longer than checking a file.
-    os._exit(0)
-    """
-
-  /// The output of `docker-compose config` for each file, given a node's `.env`.
-  private func configs(_ files: [ComposedFile], sourceLocation: SourceLocation = #_sourceLocation) throws -> [YAMLNode]
-  {
+  /// The output of `docker-compose config`, given a node's `.env`.
+  private func config(_ file: ComposedFile, sourceLocation: SourceLocation = #_sourceLocation) throws -> YAMLNode {
     let directory = try TemporaryDirectory()
     let variables = [
       "APPLICATION_SECRET=s", "KAFKA_MANAGER_PASSWORD=p", "KAFKA_UI_PASSWORD=p", "GRAFANA_PASSWORD=p",
       "LOCAL_IPV4=10.0.1.11", "X=taken", "id=taken",
     ]
-    for (index, file) in files.enumerated() {
-      try directory.write(file.yaml, to: "\(index)/docker-compose.yml")
-      try directory.write(variables.joined(separator: "\n") + "\n", to: "\(index)/.env")
-    }
-    let directories = files.indices.map { "\(directory.url.path)/\($0)" }
-    let result = try run(["/usr/bin/python3", "-c", Self.program] + directories, in: directory)
+    try directory.write(file.yaml, to: "docker-compose.yml")
+    try directory.write(variables.joined(separator: "\n") + "\n", to: ".env")
+    let result = try run(["docker-compose", "config"], in: directory)
     #expect(result.status == 0, "\(result.errors)", sourceLocation: sourceLocation)
-    return try files.indices.map { index in
-      var diagnostics = DiagnosticCollector()
-      let node = YAMLNode.parse(
-        Source(name: "config", text: try directory.read("\(index)/config.yaml")),
-        into: &diagnostics
-      )
-      return try #require(node, "\(diagnostics.diagnostics)", sourceLocation: sourceLocation)
-    }
-  }
-
-  private func config(_ file: ComposedFile, sourceLocation: SourceLocation = #_sourceLocation) throws -> YAMLNode {
-    try configs([file], sourceLocation: sourceLocation)[0]
+    var diagnostics = DiagnosticCollector()
+    let node = YAMLNode.parse(Source(name: "config", text: result.output), into: &diagnostics)
+    return try #require(node, "\(diagnostics.diagnostics)", sourceLocation: sourceLocation)
   }
 
   /// Expects docker-compose to list the same services as the files define.
   private func expectServices(of files: [ComposedFile], sourceLocation: SourceLocation = #_sourceLocation) throws {
-    for (file, config) in zip(files, try configs(files, sourceLocation: sourceLocation)) {
+    for file in files {
+      let config = try config(file, sourceLocation: sourceLocation)
       #expect(ComposedFile(config).services.sorted() == file.services.sorted(), sourceLocation: sourceLocation)
     }
   }

@@ -7,6 +7,8 @@ import zipfile
 
 here = pathlib.Path(__file__).resolve().parent
 directory = here.parents[2] / (os.environ.get("KAFKA_RUNTIME_DIR") or ".build/kafka-runtime")
+# The programs of Scripts/unpack-tools.
+os.environ["PATH"] = f"{here.parents[2]}/.build/tools/bin:{os.environ['PATH']}:/usr/sbin:/sbin"
 pinned_list = here / "jars.txt"
 # `install` copies the pinned list here once every jar on it is in place.
 installed_list = directory / "installed.txt"
