@@ -53,7 +53,7 @@ def is_up(lab, machine, broker_ids=None):
     containers_run(machine)
     expect(machine.out(f"sed -n 's/^\\(broker\\|node\\).id=//p' {node.MOUNT}/kafka-data/meta.properties"), node.BROKER_ID, "meta.properties")
     sees_brokers(lab, node, ids)
-    expect(machine.out("git -c safe.directory=* -C /opt/kafka-node rev-parse HEAD"), node.COMMIT, "the checkout")
+    expect(machine.out("git -c safe.directory=* -C /opt/kafka-node rev-parse HEAD"), node.commit, "the checkout")
     timings(lab, machine)
 
 
@@ -98,7 +98,7 @@ def timings(lab, machine):
 def waits(machine, reason, since=0):
     """Checks that the node reports why it is blocked, on the console and in its status, and runs no containers."""
     machine.wait_for_console(f"kafka-node: step disk failed: {reason}", since=since)
-    machine.wait_for_agent()
+    machine.wait_for_shell()
     expect_match(machine.out("kafka-node status"), f"^step disk failed: {reason}", "the status")
     expect(machine.out("systemctl show -P SubState kafka-node-boot"), "running", "kafka-node-boot.service")
     # Check the unit first, because `docker ps` would start the daemon through socket activation.
@@ -125,7 +125,7 @@ def facts(machine):
                        f"stat -c '%n %i %W' {mount} {mount}/.kafka-node {mount}/kafka-data/meta.properties")
 
 
-def wait_until(question, timeout, what, pause=5):
+def wait_until(question, timeout, what, pause=1):
     """Polls `question` until it returns true; `what` describes the condition for the timeout message."""
     until = time.monotonic() + timeout
     while time.monotonic() < until:

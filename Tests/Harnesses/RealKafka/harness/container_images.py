@@ -1,4 +1,4 @@
-"""Container images for the fake registry: real Kafka if the jars of Tests/Harnesses/KafkaRuntime are installed, otherwise none.
+"""Container images for the fake registry, with real Kafka from the jars of Tests/Harnesses/KafkaRuntime.
 
 Services that it does not build (Schema Registry, REST Proxy, ksqlDB, Kafka Manager) are replaced by a small web
 server on the same port. That shows whether the node starts the container, but not whether the service works.
@@ -7,30 +7,25 @@ import functools
 import hashlib
 import io
 import json
-import lzma
 import pathlib
 import re
 import shutil
-import subprocess
 import sys
 import tarfile
-import urllib.request
 from dataclasses import dataclass
 
-from .disk_image import mirrors
 from .machine import PATIENCE
-from .places import cache, has_kafka_runtime, kafka_runtime, sh
+from .places import cache, kafka_runtime, sh, tools
 
 MEDIA_TYPE = "application/vnd.docker."
 REAL = re.compile(r"confluentinc/cp-(?:kafka|zookeeper|server):([\d.]+)$")
 
-
-# Speeds up an emulated JVM without changing Kafka's behavior, by disabling the C2 compiler, bytecode verification of Kafka's
+# Speeds up the start of a JVM without changing Kafka's behavior, by disabling the C2 compiler, bytecode verification of Kafka's
 # jars, and shared-memory performance counters.
-EMULATED = "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-UsePerfData"
+QUICK_START = "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-UsePerfData"
 # Nodes give a tool about a minute, which an emulated JVM can need just to start. So an emulated tool ignores the signal of the node's
 # `timeout`, and has a limit of its own, in seconds. `kafka-node status` runs two tools, and must end within PATIENCE.
-EMULATED_TOOL = f"trap '' TERM; exec timeout -s KILL {PATIENCE // 2 - 30} /opt/java/bin/java {EMULATED}"
+EMULATED_EXEC = f"trap '' TERM; exec timeout -s KILL {PATIENCE // 2 - 30}"
 
 
 @dataclass
@@ -38,15 +33,13 @@ class Blob:
     """The content that the registry serves for a digest or tag."""
     bytes: bytes
 
-    @property
+    @functools.cached_property
     def digest(self):
         return "sha256:" + hashlib.sha256(self.bytes).hexdigest()
 
 
 def images_for(composes, emulated):
     """The registry's content, by digest and by name:tag, for the images of these compose files."""
-    if not has_kafka_runtime:
-        return {}
     content, names = dict(compose_image()), {}
     for compose in composes:
         for service in re.split(r"\n  (?=[\w-]+:\n)", compose):
@@ -58,13 +51,13 @@ def images_for(composes, emulated):
         content |= saved_images(release, emulated)
     for name, port in names.items():
         if name not in content:
-            add(content, name, json.dumps(web_server_config(port[1] if port else "80")).encode(), [WEB_SERVER])
+            add(content, name, json.dumps(web_server_config(port[1] if port else "80")).encode(), [web_server_layer()])
     return content
 
 
 def saved_images(release, emulated):
     """Returns the registry content for a release's images, building them unless they are cached."""
-    options = [f"--jvm-options={EMULATED}"] if emulated else []
+    options = [f"--jvm-options={QUICK_START}"]
     sources = [path.read_bytes() for path in sorted(kafka_runtime.rglob("*")) if path.is_file() and path.suffix != ".pyc"]
     folder = cache / "container-images" / hashlib.sha256(repr([options, sources]).encode()).hexdigest()[:12]
     tar = folder / f"cp-{release}.tar"
@@ -78,9 +71,8 @@ def saved_images(release, emulated):
             return archive.extractfile(name).read()
         for image in json.loads(read("manifest.json")):
             config, layers = json.loads(read(image["Config"])), [read(layer) for layer in image["Layers"]]
-            if emulated:
-                layers.append(emulated_tool_layer(layers))
-                config["rootfs"]["diff_ids"].append(Blob(layers[-1]).digest)
+            layers.append(tool_layer(layers[-1], emulated))
+            config["rootfs"]["diff_ids"].append(Blob(layers[-1]).digest)
             for name in image["RepoTags"]:
                 add(content, name, json.dumps(config).encode(), layers)
     return content
@@ -100,23 +92,6 @@ def add(content, name, config, layers):
 COMPOSE = "docker/compose-bin"
 
 
-def compose_program():
-    """Returns the path of the binary from Debian 13's docker-compose package, downloading it unless it is cached."""
-    program = cache / "docker-compose"
-    if not program.exists():
-        site = mirrors()[0]
-        with urllib.request.urlopen(f"{site}/dists/trixie/main/binary-amd64/Packages.xz") as index:
-            packages = lzma.decompress(index.read()).decode()
-        path = re.search(r"^Package: docker-compose\n(?:.+\n)*?Filename: (\S+)", packages, re.M)[1]
-        with urllib.request.urlopen(f"{site}/{path}") as package:
-            files = subprocess.run(["dpkg-deb", "--fsys-tarfile", "/dev/stdin"], input=package.read(), stdout=subprocess.PIPE, check=True).stdout
-        with tarfile.open(fileobj=io.BytesIO(files)) as archive:
-            part = program.with_suffix(".part")
-            part.write_bytes(archive.extractfile("./usr/libexec/docker/cli-plugins/docker-compose").read())
-        part.rename(program)
-    return program
-
-
 # The closest to the nodes' Compose version that conda-forge has.
 CURRENT_COMPOSE = "2.40.1"
 
@@ -131,11 +106,11 @@ def current_compose() -> pathlib.Path | None:
 
 
 @functools.cache
-def compose_image(program: pathlib.Path | None = None) -> dict[str, Blob]:
-    """The registry content for the Compose image, which contains only the binary: `program`, or else Debian's."""
+def compose_image(program: pathlib.Path = tools / "docker-compose") -> dict[str, Blob]:
+    """The registry content for the Compose image, which contains only the program."""
     buffer, content = io.BytesIO(), {}
     with tarfile.open(fileobj=buffer, mode="w") as archive:
-        put(archive, "docker-compose", (program or compose_program()).read_bytes(), 0o755)
+        put(archive, "docker-compose", program.read_bytes(), 0o755)
     config = {"architecture": "amd64", "os": "linux", "config": {}, "rootfs": {"type": "layers", "diff_ids": [Blob(buffer.getvalue()).digest]}}
     add(content, COMPOSE, json.dumps(config).encode(), [buffer.getvalue()])
     return content
@@ -147,41 +122,38 @@ def put(archive, name, data, mode):
     archive.addfile(entry, io.BytesIO(data))
 
 
-def emulated_tool_layer(layers):
-    """Builds a layer with the Kafka tools from `layers`, patched to use EMULATED_TOOL.
+def tool_layer(layer, emulated):
+    """Builds a layer with the Kafka tools from `layer`, patched to start quickly.
 
     The options must be in the scripts, because nodes run Kafka's tools without the image's environment.
     """
-    buffer = io.BytesIO()
-    with tarfile.open(fileobj=buffer, mode="w") as archive:
-        for layer in layers:
-            with tarfile.open(fileobj=io.BytesIO(layer)) as files:
-                for tool in files:
-                    if tool.isfile() and tool.name.startswith("usr/bin/kafka-"):
-                        script = files.extractfile(tool).read()
-                        put(archive, tool.name, script.replace(b"exec /opt/java/bin/java", EMULATED_TOOL.encode()), 0o755)
+    buffer, command = io.BytesIO(), f"{EMULATED_EXEC if emulated else 'exec'} /opt/java/bin/java {QUICK_START}"
+    with tarfile.open(fileobj=buffer, mode="w") as archive, tarfile.open(fileobj=io.BytesIO(layer)) as files:
+        for tool in files:
+            if tool.isfile() and tool.name.startswith("usr/bin/kafka-"):
+                put(archive, tool.name, files.extractfile(tool).read().replace(b"exec /opt/java/bin/java", command.encode()), 0o755)
     return buffer.getvalue()
 
 
-# Answers every request with one body that satisfies both Kafka Manager calls: the cluster status (broker ids) and adding a
-# cluster ("already exists").
+# Answers every request with one body that satisfies the calls to Kafka Manager (the broker ids, and "already exists" for adding a
+# cluster) and to Schema Registry (the id of a new schema).
 ANSWER = """#!/bin/sh
 length=0
 while read -r name value && [ "$name" != "$(printf '\\r')" ]; do
   case $name in [Cc]ontent-[Ll]ength:) length=$(echo "$value" | tr -d '\\r') ;; esac
 done
 head -c "$length" > /dev/null
-body='{"brokers": [1, 2, 3, 4, 5, 6, 7, 8, 9], "message": "already exists"}'
+body='{"brokers": [1, 2, 3, 4, 5, 6, 7, 8, 9], "message": "already exists", "id": 1}'
 printf 'HTTP/1.1 200 OK\\r\\nContent-Type: application/json\\r\\nContent-Length: %d\\r\\nConnection: close\\r\\n\\r\\n%s' ${#body} "$body"
 """
 
 
+@functools.cache
 def web_server_layer():
     """Builds a layer with busybox and a minimal web server."""
-    busybox = next(path for path in map(pathlib.Path, ("/usr/bin/busybox", "/bin/busybox")) if path.exists())
     buffer = io.BytesIO()
     with tarfile.open(fileobj=buffer, mode="w") as archive:
-        put(archive, "bin/busybox", busybox.read_bytes(), 0o755)
+        put(archive, "bin/busybox", (tools / "busybox").read_bytes(), 0o755)
         for name in ("sh", "nc", "head", "tr"):
             link = tarfile.TarInfo("bin/" + name)
             link.type, link.linkname = tarfile.SYMTYPE, "busybox"
@@ -192,11 +164,8 @@ def web_server_layer():
     return buffer.getvalue()
 
 
-WEB_SERVER = web_server_layer()
-
-
 def web_server_config(port):
     command = f"trap exit TERM; nc -ll -p {port} -e /bin/answer & wait"
     return {"architecture": "amd64", "os": "linux", "created": "2026-01-01T00:00:00Z",
             "config": {"Entrypoint": ["/bin/sh", "-c", command], "Env": ["PATH=/bin"]},
-            "rootfs": {"type": "layers", "diff_ids": [Blob(WEB_SERVER).digest]}, "history": [{"created_by": "boot-test"}]}
+            "rootfs": {"type": "layers", "diff_ids": [Blob(web_server_layer()).digest]}, "history": [{"created_by": "boot-test"}]}

@@ -16,27 +16,29 @@ from http.server import BaseHTTPRequestHandler
 from urllib.parse import unquote, urlsplit
 
 from . import outside
+from .network import REGION
+from .places import has_kafka_runtime
 
 GIT = "github.com"
 REGISTRIES = ("registry-1.docker.io", "auth.docker.io", "index.docker.io", "ghcr.io")
 # The Parameter Store endpoint for the region that the metadata service reports.
-SYSTEMS_MANAGER = "ssm.eu-west-1.amazonaws.com"
+SYSTEMS_MANAGER = f"ssm.{REGION}.amazonaws.com"
 # The endpoints that a node calls to claim a volume and to write its DNS record.
-AWS = ("ec2.eu-west-1.amazonaws.com", "route53.amazonaws.com")
+AWS = (f"ec2.{REGION}.amazonaws.com", "route53.amazonaws.com")
 MEDIA_TYPE = "application/vnd.docker."
 
 
 class Internet:
-    """Scenarios may modify `down` (the hosts that do not respond) and `parameters` (the contents of Parameter Store)."""
+    """Scenarios may modify `down` (the hosts that do not respond), `parameters` (Parameter Store) and `images` (the registry)."""
 
-    def __init__(self, address, gateway, certificate, repositories, images, log):
-        self.gateway, self.repositories, self.images = gateway, repositories, images
+    def __init__(self, address, gateway, certificate, repositories, log):
+        self.gateway, self.repositories, self.images = gateway, repositories, {}
         self.down, self.parameters = set(), {}
         self.log_file, self.lock = open(log, "a", buffering=1), threading.Lock()
         # Without locally built images, use the real registries and git repositories.
-        self.stand_ins = {GIT: Git} | dict.fromkeys(REGISTRIES, Registry) if images else {}
+        self.stand_ins = {GIT: Git} | dict.fromkeys(REGISTRIES, Registry) if has_kafka_runtime else {}
         self.stand_ins |= {SYSTEMS_MANAGER: SystemsManager} | dict.fromkeys(AWS, LocalAWS)
-        self.aws_port, self.aws_caller = None, ""
+        self.aws_port, self.aws_callers = None, {}
         self.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         if certificate:
             self.tls.load_cert_chain(certificate)
@@ -187,12 +189,12 @@ class Registry(StandIn):
 
 
 class LocalAWS(StandIn):
-    """Forwards requests to the local AWS API on `aws_port`, which evaluates them against the IAM policy of `aws_caller`."""
+    """Forwards requests to the local AWS API on `aws_port`, which evaluates them against the IAM policy of the machine in `aws_callers`."""
 
     def do_POST(self):
         api = http.client.HTTPConnection("127.0.0.1", self.server.aws_port)
         body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
-        api.request(self.command, self.path, body, dict(self.headers) | {"X-Amz-Security-Token": self.server.aws_caller})
+        api.request(self.command, self.path, body, dict(self.headers) | {"X-Amz-Security-Token": self.server.aws_callers[self.client_address[0]]})
         response = api.getresponse()
         self.send(response.status, response.read(), [("Content-Type", response.getheader("Content-Type", "text/xml"))])
 

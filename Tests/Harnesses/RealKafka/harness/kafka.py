@@ -76,11 +76,11 @@ class Client:
             settings.write("max.block.ms=60000\nretries=0\n")
         return self.acknowledged(self.produce(topic, 1), 300)[1]
 
-    def write(self, topic, count):
-        """Writes until `count` records are acknowledged and returns their values. The producer itself does not retry."""
+    def write(self, topic, count, prefix=0):
+        """Writes until `count` records are acknowledged, and returns their values. Each of up to five attempts uses the next prefix."""
         values = []
         for attempt in range(5):
-            more, said = self.acknowledged(self.produce(topic, count - len(values), prefix=attempt), 1800)
+            more, said = self.acknowledged(self.produce(topic, count - len(values), prefix=prefix + attempt), 1800)
             values += more
             if len(values) == count:
                 return values

@@ -1,32 +1,52 @@
-"""The environment that scenarios run in: virtual machines, their network, and a report directory."""
+"""The environment that scenarios run in: machines, their network, and a report directory."""
+import functools
 import pathlib
+import shutil
 import time
 
-from . import container_images, internet, metadata, network
-from .machine import Failed, Machine
+from . import authority, container_images, internet, machine_image, metadata, network, profile, virtual_machine
+from .container_machine import ContainerMachine
+from .machine import Failed
+from .places import has_kafka_runtime, sh
 from .volume import Volume
+
+kvm_works = functools.cache(virtual_machine.kvm_works)
 
 
 class Lab:
     """Runs inside the test namespaces, so every process it starts exits with them."""
 
-    def __init__(self, folder, report, profiles, images, kvm, repositories, certificate, mirrors):
-        self.folder, self.report, self.profiles, self.images, self.kvm = pathlib.Path(folder), report, profiles, images, kvm
-        self.mirrors = mirrors
+    def __init__(self, folder, report):
+        self.folder, self.report = pathlib.Path(folder), report
+        self.mirrors = [site.split("/")[2] for site in machine_image.mirrors()]
         self.instances, self.machines, self.notes = {}, [], []
-        composes = [node.compose for profile in profiles.values() for node in profile.nodes]
-        content = container_images.images_for(composes, not kvm)
-        hosts = [*internet.REGISTRIES, internet.SYSTEMS_MANAGER, *internet.AWS, internet.GIT, *mirrors] if content else None
-        self.network = network.Network(folder, hosts)
-        self.internet = internet.Internet(network.INTERNET, self.folder / "outside", certificate, repositories, content, report / "internet.log")
+        hosts = [internet.GIT, internet.SYSTEMS_MANAGER, *internet.AWS, *internet.REGISTRIES]
+        self.network = network.Network(folder, hosts + self.mirrors if has_kafka_runtime else None)
+        self.internet = internet.Internet(network.INTERNET, self.folder / "outside", authority.certificate(hosts), self.folder / "repositories",
+                                          report / "internet.log")
         metadata.serve(self.instances)
+        # systemd-nspawn expects a temporary file system here, and would leave files on the host.
+        sh("mount", "--mkdir", "-t", "tmpfs", "tmpfs", "/run/systemd/nspawn")
 
-    def machine(self, node, slot=0, user_data=None, **options):
-        """Creates a machine from the scenario's image and points the node's host name at it."""
-        machine = Machine(self, slot, self.image, user_data or node.user_data, **options)
+    def prepare(self, scenario, uses_qemu):
+        """Provides the files, container images and repository for a scenario that starts with new machines."""
+        self.image = machine_image.image(scenario.image)
+        self.kind = virtual_machine.VirtualMachine if uses_qemu else ContainerMachine
+        self.is_emulated = uses_qemu and not kvm_works(self.image)
+        if self.is_emulated:
+            self.note("KVM is not usable on this host, so QEMU emulates the machines, which is slow")
+        self.profile = profile.Profile(scenario.profile, scenario.options, self.folder / "work/output", self.is_emulated)
+        if has_kafka_runtime:
+            self.internet.images = container_images.images_for([node.compose for node in self.profile.nodes], self.is_emulated)
+            profile.publish_repository(self.profile.nodes[0], self.internet.repositories)
+
+    def machine(self, node, slot=0, user_data=None, has_record=True, **options):
+        """Creates a machine from the scenario's image. With `has_record`, the node's host name resolves to it."""
+        machine = self.kind(self, slot, self.image, user_data or node.user_data, **options)
         machine.node = node
         self.machines.append(machine)
-        self.network.resolve({machine.node.host: machine.address for machine in self.machines if machine.node.host})
+        if has_record:
+            self.network.resolve({machine.node.host: machine.address for machine in self.machines if machine.node.host})
         return machine
 
     def volume(self, state=None, name="sdf", id=None):
@@ -45,7 +65,7 @@ class Lab:
         folder = self.report / name
         folder.mkdir(parents=True, exist_ok=True)
         (folder / "seen.txt").write_text("".join(note + "\n" for note in self.notes))
-        for machine in self.machines:
+        for machine in (machine for machine in self.machines if machine.boots):
             try:
                 evidence = machine.evidence(outcome)
             except (Failed, OSError) as error:
@@ -59,9 +79,9 @@ class Lab:
         """Kills all machines and deletes their disks."""
         for machine in self.machines:
             machine.kill()
-            for disk in [machine.root, *machine.folder.glob("*.qcow2")]:
-                disk.unlink(missing_ok=True)
+            sh("rm", "-rf", "--one-file-system", machine.folder)
         for volume in self.folder.glob("vol*"):
             volume.unlink()
+        shutil.rmtree(self.folder / "work", ignore_errors=True)
         self.machines, self.notes = [], []
         self.internet.down, self.internet.parameters = set(), {}

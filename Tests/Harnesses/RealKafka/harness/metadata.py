@@ -6,14 +6,14 @@ import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import urlsplit
 
-ADDRESS = "169.254.169.254"
+from .network import DOMAIN, METADATA, REGION
+
 VERSIONS = ["1.0", "2009-04-04", "2016-09-02", "2018-09-24", "2021-03-23", "latest"]
-ZONE = "eu-west-1"
 
 
 def serve(instances):
     """Serves metadata for `instances`, keyed by client IP address. The mapping may change while the server runs."""
-    server = ThreadingHTTPServer((ADDRESS, 80), Service, bind_and_activate=False)
+    server = ThreadingHTTPServer((METADATA, 80), Service, bind_and_activate=False)
     server.instances, server.tokens = instances, {}
     server.socket.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     server.server_bind()
@@ -23,7 +23,7 @@ def serve(instances):
 
 def categories(instance):
     """The metadata categories that cloud-init's Ec2 data source and kafka-node read, under their EC2 names."""
-    host = f"ip-{instance.address.replace('.', '-')}.{ZONE}.compute.internal"
+    host = f"ip-{instance.address.replace('.', '-')}.{DOMAIN}"
     interface = {"device-number": "0", "interface-id": "eni-" + instance.instance_id[2:], "local-hostname": host,
                  "local-ipv4s": instance.address, "mac": instance.mac, "owner-id": "123456789012",
                  "security-groups": "boot-test", "subnet-id": "subnet-0123456789abcdef0",
@@ -39,7 +39,7 @@ def categories(instance):
             "instance-life-cycle": "on-demand", "instance-type": "m5.large", "local-hostname": host,
             "local-ipv4": instance.address, "mac": instance.mac,
             "network": {"interfaces": {"macs": {instance.mac: interface}}},
-            "placement": {"availability-zone": ZONE + "a", "region": ZONE}, "profile": "default-hvm",
+            "placement": {"availability-zone": instance.node.zone, "region": REGION}, "profile": "default-hvm",
             "reservation-id": "r-0123456789abcdef0", "security-groups": "boot-test",
             "services": {"domain": "amazonaws.com", "partition": "aws"}}
 
@@ -71,7 +71,7 @@ class Service(BaseHTTPRequestHandler):
             return self.send(404)
         if parts[1:] == ["user-data"]:
             return self.send(200, instance.user_data, [("Content-Type", "application/octet-stream")])
-        document = json.dumps({"instanceId": instance.instance_id, "region": ZONE, "architecture": "x86_64"})
+        document = json.dumps({"instanceId": instance.instance_id, "region": REGION, "architecture": "x86_64"})
         node = {"meta-data": categories(instance), "user-data": None,
                 "dynamic": {"instance-identity": {"document": document}}}
         for part in parts[1:]:

@@ -7,7 +7,10 @@ import time
 from .places import sh
 
 GATEWAY, INTERNET, METADATA = "10.42.0.1", "10.42.0.43", "169.254.169.254"
-SLOTS = 3
+SLOTS = 4
+# That of the shipped profiles.
+REGION = "ap-northeast-2"
+DOMAIN = f"{REGION}.compute.internal"
 
 
 def address(slot):
@@ -27,7 +30,8 @@ class Network:
         self.leases = pathlib.Path(folder, "dhcp-hosts")
         self.leases.write_text("")
         sh("ip", "link", "set", "lo", "up")
-        sh("ip", "link", "add", "bridge", "type", "bridge")
+        # Without its own address, a bridge takes one of a port's, which changes as machines come and go.
+        sh("ip", "link", "add", "bridge", "address", "06:42:00:00:00:fe", "type", "bridge")
         sh("ip", "link", "set", "bridge", "up")
         for own in (GATEWAY + "/24", INTERNET + "/24", METADATA + "/32"):
             sh("ip", "addr", "add", own, "dev", "bridge")
@@ -48,7 +52,7 @@ class Network:
         lines = ["interface=bridge", "bind-interfaces", "no-resolv", "no-hosts", f"addn-hosts={self.hosts}", "user=root", "pid-file=",
                  "dhcp-authoritative", "dhcp-range=10.42.0.100,static,255.255.255.0,1h", f"dhcp-leasefile={folder}/leases",
                  f"dhcp-option=option:router,{GATEWAY}", f"dhcp-option=option:dns-server,{GATEWAY}", "log-queries=extra",
-                 "dhcp-option=option:domain-name,eu-west-1.compute.internal", f"log-facility={folder}/dnsmasq.log",
+                 f"dhcp-option=option:domain-name,{DOMAIN}", f"log-facility={folder}/dnsmasq.log",
                  "local=/internal/", f"dhcp-hostsfile={self.leases}"]
         lines += [f"address=/{name}/{INTERNET}" for name in (["#"] if names is None else names)]
         path = pathlib.Path(folder, "dnsmasq.conf")
@@ -62,6 +66,6 @@ class Network:
 
     def resolve(self, hosts):
         """Replaces the nodes' DNS records with `hosts`, a mapping from host name to address."""
-        lines = [f"{address(slot)} ip-{address(slot).replace('.', '-')}.eu-west-1.compute.internal" for slot in range(SLOTS)]
+        lines = [f"{address(slot)} ip-{address(slot).replace('.', '-')}.{DOMAIN}" for slot in range(SLOTS)]
         self.hosts.write_text("\n".join(lines + [f"{where} {name}" for name, where in hosts.items()]) + "\n")
         self.dnsmasq.send_signal(signal.SIGHUP)

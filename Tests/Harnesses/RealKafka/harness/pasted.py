@@ -1,49 +1,66 @@
 """What a user does first: paste the committed quickstart file, and add their own cloud-config to a profile."""
+import json
+import urllib.request
+
 from . import checks, network
 from .checks import expect, expect_match
 from .lab import Lab
 from .machine import Machine
-from .places import checkout
-from .profile import Node
+from .places import has_kafka_runtime
+from .profile import settings
 from .runner import scenario
-from .scenarios import first_boot, need_client
+from .scenarios import first_boot, need_client, one_machine
+
+# A package, one of its settings files, and a command that needs both.
+ADDITIONS = "{packages: [wget], write_files: [{path: /etc/wgetrc, content: output_document = /root/from-runcmd}], runcmd: [wget -q -t 1 localhost:8081 || true]}"
 
 
 def boot_by_address(lab: Lab, machine: Machine) -> None:
-    """The lab's git server lacks the real commit, so the last step keeps failing, as it does where GitHub is blocked."""
     machine.node.bootstrap = f"{machine.address}:9092"
     machine.power_on()
-    machine.wait_for_console("step checkout failed", 3600)
-    machine.wait_for_agent()
-    checks.containers_run(machine)
-    checks.sees_brokers(lab, machine.node, [1])
+    machine.wait_for_boot()
+    checks.is_up(lab, machine)
 
 
-# Debian 13's image has Compose, so not even the digest of the Compose image must change.
-@scenario("quickstart", "the committed file boots unedited in 2 GiB, with no DNS record and no role, and is healthy", image="trixie", profile="quickstart")
+def register_schema(machine: Machine) -> int | None:
+    """Returns the id that Schema Registry assigns, or None while it is starting (its API reference, POST /subjects/SUBJECT/versions)."""
+    request = urllib.request.Request(f"http://{machine.address}:8081/subjects/orders-value/versions", json.dumps({"schema": '"string"'}).encode(),
+                                     {"Content-Type": "application/vnd.schemaregistry.v1+json"})
+    try:
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=30) as response:
+            return json.load(response)["id"]
+    except OSError:
+        return None
+
+
+@scenario("quickstart", "the committed file boots in 2 GiB with no DNS record and no role, is healthy, and accepts records and a schema",
+          profile="quickstart", fast=True)
 def quickstart(lab: Lab) -> Machine:
     need_client()
-    node = Node(checkout / "output/quickstart/broker-1")
-    machine = lab.machine(node, user_data=node.document, cpus=1, memory=2048, has_role=False)
+    machine = one_machine(lab, cpus=1, memory=2048, has_role=False)
     machine.attach(lab.volume())
     boot_by_address(lab, machine)
-    checks.wait_until(lambda: "\nhealthy\n" in machine.out("kafka-node status"), 900, "a healthy status")
     machine.records = checks.write_records(lab, machine)
     checks.records_are_there(lab, machine, machine.records)
+    machine.wait_until(lambda: register_schema(machine) == 1, "the id of the first schema")
+    lab.note(f"{'the stand-in for ' * has_kafka_runtime}Schema Registry accepted a schema")
+    machine.wait_until(lambda: "\nhealthy\n" in machine.out("kafka-node status"), "a healthy status")
+    expect(machine.out("docker inspect -f '{{.RestartCount}}' broker"), "0", "the broker's restarts, such as for lack of memory")
+    lab.note(f"the machine's processes use {sum(map(int, machine.out('ps -eo rss=').split())) // 1024} MiB")
     return machine
 
 
 @scenario("quickstart-moved", "after a restart with another address, clients read the old records and write new ones there", after="quickstart")
 def moved(lab: Lab, machine: Machine) -> None:
     machine.shut_down()
-    machine.address = network.address(network.SLOTS)
+    machine.address = network.address(1)
     boot_by_address(lab, machine)
     checks.records_are_there(lab, machine, machine.records)
     checks.records_are_there(lab, machine, checks.write_records(lab, machine, topic="later"), topic="later")
 
 
-@scenario("extended", "a first boot with the profile's own package, settings file and command; Compose works in the checkout", profile="prod extended",
-          fast=True)
+@scenario("extended", "a first boot with the profile's own package, settings file and command; Compose works in the checkout", fast=True,
+          options=settings(f"cloud_config={ADDITIONS}"))
 def extended(lab: Lab) -> Machine:
     machine = first_boot(lab)
     expect(machine.out("ls /root/from-runcmd"), "/root/from-runcmd", "the file that the command wrote")
@@ -54,8 +71,8 @@ def extended(lab: Lab) -> Machine:
     expect(in_checkout("docker compose up -d 2> /dev/null && docker compose ps -q | sort"), containers, "the containers after `up -d`")
     expect_match(in_checkout("docker compose logs broker"), r"KafkaServer id=1\] started", "the broker's log")
     for edit in ("echo >> docker-compose.yml", "echo >> .env", "git checkout .", "touch docker-compose.override.yml"):
-        expect_match(in_checkout(edit), "Operation not permitted", edit)
-    expect_match(in_checkout("git diff"), r"^\+ +KAFKA_BROKER_ID: 1$", "git diff")
+        expect_match(in_checkout(f"{{ {edit} || echo refused; }}"), "^refused$", edit)
+    expect_match(in_checkout("git diff"), r"^\+ +KAFKA_HEAP_OPTS: ", "git diff")
     return machine
 
 

@@ -10,6 +10,8 @@ report = checkout / ".build" / "boot-test"
 program = pathlib.Path(os.environ.get("PROGRAM") or checkout / ".build" / "debug" / "kafka-cloud-init").absolute()
 # The earlier release from which nodes must be able to upgrade to this checkout's output.
 RELEASED = "a0ca915"
+# The programs of Scripts/unpack-tools.
+tools = checkout / ".build/tools/bin"
 guest = pathlib.Path(__file__).parent / "guest"
 
 # Builds images that run real Kafka under Confluent's image names, and provides Kafka's command-line tools. If its jars are not

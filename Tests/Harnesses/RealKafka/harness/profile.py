@@ -1,9 +1,8 @@
-"""Renders the shipped profiles for the boot tests, and creates the git repositories that the nodes check out."""
+"""The files that the boot tests boot, and the git repositories that their nodes check out."""
 import base64
 import gzip
 import os
 import pathlib
-import random
 import re
 import shlex
 import shutil
@@ -11,15 +10,12 @@ import tempfile
 
 import yaml
 
-from . import container_images, security
+from . import container_images
+from .network import REGION
 from .places import checkout, has_kafka_runtime, program, released_program, sh
 
 
 KAFKA = ("zookeeper", "controller", "broker")
-# The AWS CLI uses its own CA bundle unless it is configured to use the system's.
-TRUST = r'{path: /root/.aws/config, content: "[default]\nca_bundle = /etc/ssl/certs/ca-certificates.crt\n"}'
-# A package, one of its settings files, and a command that needs both.
-ADDITIONS = "{packages: [wget], write_files: [{path: /etc/wgetrc, content: output_document = /root/from-runcmd}], runcmd: [wget -q -t 1 localhost:8081 || true]}"
 
 # Longer timeouts, by metadata service. Three emulated machines on two cores miss Kafka's two-second default, and then hold
 # elections forever or give up.
@@ -48,13 +44,15 @@ class Node:
         self.id = int(folder.name.rpartition("-")[2])
         launch = folder if (folder / "user-data.yaml").exists() else folder.parent / "brokers"
         self.document = (launch / "user-data.yaml").read_bytes()
-        self.is_gzip = (launch / "user-data.gz.base64").exists()
+        encoded = launch / "user-data.gz.base64"
+        self.pasted = base64.b64decode(encoded.read_bytes()) if encoded.exists() else self.document
         self.compose = (folder / "docker-compose.yml").read_text()
         settings = self.file("/etc/kafka-node/node.env") + ("" if launch == folder else self.file(f"/etc/kafka-node/broker-{self.id}.env"))
         self.environment = dict(word.split("=", 1) for word in shlex.split(settings) if "=" in word)
         self.host = self.environment.get("NAME")
+        self.zone = "".join(re.findall(r"KAFKA_BROKER_RACK: (\S+)", self.compose)) or f"{REGION}a"
         self.services = re.findall(r"^  ([\w-]+):$", self.compose, re.M)
-        self.release = re.search(r"image: \S+/cp-kafka:(\S+)", self.compose)[1]
+        self.release = re.search(r"image: \S+/cp-(?:kafka|server):(\S+)", self.compose)[1]
         self.containers = sorted(re.findall(r"container_name: (\S+)", self.compose))
         advertised = re.search(r"KAFKA_ADVERTISED_LISTENERS: (\S+)", self.compose)[1].split(",")
         self.listeners = dict(listener.split("://") for listener in advertised)
@@ -66,21 +64,23 @@ class Node:
     @property
     def user_data(self):
         """The user-data to boot with, in the encoding that the program chose."""
-        return self.for_lab(gzip.compress(self.document) if self.is_gzip else self.document)
+        return self.for_lab(self.pasted)
+
+    @property
+    def commit(self):
+        """The commit that the node checks out in the lab."""
+        if not has_kafka_runtime:
+            return self.COMMIT
+        with tempfile.TemporaryDirectory() as tree:
+            return stand_in(self, tree)
 
     def for_lab(self, user_data):
-        """The user-data with the digest of the lab's stand-in for the Compose image."""
+        """Replaces the two checksums that no stand-in can have: the digest of the Compose image, and the commit."""
         if not has_kafka_runtime:
             return user_data
         digest = container_images.compose_image()[container_images.COMPOSE].digest
-        text = re.sub(rb"(docker/compose-bin:\S+?@)sha256:\w+", rb"\1" + digest.encode(), gzip.decompress(user_data) if self.is_gzip else user_data)
-        return gzip.compress(text, mtime=0) if self.is_gzip else text
-
-    def spare(self):
-        """Runs health checks less often, because each one takes seconds under emulation."""
-        often, seldom = "healthcheck: {test", "healthcheck: {interval: 10m, test"
-        self.document = self.document.replace(often.encode(), seldom.encode())
-        self.compose = self.compose.replace(often, seldom)
+        user_data = replaced(user_data, rb"(docker/compose-bin:\S+?@)sha256:\w+", rb"\1" + digest.encode())
+        return replaced(user_data, self.COMMIT.encode(), self.commit.encode())
 
     def file(self, path):
         """The text of a file that the user-data writes."""
@@ -98,54 +98,41 @@ class Node:
             raise AttributeError(name) from None
 
 
+def replaced(user_data, pattern, replacement):
+    """Edits user-data that may be compressed."""
+    if user_data.startswith(b"\x1f\x8b"):
+        return gzip.compress(re.sub(pattern, replacement, gzip.decompress(user_data)), mtime=0)
+    return re.sub(pattern, replacement, user_data)
+
+
 class Profile:
-    """A profile of the checkout, rendered by the program that was built from it.
+    """A cluster's files in `folder`/NAME. Those of a shipped profile are the committed ones, unless it has options for `render`."""
 
-    `NAME minimal` has no companion services, `NAME secured` also has `security`, and `NAME bundled` is also too large without a bundle.
-    `NAME extended` is only the first node, with ADDITIONS.
-    """
-
-    def __init__(self, title, folder):
-        name, _, variant = title.partition(" ")
-        folder = folder / variant
-        secured = variant in ("secured", "bundled")
-        self.name, self.folder = name, folder
-        self.release = re.search(r"^release: *(\S+)", (checkout / "profiles" / f"{name}.yaml").read_text(), re.M)[1]
-        options = []
-        if variant == "extended":
-            variant, options = "", ["--set", "nodes.count=1", "--set", f"cloud_config={ADDITIONS}"]
-        self.nodes = self.render(folder, *options)
-        options += ["--set", f"security={{users: {security.USERS}}}", "--set", "listeners=[{name: CLIENT, port: 9094}]"] if secured else []
-        if variant:
-            padding = base64.b32encode(random.Random(1).randbytes(3000 if variant == "bundled" else 5)).decode()
-            options += ["--set", f"cloud_config={{write_files: [{TRUST}, {{path: /etc/padding, content: {padding}}}]}}"]
-        if len(self.nodes) > 1 or variant:
-            # Three machines on one host, possibly emulated, lack the resources for the companion services. The single-broker
-            # profiles run them all, except in the variants, because the fake services do not support certificates.
-            services = [service for service in KAFKA if service in self.nodes[0].services]
-            if len(self.nodes) > 1 and secured and "controller" in services:
-                # Use combined mode: two JVMs with TLS on one emulated CPU starve any Kafka tool that runs beside them.
-                services.remove("controller")
-            options += ["--set", f"services=[{', '.join(services)}]"]
-        if len(self.nodes) > 1:
-            times = PATIENT[next(keeper for keeper in PATIENT if keeper in self.nodes[0].services)]
-            options += [word for name, milliseconds in times.items() for word in ("--set", f"broker.{name}={milliseconds}")]
-        if has_kafka_runtime:
-            # The fake repository cannot contain the real branch's commit.
-            with tempfile.TemporaryDirectory() as tree:
-                options += ["--set", f"checkout.commit={stand_in(self.nodes[0], tree)}"]
+    def __init__(self, name, options, folder, is_emulated):
+        self.name, self.folder, self.source, self.arguments = name, folder, name, [name]
+        shutil.rmtree(folder, ignore_errors=True)
+        folder.mkdir(parents=True)
+        if not (checkout / "profiles" / f"{name}.yaml").exists():
+            sh(program, "init", name, cwd=folder)
+            self.source = folder / "profiles" / f"{name}.yaml"
         if options:
-            self.nodes = self.render(folder, *options)
-        if len(self.nodes) > 1:
-            for node in self.nodes:
-                node.spare()
+            self.nodes = self.render(*options)
+        else:
+            shutil.copytree(checkout / "output" / name, folder / name)
+            self.nodes = self.read_nodes()
+        if is_emulated and len(self.nodes) > 1:
+            self.nodes = self.render(*options, *emulation_options(self.nodes[0]))
+        self.release = self.nodes[0].release
 
-    def render(self, folder, *options):
-        self.arguments = [self.name, *options]
+    def render(self, *options):
+        self.arguments = [self.source, *options]
         # Remove the previous output, so that this render is not checked as a change to an existing cluster.
-        shutil.rmtree(folder / self.name, ignore_errors=True)
-        sh(program, "render", *self.arguments, "--output", folder, cwd=checkout)
-        return sorted((Node(path) for path in (folder / self.name).glob("broker-*")), key=lambda node: node.id)
+        shutil.rmtree(self.folder / self.name, ignore_errors=True)
+        sh(program, "render", *self.arguments, "--output", self.folder, cwd=checkout)
+        return self.read_nodes()
+
+    def read_nodes(self):
+        return sorted((Node(path) for path in (self.folder / self.name).glob("broker-*")), key=lambda node: node.id)
 
     def released_user_data(self, folder):
         """The first broker's user-data as the released program renders it."""
@@ -157,25 +144,32 @@ class Profile:
         # It accepts an unnamed disk of the volume's size if no other disk appears within a few minutes.
         sh(released_program(), "render", source, *self.arguments[1:], "--set", "data.volume.size=1", "--output", folder, cwd=checkout)
         text = (folder / self.name / "broker-1" / "user-data.yaml").read_text()
-        return text.replace("    VOLUME_SIZE='1'\n", "    VOLUME_SIZE='1'\n    WAIT='20'\n").encode()
+        return self.nodes[0].for_lab(text.replace("    VOLUME_SIZE='1'\n", "    VOLUME_SIZE='1'\n    WAIT='20'\n").encode())
 
     @property
     def bootstrap(self):
         return ",".join(node.bootstrap for node in self.nodes)
 
 
-def repositories(profiles, folder):
-    """Creates fakes of the repositories that the nodes check out. Returns None if the real ones are used."""
-    if not has_kafka_runtime:
-        return None
-    for node in {(node.REPOSITORY, node.DIRECTORY): node for profile in profiles for node in profile.nodes}.values():
-        bare = pathlib.Path(folder, "/".join(node.REPOSITORY.removesuffix(".git").split("/")[-2:]))
-        with tempfile.TemporaryDirectory() as tree:
-            stand_in(node, tree)
-            if not bare.exists():
-                sh("git", "init", "-q", "--bare", bare)
-            sh("git", "-C", tree, "push", "-q", bare, node.DIRECTORY)
-    return pathlib.Path(folder)
+def settings(*assignments):
+    """The options of `render` that set these keys."""
+    return [word for assignment in assignments for word in ("--set", assignment)]
+
+
+def emulation_options(node):
+    """Three emulated machines lack the resources for the companion services, and need longer timeouts."""
+    timeouts = PATIENT["zookeeper" if "zookeeper" in node.services else "controller"]
+    return settings(f"services=[{', '.join(service for service in KAFKA if service in node.services)}]",
+                    *(f"broker.{name}={milliseconds}" for name, milliseconds in timeouts.items()))
+
+
+def publish_repository(node, folder):
+    """Creates a stand-in for the repository that the node checks out."""
+    bare = pathlib.Path(folder, "/".join(node.REPOSITORY.removesuffix(".git").split("/")[-2:]))
+    with tempfile.TemporaryDirectory() as tree:
+        stand_in(node, tree)
+        sh("git", "init", "-q", "--bare", bare)
+        sh("git", "-C", tree, "push", "-q", bare, node.DIRECTORY)
 
 
 def stand_in(node, tree):

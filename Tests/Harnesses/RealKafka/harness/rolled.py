@@ -8,16 +8,16 @@ import subprocess
 import threading
 import time
 
-from . import checks, local_api, scenarios  # noqa: F401  # registers the scenarios that these depend on
+from . import checks, clusters, local_api  # noqa: F401  # registers the scenarios that these depend on
 from .kafka import Client, longest_pause
 from .machine import Failed
+from .network import REGION
 from .places import sh
 from .runner import Skipped, scenario
 
 # Selects Debian's SSH user, and an AMI that exists in the local API.
 OPTIONS = ["--set", "instance.operating_system=debian-12", "--set", f"instance.image={local_api.IMAGE}",
            "--set", "network.administrators=[10.42.0.0/24]"]
-REGION = "ap-northeast-2"
 
 
 class Amazon:
@@ -71,7 +71,7 @@ class Amazon:
                     if before:
                         machine.new_instance()
                         machine.power_on()
-                        machine.wait_for_agent()
+                        machine.wait_for_shell()
                         self.admit(machine)
 
     def cluster(self, *words, until=None):
@@ -93,7 +93,7 @@ def rolled(lab, machines):
     """Rolls out a new compose file, then replaces an instance, without interrupting clients."""
     profile = lab.profile
     options = profile.arguments[1:] + OPTIONS
-    profile.render(profile.folder, *options)
+    profile.render(*options)
     amazon = Amazon(lab, machines)
     try:
         amazon.cluster("launch")
@@ -102,7 +102,7 @@ def rolled(lab, machines):
         answered = []
         reader = threading.Thread(target=lambda: answered.append(client.acknowledged(producer, None)), daemon=True)
         reader.start()
-        for machine, node in zip(machines, profile.render(profile.folder, *options, "--set", "broker.log.retention.hours=72"), strict=True):
+        for machine, node in zip(machines, profile.render(*options, "--set", "broker.log.retention.hours=72"), strict=True):
             machine.node, machine.user_data = node, node.user_data
         checks.expect(amazon.cluster("roll"), "All brokers are up to date.\n", "the output of roll")
         amazon.cluster("replace", "2")

@@ -1,8 +1,8 @@
 """Registers, selects and runs scenarios, and prints the table of results."""
+import dataclasses
 import time
 import traceback
 from collections.abc import Callable
-from dataclasses import dataclass
 
 from .machine import Failed
 
@@ -11,7 +11,7 @@ class Skipped(Exception):
     """Raised, with the reason, when a scenario cannot run on this host."""
 
 
-@dataclass
+@dataclasses.dataclass
 class Scenario:
     name: str
     summary: str
@@ -20,16 +20,21 @@ class Scenario:
     fast: bool
     image: str
     profile: str
+    options: list[str]
+    needs_kernel: bool
 
 
 SCENARIOS = {}
 
 
-def scenario(name, summary, after=None, fast=False, image="bookworm", profile="dev"):
-    """Registers a function as a scenario. With `after`, it reuses that scenario's machines, which saves a boot."""
+def scenario(name, summary, after=None, fast=False, image="bookworm", profile="dev", options=(), needs_kernel=False):
+    """Registers a function as a scenario. With `after`, it reuses that scenario's machines, which saves a boot.
+
+    `options` are those of `render`; without any, the committed files are booted. With `needs_kernel`, it always runs in QEMU.
+    """
     def register(function):
-        same = SCENARIOS[after] if after else None
-        SCENARIOS[name] = Scenario(name, summary, function, after, fast, same.image if same else image, same.profile if same else profile)
+        start = SCENARIOS[after] if after else Scenario(name, summary, function, after, fast, image, profile, list(options), needs_kernel)
+        SCENARIOS[name] = dataclasses.replace(start, name=name, summary=summary, function=function, after=after, fast=fast)
         return function
     return register
 
@@ -43,14 +48,20 @@ def chosen(words):
         elif word in SCENARIOS:
             names.add(word)
         else:
-            raise SystemExit(f"unknown scenario {word}; choose from: fast, all, {', '.join(SCENARIOS)}")
+            listing = "".join(f"\n  {one.name:28} {one.summary}" for one in SCENARIOS.values())
+            raise SystemExit(f"Choose `fast`, `all` or some of these scenarios:{listing}")
     for one in reversed(SCENARIOS.values()):
         if one.name in names and one.after:
             names.add(one.after)
-    return [one for one in SCENARIOS.values() if one.name in names]
+    return in_order([one for one in SCENARIOS.values() if one.name in names])
 
 
-def run(lab, words):
+def in_order(scenarios, after=None):
+    """Each scenario is followed by those that reuse its machines."""
+    return [each for one in scenarios if one.after == after for each in (one, *in_order(scenarios, one.name))]
+
+
+def run(lab, words, uses_qemu):
     """Runs scenarios; returns whether none failed."""
     rows, states, outcomes = [], {}, {}
     for one in chosen(words):
@@ -58,7 +69,7 @@ def run(lab, words):
             lab.clear()
         print(f"{time.strftime('%H:%M:%S')} {one.name}: {one.summary}", flush=True)
         started, lab.notes = time.monotonic(), []
-        outcome, reason = attempt(lab, one, states, outcomes)
+        outcome, reason = attempt(lab, one, states, outcomes, uses_qemu)
         outcomes[one.name] = outcome
         if outcome != "skipped":
             lab.keep(one.name, outcome)
@@ -81,12 +92,13 @@ def skip(words, reason):
     print(f"0 passed, 0 failed, {len(chosen(words))} skipped")
 
 
-def attempt(lab, one, states, outcomes):
+def attempt(lab, one, states, outcomes, uses_qemu):
     """Runs one scenario; returns its outcome and the reason, if there is one."""
     if one.after and outcomes[one.after] != "passed":
         return "skipped", f"depends on {one.after} ({outcomes[one.after]})"
     try:
-        lab.profile, lab.image = lab.profiles[one.profile], lab.images[one.image]
+        if not one.after:
+            lab.prepare(one, uses_qemu or one.needs_kernel)
         states[one.name] = one.function(lab, *([states[one.after]] if one.after else []))
         return "passed", None
     except Skipped as reason:

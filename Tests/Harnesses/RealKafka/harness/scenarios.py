@@ -1,16 +1,12 @@
-"""Boot test scenarios and their expected results.
-
-Chained scenarios share their machines, because a boot takes minutes without KVM.
-"""
+"""Boot scenarios with one broker. Chained scenarios share their machine, which saves a boot."""
 import gzip
-import threading
 import time
 
 from . import checks, container_images, internet, kafka, volume
 from .checks import expect, expect_match
 from .kafka import Client
 from .lab import Lab
-from .machine import PATIENCE, Failed, Machine
+from .machine import PATIENCE, Machine
 from .runner import Skipped, scenario
 
 
@@ -26,11 +22,10 @@ def need_client():
 
 # The life cycle of a single broker
 
-@scenario("first-boot", "a blank volume is formatted, and the broker starts and accepts records")
+@scenario("dev", "the committed file formats a blank volume, and the broker starts and accepts records", fast=True)
 def first_boot(lab):
     need_client()
-    # One CPU leaves a core to the test suites that CI runs meanwhile. It also avoids a kernel crash that occurs under emulation when
-    # one CPU patches code that another CPU runs (see `Machine.alive`).
+    # One CPU avoids a kernel crash that occurs under emulation when one CPU patches code that another CPU runs.
     machine = one_machine(lab, cpus=1)
     machine.attach(lab.volume())
     machine.power_on()
@@ -44,7 +39,7 @@ def first_boot(lab):
     return machine
 
 
-@scenario("reboot", "with the mirror, registry and git server down, the broker starts again with its data intact", after="first-boot")
+@scenario("reboot", "with the mirror, registry and git server down, the broker starts again with its data intact", after="dev")
 def reboot(lab, machine):
     before = checks.facts(machine)
     lab.internet.down = {internet.GIT, internet.SYSTEMS_MANAGER, *internet.REGISTRIES, *lab.mirrors}
@@ -62,7 +57,7 @@ def reboot(lab, machine):
 def shutdown(lab, machine):
     lab.internet.down, seen = {internet.GIT}, len(machine.console())
     machine.out("chattr -R -i /opt/kafka-node; rm -r /opt/kafka-node; systemctl restart kafka-node-boot")
-    machine.wait_for_console("kafka-node: checkout", 3600, since=seen)
+    machine.wait_for_console("kafka-node: checkout", since=seen)
     stops = "docker logs broker 2>&1 | grep -c 'KafkaServer id=1. shut down completed'"
     before = int(machine.out(stops))
     machine.shut_down()
@@ -87,9 +82,7 @@ def missing_volume(lab, machine):
     machine.attach(data)
     machine.wait_for_boot()
     checks.is_up(lab, machine)
-    size = int(machine.out("findmnt -nbro SIZE /data"))
-    if size < 1.8 * volume.SIZE:
-        raise Failed(f"/data was not resized: it is {size} bytes on a volume of {2 * volume.SIZE} bytes")
+    machine.wait_until(lambda: int(machine.out("findmnt -nbro SIZE /data")) > 1.8 * volume.SIZE, "/data to fill the volume")
     checks.records_are_there(lab, machine, machine.records)
     return machine
 
@@ -102,7 +95,7 @@ def other_volume(lab):
     before = other.fingerprint()
     machine.attach(other, "spare1")
     machine.power_on()
-    checks.waits(machine, "no volume is attached as /dev/sdf. Found: .*sdg")
+    checks.waits(machine, "no volume is attached as /dev/sdf. Found: .*(sd|xvd)g")
     expect(other.fingerprint(), before, "the other volume's bytes")
     return machine
 
@@ -114,7 +107,7 @@ def foreign_volume(lab, machine):
         data = lab.volume(state)
         before, seen = data.fingerprint(), len(machine.console())
         machine.attach(data)
-        checks.waits(machine, r"/dev/nvme\dn1 holds other data", seen)
+        checks.waits(machine, r"/dev/(nvme\dn1|xvdf) holds other data", seen)
         machine.out("sync")
         expect(data.fingerprint(), before, f"the bytes of {state.__name__}")
         lab.note(f"rejected: {state.__name__}")
@@ -127,7 +120,7 @@ def late_volume(lab, machine):
     need_client()
     lab.internet.down = {internet.GIT}
     machine.attach(lab.volume(name="/dev/sdf"))
-    machine.wait_for_console("kafka-node: checkout", 3600)
+    machine.wait_for_console("kafka-node: checkout")
     machine.records = checks.write_records(lab, machine)
     steps = checks.status_when_up(machine)["steps"]
     expect([step for step, one in steps.items() if one["state"] != "done"], ["checkout"], "the unfinished steps")
@@ -157,9 +150,28 @@ def replaced_instance(lab, machine):
     return machine
 
 
+@scenario("nvme", "the NVMe controller's device name selects the volume, and udev's link mounts it at the next boot", needs_kernel=True)
+def nvme(lab):
+    machine, other = one_machine(lab, cpus=1, data_first=True), lab.volume(name="/dev/sdg")
+    before = other.fingerprint()
+    machine.attach(other)
+    machine.attach(data := lab.volume(name="/dev/sdf"), "spare1")
+    # Kafka adds nothing here, and would take most of the time.
+    lab.internet.down = set(internet.REGISTRIES)
+    machine.power_on()
+    machine.wait_for_console("kafka-node: start")
+    machine.wait_for_shell()
+    machine.out("systemctl disable kafka-node")
+    machine.reboot()
+    machine.wait_for_shell()
+    machine.wait_until(lambda: machine.out("systemctl is-active data.mount") == "active", "the mount from fstab")
+    expect(machine.out("lsblk -dno SERIAL $(findmnt -no SOURCE /data)"), data.serial, "the volume at /data")
+    expect(other.fingerprint(), before, "the other volume's bytes")
+
+
 scenario("replaced-reboot", "the replacement reboots without a network", after="replaced-instance")(reboot)
-scenario("kraft-first-boot", "KRaft: an unused volume is formatted, and the broker starts and accepts records", profile="kraft-dev")(first_boot)
-scenario("kraft-reboot", "KRaft: a reboot without a network keeps volume and records", after="kraft-first-boot")(reboot)
+scenario("kraft-dev", "KRaft: an unused volume is formatted, and the broker starts and accepts records", profile="kraft-dev")(first_boot)
+scenario("kraft-reboot", "KRaft: a reboot without a network keeps volume and records", after="kraft-dev")(reboot)
 scenario("kraft-replaced", "KRaft: a new instance on the old volume has the same records", after="kraft-reboot")(replaced_instance)
 
 
@@ -204,8 +216,8 @@ def yum(lab: Lab) -> Machine:
     machine = one_machine(lab, user_data=lab.profile.nodes[0].user_data.replace(usual, current), cpus=1)
     machine.attach(lab.volume())
     machine.power_on()
-    machine.wait_for_console("step packages failed: Error: Could not run transaction", 3600)
-    machine.wait_for_agent()
+    machine.wait_for_console("step packages failed: Error: Could not run transaction")
+    machine.wait_for_shell()
     machine.out("systemctl kill --kill-whom=main -s KILL kafka-node-boot")
     checks.wait_until(lambda: machine.out("systemctl show -P NRestarts kafka-node-boot") == "1", PATIENCE, "a restart of the retry loop")
     machine.wait_for_boot()
@@ -225,8 +237,8 @@ def upgraded(lab):
     machine = one_machine(lab, user_data=lab.profile.released_user_data(lab.folder / "released"))
     machine.attach(lab.volume())
     machine.power_on()
-    machine.wait_for_console("kafka-node: verify: done", 3600)
-    machine.wait_for_agent()
+    machine.wait_for_console("kafka-node: verify: done")
+    machine.wait_for_shell()
     machine.records = checks.write_records(lab, machine)
     machine.user_data = machine.node.user_data
     return replaced_instance(lab, machine)
@@ -234,7 +246,7 @@ def upgraded(lab):
 
 # Power failures
 
-@scenario("power-cut", "the node recovers with its records after power failures during the first boot and during writes")
+@scenario("power-cut", "the node recovers with its records after power failures during the first boot and during writes", needs_kernel=True)
 def power_cut(lab):
     need_client()
     machine = one_machine(lab)
@@ -244,7 +256,7 @@ def power_cut(lab):
         machine.wait_for_console(f"kafka-node: {step}")
         if step == "services":
             # The first image pull takes a few seconds to reach the disk; docs/troubleshooting.md describes this limitation.
-            machine.wait_for_agent()
+            machine.wait_for_shell()
             machine.out("sync")
         machine.kill()
         lab.note(f"power cut during step {step}, {time.monotonic() - machine.started:.0f} s after power-on")
@@ -264,61 +276,3 @@ def power_cut(lab):
     checks.is_up(lab, machine)
     checks.records_are_there(lab, machine, records)
     return machine
-
-
-# Three brokers.
-
-@scenario("prod", "three nodes started in reverse order form a quorum; an external client writes 10,000 records with acks=all and reads them back", profile="prod")
-def cluster(lab):
-    need_client()
-    profile = lab.profile
-    machines = [lab.machine(node, slot=slot, cpus=1, data_first=slot == 1) for slot, node in enumerate(profile.nodes)]
-    for machine in reversed(machines):
-        machine.attach(lab.volume())
-        machine.power_on()
-        time.sleep(20)
-    for machine in machines:
-        machine.wait_for_boot()
-    ids = [node.id for node in profile.nodes]
-    for machine in machines:
-        checks.is_up(lab, machine, ids)
-    machines[0].records = checks.write_records(lab, machines[0], count=10000, partitions=6, replicas=3)
-    checks.records_are_there(lab, machines[0], machines[0].records)
-    if not machines[0].node.settings:
-        expect(checks.verify(lab, wait="15m"), [], "failed verify checks")
-    return machines
-
-
-@scenario("prod-replaced", "one of three brokers is killed and replaced during writes; no records are lost and all replicas catch up", after="prod")
-def one_of_three_replaced(lab, machines):
-    profile, victim = lab.profile, machines[1]
-    before = checks.facts(victim)
-    client = Client(profile.release, profile.bootstrap, profile.nodes[0].settings)
-    producer = client.produce("orders", 15000, rate=50, prefix=9)
-    answered = []
-    reader = threading.Thread(target=lambda: answered.append(client.acknowledged(producer, 3600)), daemon=True)
-    reader.start()
-    time.sleep(40)
-    victim.kill()
-    lab.note("killed broker 2 while the producer is running")
-    time.sleep(20)
-    if not victim.node.settings:
-        expect_match("\n".join(checks.verify(lab)), "broker 2", "failed verify checks while the broker is down")
-    victim.new_instance()
-    victim.power_on()
-    victim.wait_for_boot()
-    checks.is_up(lab, victim, [node.id for node in profile.nodes])
-    expect(checks.facts(victim), before, "the volume's files after the replacement")
-    reader.join()
-    values = answered[0][0]
-    lab.note(f"{len(values)} of 15000 records acknowledged during the replacement")
-    if len(values) < 10000:
-        raise Failed(f"only {len(values)} of 15000 records acknowledged: {answered[0][1][-500:]}")
-    checks.wait_until(lambda: all(replicas == in_sync for replicas, in_sync in client.replicas("orders")), 900, "all replicas in sync")
-    lab.note("all replicas are in sync again")
-    checks.records_are_there(lab, machines[0], machines[0].records + values)
-    return machines
-
-
-scenario("kraft-prod", "KRaft: three controllers and three brokers; 10,000 records read back by an external client", profile="kraft-prod")(cluster)
-scenario("kraft-prod-replaced", "KRaft: one of three brokers is killed and replaced during writes; no records are lost", after="kraft-prod")(one_of_three_replaced)

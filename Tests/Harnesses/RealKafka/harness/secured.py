@@ -1,13 +1,23 @@
 """Scenarios for secured clusters."""
 import base64
 import gzip
+import random
 import textwrap
-import threading
 
 from . import checks, security
 from .authority import shared_authority
+from .clusters import check_cluster, start_nodes
+from .profile import settings
 from .runner import scenario
-from .scenarios import cluster, first_boot, need_client, one_machine, replaced_instance
+from .scenarios import first_boot, need_client, one_machine, replaced_instance
+
+# Makes the user-data too large without a bundle.
+PADDING = base64.b32encode(random.Random(1).randbytes(4500)).decode()
+
+
+def secured_options(*services):
+    """There are no companion services, because their stand-ins don't support certificates."""
+    return settings(f"security={{users: {security.USERS}}}", "listeners=[{name: CLIENT, port: 9094}]", f"services=[{', '.join(services)}]")
 
 
 def secured(lab):
@@ -28,15 +38,18 @@ def refuse_at_zookeeper(lab, machine):
 
 def secured_cluster(lab):
     """Three nodes wait for their CA to appear in Parameter Store, and read it with their instance role."""
-    parameter = {lab.profile.nodes[0].AUTHORITY_PARAMETER: shared_authority()}
-    threading.Timer(600, lab.internet.parameters.update, [parameter]).start()
-    machines = cluster(lab)
+    machines = start_nodes(lab)
+    for machine in machines:
+        machine.wait_for_console(r"step keys failed")
+    lab.internet.parameters[lab.profile.nodes[0].AUTHORITY_PARAMETER] = shared_authority()
+    check_cluster(lab, machines)
     security.refuse_strangers(machines[0].clients, "orders", lab.note)
     refuse_at_zookeeper(lab, machines[0])
     return machines
 
 
-@scenario("bundled", "a node waits for its bundle, then starts with the users and steps from it", image="bookworm-aws", profile="kraft-dev bundled")
+@scenario("bundled", "a node waits for its bundle, then starts with the users and steps from it", profile="kraft-dev",
+          options=secured_options("broker") + settings(f"cloud_config={{write_files: [{{path: /etc/padding, content: {PADDING}}}]}}"))
 def bundled(lab):
     need_client()
     machine = one_machine(lab)
@@ -50,8 +63,8 @@ def bundled(lab):
     checks.records_are_there(lab, machine, checks.write_records(lab, machine))
 
 
-for name, profile in [("secured-dev", "kraft-dev secured"), ("secured-zookeeper", "dev secured")]:
-    scenario(name, "unauthorized clients are rejected; an authorized user can write and read", profile=profile)(secured)
+for name, profile, services in [("secured-dev", "kraft-dev", ["broker"]), ("secured-zookeeper", "dev", ["zookeeper", "broker"])]:
+    scenario(name, "unauthorized clients are rejected; an authorized user can write and read", profile=profile, options=secured_options(*services))(secured)
     scenario(f"{name}-replaced", "after a replacement on the same volume, existing client credentials still work", after=name)(replaced_instance)
-scenario("secured-prod", "three nodes wait for their CA, form a quorum over TLS and reject unauthorized clients", image="bookworm-aws",
-         profile="kraft-prod secured")(secured_cluster)
+scenario("secured-prod", "three nodes wait for their CA, form a quorum over TLS and reject unauthorized clients", profile="kraft-prod",
+         options=secured_options("broker"))(secured_cluster)

@@ -1,4 +1,4 @@
-"""Data volumes, backed by files and attached as NVMe disks, with the kinds of content that a node may find on them."""
+"""Data volumes, backed by files and attached as NVMe disks or loop devices, with the kinds of content that a node may find on them."""
 import hashlib
 import pathlib
 import random
@@ -22,7 +22,7 @@ class Volume:
     def __init__(self, folder, name="sdf", id=None):
         Volume.count += 1
         prefix = PREFIXES[name]
-        self.id = id
+        self.id, self.xen_name = id, "xvd" + name[-1]
         self.serial = id.replace("-", "") if id else f"{prefix}{Volume.count:0{20 - len(prefix)}x}"
         self.path = pathlib.Path(folder, self.serial)
         self.path.touch()

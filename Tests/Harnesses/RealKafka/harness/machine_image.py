@@ -1,26 +1,25 @@
-"""Builds the Debian disk images that the machines boot, and keeps them in the cache.
+"""Builds the Debian images that the machines boot, and keeps them in the cache.
 
-An image is what Debian's own cloud image is to a node: cloud-init, systemd, a GPT root disk that grows. The kernel is
-loaded by QEMU, so there is no boot loader. `bare` images lack what kafka-node installs by itself; `aws` ones have the AWS
-CLI, as Amazon's own, since an emulated machine takes ten minutes to install it. Docker has Compose on Debian 13 alone.
+An image is a directory tree with what a node gets from its AMI: cloud-init, systemd, the AWS CLI. Containers boot the tree, and QEMU boots
+a disk that is made from it. `bare` images lack what kafka-node installs by itself. Docker has Compose on Debian 13 alone.
 The `yum` image differs from Debian in some of the ways that Amazon Linux 2023 does; see `replace_apt_with_yum`.
 """
 import hashlib
-import json
+import os
 import pathlib
 import shutil
 import sys
-import uuid
 
 from .authority import authority
 from .places import cache, guest, sh
 
 ROOT_SIZE = 3 << 30
+PARTITION = "6b6b6b6b-0000-4000-8000-000000000001"
 PACKAGES = """apparmor ca-certificates cloud-guest-utils cloud-init curl dbus e2fsprogs fdisk iproute2 kmod
     libnss-resolve linux-image-cloud-amd64 netbase netplan.io openssh-server procps python3 qemu-guest-agent sudo
     systemd systemd-resolved systemd-sysv tzdata udev""".split()
 NODE_PACKAGES = "docker.io git iptables nvme-cli xfsprogs".split()
-KINDS = {"": NODE_PACKAGES, "aws": [*NODE_PACKAGES, "awscli"], "bare": [], "yum": [*NODE_PACKAGES, "gawk"]}
+KINDS = {"": [*NODE_PACKAGES, "awscli"], "bare": [], "yum": [*NODE_PACKAGES, "gawk"]}
 # The files that the `yum` image lacks until guest/yum installs them, by RPM package name.
 WITHHELD = {
     "diffutils": ["usr/bin/cmp"],
@@ -43,7 +42,7 @@ apt: {preserve_sources_list: true}
 
 
 def image(name):
-    """Returns the folder of an image, such as `bookworm` or `bookworm-bare`, built unless the cache has it."""
+    """Returns the tree of an image, such as `bookworm` or `bookworm-bare`, built unless the cache has it."""
     place = folder(name)
     if not place.exists():
         print(f"building the image {name}, which takes a few minutes", file=sys.stderr, flush=True)
@@ -53,9 +52,9 @@ def image(name):
         part = place.with_suffix(".part")
         shutil.rmtree(part, ignore_errors=True)
         part.mkdir(parents=True)
-        build(name, part)
+        build(name, part / "tree")
         part.rename(place)
-    return place
+    return place / "tree"
 
 
 def folder(name):
@@ -71,10 +70,8 @@ def mirrors():
     return main, main.removesuffix("/debian") + "/debian-security"
 
 
-def build(name, folder):
-    """Makes disk.qcow2, vmlinuz and image.json in the folder."""
+def build(name, tree):
     suite, _, kind = name.partition("-")
-    tree = folder / "tree"
     packages = PACKAGES + SUITES[suite] + KINDS[kind]
     if suite == "trixie" and kind != "bare":
         packages = packages + ["docker-cli", "docker-compose"]
@@ -82,21 +79,10 @@ def build(name, folder):
     sh("mmdebstrap", "--mode=root", "--variant=minbase", "--include=" + ",".join(packages), "--aptopt=Acquire::Languages \"none\"", "--aptopt=Acquire::Retries \"5\"",
        "--dpkgopt=force-unsafe-io", "--dpkgopt=path-exclude=/usr/share/man/*", "--dpkgopt=path-exclude=/usr/share/locale/*",
        "--dpkgopt=path-exclude=/usr/share/doc/*", suite, tree, f"deb {main} {suite} main", f"deb {main} {suite}-updates main",
-       f"deb {security} {suite}-security main")
+       f"deb {security} {suite}-security main", env=os.environ | {"INITRD": "No"})
     furnish(tree)
     if kind == "yum":
         replace_apt_with_yum(tree)
-    kernel = max(tree.glob("boot/vmlinuz-*"))
-    shutil.copy(kernel, folder / "vmlinuz")
-    partition = str(uuid.uuid4())
-    (tree / "etc/fstab").write_text(f"PARTUUID={partition} / ext4 rw,discard,errors=remount-ro,x-systemd.growfs 0 1\n")
-    write_disk(tree, folder / "disk.raw", partition)
-    sh("qemu-img", "convert", "-O", "qcow2", folder / "disk.raw", folder / "disk.qcow2")
-    versions = sh("dpkg-query", f"--admindir={tree}/var/lib/dpkg", "-W", "-f=${Package} ${Version}\n")
-    (folder / "image.json").write_text(json.dumps({"partition": partition, "versions": dict(
-        line.split(" ") for line in versions.splitlines())}))
-    (folder / "disk.raw").unlink()
-    shutil.rmtree(tree)
 
 
 def furnish(tree):
@@ -117,6 +103,10 @@ def furnish(tree):
     for leftover in [*tree.glob("etc/ssh/ssh_host_*"), *tree.glob("etc/apt/apt.conf.d/99mmdebstrap"), *tree.glob("var/lib/dbus/machine-id")]:
         leftover.unlink()
     shutil.rmtree(tree / "var/lib/cloud", ignore_errors=True)
+    (tree / "etc/fstab").write_text(f"PARTUUID={PARTITION} / ext4 rw,discard,errors=remount-ro,x-systemd.growfs 0 1\n")
+    # The AWS CLI uses its own CA bundle unless it is configured to use the system's.
+    (tree / "root/.aws").mkdir()
+    (tree / "root/.aws/config").write_text("[default]\nca_bundle = /etc/ssl/certs/ca-certificates.crt\n")
     (tree / "var/log/journal").mkdir(exist_ok=True)
 
 
@@ -141,9 +131,21 @@ def replace_apt_with_yum(tree: pathlib.Path) -> None:
     unit.write_text(unit.read_text().replace("After=multi-user.target\n", ""))
 
 
-def write_disk(tree, disk, partition):
-    """A GPT disk with the tree as ext4 in its one partition."""
-    with open(disk, "wb") as file:
-        file.truncate(ROOT_SIZE)
-    sh("sfdisk", "--quiet", disk, input=f"label: gpt\nstart=1MiB, type=linux, uuid={partition}, name=root\n")
-    sh("mke2fs", "-q", "-t", "ext4", "-b", "4096", "-d", tree, "-E", f"offset={1 << 20}", disk, str((ROOT_SIZE - (3 << 20)) // 4096))
+def kernel(tree):
+    """QEMU loads the kernel itself, so an image needs neither a boot loader nor an initramfs."""
+    return max(tree.glob("boot/vmlinuz-*"))
+
+
+def disk(tree):
+    """Returns a GPT disk with the tree as ext4 in its one partition, built unless the cache has it."""
+    path = tree.with_name("disk.qcow2")
+    if not path.exists():
+        raw, part = path.with_suffix(".raw"), path.with_suffix(".part")
+        with open(raw, "wb") as file:
+            file.truncate(ROOT_SIZE)
+        sh("sfdisk", "--quiet", raw, input=f"label: gpt\nstart=1MiB, type=linux, uuid={PARTITION}, name=root\n")
+        sh("mke2fs", "-q", "-t", "ext4", "-b", "4096", "-d", tree, "-E", f"offset={1 << 20}", raw, (ROOT_SIZE - (3 << 20)) // 4096)
+        sh("qemu-img", "convert", "-O", "qcow2", raw, part)
+        raw.unlink()
+        part.rename(path)
+    return path

@@ -1,0 +1,113 @@
+"""The README of the committed cluster `asg`, followed against a local AWS API whose instances are machines of the lab."""
+import base64
+import contextlib
+import re
+import threading
+
+from . import checks, local_api
+from .clusters import check_cluster, check_return, write_more
+from .machine import Failed
+from .network import REGION
+from .places import sh
+from .profile import replaced
+from .runner import Skipped, scenario
+from .scenarios import need_client
+
+
+def recipe(readme: str) -> str:
+    """The commands of the README's steps before the check, which needs Systems Manager."""
+    return "".join(re.findall(r"^    (.*\n)", re.split(r"\*\*Step \d+: (?:Network|Check)\.", readme)[1], re.M))
+
+
+class Account:
+    """An AWS account with the recipe's resources. Its attachments and DNS records take effect in the lab."""
+
+    def __init__(self, lab):
+        if not local_api.MOTO:
+            raise Skipped(local_api.MISSING)
+        self.lab, self.directory, files = lab, lab.profile.folder.parent, lab.profile.folder / "asg"
+        self.api = local_api.LocalAPI(self.directory / "api", REGION, "asg")
+        lab.internet.aws_port = self.api.port
+        vpc = self.api.aws("ec2 describe-vpcs", "Vpcs[0].VpcId")
+        self.zone = self.api.aws(f"route53 create-hosted-zone --name example.internal --caller-reference asg --vpc VPCRegion={REGION},VPCId={vpc} "
+                                 "--hosted-zone-config PrivateZone=true", "HostedZone.Id").rpartition("/")[2]
+        self.placeholder = lab.profile.nodes[0].HOSTED_ZONE
+        for path in (files / "README.md", files / "iam/policy.json"):
+            path.write_text(path.read_text().replace(self.placeholder, self.zone))
+        # moto has none of AWS's images.
+        template = files / "brokers/launch-template.json"
+        template.write_text(re.sub(r'resolve:ssm:[^"]+', local_api.IMAGE, template.read_text()))
+        # The recipe waits for IAM to propagate the role, which is immediate here.
+        self.shell("sleep() { :; }\n" + recipe((files / "README.md").read_text()))
+        rows = self.api.rows("ec2 describe-volumes --filters Name=tag-key,Values=kafka-broker-id", "Volumes[].[VolumeId]")
+        self.volumes = {volume: lab.volume(id=volume) for (volume,) in rows}
+
+    def shell(self, commands: str) -> str:
+        return sh("bash", "-euo", "pipefail", "-c", commands, cwd=self.directory, env=self.api.environment).strip()
+
+    def start(self, node, slot):
+        """Starts a machine as the group's instance in the node's zone. The node must then find out that it is this broker."""
+        instance = self.api.aws("ec2 describe-instances --filters Name=instance-state-name,Values=running",
+                                f"Reservations[].Instances[?Placement.AvailabilityZone=='{node.zone}'][].InstanceId")
+        encoded = self.api.aws(f"ec2 describe-instance-attribute --instance-id {instance} --attribute userData", "UserData.Value")
+        user_data = replaced(node.for_lab(base64.b64decode(encoded)), self.placeholder.encode(), self.zone.encode())
+        machine = self.lab.machine(node, slot, user_data, cpus=1, has_record=False)
+        machine.new_instance(instance)
+        self.lab.internet.aws_callers[machine.address] = f"node|{self.api.lab}/denied-calls|{instance}"
+        machine.power_on()
+        return machine
+
+    @contextlib.contextmanager
+    def followed(self):
+        """Applies what the nodes change in the account to the lab."""
+        done = threading.Event()
+
+        def follow():
+            while not done.wait(2):
+                self.apply()
+        follower = threading.Thread(target=follow, daemon=True)
+        follower.start()
+        try:
+            yield
+        finally:
+            done.set()
+            follower.join()
+            if self.api.denials:
+                raise Failed(self.api.denials)
+
+    def apply(self) -> None:
+        attached = dict(self.api.rows("ec2 describe-volumes --filters Name=tag-key,Values=kafka-broker-id", "Volumes[].Attachments[].[InstanceId, VolumeId]"))
+        for machine in self.lab.machines:
+            # The node would retry a denied call until the boot times out.
+            if self.api.denials:
+                machine.kill()
+            elif machine.instance_id in attached and not machine.volumes:
+                volume = self.volumes[attached[machine.instance_id]]
+                # In QEMU, the guest's `nvme` derives the device name from the serial, which the local API chose at random.
+                machine.out(f"sed -i 's/vol0f[*]/{volume.serial}/' /usr/local/sbin/nvme")
+                machine.attach(volume)
+        records = self.api.rows(f"route53 list-resource-record-sets --hosted-zone-id {self.zone}", "ResourceRecordSets[?Type=='A'].[Name, ResourceRecords[0].Value]")
+        self.lab.network.resolve({name.rstrip("."): address for name, address in records})
+
+
+@scenario("asg", "three instances of the committed gzip file claim their volumes, take their ids from them, and write their DNS records", profile="asg",
+          fast=True)
+def asg(lab):
+    need_client()
+    account = Account(lab)
+    with account.followed():
+        return account, check_cluster(lab, [account.start(node, slot) for slot, node in enumerate(lab.profile.nodes)])
+
+
+@scenario("asg-replaced", "the group's next instance has another address, and takes over volume, id, host name and records", after="asg", fast=True)
+def asg_replaced(lab, state):
+    account, (first, old, _) = state
+    before = checks.facts(old)
+    old.shut_down()
+    values = write_more(lab, first)
+    account.shell(f"aws autoscaling terminate-instance-in-auto-scaling-group --instance-id {old.instance_id} --no-should-decrement-desired-capacity")
+    with account.followed():
+        machine = account.start(old.node, slot=3)
+        if machine.instance_id == old.instance_id:
+            raise Failed("the group launched no new instance")
+        check_return(lab, machine, before, values)

@@ -1,0 +1,133 @@
+"""Boot scenarios with three brokers."""
+import re
+import shlex
+import threading
+import time
+
+from . import checks
+from .checks import expect, expect_match
+from .kafka import Client
+from .machine import Failed
+from .profile import settings
+from .runner import scenario
+from .scenarios import need_client
+
+
+def start_nodes(lab):
+    """Starts a machine with a blank volume for each node, in reverse order."""
+    need_client()
+    machines = [lab.machine(node, slot=slot, cpus=1, data_first=slot == 1) for slot, node in enumerate(lab.profile.nodes)]
+    for machine in reversed(machines):
+        machine.attach(lab.volume())
+        machine.power_on()
+    return machines
+
+
+def check_cluster(lab, machines):
+    for machine in machines:
+        machine.wait_for_boot()
+    for machine in machines:
+        checks.is_up(lab, machine, [node.id for node in lab.profile.nodes])
+    machines[0].records = checks.write_records(lab, machines[0], count=10000, partitions=6, replicas=3)
+    checks.records_are_there(lab, machines[0], machines[0].records)
+    if not machines[0].node.settings:
+        expect(checks.verify(lab, wait="5m"), [], "failed verify checks")
+    return machines
+
+
+def check_return(lab, machine, facts, values):
+    """Checks that a broker is back with the files that it had, and that its replicas catch up with what was written meanwhile."""
+    machine.wait_for_boot()
+    checks.is_up(lab, machine, [node.id for node in lab.profile.nodes])
+    expect(checks.facts(machine), facts, "the volume's files")
+    client = Client(lab.profile.release, machine.node.bootstrap, machine.node.settings)
+    machine.wait_until(lambda: all(replicas == in_sync for replicas, in_sync in client.replicas("orders")), "all replicas to be in sync")
+    checks.records_are_there(lab, machine, values)
+
+
+def write_more(lab, machine):
+    """Writes to the existing topic; returns the values of all its records."""
+    return machine.records + Client(lab.profile.release, machine.node.bootstrap).write("orders", 300, prefix=10)
+
+
+@scenario("prod", "the three committed files form a quorum; an external client writes 10,000 records with acks=all and reads them back", profile="prod",
+          fast=True)
+def cluster(lab):
+    return check_cluster(lab, start_nodes(lab))
+
+
+@scenario("prod-reboot", "one of three nodes reboots while the others accept records; it returns with its data and catches up", after="prod", fast=True)
+def one_of_three_rebooted(lab, machines):
+    before = checks.facts(machines[1])
+    machines[1].shut_down("reboot")
+    machines[0].records = write_more(lab, machines[0])
+    machines[1].power_on()
+    check_return(lab, machines[1], before, machines[0].records)
+    return machines
+
+
+@scenario("prod-replaced", "one of three brokers is killed and replaced during writes; no records are lost and all replicas catch up", after="prod-reboot")
+def one_of_three_replaced(lab, machines):
+    profile, victim = lab.profile, machines[1]
+    before = checks.facts(victim)
+    client = Client(profile.release, profile.bootstrap, profile.nodes[0].settings)
+    producer = client.produce("orders", 15000, rate=50, prefix=9)
+    answered = []
+    reader = threading.Thread(target=lambda: answered.append(client.acknowledged(producer, 3600)), daemon=True)
+    reader.start()
+    time.sleep(40)
+    victim.kill()
+    lab.note("killed broker 2 while the producer is running")
+    time.sleep(20)
+    if not victim.node.settings:
+        expect_match("\n".join(checks.verify(lab)), "broker 2", "failed verify checks while the broker is down")
+    victim.new_instance()
+    victim.power_on()
+    reader.join()
+    values = answered[0][0]
+    lab.note(f"{len(values)} of 15000 records acknowledged during the replacement")
+    if len(values) < 10000:
+        raise Failed(f"only {len(values)} of 15000 records acknowledged: {answered[0][1][-500:]}")
+    check_return(lab, victim, before, machines[0].records + values)
+    return machines
+
+
+scenario("kraft-prod", "KRaft: three controllers and three brokers; 10,000 records read back by an external client", profile="kraft-prod")(cluster)
+scenario("kraft-prod-replaced", "KRaft: one of three brokers is killed and replaced during writes; no records are lost", after="kraft-prod")(one_of_three_replaced)
+scenario("init", "the three nodes of the profile that `init` writes form a quorum and accept records", profile="orders",
+         options=settings("delivery=[launch-template]"))(cluster)
+
+
+# cluster.sh runs this on a node. In the first attempt, it can't disable unclean elections again.
+ELECTION = """
+. /etc/kafka-node/node.env; . /etc/kafka-node/support.sh; {functions}
+(eval "$(declare -f tool | sed '1s/tool/real_tool/')"; tool() {{ [[ $* != *--delete-config* ]] && real_tool "$@"; }}; elect_leaders 1) || true
+elect_leaders 1 && [[ $(broker_defaults --describe) != *unclean.leader.election.enable=true* ]]
+"""
+
+
+def lost_volume(lab, machines):
+    first, *others = machines
+    for machine in reversed(others):
+        machine.shut_down()
+    first.kill()
+    first.new_instance()
+    first.attach(lab.volume())
+    for machine in others:
+        machine.power_on()
+    for machine in others:
+        machine.wait_for_console("kafka-node: schemas|kafka-node: services")
+    script = (lab.profile.folder / lab.profile.name / "cluster.sh").read_text()
+    functions = re.search(r"^# BEGIN node.*?^# END node", script, re.M | re.S)[0]
+    status, said = others[0].run(f"BROKERS='1 2 3' RELEASE={lab.profile.release} bash -euo pipefail -c {shlex.quote(ELECTION.format(functions=functions))}")
+    expect(status, 0, f"the election ({said[-500:]})")
+    first.power_on()
+    first.wait_for_boot()
+    checks.sees_brokers(lab, first.node, [1, 2, 3])
+    checks.records_are_there(lab, first, first.records)
+
+
+for name, profile, options in [("zookeeper", "prod", []), ("kraft", "kraft-prod", settings("release=7.9.0"))]:
+    scenario(f"{name}-cluster", "three nodes of a release that can elect a broker with a blank volume", profile=profile, options=options)(cluster)
+    scenario(f"{name}-lost-volume", "the last in-sync replica loses its volume; cluster.sh's election among the others keeps the records",
+             after=f"{name}-cluster")(lost_volume)
