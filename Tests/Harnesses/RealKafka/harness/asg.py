@@ -11,7 +11,6 @@ from .network import REGION
 from .places import sh
 from .profile import replaced
 from .runner import Skipped, scenario
-from .scenarios import need_client
 
 
 def recipe(readme: str) -> str:
@@ -93,7 +92,7 @@ class Account:
 @scenario("asg", "three instances of the committed gzip file claim their volumes, take their ids from them, and write their DNS records", profile="asg",
           fast=True)
 def asg(lab):
-    need_client()
+    checks.need_client()
     account = Account(lab)
     with account.followed():
         return account, check_cluster(lab, [account.start(node, slot) for slot, node in enumerate(lab.profile.nodes)])

@@ -4,9 +4,11 @@ import re
 import subprocess
 import time
 
+from . import kafka
 from .kafka import Client
 from .machine import PATIENCE, Failed, Machine
 from .places import checkout, program
+from .runner import Skipped
 from .security import give_keys
 from .volume import cluster_uuid
 
@@ -19,6 +21,11 @@ def expect(actual, expected, what):
 def expect_match(text, pattern, what):
     if not re.search(pattern, text, re.M):
         raise Failed(f"{what}: no match for {pattern!r} in {text[-1500:]!r}")
+
+
+def need_client():
+    if not kafka.available():
+        raise Skipped("no Kafka client on this machine: put Kafka's tools on PATH")
 
 
 def status_when_up(machine: Machine) -> dict:

@@ -10,12 +10,11 @@ from .kafka import Client
 from .machine import Failed
 from .profile import settings
 from .runner import scenario
-from .scenarios import need_client
 
 
 def start_nodes(lab):
     """Starts a machine with a blank volume for each node, in reverse order."""
-    need_client()
+    checks.need_client()
     machines = [lab.machine(node, slot=slot, cpus=1, data_first=slot == 1) for slot, node in enumerate(lab.profile.nodes)]
     for machine in reversed(machines):
         machine.attach(lab.volume())

@@ -40,8 +40,9 @@ class Lab:
             self.internet.images = container_images.images_for([node.compose for node in self.profile.nodes], self.is_emulated)
             profile.publish_repository(self.profile.nodes[0], self.internet.repositories)
 
-    def machine(self, node, slot=0, user_data=None, has_record=True, **options):
-        """Creates a machine from the scenario's image. With `has_record`, the node's host name resolves to it."""
+    def machine(self, node=None, slot=0, user_data=None, has_record=True, **options):
+        """Creates a machine for a node, by default the first. With `has_record`, the node's host name resolves to it."""
+        node = node or self.profile.nodes[0]
         machine = self.kind(self, slot, self.image, user_data or node.user_data, **options)
         machine.node = node
         self.machines.append(machine)

@@ -9,7 +9,7 @@ from .machine import Machine
 from .places import has_kafka_runtime
 from .profile import settings
 from .runner import scenario
-from .scenarios import first_boot, need_client, one_machine
+from .scenarios import first_boot
 
 # A package, one of its settings files, and a command that needs both.
 ADDITIONS = "{packages: [wget], write_files: [{path: /etc/wgetrc, content: output_document = /root/from-runcmd}], runcmd: [wget -q -t 1 localhost:8081 || true]}"
@@ -36,8 +36,8 @@ def register_schema(machine: Machine) -> int | None:
 @scenario("quickstart", "the committed file boots in 2 GiB with no DNS record and no role, is healthy, and accepts records and a schema",
           profile="quickstart", fast=True)
 def quickstart(lab: Lab) -> Machine:
-    need_client()
-    machine = one_machine(lab, cpus=1, memory=2048, has_role=False)
+    checks.need_client()
+    machine = lab.machine(cpus=1, memory=2048, has_role=False)
     machine.attach(lab.volume())
     boot_by_address(lab, machine)
     machine.records = checks.write_records(lab, machine)

@@ -126,8 +126,6 @@ class Profile:
 
     def render(self, *options):
         self.arguments = [self.source, *options]
-        # Remove the previous output, so that this render is not checked as a change to an existing cluster.
-        shutil.rmtree(self.folder / self.name, ignore_errors=True)
         sh(program, "render", *self.arguments, "--output", self.folder, cwd=checkout)
         return self.read_nodes()
 

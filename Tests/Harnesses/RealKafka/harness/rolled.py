@@ -69,10 +69,13 @@ class Amazon:
                     lines = [f"Host {address}\nHostName {self.machines[one].address}\n" for one, (_, address) in self.instances.items()]
                     (self.folder / "config").write_text("".join(lines) + f"Host *\nIdentityFile {self.folder}/key\nUserKnownHostsFile /dev/null\n")
                     if before:
-                        machine.new_instance()
+                        machine.new_instance(now[0])
                         machine.power_on()
                         machine.wait_for_shell()
                         self.admit(machine)
+                    else:
+                        # The machine was started before its instance, and cluster.sh compares the ids.
+                        machine.out(f"echo {now[0]} > /var/lib/cloud/data/instance-id")
 
     def cluster(self, *words, until=None):
         """Runs cluster.sh, which must succeed, or print `until` if that is given. Its progress is written to the report."""

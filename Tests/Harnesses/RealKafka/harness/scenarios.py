@@ -2,7 +2,7 @@
 import gzip
 import time
 
-from . import checks, container_images, internet, kafka, volume
+from . import checks, container_images, internet, volume
 from .checks import expect, expect_match
 from .kafka import Client
 from .lab import Lab
@@ -10,23 +10,13 @@ from .machine import PATIENCE, Machine
 from .runner import Skipped, scenario
 
 
-def one_machine(lab, **options):
-    """A machine for the profile's first broker."""
-    return lab.machine(lab.profile.nodes[0], **options)
-
-
-def need_client():
-    if not kafka.available():
-        raise Skipped("no Kafka client on this machine: put Kafka's tools on PATH")
-
-
 # The life cycle of a single broker
 
 @scenario("dev", "the committed file formats a blank volume, and the broker starts and accepts records", fast=True)
 def first_boot(lab):
-    need_client()
+    checks.need_client()
     # One CPU avoids a kernel crash that occurs under emulation when one CPU patches code that another CPU runs.
-    machine = one_machine(lab, cpus=1)
+    machine = lab.machine(cpus=1)
     machine.attach(lab.volume())
     machine.power_on()
     machine.wait_for_boot()
@@ -91,7 +81,7 @@ def missing_volume(lab, machine):
 
 @scenario("other-volume", "a blank volume with a different device name is left untouched, and the node reports what it is waiting for")
 def other_volume(lab):
-    machine, other = one_machine(lab, cpus=1), lab.volume(name="/dev/sdg")
+    machine, other = lab.machine(cpus=1), lab.volume(name="/dev/sdg")
     before = other.fingerprint()
     machine.attach(other, "spare1")
     machine.power_on()
@@ -117,7 +107,7 @@ def foreign_volume(lab, machine):
 
 @scenario("late-volume", "a volume attached to a waiting node is used, and the broker starts even though the git server is down", after="foreign-volume")
 def late_volume(lab, machine):
-    need_client()
+    checks.need_client()
     lab.internet.down = {internet.GIT}
     machine.attach(lab.volume(name="/dev/sdf"))
     machine.wait_for_console("kafka-node: checkout")
@@ -152,7 +142,7 @@ def replaced_instance(lab, machine):
 
 @scenario("nvme", "the NVMe controller's device name selects the volume, and udev's link mounts it at the next boot", needs_kernel=True)
 def nvme(lab):
-    machine, other = one_machine(lab, cpus=1, data_first=True), lab.volume(name="/dev/sdg")
+    machine, other = lab.machine(cpus=1, data_first=True), lab.volume(name="/dev/sdg")
     before = other.fingerprint()
     machine.attach(other)
     machine.attach(data := lab.volume(name="/dev/sdf"), "spare1")
@@ -179,7 +169,7 @@ scenario("kraft-replaced", "KRaft: a new instance on the old volume has the same
 
 @scenario("debian-13", "Debian 13 with its own Compose; KRaft; gzip'd user-data", image="trixie", profile="kraft-dev")
 def debian_13(lab):
-    machine = one_machine(lab, user_data=gzip.compress(lab.profile.nodes[0].user_data, mtime=0))
+    machine = lab.machine(user_data=gzip.compress(lab.profile.nodes[0].user_data, mtime=0))
     machine.attach(lab.volume())
     machine.power_on()
     machine.wait_for_boot()
@@ -191,7 +181,7 @@ def debian_13(lab):
           image="bookworm-bare")
 def bare_image(lab):
     pasted = lab.profile.nodes[0].user_data.replace(b"\n", b"\r\n") + b"\r\n"
-    machine = one_machine(lab, user_data=pasted)
+    machine = lab.machine(user_data=pasted)
     machine.attach(lab.volume())
     lab.internet.down = set(lab.mirrors)
     machine.power_on()
@@ -206,14 +196,14 @@ def bare_image(lab):
 @scenario("yum", "without apt, yum installs Docker at the second attempt; Docker first starts after the mount, with a current Compose; "
           "the retry loop survives being killed", image="bookworm-yum")
 def yum(lab: Lab) -> Machine:
-    need_client()
+    checks.need_client()
     compose = container_images.current_compose()
     if not compose or not lab.internet.images:
         raise Skipped("needs micromamba, which installs Compose, and Kafka's jars: make kafka-runtime")
     images = [container_images.compose_image(), container_images.compose_image(compose)]
     lab.internet.images |= images[1]
     usual, current = (image[container_images.COMPOSE].digest.encode() for image in images)
-    machine = one_machine(lab, user_data=lab.profile.nodes[0].user_data.replace(usual, current), cpus=1)
+    machine = lab.machine(user_data=lab.profile.nodes[0].user_data.replace(usual, current), cpus=1)
     machine.attach(lab.volume())
     machine.power_on()
     machine.wait_for_console("step packages failed: Error: Could not run transaction")
@@ -233,8 +223,8 @@ def yum(lab: Lab) -> Machine:
 
 @scenario("upgraded", "replacing a node from an earlier release keeps its file system, meta.properties, passwords and records", image="trixie")
 def upgraded(lab):
-    need_client()
-    machine = one_machine(lab, user_data=lab.profile.released_user_data(lab.folder / "released"))
+    checks.need_client()
+    machine = lab.machine(user_data=lab.profile.released_user_data(lab.folder / "released"))
     machine.attach(lab.volume())
     machine.power_on()
     machine.wait_for_console("kafka-node: verify: done")
@@ -248,8 +238,8 @@ def upgraded(lab):
 
 @scenario("power-cut", "the node recovers with its records after power failures during the first boot and during writes", needs_kernel=True)
 def power_cut(lab):
-    need_client()
-    machine = one_machine(lab)
+    checks.need_client()
+    machine = lab.machine()
     machine.attach(lab.volume())
     for step in ("packages", "mount", "secrets", "services"):
         machine.power_on()

@@ -9,7 +9,7 @@ from .authority import shared_authority
 from .clusters import check_cluster, start_nodes
 from .profile import settings
 from .runner import scenario
-from .scenarios import first_boot, need_client, one_machine, replaced_instance
+from .scenarios import first_boot, replaced_instance
 
 # Makes the user-data too large without a bundle.
 PADDING = base64.b32encode(random.Random(1).randbytes(4500)).decode()
@@ -51,8 +51,8 @@ def secured_cluster(lab):
 @scenario("bundled", "a node waits for its bundle, then starts with the users and steps from it", profile="kraft-dev",
           options=secured_options("broker") + settings(f"cloud_config={{write_files: [{{path: /etc/padding, content: {PADDING}}}]}}"))
 def bundled(lab):
-    need_client()
-    machine = one_machine(lab)
+    checks.need_client()
+    machine = lab.machine()
     machine.attach(lab.volume())
     machine.power_on()
     machine.wait_for_console("step bundle failed: the bundle is missing")
