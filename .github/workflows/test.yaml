@@ -32,14 +32,36 @@ jobs:
           restore-keys: kafka-jars-
       - run: make dist-test test-all PROGRAM=.build/unpacked/bin/kafka-cloud-init
       - run: Scripts/check-skips --allow .github/allowed-skips.txt .build/lint.log .build/test.log .build/test-slow.log
+  contributor:
+    # The runner's user is not root, and has sudo.
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    env:
+      SWIFT: 6.3.1
+    steps:
+      - uses: actions/checkout@v4
+      - name: Install Swift
+        run: |
+          curl --fail --silent --show-error --location --retry 3 \
+            "https://download.swift.org/swift-$SWIFT-release/ubuntu2404/swift-$SWIFT-RELEASE/swift-$SWIFT-RELEASE-ubuntu24.04.tar.gz" |
+            tar --extract --gzip --directory "$RUNNER_TEMP"
+          echo "$RUNNER_TEMP/swift-$SWIFT-RELEASE-ubuntu24.04/usr/bin" >> "$GITHUB_PATH"
+      - run: make render && git diff --exit-code
+      - run: make test
+  # Without Kafka's jars, the node pulls Confluent's images and checks out the real repository, so its user-data is unedited.
   boot:
     runs-on: ubuntu-24.04
     container:
       image: swift:6.3-bookworm
-      # For network namespaces, tap devices and /dev/kvm.
-      options: --privileged
-    timeout-minutes: 90
+      # For systemd-nspawn, and for a control group that limits the machine's memory.
+      options: --privileged --cgroupns=host
+      # As in the job `test`, for loop devices and overlays.
+      volumes:
+        - /dev:/dev
+        - /var/tmp:/var/tmp
+    timeout-minutes: 45
     env:
+      XDG_CACHE_HOME: /var/tmp/cache
       # For the console clients that write and read records from outside the machines.
       KAFKA_VERSION: 3.9.1
     steps:
@@ -52,7 +74,7 @@ jobs:
             "https://archive.apache.org/dist/kafka/$KAFKA_VERSION/kafka_2.13-$KAFKA_VERSION.tgz"
           tar --extract --file /tmp/kafka.tgz --directory /opt
           echo "/opt/kafka_2.13-$KAFKA_VERSION/bin" >> "$GITHUB_PATH"
-      - run: make boot-test SCENARIOS=fast
+      - run: make boot-test SCENARIOS=quickstart
       - run: Scripts/check-skips .build/boot-test.log
       - if: failure()
         uses: actions/upload-artifact@v4

@@ -4,6 +4,7 @@ It looks like a Xen instance, whose volumes are /dev/xvdf and so on: those need 
 """
 import os
 import pathlib
+import signal
 import subprocess
 import time
 
@@ -13,7 +14,7 @@ from .places import guest, sh
 
 
 class ContainerMachine(Machine):
-    boot_time = 420
+    boot_time = 600
 
     def create_root(self):
         self.root = self.folder / self.instance_id
@@ -44,7 +45,7 @@ class ContainerMachine(Machine):
         """Kills all processes at once. Unlike in a power failure, what they have written is not lost."""
         if self.is_on:
             if leader := self.leader():
-                os.kill(leader, 9)
+                os.kill(leader, signal.SIGKILL)
             else:
                 self.process.kill()
             self.process.wait()

@@ -1,7 +1,7 @@
 """Builds the Debian images that the machines boot, and keeps them in the cache.
 
 An image is a directory tree with what a node gets from its AMI: cloud-init, systemd, the AWS CLI. Containers boot the tree, and QEMU boots
-a disk that is made from it. `bare` images lack what kafka-node installs by itself. Docker has Compose on Debian 13 alone.
+a disk that is made from it. `bare` images lack what kafka-node installs. Docker has Compose on Debian 13 alone.
 The `yum` image differs from Debian in some of the ways that Amazon Linux 2023 does; see `replace_apt_with_yum`.
 """
 import hashlib
@@ -86,7 +86,7 @@ def build(name, tree):
 
 
 def furnish(tree):
-    """What an EC2 image has and a fresh tree lacks, and the authority that the stand-ins' certificate comes from."""
+    """What an EC2 image has and a fresh tree lacks, and the CA of the stand-ins' certificate."""
     def chroot(*command):
         sh("chroot", tree, "/usr/bin/env", "-i", "PATH=/usr/sbin:/usr/bin:/sbin:/bin", *command)
     shutil.copy(authority(), tree / "usr/local/share/ca-certificates/boot-test.crt")
