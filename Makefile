@@ -55,7 +55,7 @@ boot-test: plain boot-tools ## boot the user-data under systemd-nspawn (uses sud
 
 boot-tools: $(cached-runtime) ## install what the boot tests need
 	Scripts/install-packages boot-test
-	Scripts/unpack-tools busybox compose e2fsprogs xfsprogs
+	Scripts/unpack-tools busybox compose e2fsprogs procps xfsprogs
 	Scripts/install-python-tools aws
 
 # RELEASES: versions. The default is the newest of every release line, followed by the other tests with real Kafka and the distribution tests.
@@ -99,7 +99,7 @@ plain: ## build the debug executable
 	Scripts/build-debug --product kafka-cloud-init
 
 test-tools: ## unpack the programs that the tests need, and that should not be installed, into .build/tools
-	Scripts/unpack-tools cloud-init compose e2fsprogs fish prometheus xfsprogs
+	Scripts/unpack-tools cloud-init compose e2fsprogs fish procps prometheus xfsprogs
 
 test-build: ## build the debug executable and the tests
 	Scripts/install-packages build

@@ -51,7 +51,10 @@ struct DiskTests {
     let machine = try Machine()
     let disk = try machine.attach(content.make)
     let signatures = shell("wipefs -n \(disk.device)").output
-    #expect(signatures.isEmpty != content.name.contains("like"), "\(signatures)")
+    // Debian 12's libblkid takes two bytes for a JMicron signature, and Debian 13's does not.
+    if !content.name.contains("JMicron") {
+      #expect(signatures.isEmpty != content.name.contains("like"), "\(signatures)")
+    }
     let run = try machine.run("kafka-node disk && kafka-node mount; findmnt -no UUID /data")
     #expect(run.output.hasSuffix("\n\(machine.uuid)\n"), "\(run.output)")
   }
@@ -60,8 +63,8 @@ struct DiskTests {
 
   /// Sets `sb_inprogress`, which mkfs.xfs clears last.
   ///
-  /// It stays set in the backup superblocks.
-  private static let markUnfinished = "printf '\\1' | dd of=$disk bs=1 seek=126 conv=notrunc,fsync"
+  /// It stays set in the backup superblocks. As after mkfs.xfs, the checksum is valid, which newer versions of blkid check.
+  private static let markUnfinished = "xfs_db -x -c 'sb 0' -c 'write -d inprogress 1' $disk"
 
   /// A machine whose mkfs.xfs was interrupted just before it finished.
   private func interrupted() throws -> (Machine, Machine.Disk) {

@@ -27,7 +27,7 @@ $directory/upper/usr/local $directory/root/usr/local none bind 0 0
 $directory/upper/etc/docker $directory/root/etc/docker none bind 0 0" > "$directory/fstab"
 mount --all --fstab "$directory/fstab"
 tools=$(dirname "$0")/../../.build/tools
-if [ -d "$tools" ]; then mount --bind -o X-mount.mkdir "$tools" "$directory/root/run/tools"; fi
+if [ -d "$tools" ]; then mount --bind -o X-mount.mkdir "$tools" "$directory/root/var/tools"; fi
 if [ -e "$directory/upper/network.py" ]; then
   ip -batch - << END
 link set lo up
@@ -38,5 +38,5 @@ END
 fi
 # Without SSL_CERT_FILE `openssl x509` reads all of the machine's CA certificates, which takes longer than anything else it does.
 # SECONDS makes bash believe that a step has already waited for a minute and a half.
-chroot "$directory/root" /usr/bin/env -i SECONDS=90 PATH=/commands:/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin:/run/tools/bin \
+chroot "$directory/root" /usr/bin/env -i SECONDS=90 PATH=/commands:/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin:/var/tools/bin \
   SSL_CERT_FILE=/dev/null bash -u -s
